@@ -77,10 +77,16 @@ impl Measured {
     }
 }
 
-/// The interval of a sum with noise of σ = `sigma` that is told from `least` on, all in units of the measure.
+/// The interval of a sum with noise of σ = `sigma` that is published from `least` on, and of which clipping removed up to
+/// `lost`; all in units of the measure.
 #[must_use]
-pub fn of_sum(noisy: u64, sigma: f64, least: u64) -> Interval {
-    Seen::of_sum(people(noisy), sigma, people(least.min(noisy))).interval(0)
+pub fn of_sum(noisy: u64, sigma: f64, least: u64, lost: f64) -> Interval {
+    let seen = Seen::of_sum(noisy, sigma, least);
+    let noise = seen.interval(0);
+    Interval {
+        low: seen.low_with(noise, lost),
+        high: whole_people((people(noise.high.max(noisy)) + lost).ceil()),
+    }
 }
 
 /// By how much more people a number stands for than it says, on average over the cells of its family, for what clipping took.
@@ -112,43 +118,41 @@ impl Stretch {
     /// Each person counts as one.
     pub const NONE: Self = Self { factor: 1.0, error: 0.0, unseen: Unseen::NOBODY };
 
-    /// A sum that was measured and its interval, to which each person adds up to `cap`, as one of people who count whole.
+    /// The estimate and the interval of a sum before clipping; each person adds up to `cap`, and the rest is as in [`of_sum`].
     #[must_use]
-    pub fn sum(self, measured: u64, around: Interval, cap: u64) -> (u64, Interval) {
-        if self == Self::NONE {
-            return (measured, around);
-        }
-        let estimate = people(measured);
+    pub fn sum(self, noisy: u64, sigma: f64, least: u64, cap: u64) -> (u64, Interval) {
+        let seen = Seen::of_sum(noisy, sigma, least);
         let unseen = Unseen { people: self.unseen.people * people(cap), ..self.unseen };
-        let interval = Self { unseen, ..self }.interval(estimate, around);
-        (whole_people(self.factor * estimate), interval)
+        let interval = Self { unseen, ..self }.interval(&seen, seen.interval(0));
+        (whole_people(self.factor * seen.value), interval)
     }
 
-    /// The part, 0 to 1, of the width of [`Self::interval`] that is not noise.
-    fn bias(self, estimate: f64, it: Interval) -> f64 {
-        let noise = Self { error: 0.0, unseen: Unseen::NOBODY, ..self };
-        let width = |of: Self| {
-            let it = of.interval(estimate, it);
-            people(it.high.saturating_sub(it.low))
-        };
-        let whole = width(self);
-        if whole > 0.0 { (1.0 - width(noise) / whole).clamp(0.0, 1.0) } else { 0.0 }
+    /// The part, 0 to 1, of the width of `printed` that `noise` does not need.
+    fn bias(self, printed: Interval, noise: Interval) -> f64 {
+        let width = |it: Interval| people(it.high.saturating_sub(it.low));
+        let whole = width(printed);
+        if whole > 0.0 { (1.0 - self.factor * width(noise) / whole).clamp(0.0, 1.0) } else { 0.0 }
     }
 
-    /// An interval of what was measured as one of people.
+    /// The interval of the people before clipping, from the interval `noise` of what was measured.
     ///
     /// Its ends lie √((F·d)² + (1.96·x·se)²) from F·x, d from the estimate x before; the upper one has what may be lost
-    /// unseen as a third part.
-    fn interval(self, estimate: f64, it: Interval) -> Interval {
+    /// unseen as a third part, and the lower one rises by [`Seen::low_with`].
+    fn interval(self, seen: &Seen, noise: Interval) -> Interval {
         if self == Self::NONE {
-            return it;
+            return noise;
         }
-        let middle = self.factor * estimate;
-        let common = 1.959_964 * estimate * self.error;
-        let end = |of: u64| (self.factor * (people(of) - estimate)).hypot(common);
-        let unseen = (self.unseen.share * estimate).min(self.unseen.people);
-        let (low, high) = (middle - end(it.low), middle + end(it.high).hypot(unseen));
-        Interval { low: whole_people(low.floor()), high: whole_people(high.ceil()) }
+        let middle = self.factor * seen.value;
+        let common = 1.959_964 * seen.value * self.error;
+        let end = |distance: f64| (self.factor * distance.max(0.0)).hypot(common);
+        let unseen = (self.unseen.share * seen.value).min(self.unseen.people);
+        let up = end(people(noise.high) - seen.value);
+        let raised = up.hypot(unseen);
+        let down = end(seen.value - people(seen.low_with(noise, raised - up)));
+        Interval {
+            low: whole_people((middle - down).round()),
+            high: whole_people((middle + raised).round()),
+        }
     }
 }
 
@@ -270,7 +274,8 @@ pub fn reconcile_stretched(
         // A whole holds the least of its parts in people, not in what clipping left of them.
         let known = if own == Stretch::NONE { least[cell] } else { 0 };
         let noise = seen.interval(known);
-        let interval = own.interval(estimate.value, noise);
+        let interval = own.interval(&seen, noise);
+        let bias = own.bias(interval, noise);
         let interval = Interval { low: interval.low.max(least[cell]), ..interval };
         Some(Figure {
             people: people[cell],
@@ -278,7 +283,7 @@ pub fn reconcile_stretched(
             variance: estimate.variance,
             interval: interval.with(people[cell]),
             standing: measured.standing(),
-            bias: own.bias(estimate.value, noise),
+            bias,
         })
     };
     let figures = (0..lattice.cells()).map(figure).collect();

@@ -98,15 +98,16 @@ fn cut_at_bases(plan: &PrivatePlan, grid: &Grid<'_>, tables: &mut [Table]) {
         let lies_in = grid.lies_in(base, at);
         let most = |cell: u64, tables: &[Table]| {
             let group = usize::try_from(cell).ok().and_then(|it| lies_in.get(it))?;
-            Some(tables.get(base)?.figure(*group)?.people)
+            tables.get(base)?.figure(*group).copied()
         };
-        let bounds: Vec<Option<u64>> =
+        let bounds: Vec<Option<Figure>> =
             tables[at].cells.iter().map(|it| most(it.0, tables)).collect();
         for (figure, bound) in tables[at].figures.iter_mut().zip(bounds) {
-            let Some(bound) = bound.filter(|it| *it < figure.people) else { continue };
-            figure.people = bound;
-            figure.interval.low = figure.interval.low.min(bound);
-            figure.interval.high = figure.interval.high.min(bound);
+            let Some(bound) = bound.filter(|it| it.people < figure.people) else { continue };
+            figure.people = bound.people;
+            // The group's number has noise too: its interval bounds the cell, and not its estimate.
+            figure.interval.low = figure.interval.low.min(bound.interval.low);
+            figure.interval.high = figure.interval.high.min(bound.interval.high);
         }
     }
 }

@@ -7,7 +7,7 @@
 
 use std::collections::BTreeMap;
 
-use privacy::consistency::{Stretch, of_sum};
+use privacy::consistency::Stretch;
 use privacy::derived::{least_of_many, sum_is_of_many};
 use privacy::{AmountBound, ClippedSum, Entropy, NoisySum, SUM_BITS, SoftSum, SoftSumError};
 use publication::Measure;
@@ -111,10 +111,10 @@ impl Of<'_> {
                 sum_is_of_many(&(u128::from(noisy) << bits).into(), (cap << bits).into(), variance);
             let sigma = variance.to_f64().sqrt() / f64::from(1_u32 << bits);
             // What is told from a threshold on is told where noise was high.
-            let around = of_sum(noisy, sigma, u64::try_from(least >> bits).unwrap_or(u64::MAX));
-            let (value, around) = stretch.sum(noisy, around, cap);
+            let least = u64::try_from(least >> bits).unwrap_or(u64::MAX);
+            let (value, around) = stretch.sum(noisy, sigma, least, cap);
             values.push(value);
-            edges.push(of_many.then_some((around.low, around.high)));
+            edges.push(of_many.then_some((around.low, around.high.max(value))));
         }
         let sigma = mechanism(cap)?.sigma();
         Ok(Summed { measure: self.sum.measure, sigma, bound: None, values, edges })

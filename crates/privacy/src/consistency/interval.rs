@@ -38,7 +38,7 @@ const LEFT_OUT: f64 = 0.025;
 
 /// An estimate as it was seen.
 pub(super) struct Seen {
-    value: f64,
+    pub(super) value: f64,
     sigma: f64,
     /// t: nothing below would have been seen.
     threshold: f64,
@@ -60,26 +60,42 @@ impl Seen {
         }
     }
 
-    /// A sum that is told from `threshold` on, in units of its own.
-    pub(super) fn of_sum(value: f64, sigma: f64, threshold: f64) -> Self {
-        Self { value, sigma, threshold, lean: Lean::default() }
+    /// A sum with noise of σ = `sigma` that is published from `least` on, all in units of the measure.
+    pub(super) fn of_sum(noisy: u64, sigma: f64, least: u64) -> Self {
+        let threshold = people(least.min(noisy));
+        Self { value: people(noisy), sigma, threshold, lean: Lean::default() }
     }
 
     /// The interval, of `least` people or more.
     pub(super) fn interval(&self, least: u64) -> Interval {
-        // Beyond four σ both tests have failed.
-        let end = self.value + self.lean.down + 4.0 * self.sigma + 2.0;
-        let end = whole_people(end).max(least);
-        let high_enough = |truth: u64| {
-            let reached = self.ln_reached(self.value - 0.5, people(truth) + self.lean.up);
-            reached > libm::log(LEFT_OUT)
-        };
-        let too_low = |truth: u64| {
-            let passed = self.ln_reached(self.value + 0.5, people(truth) - self.lean.down);
-            passed >= libm::log1p(-LEFT_OUT)
-        };
-        let low = first(least, end, high_enough);
-        Interval { low, high: first(low + 1, end.max(low + 1), too_low) - 1 }
+        let low = self.low(least, LEFT_OUT);
+        let too_low = |truth: u64| self.ln_passed(people(truth)) >= libm::log1p(-LEFT_OUT);
+        Interval { low, high: first(low + 1, self.end(least).max(low + 1), too_low) - 1 }
+    }
+
+    /// The lower end of the interval `of`, if its upper end is raised by `allowance` for what clipping may have removed.
+    ///
+    /// The raised end misses less often than 2.5 %, and the lower end takes the rest of the 5 % (Imbens & Manski 2004, section 4).
+    pub(super) fn low_with(&self, of: Interval, allowance: f64) -> u64 {
+        let missed = -libm::expm1(self.ln_passed(people(of.high) + allowance));
+        self.low(of.low, 2.0 * LEFT_OUT - missed.clamp(0.0, LEFT_OUT)).min(of.high)
+    }
+
+    /// The fewest people, from `least` on, who give a number as high as this with a probability above `left_out`.
+    fn low(&self, least: u64, left_out: f64) -> u64 {
+        first(least, self.end(least), |truth| {
+            self.ln_reached(self.value - 0.5, people(truth) + self.lean.up) > libm::log(left_out)
+        })
+    }
+
+    /// Beyond four σ both tests have failed.
+    fn end(&self, least: u64) -> u64 {
+        whole_people(self.value + self.lean.down + 4.0 * self.sigma + 2.0).max(least)
+    }
+
+    /// The logarithm of the probability that `truth` people give a higher number than this.
+    fn ln_passed(&self, truth: f64) -> f64 {
+        self.ln_reached(self.value + 0.5, truth - self.lean.down)
     }
 
     /// ln P[X ≥ `at` | X ≥ t] for X around `mean`, with half a person below t.

@@ -246,9 +246,8 @@ impl ClippedSum {
         let figure = |sum: &NoisySum| {
             let value = sum.value * (1.0 + share[0]);
             let lost = (GATHERED * share[1] * sum.value).min(share[1] * told);
-            let around = of_sum(rounded(sum.value), sigma, least);
-            let high = whole(around.high) + lost.max(value - sum.value);
-            let edges = (around.low, rounded(high.ceil()));
+            let around = of_sum(rounded(sum.value), sigma, least, lost.max(value - sum.value));
+            let edges = (around.low, around.high.max(rounded(value)));
             SumFigure { value: rounded(value), edges: sum.is_of_many.then_some(edges) }
         };
         sums.iter().map(figure).collect()

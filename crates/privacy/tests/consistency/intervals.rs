@@ -1,6 +1,6 @@
 //! Intervals hold the people of a cell as often as they say, among the cells that are shown.
 
-use privacy::consistency::{Figure, Gate, Measured, reconcile};
+use privacy::consistency::{Figure, Gate, Measured, of_sum, reconcile};
 use privacy::{Floor, Variance};
 
 use super::coverage::{Kind, SCENARIOS, Scenario, tally};
@@ -118,4 +118,29 @@ fn a_whole_knows_that_its_parts_are_shown_high() {
     // One release in thirty, where each part is a σ too high: the limit of what the lean makes good.
     let [covered, control] = whole("-0.5 σ, whole wide");
     assert!(covered > 0.87 && control < 0.75, "{covered}, control {control}");
+}
+
+/// The coverage is summed over the discrete Gaussian, for a sum that lost nothing, half or all of what it may have lost.
+#[test]
+fn an_allowance_for_clipping_keeps_the_coverage_at_95_percent() {
+    const SIGMA: f64 = 100.0;
+    const THRESHOLD: u64 = 1_000;
+    for allowance in [10, 50, 100, 400] {
+        let interval = |noisy| (noisy, of_sum(noisy, SIGMA, THRESHOLD, allowance as f64));
+        let all: Vec<_> = (THRESHOLD..3_000).map(interval).collect();
+        let coverage = |kept: u64, lost: u64| {
+            let weight = |noisy: u64| (-((noisy as f64 - kept as f64) / SIGMA).powi(2) / 2.0).exp();
+            let held = all.iter().filter(|it| it.1.contains(kept + lost));
+            held.map(|it| weight(it.0)).sum::<f64>()
+                / all.iter().map(|it| weight(it.0)).sum::<f64>()
+        };
+        for kept in (700..=2_000).step_by(25) {
+            for lost in [0, allowance / 2, allowance] {
+                let (share, least) =
+                    (coverage(kept, lost), if kept < 1_600 { 0.94 } else { 0.9495 });
+                assert!(share >= least, "{kept} kept, {lost} of {allowance} lost: {share}");
+            }
+        }
+        assert!(coverage(2_000, 0) < 0.953, "{allowance}: wider than it has to be");
+    }
 }
