@@ -102,11 +102,11 @@ fn people(slots: &mut Slots, report: &Report) {
         }
     }
     // Residents alone are where they live, and not where they are.
-    let places = if report.presence.is_some() { "Where people are" } else { "Where people live" };
+    let places = if report.presence.is_empty() { "Where people live" } else { "Where people are" };
     slots.insert("places_title", Html::of(places));
-    if let Some(presence) = &report.presence {
+    if !report.presence.is_empty() {
         slots.insert("places", Html::default());
-        slots.insert("presence", tables::presence(presence, shapes));
+        slots.insert("presence", tables::presence(&report.presence, shapes));
     }
 }
 

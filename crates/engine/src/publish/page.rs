@@ -45,7 +45,7 @@ pub fn overview(title: &str, publications: &[Publication], account: Account<'_>)
     let manifests: Vec<&Manifest> = publications.iter().map(|it| &it.manifest).collect();
     let geography = &*account.policy.geography;
     let residents = sheet("residents").map(|it| residents(it, geography));
-    let presence = sheet("presence").map(presence);
+    let presence = sheet("presence").map(presence).unwrap_or_default();
     let shown: BTreeSet<&str> = residents
         .iter()
         .flat_map(|it| it.districts.iter().map(|it| it.code.as_str()))
@@ -170,9 +170,14 @@ fn residents(sheet: &Sheet, geography: &Geography) -> Residents {
     }
 }
 
-/// Who was there on an average day; releases from before it was measured have who was there on any.
-fn presence(sheet: &Sheet) -> Presence {
+/// Who was there on an average day, if that was measured, and who was seen at least once.
+fn presence(sheet: &Sheet) -> Vec<Presence> {
     let average = sheet.measures.iter().position(|it| *it == Measure::AverageDay);
+    average.map(Some).into_iter().chain([None]).map(|it| present(sheet, it)).collect()
+}
+
+/// The sum at the position `average` of each cell, or else its people.
+fn present(sheet: &Sheet, average: Option<usize>) -> Presence {
     let keys = [Dimension::PresentIn, Dimension::DayType, Dimension::Hour];
     let mut days = BTreeMap::<(&str, &str), [Option<publication::Estimate>; 24]>::new();
     let loaded = sheet.level("district_hour_day_type", &keys).filter(|it| !sheet.is_missing(it.1));
@@ -354,13 +359,15 @@ mod tests {
     fn an_average_day_is_not_everybody_who_was_there_on_any() {
         let shown = |data: &str| {
             let presence = presence(&Sheet::from_csv(data.as_bytes()).unwrap());
-            (presence.is_average, presence.cells[0].hours[8].map(|it| (it.value, it.lo, it.hi)))
+            let at_eight = |it: &Presence| it.cells[0].hours[8].map(|it| (it.value, it.lo, it.hi));
+            presence.iter().map(|it| (it.is_average, at_eight(it))).collect::<Vec<_>>()
         };
         let with = "level,present_in,hour,day_type,people,people_lo,people_hi,average_day,average_day_lo,\
                     average_day_hi,status\ndistrict_hour_day_type,SG1,8,weekday,2309,2162,2456,1053,910,1197,A\n";
-        assert_eq!(shown(with), (true, Some((1_053, 910, 1_197))));
+        let once = (false, Some((2_309, 2_162, 2_456)));
+        assert_eq!(shown(with), [(true, Some((1_053, 910, 1_197))), once]);
         let without = "level,present_in,hour,day_type,people,people_lo,people_hi,status\n\
                        district_hour_day_type,SG1,8,weekday,2309,2162,2456,A\n";
-        assert_eq!(shown(without), (false, Some((2_309, 2_162, 2_456))));
+        assert_eq!(shown(without), [once]);
     }
 }

@@ -5,7 +5,7 @@ function describe(shapes) {
   const shape = shapes.find(it => it.code === state.place);
   if (!shape) return;
   const people = peopleAt(shape.code);
-  const what = state.measure === "residents" ? "residents" : `present, ${state.day}, ${hourText(state.hour)}`;
+  const what = state.measure === "residents" ? "residents" : `${measureNames[state.measure].toLowerCase()}, ${state.day}, ${hourText(state.hour)}`;
   const figure = people
     ? [h("p", { class: "big" }, group(people[0])), h("p", { class: "note" }, `${what}. 95% interval ${interval(people)}${placeError(shape.code)}${people[3] ? "; near the threshold, likely a little high" : ""}`)]
     : [h("p", { class: "big" }, people === null ? "Not published" : "Not in this table"), h("p", { class: "note" }, people === null ? `${what}. ${whyHidden}` : what)];
@@ -15,7 +15,8 @@ function describe(shapes) {
 
 /** People by hour, one line a type of day; a gap is an hour that is not published. */
 function dayCurve(code) {
-  const days = (data.presence?.day_types ?? []).map(name => [name, mapData.presence.get(`${code}|${name}`)]).filter(([, hours]) => hours?.some(Boolean));
+  const measure = state.measure in present ? state.measure : Object.keys(present)[0];
+  const days = dayTypes.map(name => [name, mapData[measure].get(`${code}|${name}`)]).filter(([, hours]) => hours?.some(Boolean));
   if (!days.length) return [];
   const [width, height, foot] = [at("place").clientWidth || 300, 120, 20];
   const largest = Math.max(...days.flatMap(([, hours]) => hours.filter(Boolean).map(it => it[2])));
@@ -28,7 +29,7 @@ function dayCurve(code) {
   }
   for (const hour of [0, 6, 12, 18, 23]) svg.append(s("text", { class: "soft", x: x(hour), y: height - 4, "text-anchor": "middle" }, String(hour).padStart(2, "0")));
   days.forEach(([name, hours]) => {
-    const other = name === data.presence.day_types[0] ? "" : " other";
+    const other = name === dayTypes[0] ? "" : " other";
     for (const run of runs(hours)) {
       const low = run.map(hour => `${x(hour)} ${y(hours[hour][1])}`).reverse();
       const high = run.map(hour => `${x(hour)} ${y(hours[hour][2])}`);
@@ -36,12 +37,12 @@ function dayCurve(code) {
       svg.append(s("path", { class: `line${other}`, "stroke-linecap": "round", d: `M${run.map(hour => `${x(hour)} ${y(hours[hour][0])}`).join("L")}${run.length === 1 ? "h.1" : ""}` }));
     }
   });
-  if (state.measure === "presence") svg.append(s("line", { class: "cursor", x1: x(state.hour), x2: x(state.hour), y1: 4, y2: height - foot }));
+  if (state.measure in present) svg.append(s("line", { class: "cursor", x1: x(state.hour), x2: x(state.hour), y1: 4, y2: height - foot }));
   const keys = days.map(([name]) => {
-    const other = name === data.presence.day_types[0] ? "" : " other";
+    const other = name === dayTypes[0] ? "" : " other";
     return h("li", {}, s("svg", { width: 26, height: 8, style: "display:inline;width:26px" }, s("path", { class: `line${other}`, d: "M0 4h24" })), ` ${name}`);
   });
-  return [h("p", { class: "small-head" }, "Present by hour"), svg, h("ul", { class: "keys" }, ...keys)];
+  return [h("p", { class: "small-head" }, `${measureNames[measure]}, by hour`), svg, h("ul", { class: "keys" }, ...keys)];
 }
 
 /** Hours in unbroken published runs. */

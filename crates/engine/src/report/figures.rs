@@ -34,8 +34,8 @@ pub struct Report {
     pub geography: Option<MapShapes>,
     /// People by home.
     pub residents: Option<Residents>,
-    /// People by place and hour.
-    pub presence: Option<Presence>,
+    /// People by place and hour, for each measure: the average day first.
+    pub presence: Vec<Presence>,
     /// People by site.
     pub web: Option<Web>,
     /// One row a marginal.

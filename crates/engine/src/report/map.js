@@ -2,19 +2,19 @@
 
 const mapData = {
   residents: new Map((data.residents?.districts ?? []).map(it => [it.code, it.people])),
-  presence: new Map((data.presence?.cells ?? []).map(it => [`${it.district}|${it.day_type}`, it.hours])),
-  errors: new Map((data.presence?.cells ?? []).map(it => [it.district, it.place_error])),
+  ...Object.fromEntries(Object.entries(present).map(([name, { cells }]) => [name, new Map(cells.map(it => [`${it.district}|${it.day_type}`, it.hours]))])),
+  errors: new Map((data.presence?.[0]?.cells ?? []).map(it => [it.district, it.place_error])),
 };
 
 /** The estimate shown for a district: null when not published, undefined when not in the code list. */
 function peopleAt(code) {
   if (state.measure === "residents") return mapData.residents.get(code);
-  return mapData.presence.get(`${code}|${state.day}`)?.[state.hour];
+  return mapData[state.measure].get(`${code}|${state.day}`)?.[state.hour];
 }
 
 /** What is said of a place beside its interval: phones are counted where their masts stand. */
 function placeError(code) {
-  const error = state.measure === "presence" ? mapData.errors.get(code) : undefined;
+  const error = state.measure in present ? mapData.errors.get(code) : undefined;
   return error === undefined ? "" : `, place error ${error} %`;
 }
 
@@ -26,7 +26,7 @@ function roundBreak(value) {
 
 /** Lower ends of up to six classes with about as many published cells each, for all hours alike. */
 function breaksOf(measure) {
-  const all = measure === "residents" ? [...mapData.residents.values()] : [...mapData.presence.values()].flat();
+  const all = measure === "residents" ? [...mapData.residents.values()] : [...mapData[measure].values()].flat();
   const values = all.filter(Boolean).map(it => it[0]).sort((a, b) => a - b);
   if (!values.length) return [];
   const inner = [1, 2, 3, 4, 5].map(part => roundBreak(values[Math.floor(part * values.length / 6)]));
@@ -70,13 +70,13 @@ function startMap() {
     (chosen ?? shapes[0]).path.tabIndex = 0;
   };
   const time = () => {
-    at("time").hidden = state.measure !== "presence";
+    at("time").hidden = !(state.measure in present);
     at("hour").value = state.hour;
     at("hour").setAttribute("aria-valuetext", hourText(state.hour));
     at("hour-text").textContent = hourText(state.hour);
   };
-  choices("measure", "measure", measures().map(name => [name, name === "residents" ? "Residents" : data.presence.is_average ? "Average day" : "Present"]));
-  choices("day", "day", (data.presence?.day_types ?? []).map(name => [name, name[0].toUpperCase() + name.slice(1)]));
+  choices("measure", "measure", measures().map(name => [name, measureNames[name]]));
+  choices("day", "day", dayTypes.map(name => [name, name[0].toUpperCase() + name.slice(1)]));
   at("hour").addEventListener("input", event => change({ hour: Number(event.target.value) }));
   playable(at("play"));
   on(["measure", "hour", "day"], () => { paint(); time(); });
@@ -212,7 +212,7 @@ function playable(button) {
 
 function legend(breaks, shade) {
   const rest = index => index + 1 < breaks.length ? ` to ${group(breaks[index + 1] - 1)}` : " and more";
-  at("legend-title").textContent = state.measure === "residents" ? "Residents" : "Present, same colours at all hours";
+  at("legend-title").textContent = state.measure === "residents" ? "Residents" : `${measureNames[state.measure]}, same colours at all hours`;
   at("legend").replaceChildren(...breaks.map((from, index) =>
     h("li", {}, h("i", { class: shade(index) }), group(from), index + 1 < breaks.length ? "" : "+", h("span", { class: "visually-hidden" }, rest(index)))));
 }

@@ -9,6 +9,10 @@ const interval = it => `${group(it[1])} to ${group(it[2])}`;
 const hourText = hour => `${String(hour).padStart(2, "0")}:00 to ${String(hour + 1).padStart(2, "0")}:00`;
 const floor = data.headline?.floor ?? 50;
 const whyHidden = `Fewer than ${floor} people, or noise put it under the threshold, or it would have given away such a group. Which of these is not known.`;
+// People present, by measure: on an average day, and on at least one day.
+const present = Object.fromEntries((data.presence ?? []).map(it => [it.is_average ? "presence" : "seen", it]));
+const dayTypes = data.presence?.[0]?.day_types ?? [];
+const measureNames = { residents: "Residents", presence: "Average day", seen: "Seen at least once" };
 
 const state = { measure: "residents", hour: 12, day: "weekday", place: "", area: "", kind: "site", category: "", site: "" };
 const listeners = [];
@@ -32,15 +36,15 @@ function fromAddress() {
   const wanted = Object.fromEntries([...new URLSearchParams(location.hash.slice(1))].filter(([key]) => Object.hasOwn(state, key)));
   if ("hour" in wanted) {
     wanted.hour = Math.min(23, Math.max(0, Math.trunc(Number(wanted.hour)) || 0));
-    wanted.measure ??= "presence";
+    wanted.measure ??= Object.keys(present)[0] ?? "residents";
   }
-  if (wanted.day && !data.presence?.day_types.includes(wanted.day)) delete wanted.day;
+  if (wanted.day && !dayTypes.includes(wanted.day)) delete wanted.day;
   if (wanted.measure && !measures().includes(wanted.measure)) delete wanted.measure;
   return wanted;
 }
 
 /** The measures that this page has. */
-function measures() { return ["residents", "presence"].filter(name => name === "residents" ? data.residents?.districts.length : data.presence); }
+function measures() { return Object.keys(measureNames).filter(name => name === "residents" ? data.residents?.districts.length : present[name]); }
 
 function build(node, attributes, children) {
   for (const [name, value] of Object.entries(attributes ?? {})) {
@@ -90,7 +94,7 @@ function step(largest, parts) {
 function start() {
   for (const part of document.querySelectorAll(".needs-script")) part.hidden = false;
   state.measure = measures()[0] ?? "";
-  state.day = data.presence?.day_types[0] ?? "";
+  state.day = dayTypes[0] ?? "";
   Object.assign(state, fromAddress());
   if (at("map")) startMap();
   if (at("pyramid")) startPyramid();

@@ -29,13 +29,14 @@ fn named(code: &str, shapes: &[Shape]) -> String {
     name.map_or_else(|| code.to_owned(), |name| format!("{code} {name}"))
 }
 
-/// People present by district and hour, one table a type of day.
-pub(super) fn presence(presence: &Presence, shapes: &[Shape]) -> Html {
-    presence.day_types.iter().fold(Html::default(), |tables, day_type| {
+/// People present by district and hour, one table for each measure and type of day.
+pub(super) fn presence(measures: &[Presence], shapes: &[Shape]) -> Html {
+    let all = measures.iter().flat_map(|it| it.day_types.iter().map(move |day| (it, day)));
+    all.fold(Html::default(), |tables, (presence, day_type)| {
         let hours: Vec<String> = (0..24).map(|hour| format!("{hour:02}")).collect();
         let head = tables
             .raw("<table class=hours><caption>People present in each hour ")
-            .raw(if presence.is_average { "of an average " } else { "at least once in the month, " })
+            .raw(if presence.is_average { "of an average " } else { "on at least one loaded day, " })
             .text(day_type)
             .raw("; the intervals are in the release’s data file</caption><thead><tr><th scope=col>District<th scope=col>Place error")
             .each(&hours, |head, hour| head.raw("<th scope=col class=n>").text(hour))

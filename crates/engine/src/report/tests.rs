@@ -57,7 +57,7 @@ fn report(name: &str, people: Option<Estimate>) -> Report {
                 people,
             }],
         }),
-        presence: Some(Presence {
+        presence: vec![Presence {
             is_average: true,
             day_types: vec![name.into()],
             cells: vec![PresenceDay {
@@ -66,7 +66,7 @@ fn report(name: &str, people: Option<Estimate>) -> Report {
                 hours: [people; 24],
                 place_error: Some(8),
             }],
-        }),
+        }],
         web: Some(Web {
             base: Some(estimate(40_000)),
             category_base: Some(estimate(39_990)),
@@ -190,7 +190,7 @@ fn a_published_cell_stands_with_its_interval() {
 #[test]
 fn absent_data_leaves_no_section() {
     let mut bare = report("M14", None);
-    (bare.geography, bare.residents, bare.presence, bare.web) = (None, None, None, None);
+    (bare.geography, bare.residents, bare.presence, bare.web) = (None, None, vec![], None);
     (bare.truth, bare.synthetic) = (None, false);
     bare.costs.clear();
     let page = render(&bare);
@@ -207,8 +207,8 @@ fn three_hundred_districts_and_two_hundred_sites_fit_in_one_and_a_half_megabytes
     let shape =
         Shape { rings: vec![ring], ..large.geography.as_ref().unwrap().districts[0].clone() };
     large.geography.as_mut().unwrap().districts = vec![shape; 300];
-    let day = large.presence.as_ref().unwrap().cells[0].clone();
-    large.presence.as_mut().unwrap().cells = vec![day; 600];
+    let day = large.presence[0].cells[0].clone();
+    large.presence[0].cells = vec![day; 600];
     let mut site = large.web.as_ref().unwrap().rows[0].clone();
     site.groups = vec![site.groups[0].clone(); 20];
     large.web.as_mut().unwrap().rows = vec![site; 220];
