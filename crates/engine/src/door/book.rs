@@ -370,8 +370,9 @@ fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
     let mut all = Vec::new();
     for (column, values) in tally.unreadable() {
         let looks = values.looks_like(LOOKS_SHOWN).join(", ");
+        let masked = if looks.contains("99") { " (9 stands for any digit)" } else { "" };
         all.push(format!(
-            "{label}: {} values of {column} cannot be read, such as {looks}; their rows are in quarantine",
+            "{label}: {} values of {column} cannot be read, such as {looks}{masked}; their rows are in quarantine",
             values.count
         ));
     }

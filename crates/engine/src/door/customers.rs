@@ -23,7 +23,7 @@ use super::people::{Attributes, Changes, Target};
 use super::postcodes::Postcodes;
 use super::pseudonym::Pseudonymiser;
 use super::register::{ALWAYS, Register, Standing, Tenure};
-use super::rows::{Chunk, text_of, value_of};
+use super::rows::{Chunk, flag_of, text_of, value_of};
 use super::shelves::Shelves;
 use super::subscriber_id::IdReader;
 use super::tally::{Reason, Tally};
@@ -85,7 +85,8 @@ pub struct Customers<'door> {
 }
 
 impl Customers<'_> {
-    /// Takes rows of a customer file that so many rows of other files come before.
+    /// Takes rows of a customer file that so many rows of other files come before; returns the pseudonyms of numbers and accounts
+    /// that object in rows which are refused.
     ///
     /// # Errors
     /// A fault when the disk takes no more.
@@ -95,9 +96,11 @@ impl Customers<'_> {
         (rows_before, mapping): (u64, &Mapping),
         tally: &mut Tally,
         sims: &mut Shelves<Sim>,
-    ) -> Result<()> {
+    ) -> Result<Vec<u128>> {
+        let mut refused: Vec<usize> = chunk.refused().collect();
         for (row, number) in chunk.numbered() {
             let sim = self.sim(chunk, row, mapping);
+            refused.extend(sim.is_err().then_some(row));
             if let Some(sim) = tally.add(number, sim) {
                 if tally.phone_numbers.of < NUMBERS_LOOKED_AT
                     && let Ok(id) = self.ids.read(text_of(chunk.text(0), row))
@@ -123,7 +126,25 @@ impl Customers<'_> {
                 sims.put(sim.subscriber, Sim { row, ..sim })?;
             }
         }
-        Ok(())
+        Ok(refused.into_iter().flat_map(|row| self.objecting(chunk, row, mapping)).collect())
+    }
+
+    /// The number of a row whose user objects, there or on a list, and the account if the user holds it: an objection counts whatever
+    /// else is wrong with the row.
+    fn objecting(&self, chunk: &Chunk, row: usize, mapping: &Mapping) -> Vec<u128> {
+        let Ok(id) = self.ids.read(text_of(chunk.text(0), row)) else { return Vec::new() };
+        let subscriber = self.pseudonymiser.subscriber(&id);
+        let objects = flag_of(chunk.flag(5), row) == Some(true)
+            || self.objectors.hold(&id)
+            || self.register.find(subscriber).last().is_some_and(|it| it.1.objected());
+        if !objects {
+            return Vec::new();
+        }
+        let is_holder = flag_of(chunk.flag(2), row) != Some(false);
+        let account =
+            text_of(chunk.text(1), row).filter(|it| is_holder && !mapping.accounts.is_none(it));
+        let account = self.ids.account(account).ok().flatten();
+        account.map(|it| self.pseudonymiser.account(&it)).into_iter().chain([subscriber]).collect()
     }
 
     fn sim(
@@ -137,10 +158,7 @@ impl Customers<'_> {
         let subscriber = self.pseudonymiser.subscriber(&id);
         let account = text_of(chunk.text(1), row).filter(|it| !mapping.accounts.is_none(it));
         let account = self.ids.account(account)?;
-        let flag = |column: usize| {
-            let values = chunk.flag(column);
-            arrow::array::Array::is_valid(values, row).then(|| values.value(row))
-        };
+        let flag = |column: usize| flag_of(chunk.flag(column), row);
         let holder = flag(2).unwrap_or(true);
         // Whoever objected with another number, or a former one, is the holder of the same account.
         let own = account.as_ref().filter(|_| holder);

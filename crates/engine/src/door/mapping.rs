@@ -433,6 +433,7 @@ fn check(keys: &Keys) -> Result<()> {
     check_digits_and_cut(keys)?;
     check_radius(keys)?;
     check_duration(keys)?;
+    check_polarity(keys)?;
     if keys.class != Class::Web && keys.sites.is_some() {
         return Err(wrong("[sites] belongs to class \"web\" alone".to_owned()));
     }
@@ -476,6 +477,24 @@ fn check_digits_and_cut(keys: &Keys) -> Result<()> {
     if !keys.class.is_of_days() && keys.cut.is_some() {
         return Err(wrong("cut belongs to files of days".to_owned())
             .allowed("cut with class \"events\" or \"web\""));
+    }
+    Ok(())
+}
+
+/// Refuses a flag whose column is named for the opposite, unless `[values]` says how to read it: those who refused would be counted.
+fn check_polarity(keys: &Keys) -> Result<()> {
+    const AGREES: [&str; 6] = ["optin", "optedin", "consent", "agree", "allow", "permi"];
+    const REFUSES: [&str; 7] =
+        ["optout", "optedout", "object", "refus", "donot", "withdr", "revok"];
+    for (flag, is_refusal) in [("opt_out", true), ("consent_vas", false)] {
+        let Some(OneOrMore::One(name)) = keys.columns.get(flag) else { continue };
+        let letters: String = name.to_lowercase().chars().filter(|it| it.is_alphabetic()).collect();
+        let has = |words: &[&str]| words.iter().any(|it| letters.contains(it));
+        let is_opposite = if is_refusal { has(&AGREES) && !has(&REFUSES) } else { has(&REFUSES) };
+        if is_opposite && !keys.values.get(flag).is_some_and(|it| it.contains_key("true")) {
+            return Err(wrong(format!("the name of the column `{name}` suggests the opposite of {flag}"))
+                .allowed(format!("the meaning of its values, such as [values] {flag} = {{ true = [\"N\"], false = [\"Y\"] }}")));
+        }
     }
     Ok(())
 }

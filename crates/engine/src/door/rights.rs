@@ -99,8 +99,9 @@ pub struct SubjectCopy {
 }
 
 /// What becomes of the rows of somebody who was loaded and then left out.
-const UNLINKED: &str = "rows from before the exclusion of this number are not counted, can no longer be linked to \
-                        the person, and will be deleted by the next purge";
+const UNLINKED: &str = "this number is excluded in a month that is not listed here: any rows of that month are not counted, can \
+                        no longer be linked to the person, and will be deleted by the next purge. `quorate subject status` \
+                        shows each month";
 
 /// What a copy holds of a number that changed hands within a month.
 const SEVERAL: &str = "this number had several holders or contracts in a month. The rows of all are included, each \
@@ -206,9 +207,12 @@ fn check_lines(reader: &IdReader, ids: &[SubscriberId<'_>], held: &[bool]) -> Re
     let Some((number, _)) = lines.find(|(_, (id, held))| !**held && reader.is_doubtful(id)) else {
         return Ok(());
     };
-    Err(Error::input("I54", format!("id number {number} is unknown and looks incomplete"))
-        .allowed("one complete id per line, and nothing else")
-        .remedy("correct the line; no request was carried out"))
+    Err(Error::input(
+        "I54",
+        format!("id number {number} is unknown and looks incomplete, or has other text around it"),
+    )
+    .allowed("one complete id per line, and nothing else")
+    .remedy("correct the line; no request was carried out"))
 }
 
 /// How subscribers stand; `text` has one id a line.

@@ -41,7 +41,7 @@ mod reading;
 mod spaced;
 mod text;
 
-pub use chunk::{Chunk, text_of, value_of};
+pub use chunk::{Chunk, flag_of, text_of, value_of};
 pub use column::{BEYOND, NO_HOUR};
 pub use format::{begins_with_columns, is_plain_csv, parts};
 pub use inspect::inspect;

@@ -206,7 +206,14 @@ impl IdReader {
         if self.is_whole_number(id) {
             return false;
         }
-        text.contains([' ', ',', ';', '\t'])
+        // As in `sip:+447700900001@ims.example`, or with the filler F of a switch; hashes have digits by chance.
+        let is_hash =
+            text.len() >= 32 && text.chars().all(|it| it.is_ascii_hexdigit() || it == '-');
+        let mut runs = text.split(|it: char| !it.is_ascii_digit());
+        let wraps_number =
+            runs.any(|it| self.read(Some(it)).is_ok_and(|it| self.is_whole_number(&it)));
+        (wraps_number && !is_hash)
+            || text.contains([' ', ',', ';', '\t'])
             || !text.contains(|it: char| it.is_ascii_digit())
             || (text.len() >= DIGITS_LEAST && self.is_misspelt(id))
     }

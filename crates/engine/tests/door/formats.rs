@@ -53,7 +53,7 @@ fn rewritten(world: &World, how: impl Fn(&Path)) -> World {
     twin
 }
 
-fn gzip(path: &Path) {
+pub fn gzip(path: &Path) {
     let out = fs::File::create(path.with_extension("csv.gz")).unwrap();
     let mut out = GzEncoder::new(out, Compression::fast());
     out.write_all(&fs::read(path).unwrap()).unwrap();
@@ -85,9 +85,6 @@ pub fn json_lines(path: &Path) {
 
 /// Typed as the layout of the simulated operator says.
 pub fn parquet(path: &Path) {
-    if path.ends_with("cells.csv") {
-        return;
-    }
     let mut reader = csv::Reader::from_path(path).unwrap();
     let names: Vec<String> = reader.headers().unwrap().iter().map(str::to_owned).collect();
     let rows: Vec<csv::StringRecord> = reader.records().map(Result::unwrap).collect();

@@ -459,3 +459,18 @@ fn the_zone_of_times_in_parquet_is_asked_for() {
     assert!(proposal.text.contains("# zone = \"UTC\""), "{}", proposal.text);
     assert!(proposal.open.iter().any(|it| it.contains("of which zone")), "{:?}", proposal.open);
 }
+
+#[test]
+fn a_list_of_consents_is_never_proposed_as_one_of_objections() {
+    let list = |column: &str| {
+        rows(&format!("msisdn,{column}"), |it| format!("44770090000{it},{}", ["Y", "N"][it % 2]))
+    };
+    check("opt_out.csv", &list("opt_in"), "opt_out", &["true = [\"N\"], false = [\"Y\"]"], 0);
+    check("opt_out.csv", &list("flag"), "opt_out", &["true_or_false = ["], 1);
+}
+
+#[test]
+fn a_short_cell_number_in_any_language_is_joined_with_its_location_area() {
+    let cells = rows("TAC|HUCRE_NO|BOYLAM|ENLEM", |it| format!("510{it}|11|32.85{it}|39.92{it}"));
+    check("baz.csv", &cells, "cells", &["cell_id = [\"TAC\", \"HUCRE_NO\"]"], 0);
+}

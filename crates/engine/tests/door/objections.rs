@@ -292,3 +292,82 @@ fn an_account_is_one_however_its_letters_and_points_are_written() {
     fs::write(world.raw.join("customers.csv"), text).unwrap();
     assert_eq!(world.ingest().unwrap().people.new, 1);
 }
+
+/// Partners can read the metrics, so that an exact share would tell them of each objection.
+#[test]
+fn the_match_rate_of_the_metrics_is_in_tenths_and_of_fifty_or_more() {
+    let customers: Vec<u64> = (1..=100).map(|it| 447_700_900_000 + it).collect();
+    let rate = |known: usize, unknown: u64| {
+        let ids =
+            customers[..known].iter().copied().chain((0..unknown).map(|it| 447_700_900_500 + it));
+        let world =
+            listed(&customers, &ids.map(|it| it.to_string()).collect::<Vec<_>>().join("\n"));
+        world.ingest_as("2026-10", None).unwrap();
+        engine::vault::Vault::open(&world.instance).unwrap().objections_known().to_string()
+    };
+    assert_eq!([rate(48, 12), rate(49, 12), rate(8, 2)], ["0.8", "0.8", "1"]);
+}
+
+fn state(world: &World, number: u64) -> SubjectState {
+    rights::status(&world.instance, &number.to_string()).unwrap()[0].periods[0].1
+}
+
+#[test]
+fn an_objection_holds_whatever_else_is_wrong_with_its_row() {
+    let [first, second] =
+        NUMBERS.map(|it| adult(&it.to_string()).replace(&format!("{it}-account"), "shared"));
+    let other = adult("447700900003");
+    for (right, wrong) in [("2020-01-01", "2020-02-30"), (",F,", ",?,"), ("1980", "2031")] {
+        for (is_loaded, is_listed) in [(false, false), (false, true), (true, false), (true, true)] {
+            let world = World::new();
+            world.tolerate_wrong_rows();
+            if is_loaded {
+                world.write("customers.csv", CUSTOMERS, &[first.clone(), other.clone()]);
+                world.ingest_as("2026-10", None).unwrap();
+            }
+            let mut second = second.replace(right, wrong);
+            if is_listed {
+                world.write("opt_out.csv", "subscriber_id", &[NUMBERS[1].to_string()]);
+            } else {
+                second = second.replace("true,false", "true,true");
+            }
+            world.write("customers.csv", CUSTOMERS, &[first.clone(), second, other.clone()]);
+            world.ingest_as("2026-10", None).unwrap();
+            assert_eq!(
+                NUMBERS.map(|it| state(&world, it)),
+                [SubjectState::LeftOut; 2],
+                "{wrong} {is_loaded} {is_listed}"
+            );
+            assert_eq!(state(&world, 447_700_900_003), SubjectState::Counted);
+        }
+    }
+}
+
+#[test]
+fn a_flag_that_is_named_for_the_opposite_needs_its_values() {
+    let world = listed(&NUMBERS, "");
+    world.write(
+        "opt_out.csv",
+        "subscriber_id,opt_in",
+        &[format!("{},Y", NUMBERS[0]), format!("{},N", NUMBERS[1])],
+    );
+    world.map("opt_out", "[columns]", "[columns]\nopt_out = \"opt_in\"");
+    assert!(world.ingest().unwrap_err().to_string().contains("suggests the opposite of opt_out"));
+    world.map(
+        "opt_out",
+        "[columns]",
+        "values.opt_out = { true = [\"N\"], false = [\"Y\"] }\n[columns]",
+    );
+    world.ingest().unwrap();
+    assert_eq!(NUMBERS.map(|it| state(&world, it)), [SubjectState::Counted, SubjectState::LeftOut]);
+}
+
+#[test]
+fn a_request_with_text_around_the_number_is_refused() {
+    let world = listed(&NUMBERS, "");
+    world.ingest().unwrap();
+    for line in ["447700900001F", "sip:+447700900001@ims.example", "msisdn=07700900001"] {
+        let refused = rights::leave_out(&world.instance, line, Request::Object, &SystemClock);
+        assert_eq!(refused.unwrap_err().code(), "I54", "{line}");
+    }
+}

@@ -7,7 +7,10 @@ use std::fs;
 use engine::door::IngestReport;
 use fastrand::Rng;
 
-use super::fixture::{CELLS, CUSTOMERS, EVENTS, WEB, World, cell, event, postcode, web};
+use super::fixture::{
+    CELLS, CUSTOMERS, EVENTS, WEB, World, cell, event, files_below, postcode, web,
+};
+use super::formats::{gzip, json_lines, parquet};
 
 /// Rows of one class: a header and its fields.
 #[derive(Clone)]
@@ -72,11 +75,23 @@ fn operator(chance: &mut Rng) -> Vec<Table> {
     let land = reference::Geography::built_in();
     let postcodes: Vec<String> =
         (0..50).map(|it| format!("{},{}", postcode(it), land.sectors[it].code)).collect();
-    let people: Vec<String> = (land.regions.iter().enumerate())
-        .map(|(at, it)| format!("{},{},{},25-34", it.code, 12_000 + at, ["F", "M"][at % 2]))
-        .collect();
+    let above = [
+        "GB,country,Britain,,,,,",
+        "R1,region,Côte,GB,,,,",
+        "A1,area,Über,R1,,,,",
+        "L1,lad,Año,,,,,",
+    ];
+    let districts = (0..5).map(|it| format!("D{it},district,Smørby {it},A1,,,,"));
+    let sectors = land.sectors.iter().take(50).enumerate();
+    let sectors = sectors
+        .map(|(at, it)| format!("{},sector,,D{},L1,{},{},", it.code, at / 10, it.lat, it.lon));
+    let zones: Vec<String> =
+        above.map(str::to_owned).into_iter().chain(districts).chain(sectors).collect();
+    let people: Vec<String> =
+        (0..5).map(|at| format!("D{at},{},{},25-34", 12_000 + at, ["F", "M"][at % 2])).collect();
     let text = |rows: &[&str]| rows.iter().map(|it| (*it).to_owned()).collect::<Vec<_>>();
     vec![
+        table("zones.csv", "zones", "id,level,name,parent,lad,latitude,longitude,geometry", &zones),
         table("postcodes.csv", "postcodes", "postcode,sector", &postcodes),
         table("population.csv", "population", "zone,people,gender,age_band", &people),
         table("holidays.csv", "holidays", "date", &text(&["2026-10-02", "2026-12-25"])),
@@ -90,7 +105,7 @@ fn operator(chance: &mut Rng) -> Vec<Table> {
             "sensitive_places.csv",
             "sensitive_places",
             "latitude,longitude,radius_m",
-            &text(&["53.4808,-2.2426,300", "51.5074,-0.1278,150"]),
+            &text(&["57.2508,-2.3426,300", "57.0574,-2.2278,150"]),
         ),
         table("customers.csv", "customers", CUSTOMERS, &customers),
         table("cells.csv", "cells", CELLS, &cells),
@@ -172,7 +187,7 @@ fn abroad(
             }
             "holidays" => change(table, "date", date),
             "population" => change(table, "people", |it| format!("{}.{}", &it[..2], &it[2..])),
-            "sensitive_places" => {
+            "sensitive_places" | "zones" => {
                 for column in ["latitude", "longitude"] {
                     change(table, column, |it| it.replace('.', ","));
                 }
@@ -207,6 +222,7 @@ fn abroad(
         ("holidays", "date = \"%d/%m/%Y\"\ncsv = { delimiter = \";\" }"),
         ("population", "thousands = \".\"\ndecimal = \",\"\ncsv = { delimiter = \";\" }"),
         ("sensitive_places", "decimal = \",\"\ncsv = { delimiter = \";\" }"),
+        ("zones", "decimal = \",\"\ncsv = { delimiter = \";\" }"),
         ("events", "time = \"%d.%m.%Y %H:%M:%S\"\nzone = \"local\"\ncsv = { delimiter = \";\" }"),
         ("web", "time = \"%d.%m.%Y %H:%M:%S\"\nzone = \"local\"\ncsv = { delimiter = \";\" }"),
     ];
@@ -217,15 +233,26 @@ type Packed = fn(String) -> Vec<u8>;
 
 #[test]
 fn the_same_rows_in_every_spelling_make_the_same_vault() {
-    for seed in 0..4 {
+    for seed in 0..3 {
         let tables = operator(&mut Rng::with_seed(seed));
         let world = World::new();
         write(&world, &tables, |it| text(it, ",").into_bytes());
         let report = load(&world);
         assert!(report.rows["events"].kept > 40 && report.people.new > 5, "{:?}", report.rows);
         let expected = world.vault_files();
+        for container in [gzip, json_lines, parquet] {
+            let twin = world.twin();
+            write(&twin, &tables, |it| text(it, ",").into_bytes());
+            for table in &tables {
+                container(&twin.raw.join(table.file));
+            }
+            load(&twin);
+            assert_eq!(twin.vault_files(), expected, "seed {seed}, {:?}", files_below(&twin.raw));
+        }
         let (others, keys) = abroad(&tables, &mut Rng::with_seed(seed));
-        let ways: [(&str, Packed); 5] = [
+        let ways: [(&str, Packed); 7] = [
+            ("UTF-8 with a mark", |it| format!("\u{feff}{it}").into_bytes()),
+            ("windows-1252", |it| encoding_rs::WINDOWS_1252.encode(&it).0.into_owned()),
             ("blanks before quotes", |it| {
                 it.lines()
                     .map(|it| format!("\"{}\"\n", it.replace(';', "\"; \"")))
@@ -255,8 +282,13 @@ fn the_same_rows_in_every_spelling_make_the_same_vault() {
                 let path = twin.instance.mapping_dir().join(format!("{mapping}.toml"));
                 let text = fs::read_to_string(&path).unwrap().replace("time = \"epoch_ms\"\n", "");
                 let text = text.replace("cell_id = \"cell_id\"", "cell_id = [\"lac\", \"ci\"]");
-                fs::write(path, text.replace("[columns]", &format!("{keys}\n\n[columns]")))
-                    .unwrap();
+                let encoding =
+                    if way == "windows-1252" { "encoding = \"windows-1252\"" } else { "" };
+                fs::write(
+                    path,
+                    text.replace("[columns]", &format!("{keys}\n{encoding}\n[columns]")),
+                )
+                .unwrap();
             }
             write(&twin, &others, |it| pack(text(it, ";")));
             load(&twin);
@@ -320,6 +352,7 @@ fn any_one_damaged_value_changes_a_count() {
         ("events", &["subscriber_id", "event_time", "cell_id"]),
         ("web", &["subscriber_id", "time", "host", "duration_s"]),
         ("opt_out", &["subscriber_id"]),
+        ("zones", &["level", "parent", "lad", "latitude", "longitude"]),
         ("postcodes", &["sector"]),
         ("population", &["zone", "people", "gender", "age_band"]),
         ("holidays", &["date"]),

@@ -5,9 +5,7 @@ use std::io::{BufRead, IsTerminal, Read};
 use std::path::Path;
 
 use clap::Subcommand;
-use engine::door::rights::{
-    self, Request, SubjectCopy, SubjectReceipt, SubjectState, SubjectStatus,
-};
+use engine::door::rights::{self, Request, SubjectReceipt, SubjectState, SubjectStatus};
 use engine::{Error, Instance, Result, SystemClock};
 use serde::Serialize;
 
@@ -43,8 +41,11 @@ impl Subject {
             }
             Self::Export => {
                 let copies = rights::export(&instance, &ids)?;
-                let texts = copies.iter().map(describe_copy).collect::<Result<Vec<_>>>()?;
-                say(&copies, output, texts)
+                match copies.as_slice() {
+                    [one] if !one.held => output.result(one, || NOTHING.to_owned()),
+                    [one] => as_json(one, output),
+                    _ => as_json(&copies, output),
+                }
             }
             Self::Status => {
                 let all = rights::status(&instance, &ids)?;
@@ -99,18 +100,23 @@ fn describe_receipt(done: &SubjectReceipt) -> String {
     text
 }
 
-fn describe_copy(copy: &SubjectCopy) -> Result<String> {
-    if !copy.held {
-        return Ok(NOTHING.to_owned());
-    }
-    serde_json::to_string_pretty(copy).map_err(|cause| Error::fault("F03", cause.to_string()))
+/// Prints JSON, also without `--json`.
+fn as_json(value: &impl Serialize, output: &Output) -> Result<()> {
+    let text = serde_json::to_string_pretty(value)
+        .map_err(|cause| Error::fault("F03", cause.to_string()))?;
+    output.result(value, || text)
 }
 
 fn describe_status(status: &SubjectStatus) -> String {
     let mut text = if status.held { String::new() } else { format!("{NOTHING}\n") };
     let is_out = status.periods.iter().any(|it| it.1 == SubjectState::LeftOut);
+    let is_counted = status.periods.iter().any(|it| it.1 == SubjectState::Counted);
     text.push_str(match (status.objected, is_out) {
-        (true, _) => "this subscriber has objected, for every period\n",
+        (true, _) if is_counted => {
+            "this subscriber has objected, and is still counted in months whose lists did not say so; `quorate subject object` \
+             excludes the subscriber there too\n"
+        }
+        (true, _) => "this subscriber has objected\n",
         (false, true) => "the operator's records exclude this subscriber\n",
         (false, false) => "this subscriber has not objected\n",
     });

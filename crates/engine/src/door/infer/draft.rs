@@ -108,7 +108,15 @@ impl Draft {
     /// The column that fits and is called as columns of a kind are, in any language: exactly, else as a part of its name.
     fn called(&self, of: &str, fits: impl Fn(&Profile) -> bool) -> Option<&Profile> {
         let exact = self.named(of, &fits, |own, name| own == name);
-        exact.first().or(self.named(of, &fits, in_part(of)).first()).copied()
+        // `hucre_no` is the number of a cell.
+        let is_numbered = |own: &str, name: &str| {
+            of == "cell_id"
+                && own
+                    .strip_prefix(name)
+                    .is_some_and(|it| ["id", "no", "nr", "num", "code"].contains(&it))
+        };
+        let others = [self.named(of, &fits, in_part(of)), self.named(of, &fits, is_numbered)];
+        exact.into_iter().chain(others.concat()).next()
     }
 
     /// The columns that fit and whose names are names of a kind, the likeliest first.
@@ -223,7 +231,12 @@ impl Draft {
             let found = self.columns.iter().find(|it| names.contains(&plain(&it.name).as_str()));
             found.map(|it| (at, it))
         };
-        let parts: Vec<_> = CELL_PARTS.iter().enumerate().filter_map(part).collect();
+        let mut parts: Vec<_> = CELL_PARTS.iter().enumerate().filter_map(part).collect();
+        // A number of 16 bits beside a location area is used again in the next one, whatever it is called.
+        if parts.last().is_some_and(|it| it.0 == 3 && it.1.all(|it| it.parse::<u32>().is_ok())) {
+            let is_short = |it: &Profile| it.all(|it| it.parse::<u16>().is_ok());
+            parts.extend(self.called("cell_id", is_short).map(|it| (4, it)));
+        }
         let has = |at: usize| parts.iter().any(|it| it.0 == at);
         if has(3) && has(4) { parts } else { Vec::new() }
     }
@@ -273,7 +286,7 @@ impl Draft {
         }
         let is_birth =
             |it: &Profile| it.dates().is_some() && it.values.iter().any(|it| it.contains("19"));
-        if any(&|it| it.instants().is_some()) {
+        if any(&|it| it.instants().is_some()) || self.two_part_time().is_some() {
             Some(if any(&|it| it.all(is_host)) { Class::Web } else { Class::Events })
         } else if any(&is_birth) {
             Some(Class::Customers)
@@ -297,7 +310,9 @@ impl Draft {
             let columns =
                 self.columns.iter().map(|it| format!("#   {}: {}\n", it.name, it.describe()));
             let text = format!(
-                "# {first}{more}: no class of source has these columns.\n{}",
+                "# {first}{more}: no class of source has these columns.\n{}\
+                 # If the file is needed, name it and its columns in the file of its class in mapping/, such as mapping/cells.toml.\n\
+                 # `quorate mapping columns` lists the columns of each class.\n",
                 columns.collect::<String>()
             );
             return Proposal {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arrow::array::{Array, UInt32Array};
+use arrow::array::UInt32Array;
 use jiff::civil::Date;
 use roaring::RoaringTreemap;
 
@@ -16,7 +16,7 @@ use crate::door::people::{Attributes, Changes, Target};
 use crate::door::postcodes::Postcodes;
 use crate::door::register::{ALWAYS, Standing};
 use crate::door::report::IngestReport;
-use crate::door::rows::{text_of, value_of};
+use crate::door::rows::{flag_of, text_of, value_of};
 use crate::door::schema::Class;
 use crate::door::shelves::{SHELVES, Shelves};
 use crate::door::source::SourceFile;
@@ -81,8 +81,7 @@ impl Load<'_> {
         let mut tally = self.read("objections", file, |load, chunk, tally| {
             for (row, number) in chunk.numbered() {
                 // A list may keep those who think otherwise now; who says nothing objects.
-                let says = chunk.flag(1);
-                let id = if says.is_valid(row) && !says.value(row) {
+                let id = if flag_of(chunk.flag(1), row) == Some(false) {
                     Err(Reason::NoObjection)
                 } else {
                     load.ids.read(text_of(chunk.text(0), row))
@@ -132,7 +131,7 @@ impl Load<'_> {
         let memory = self.instance.config.memory / 8;
         let spill = self.batch.spill_dir();
         let mut by_subscriber = Shelves::new(&spill, "subscribers", memory);
-        let (mut read, mut rows_before) = (Vec::new(), 0);
+        let (mut read, mut rows_before, mut objecting) = (Vec::new(), 0, Vec::new());
         // The newest row about somebody counts.
         let mut files: Vec<&SourceFile> = files.collect();
         files.sort_by_key(|it| it.written());
@@ -140,12 +139,15 @@ impl Load<'_> {
             let (own, mut rows) = ((rows_before, &*file.mapping), 0);
             let tally = self.read("customers", file, |load, chunk, tally| {
                 rows = chunk.first_row + u64::try_from(chunk.rows).unwrap_or_default();
-                load.customer_reader(postcodes).take(chunk, own, tally, &mut by_subscriber)
+                let taken =
+                    load.customer_reader(postcodes).take(chunk, own, tally, &mut by_subscriber);
+                taken.map(|it| objecting.extend(it))
             })?;
             read.push((file, rows_before, tally));
             rows_before += rows;
         }
         let Some((first, ..)) = read.first() else { return Ok(()) };
+        self.leave_out(objecting)?;
         let sims_max = usize::from(first.mapping.accounts.max_sims);
         let (mut by_account, mut joined) =
             (Shelves::new(&spill, "accounts", memory), Joined::default());
@@ -230,6 +232,21 @@ impl Load<'_> {
         }
         report.sims_excluded = out;
         Ok(())
+    }
+
+    /// Excludes the people behind these numbers and accounts for the month.
+    fn leave_out(&mut self, names: Vec<u128>) -> Result<()> {
+        if names.is_empty() {
+            return Ok(());
+        }
+        let mut changes = Changes::default();
+        for name in names {
+            self.listed.meet(name);
+            let known = self.people.register.find(name);
+            changes.suppressed.extend(known.iter().filter_map(|it| it.1.holder()));
+            changes.targets.push((name, ALWAYS, Target::Known(Standing::OUT)));
+        }
+        self.people.apply(changes, &mut self.record)
     }
 
     /// What a record corrects that loaded days do not show until they are read again.

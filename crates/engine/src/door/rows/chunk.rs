@@ -71,9 +71,9 @@ impl Chunk {
         self.chosen().filter(|it| self.refusal(it.0).is_none())
     }
 
-    /// The rows that are none, or have a value that cannot be read.
+    /// The rows that are malformed, off the contract, or have a value that cannot be read.
     pub fn refused(&self) -> impl Iterator<Item = usize> {
-        let rows = if self.refused.is_empty() { 0 } else { self.rows };
+        let rows = if self.refused.is_empty() && self.off.is_empty() { 0 } else { self.rows };
         self.chosen().take(rows).map(|it| it.0).filter(|it| self.refusal(*it).is_some())
     }
 
@@ -143,4 +143,9 @@ pub fn value_of<T: ArrowPrimitiveType>(
 /// A text when it is there; an empty one is not.
 pub fn text_of(values: &StringArray, row: usize) -> Option<&str> {
     values.is_valid(row).then(|| values.value(row)).filter(|it| !it.is_empty())
+}
+
+/// A flag when it is there.
+pub fn flag_of(values: &BooleanArray, row: usize) -> Option<bool> {
+    values.is_valid(row).then(|| values.value(row))
 }

@@ -323,7 +323,11 @@ impl<'mapping> Reading<'mapping> {
     fn date(&self, text: &str) -> Option<Date> {
         let read = |format: &TimeFormat| {
             Some(match self.written(format, text)? {
-                Written::Instant(at) => self.date_of(at),
+                // Midnight means the date that is written, whatever offset follows it.
+                Written::Instant(at) => match text.parse::<jiff::civil::DateTime>() {
+                    Ok(clock) if clock.time() == jiff::civil::Time::midnight() => clock.date(),
+                    _ => self.date_of(at),
+                },
                 Written::Clock(at) => at.date(),
                 Written::Day(day) => day,
             })
@@ -537,6 +541,7 @@ mod tests {
                 ("9999-12-31", "9999-12-31"),
                 ("2026-09-30 00:00:00", "2026-09-30"),
                 ("2026-09-30T00:00:00Z", "2026-09-30"),
+                ("2026-09-30T00:00:00+05:00", "2026-09-30"),
                 // Midnight of Madrid, in summer and as UTC has it.
                 ("2026-09-29T22:00:00Z", "2026-09-30"),
                 ("30/09/2026", "?"),

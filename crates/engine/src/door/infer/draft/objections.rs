@@ -7,11 +7,16 @@ use crate::door::infer::profile::Profile;
 use crate::door::infer::words::{self, plain};
 use crate::door::schema::Column;
 
+/// The key of words whose meaning is not known; a mapping is refused until somebody replaces it.
+const OPEN: &str = "true_or_false";
+
 impl Draft {
     /// Proposes the column of a list of objections that says who thinks otherwise now; one about consent says it the
     /// other way round.
     pub(super) fn objections(&self, column: &Column, lines: &mut Lines) {
         let consents = self.called("consent_vas", |it| !it.words().is_empty());
+        let is_opt_in = |it: &&Profile| ["optin", "optedin"].contains(&plain(&it.name).as_str());
+        let consents = consents.or_else(|| self.columns.iter().find(is_opt_in));
         let is_word = |it: &str| is_flag(it) || it.chars().any(char::is_alphabetic);
         let says = |it: &&Profile| (2..=4).contains(&it.words().len()) && it.all(is_word);
         let mut free = self.columns.iter().filter(|it| !lines.used.contains(&it.name));
@@ -19,18 +24,19 @@ impl Draft {
         let texts: Vec<&str> = found.words().into_iter().map(|it| it.0).collect();
         let names: Vec<String> = self.columns.iter().map(|it| plain(&it.name)).collect();
         let flags = words::meanings(column, &texts, &words::spoken(&names));
-        let mut own = BTreeMap::<bool, Vec<String>>::new();
+        let mut own = BTreeMap::<&str, Vec<String>>::new();
         for (text, flags) in texts.iter().zip(flags) {
             let is_known = consents.is_some() && (flags.len() == 1 || is_flag(text));
             let objects = match plain(text).as_str() {
-                "optout" | "out" => true,
-                "optin" | "in" => false,
-                _ if is_known => !flags.contains("true") && *text != "1",
-                _ => continue,
+                "optout" | "out" => "true",
+                "optin" | "in" => "false",
+                _ if !is_known => OPEN,
+                _ if flags.contains("true") || *text == "1" => "false",
+                _ => "true",
             };
             own.entry(objects).or_default().push(format!("{text:?}"));
         }
-        if own.values().map(Vec::len).sum::<usize>() < texts.len() {
+        if own.contains_key(OPEN) {
             lines.open.push(format!("which words of {} mean that somebody objects", found.name));
         }
         let own = own.iter().rev().map(|(objects, it)| format!("{objects} = [{}]", it.join(", ")));
