@@ -5,6 +5,7 @@ usage: chart.py FOLDER URL
 
 import os
 import sys
+from datetime import datetime
 from pathlib import Path
 
 folder, url = Path(sys.argv[1]), sys.argv[2]
@@ -37,9 +38,17 @@ with app.app_context():
     table.fetch_metadata()
     db.session.commit()
     sum_of = {"expressionType": "SIMPLE", "column": {"column_name": "people"}, "aggregate": "SUM", "label": "people"}
-    chart = table.query({
-        "columns": ["hour"], "groupby": ["hour"], "metrics": [sum_of], "is_timeseries": False, "row_limit": 100,
-        "filter": [{"col": "people", "op": ">=", "val": 50}], "extras": {}, "orderby": [["people", False]],
-        "granularity": None, "from_dttm": None, "to_dttm": None})
-    assert chart.error_message is None and len(chart.df) > 0, chart.error_message
-    print(f"{len(chart.df)} rows")
+    period = table.get_column("period")
+    period.is_dttm, period.python_date_format = True, "%Y-%m"
+
+    def rows(since, until):
+        chart = table.query({
+            "columns": ["hour"], "groupby": ["hour"], "metrics": [sum_of], "is_timeseries": False, "row_limit": 100,
+            "filter": [{"col": "people", "op": ">=", "val": 50}], "extras": {}, "orderby": [["people", False]],
+            "granularity": "period", "from_dttm": since, "to_dttm": until})
+        assert chart.error_message is None, chart.error_message
+        return len(chart.df)
+
+    within, before = (rows(datetime(2026, month, 1), datetime(2026, month + 1, 1)) for month in (10, 9))
+    assert within > 0 and before == 0, (within, before)
+    print(f"{within} rows")

@@ -11,10 +11,12 @@ import json
 import os
 import re
 import signal
+import socket
 import subprocess
 import sys
 import threading
 import time
+from contextlib import contextmanager
 from pathlib import Path
 
 PROGRAMS, QUORATE, FOLDER, OUT = (Path(it).resolve() for it in sys.argv[1:5])
@@ -68,6 +70,8 @@ class Server:
             self.told.append(line)
             if found := re.search(r"host=([\d.]+) port=(\d+)", line):
                 self.host, self.port = found[1], int(found[2])
+                # `port` is that of the mirror while it is checked; questions always come here.
+                self.questions_port = self.port
             if found := re.search(r"(grpc\S*)://(\S+)", line):
                 self.flight = f"{found[1]}://{found[2]}"
             if found := re.search(r"(https?://[^/\s]+)", line):
@@ -84,7 +88,8 @@ class Server:
 
 
 def url(database="quorate", user=USER, scheme="postgresql"):
-    return f"{scheme}://{user}:{PASSWORD.replace(' ', '%20')}@{server.host}:{server.port}/{database}"
+    port = server.questions_port if database == "protected" else server.port
+    return f"{scheme}://{user}:{PASSWORD.replace(' ', '%20')}@{server.host}:{port}/{database}"
 
 
 def libpq(database="quorate", user=USER, **more):
@@ -738,7 +743,7 @@ def _():
                 PASSWORD]).splitlines()[-1]
 
 
-@check(35, "Superset in its own environment: a database, a data set, a chart")
+@check(35, "Superset in its own environment: a database, a data set, a chart with a time filter")
 def _():
     superset = PROGRAMS / "superset/bin"
     told = run([superset / "python", HERE / "chart.py", FOLDER / "superset", url() + "?sslmode=require"])
@@ -761,20 +766,32 @@ def _():
     return run([folder / "target/debug/it"], env=words).strip()
 
 
-@check(37, "postgres_fdw: released tables within another PostgreSQL, with the question that stands")
-def _():
+@contextmanager
+def own_postgresql():
+    """Another PostgreSQL, with TLS on loopback: the psql command of its owner `own`, and its port."""
     programs = max(Path("/usr/lib/postgresql").iterdir(), key=lambda it: int(it.name)) / "bin"
     folder = Path(run(["mktemp", "-d"]).strip())
+    run(["install", "-m", "600", FOLDER / "tls.key", FOLDER / "tls.crt", folder])
     other = ["runuser", "-u", "postgres", "--"] if os.geteuid() == 0 else []
     if other:
-        run(["chown", "postgres", folder])
-    run([*other, programs / "initdb", "-D", folder / "data", "-A", "trust", "-U", "own", "-N"], cwd=folder)
-    own = subprocess.Popen([*other, programs / "postgres", "-D", folder / "data", "-k", folder, "-c", "listen_addresses="],
-                           cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-    ask = ["psql", "-XAt", "-v", "ON_ERROR_STOP=1", "-h", folder, "-U", "own", "-d", "postgres"]
+        run(["chown", "-R", "postgres", folder])
+    with socket.create_server(("127.0.0.1", 0)) as free:
+        port = free.getsockname()[1]
+    run([*other, programs / "initdb", "-D", "data", "--auth-local=trust", "--auth-host=scram-sha-256", "-U", "own", "-N",
+         "--locale=C.UTF-8"], cwd=folder)
+    control = [*other, programs / "pg_ctl", "-D", "data"]
+    options = f"-k {folder} -h 127.0.0.1 -p {port} -c ssl=on -c ssl_key_file=../tls.key -c ssl_cert_file=../tls.crt"
+    run([*control, "-l", "log", "-o", options, "start"], cwd=folder)
     try:
-        while subprocess.run([programs / "pg_isready", "-h", folder], capture_output=True).returncode:
-            assert own.poll() is None
+        yield ["psql", "-XAt", "-v", "ON_ERROR_STOP=1", "-h", folder, "-p", str(port), "-U", "own", "-d", "postgres"], port
+    finally:
+        run([*control, "-m", "immediate", "stop"], cwd=folder)
+        run(["rm", "-rf", folder])
+
+
+@check(37, "postgres_fdw: released tables within another PostgreSQL, with the question that stands")
+def _():
+    with own_postgresql() as (ask, _port):
         at = f"host '{server.host}', port '{server.port}', sslmode 'require'"
         login = f"(user '{USER}', password '{PASSWORD}')"
         told = run([*ask, "-c", "CREATE EXTENSION postgres_fdw",
@@ -790,11 +807,6 @@ def _():
                     "-c", "SELECT gender, count(DISTINCT subscriber_id) AS people FROM subscriber GROUP BY gender"])
         counted, *groups = told.splitlines()[-3:]
         assert all("|" in it for it in groups), told
-    finally:
-        # It ends at once, and its folder with it.
-        run([*other, programs / "pg_ctl", "-D", folder / "data", "-m", "immediate", "stop"], cwd=folder)
-        own.wait(30)
-        run(["rm", "-rf", folder])
     return f"{len(groups)} groups"
 
 
@@ -830,6 +842,24 @@ def _():
     assert len(tables) > 3 and len(tables) >= len(pages) - 3, [it[:200] for it in pages[:4]]
     assert all("Status" in it for it in tables)
     return f"{len(pages)} pages"
+
+
+@check("m", "`quorate mirror` into another PostgreSQL, and there checks 22 (ODBC), 27 (Sequel), 33 (QGIS), 34 (pgAdmin), 35 (Superset)")
+def _():
+    with own_postgresql() as (ask, port):
+        run([*ask, "-c", f"ALTER ROLE own PASSWORD '{PASSWORD}'", "-c", "CREATE DATABASE quorate",
+             "-c", f"CREATE ROLE {USER} LOGIN PASSWORD '{PASSWORD}' IN ROLE pg_read_all_data",
+             "-c", f"ALTER ROLE {USER} SET search_path = released"])
+        server.port = port
+        try:
+            address = url(user="own") + "?sslmode=disable"
+            run([QUORATE, "mirror", address], cwd=FOLDER)
+            run(["rm", "-rf", FOLDER / "pgadmin", FOLDER / "superset"])
+            notes = [of() for number, _what, _budget, of in CHECKS if number in (22, 27, 33, 34, 35)]
+            run([QUORATE, "mirror", "check", address], cwd=FOLDER)
+        finally:
+            server.port = server.questions_port
+    return "; ".join(notes)
 
 
 @check("s", "a minute of mixed sessions over all wires: nothing fails, memory does not grow", budget=1)

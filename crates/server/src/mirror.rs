@@ -10,11 +10,12 @@ use engine::{Error, Result};
 use futures::SinkExt;
 use query::Described;
 use tokio_postgres::config::{Host, SslMode};
+use tokio_postgres::error::SqlState;
 use tokio_postgres::{Client, Config, NoTls, Transaction};
 use tokio_postgres_rustls::MakeRustlsConnect;
 
 pub use self::maps::{Drawn, places};
-use self::maps::{clear, draw, is_drawn, is_there, kind};
+use self::maps::{draw, drop_views, is_drawn, is_there, kind};
 
 /// What the comment of each schema begins with that a copy made; others are never touched.
 const MARK: &str = "Published by Quorate";
@@ -48,6 +49,22 @@ pub struct Copied {
     pub rows: u64,
     /// Whether it was not as it was published.
     pub differs: bool,
+    /// What it is now.
+    pub state: State,
+}
+
+/// What a run leaves of a table.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum State {
+    /// It has the published rows.
+    Published,
+    /// It is dropped.
+    Removed,
+    /// It has no rows, and stays because views of other users depend on it.
+    Emptied,
+    /// It is a schema whose privileges were set to those of the agreements.
+    Granted,
 }
 
 /// Connects; off loopback with TLS, by the certificates that the system trusts.
@@ -111,15 +128,22 @@ pub async fn copy(client: &mut Client, schemas: &[Schema], is_check: bool) -> Re
         if let Some(land) = land {
             draw(&work, schema, land).await?;
         }
-        grant(&work, schema).await?;
+        copied.extend(grant(&work, schema, schemas).await?);
     }
     let names: Vec<&str> = schemas.iter().map(|it| it.name.as_str()).collect();
     let gone = "SELECT nspname::text FROM pg_namespace WHERE nspname <> ALL ($1) \
                 AND obj_description(oid, 'pg_namespace') LIKE $2 || '%'";
     for row in work.query(gone, &[&names, &MARK]).await.map_err(|it| refused(&it))? {
-        let name: String = row.get(0);
-        run(&work, &format!("DROP SCHEMA {} CASCADE", quoted(&name))).await?;
-        copied.push(Copied { name, rows: 0, differs: true });
+        let schema = Schema { name: row.get(0), reader: None, tables: Vec::new() };
+        copied.extend(withdraw(&work, &schema).await?);
+        if dropped(&work, &format!("DROP SCHEMA {}", quoted(&schema.name))).await? {
+            copied.push(Copied {
+                name: schema.name,
+                rows: 0,
+                differs: true,
+                state: State::Removed,
+            });
+        }
     }
     let end = if is_check { work.rollback().await } else { work.commit().await };
     end.map_err(|it| refused(&it))?;
@@ -182,7 +206,12 @@ async fn table_into(
     });
     let wanted: Vec<String> = wanted.collect();
     let stored: Option<String> = stored.get(0);
-    let copied = |differs| Copied { name: format!("{}.{name}", schema.name), rows, differs };
+    let copied = |differs| Copied {
+        name: format!("{}.{name}", schema.name),
+        rows,
+        differs,
+        state: State::Published,
+    };
     if stored.as_ref() == Some(&wanted.join(", ")) {
         let other = format!(
             "SELECT EXISTS ((TABLE {fresh} EXCEPT ALL TABLE {whole}) UNION ALL (TABLE {whole} EXCEPT ALL TABLE {fresh}))"
@@ -193,9 +222,10 @@ async fn table_into(
         }
         run(work, &format!("DELETE FROM {whole}")).await?;
     } else {
-        if stored.is_some() {
-            clear(work, &schema.name, name).await?;
-            run(work, &format!("DROP TABLE {whole}")).await?;
+        if stored.is_some() && remove(work, &schema.name, name).await?.state == State::Emptied {
+            let id = work.query_one("SELECT to_regclass($1)::oid", &[&whole]).await;
+            let aside = format!("{name}_old_{}", id.map_err(|it| refused(&it))?.get::<_, u32>(0));
+            run(work, &format!("ALTER TABLE {whole} RENAME TO {}", quoted(&aside))).await?;
         }
         let keys: Vec<String> = keys.iter().map(|it| quoted(it)).collect();
         let (list, keys) = (list.join(", "), keys.join(", "));
@@ -239,24 +269,65 @@ async fn withdraw(work: &Transaction<'_>, schema: &Schema) -> Result<Vec<Copied>
     let others = work.query(others, &[&quoted(&schema.name), &names]).await;
     let mut gone = Vec::new();
     for row in others.map_err(|it| refused(&it))? {
-        let name: String = row.get(0);
-        clear(work, &schema.name, &name).await?;
-        run(work, &format!("DROP TABLE {}.{}", quoted(&schema.name), quoted(&name))).await?;
-        gone.push(Copied { name: format!("{}.{name}", schema.name), rows: 0, differs: true });
+        gone.push(remove(work, &schema.name, row.get(0)).await?);
     }
     Ok(gone)
 }
 
-/// Lets the role of a partner read its schema, and makes the role where there is none.
-async fn grant(work: &Transaction<'_>, schema: &Schema) -> Result<()> {
-    let Some(reader) = &schema.reader else { return Ok(()) };
-    let known = work.query_opt("SELECT 1 FROM pg_roles WHERE rolname = $1", &[reader]).await;
-    let (name, role) = (quoted(&schema.name), quoted(reader));
-    if known.map_err(|it| refused(&it))?.is_none() {
-        run(work, &format!("CREATE ROLE {role} NOLOGIN")).await?;
+/// Drops a table, or empties it: a view of another user must neither keep withdrawn rows readable nor be lost.
+async fn remove(work: &Transaction<'_>, schema: &str, table: &str) -> Result<Copied> {
+    let (name, whole) =
+        (format!("{schema}.{table}"), format!("{}.{}", quoted(schema), quoted(table)));
+    let maps = drop_views(work, schema, table).await?;
+    if dropped(work, &format!("{maps}DROP TABLE {whole}")).await? {
+        return Ok(Copied { name, rows: 0, differs: true, state: State::Removed });
     }
-    run(work, &format!("GRANT USAGE ON SCHEMA {name} TO {role}")).await?;
-    run(work, &format!("GRANT SELECT ON ALL TABLES IN SCHEMA {name} TO {role}")).await
+    let deleted =
+        work.execute(&format!("DELETE FROM {whole}"), &[]).await.map_err(|it| refused(&it))?;
+    Ok(Copied { name, rows: 0, differs: deleted > 0, state: State::Emptied })
+}
+
+/// Runs statements that drop something; false, with nothing dropped, if other objects depend on it.
+async fn dropped(work: &Transaction<'_>, sql: &str) -> Result<bool> {
+    match work.batch_execute(&format!("SAVEPOINT dropping; {sql}; RELEASE dropping")).await {
+        Ok(()) => Ok(true),
+        Err(cause) if cause.code() == Some(&SqlState::DEPENDENT_OBJECTS_STILL_EXIST) => {
+            run(work, "ROLLBACK TO dropping").await.map(|()| false)
+        }
+        Err(cause) => Err(refused(&cause)),
+    }
+}
+
+/// Lets the role of a partner read its schema, and the roles of `all` partners do nothing else there; says so if that is a change.
+async fn grant(work: &Transaction<'_>, schema: &Schema, all: &[Schema]) -> Result<Option<Copied>> {
+    let readers: Vec<&str> = all.iter().filter_map(|it| it.reader.as_deref()).collect();
+    let name = quoted(&schema.name);
+    let privileges = async || {
+        let listed = "SELECT array(SELECT concat_ws(' ', o.oid, a.grantee, a.privilege_type, a.is_grantable) FROM \
+                      (SELECT oid, relacl FROM pg_class WHERE relnamespace = to_regnamespace($1) UNION ALL \
+                       SELECT attrelid, attacl FROM pg_attribute JOIN pg_class c ON c.oid = attrelid WHERE relnamespace = to_regnamespace($1) \
+                       UNION ALL SELECT oid, nspacl FROM pg_namespace WHERE oid = to_regnamespace($1)) o, aclexplode(o.relacl) a \
+                      WHERE pg_get_userbyid(a.grantee) = ANY ($2) ORDER BY 1)";
+        let listed = work.query_one(listed, &[&name, &readers]).await;
+        listed.map(|it| it.get::<_, Vec<String>>(0)).map_err(|it| refused(&it))
+    };
+    let before = privileges().await?;
+    for reader in &readers {
+        let known = work.query_opt("SELECT 1 FROM pg_roles WHERE rolname = $1", &[reader]).await;
+        let role = quoted(reader);
+        if known.map_err(|it| refused(&it))?.is_none() {
+            run(work, &format!("CREATE ROLE {role} NOLOGIN")).await?;
+        }
+        for (right, of) in [("USAGE", "SCHEMA"), ("SELECT", "ALL TABLES IN SCHEMA")] {
+            run(work, &format!("REVOKE ALL ON {of} {name} FROM {role} CASCADE")).await?;
+            if schema.reader.as_deref() == Some(reader) {
+                run(work, &format!("GRANT {right} ON {of} {name} TO {role}")).await?;
+            }
+        }
+    }
+    let changed =
+        Copied { name: schema.name.clone(), rows: 0, differs: true, state: State::Granted };
+    Ok((privileges().await? != before).then_some(changed))
 }
 
 async fn run(work: &Transaction<'_>, sql: &str) -> Result<()> {

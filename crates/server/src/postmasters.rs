@@ -20,7 +20,7 @@ use tokio::sync::{OnceCell, Semaphore, SemaphorePermit};
 use tokio_postgres::{Client, Config, NoTls};
 
 use crate::keeper::{OWNER, READY, Share, children};
-use crate::mirror::{Schema, Table, copy, literal, quoted};
+use crate::mirror::{Schema, State, Table, copy, literal, quoted};
 use crate::service::Agreed;
 use crate::workers::Launch;
 
@@ -571,7 +571,9 @@ impl Postmaster {
             if !views.is_empty() {
                 schemas.push(schema(PROTECTED, lists));
             }
-            if let Err(cause) = copy(&mut own.client, &schemas, false).await {
+            let copied = copy(&mut own.client, &schemas, false).await;
+            if !copied.as_ref().is_ok_and(|all| all.iter().all(|it| it.state != State::Emptied)) {
+                let cause = copied.err().map_or_else(|| "a view".to_owned(), |it| it.to_string());
                 // An open transaction, or a view of somebody's own.
                 tracing::warn!(what = %cause, "sessions end that keep a user from what was published");
                 let others = "SELECT pg_terminate_backend(pid, 1000) FROM pg_stat_activity \

@@ -14,7 +14,7 @@ use engine::{Error, Instance, Result};
 use formats::{Level, drawn, geometry_type};
 use query::{Database, Desk, Shelf};
 use serde_json::json;
-use server::mirror::{Copied, Schema, Table, connect, copy, places};
+use server::mirror::{Copied, Schema, State, Table, connect, copy, places};
 
 use crate::command::{PROGRAM, code_hash, waiting};
 use crate::output::Output;
@@ -50,7 +50,7 @@ impl Mirror {
         let policy = Policy::read(&instance)?;
         let code_hash = code_hash()?;
         let run = Run { waiting: &waiting, ..Run::new(&instance, &policy, (PROGRAM, &code_hash))? };
-        let schemas = schemas(&run, &instance, &policy)?;
+        let (schemas, left_out) = schemas(&run, &instance, &policy)?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
         let runtime = runtime.map_err(|cause| Error::fault("F06", cause.to_string()))?;
         let copied = runtime.block_on(async {
@@ -58,28 +58,51 @@ impl Mirror {
             copy(&mut client, &schemas, is_check).await
         })?;
         let other: Vec<&Copied> = copied.iter().filter(|it| it.differs).collect();
-        let names: Vec<&str> = other.iter().map(|it| it.name.as_str()).collect();
+        let name = |it: &&Copied| {
+            if it.state == State::Granted {
+                format!("privileges on {}", it.name)
+            } else {
+                it.name.clone()
+            }
+        };
+        let names: Vec<String> = other.iter().map(name).collect();
         if is_check && !other.is_empty() {
             let what = format!("the copy differs from what was published: {}", names.join(", "));
             return Err(Error::check("M01", what).remedy("copy it again: quorate mirror ADDRESS"));
         }
         let value: Vec<_> = copied
             .iter()
-            .map(|it| json!({ "table": it.name, "rows": it.rows, "written": it.differs }))
+            .map(|it| json!({ "table": it.name, "rows": it.rows, "written": it.differs, "state": it.state }))
             .collect();
         output.result(&value, || {
             let line = |it: &Copied| {
-                let done = if it.differs { "written" } else { "as it was published" };
-                format!("{}: {} rows, {done}", it.name, it.rows)
+                let done = match it.state {
+                    State::Published if it.differs => &format!("{} rows, written", it.rows),
+                    State::Published => &format!("{} rows, as it was published", it.rows),
+                    State::Removed => "removed",
+                    State::Emptied => "emptied, and kept because other objects depend on it",
+                    State::Granted => "privileges set as agreed",
+                };
+                format!("{}: {done}", it.name)
             };
             let lines: Vec<String> = copied.iter().map(line).collect();
             if lines.is_empty() { "nothing is published yet".to_owned() } else { lines.join("\n") }
+        })?;
+        left_out.map_or(Ok(()), |cause| {
+            Output::note("a partner has no tables in the copy, for this reason:");
+            Err(cause)
         })
     }
 }
 
-/// What is to be there: everything, and for each partner what its agreement gives today.
-fn schemas(run: &Run<'_>, instance: &Instance, policy: &Policy) -> Result<Vec<Schema>> {
+/// What is to be there: everything, and for each partner what its agreement gives today; and why a partner gets nothing.
+///
+/// One invalid agreement does not stop the run: withdrawn releases must leave the copy.
+fn schemas(
+    run: &Run<'_>,
+    instance: &Instance,
+    policy: &Policy,
+) -> Result<(Vec<Schema>, Option<Error>)> {
     let shelf = Shelf::default();
     let mut all = tables(run, &shelf, Partner::operator())?;
     let geography = Vault::open(instance)?.geography()?;
@@ -90,19 +113,25 @@ fn schemas(run: &Run<'_>, instance: &Instance, policy: &Policy) -> Result<Vec<Sc
     }
     let mut schemas = vec![Schema { name: "released".to_owned(), reader: None, tables: all }];
     let today = instance.zone().to_datetime(jiff::Timestamp::now()).date();
+    let mut left_out = None;
     for checked in agreements(instance, policy)? {
-        let agreement = checked.agreement?;
-        if agreement.expires < today {
-            continue;
-        }
-        let name = agreement.partner.to_string().replace('-', "_");
-        let party = Party::buyer(agreement.partner);
-        let tables = tables(run, &shelf, Partner::of(instance, policy, party)?)?;
-        schemas.push(Schema {
-            name: format!("released_{name}"),
-            reader: Some(format!("quorate_{name}")),
-            tables,
+        let schema = checked.agreement.and_then(|agreement| {
+            if agreement.expires < today {
+                return Ok(None);
+            }
+            let name = agreement.partner.to_string().replace('-', "_");
+            let party = Party::buyer(agreement.partner);
+            let tables = tables(run, &shelf, Partner::of(instance, policy, party)?)?;
+            Ok(Some(Schema {
+                name: format!("released_{name}"),
+                reader: Some(format!("quorate_{name}")),
+                tables,
+            }))
         });
+        match schema {
+            Ok(schema) => schemas.extend(schema),
+            Err(cause) => left_out = left_out.or(Some(cause)),
+        }
     }
     let mut names = BTreeSet::new();
     match schemas.iter().find(|it| !names.insert(it.name.clone())) {
@@ -110,7 +139,7 @@ fn schemas(run: &Run<'_>, instance: &Instance, policy: &Policy) -> Result<Vec<Sc
             let what = format!("two partners would share the schema {}", twice.name);
             Err(Error::input("A02", what).remedy("rename one of their agreements"))
         }
-        None => Ok(schemas),
+        None => Ok((schemas, left_out)),
     }
 }
 

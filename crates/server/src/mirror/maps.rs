@@ -80,16 +80,19 @@ pub(super) async fn is_there(work: &Transaction<'_>) -> Result<bool> {
     run(work, &format!("SET LOCAL search_path = {schema}")).await.map(|()| true)
 }
 
-/// Takes away the views of a table, which would keep it from being made anew.
-pub(super) async fn clear(work: &Transaction<'_>, schema: &str, table: &str) -> Result<()> {
+/// The statements that drop our views of a table, which would keep it from being made anew.
+pub(super) async fn drop_views(
+    work: &Transaction<'_>,
+    schema: &str,
+    table: &str,
+) -> Result<String> {
     let own = "SELECT relname::text FROM pg_class WHERE relnamespace = to_regnamespace($1) AND relkind = 'v' \
                AND starts_with(relname::text, $2) AND starts_with(obj_description(oid, 'pg_class'), $3)";
     let names = (quoted(schema), format!("{table}_map_"));
     let own = work.query(own, &[&names.0, &names.1, &MARK]).await.map_err(|it| refused(&it))?;
-    for row in own {
-        run(work, &format!("DROP VIEW {}.{}", names.0, quoted(row.get(0)))).await?;
-    }
-    Ok(())
+    let all: Vec<String> =
+        own.iter().map(|it| format!("DROP VIEW {}.{}; ", names.0, quoted(it.get(0)))).collect();
+    Ok(all.concat())
 }
 
 /// Makes the views of a schema's tables over the places of another: whoever may read a view needs no right to these.
