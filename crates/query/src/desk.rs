@@ -367,6 +367,9 @@ impl<'run> Desk<'run> {
         if !paid.iter().any(|it: &Paid| it.id == manifest.id) {
             let Beside { asked, shown, mut notes } =
                 beside((manifest, &publication.sheet), &readings);
+            // An answer by area that holds this one has told the place error already.
+            let untold = planned.about.iter().filter(|it| !notes.contains(it));
+            notes.extend(untold.cloned().collect::<Vec<_>>());
             if charged != Budget::ZERO {
                 notes.extend(again.map(|(earlier, what)| {
                     format!(

@@ -5,11 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use engine::report::thousands;
 use privacy::{AmountClass, ClippedSum};
 use publication::dimension::Dimension;
-use publication::{Manifest, Measure, Row, Sheet, SumRecord};
+use publication::{Manifest, Measure, PlaceErrors, Row, Sheet, SumRecord};
 
 use super::answer::groups;
 use super::cube::Readings;
 use super::price::Reading;
+use super::question::Question;
 
 /// A tenth of a percent of people's cells: less that clipping takes is no news beside any noise.
 const TOLD_FROM: f64 = 0.001;
@@ -116,17 +117,39 @@ pub fn beside((manifest, sheet): (&Manifest, &Sheet), readings: &Readings) -> Be
 
 /// How far the people of places may be from those who were there.
 fn place_error<'row>(sheet: &Sheet, shown: impl Iterator<Item = &'row Row>) -> Option<String> {
-    if !sheet.has_places() || !sheet.keys.contains(&Dimension::PresentIn) {
+    if !sheet.has_places() {
         return None;
     }
     let errors = shown.filter_map(|it| sheet.places.hundredths(&sheet.keys, &it.labels));
-    let mut errors: Vec<u32> = errors.collect();
+    of_masts(errors.collect())
+}
+
+/// The notice for areas with these place errors, in percent.
+fn of_masts(mut errors: Vec<u32>) -> Option<String> {
     errors.sort_unstable();
     let (middle, most) = (errors.get(errors.len() / 2)?, errors.last()?);
+    let off = if errors.first() == Some(most) {
+        format!("{most} %")
+    } else {
+        format!("{middle} % (median) to {most} % (worst area)")
+    };
     Some(format!(
-        "a phone is counted where its mast stands: beside the interval, numbers by area may be off by {middle} % (median) to \
-         {most} % (worst area)"
+        "a phone is counted where its mast stands: beside the interval, numbers by area may be off by {off}"
     ))
+}
+
+/// What follows from a question and the masts alone: the place error of the areas in its conditions, and the unit of its quantiles.
+pub fn about(question: &Question, places: &PlaceErrors) -> impl Iterator<Item = String> + use<> {
+    let is_by_area = question.sets.iter().flatten().any(|it| *it == Dimension::PresentIn);
+    let areas = question.filters.get(&Dimension::PresentIn).filter(|_| !is_by_area);
+    let errors = areas.into_iter().flatten().filter_map(|it| places.0.get(it).copied());
+    let unit = question.quantiles.map(|it| {
+        format!(
+            "medians and percentiles are over people, with the total {} of each person in the group; AVG is over single visits",
+            it.name()
+        )
+    });
+    of_masts(errors.collect()).into_iter().chain(unit)
 }
 
 /// On how many days a person may have been in a group of an answer; 0 for people, who are of no day.

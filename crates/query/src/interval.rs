@@ -1,8 +1,8 @@
 //! Puts the interval of each number beside an answer, where the number leaves as it was released.
 //!
-//! A statement whose top is a chain of projections, names, filters, joins, sorts and limits over questions gets, behind
+//! A statement whose top is a chain of projections, names, filters, joins, windows, `UNION ALL`, sorts and limits over questions gets, behind
 //! its own columns, `<name>_lo` and `<name>_hi` for each released number among them, where whoever asks wants them. Any
-//! other shape keeps its columns: nothing computed has an interval of its own. `lo(n)` and `hi(n)` name an edge anywhere in the chain.
+//! other shape keeps its columns: nothing computed has an interval of its own. `lo(n)` and `hi(n)` name an edge in any such chain.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,7 @@ use datafusion::common::{Column, DataFusionError, Result};
 use datafusion::logical_expr::expr_rewriter::NamePreserver;
 use datafusion::logical_expr::{
     Expr, Filter, Join, JoinType, Limit, LogicalPlan, LogicalPlanBuilder, Projection, Sort,
-    SortExpr, SubqueryAlias,
+    SortExpr, SubqueryAlias, Union, Window,
 };
 
 use super::functions::{HI, LO};
@@ -28,19 +28,16 @@ pub const HIGH: &str = "_hi";
 /// Columns that have an interval, and the columns of its edges.
 type Edges = BTreeMap<Column, (Column, Column)>;
 
+/// The notice for a statement that returns no interval although intervals are switched on.
+pub const NO_INTERVALS: &str = "the numbers contain noise, but this result has no intervals: they are not carried through \
+                                calculations, grouping, DISTINCT or most set operations. Select lo(…) and hi(…) of each aggregate to get them";
+
 /// The statement with the edges that it names in their place, and intervals behind its columns where they are wanted.
 ///
 /// # Errors
 /// `Q10` for an edge of what has none; the planner's, when a node cannot be put together again.
 pub fn with_intervals(plan: LogicalPlan, are_wanted: bool) -> Result<LogicalPlan> {
-    let names_edges = plan.exists(|node| {
-        let mut found = false;
-        node.apply_expressions(|it| {
-            found |= it.exists(|it| Ok(edge_of(it).is_some()))?;
-            Ok(TreeNodeRecursion::Continue)
-        })?;
-        Ok(found)
-    })?;
+    let names_edges = names_edges(&plan)?;
     if !are_wanted && !names_edges {
         return Ok(plan);
     }
@@ -50,9 +47,35 @@ pub fn with_intervals(plan: LogicalPlan, are_wanted: bool) -> Result<LogicalPlan
             let own = plan.schema().columns().into_iter().map(Expr::Column);
             LogicalPlanBuilder::from(wide).project(own.collect::<Vec<_>>())?.build()
         }
-        None if names_edges => Err(no_edge()),
+        None if names_edges => {
+            let below = plan.map_children(|it| with_intervals(it, false).map(Transformed::yes))?;
+            if self::names_edges(&below.data)? {
+                Err(no_edge())
+            } else {
+                below.data.recompute_schema()
+            }
+        }
         _ => Ok(plan),
     }
+}
+
+/// Whether a statement names an edge or can have one behind its columns.
+///
+/// # Errors
+/// As [`with_intervals`].
+pub fn has_intervals(plan: &LogicalPlan) -> Result<bool> {
+    Ok(names_edges(plan)? || widen(plan)?.is_some_and(|it| !it.1.is_empty()))
+}
+
+fn names_edges(plan: &LogicalPlan) -> Result<bool> {
+    plan.exists(|node| {
+        let mut found = false;
+        node.apply_expressions(|it| {
+            found |= it.exists(|it| Ok(edge_of(it).is_some()))?;
+            Ok(TreeNodeRecursion::Continue)
+        })?;
+        Ok(found)
+    })
 }
 
 /// Which edge an expression names, and of what.
@@ -107,8 +130,31 @@ fn widen(plan: &LogicalPlan) -> Result<Option<(LogicalPlan, Edges)>> {
             Ok(LogicalPlan::Limit(Limit { input: input.into(), ..limit.clone() }))
         }),
         LogicalPlan::Join(join) => joined(join),
+        LogicalPlan::Union(union) => united(union),
+        LogicalPlan::Window(window) => above(&window.input, |input, edges| {
+            let calls = window.window_expr.iter().map(|it| placed(it, edges));
+            Ok(LogicalPlan::Window(Window::try_new(calls.collect::<Result<_>>()?, input.into())?))
+        }),
         _ => Ok(None),
     }
+}
+
+/// Answers below each other keep their edges, if all have them in the same columns.
+fn united(union: &Union) -> Result<Option<(LogicalPlan, Edges)>> {
+    let (mut inputs, mut layouts) = (Vec::new(), BTreeSet::new());
+    for input in &union.inputs {
+        let Some((wide, edges)) = widen(input)? else { return Ok(None) };
+        let at = |it: &Column| wide.schema().index_of_column(it);
+        let layout = edges.iter().map(|(of, (low, high))| Ok([at(of)?, at(low)?, at(high)?]));
+        layouts.insert(layout.collect::<Result<BTreeSet<_>>>()?);
+        inputs.push(wide.into());
+    }
+    let (Some(layout), true) = (layouts.pop_first(), layouts.is_empty()) else { return Ok(None) };
+    let wide = Union::try_new_with_loose_types(inputs)?;
+    let column = |at: usize| Column::from(wide.schema.qualified_field(at));
+    let edges = layout.into_iter().map(|[of, low, high]| (column(of), (column(low), column(high))));
+    let edges = edges.collect();
+    Ok(Some((LogicalPlan::Union(wide), edges)))
 }
 
 /// Answers beside each other, or beside what is free: each number keeps its edges.
@@ -121,9 +167,10 @@ fn joined(join: &Join) -> Result<Option<(LogicalPlan, Edges)>> {
     if !keeps_both || left.is_none() && right.is_none() {
         return Ok(None);
     }
-    let as_it_is = |it: &LogicalPlan| (it.clone(), Edges::new());
-    let (left, mut edges) = left.unwrap_or_else(|| as_it_is(&join.left));
-    let (right, others) = right.unwrap_or_else(|| as_it_is(&join.right));
+    let as_it_is =
+        |it: &LogicalPlan| with_intervals(it.clone(), false).map(|it| (it, Edges::new()));
+    let (left, mut edges) = left.map_or_else(|| as_it_is(&join.left), Ok)?;
+    let (right, others) = right.map_or_else(|| as_it_is(&join.right), Ok)?;
     edges.extend(others);
     let on = join.on.iter().map(|it| Ok((placed(&it.0, &edges)?, placed(&it.1, &edges)?)));
     let on = on.collect::<Result<_>>()?;

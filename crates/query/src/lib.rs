@@ -55,6 +55,7 @@ use engine::policy::Within;
 pub use fixed::Fixed;
 pub use functions::Values;
 pub use heading::{Names, headed, heading, name_all, names};
+pub use interval::NO_INTERVALS;
 pub use numbers::{as_postgresql, times_as_text};
 pub use parameters::parameter_types;
 pub use planner::{Decision, Planner};

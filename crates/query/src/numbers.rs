@@ -7,7 +7,7 @@
 use std::collections::HashMap;
 use std::sync::{Arc, LazyLock};
 
-use arrow::array::{Array, ArrayRef, AsArray, Datum, Float64Array, StringArray};
+use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, Datum, Float64Array, StringArray};
 use arrow::compute::cast;
 use arrow::compute::kernels::numeric;
 use arrow::datatypes::{DataType, Float64Type, Int64Type, TimeUnit, TimestampMicrosecondType};
@@ -33,7 +33,7 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
 use super::total::TOTAL;
-use super::unlike::{check_alike, check_bound, check_null};
+use super::unlike::{check_alike, check_bound, check_null, check_pattern, exact_percentile};
 
 /// What marks a column whose whole numbers come of a sum: `numeric` in PostgreSQL.
 const SUM: &str = "sum";
@@ -81,7 +81,15 @@ fn rewritten(plan: LogicalPlan) -> Result<Transformed<LogicalPlan>> {
     let is_other = plan.transformed;
     let own = |expression: Expr| {
         let name = names.save(&expression);
-        let own = expression.transform_up(|it| below.other(it))?;
+        expression.apply(|it| {
+            if let Expr::ScalarFunction(call) = it {
+                check_pattern(call)?;
+            }
+            Ok(TreeNodeRecursion::Continue)
+        })?;
+        let own = expression
+            .transform_up(|it| below.other(it)?.transform_data(|it| Ok(with_null(it))))?;
+
         let own = own.update_data(|it| name.restore(it));
         if !has_columns || matches!(own.data, Expr::Column(_)) || !below.is_sum(&own.data) {
             return Ok(own);
@@ -110,6 +118,54 @@ fn rewritten(plan: LogicalPlan) -> Result<Transformed<LogicalPlan>> {
     let columns: Vec<Expr> = columns.collect();
     LogicalPlanBuilder::from(plan).project(columns)?.build().map(Transformed::yes)
 }
+
+/// A test against a list or an array that stays unknown where PostgreSQL's is.
+fn with_null(expression: Expr) -> Transformed<Expr> {
+    let is_equality = |it: &Expr| matches!(it, Expr::BinaryExpr(it) if it.op == Operator::Eq && it.left.as_literal().or(it.right.as_literal()).is_some());
+    let (func, args) = match expression {
+        Expr::ScalarFunction(call) if call.name() == "array_has" => {
+            let array = call.args.first().cloned().unwrap_or_default();
+            (&FOUND, vec![Expr::ScalarFunction(call), array])
+        }
+        Expr::InList(_) => (&UNMERGED, vec![expression]),
+        Expr::BinaryExpr(ref it)
+            if it.op == Operator::Or && is_equality(&it.left) && is_equality(&it.right) =>
+        {
+            (&UNMERGED, vec![expression])
+        }
+        other => return Transformed::no(other),
+    };
+    Transformed::yes(Expr::ScalarFunction(ScalarFunction { func: Arc::clone(func), args }))
+}
+
+/// A condition as it is: the optimiser merges two lists of one column as if it were never NULL.
+static UNMERGED: Function = LazyLock::new(|| {
+    function("unmerged", 1, DataType::Boolean, |all| {
+        let [condition] = all else { return not_impl_err!("one condition is kept") };
+        Ok(Arc::clone(condition))
+    })
+});
+
+/// Whether a value was found in an array; unknown if it was not and the array contains NULL.
+static FOUND: Function = LazyLock::new(|| {
+    let found = |all: &[ArrayRef]| -> Result<ArrayRef> {
+        let [found, arrays] = all else { return not_impl_err!("one array is searched") };
+        let (Some(found), Some(arrays)) = (found.as_boolean_opt(), arrays.as_list_opt::<i32>())
+        else {
+            return Ok(cast(found, &DataType::Boolean)?);
+        };
+        let known = found.iter().zip(arrays.iter()).map(|(found, array)| match array? {
+            array if array.is_empty() => Some(false),
+            array => found.filter(|it| *it || array.logical_null_count() == 0),
+        });
+        Ok(Arc::new(known.collect::<BooleanArray>()))
+    };
+    let found = Arc::new(make_scalar_function(found, Vec::new()));
+    let signature = Signature::any(2, Volatility::Immutable);
+    Arc::new(
+        SimpleScalarUDF::new_with_signature("found", signature, DataType::Boolean, found).into(),
+    )
+});
 
 /// What the expressions of a node read.
 struct Below {
@@ -289,6 +345,9 @@ impl Below {
             {
                 own.func = Arc::clone(&TOTAL);
                 Transformed::yes(Expr::AggregateFunction(own))
+            }
+            Expr::AggregateFunction(own) if own.func.name() == "percentile_cont" => {
+                Transformed::yes(Expr::AggregateFunction(exact_percentile(own)?))
             }
             Expr::WindowFunction(mut own)
                 if own.fun.name() == "sum"

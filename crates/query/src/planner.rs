@@ -35,7 +35,8 @@ use super::fixed::Fixed;
 use super::forecast::{Forecast, Public};
 use super::functions::Values;
 use super::heading::{Names, headed};
-use super::interval::with_intervals;
+use super::hidden::about;
+use super::interval::{NO_INTERVALS, has_intervals, with_intervals};
 use super::numbers::as_postgresql;
 use super::parameters::parameter_types;
 use super::price::{Priced, price};
@@ -99,6 +100,8 @@ pub(super) struct Planned {
     pub columns: SchemaRef,
     /// What was priced: the question with its conditions in their canonical form.
     canonical: Question,
+    /// What is told beside its answer, whatever that is.
+    pub about: Vec<String>,
     /// Its answer, when it was found to stand: it stands from then on.
     pub stands: OnceLock<(Publication, Readings)>,
 }
@@ -159,8 +162,19 @@ impl<'run> Planner<'run> {
             asked.question.nothing = canonical.nothing;
             asked.question.constants.clone_from(&canonical.constants);
             let priced = price(&canonical, snapshot, self.policy, &asking)?;
-            questions.push(Planned { asked, priced, columns, canonical, stands: OnceLock::new() });
+            let about = about(&canonical, &snapshot.places(canonical.view)).collect();
+            questions.push(Planned {
+                asked,
+                priced,
+                columns,
+                canonical,
+                about,
+                stands: OnceLock::new(),
+            });
         }
+        let lacks_intervals = self.intervals
+            && !questions.is_empty()
+            && !has_intervals(&free).map_err(|cause| uncarry(&cause))?;
         let free = with_intervals(free, self.intervals).map_err(|cause| uncarry(&cause))?;
         let wrong = |cause: DataFusionError| unknown::not_understood(&cause, sql, &names);
         let computes = computes(&free);
@@ -176,6 +190,7 @@ impl<'run> Planner<'run> {
         if questions.iter().any(|it| it.asked.question.nothing) {
             notes.push(NOTHING.to_owned());
         }
+        notes.extend(lacks_intervals.then(|| NO_INTERVALS.to_owned()));
         let names = called;
         Ok(Decision { sql, free, names, questions, tables, products, notes, explain, computes })
     }

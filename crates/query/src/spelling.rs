@@ -80,6 +80,15 @@ impl VisitorMut for Spelled {
                     "an interval",
                 ]);
             }
+            // The engine passes over NULL in the array.
+            Expr::AnyOp { compare_op, right, .. }
+                if *compare_op != BinaryOperator::Eq && may_have_null(right) =>
+            {
+                return ControlFlow::Break([
+                    "ANY with <, > or <> of an array that may contain NULL",
+                    "comparisons joined by OR",
+                ]);
+            }
             _ if orders_rows(expression) => {
                 return ControlFlow::Break([
                     "row values with <, >, NOT IN or IS NULL",
@@ -167,6 +176,19 @@ impl VisitorMut for Spelled {
 }
 
 const NESTED: [&str; 2] = ["a text that is not a one-dimensional array", "ARRAY['a', 'b']"];
+
+/// Whether an array is computed, or written with a NULL.
+fn may_have_null(array: &Expr) -> bool {
+    match array {
+        Expr::Subquery(_) => false,
+        Expr::Value(it) => it.to_string().to_ascii_lowercase().contains("null"),
+        Expr::Array(it) => it.elem.iter().any(may_have_null),
+        Expr::Cast { expr, .. } | Expr::Nested(expr) | Expr::UnaryOp { expr, .. } => {
+            may_have_null(expr)
+        }
+        _ => true,
+    }
+}
 
 /// Whether rows in brackets are compared where PostgreSQL looks at them value by value.
 fn orders_rows(expression: &Expr) -> bool {

@@ -70,7 +70,10 @@ fn is_false(condition: &Expr) -> bool {
     match condition {
         Expr::Literal(ScalarValue::Boolean(Some(false)), _) => true,
         Expr::BinaryExpr(BinaryExpr { left, op, right }) => match (left.as_ref(), right.as_ref()) {
-            (Expr::Literal(one, _), Expr::Literal(other, _)) => {
+            // `1 = 1.0` is true, and NULL may stand for a parameter whose value PostgreSQL alone has.
+            (Expr::Literal(one, _), Expr::Literal(other, _))
+                if one.data_type() == other.data_type() && !one.is_null() =>
+            {
                 *op == Operator::Eq && one != other || *op == Operator::NotEq && one == other
             }
             _ => false,

@@ -3,7 +3,8 @@
 
 use arrow::datatypes::DataType;
 use datafusion::common::tree_node::{TreeNode, TreeNodeRecursion};
-use datafusion::common::{Result, not_impl_err, plan_err};
+use datafusion::common::{Result, ScalarValue, not_impl_err, plan_err};
+use datafusion::logical_expr::expr::{AggregateFunction, ScalarFunction};
 use datafusion::logical_expr::{BinaryExpr, Expr, LogicalPlan, Operator, Subquery};
 
 use super::functions::{HI, LO};
@@ -42,6 +43,10 @@ pub fn computes(plan: &LogicalPlan) -> bool {
     let mut found = false;
     let walked = plan.apply_with_subqueries(|node| {
         node.apply_expressions(|it| {
+            // A number that is written has another type here, and may lose digits.
+            let is_column = matches!(node, LogicalPlan::Projection(_) | LogicalPlan::Values(_));
+            found |= is_column
+                && it.clone().unalias().as_literal().is_some_and(|it| it.data_type().is_numeric());
             found |= it.exists(|it| Ok(is_other(it)))?;
             Ok(TreeNodeRecursion::Continue)
         })
@@ -109,4 +114,40 @@ pub fn check_alike((one, other): (&DataType, &DataType), is_using: bool) -> Resu
         return plan_err!("JOIN/USING types {one} and {other} cannot be matched: cast one of them");
     }
     plan_err!("there is no operator for {one} and {other}: cast one of them")
+}
+
+/// Refuses to take the text that one of several alternatives matches: PostgreSQL takes the longest, and the engine the first.
+pub fn check_pattern(call: &ScalarFunction) -> Result<()> {
+    let takes_text = ["regexp_count", "regexp_instr", "regexp_match", "regexp_replace"];
+    let Some(pattern) = call.args.get(1).filter(|_| takes_text.contains(&call.name())) else {
+        return Ok(());
+    };
+    let text = pattern.as_literal().and_then(|it| it.try_as_str().flatten());
+    if text.is_some_and(|it| it.replace("\\\\", "").replace("\\|", "").contains('|')) {
+        return not_impl_err!(
+            "{} with | in its pattern: use one call for each alternative",
+            call.name()
+        );
+    }
+    Ok(())
+}
+
+/// The call of `percentile_cont` that interpolates exactly; a fraction of more than six decimals is refused.
+///
+/// The engine cuts the weight between two rows after six decimals, so that 0.29999999999999993 becomes 0.299999. A fraction that is
+/// larger by 10⁻¹⁴ has the right weight in up to 10⁸ rows.
+pub fn exact_percentile(mut call: AggregateFunction) -> Result<AggregateFunction> {
+    let is_ascending = call.params.order_by.first().is_none_or(|it| it.asc);
+    if let Some(Expr::Literal(ScalarValue::Float64(Some(fraction)), _)) =
+        call.params.args.get_mut(1)
+    {
+        let millionths = *fraction * 1e6;
+        if (millionths - millionths.round()).abs() < 1e-7 {
+            if 0.0 < *fraction && *fraction < 1.0 {
+                *fraction += if is_ascending { 1e-14 } else { -1e-14 };
+            }
+            return Ok(call);
+        }
+    }
+    not_impl_err!("percentile_cont of this fraction: write a number with one to six decimals")
 }

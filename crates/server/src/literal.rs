@@ -3,6 +3,7 @@
 use arrow::array::Array;
 use arrow::datatypes::{DataType, TimeUnit};
 use datafusion::common::ScalarValue;
+use datafusion::sql::sqlparser::keywords::Keyword;
 use datafusion::sql::sqlparser::tokenizer::Token;
 use engine::{Error, Result};
 use query::check_length;
@@ -33,13 +34,19 @@ pub fn written_into(sql: &str, values: &[ScalarValue]) -> Result<String> {
     if values.is_empty() {
         return Ok(sql.to_owned());
     }
-    let mut text = String::new();
+    let (mut text, mut positions) = (String::new(), Positions::default());
     for (token, place) in pieces(sql)? {
+        let is_position = positions.read(&token);
         if let Token::Placeholder(name) = token {
             let at = name.strip_prefix('$').and_then(|it| it.parse::<usize>().ok());
             let at = at.and_then(|it| it.checked_sub(1));
+            let value = at.and_then(|it| values.get(it));
+            let mut literal = literal(&name, value)?;
+            if is_position && value.is_some_and(|it| it.data_type().is_integer()) {
+                literal = format!("({literal} + 0)");
+            }
             // Apart from what stands beside it, so that the two are never read as one.
-            text.push_str(&format!(" {} ", literal(&name, at.and_then(|it| values.get(it)))?));
+            text.push_str(&format!(" {literal} "));
             // A long value may stand in many places: it is not written into all of them to find out.
             check_length(&text)?;
         } else {
@@ -47,6 +54,40 @@ pub fn written_into(sql: &str, values: &[ScalarValue]) -> Result<String> {
         }
     }
     Ok(text)
+}
+
+/// Finds where a number is the position of a column, as in `ORDER BY 2`; a parameter is a value there.
+#[derive(Default)]
+struct Positions {
+    /// Whether the list that is read may have positions, and the same for the lists around its brackets.
+    is_list: bool,
+    around: Vec<bool>,
+    is_next: bool,
+    word: Option<Keyword>,
+}
+
+impl Positions {
+    /// Reads the next token, and says whether a number in its place would be a position.
+    fn read(&mut self, token: &Token) -> bool {
+        let is_position = self.is_next;
+        let word = if let Token::Word(it) = token { Some(it.keyword) } else { None };
+        match (token, word) {
+            (Token::Whitespace(_), _) => return false,
+            (Token::LParen, _) => {
+                self.around.push(std::mem::replace(&mut self.is_list, is_position))
+            }
+            (Token::RParen, _) => self.is_list = self.around.pop().unwrap_or_default(),
+            (_, Some(Keyword::BY)) => self.is_list = true,
+            (_, Some(Keyword::SELECT)) => self.is_list = false,
+            _ => {}
+        }
+        self.is_next = matches!(
+            (self.word, word),
+            (_, Some(Keyword::BY)) | (Some(Keyword::DISTINCT), Some(Keyword::ON))
+        ) || self.is_list && matches!(token, Token::Comma | Token::LParen);
+        self.word = word;
+        is_position
+    }
 }
 
 /// A statement with a type beside each parameter that has one, for what it makes of its columns.
@@ -176,6 +217,13 @@ mod tests {
         let kept = r"SELECT E'\\', U&'\0041', $$a;$1$$,  'it''s' , 'é' -- ü";
         assert_eq!(written_into(quoted, &values).unwrap(), kept);
         assert_eq!(pieces(&"1+".repeat(40_000)).unwrap_err().code(), "Q15");
+    }
+
+    #[test]
+    fn a_parameter_is_never_the_position_of_a_column() {
+        let sql = "SELECT DISTINCT ON (#) $1, f(a, $1) FROM t GROUP BY # HAVING a IN (1, $1) ORDER BY f(a, $1), (#), # LIMIT $1";
+        let written = written_into(&sql.replace('#', "$1"), &[ScalarValue::Int64(Some(2))]);
+        assert_eq!(written.unwrap(), sql.replace('#', " (2 + 0) ").replace("$1", " 2 "));
     }
 
     #[test]

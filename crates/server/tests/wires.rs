@@ -19,6 +19,7 @@ mod wires {
     mod http;
     mod leaving;
     mod login;
+    mod logs;
     mod messages;
     mod places;
     mod protocol;

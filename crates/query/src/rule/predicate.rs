@@ -189,6 +189,11 @@ impl Reader<'_> {
     }
 
     fn is_null(&mut self, column: &Expr) -> Result<Test> {
+        // Programs write an optional condition as `$1::text IS NULL OR gender = $1`.
+        let value = if let Expr::Cast(cast) = bare(column) { &cast.expr } else { bare(column) };
+        if let Expr::Literal(value, _) = value {
+            return Ok(Test::Constant(Some(value.is_null())));
+        }
         self.bins_of(column)?;
         Ok(Test::IsNull)
     }

@@ -31,7 +31,8 @@ answers.
 
 **Intervals.** Each measured number `n` has a 95 % interval, `n_lo` to `n_hi`. HTTP and the command line return it by default.
 Over PostgreSQL and Flight SQL, ask for it by `lo(n)` and `hi(n)`, or switch on `quorate.intervals`. Numbers that you calculate
-yourself, such as differences and shares, have no interval.
+yourself, such as differences and shares, have no interval. `UNION ALL` of questions keeps the intervals; a result that has none says so
+in a notice.
 
 **Missing groups.** If a group is not in the answer, it has fewer than 50 people, or so few that noise hides it, or nobody. You
 cannot tell which.

@@ -1,5 +1,6 @@
 //! Numbers that need not be as sure cost less, and what is surer answers them for nothing.
 
+use engine::run::{Partner, Party};
 use privacy::Budget;
 use query::{Cost, Database, Desk, Shelf};
 use reference::{Site, SiteList};
@@ -218,4 +219,31 @@ fn how_much_would_be_published_is_expected_from_releases() {
     // No release has hours.
     let by_hour = "SELECT hour, COUNT(DISTINCT subscriber_id) FROM visit GROUP BY hour";
     assert!(explained(by_hour).contains("groups shown: unknown"));
+}
+
+#[test]
+fn nothing_is_forecast_or_suggested_from_a_product_that_the_agreement_leaves_out() {
+    let operator = Operator::fresh().with_products();
+    let run = operator.run();
+    run.product("residents", "2026-10".parse().unwrap()).unwrap();
+    let folder = operator.instance.root.join("agreements");
+    std::fs::create_dir_all(&folder).unwrap();
+    let told = |product: &str| {
+        let agreement = format!(
+            "purposes = [\"transport\"]\nproducts = [\"{product}\"]\nquestions = true\nareas = []\nshare = \"1\"\n\
+             expires = 2999-12-31\nauthority = false\n[periods]\nfrom = \"2026-01\"\n"
+        );
+        std::fs::write(folder.join("leeds.toml"), agreement).unwrap();
+        let (role, partner) = ("analyst".parse().unwrap(), access::Name::new("leeds").ok());
+        let party = Party { role, partner, purpose: "transport".to_owned(), questions: true };
+        let partner = Partner::of(&operator.instance, &operator.policy, party).unwrap();
+        let desk =
+            Desk::open(&run, &Shelf::default(), (Database::Protected, None), partner).unwrap();
+        let decision = desk
+            .decide("EXPLAIN PRIVACY SELECT area, COUNT(*) FROM subscriber GROUP BY area")
+            .unwrap();
+        [desk.explain(&decision).unwrap(), decision.notes.concat()]
+            .map(|it| it.contains("released.residents"))
+    };
+    assert_eq!([told("residents"), told("presence")], [[true; 2], [false; 2]]);
 }

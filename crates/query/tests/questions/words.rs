@@ -4,10 +4,10 @@ use std::fs;
 
 use engine::policy::{Policy, explain};
 use engine::product;
-use engine::run::{Partner, Run};
+use engine::run::{Partner, Run, read_ledger};
 use query::{Database, Desk, Shelf};
 
-use super::super::door::{CELLS, CUSTOMERS, EVENTS, WEB, World, event, web};
+use super::super::door::{CELLS, CUSTOMERS, EVENTS, WEB, World, adult, event, web};
 use super::wire::rows;
 use super::world::Operator;
 
@@ -120,6 +120,8 @@ fn everything_that_is_said_to_an_operator_elsewhere_is_about_its_own_places() {
         desk.decide("SELECT COUNT(*) FROM subscriber WHERE area = 'Toledo'").err().unwrap();
     let way = "do: write  SELECT COUNT(*) FROM subscriber WHERE area = 'P45'";
     assert!(refused.to_string().contains(way), "{refused}");
+    let refused = desk.decide("SELECT lad, COUNT(*) FROM subscriber GROUP BY lad").err().unwrap();
+    assert!(refused.to_string().contains("`lad` has no value"), "{refused}");
 }
 
 /// What the last line of a refusal is.
@@ -245,5 +247,81 @@ fn a_hint_is_about_the_same_place_site_or_group_or_there_is_none() {
         let nobody = "SELECT COUNT(DISTINCT subscriber_id) FROM visit WHERE site = 'bbc.co.uk' AND site = 'gov.uk'";
         let notes = desk.decide(nobody).unwrap().notes.join(" ");
         assert!(notes.contains("the conditions exclude each other"), "{notes}");
+    });
+}
+
+#[test]
+fn place_error_and_the_unit_of_a_median_are_said_beside_the_answer() {
+    Operator::fresh().at_desk(|desk| {
+        let told = |sql: &str, words: &str| {
+            let answer = desk.answer(&desk.decide(sql).unwrap()).unwrap();
+            answer.paid[0].notes.iter().filter(|it| it.contains(words)).count()
+        };
+        let people = "COUNT(DISTINCT subscriber_id) FROM presence";
+        assert_eq!(told(&format!("SELECT {people}"), "mast"), 0);
+        assert_eq!(told(&format!("SELECT {people} WHERE area = 'M1'"), "mast"), 1);
+        assert_eq!(told(&format!("SELECT area, {people} GROUP BY area"), "mast"), 1);
+        assert_eq!(told(&format!("SELECT {people} WHERE area = 'AB10'"), "mast"), 1);
+        assert_eq!(told("SELECT MEDIAN(minutes) FROM visit", "over people"), 1);
+    });
+}
+
+#[test]
+fn a_result_has_intervals_or_says_that_it_has_none() {
+    let of =
+        |gender: &str| format!("SELECT COUNT(*) AS n FROM subscriber WHERE gender = '{gender}'");
+    let (women, men) = (of("F"), of("M"));
+    Operator::fresh().at_desk(|desk| {
+        let ask = |sql: &str| {
+            let decision = desk.decide(sql).unwrap();
+            let mut all: Vec<_> =
+                desk.answer(&decision).unwrap().rows.iter().flat_map(rows).collect();
+            all.sort();
+            (all, decision.notes.iter().any(|it| it == query::NO_INTERVALS))
+        };
+        let both = (vec![ask(&men).0.remove(0), ask(&women).0.remove(0)], false);
+        assert_eq!(both.0[0].len(), 3);
+        assert_eq!(ask(&format!("{women} UNION ALL {men} ORDER BY n")), both);
+        assert_eq!(ask(&format!("SELECT n FROM ({women} UNION ALL {men}) q")), both);
+        let distinct = format!("{women} UNION {men}");
+        assert_eq!(ask(&distinct.replace("AS n", "AS n, lo(COUNT(*)), hi(COUNT(*))")), both);
+        assert_eq!(
+            ask(&format!("SELECT n, rank() OVER (ORDER BY n) FROM ({men}) q")).0[0].len(),
+            4
+        );
+        for sql in
+            [distinct, format!("{men} UNION ALL SELECT 1"), format!("SELECT n * 2 FROM ({men}) q")]
+        {
+            let (all, is_said) = ask(&sql);
+            assert!(is_said && all[0].len() == 1, "{sql}");
+        }
+    });
+}
+
+#[test]
+fn the_only_site_of_a_category_is_one_question_in_every_wording() {
+    let world = World::new();
+    let list = "site,category\na.example,Alone\nb.example,Pair\nc.example,Pair\n";
+    fs::write(world.instance.mapping_dir().join("sites.csv"), list).unwrap();
+    let sites = "[sites]\nlist = \"sites.csv\"\nkey = \"site\"\nlabel = \"site\"\ncategory = \"category\"\n\
+                 none_sensitive = \"a test\"\n\n[columns]";
+    world.map("web", "[columns]", sites);
+    let ids: Vec<String> = (0..600).map(|it| format!("one-{it:06}")).collect();
+    world.write("customers.csv", CUSTOMERS, &ids.iter().map(|it| adult(it)).collect::<Vec<_>>());
+    let visit = |id: &String| web(id, "2026-10-05T07:10:00Z", "a.example", 60);
+    world.write("web/2026-10-05.csv", WEB, &ids.iter().map(visit).collect::<Vec<_>>());
+    world.ingest().unwrap();
+    product::write_templates(&world.instance.policy_dir()).unwrap();
+    let operator = Operator::copy(&world.instance);
+    operator.at_desk(|desk| {
+        for condition in ["site = 'a.example'", "category = 'Alone'", "category <> 'Pair'"] {
+            for groups in ["GROUP BY site", "GROUP BY category", ""] {
+                let sql = format!(
+                    "SELECT COUNT(DISTINCT subscriber_id) FROM visit WHERE {condition} {groups}"
+                );
+                desk.answer(&desk.decide(&sql).unwrap()).unwrap();
+                assert_eq!(read_ledger(&operator.instance).unwrap().charges().len(), 1, "{sql}");
+            }
+        }
     });
 }

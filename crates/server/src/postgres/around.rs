@@ -16,7 +16,7 @@ use datafusion::sql::sqlparser::parser::Parser;
 use datafusion::sql::sqlparser::tokenizer::Token;
 use query::{names, view};
 
-use super::edges::{Given, handed_on, has_every_column, named};
+use super::edges::{Given, counts_columns, handed_on, has_every_column, named, names_edges};
 use crate::mirror::quoted;
 use crate::pieces::pieces;
 
@@ -25,6 +25,8 @@ use crate::pieces::pieces;
 pub struct Around {
     /// The questions, in the order in which they stand.
     pub questions: Vec<Question>,
+    /// Whether intervals are wanted and the statement returns none.
+    pub lacks_intervals: bool,
     /// The text before the first answer, between them, and after the last.
     texts: Vec<String>,
 }
@@ -66,10 +68,10 @@ const NUMBER: &str = "quorate_number_";
 const ANSWER: &str = "quorate_answer_";
 
 /// 100: views that are looked for in one statement, which has no more tables.
-const MOST: usize = 100;
+pub const MOST: usize = 100;
 
 /// What ends a SELECT of which several make one set.
-const SETS: [&str; 3] = ["UNION", "INTERSECT", "EXCEPT"];
+pub const SETS: [&str; 3] = ["UNION", "INTERSECT", "EXCEPT"];
 
 /// The clauses behind GROUP BY and HAVING.
 const LAST: [&str; 5] = ["ORDER", "LIMIT", "OFFSET", "FETCH", "FOR"];
@@ -97,24 +99,40 @@ impl Around {
         if !is_query && *text.token(0) != Token::LParen || sql.contains(ANSWER) {
             return None;
         }
-        let (own, questions, given) = read(sql, [intervals; 2])?;
+        let branches = if intervals { text.branches() } else { 0 };
+        let mut found = read(sql, Wanted { results: branches > 0, tables: intervals })?;
+        // All branches of a union need the same columns.
+        let are_alike =
+            found.results.len() == branches && found.results.windows(2).all(|it| it[0] == it[1]);
+        let counts_columns = counts_columns(&text, &found.given);
+        if intervals && (!are_alike || counts_columns) {
+            found =
+                read(sql, Wanted { results: are_alike && branches > 0, tables: !counts_columns })?;
+        }
+        let names_edges = names_edges(&text);
+        let Found { sql: own, questions, given, results } = found;
         let all = tokens(&own)?;
         let text = Text { sql: &own, all: &all };
         // An edge that is named around a question is a column of its answer.
-        let with_edges = named(&text);
+        let (with_edges, has_every_column) = (named(&text), has_every_column(&text));
         if intervals {
-            let own = with_edges.unwrap_or(own);
+            let own = with_edges.filter(|_| !counts_columns).unwrap_or(own);
             let all = tokens(&own)?;
             let handed_on = handed_on(&Text { sql: &own, all: &all }, &given);
-            return Self::parted(&handed_on.unwrap_or(own), &questions);
+            let has_intervals = names_edges
+                || handed_on.is_some()
+                || results.iter().any(|it| !it.is_empty())
+                || has_every_column && given.iter().any(|it| !it.numbers.is_empty());
+            let parted = Self::parted(&handed_on.unwrap_or(own), &questions)?;
+            return Some(Self { lacks_intervals: !has_intervals, ..parted });
         }
         // Nobody has columns that he did not ask for: PostgreSQL knows no such function then.
-        if with_edges.is_none() || has_every_column(&text) {
+        if with_edges.is_none() || has_every_column || counts_columns {
             return Self::parted(&own, &questions);
         }
-        let (own, questions, _) = read(sql, [false, true])?;
-        let all = tokens(&own)?;
-        Self::parted(&named(&Text { sql: &own, all: &all })?, &questions)
+        let found = read(sql, Wanted { results: false, tables: true })?;
+        let all = tokens(&found.sql)?;
+        Self::parted(&named(&Text { sql: &found.sql, all: &all })?, &found.questions)
     }
 
     /// A text with a name for each answer, parted at these.
@@ -128,7 +146,7 @@ impl Around {
             from = place.end;
         }
         texts.push(text.get(from..)?.to_owned());
-        (!own.is_empty()).then_some(Self { questions: own, texts })
+        (!own.is_empty()).then_some(Self { questions: own, lacks_intervals: false, texts })
     }
 
     /// The statement with a statement in the place of each answer.
@@ -144,10 +162,30 @@ impl Around {
     }
 }
 
-/// A statement in which each SELECT over people reads a name for its answer, the questions by their numbers, and the tables whose
-/// numbers have edges: those of the statement itself where the first is wanted, those of a table in it where the second is.
-fn read(sql: &str, wanted: [bool; 2]) -> Option<(String, Vec<Question>, Vec<Given>)> {
+/// Which questions get the edges of their numbers as further columns.
+#[derive(Clone, Copy)]
+struct Wanted {
+    /// Those whose rows the statement returns.
+    results: bool,
+    /// Those that are tables in it.
+    tables: bool,
+}
+
+/// The questions of a statement.
+struct Found {
+    /// The statement, in which each SELECT over people reads a name for its answer.
+    sql: String,
+    /// By their numbers.
+    questions: Vec<Question>,
+    /// Those that are tables.
+    given: Vec<Given>,
+    /// For each question whose rows are returned with edges, the positions of the columns that have them.
+    results: Vec<Vec<usize>>,
+}
+
+fn read(sql: &str, wanted: Wanted) -> Option<Found> {
     let (mut own, mut questions, mut given) = (sql.to_owned(), Vec::new(), Vec::new());
+    let mut results = Vec::new();
     loop {
         let all = tokens(&own)?;
         let text = Text { sql: &own, all: &all };
@@ -160,8 +198,8 @@ fn read(sql: &str, wanted: [bool; 2]) -> Option<(String, Vec<Question>, Vec<Give
         let Some(select) = selects.into_iter().max_by_key(|it| it.start) else { break };
         let place = text.place(&select);
         let has_edges = match place {
-            Place::Statement => wanted[0],
-            Place::Table(_) => wanted[1],
+            Place::Result => wanted.results,
+            Place::Table(_) => wanted.tables,
             Place::Value => false,
         };
         let asked = text.asked(&select, has_edges).unwrap_or_else(|| text.whole(&select));
@@ -169,8 +207,11 @@ fn read(sql: &str, wanted: [bool; 2]) -> Option<(String, Vec<Question>, Vec<Give
         if asked.question.contains(ANSWER) {
             return None;
         }
-        if let Place::Table(name) = place {
-            given.push(Given { table: name, numbers: asked.edges });
+        let (positions, numbers) = asked.edges.into_iter().unzip();
+        match place {
+            Place::Table(table) => given.push(Given { table, numbers }),
+            Place::Result if has_edges => results.push(positions),
+            Place::Result | Place::Value => {}
         }
         let (before, after) = (text.start(select.start), text.end(select.end));
         let [before, after] = [own.get(..before)?, own.get(after..)?];
@@ -178,26 +219,26 @@ fn read(sql: &str, wanted: [bool; 2]) -> Option<(String, Vec<Question>, Vec<Give
         own = format!("{before}{answer}{after}");
         questions.push(Question { text: asked.question, has_edges });
     }
-    Some((own, questions, given))
+    Some(Found { sql: own, questions, given, results })
 }
 
 /// Where a SELECT stands, and so whether its answer may have more columns than it names.
 #[derive(Debug, PartialEq, Eq)]
 enum Place {
-    /// It is the statement.
-    Statement,
+    /// It is the statement, or a branch of the set operation that the statement is.
+    Result,
     /// It is a table of this name.
     Table(String),
-    /// It is a value, a list or one of a set.
+    /// It is a value, a list or a branch of an inner set operation.
     Value,
 }
 
-/// A SELECT that reads an answer: what stands before that, and behind it; what its numbers with edges are called.
+/// A SELECT that reads an answer: what stands before that, and behind it; position and name of its numbers with edges.
 struct Asked {
     question: String,
     before: String,
     after: String,
-    edges: Vec<String>,
+    edges: Vec<(usize, String)>,
 }
 
 /// A statement and its tokens.
@@ -209,15 +250,18 @@ pub struct Text<'sql> {
 }
 
 impl Text<'_> {
+    /// How many SELECTs return the rows of the statement unchanged: 1, more with `UNION ALL`, 0 with other set operations.
+    fn branches(&self) -> usize {
+        let words = self.clauses(&(0..self.all.len()));
+        let sets: Vec<usize> = words.filter(|at| SETS.contains(&self.word(*at).as_str())).collect();
+        let keeps_rows = |at: &usize| self.word(*at) == "UNION" && self.word(at + 1) == "ALL";
+        if sets.iter().all(keeps_rows) { sets.len() + 1 } else { 0 }
+    }
+
     /// Where a SELECT stands.
     fn place(&self, own: &Range<usize>) -> Place {
-        let before =
-            |back: usize| own.start.checked_sub(back).map_or(String::new(), |it| self.word(it));
-        let is_of_set =
-            SETS.contains(&before(1).as_str()) || ["ALL", "DISTINCT"].contains(&before(1).as_str());
-        let is_last = (own.end..self.all.len()).all(|at| *self.token(at) == Token::SemiColon);
-        if is_last && !is_of_set && self.clauses(&(0..self.all.len())).any(|at| at == own.start) {
-            return Place::Statement;
+        if self.clauses(&(0..self.all.len())).any(|at| at == own.start) {
+            return Place::Result;
         }
         let Some(open) = own.start.checked_sub(1).filter(|it| *self.token(*it) == Token::LParen)
         else {
@@ -313,7 +357,7 @@ impl Text<'_> {
             Token::Period => {
                 before.checked_sub(1).and_then(|it| self.name(it)).as_deref() == Some("protected")
             }
-            _ => ["FROM", "JOIN"].contains(&self.word(before).as_str()),
+            _ => ["FROM", "JOIN", "ONLY"].contains(&self.word(before).as_str()),
         });
         is_known && is_read && *self.token(at + 1) != Token::Period
     }
@@ -450,7 +494,7 @@ impl Text<'_> {
         }
         let mut edges = Vec::new();
         if has_edges && !is_distinct {
-            for (item, (name, is_given)) in items.iter().zip(&named) {
+            for (at, (item, (name, is_given))) in items.iter().zip(&named).enumerate() {
                 let own = item.start..item.end.checked_sub(self.given(item, *is_given))?;
                 let Some(ends) = ["lo", "hi"]
                     .map(|it| answer.edge(&own, it))
@@ -462,10 +506,10 @@ impl Text<'_> {
                 for (of, edge) in ends.iter().zip(["lo", "hi"]) {
                     before += &format!(", {of} AS {}", quoted(&format!("{name}_{edge}")));
                 }
-                edges.push(name.clone());
+                edges.push((at, name.clone()));
             }
         }
-        let mut after = String::from(") AS answer");
+        let mut after = format!(") AS answer{}", answer.for_subqueries(own));
         if let Some(having) = having {
             after += &format!(" WHERE {}", answer.read(having + 1..window.unwrap_or(last))?);
         }
@@ -654,6 +698,20 @@ impl Answer<'_, '_> {
         }
     }
 
+    /// A further table that has the groups under their own names, if a subquery in the SELECT `of` could read them.
+    fn for_subqueries(&self, of: &Range<usize>) -> String {
+        let mut words = of.clone().skip(1).map(|at| self.text.word(at));
+        if self.groups.is_empty() || !words.any(|it| it == "SELECT" || it == "VALUES") {
+            return String::new();
+        }
+        let named = self
+            .groups
+            .iter()
+            .enumerate()
+            .map(|(at, it)| format!("{GROUP}{at} AS {}", quoted(&it.name)));
+        format!(", LATERAL (SELECT {}) AS quorate_groups", named.collect::<Vec<_>>().join(", "))
+    }
+
     /// The column with an edge of a number, if an expression is one and nothing else.
     fn edge(&mut self, of: &Range<usize>, edge: &str) -> Option<String> {
         let name = self.text.name(of.start)?;
@@ -704,6 +762,9 @@ impl Answer<'_, '_> {
             let is_part = begin > 1
                 && *text.token(begin - 1) == Token::LParen
                 && text.word(begin - 2) == "EXTRACT";
+            // A column of a table around this SELECT stays as it is.
+            let is_own =
+                table.as_ref().map_or_else(|| is_column(&name), |it| self.tables.contains(it));
             let own = if is_call && AGGREGATES.contains(&name.as_str()) {
                 let mut end = text.behind(at);
                 while ["FILTER", "WITHIN"].contains(&text.word(end).as_str()) {
@@ -714,7 +775,7 @@ impl Answer<'_, '_> {
                 }
                 at = end;
                 self.number(&name, text.text(begin..end))
-            } else if !is_call && (is_column(&name) || table.is_some()) && !is_alias && !is_part {
+            } else if !is_call && is_own && !is_alias && !is_part {
                 format!("{GROUP}{}", self.place(&name, table.as_deref())?)
             } else {
                 continue;
@@ -729,9 +790,6 @@ impl Answer<'_, '_> {
 
     /// The one column of the groups that a name means.
     fn place(&self, name: &str, table: Option<&str>) -> Option<usize> {
-        if table.is_some_and(|it| !self.tables.iter().any(|own| own == it)) {
-            return None;
-        }
         let is_meant = |it: &Column| {
             it.name == name
                 && (table.is_none() || it.table().is_none_or(|own| Some(&*own) == table))
@@ -825,8 +883,8 @@ mod tests {
             "SELECT gender, (SELECT count(*) FROM own WHERE gender = 'F') FROM subscriber GROUP BY gender \
              HAVING COUNT(*) > 1 AND gender IN (SELECT gender FROM own) WINDOW w AS (ORDER BY gender)",
             &["SELECT gender AS g0, COUNT(*) AS a0 FROM subscriber GROUP BY gender"],
-            "SELECT g0 AS \"gender\", (SELECT count(*) FROM own WHERE gender = 'F') AS \"count\" FROM (#0) AS answer \
-             WHERE a0 > 1 AND g0 IN (SELECT gender FROM own) WINDOW w AS (ORDER BY g0)",
+            "SELECT g0 AS \"gender\", (SELECT count(*) FROM own WHERE gender = 'F') AS \"count\" FROM (#0) AS answer, \
+             LATERAL (SELECT g0 AS \"gender\") AS quorate_groups WHERE a0 > 1 AND g0 IN (SELECT gender FROM own) WINDOW w AS (ORDER BY g0)",
         );
         check(
             "SELECT DISTINCT ON (day) day, extract(day FROM day), COUNT(*) FROM visit GROUP BY day",
@@ -834,7 +892,6 @@ mod tests {
             "SELECT DISTINCT ON (g0) g0 AS \"day\", extract(day FROM g0) AS \"extract\", a0 AS \"count\" FROM (#0) AS answer",
         );
         for whole in [
-            "SELECT nosuch.gender, COUNT(*) FROM subscriber GROUP BY gender",
             "SELECT gender, COUNT(*) FROM subscriber GROUP BY gender HAVING EXISTS (SELECT 1 FROM v WHERE v.gender = subscriber.gender)",
             "SELECT area, COUNT(*) FROM presence p JOIN subscriber s USING (subscriber_id) GROUP BY p.area, s.area",
         ] {
@@ -898,8 +955,8 @@ mod tests {
                 "SELECT hour AS g0, COUNT(*) AS a0 FROM visit GROUP BY hour",
                 "SELECT COUNT(*) AS a0 FROM subscriber",
             ],
-            "SELECT g0 AS \"hour\", 100.0 * a0 / (SELECT a0 AS \"count\" FROM (#0) AS answer) AS \"?column?\" FROM (#1) AS answer \
-             WHERE a0 > (SELECT a0 AS \"count\" FROM (#2) AS answer) / 2",
+            "SELECT g0 AS \"hour\", 100.0 * a0 / (SELECT a0 AS \"count\" FROM (#0) AS answer) AS \"?column?\" FROM (#1) AS answer, \
+             LATERAL (SELECT g0 AS \"hour\") AS quorate_groups WHERE a0 > (SELECT a0 AS \"count\" FROM (#2) AS answer) / 2",
         );
     }
 
@@ -943,6 +1000,28 @@ mod tests {
             "SELECT * FROM (SELECT COUNT(*) FROM visit) q(a)",
         ] {
             assert_eq!(with_edges(sql, true).1, [false], "{sql}");
+        }
+    }
+
+    #[test]
+    fn union_all_keeps_intervals_and_what_loses_them_says_so() {
+        let one = "SELECT COUNT(*) AS n FROM visit";
+        let answer = "SELECT a0 AS n, a0_lo AS \"n_lo\", a0_hi AS \"n_hi\" FROM (#) AS answer";
+        let both = with_edges(&format!("{one} UNION ALL {one} ORDER BY n"), true);
+        assert_eq!(both.0, format!("{answer} UNION ALL {answer} ORDER BY n"));
+        for (sql, lacks) in [
+            ("#", false),
+            ("# UNION ALL # UNION ALL #", false),
+            ("SELECT n FROM (#) q", false),
+            ("SELECT lo(COUNT(*)) FROM visit UNION SELECT 1", false),
+            ("# UNION #", true),
+            ("# UNION ALL SELECT 1", true),
+            ("# UNION ALL SELECT COUNT(*) * 2 FROM visit", true),
+            ("SELECT sum(n) FROM (#) q", true),
+        ] {
+            let sql = sql.replace('#', one);
+            assert_eq!(Around::of(&sql, true).unwrap().lacks_intervals, lacks, "{sql}");
+            assert!(!Around::of(&sql, false).unwrap().lacks_intervals, "{sql}");
         }
     }
 

@@ -3,10 +3,12 @@
 //!
 //! Edges are handed on by a SELECT that names a number of a question in its FROM, and changes no rows; `*` has them anyway.
 
+use std::collections::BTreeSet;
+
 use datafusion::sql::sqlparser::keywords::Keyword;
 use datafusion::sql::sqlparser::tokenizer::Token;
 
-use super::around::{CLAUSES, Text};
+use super::around::{CLAUSES, MOST, SETS, Text};
 use crate::mirror::quoted;
 
 /// A table that is the answer of a question.
@@ -19,6 +21,12 @@ pub struct Given {
 }
 
 const EDGES: [&str; 2] = ["lo", "hi"];
+
+/// Whether a statement calls `lo` or `hi`.
+pub fn names_edges(text: &Text<'_>) -> bool {
+    let is_edge = |at: usize| text.name(at).is_some_and(|it| EDGES.contains(&it.as_str()));
+    (0..text.all.len()).any(|at| is_edge(at) && *text.token(at + 1) == Token::LParen)
+}
 
 /// A statement with the columns that `lo(n)` and `hi(n)` are; nothing where it names none.
 pub fn named(text: &Text<'_>) -> Option<String> {
@@ -55,12 +63,76 @@ fn is_item(text: &Text<'_>, at: usize, end: usize) -> bool {
 
 /// Whether a statement has every column of something, those too that it does not name.
 pub fn has_every_column(text: &Text<'_>) -> bool {
-    (1..text.all.len()).any(|at| {
-        let before = text.token(at - 1);
-        *text.token(at) == Token::Mul
-            && (matches!(before, Token::Comma | Token::Period)
-                || ["SELECT", "DISTINCT", "ALL"].contains(&text.word(at - 1).as_str()))
+    stars(text).next().is_some()
+}
+
+/// Where `*` stands for columns.
+fn stars<'own>(text: &'own Text<'_>) -> impl Iterator<Item = usize> + 'own {
+    (1..text.all.len()).filter(|at| {
+        *text.token(*at) == Token::Mul
+            && (matches!(text.token(at - 1), Token::Comma | Token::Period)
+                || ["SELECT", "DISTINCT", "ALL"].contains(&text.word(at - 1).as_str())
+                || text.word(at + 1) == "FROM"
+                || *text.token(at + 1) == Token::Comma)
     })
+}
+
+/// Whether further columns in these tables could change what a statement means: it takes columns by position, or whole rows.
+pub fn counts_columns(text: &Text<'_>, given: &[Given]) -> bool {
+    let all = 0..text.all.len();
+    let has = |words: &[&str]| all.clone().any(|at| words.contains(&text.word(at).as_str()));
+    let first = text.clauses(&all).find(|at| ["BY", "DISTINCT"].contains(&text.word(*at).as_str()));
+    let is_position = |at: usize| {
+        matches!(text.token(at), Token::Number(..))
+            && (text.word(at - 1) == "BY"
+                || matches!(text.token(at - 1), Token::Comma | Token::LParen))
+    };
+    let stars: BTreeSet<usize> = stars(text).collect();
+    let mut depth = 0_i32;
+    let has_inner_star = all.clone().any(|at| {
+        depth += i32::from(*text.token(at) == Token::LParen)
+            - i32::from(*text.token(at) == Token::RParen);
+        depth > 0 && stars.contains(&at)
+    });
+    let shifts = has_inner_star
+        || !stars.is_empty()
+            && (has(&SETS) || (first.unwrap_or(all.end)..all.end).any(is_position));
+    shifts || has(&["NATURAL", "TABLE"]) || names_rows(text, given)
+}
+
+/// Whether one of these tables, by its name or an alias, is used as a value.
+fn names_rows(text: &Text<'_>, given: &[Given]) -> bool {
+    let mut names: BTreeSet<String> = given.iter().map(|it| it.table.clone()).collect();
+    let mut as_tables = BTreeSet::new();
+    let is_given = |at: &usize| {
+        *text.token(at + 1) != Token::Period && text.name(*at).is_some_and(|it| names.contains(&it))
+    };
+    // Any further one counts as a value.
+    let uses: Vec<usize> = (1..text.all.len()).filter(is_given).take(2 * MOST).collect();
+    for at in uses {
+        let is_table = ["FROM", "JOIN", "AS", "WITH", "RECURSIVE"]
+            .contains(&text.word(at - 1).as_str())
+            || *text.token(at - 1) == Token::RParen
+            || *text.token(at - 1) == Token::Comma && text.clause(at) == "FROM"
+            || text.word(at + 1) == "AS" && *text.token(at + 2) == Token::LParen;
+        if is_table {
+            as_tables.insert(at);
+            as_tables.extend(alias(text, at));
+            names.extend(alias(text, at).and_then(|it| text.name(it)));
+        }
+    }
+    let is_bare = |at: usize| [at - 1, at + 1].iter().all(|it| *text.token(*it) != Token::Period);
+    (1..text.all.len()).any(|at| {
+        !as_tables.contains(&at)
+            && is_bare(at)
+            && text.name(at).is_some_and(|it| names.contains(&it))
+    })
+}
+
+/// Where the alias of the table at `at` stands.
+fn alias(text: &Text<'_>, at: usize) -> Option<usize> {
+    let next = at + 1 + usize::from(text.word(at + 1) == "AS");
+    matches!(text.token(next), Token::Word(it) if it.keyword == Keyword::NoKeyword).then_some(next)
 }
 
 /// A statement with the edges behind the numbers that it hands on; nothing where there are none.
@@ -116,10 +188,7 @@ fn tables<'given>(
         if [at - 1, at + 1].iter().any(|it| *text.token(*it) == Token::Period) {
             return None;
         }
-        let next = at + 1 + usize::from(text.word(at + 1) == "AS");
-        let is_name =
-            matches!(text.token(next), Token::Word(it) if it.keyword == Keyword::NoKeyword);
-        Some((text.name(next).filter(|_| is_name).unwrap_or(name), own))
+        Some((alias(text, at).and_then(|it| text.name(it)).unwrap_or(name), own))
     });
     found.collect()
 }

@@ -55,8 +55,8 @@ const STATEMENT: usize = 7;
 const TEXT_MOST: usize = 50_000_000;
 
 /// What is said of a statement whose calculations cannot be told apart from its question, for PostgreSQL to do them.
-const APART: &str = "calculations within a question that is written in this way: put the question in brackets, as in \
-                     SELECT n * 2 FROM (SELECT COUNT(*) AS n FROM visit) AS answer";
+const APART: &str = "calculations or numbers within a question that is written in this way: name the view in the FROM of the \
+                     aggregate itself, and calculate around it, as in SELECT n * 2 FROM (SELECT COUNT(*) AS n FROM visit) AS answer";
 
 /// What asks in one session.
 pub struct Questions {
@@ -580,6 +580,9 @@ impl Questions {
                 nothing(columns.unwrap_or(&own), "WHERE false")
             });
         }
+        if asked.anybody && asking.around.as_ref().is_some_and(|it| it.lacks_intervals) {
+            beside.notices.push(query::NO_INTERVALS.to_owned());
+        }
         Ok(asking.with(&answers))
     }
 
@@ -618,7 +621,7 @@ impl Questions {
 }
 
 impl Asking {
-    /// The numbers of the values that its questions name, from 0.
+    /// The numbers of the values that its questions and limits name, from 0.
     fn named(&self) -> BTreeSet<usize> {
         let own = self.around.iter().flat_map(|it| it.questions.iter().map(|it| it.text.as_str()));
         let whole = self.around.is_none().then(|| self.question());
@@ -629,7 +632,12 @@ impl Asking {
             }
             _ => None,
         };
-        all.filter_map(number).collect()
+        // `LIMIT 0` asks for columns alone.
+        let mut words = pieces(self.question()).unwrap_or_default();
+        words.retain(|it| !matches!(it.0, Token::Whitespace(_)));
+        let limits =
+            words.windows(2).filter(|it| it[0].0.to_string().eq_ignore_ascii_case("limit"));
+        all.chain(limits.map(|it| it[1].clone())).filter_map(number).collect()
     }
 
     fn question(&self) -> &str {

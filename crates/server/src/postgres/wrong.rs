@@ -24,6 +24,8 @@ const UNDEFINED_COLUMN: &str = "42703";
 const AMBIGUOUS_COLUMN: &str = "42702";
 const UNDEFINED_FUNCTION: &str = "42883";
 const DATATYPE_MISMATCH: &str = "42804";
+const GROUPING_ERROR: &str = "42803";
+const INVALID_COLUMN_REFERENCE: &str = "42P10";
 const STATEMENT_TOO_COMPLEX: &str = "54001";
 const INTERNAL_ERROR: &str = "XX000";
 const DIVISION_BY_ZERO: &str = "22012";
@@ -59,6 +61,8 @@ fn unknown(cause: &Error) -> &'static str {
         ("invalid input", INVALID_TEXT_REPRESENTATION),
         ("cannot cast", INVALID_TEXT_REPRESENTATION),
         ("cast error", INVALID_TEXT_REPRESENTATION),
+        ("must be in group by", GROUPING_ERROR),
+        ("column with position", INVALID_COLUMN_REFERENCE),
         ("no table", UNDEFINED_TABLE),
         ("table '", UNDEFINED_TABLE),
         ("no column", UNDEFINED_COLUMN),
