@@ -1,7 +1,7 @@
 //! Cargo, called from a task as a user calls it.
 
 use std::env;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// `cargo` in `root`.
@@ -22,4 +22,20 @@ pub(crate) fn plain(program: &str) -> Command {
         command.env_remove(name);
     }
     command
+}
+
+/// The optimised `quorate`: the one that `QUORATE_PROGRAM` names, or else one that is built now.
+pub(crate) fn optimised(root: &Path) -> Result<PathBuf, Box<dyn std::error::Error>> {
+    if let Some(named) = std::env::var_os("QUORATE_PROGRAM") {
+        return Ok(std::path::absolute(named)?);
+    }
+    if !cargo(root)
+        .args(["build", "--release", "--quiet", "--package", "quorate"])
+        .status()?
+        .success()
+    {
+        return Err("`cargo build --release` failed".into());
+    }
+    let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
+    Ok(root.join(target).join("release/quorate"))
 }

@@ -11,7 +11,7 @@ use std::process::{Command, Stdio};
 use serde::Deserialize;
 
 use crate::Outcome;
-use crate::cargo::cargo;
+use crate::cargo::optimised;
 
 #[derive(clap::Args)]
 pub(crate) struct Arguments {
@@ -80,8 +80,7 @@ impl Instance {
             scratch.map_or_else(|| target.with_file_name("quorate-clients"), Path::to_owned);
         let programs = scratch.join("programs");
         done(Command::new("bash").arg(root.join("clients/install.sh")).arg(&programs))?;
-        done(cargo(root).args(["build", "--release", "--quiet", "--package", "quorate"]))?;
-        let quorate = target.join("release/quorate");
+        let quorate = optimised(root)?;
         Ok(Self { programs, scratch, folder: folder.to_owned(), quorate, state: None })
     }
 
@@ -144,20 +143,32 @@ $ psql "host=127.0.0.1 dbname=protected user=ada options='-c quorate.purpose=tra
 $ curl --user ada http://127.0.0.1:8080/v1/query --json '{"sql": "SELECT * FROM released.presence LIMIT 5"}'
 ```
 
-What does not work: writing anywhere but into temporary tables. Both databases are a PostgreSQL, where one is installed: it computes
-all that is asked of released tables, and what stands around the answer of a question, on every wire. Over Flight SQL and HTTP each statement has a
-session of its own, in which only rows are read. Where none is installed, functions that are not in [functions.md](functions.md), `SIMILAR TO`, `BETWEEN SYMMETRIC`, `&&` of arrays, and temporary
-tables are refused by name, and numbers with a point are `double precision`, where PostgreSQL may have `numeric`: 15 digits are the same.
+## What is refused
 
-What is known to differ there without being refused:
+Both databases are a PostgreSQL. It computes every statement about released tables, and all that stands around the answer of a question, on every wire.
+`cargo xtask differential` compares 100,000 statements with another PostgreSQL ([result](slow-check.md)). These statements are refused:
 
+| statement | SQLSTATE | instead |
+|---|---|---|
+| writing anywhere but into temporary tables | 42501 | `quorate mirror` |
+| what the [rules of questions](questions.md) do not allow | 42501 | what the hint says |
+| a question in `INSERT`, `CREATE VIEW`, `PREPARE` or `SELECT … INTO` | 0A000 | `CREATE TEMP TABLE … AS`; parameters of the protocol |
+| calculations in a question whose view is renamed by `WITH` or a subquery | 0A000 | the view in the `FROM` of the aggregate |
+| a question with `WITH NO DATA` or `EXCLUDE`, or in a statement that begins with `VALUES` | 42601 | `LIMIT 0`; a `SELECT` around the question |
+| `lo(n)` of a subquery beside `*`, a whole row or renamed columns | 42883, 42703 | `lo(COUNT(…))` in the subquery |
+| a statement without rows over Flight SQL or HTTP, where each has a session of its own; an empty list without a type over Flight SQL | | PostgreSQL's protocol; a typed list |
+
+A view of people is not a table: a group that is hidden has no row, so a count of nobody returns no row instead of 0. A statement that only asks
+for a view's columns (`WHERE false`) describes whole numbers as `bigint`.
+
+## Without a PostgreSQL
+
+`quorate query`, and a server that has no PostgreSQL for a user and says so in a notice, calculate with DataFusion. They refuse functions that are not in
+[functions.md](functions.md), `SIMILAR TO`, `BETWEEN SYMMETRIC`, `&&` of arrays, temporary tables, `< ANY` of a computed array, and `|` in patterns that extract or replace text.
+These differences remain there:
+
+- Numbers with a point are `double precision`, where PostgreSQL may have `numeric`: 15 digits are the same.
 - `SET` of a time zone or of a style has no effect, and a length of time is written in hours.
-- Two lists of one column, each with `NOT IN` and with OR between them, pass rows where it is NULL; `ANY` and `ALL` of an
-  array with NULL in it are never unknown.
-- `percentile_cont` has seven digits.
-- Of several words a regular expression takes the first that fits, and not the longest.
-
-A PostgreSQL has none of this.
 
 ## What was run
 

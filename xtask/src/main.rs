@@ -8,6 +8,7 @@ mod check;
 mod citations;
 mod clients;
 mod crash;
+mod differential;
 mod fuzz;
 mod hostile;
 mod mutants;
@@ -46,6 +47,8 @@ enum Command {
     Sim(sim::Arguments),
     /// Ask a served instance with the programs that people use, and write which of them work.
     Clients(clients::Arguments),
+    /// Compare the answers to 100,000 statements with those of a real PostgreSQL.
+    Differential(differential::Arguments),
     /// Answer clients that people use while others attack, for ten minutes.
     Hostile(hostile::Arguments),
     /// Send bytes that nobody would, guided by what of the readers they reach, an hour each.
@@ -78,6 +81,7 @@ fn main() -> ExitCode {
         Command::Crash(arguments) => crash::run(&arguments, &root()),
         Command::Sim(arguments) => sim::run(&arguments, &root()),
         Command::Clients(arguments) => clients::run(&arguments, &root()),
+        Command::Differential(arguments) => differential::run(&arguments, &root()),
         Command::Hostile(arguments) => hostile::run(&arguments, &root()),
         Command::Fuzz(arguments) => fuzz::run(&arguments, &root()),
         Command::Questions(arguments) => questions::run(&arguments, &root()),

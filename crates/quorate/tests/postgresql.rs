@@ -12,120 +12,65 @@
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
-use std::os::unix::fs::{MetadataExt, chown, symlink};
-use std::os::unix::process::CommandExt;
+use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
+use std::sync::LazyLock;
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
+#[path = "postgresql/database.rs"]
+mod database;
+#[path = "postgresql/differential.rs"]
+mod differential;
 #[path = "postgresql/limits.rs"]
 mod limits;
+#[path = "../../server/tests/wires/logs.rs"]
+mod logs;
 #[path = "postgresql/statements.rs"]
 mod statements;
 
+use database::{Postgres, programs};
 use statements::Statements;
 
-/// A database of its own, on a socket in its folder; it ends with the test.
-struct Postgres {
-    folder: TempDir,
-    server: Child,
-    programs: PathBuf,
-}
-
-impl Drop for Postgres {
-    fn drop(&mut self) {
-        let _ = self.server.kill();
-        let _ = self.server.wait();
-    }
-}
-
-/// Where the programs of a PostgreSQL are: where the environment says, on the path, or where Debian has them.
-fn programs() -> Option<PathBuf> {
-    let versions = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
-    let of_debian = versions.map(|it| it.path().join("bin"));
-    let path = std::env::var_os("PATH").unwrap_or_default();
-    let named = std::env::var_os("QUORATE_POSTGRESQL").map(PathBuf::from);
-    let mut all = named.into_iter().chain(std::env::split_paths(&path)).chain(of_debian);
-    let found = all.find(|it| it.join("initdb").exists() && it.join("psql").exists())?;
-    // Whoever runs them for root may not look where a link to them stands.
-    found.canonicalize().ok()
-}
-
-/// The numbers of a user and its group.
-fn user(name: &str) -> Option<(u32, u32)> {
-    let all = fs::read_to_string("/etc/passwd").unwrap();
-    let own = all.lines().find(|it| it.split(':').next() == Some(name))?;
-    let number = |at: usize| own.split(':').nth(at)?.parse().ok();
-    Some((number(2)?, number(3)?))
-}
-
-impl Postgres {
-    /// Starts one; none where there is no program, or nobody but root to run it.
-    fn start() -> Option<Self> {
-        let programs = programs()?;
-        let folder = TempDir::new().unwrap();
-        // It refuses to run as root.
-        let is_root = fs::metadata("/proc/self").unwrap().uid() == 0;
-        let owner = if is_root { Some(user("postgres").or_else(|| user("nobody"))?) } else { None };
-        if let Some((user, group)) = owner {
-            chown(folder.path(), Some(user), Some(group)).unwrap();
-        }
-        let command = |program: &str| {
-            let mut command = Command::new(programs.join(program));
-            command.current_dir(folder.path()).stdout(Stdio::null()).stderr(Stdio::null());
-            if let Some((user, group)) = owner {
-                command.uid(user).gid(group);
-            }
-            command
-        };
-        let made =
-            command("initdb").args(["-D", "data", "-A", "trust", "-U", "quorate", "-N"]).status();
-        assert!(made.unwrap().success());
-        let mut server = command("postgres");
-        server.args(["-D", "data", "-c", "listen_addresses=", "-c", "fsync=off", "-k"]);
-        // It goes into its data first.
-        let server = server.arg(folder.path()).spawn().unwrap();
-        let mut own = Self { folder, server, programs };
-        loop {
-            let mut asked = Command::new(own.programs.join("pg_isready"));
-            if asked.arg("-h").arg(own.folder.path()).output().unwrap().status.success() {
-                break;
-            }
-            assert!(own.server.try_wait().unwrap().is_none(), "the database has ended");
-        }
-        Some(own)
-    }
-
-    fn address(&self) -> String {
-        let host = self.folder.path().display().to_string().replace('/', "%2F");
-        format!("postgres://quorate@{host}/postgres")
-    }
-
-    /// What a statement answers, one value a line.
-    fn ask(&self, sql: &str) -> String {
-        let mut psql = Command::new(self.programs.join("psql"));
-        psql.args(["-XAtq", "-v", "ON_ERROR_STOP=1", "-U", "quorate", "-d", "postgres", "-h"]);
-        let told = psql.arg(self.folder.path()).args(["-c", sql]).output().unwrap();
-        assert!(told.status.success(), "{sql}: {}", String::from_utf8_lossy(&told.stderr));
-        String::from_utf8(told.stdout).unwrap().trim().to_owned()
-    }
+/// The program under test; long runs name an optimised one in `QUORATE_PROGRAM`.
+fn program() -> PathBuf {
+    std::env::var_os("QUORATE_PROGRAM")
+        .unwrap_or_else(|| env!("CARGO_BIN_EXE_quorate").into())
+        .into()
 }
 
 fn quorate(folder: &Path, arguments: &[&str]) -> Output {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
+    let mut command = Command::new(program());
     command.args(arguments).current_dir(folder).env("XDG_STATE_HOME", folder.join("state"));
     command.output().unwrap()
 }
 
 /// An operator who has published, and has an agreement with one partner about one product in one place.
 fn operator() -> TempDir {
+    static PUBLISHED: LazyLock<PathBuf> = LazyLock::new(|| {
+        let folder = TempDir::new_in(env!("CARGO_TARGET_TMPDIR")).unwrap().keep();
+        let demo = ["demo", "--subscribers", "20000", "--days", "1", "--no-serve", "--dir", "demo"];
+        assert!(quorate(&folder, &demo).status.success());
+        folder.canonicalize().unwrap()
+    });
     let folder = TempDir::new().unwrap();
-    let demo = ["demo", "--subscribers", "20000", "--days", "1", "--no-serve", "--dir", "demo"];
-    assert!(quorate(folder.path(), &demo).status.success());
+    assert!(
+        Command::new("cp")
+            .arg("-a")
+            .arg(PUBLISHED.join("demo"))
+            .arg(folder.path())
+            .status()
+            .unwrap()
+            .success()
+    );
     let data = folder.path().join("demo/data");
+    // The copy has keys of its own.
+    let config = fs::read_to_string(data.join("quorate.toml")).unwrap();
+    let config = config.replace(PUBLISHED.to_str().unwrap(), folder.path().to_str().unwrap());
+    fs::write(data.join("quorate.toml"), config).unwrap();
     let agreement = "purposes = [\"transport\"]\nproducts = [\"residents\"]\nquestions = false\nareas = [\"SG\"]\n\
                      share = \"0\"\nexpires = 2999-12-31\nauthority = false\n[periods]\nfrom = \"2026-01\"\n";
     fs::create_dir_all(data.join("agreements")).unwrap();
@@ -171,17 +116,33 @@ fn a_copy_is_what_was_published_and_each_partner_sees_its_own() {
                has_table_privilege('quorate_uni_leeds', 'released_uni_leeds.residents', 'UPDATE')";
     assert_eq!(database.ask(may), "f|f");
     // What somebody changes is found, and put right.
-    database.ask("UPDATE released.presence SET people = people + 1 WHERE people IS NOT NULL");
+    database.ask(
+        "UPDATE released.presence SET people = people + 1 WHERE people IS NOT NULL; \
+         GRANT USAGE ON SCHEMA released TO quorate_uni_leeds; GRANT UPDATE ON released_uni_leeds.residents TO quorate_uni_leeds",
+    );
     let (code, told) = run(&["check"]);
+    let found = [
+        "[M01]",
+        "released.presence",
+        "privileges on released,",
+        "privileges on released_uni_leeds",
+    ];
+    assert!(code == Some(5) && found.iter().all(|it| told.contains(it)), "{told}");
+    assert_eq!(run(&[]).0, Some(0));
+    assert_eq!(database.ask(may), "f|f");
+    // Neither a view nor an invalid agreement keeps rows readable, and the view stays.
+    database.ask("CREATE VIEW own AS TABLE released_uni_leeds.residents");
+    fs::write(data.join("agreements/uni-leeds.toml"), "wrong").unwrap();
+    let (code, told) = run(&[]);
     assert!(
-        code == Some(5) && told.contains("[M01]") && told.contains("released.presence"),
+        code != Some(0) && told.contains("residents: emptied") && told.contains("[A06]"),
         "{told}"
     );
-    assert_eq!(run(&[]).0, Some(0));
-    assert_eq!(run(&["check"]).0, Some(0));
+    assert_eq!(database.ask("SELECT count(*) FROM own"), "0");
     // An agreement that is gone takes its schema with it.
     fs::remove_file(data.join("agreements/uni-leeds.toml")).unwrap();
-    assert_eq!(run(&["check"]).0, Some(5));
+    assert_eq!(run(&["check"]).0, Some(0));
+    database.ask("DROP VIEW own");
     assert_eq!(run(&[]).0, Some(0));
     assert_eq!(
         database.ask("SELECT count(*) FROM pg_namespace WHERE nspname LIKE 'released%'"),
@@ -252,7 +213,7 @@ const OLGA: &str = "b2xnYTpvbmUgdGhhdCBub2JvZHkgZ3Vlc3Nlcw==";
 impl Serving {
     /// With the PostgreSQL of `programs`, or without one.
     fn start(data: &Path, programs: PathBuf, with: bool) -> Self {
-        let mut server = Command::new(env!("CARGO_BIN_EXE_quorate"));
+        let mut server = Command::new(program());
         server.args(["serve", "--flight", "off", "--http", "127.0.0.1:0"]);
         server.args(["--postgres", "127.0.0.1:0"]);
         let closed = TempDir::new().unwrap();
@@ -358,7 +319,7 @@ fn computes(session: &str) -> bool {
 
 /// What is done about a user who is given a password.
 fn with_password(data: &Path, arguments: &[&str], password: &str) {
-    let mut done = Command::new(env!("CARGO_BIN_EXE_quorate"));
+    let mut done = Command::new(program());
     done.arg("user").args(arguments).arg("--password-stdin");
     done.current_dir(data).env("XDG_STATE_HOME", data.join("state"));
     let mut done = done.stdin(Stdio::piped()).stdout(Stdio::null()).spawn().unwrap();
@@ -560,6 +521,7 @@ fn questions_are_asked_in_a_postgresql_of_ones_own() {
         explained.0.contains("cost rho") && ask("SELECT dp_budget()").0 == budget,
         "{explained:?}"
     );
+    around_a_question(&ask, inner);
     refused_without_charge(&ask);
     assert_eq!(ask("SELECT dp_budget()").0, budget, "what cannot be done is not charged");
     refused_beforehand(&serving, &|| ask("SELECT dp_budget()").0);
@@ -573,11 +535,37 @@ fn questions_are_asked_in_a_postgresql_of_ones_own() {
     prepared(&serving, &printed);
 }
 
+/// A statement means the same over a question as over a table with its answer, whether intervals are on or off.
+fn around_a_question(ask: &dyn Fn(&str) -> (String, String), question: &str) {
+    let table = format!(
+        "CREATE TEMP TABLE own AS SELECT gender, generate_series(1, n) AS subscriber_id FROM {question} q"
+    );
+    for sql in [
+        "SELECT *, rank() OVER (ORDER BY n DESC) FROM (#) q ORDER BY 3, 1",
+        "SELECT c FROM (SELECT *, 7 FROM (#) q) z(a, b, c)",
+        "SELECT row_to_json(q) FROM (#) q ORDER BY gender",
+        "WITH a AS (#) SELECT b::text FROM a b ORDER BY 1",
+        "SELECT * FROM (#) q UNION ALL SELECT 'X', 1 ORDER BY 1",
+        "SELECT (SELECT count(*) FROM (# HAVING EXISTS (SELECT 1 WHERE gender = 'F')) z) FROM (VALUES ('F')) o(gender)",
+        "SELECT w, gender FROM (VALUES ('F', 12345678901234567890.5)) t(g, w), LATERAL (# HAVING gender = t.g) q",
+        "SELECT gender FROM (#) q WHERE 1 = 1.0 ORDER BY 1",
+    ] {
+        let sql = sql.replace('#', question.trim_matches(['(', ')']));
+        let expected = ask(&format!("{table}; {}", sql.replace("FROM subscriber", "FROM own")));
+        assert!(!expected.0.is_empty(), "{sql}: {}", expected.1);
+        let told = ask(&format!("{sql}; SET quorate.intervals = on; {sql}"));
+        assert_eq!(told.0, format!("{0}\n{0}", expected.0), "{sql}: {}", told.1);
+    }
+}
+
 /// What is refused with its code, and charges nobody.
 fn refused_without_charge(ask: &dyn Fn(&str) -> (String, String)) {
     for (sql, state) in [
         ("SELECT * FROM visit", "42501"),
         ("COPY subscriber TO STDOUT", "42501"),
+        ("SELECT site, COUNT(*) FROM visit GROUP BY hour", "42803"),
+        ("SELECT hour, COUNT(*) FROM visit GROUP BY 3", "42P10"),
+        ("WITH v AS (SELECT * FROM visit) SELECT COUNT(*), 1.10 FROM v WHERE hour = 8", "0A000"),
         ("SET quorate.purpose = 'another'; SELECT COUNT(*) FROM presence", "42501"),
         ("SET search_path = released; SELECT 1; SELECT COUNT(*) FROM nosuch", "42P01"),
         ("SET search_path = released; SELECT COUNT(*) FROM presence, subscriber", "0A000"),
@@ -680,6 +668,13 @@ fn prepared(serving: &Serving, printed: &[String]) {
         // What is there already costs nothing, whoever asks.
         let left = async || client.query_one("SELECT dp_budget()", &[]).await.unwrap().get::<_, String>(0);
         let before = left().await;
+        let probe = "SELECT * FROM (SELECT COUNT(*) FROM presence WHERE hour = 21) q LIMIT $1";
+        assert!(client.query(probe, &[&0_i64]).await.unwrap().is_empty());
+        let optional = "SELECT * FROM (SELECT gender, COUNT(DISTINCT subscriber_id) FROM subscriber \
+                        WHERE $1::text IS NULL OR gender = $1 GROUP BY gender) q WHERE $2 = 'yes'";
+        for (gender, rows) in [(None, printed.len()), (Some("F"), 1)] {
+            assert_eq!(client.query(optional, &[&gender, &"yes"]).await.unwrap().len(), rows);
+        }
         client.batch_execute("CREATE TEMP TABLE taken (a int)").await.unwrap();
         let made = "CREATE TEMP TABLE taken AS SELECT COUNT(DISTINCT subscriber_id) FROM presence WHERE hour = 22";
         assert_eq!(client.execute(made, &[]).await.unwrap_err().code().unwrap().code(), "42P07");
@@ -703,27 +698,32 @@ fn are_same(one: &str, other: &str) -> bool {
     one.len() == other.len() && one.iter().zip(&other).all(|it| is_same((it.0, it.1)))
 }
 
-/// Statements of programs whose answers were once other ones, a line each.
-fn beside() -> Vec<String> {
-    let shared = std::env::var_os("QUORATE_SHARED").map(PathBuf::from);
-    let shared =
-        shared.unwrap_or_else(|| Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared"));
-    let files = ["beside-postgresql.sql", "beside-postgresql-2.sql"];
-    let texts: Vec<String> = files
-        .iter()
-        .flat_map(|it| fs::read_to_string(shared.join("cases/wire").join(it)))
-        .collect();
+/// How many statements are generated: `QUORATE_STATEMENTS`, or 200.
+fn many() -> usize {
+    std::env::var("QUORATE_STATEMENTS").map_or(200, |it| it.parse().unwrap())
+}
+
+/// The statements of these files, whose answers were once other ones.
+fn cases(files: &[&str]) -> Vec<String> {
+    let folder = logs::shared().join("cases/wire");
+    let texts: Vec<String> =
+        files.iter().flat_map(|it| fs::read_to_string(folder.join(it))).collect();
     if texts.is_empty() {
-        eprintln!("SKIPPED statements of other programs: there is no {}", shared.display());
+        eprintln!("SKIPPED statements of other programs: there is no {}", folder.display());
     }
     let lines = texts.iter().flat_map(|it| it.lines());
-    let lines = lines.map(|it| it.trim().trim_end_matches(';'));
+    lines.map(|it| it.trim().trim_end_matches(';').to_owned()).collect()
+}
+
+/// Those that have one right answer in any engine.
+fn beside() -> Vec<String> {
+    let mut all = cases(&["beside-postgresql.sql", "beside-postgresql-2.sql"]);
     // Of rows in no order any may be told.
-    let is_one = |it: &&str| {
+    all.retain(|it| {
         it.to_lowercase().starts_with("select")
             && !it.contains("DISTINCT ON (present_in) present_in, hour")
-    };
-    lines.filter(is_one).map(str::to_owned).collect()
+    });
+    all
 }
 
 /// A statement has one answer, whatever wire it came over.
@@ -796,10 +796,13 @@ fn what_the_server_computes_is_what_postgresql_does() {
     let serving = Serving::start(&data, programs.clone(), true);
     let alone = Serving::start(&data, programs, false);
     serving.until_ready("olga");
-    let many = std::env::var("QUORATE_STATEMENTS").map_or(200, |it| it.parse().unwrap());
     let mut made = Statements(fastrand::Rng::with_seed(24));
     let each = made.each();
-    let statements = each.into_iter().chain(beside()).chain((0..many).map(|_| made.next()));
+    let statements = each
+        .into_iter()
+        .chain(Statements::once_different())
+        .chain(beside())
+        .chain((0..many()).map(|_| made.next()));
     let statements: Vec<String> = statements.collect();
     let (mut other, mut refused) = (Vec::new(), Vec::new());
     for part in statements.chunks(1_000) {

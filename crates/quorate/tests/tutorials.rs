@@ -1,42 +1,139 @@
-//! What a tutorial says to type works as it stands, and shows what the tutorial shows.
+//! What README and the manuals say to type works as it stands, and shows what the tutorials show.
 
-#![expect(clippy::unwrap_used, reason = "a test may fail and say why")]
+#![expect(
+    clippy::unwrap_used,
+    clippy::print_stderr,
+    reason = "a test may fail and say why, and says what it skips"
+)]
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// Runs every command of a document in its order, in an empty folder with the examples of the project.
-fn check(document: &str) {
-    let project = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").canonicalize().unwrap();
-    let text = fs::read_to_string(project.join("docs").join(document)).unwrap();
-    let blocks = text.split("```console\n").skip(1).filter_map(|it| it.split_once("```"));
-    let lines: Vec<&str> = blocks.flat_map(|it| it.0.lines()).map(str::trim).collect();
-    let commands: Vec<&str> = lines.iter().filter_map(|it| it.strip_prefix("$ ")).collect();
-    assert!(!commands.is_empty(), "{document}");
+#[path = "postgresql/database.rs"]
+#[expect(dead_code, reason = "the tests of PostgreSQL use the rest")]
+mod database;
 
+/// Pages that begin in an empty folder, and show what is printed.
+const TUTORIALS: [&str; 2] = ["docs/tutorial-operator.md", "docs/tutorial.md"];
+
+/// Pages that work on one instance, in this order; `tutorials/reader.sh` does for each what it asks for in prose.
+const MANUALS: [&str; 7] = [
+    "README.md",
+    "docs/serving.md",
+    "docs/clients.md",
+    "docs/configuration.md",
+    "docs/lab.md",
+    "docs/audit.md",
+    "docs/policy.md",
+];
+
+fn project() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").canonicalize().unwrap()
+}
+
+/// The folder of the built programs.
+fn programs() -> &'static Path {
+    Path::new(env!("CARGO_BIN_EXE_quorate")).parent().unwrap()
+}
+
+/// The lines of the console blocks of a page.
+fn lines(page: &str) -> Vec<String> {
+    let text = fs::read_to_string(project().join(page)).unwrap();
+    let blocks = text.split("```console\n").skip(1).filter_map(|it| it.split_once("```"));
+    blocks.flat_map(|it| it.0.lines()).map(|it| it.trim().to_owned()).collect()
+}
+
+/// The commands of a page, one a line; those of `cargo` build what is tested here.
+fn commands(page: &str) -> String {
+    let lines = lines(page);
+    let all = lines.iter().filter_map(|it| it.strip_prefix("$ "));
+    all.filter(|it| !it.starts_with("cargo ")).collect::<Vec<_>>().join("\n")
+}
+
+/// Runs a script in an empty folder with the examples of the project, and returns what it printed.
+fn run(script: &str) -> String {
     let folder = tempfile::tempdir().unwrap();
-    std::os::unix::fs::symlink(project.join("examples"), folder.path().join("examples")).unwrap();
-    let program = Path::new(env!("CARGO_BIN_EXE_quorate")).parent().unwrap();
-    let path = format!("{}:{}", program.display(), std::env::var("PATH").unwrap());
+    std::os::unix::fs::symlink(project().join("examples"), folder.path().join("examples")).unwrap();
     let run = Command::new("bash")
-        .args(["-e", "-c", &commands.join("\n")])
+        .args(["-e", "-o", "pipefail", "-c", script])
         .current_dir(folder.path())
-        .env("PATH", path)
+        .env("PATH", format!("{}:{}", programs().display(), std::env::var("PATH").unwrap()))
         .env("XDG_STATE_HOME", folder.path().join("state"))
         .output()
         .unwrap();
-    let (said, wrong) =
-        (String::from_utf8_lossy(&run.stdout), String::from_utf8_lossy(&run.stderr));
-    assert!(run.status.success(), "{document}: {said}\n{wrong}");
-    for shown in lines.iter().filter(|it| !it.starts_with("$ ")) {
+    let [said, wrong] = [&run.stdout, &run.stderr].map(|it| String::from_utf8_lossy(it));
+    assert!(run.status.success(), "{said}\n{wrong}");
+    said.into_owned()
+}
+
+fn check_tutorial(page: &str, before: &str) {
+    let said = run(&format!("{before}\n{}", commands(page)));
+    for shown in lines(page).iter().filter(|it| !it.starts_with("$ ")) {
         // `…` stands for what is different on every machine.
         let shown = shown.trim_start_matches('…');
-        assert!(said.contains(shown), "{document} shows `{shown}`, and it is not there: {said}");
+        assert!(said.contains(shown), "{page} shows `{shown}`, and it is not there: {said}");
     }
 }
 
 #[test]
 fn the_first_day_of_an_operator() {
-    check("tutorial-operator.md");
+    check_tutorial(TUTORIALS[0], "");
+}
+
+#[test]
+fn a_public_file_becomes_a_release() {
+    let shared = std::env::var_os("QUORATE_SHARED")
+        .map_or_else(|| project().join("../shared"), PathBuf::from);
+    let real = shared.join("real");
+    if real.exists() {
+        return check_tutorial(TUTORIALS[1], &format!("cp '{}'/msweb_* .", real.display()));
+    }
+    eprintln!("SKIPPED the real file: there is no {}; generated visits are used", real.display());
+    let generated = "(echo user,vroot; seq -f %.0f,1000 10001 12000) | gzip > msweb_visits.csv.gz\n\
+                     printf 'vroot,label\\n1000,Home\\n1001,Support\\n' > msweb_vroots.csv";
+    check_tutorial(TUTORIALS[1], generated);
+}
+
+#[test]
+fn the_commands_of_readme_and_manuals_work() {
+    let are_built =
+        ["quorate-twin", "quorate-verify"].iter().all(|it| programs().join(it).exists());
+    let are_installed =
+        ["curl", "openssl"].iter().all(|it| Command::new(it).arg("--help").output().is_ok());
+    let Some(database) = database::Postgres::start().filter(|_| are_built && are_installed) else {
+        eprintln!(
+            "SKIPPED the commands of the manuals: they need PostgreSQL, curl, openssl and `cargo test --workspace`"
+        );
+        return;
+    };
+    let page = |it: &str| format!("before {it}\n{}\n", commands(it));
+    let placeholders = [
+        ("/srv/export", "../operator/raw"),
+        (" ID ", " \"$(last_id)\" "),
+        (" KEY ", " \"$(quorate ledger key)\" "),
+        (" URL ", " https://example.org/licence "),
+        ("postgres://quorate@localhost/statistics", &database.address()),
+    ];
+    let script =
+        placeholders.iter().fold(MANUALS.map(page).concat(), |text, it| text.replace(it.0, it.1));
+    let reader = include_str!("tutorials/reader.sh");
+    run(&format!("PATH=\"$PATH:{}\"\n{reader}\n{script}", database.programs.display()));
+}
+
+#[test]
+fn no_page_has_commands_that_are_not_run() {
+    for folder in ["", "docs/", "docs/spec/", "docs/decisions/"] {
+        let files = fs::read_dir(project().join(folder)).unwrap().map(|it| it.unwrap().path());
+        for file in files.filter(|it| it.extension().is_some_and(|it| it == "md")) {
+            let page = format!("{folder}{}", file.file_name().unwrap().display());
+            let is_run = TUTORIALS.iter().chain(&MANUALS).any(|it| *it == page);
+            // A test must not sign and push a version.
+            assert_eq!(
+                is_run || page == "docs/releasing.md",
+                !commands(&page).is_empty(),
+                "{page}"
+            );
+        }
+    }
 }

@@ -18,14 +18,11 @@ use serde_json::{Value, json};
 
 use super::{environment, measured, said, text};
 use crate::Outcome;
-use crate::cargo::cargo;
+use crate::cargo::optimised;
 
 /// What `honesty` alone is told.
 #[derive(clap::Args)]
 pub(super) struct Worlds {
-    /// A built `quorate` for `honesty`, instead of building it.
-    #[arg(long, value_name = "PROGRAM")]
-    program: Option<PathBuf>,
     /// Real visits for `honesty`, a CSV file `user,vroot`, compressed or not; that world is left out when absent.
     #[arg(long, value_name = "FILE")]
     real_visits: Option<PathBuf>,
@@ -107,7 +104,7 @@ pub(super) fn run(arguments: &super::Arguments, root: &Path) -> Outcome {
     let temporary = tempfile::tempdir()?;
     let scratch = arguments.scratch.clone().unwrap_or_else(|| temporary.path().to_owned());
     let python = environment(&scratch, "honesty-python", &PACKAGES)?;
-    let options = &arguments.honesty;
+    let (options, program) = (&arguments.honesty, optimised(root)?);
     let people = arguments.subscribers.unwrap_or(PEOPLE);
     let chosen = |it: &&(&str, &str)| {
         options.world.is_empty() || options.world.iter().any(|name| name == it.0)
@@ -127,13 +124,7 @@ pub(super) fn run(arguments: &super::Arguments, root: &Path) -> Outcome {
             continue;
         }
         let folder = scratch.join(format!("honesty-{name}"));
-        let world = World {
-            name,
-            folder: &folder,
-            root,
-            python: &python,
-            program: options.program.as_deref(),
-        };
+        let world = World { name, folder: &folder, root, python: &python, program: &program };
         eprintln!("{name}: making and loading it");
         world.load(people, real)?;
         let mut refused = BTreeSet::new();
@@ -171,7 +162,7 @@ struct World<'run> {
     folder: &'run Path,
     root: &'run Path,
     python: &'run Path,
-    program: Option<&'run Path>,
+    program: &'run Path,
 }
 
 impl World<'_> {
@@ -185,7 +176,7 @@ impl World<'_> {
     }
 
     fn quorate(&self, command: &[&str]) -> Result<String, Box<dyn std::error::Error>> {
-        let mut program = self.program.map_or_else(|| built(self.root), Command::new);
+        let mut program = Command::new(self.program);
         program.env("XDG_STATE_HOME", self.instance().join("keys"));
         let config = self.instance().join("data/quorate.toml");
         said(program.args(["--config", text(&config)?]).args(command).output()?)
@@ -279,13 +270,6 @@ impl World<'_> {
 /// Public facts: sectors and sites.
 fn pack(root: &Path) -> PathBuf {
     root.join("crates/reference/pack")
-}
-
-/// `quorate`, built first when it has to be.
-fn built(root: &Path) -> Command {
-    let mut program = cargo(root);
-    program.args(["run", "--quiet", "--release", "--package", "quorate", "--bin", "quorate", "--"]);
-    program
 }
 
 /// A policy file with each ρ [`MORE_RHO`] times what it was.

@@ -17,15 +17,12 @@ use serde_json::{Value, json};
 
 use super::{environment, machine, measured, said, text};
 use crate::Outcome;
-use crate::cargo::cargo;
+use crate::cargo::{cargo, optimised};
 use tables::{Peer, TABLES, Table};
 
 /// What `utility` alone is told.
 #[derive(clap::Args)]
 pub(super) struct Options {
-    /// A built `quorate` for the data of `utility`, instead of building it.
-    #[arg(long, value_name = "PROGRAM")]
-    quorate: Option<PathBuf>,
     /// Real pairs for `utility`, a CSV file `user,vroot`, compressed or not; left out when absent.
     #[arg(long, value_name = "FILE")]
     real: Option<PathBuf>,
@@ -54,7 +51,7 @@ pub(super) fn run(arguments: &super::Arguments, root: &Path) -> Outcome {
     fs::create_dir_all(&folder)?;
     let subscribers = arguments.subscribers.unwrap_or(SUBSCRIBERS);
     eprintln!("simulating and loading {subscribers} SIMs");
-    let vault = load(&arguments.utility, root, &folder, subscribers)?;
+    let vault = load(root, &folder, subscribers)?;
     if arguments.utility.real.is_none() {
         eprintln!("no --real file: the table real_areas is left out");
     }
@@ -100,14 +97,13 @@ pub(super) fn page(root: &Path) -> Outcome {
 
 /// The vault of a simulated operator in `folder`, with its keys beside it.
 fn load(
-    options: &Options,
     root: &Path,
     folder: &Path,
     subscribers: u32,
 ) -> Result<PathBuf, Box<dyn std::error::Error>> {
-    let data = folder.join("operator");
+    let (data, program) = (folder.join("operator"), optimised(root)?);
     let quorate = |command: &[&str]| {
-        let mut program = options.quorate.as_ref().map_or_else(|| built(root), Command::new);
+        let mut program = Command::new(&program);
         said(program.args(command).env("XDG_STATE_HOME", folder.join("keys")).output()?)
     };
     let (data_text, subscribers) = (text(&data)?, subscribers.to_string());
@@ -118,13 +114,6 @@ fn load(
     quorate(&["--config", text(&config)?, "ingest", text(&raw)?])?;
     fs::remove_dir_all(&raw)?;
     Ok(data.join("vault"))
-}
-
-/// `quorate`, built first when it has to be.
-fn built(root: &Path) -> Command {
-    let mut program = cargo(root);
-    program.args(["run", "--quiet", "--release", "--package", "quorate", "--bin", "quorate", "--"]);
-    program
 }
 
 /// Writes the pairs of each table; says how many there are.

@@ -198,10 +198,25 @@ pub const REFUSED: &[(&str, &str)] = &[
     ("to_char(#, '999D9')", "n"),
     ("format('%s', #)", "t"),
     ("md5(#)", "t"),
+    ("(3 > ANY(ARRAY[#, 5]))", "i"),
+    ("regexp_replace(#, 'a|ar', '')", "t"),
     ("mod(#, 7)", "i"),
     ("width_bucket(#, 0, 100, 5)", "n"),
     ("age(#)", "s"),
     ("(SELECT 1 FROM generate_series(1, #) LIMIT 1)", "k"),
+];
+
+/// Expressions whose values DataFusion alone computes differently.
+const ONCE_DIFFERENT: &[&str] = &[
+    "people NOT IN (1, 2) OR people NOT IN (3, 4)",
+    "people IN (1, 2) AND people IN (3, 4)",
+    "(people = 1 OR people = 2) AND (people = 3 OR people = 4)",
+    "'x' = ANY(array_append(ARRAY[level], people::text))",
+    "'x' <> ALL(array_append(ARRAY[level], people::text))",
+    "3 < ALL(ARRAY[people, 5])",
+    "percentile_cont(0.37) WITHIN GROUP (ORDER BY people * people)",
+    "percentile_cont(0.99) WITHIN GROUP (ORDER BY people * people)",
+    "percentile_cont(0.01) WITHIN GROUP (ORDER BY people * people DESC)",
 ];
 
 /// Functions of many rows, and what they take.
@@ -370,6 +385,13 @@ impl Statements {
             );
         }
         all
+    }
+
+    /// Each of [`ONCE_DIFFERENT`] by itself.
+    pub fn once_different() -> impl Iterator<Item = String> {
+        ONCE_DIFFERENT
+            .iter()
+            .map(|it| format!("SELECT DISTINCT {it} AS a FROM released.residents ORDER BY 1"))
     }
 
     /// Each of [`REFUSED`] by itself.

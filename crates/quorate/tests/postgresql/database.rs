@@ -1,0 +1,106 @@
+//! A PostgreSQL that a test starts for itself.
+
+use std::fs;
+use std::os::unix::fs::{MetadataExt, chown};
+use std::os::unix::process::CommandExt;
+use std::path::PathBuf;
+use std::process::{Child, Command, Stdio};
+
+use tempfile::TempDir;
+
+/// A database of its own, on a socket in its folder; it ends with the test.
+pub struct Postgres {
+    folder: TempDir,
+    server: Child,
+    pub programs: PathBuf,
+}
+
+impl Drop for Postgres {
+    fn drop(&mut self) {
+        let _ = self.server.kill();
+        let _ = self.server.wait();
+    }
+}
+
+/// Where the programs of a PostgreSQL are: where the environment says, on the path, or where Debian has them.
+pub fn programs() -> Option<PathBuf> {
+    let versions = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
+    let of_debian = versions.map(|it| it.path().join("bin"));
+    let path = std::env::var_os("PATH").unwrap_or_default();
+    let named = std::env::var_os("QUORATE_POSTGRESQL").map(PathBuf::from);
+    let mut all = named.into_iter().chain(std::env::split_paths(&path)).chain(of_debian);
+    let found = all.find(|it| it.join("initdb").exists() && it.join("psql").exists())?;
+    // Whoever runs them for root may not look where a link to them stands.
+    found.canonicalize().ok()
+}
+
+/// The numbers of a user and its group.
+fn user(name: &str) -> Option<(u32, u32)> {
+    let all = fs::read_to_string("/etc/passwd").unwrap();
+    let own = all.lines().find(|it| it.split(':').next() == Some(name))?;
+    let number = |at: usize| own.split(':').nth(at)?.parse().ok();
+    Some((number(2)?, number(3)?))
+}
+
+impl Postgres {
+    /// Starts one; none where there is no program, or nobody but root to run it.
+    pub fn start() -> Option<Self> {
+        let programs = programs()?;
+        let folder = TempDir::new().unwrap();
+        // It refuses to run as root.
+        let is_root = fs::metadata("/proc/self").unwrap().uid() == 0;
+        let owner = if is_root { Some(user("postgres").or_else(|| user("nobody"))?) } else { None };
+        if let Some((user, group)) = owner {
+            chown(folder.path(), Some(user), Some(group)).unwrap();
+        }
+        let command = |program: &str| {
+            let mut command = Command::new(programs.join(program));
+            command.current_dir(folder.path()).stdout(Stdio::null()).stderr(Stdio::null());
+            if let Some((user, group)) = owner {
+                command.uid(user).gid(group);
+            }
+            command
+        };
+        let made = command("initdb")
+            .args(["-D", "data", "-A", "trust", "-U", "quorate", "-N", "--locale=C.UTF-8"])
+            .status();
+        assert!(made.unwrap().success());
+        let mut server = command("postgres");
+        server.args([
+            "-D",
+            "data",
+            "-c",
+            "listen_addresses=",
+            "-c",
+            "fsync=off",
+            "-c",
+            "timezone=UTC",
+            "-k",
+        ]);
+        // It goes into its data first.
+        let server = server.arg(folder.path()).spawn().unwrap();
+        let mut own = Self { folder, server, programs };
+        loop {
+            let mut asked = Command::new(own.programs.join("pg_isready"));
+            if asked.arg("-h").arg(own.folder.path()).output().unwrap().status.success() {
+                break;
+            }
+            assert!(own.server.try_wait().unwrap().is_none(), "the database has ended");
+        }
+        Some(own)
+    }
+
+    pub fn address(&self) -> String {
+        let host = self.folder.path().display().to_string().replace('/', "%2F");
+        format!("postgres://quorate@{host}/postgres")
+    }
+
+    /// What a statement answers, one value a line.
+    pub fn ask(&self, sql: &str) -> String {
+        let mut psql = Command::new(self.programs.join("psql"));
+        psql.args(["-XAtq", "-v", "ON_ERROR_STOP=1", "-U", "quorate", "-d", "postgres", "-h"]);
+        let told = psql.arg(self.folder.path()).args(["-c", sql]).output().unwrap();
+        assert!(told.status.success(), "{sql}: {}", String::from_utf8_lossy(&told.stderr));
+        String::from_utf8(told.stdout).unwrap().trim().to_owned()
+    }
+}

@@ -1,0 +1,91 @@
+# What a reader of the manuals does between their commands: edits files, types passwords, keeps a server running.
+
+home=$PWD
+trap 'stop' EXIT
+
+# Provides what the page $1 assumes.
+before() {
+    case $1 in
+    README.md)
+        quorate simulate --dir operator --subscribers 12000 --days 1 --seed 7 --format csv
+        ID=$(sed -n '2s/,.*//p' operator/raw/customers.csv)
+        ;;
+    docs/serving.md)
+        openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost -keyout key.pem -out cert.pem
+        ;;
+    docs/clients.md) quorate serve ;;
+    docs/configuration.md)
+        stop
+        echo "$ID" > ids.txt
+        ;;
+    docs/audit.md)
+        cp -a ../data ../backup
+        cp ledger/checkpoint checkpoint-of-last-month
+        quorate query "SELECT COUNT(*) FROM subscriber"
+        cp -r ledger COPY
+        ;;
+    docs/policy.md)
+        cd "$home"
+        rm password-*
+        quorate init new
+        cd new
+        quorate ingest ../operator/raw/customers.csv --period 2026-10
+        ;;
+    esac
+}
+
+quorate() {
+    echo "\$ quorate $*" >&2
+    case $* in
+    init*)
+        command quorate "$@"
+        sed -i 's/^coverage = .*/coverage = ["BL"]/' "$2/policy/policy.toml"
+        mkdir -p "$2/agreements"
+        printf '%s\n' 'purposes = ["transport"]' 'products = ["presence"]' 'questions = true' 'areas = []' 'share = "0.25"' \
+            'expires = 2999-12-31' 'periods.from = "2026-01"' > "$2/agreements/uni-leeds.toml"
+        ;;
+    serve*) serve "$@" ;;
+    # Attacks take minutes, and have tests of their own: here their arguments are checked.
+    lab*) command quorate "$@" --help > /dev/null ;;
+    # Two pages add the same user.
+    "user add"*) [ -e "$home/password-$3" ] || typed "$*" | command quorate "$@" --json | field password > "$home/password-$3" ;;
+    "release propose"*) command quorate "$@" --json | field id > "$home/proposal" ;;
+    "ledger resume"*)
+        cd "$home" && rm -r data && mv backup data && cd data
+        command quorate "$@"
+        ;;
+    *--by*) typed "$*" | command quorate "$@" ;;
+    *) command quorate "$@" ;;
+    esac
+}
+
+# The password of the officer whom the command $1 names, if any.
+typed() { if [[ $1 =~ --by\ ([a-z]+) ]]; then cat "$home/password-${BASH_REMATCH[1]}"; fi; }
+
+field() { grep -o "\"$1\": *\"[^\"]*" | sed -n '1s/.*"//p'; }
+
+last_id() { cat "$home/proposal" 2> /dev/null || basename releases/residents-*; }
+
+# Serves in the background, on free ports of loopback.
+serve() {
+    stop
+    [ $# -gt 1 ] || set -- serve --postgres 127.0.0.1:0 --flight 127.0.0.1:0 --http 127.0.0.1:0
+    exec 3< <(exec quorate "${@/0.0.0.0:5432/127.0.0.1:0}" 2>&1)
+    server=$!
+    while read -r line <&3; do
+        echo "$line" >&2
+        if [[ $line =~ port=([0-9]+) ]]; then export PGPORT=${BASH_REMATCH[1]}; fi
+        if [[ $line =~ http://([0-9.:]+) ]]; then http=${BASH_REMATCH[1]}; fi
+        if [[ $line == answering* ]]; then return; fi
+    done
+    return 1
+}
+
+stop() {
+    if [ -n "${server-}" ]; then kill "$server" && cat <&3 >&2; fi
+    server=
+}
+
+psql() { PGPASSWORD=$(cat "$home/password-ada") command psql "$@" -Xc 'SELECT count(*) FROM released.presence'; }
+
+curl() { command curl "$1" "$2:$(cat "$home/password-$2")" "${3/127.0.0.1:8080/$http}" "${@:4}" --fail-with-body --noproxy '*' -sS; }
