@@ -355,19 +355,27 @@ impl<'run> Run<'run> {
         let count = |plan: &PrivatePlan| {
             vault.check_whole(snapshot.period, plan.view)?;
             let threads = self.instance.config.threads;
-            if plan.is_question() {
+            let begun = Instant::now();
+            let counted = if plan.is_question() {
                 let limit = Some(self.policy.questions.time_limit());
-                let count = || bound_and_count(plan, snapshot, key, (threads, limit));
-                let begun = Instant::now();
-                let counted = incident::patient(self, plan, count);
-                // How long it took hangs on rows, and the charge that follows can be seen (privacy model §12).
-                (self.pace)(begun);
-                counted
+                incident::patient(self, plan, || {
+                    bound_and_count(plan, snapshot, key, (threads, limit))
+                })
             } else {
                 bound_and_count(plan, snapshot, key, (threads, None)).map(Some)
-            }
+            };
+            // How long it took hangs on rows, and the charge that follows can be seen (privacy model §12).
+            (self.pace)(begun);
+            counted
         };
-        desk.release(plan, request, count, asked.page)
+        // The page is made last, so that a release is published on a tick too, however long its noise took.
+        let begun = Instant::now();
+        let page = |publication: &publication::Publication, history: &History| {
+            let text = asked.page.map(|it| it(publication, history)).unwrap_or_default();
+            (self.pace)(begun);
+            text
+        };
+        desk.release(plan, request, count, asked.page.and(Some(&page)))
     }
 
     /// The ledger, for writing, and what a killed command left finished; waits until no other command holds it.

@@ -2,7 +2,11 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
-use privacy::{Budget, CellLimit, ClampedSum, Floor, Quorum, SeededEntropy};
+use privacy::clip::LATTICE_BITS;
+use privacy::{
+    Budget, CellLimit, CellWeight, ClampedSum, ClippedCount, Entropy, Floor, Quorum, SeededEntropy,
+    SoftQuorum,
+};
 
 fn quorum(cells: u32, rho: &str, delta: &str) -> Quorum {
     let limit = CellLimit::new(cells).unwrap();
@@ -99,4 +103,21 @@ fn a_sum_carries_the_noise_of_its_cap() {
         .sum();
     let sigma = (squares / f64::from(draws)).sqrt();
     assert!((sigma - 120.0).abs() < 120.0 * 5.0 / (2.0 * f64::from(draws)).sqrt(), "{sigma}");
+}
+
+#[test]
+fn an_empty_cell_uses_as_much_randomness_as_a_full_one() {
+    let whole = quorum(1, "0.005", "1e-12");
+    let Budget { rho, delta } = whole.cost();
+    let clipped = SoftQuorum::new(Floor::QUORUM, CellLimit::ONE, rho, delta).unwrap();
+    let clipped = clipped.gate(CellWeight::full(CellLimit::ONE)).unwrap();
+    let next_after = |people: u64| {
+        let mut entropy = SeededEntropy::new(3);
+        whole.release(people, &mut entropy).unwrap();
+        clipped
+            .release(ClippedCount::of_counters(people, people << LATTICE_BITS), &mut entropy)
+            .unwrap();
+        entropy.next_u64().unwrap()
+    };
+    assert_eq!([0, 49, 50].map(next_after), [next_after(5_000); 3]);
 }

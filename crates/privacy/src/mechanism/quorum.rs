@@ -1,7 +1,7 @@
 //! The quorum mechanism for distinct people.
 //!
 //! Takes n, the distinct kept people of a cell of a marginal with L cells a person. If n is under
-//! the floor: nothing. Else draws Z from N_Z(0, L/2ρ) and says n + Z only if it reaches
+//! the floor: nothing, after a draw that is discarded. Else draws Z from N_Z(0, L/2ρ) and says n + Z only if it reaches
 //! T = floor + t. A draw below T is destroyed.
 //! Guarantee: δ-approximate ρ-zCDP over the whole marginal, and every shown cell holds at least
 //! `floor` people with certainty. Proof: quorum.md. Source: privacy model §3.
@@ -75,10 +75,11 @@ impl Quorum {
         people: u64,
         entropy: &mut dyn Entropy,
     ) -> Result<Option<Shown>, EntropyFailed> {
+        // Every cell draws, so that time does not tell how many have a quorum.
+        let noisy = self.noise.sample(entropy)?;
         if people < u64::from(self.floor.people()) {
             return Ok(None);
         }
-        let noisy = self.noise.sample(entropy)?;
         let people = people.checked_add_signed(noisy).filter(|&it| it >= self.threshold());
         Ok(people.map(|people| Shown { people }))
     }

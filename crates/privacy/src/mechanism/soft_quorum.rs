@@ -1,7 +1,7 @@
 //! The quorum mechanism for clipped people, on a lattice of 2^−20 people.
 //!
 //! Takes n, the distinct kept people of a cell, and Φ, how much of them (clip.rs). If n is under the
-//! floor: nothing. Else draws Z from N_Z(0, 4^20/2ρa²), a the cell's public weight, and says
+//! floor: nothing, after a draw that is discarded. Else draws Z from N_Z(0, 4^20/2ρa²), a the cell's public weight, and says
 //! (Φ + Z)/2^20 only if it reaches T = floor + τ/2^20. A draw below T is destroyed.
 //! Guarantee: δ-approximate ρ-zCDP over the whole marginal, and every shown cell holds at least
 //! `floor` people with certainty. What is said estimates Σf ≤ n, not n. Proof: soft_quorum.md.
@@ -111,10 +111,11 @@ impl SoftGate {
         count: ClippedCount,
         entropy: &mut dyn Entropy,
     ) -> Result<Option<ShownClipped>, EntropyFailed> {
+        // Every cell draws, so that time does not tell how many have a quorum.
+        let noise = self.noise.sample(entropy)?;
         if count.people() < u64::from(self.floor.people()) {
             return Ok(None);
         }
-        let noise = self.noise.sample(entropy)?;
         let noisy = count.units().checked_add_signed(noise);
         Ok(noisy.filter(|&it| it >= self.threshold).map(|units| ShownClipped { units }))
     }
