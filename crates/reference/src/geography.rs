@@ -165,7 +165,7 @@ impl Geography {
         let (outward, inward) = text.split_at_checked(length.checked_sub(3)?)?;
         let (digit, unit) = inward.split_at_checked(1)?;
         let whole = unit.bytes().all(|it| it.is_ascii_uppercase());
-        self.sector_index(&format!("{outward} {digit}")).filter(|_| whole)
+        self.sector_index(&[outward, " ", digit].concat()).filter(|_| whole)
     }
 
     /// Whether it is Great Britain by postcode.

@@ -118,6 +118,15 @@ impl Book {
                     .allowed("postcodes of the list of class \"postcodes\"; without one, those that are a sector or begin with it")
                     .remedy("map the column of postcodes, or load the operator's own zones and postcodes first; nothing of this batch was loaded"));
             }
+            // A release by home would be charged and empty, and only the mapping may decide its refusal.
+            let homeless =
+                tally.nulls().get("postcode").filter(|_| mapping.class == Class::Customers);
+            if homeless.is_some_and(|it| *it >= HOMES_UNKNOWN && *it >= tally.read) {
+                return Err(Error::input("I41", format!("none of {} customers has a postcode", tally.read))
+                    .at(mapping.path.display())
+                    .allowed("a column with postcodes, or a mapping without `postcode`")
+                    .remedy("map another column, or remove `postcode` from the mapping of these files; nothing of this batch was loaded"));
+            }
             if let Some((what, remedy)) = other_postcodes(tally, mapping, mapping.bad_share_max) {
                 return Err(Error::input("I41", what)
                     .at(mapping.path.display())
@@ -390,6 +399,16 @@ fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
     if malformed > 0 {
         all.push(format!(
             "{label}: {malformed} lines are not valid rows: their fields differ from those of the first line"
+        ));
+    }
+    let unread = malformed + tally.unreadable().get("opt_out").map_or(0, |it| it.count);
+    if unread > 0
+        && file.mapping.class == Class::Customers
+        && file.mapping.columns.contains_key("opt_out")
+    {
+        all.push(format!(
+            "{label}: {unread} lines may contain an objection that cannot be read; people who were loaded before, or have another \
+             SIM, stay counted until you correct these lines"
         ));
     }
     if tally.without_zone > 0 {

@@ -13,6 +13,7 @@ use std::path::Path;
 use hashbrown::HashMap;
 use reference::Geography;
 use serde::{Deserialize, Serialize};
+use smallvec::SmallVec;
 
 use super::calendar::{Calendar, DaySet};
 use super::location::Locator;
@@ -78,7 +79,8 @@ fn days_at_two_places(listed: &[Listed]) -> DaySet {
 #[derive(Clone, Default)]
 pub struct Cells {
     stays: Vec<Stay>,
-    by_cell: HashMap<Box<str>, Range<u32>>,
+    /// The numbers of a cell's stays, and the days of the first: most events need no other memory than this entry.
+    by_cell: HashMap<SmallVec<[u8; 24]>, (Range<u32>, DaySet)>,
     /// Cells that a topology has and that stand nowhere.
     nowhere: HashMap<Box<str>, Vec<Nowhere>>,
 }
@@ -133,12 +135,12 @@ impl Cells {
 
     /// Masts, each once: latitude, longitude, the number of the district. Cells within about 100 m are of one.
     pub fn masts(&self) -> impl Iterator<Item = (f64, f64, u16)> {
-        let stands = self.by_cell.values().filter_map(|it| {
+        let stands = self.by_cell.values().filter_map(|(it, _)| {
             let (first, last) = (usize::try_from(it.start).ok()?, usize::try_from(it.end).ok()?);
             self.stays.get(first..last)
         });
-        let thousandths = |degrees: f64| format!("{degrees:.3}");
-        let masts: BTreeMap<(String, String), &Stay> =
+        let thousandths = |degrees: f64| (1_000.0 * (degrees + 360.0)).round().to_bits();
+        let masts: BTreeMap<(u64, u64), &Stay> =
             stands.flatten().map(|it| ((thousandths(it.lat), thousandths(it.lon)), it)).collect();
         masts.into_values().map(|it| (it.lat, it.lon, it.district))
     }
@@ -148,7 +150,10 @@ impl Cells {
     /// # Errors
     /// The reason why there is none.
     pub fn stay(&self, cell: &str, day: u8) -> Result<u32, Reason> {
-        let mut numbers = self.by_cell.get(cell).cloned().unwrap_or_default();
+        let (mut numbers, days) = self.by_cell.get(cell.as_bytes()).cloned().unwrap_or_default();
+        if days.unbounded_shr(day.into()) & 1 == 1 {
+            return Ok(numbers.start);
+        }
         let covers = |at: &u32| {
             let stay = usize::try_from(*at).ok().and_then(|at| self.stays.get(at));
             stay.is_some_and(|it| (it.first_day..=it.last_day).contains(&day))
@@ -159,7 +164,7 @@ impl Cells {
             match then.clone().find(|it| (it.first_day..=it.last_day).contains(&day)) {
                 Some(Nowhere { is_ambiguous: true, .. }) => Reason::AmbiguousCell,
                 Some(_) => Reason::MisplacedCell,
-                None if nowhere.is_some() || self.by_cell.contains_key(cell) => {
+                None if nowhere.is_some() || self.by_cell.contains_key(cell.as_bytes()) => {
                     Reason::CellNotValid
                 }
                 None => Reason::UnknownCell,
@@ -172,7 +177,7 @@ impl Cells {
         let number = |at: usize| u32::try_from(at).unwrap_or(u32::MAX);
         for own in kept.chunk_by(|left, right| left.cell == right.cell) {
             let Some(cell) = own.first().map(|it| &*it.cell) else { continue };
-            let first = number(self.stays.len());
+            let first = self.stays.len();
             let nowhere = own.iter().filter_map(|it| {
                 let (first_day, last_day) = (it.first_day, it.last_day);
                 it.is_ambiguous.map(|is_ambiguous| Nowhere { first_day, last_day, is_ambiguous })
@@ -186,12 +191,16 @@ impl Cells {
                 lat: it.latitude,
                 lon: it.longitude,
             }));
-            let stays = first..number(self.stays.len());
+            let stays = number(first)..number(self.stays.len());
             // A place that cannot be says nothing against one that was there before.
-            if !stays.is_empty() {
-                self.by_cell.insert(cell.into(), stays);
+            if let Some(stay) = self.stays.get(first) {
+                self.by_cell.insert(cell.as_bytes().into(), (stays, stay.days()));
             }
-            self.nowhere.insert(cell.into(), nowhere);
+            if nowhere.is_empty() {
+                self.nowhere.remove(cell);
+            } else {
+                self.nowhere.insert(cell.into(), nowhere);
+            }
         }
     }
 }

@@ -371,3 +371,17 @@ fn a_request_with_text_around_the_number_is_refused() {
         assert_eq!(refused.unwrap_err().code(), "I54", "{line}");
     }
 }
+
+#[test]
+fn lines_whose_objection_cannot_be_read_are_said() {
+    let world = World::new();
+    world.tolerate_wrong_rows();
+    let [first, second] = NUMBERS.map(|it| adult(&it.to_string()));
+    world.write(
+        "customers.csv",
+        CUSTOMERS,
+        &[adult("447700900003"), first + ",x", second.replace("true,false", "true,?")],
+    );
+    let warnings = world.ingest().unwrap().warnings.concat();
+    assert!(warnings.contains("2 lines may contain an objection"), "{warnings}");
+}

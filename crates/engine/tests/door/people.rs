@@ -360,3 +360,15 @@ fn a_token_depends_on_its_person_alone() {
     assert_eq!((all.len(), fewer.len()), (3, 2));
     assert!(fewer.is_subset(&all));
 }
+
+#[test]
+fn a_record_without_any_home_is_loaded_only_by_a_mapping_that_says_so() {
+    let world = World::new();
+    let homeless = |it: usize| adult(&format!("test-{it:06}")).replace(&postcode(0), "");
+    world.write("customers.csv", CUSTOMERS, &(0..100).map(homeless).collect::<Vec<_>>());
+    assert!(
+        world.ingest().unwrap_err().to_string().contains("none of 100 customers has a postcode")
+    );
+    world.map("customers", "postcode = \"postcode\"", "");
+    assert_eq!(world.ingest().unwrap().people.new, 100);
+}

@@ -242,6 +242,15 @@ fn cast(values: &ArrayRef, to: &DataType) -> Result<ArrayRef, ArrowError> {
 /// # Errors
 /// What Arrow says of an array that cannot be cast at all.
 pub fn as_texts(values: &ArrayRef, decimal: char) -> Result<StringArray, ArrowError> {
+    // The same as the cast, which is compiled with less optimisation (decision 3): every text of Parquet comes this way.
+    if let Some(views) = values.as_string_view_opt()
+        && let Ok(bytes) = i32::try_from(views.lengths().map(u64::from).sum::<u64>())
+    {
+        let mut texts =
+            StringBuilder::with_capacity(views.len(), usize::try_from(bytes).unwrap_or_default());
+        texts.extend(views);
+        return Ok(texts.finish());
+    }
     let texts = cast(values, &DataType::Utf8)?.as_string().clone();
     let kept = match values.data_type() {
         DataType::Float16 => 2_048.0,
