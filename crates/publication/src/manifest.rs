@@ -206,6 +206,12 @@ pub struct QuestionRecord {
 }
 
 impl Manifest {
+    /// The day on which it was measured, in UTC, e.g. `2026-11-02`.
+    #[must_use]
+    pub fn measured_on(&self) -> &str {
+        self.created.split('T').next().unwrap_or_default()
+    }
+
     /// Reads the manifest of a release folder, and no other file; `recorded` is its digest where a ledger has it.
     ///
     /// # Errors

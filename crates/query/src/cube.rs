@@ -66,6 +66,48 @@ pub fn find<T>(
     Ok(None)
 }
 
+/// Gives an answer the numbers that earlier answers about the same groups published at the same accuracy: an aggregate has one value,
+/// alone and beside others. An answer that was measured anew keeps its own.
+///
+/// # Errors
+/// What `read` says.
+pub fn keep_published<T>(
+    own: &mut Publication,
+    answers: &[(Arc<Manifest>, T)],
+    read: impl Fn(&T) -> Result<Publication>,
+) -> Result<()> {
+    let Publication { manifest, sheet, .. } = own;
+    let earlier: Vec<_> = answers.iter().take_while(|it| it.0.id != manifest.id).collect();
+    let [table] = manifest.marginals.as_slice() else { return Ok(()) };
+    if earlier.iter().any(|it| asks_the_same(&it.0, manifest)) {
+        return Ok(());
+    }
+    // The oldest is written last, as it is the one that a question for its aggregates alone finds.
+    for (at, (other, folder)) in earlier.iter().enumerate().rev() {
+        let [before] = other.marginals.as_slice() else { continue };
+        let is_alike = (&other.question, &other.codes_hash, other.floor)
+            == (&manifest.question, &manifest.codes_hash, manifest.floor)
+            && (&before.name, &before.rho) == (&table.name, &table.rho)
+            && !other.unanswered;
+        if !is_alike || earlier.iter().skip(at + 1).any(|it| asks_the_same(&it.0, other)) {
+            continue;
+        }
+        let published = read(folder)?.sheet;
+        let both = sheet.rows.iter_mut().zip(&published.rows);
+        for (row, old) in both.filter(|it| it.0.people.is_some() && it.1.people.is_some()) {
+            (row.people, row.bias) = (old.people, old.bias);
+            for (measure, sum) in sheet.measures.iter().zip(&mut row.sums) {
+                let old = published.measures.iter().zip(&old.sums).find(|it| it.0 == measure);
+                *sum = old.and_then(|it| *it.1).or(*sum);
+            }
+            if sheet.quantiles == published.quantiles {
+                row.quantiles.clone_from(&old.quantiles);
+            }
+        }
+    }
+    Ok(())
+}
+
 /// What a question measures again since an answer about the same groups lacks some of what it asks for: its id, and what
 /// both hold.
 pub fn measured_again<T>(
@@ -157,7 +199,12 @@ fn asks_the_same(one: &Manifest, other: &Manifest) -> bool {
     let tables = |of: &Manifest| -> Vec<_> {
         let own = of.marginals.iter();
         own.map(|it| {
-            (it.name.clone(), it.l0, it.rho.clone(), it.sums.clone(), it.quantiles.clone())
+            // L and the bounds of sums are measured, and differ from one measurement to the next.
+            let sums: Vec<_> =
+                it.sums.iter().map(|it| (it.measure, it.cap, it.rho.clone())).collect();
+            let quantiles =
+                it.quantiles.as_ref().map(|it| (it.measure, it.edges.clone(), it.rho.clone()));
+            (it.name.clone(), it.rho.clone(), sums, quantiles)
         })
         .collect()
     };

@@ -54,6 +54,8 @@ pub struct Cost {
 pub struct Paid {
     /// The answer, as the ledger has it.
     pub id: String,
+    /// The day on which it was measured.
+    pub measured_on: String,
     /// What was charged; nothing when the answer stood already.
     pub charged: Budget,
     /// The groups that were asked for.
@@ -349,7 +351,7 @@ impl<'run> Desk<'run> {
         let plan = &planned.priced.plan;
         let hash = plan.hash()?;
         let mut again = None;
-        let (publication, readings, charged) = if let Some((publication, readings)) =
+        let (mut publication, readings, charged) = if let Some((publication, readings)) =
             self.standing(planned)?
         {
             (publication.clone(), readings.clone(), Budget::ZERO)
@@ -363,6 +365,11 @@ impl<'run> Desk<'run> {
             anew.insert(hash, outcome.publication.clone());
             (outcome.publication, planned.priced.readings.clone(), charged)
         };
+        if !publication.sheet.measures.is_empty() || publication.sheet.quantiles.is_some() {
+            cube::keep_published(&mut publication, &self.run.answers(plan)?, |(path, digest)| {
+                publish::read(&Machine, path, digest)
+            })?;
+        }
         let manifest = &publication.manifest;
         if !paid.iter().any(|it: &Paid| it.id == manifest.id) {
             let Beside { asked, shown, mut notes } =
@@ -373,7 +380,7 @@ impl<'run> Desk<'run> {
             if charged != Budget::ZERO {
                 notes.extend(again.map(|(earlier, what)| {
                     format!(
-                        "{what} of these groups are also in {earlier}, with different noise; it would cost less to \
+                        "{what} of these groups are also in {earlier}, and were paid for again; it would cost less to \
                          ask for everything in one statement"
                     )
                 }));
@@ -385,7 +392,8 @@ impl<'run> Desk<'run> {
                 }));
                 notes.push(self.further(plan.period, charged)?);
             }
-            paid.push(Paid { id: manifest.id.clone(), charged, asked, shown, notes });
+            let (id, measured_on) = (manifest.id.clone(), manifest.measured_on().to_owned());
+            paid.push(Paid { id, measured_on, charged, asked, shown, notes });
         }
         Ok((Some((publication, readings)), charged))
     }

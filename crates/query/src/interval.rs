@@ -228,7 +228,12 @@ fn project(projection: &Projection) -> Result<Option<(LogicalPlan, Edges)>> {
     for (at, (expression, named)) in projection.expr.iter().zip(&names).enumerate() {
         let Some((low, high)) = bare(expression).and_then(|it| below.get(it)) else { continue };
         // `b.n` beside `a.n` is headed `n_2`.
-        let base = match names.iter().take(at).filter(|it| it.name == named.name).count() {
+        let base = match names
+            .iter()
+            .take(at)
+            .filter(|it| plain(&it.name) == plain(&named.name))
+            .count()
+        {
             0 => plain(&named.name).to_owned(),
             before => format!("{}_{}", plain(&named.name), before + 1),
         };
@@ -255,7 +260,15 @@ fn plain(name: &str) -> &str {
         Some(("count", rest)) if rest.starts_with("DISTINCT") => "people",
         Some(("count", _)) => "rows",
         Some((function, _)) => function,
-        None => name,
+        // Several columns that are all headed `count` are `count 0`, `count 1` and so on in the plan.
+        None => match name.split_once(' ') {
+            Some((function @ ("count" | "sum" | "avg" | "median" | "percentile_cont"), at))
+                if at.parse::<u32>().is_ok() =>
+            {
+                function
+            }
+            _ => name,
+        },
     }
 }
 

@@ -103,6 +103,7 @@ impl VisitorMut for Spelled {
             Expr::Cast {
                 kind: CastKind::Cast | CastKind::DoubleColon, expr, data_type, ..
             } => {
+                name_type(expr, data_type);
                 if is_padded(data_type) {
                     return ControlFlow::Break(["char(n)", "varchar(n)"]);
                 }
@@ -316,7 +317,24 @@ fn element(of: &DataType) -> Option<&DataType> {
     }
 }
 
-fn cast_to(value: Expr, kind: &DataType) -> Expr {
+/// Gives a type in a cast to `regtype` its name in the catalog, which has `int4` for `int`.
+fn name_type(value: &mut Expr, kind: &DataType) {
+    let name = match text(value).filter(|_| kind.to_string().to_lowercase().ends_with("regtype")) {
+        Some("smallint") => "int2",
+        Some("int" | "integer") => "int4",
+        Some("bigint") => "int8",
+        Some("real") => "float4",
+        Some("float" | "double precision") => "float8",
+        Some("decimal") => "numeric",
+        Some("boolean") => "bool",
+        Some("character varying") => "varchar",
+        _ => return,
+    };
+    *value = Expr::value(Value::SingleQuotedString(name.to_owned()));
+}
+
+fn cast_to(mut value: Expr, kind: &DataType) -> Expr {
+    name_type(&mut value, kind);
     let (expr, data_type) = (Box::new(value), kind.clone());
     Expr::Cast { kind: CastKind::Cast, expr, data_type, array: false, format: None }
 }

@@ -63,7 +63,8 @@ fn run(script: &str) -> String {
         .output()
         .unwrap();
     let [said, wrong] = [&run.stdout, &run.stderr].map(|it| String::from_utf8_lossy(it));
-    assert!(run.status.success(), "{said}\n{wrong}");
+    let last: Vec<&str> = said.lines().skip(said.lines().count().saturating_sub(30)).collect();
+    assert!(run.status.success(), "{}\n{wrong}", last.join("\n"));
     said.into_owned()
 }
 

@@ -322,3 +322,46 @@ fn a_column_with_one_bin_left_and_a_row_for_each_person_tell_nothing_apart() {
         assert_eq!((&rows[0][0], &rows[0][1], charged), (&all[0][0], &all[0][0], 0));
     });
 }
+
+#[test]
+fn a_new_measurement_replaces_the_old_one_in_every_question_that_reads_it() {
+    let operator = Operator::fresh();
+    let run = operator.run();
+    let mut desk = Desk::open(
+        &run,
+        &query::Shelf::default(),
+        (query::Database::Protected, None),
+        super::world::partner(),
+    )
+    .unwrap();
+    let mut paid = |numbers: &str, fresh: bool| {
+        desk.fresh = fresh;
+        let answer =
+            desk.answer(&desk.decide(&format!("SELECT {numbers} FROM visit")).unwrap()).unwrap();
+        let names: Vec<String> =
+            answer.schema.fields().iter().map(|it| it.name().clone()).collect();
+        assert!(answer.paid[0].measured_on.parse::<jiff::civil::Date>().is_ok());
+        (answer.paid[0].id.clone(), names)
+    };
+    let both = "COUNT(DISTINCT subscriber_id), COUNT(*)";
+    assert_eq!(paid(both, false).1[2..], ["count_lo", "count_hi", "count_2_lo", "count_2_hi"]);
+    assert_eq!(paid(both, true).0, paid("COUNT(DISTINCT subscriber_id)", false).0);
+}
+
+#[test]
+fn an_aggregate_has_one_value_alone_and_beside_others() {
+    Operator::fresh().at_desk(|desk| {
+        let values = |numbers: &str, columns: usize| {
+            let sql = format!("SELECT gender, {numbers} FROM visit JOIN subscriber USING (subscriber_id) GROUP BY 1 ORDER BY 1");
+            ask(desk, &sql).0.into_iter().map(|it| it[..=columns].to_vec()).collect::<Vec<_>>()
+        };
+        let people = values("COUNT(DISTINCT subscriber_id)", 1);
+        assert_eq!(people.len(), 2);
+        for others in ["COUNT(*)", "AVG(minutes)", "MEDIAN(minutes)", "COUNT(*)"] {
+            assert_eq!(values(&format!("COUNT(DISTINCT subscriber_id), {others}"), 1), people, "{others}");
+        }
+        let beside = values("COUNT(*), SUM(minutes)", 1);
+        let mut alone = values("COUNT(*)", 1).into_iter().filter(|it| it[1].parse::<u64>().is_ok());
+        assert!(alone.all(|it| beside.contains(&it)));
+    });
+}

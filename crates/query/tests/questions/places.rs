@@ -49,6 +49,9 @@ fn questions_are_about_the_places_of_the_agreement() {
         let refused = own.decide(sql).err().unwrap_or_else(|| panic!("{sql} is decided"));
         assert_eq!(refused.code(), "A07", "{sql}");
     }
+    let priced =
+        own.decide("SELECT dp_cost('SELECT COUNT(*) FROM visit')").and_then(|it| own.answer(&it));
+    assert_eq!(priced.err().unwrap().code(), "A07");
     // An answer that stands is no more theirs than one that does not.
     let whole = desk(partner());
     whole.answer(&whole.decide(outside[1]).unwrap()).unwrap();
@@ -120,4 +123,17 @@ fn a_charge_is_seen_when_its_count_may_be() {
     }
     assert_eq!(*seen.lock().unwrap(), [0, 1]);
     assert_eq!(read_ledger(&operator.instance).unwrap().charges().len(), 2);
+}
+
+#[test]
+fn a_release_waits_for_a_tick_before_its_charge_and_before_its_publication() {
+    let operator = Operator::fresh().with_products();
+    let seen = Mutex::new(Vec::new());
+    let pace = |_: Instant| {
+        let charges = read_ledger(&operator.instance).unwrap().charges();
+        let published = charges.iter().filter(|it| matches!(it.state, ledger::State::Published(_)));
+        seen.lock().unwrap().push((charges.len(), published.count()));
+    };
+    Run { pace: &pace, ..operator.run() }.product("residents", "2026-10".parse().unwrap()).unwrap();
+    assert_eq!(*seen.lock().unwrap(), [(0, 0), (1, 0)]);
 }

@@ -65,7 +65,11 @@ impl Query {
         let policy = Policy::read(&instance)?;
         let period = self.period.as_deref().map(str::parse::<Period>).transpose()?;
         let code_hash = code_hash()?;
-        let run = Run { waiting: &waiting, ..Run::new(&instance, &policy, (PROGRAM, &code_hash))? };
+        let run = Run {
+            waiting: &waiting,
+            pace: &server::pace,
+            ..Run::new(&instance, &policy, (PROGRAM, &code_hash))?
+        };
         let database = if self.released { Database::Released } else { Database::Protected };
         let partner = match &self.partner {
             None => Partner::operator(),
@@ -140,7 +144,7 @@ fn dry_run(desk: &Desk<'_>, sql: &str) -> Result<Said> {
 fn notes(answer: &Answer) -> Vec<String> {
     let note = |it: &Paid| {
         let charged = if it.charged == Budget::ZERO {
-            "asked before, nothing was charged".to_owned()
+            format!("asked before, nothing was charged (measured on {})", it.measured_on)
         } else {
             format!("rho {} and delta {} were charged", it.charged.rho, it.charged.delta)
         };
@@ -153,6 +157,7 @@ fn notes(answer: &Answer) -> Vec<String> {
 fn paid(it: &Paid) -> Value {
     json!({
         "id": it.id,
+        "measured_on": it.measured_on,
         "rho": it.charged.rho.to_string(),
         "delta": it.charged.delta.to_string(),
         "groups_published": it.shown,

@@ -229,7 +229,11 @@ pub fn run(
     }
     let code_hash = code_hash()?;
     let bar = Bar::new("releasing");
-    let run = Run { waiting: &waiting, ..Run::new(instance, policy, (PROGRAM, &code_hash))? };
+    let run = Run {
+        waiting: &waiting,
+        pace: &server::pace,
+        ..Run::new(instance, policy, (PROGRAM, &code_hash))?
+    };
     let total = u64::try_from(products.len()).unwrap_or(u64::MAX);
     let mut outcomes = Vec::new();
     for (done, product) in (0..).zip(products) {
@@ -281,7 +285,10 @@ fn of_other_days(instance: &Instance, own: &Manifest) -> Result<Option<String>> 
 fn describe(outcome: &Outcome) -> String {
     let manifest = &outcome.publication.manifest;
     let state = if outcome.existed {
-        "already published for the same days; nothing was charged (--correct measures again)"
+        &format!(
+            "already published for the same days, on {}; nothing was charged (--correct measures again)",
+            manifest.measured_on()
+        )
     } else {
         "published"
     };

@@ -44,6 +44,8 @@ quorate() {
         printf '%s\n' 'purposes = ["transport"]' 'products = ["presence"]' 'questions = true' 'areas = []' 'share = "0.25"' \
             'expires = 2999-12-31' 'periods.from = "2026-01"' > "$2/agreements/uni-leeds.toml"
         ;;
+    # A new instance has neither officers nor an impact assessment, and the check says so.
+    "check law") command quorate "$@" || [ $? = 5 ] ;;
     serve*) serve "$@" ;;
     # Attacks take minutes, and have tests of their own: here their arguments are checked.
     lab*) command quorate "$@" --help > /dev/null ;;

@@ -118,7 +118,9 @@ impl Service {
 /// What is told beside an answer: its cost, and what is hidden, which tells of all places.
 fn notice(paid: &Paid, confined: bool) -> String {
     let cost = match paid.charged {
-        Budget::ZERO => "answered before, nothing was charged".to_owned(),
+        Budget::ZERO => {
+            format!("answered before, nothing was charged (measured on {})", paid.measured_on)
+        }
         charged => format!("charged rho {}, delta {}", charged.rho, charged.delta),
     };
     if confined {

@@ -15,7 +15,7 @@ fn next(begun: Instant, now: Instant) -> Instant {
     begun + TICK.saturating_mul(u32::try_from(ticks).unwrap_or(u32::MAX))
 }
 
-/// Waits until the next tick of what began then: how a server has its [`Run`](engine::run::Run) paced.
+/// Waits until the next tick of what began then: how a server or a command has its [`Run`](engine::run::Run) paced.
 pub fn pace(begun: Instant) {
     let now = Instant::now();
     std::thread::sleep(next(begun, now).saturating_duration_since(now));
