@@ -837,7 +837,7 @@ def _():
     run(["soffice", f"-env:UserInstallation=file://{FOLDER}/office", "--headless", "--convert-to", "pdf", "--outdir", made,
          made / "data.xlsx"])
     pages = run(["pdftotext", "-layout", made / "data.pdf", "-"]).split("\f")[:-1]
-    tables = [it for it in pages if "Day type" in it and "People" in it]
+    tables = [it for it in pages if "Day type" in it and "Average day" in it]
     # Each page of a table has the header, and no row is cut.
     assert len(tables) > 3 and len(tables) >= len(pages) - 3, [it[:200] for it in pages[:4]]
     assert all("Status" in it for it in tables)

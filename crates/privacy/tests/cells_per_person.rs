@@ -2,7 +2,6 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
-use privacy::consistency::Interval;
 use privacy::noise::{DiscreteGaussian, Variance};
 use privacy::{CellLimit, CellsPerPerson, Floor, NormClass, Quorum, SeededEntropy, Spread};
 
@@ -73,9 +72,7 @@ fn prints_hold_where_people_differ_and_one_factor_for_all_does_not() {
                 let counted: f64 = own.iter().map(|it| part(it.0, limit) * f64::from(it.1)).sum();
                 let drawn =
                     whole(counted).saturating_add_signed(noise.sample(&mut entropy).unwrap());
-                let half = whole((1.96 * sigma).ceil());
-                let alone = Interval { low: drawn.saturating_sub(half), high: drawn + half };
-                let (_, interval) = stretch.sum(drawn, alone, 1);
+                let (_, interval) = stretch.sum(drawn, sigma, 0, 1);
                 held += u32::from(interval.contains(truth.into()));
                 all += 1;
             }

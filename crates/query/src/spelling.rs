@@ -80,14 +80,10 @@ impl VisitorMut for Spelled {
                     "an interval",
                 ]);
             }
-            // The engine passes over NULL in the array.
-            Expr::AnyOp { compare_op, right, .. }
-                if *compare_op != BinaryOperator::Eq && may_have_null(right) =>
+            Expr::AnyOp { compare_op: op, right, .. }
+                if *op != BinaryOperator::Eq && may_have_null(right) =>
             {
-                return ControlFlow::Break([
-                    "ANY with <, > or <> of an array that may contain NULL",
-                    "comparisons joined by OR",
-                ]);
+                return ControlFlow::Break(WITH_NULL);
             }
             _ if orders_rows(expression) => {
                 return ControlFlow::Break([
@@ -175,6 +171,10 @@ impl VisitorMut for Spelled {
         ControlFlow::Continue(())
     }
 }
+
+/// The engine passes over NULL in the array.
+const WITH_NULL: [&str; 2] =
+    ["ANY with <, > or <> of an array that may contain NULL", "comparisons joined by OR"];
 
 const NESTED: [&str; 2] = ["a text that is not a one-dimensional array", "ARRAY['a', 'b']"];
 

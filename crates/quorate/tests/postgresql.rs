@@ -346,6 +346,7 @@ fn whoever_reads_released_tables_has_a_postgresql_of_his_own() {
     add_user(&data, "olga", &["officer"]);
     add_user(&data, "ada", &["analyst", "--partner", "uni-leeds"]);
     let serving = Serving::start(&data, programs, true);
+    serving.until_ready("olga");
     // It is PostgreSQL: what it answers, and what it refuses, is PostgreSQL's.
     let of_two = "FROM (VALUES (3::bigint, 8::bigint), (4, 9)) t(a, b)";
     for (sql, answer) in [
@@ -452,6 +453,7 @@ fn questions_are_asked_in_a_postgresql_of_ones_own() {
     fs::write(data.join("agreements/uni-leeds.toml"), agreement).unwrap();
     add_user(&data, "ada", &["analyst", "--partner", "uni-leeds"]);
     let serving = Serving::start(&data, programs, true);
+    serving.until_ready("ada");
     let ask = |sql: &str| {
         let mut psql = serving.psql("ada");
         psql.args(["-d", "protected"]).env("PGOPTIONS", "-c quorate.purpose=transport");

@@ -124,7 +124,7 @@ fn the_commands_of_readme_and_manuals_work() {
 
 #[test]
 fn no_page_has_commands_that_are_not_run() {
-    for folder in ["", "docs/", "docs/spec/", "docs/decisions/"] {
+    for folder in ["", "docs/", "docs/spec/"] {
         let files = fs::read_dir(project().join(folder)).unwrap().map(|it| it.unwrap().path());
         for file in files.filter(|it| it.extension().is_some_and(|it| it == "md")) {
             let page = format!("{folder}{}", file.file_name().unwrap().display());

@@ -74,7 +74,7 @@ impl Positions {
         match (token, word) {
             (Token::Whitespace(_), _) => return false,
             (Token::LParen, _) => {
-                self.around.push(std::mem::replace(&mut self.is_list, is_position))
+                self.around.push(std::mem::replace(&mut self.is_list, is_position));
             }
             (Token::RParen, _) => self.is_list = self.around.pop().unwrap_or_default(),
             (_, Some(Keyword::BY)) => self.is_list = true,

@@ -373,6 +373,21 @@ fn may_lack(file: &SourceFile) -> Vec<String> {
     all
 }
 
+/// The warning for lines of a customer record that may say that somebody objects.
+fn unread_objections(file: &SourceFile, tally: &Tally) -> Option<String> {
+    let flags = tally.unreadable().get("opt_out").map_or(0, |it| it.count);
+    let unread = flags + tally.count(Reason::MalformedRow);
+    let has_flag =
+        file.mapping.class == Class::Customers && file.mapping.columns.contains_key("opt_out");
+    (unread > 0 && has_flag).then(|| {
+        format!(
+            "{}: {unread} lines may contain an objection that cannot be read; people who were loaded before, or have another SIM, \
+             stay counted until you correct these lines",
+            file.label
+        )
+    })
+}
+
 /// What of a file its owner must know, though its rows were taken.
 fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
     let (label, mapping) = (&file.label, &file.mapping.name);
@@ -401,16 +416,7 @@ fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
             "{label}: {malformed} lines are not valid rows: their fields differ from those of the first line"
         ));
     }
-    let unread = malformed + tally.unreadable().get("opt_out").map_or(0, |it| it.count);
-    if unread > 0
-        && file.mapping.class == Class::Customers
-        && file.mapping.columns.contains_key("opt_out")
-    {
-        all.push(format!(
-            "{label}: {unread} lines may contain an objection that cannot be read; people who were loaded before, or have another \
-             SIM, stay counted until you correct these lines"
-        ));
-    }
+    all.extend(unread_objections(file, tally));
     if tally.without_zone > 0 {
         all.push(format!(
             "{label}: {} times have no time zone and were read as UTC; if they are local times, set zone = \"local\" \

@@ -302,6 +302,7 @@ impl Mapping {
             wrong(format!("line {line} of the mapping is invalid: {}", cause.message()))
         })?;
         check(&keys)?;
+        check_polarity(&keys)?;
         let has_seconds = unit_of_name(&keys) == Some(DurationUnit::Seconds);
         let spelling = SpellingKeys {
             time: keys.time,
@@ -433,7 +434,6 @@ fn check(keys: &Keys) -> Result<()> {
     check_digits_and_cut(keys)?;
     check_radius(keys)?;
     check_duration(keys)?;
-    check_polarity(keys)?;
     if keys.class != Class::Web && keys.sites.is_some() {
         return Err(wrong("[sites] belongs to class \"web\" alone".to_owned()));
     }

@@ -372,3 +372,11 @@ fn a_record_without_any_home_is_loaded_only_by_a_mapping_that_says_so() {
     world.map("customers", "postcode = \"postcode\"", "");
     assert_eq!(world.ingest().unwrap().people.new, 100);
 }
+
+#[test]
+fn midnight_at_any_offset_is_the_date_of_birth_that_is_written() {
+    let world = World::new();
+    let child = adult("test-000002").replace("1980", "2008-01-01T00:00:00+03:00");
+    world.write("customers.csv", CUSTOMERS, &[adult("test-000001"), child]);
+    assert_eq!(world.ingest_as("2026-10", None).unwrap().sims_excluded["under_18"], 1);
+}

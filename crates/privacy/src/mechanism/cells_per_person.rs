@@ -243,12 +243,12 @@ mod tests {
         assert_eq!((limit.cells(), taken.value.abs() < 1e-9), (8, true));
         let counted = 2_000 + 53; // √(8/64) of each
         let alone = Interval { low: counted - 30, high: counted + 30 };
-        let (printed, interval) = taken.stretch().sum(counted, alone, 1);
-        assert_eq!((printed, interval.low), (counted, alone.low));
+        let (printed, interval) = taken.stretch().sum(counted, 15.3, 0, 1);
+        // All 5 % that may miss are at the lower end: 1.645σ.
+        assert_eq!((printed, interval.low), (counted, counted - 25));
         assert!(!alone.contains(2_150) && interval.contains(2_150), "{interval:?}");
         // A large cell lacks no more people than a small one: there are no more of them.
-        let large = Interval { low: 1_000_000, high: 1_000_000 };
-        let most = taken.stretch().sum(1_000_000, large, 1).1.high - 1_000_000;
+        let most = taken.stretch().sum(1_000_000, 1.0, 0, 1).1.high - 1_000_000;
         assert!((100..500).contains(&most), "{most}");
     }
 

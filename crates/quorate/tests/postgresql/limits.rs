@@ -49,6 +49,7 @@ fn a_session_in_ones_own_postgresql_has_the_limits_of_any() {
     agree(&data, "\"SG\"", "");
     add_user(&data, "ada", &["analyst", "--partner", "uni-leeds"]);
     let serving = Serving::start(&data, programs, true);
+    serving.until_ready("ada");
     let runtime = Runtime::new().unwrap();
     for (sql, state) in [
         (format!("SELECT length('{}')", "x".repeat(1_000_000)), "54000"),

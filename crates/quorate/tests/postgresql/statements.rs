@@ -198,7 +198,7 @@ pub const REFUSED: &[(&str, &str)] = &[
     ("to_char(#, '999D9')", "n"),
     ("format('%s', #)", "t"),
     ("md5(#)", "t"),
-    ("(3 > ANY(ARRAY[#, 5]))", "i"),
+    ("(# > ANY(ARRAY[people, 5]))", "k"),
     ("regexp_replace(#, 'a|ar', '')", "t"),
     ("mod(#, 7)", "i"),
     ("width_bucket(#, 0, 100, 5)", "n"),

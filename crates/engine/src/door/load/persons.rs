@@ -27,6 +27,15 @@ use crate::vault::table;
 /// 20 customers under 18 are no chance, where they are a quarter of all.
 const YOUNG: u64 = 20;
 
+/// The warning for a record of `of` customers in which so many are children that their dates may be misread.
+fn too_young(out: &Exclusions, of: u64) -> Option<String> {
+    let young = out.get("under_18").filter(|it| **it >= YOUNG && 4 * *it > of)?;
+    Some(format!(
+        "customers: {young} of {of} are under 18 and were excluded; check that dates of birth are read correctly (`date`), with \
+         years such as 1986 or 86"
+    ))
+}
+
 impl Load<'_> {
     /// Whoever objects is never loaded from now on, and suppressed when loaded already.
     pub(super) fn objections<'file>(
@@ -199,14 +208,7 @@ impl Load<'_> {
             }
         }
         let as_of = read.iter().map(|it| it.0.written()).max();
-        let (young, of) =
-            (out.get("under_18").copied(), read.iter().map(|it| it.2.kept).sum::<u64>());
-        if let Some(young) = young.filter(|it| *it >= YOUNG && 4 * it > of) {
-            report.warnings.push(format!(
-                "customers: {young} of {of} are under 18 and were excluded; check that dates of birth are read \
-                 correctly (`date`), with years such as 1986 or 86"
-            ));
-        }
+        report.warnings.extend(too_young(&out, read.iter().map(|it| it.2.kept).sum()));
         for (file, _, tally) in read {
             self.book.add(file, tally);
         }
