@@ -3,7 +3,7 @@
 //! A cell's key is always a member of a code list that exists before any data is read: keys are
 //! data (privacy model §12). A value outside the list belongs to no cell.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::Arc;
 
@@ -178,12 +178,12 @@ impl CodeList {
     /// The same without the labels that are not `kept`; their values stand nowhere.
     fn only(&self, kept: &BTreeSet<String>) -> Self {
         let labels = || self.labels.iter().filter(|it| kept.contains(*it));
-        let place = |position: &u32| {
-            let own = usize::try_from(*position).ok().and_then(|at| self.labels.get(at));
-            let at = own.and_then(|own| labels().position(|it| it == own));
-            at.and_then(|at| u32::try_from(at).ok()).unwrap_or(NOWHERE)
-        };
-        let places: Vec<u32> = (0_u32..).zip(self.labels.iter()).map(|it| place(&it.0)).collect();
+        let mut ranks = BTreeMap::new();
+        for (rank, label) in (0_u32..).zip(labels()) {
+            ranks.entry(label).or_insert(rank);
+        }
+        let places: Vec<u32> =
+            self.labels.iter().map(|it| ranks.get(it).copied().unwrap_or(NOWHERE)).collect();
         let moved = |it: &u32| {
             let at = usize::try_from(*it).ok();
             at.and_then(|at| places.get(at)).copied().unwrap_or(NOWHERE)
