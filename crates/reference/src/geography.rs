@@ -6,6 +6,7 @@
 mod atlas;
 mod parse;
 mod place_error;
+mod sphere;
 mod zones;
 
 use std::sync::{Arc, LazyLock};

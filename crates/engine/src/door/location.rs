@@ -24,10 +24,12 @@ impl<'land> Locator<'land> {
     /// # Errors
     /// What is wrong with it.
     pub fn district(&self, place: Option<(f64, f64)>) -> Result<u16, Reason> {
-        let (lat, lon) = self.check(place)?;
-        let sector = self.atlas.sector(lat, lon).map(usize::from);
-        let sector = sector.and_then(|it| self.geography.sectors.get(it));
-        sector.map(|it| it.district).ok_or(Reason::OutsideGeography)
+        let sector =
+            place.filter(|it| *it != (0.0, 0.0)).and_then(|it| self.atlas.sector(it.0, it.1));
+        match sector.and_then(|it| self.geography.sectors.get(usize::from(it))) {
+            Some(sector) => Ok(sector.district),
+            None => self.check(place).and(Err(Reason::OutsideGeography)),
+        }
     }
 
     /// How far people who are counted at masts may be from those who were there, by the number of the district.

@@ -7,12 +7,19 @@
 use geo::coordinate_position::{CoordPos, coord_pos_relative_to_ring};
 use geo::{Coord, Distance, Euclidean, Line, LineString, Winding};
 use rstar::primitives::{GeomWithData, Rectangle};
-use rstar::{AABB, RTree};
+use rstar::{AABB, PointDistance, RTree};
 
+use super::sphere::{RADIUS_KM, on_sphere};
 use super::{Geography, Level, Ring, Sector};
 
-/// Where to look for the nearest, in kilometres: around the corner first. Beyond the last there is no sector.
-const REACHES_KM: [f64; 3] = [1.0, 7.0, 50.0];
+/// 50 km: a place that is farther from every zone has no sector.
+const REACH_KM: f64 = 50.0;
+
+/// Where to look for the nearest outline, in kilometres: around the corner first.
+const REACHES_KM: [f64; 3] = [1.0, 7.0, REACH_KM];
+
+/// Within the reach, distances on the sphere and on the plane differ by less than 5 %, up to 85 degrees of latitude.
+const SLACK: f64 = 1.05;
 
 /// Kilometres of a degree of latitude.
 const DEGREE_KM: f64 = 111.2;
@@ -21,8 +28,10 @@ const DEGREE_KM: f64 = 111.2;
 pub struct Atlas {
     /// The sectors by number, then the outlines of coarser zones.
     zones: Vec<Shape>,
-    /// Positions in `zones` by the rectangle around each.
+    /// Positions in `zones` of those with an outline, by the rectangle around it.
     frames: RTree<GeomWithData<Rectangle<[f64; 2]>, usize>>,
+    /// Positions in `zones` of the others, by their centre on the sphere.
+    centres: RTree<GeomWithData<[f64; 3], usize>>,
 }
 
 /// Where a zone is.
@@ -60,7 +69,12 @@ impl Atlas {
             }
         }
         let frames = zones.iter().enumerate().filter_map(|(at, it)| it.frame(at)).collect();
-        Self { zones, frames: RTree::bulk_load(frames) }
+        let centres = zones.iter().enumerate().filter_map(|(at, it)| match it.extent {
+            Extent::Centre(centre) => Some(GeomWithData::new(on_sphere(centre.y, centre.x), at)),
+            Extent::Outline(_) => None,
+        });
+        let centres = RTree::bulk_load(centres.collect());
+        Self { zones, frames: RTree::bulk_load(frames), centres }
     }
 
     /// The number of the sector of a place, in degrees; `None` when it is of none.
@@ -71,6 +85,9 @@ impl Atlas {
         }
         let place = Coord { x: lon, y: lat };
         let zone = self.around(place).next().or_else(|| self.near(place))?;
+        if let [only] = zone.sectors[..] {
+            return Some(only);
+        }
         let sectors = zone.sectors.iter().filter_map(|it| self.zones.get(usize::from(*it)));
         nearest(place, sectors).map(|it| it.1.number)
     }
@@ -96,8 +113,25 @@ impl Atlas {
         zones.into_iter().filter(move |it| it.holds(place))
     }
 
-    /// The nearest zone.
+    /// The nearest zone within reach.
     fn near(&self, place: Coord) -> Option<&Shape> {
+        let here = on_sphere(place.y, place.x);
+        let within = self.centres.nearest_neighbor(&here).map_or(0.0, |it| {
+            let chord = it.distance_2(&here).sqrt().min(REACH_KM / RADIUS_KM);
+            // A millimetre more, so that ties are ranked.
+            SLACK * chord + 1e-6 / RADIUS_KM
+        });
+        let centres = self.centres.locate_within_distance(here, within * within);
+        let centres = centres.filter_map(|it| self.zones.get(it.data));
+        let (distance, zone) = nearest(place, centres.chain(self.near_outline(place)))?;
+        (distance < REACH_KM).then_some(zone)
+    }
+
+    /// The zone with the nearest outline within reach.
+    fn near_outline(&self, place: Coord) -> Option<&Shape> {
+        if self.frames.size() == 0 {
+            return None;
+        }
         REACHES_KM.into_iter().find_map(|reach| {
             let north = reach / DEGREE_KM;
             // Near a pole every longitude is near.
@@ -128,12 +162,10 @@ fn nearest<'zone>(
 }
 
 impl Shape {
-    /// The rectangle around it; `None` for an outline without a corner.
+    /// The rectangle around its outline; `None` without a corner.
     fn frame(&self, at: usize) -> Option<GeomWithData<Rectangle<[f64; 2]>, usize>> {
-        let corners: Vec<[f64; 2]> = match &self.extent {
-            Extent::Centre(it) => vec![[it.x, it.y]],
-            Extent::Outline(rings) => rings.iter().flatten().map(|it| [it.x, it.y]).collect(),
-        };
+        let Extent::Outline(rings) = &self.extent else { return None };
+        let corners: Vec<[f64; 2]> = rings.iter().flatten().map(|it| [it.x, it.y]).collect();
         let frame = || Rectangle::from_aabb(AABB::from_points(&corners));
         (!corners.is_empty()).then(|| GeomWithData::new(frame(), at))
     }

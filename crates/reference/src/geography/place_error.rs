@@ -12,6 +12,7 @@ use std::f64::consts::PI;
 use rstar::RTree;
 use rstar::primitives::GeomWithData;
 
+use super::sphere::{RADIUS_KM, on_sphere};
 use super::{Atlas, Geography};
 
 /// Points around that of a sector.
@@ -22,8 +23,6 @@ const MASTS: usize = 12;
 
 /// Nobody is nearer to a mast than 35 m (3GPP TR 36.814, table A.2.1.1-1); on a sphere of radius 1.
 const NEAREST: f64 = 0.035 / RADIUS_KM;
-
-const RADIUS_KM: f64 = 6371.0;
 
 /// 37.6 dB a decade, over 4.41 dB: the scale of a logistic distribution of 8 dB.
 const SLOPE: f64 = 3.7;
@@ -90,12 +89,6 @@ fn people(
             (lat, lon, f64::from(sector.postcodes.max(1)))
         })
     })
-}
-
-/// A place on a sphere of radius 1.
-fn on_sphere(lat: f64, lon: f64) -> [f64; 3] {
-    let ((up, out), (east, front)) = (lat.to_radians().sin_cos(), lon.to_radians().sin_cos());
-    [out * front, out * east, up]
 }
 
 #[cfg(test)]
