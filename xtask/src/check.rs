@@ -1,14 +1,17 @@
-//! `cargo xtask check`: everything that must hold, the fastest first.
+//! `cargo xtask check`: everything that must hold, in timed steps.
 //!
-//! Kernel and ledger come first, so that a first failure takes seconds; they are built without the
-//! engine. The last line sums up what the runners said. `--slow` runs what takes longer. What is exported
-//! is opened by other people's programs ([`crate::tools`]) where they can be had.
+//! Clippy compiles the workspace, so that one build serves lints and tests (decision 3). The last line sums up what the
+//! runners said. `--slow` runs what takes longer. What is exported is opened by other people's programs
+//! ([`crate::tools`]) where they can be had.
 
 mod slow;
 
 use std::io::{BufRead, BufReader};
 use std::path::Path;
 use std::process::Stdio;
+use std::time::Instant;
+
+use serde_json::Value;
 
 use crate::Outcome;
 use crate::cargo::cargo;
@@ -23,29 +26,20 @@ struct Step {
 /// The step whose tests use other people's programs.
 const TESTS: &str = "tests";
 
-const STEPS: [Step; 5] = [
+/// The step whose output is the compiler's messages, of which there must be none.
+const LINTS: &str = "build and lints";
+
+const STEPS: [Step; 4] = [
     Step { name: "format", arguments: &["fmt", "--all", "--check"] },
     Step {
-        name: "kernel, ledger and their proofs",
+        name: LINTS,
         arguments: &[
-            "test",
-            "--quiet",
-            "--package",
-            "quorate-privacy",
-            "--package",
-            "quorate-ledger",
-        ],
-    },
-    Step {
-        name: "lints",
-        arguments: &[
-            "clippy",
+            "build",
             "--quiet",
             "--workspace",
             "--all-targets",
-            "--",
-            "--deny",
-            "warnings",
+            "--keep-going",
+            "--message-format=json",
         ],
     },
     Step {
@@ -81,8 +75,8 @@ fn quick(root: &Path) -> Outcome {
     let mut skipped = Vec::new();
     for step in STEPS {
         eprintln!("== {}", step.name);
-        let mut command = cargo(root);
-        command.args(step.arguments);
+        let (mut command, started) = (cargo(root), Instant::now());
+        command.args(step.arguments).env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
         if step.name == TESTS {
             for tool in tools::ALL {
                 match tool.get(root) {
@@ -96,13 +90,19 @@ fn quick(root: &Path) -> Outcome {
         let mut child = command.stdout(Stdio::piped()).spawn()?;
         for line in BufReader::new(child.stdout.take().ok_or("no output")?).lines() {
             let line = line?;
-            println!("{line}");
-            if let Some((own_passed, own_failed)) = counts(&line) {
+            if step.name != LINTS {
+                println!("{line}");
+                let (own_passed, own_failed) = counts(&line).unwrap_or_default();
                 passed += own_passed;
                 failed += own_failed;
+            } else if let Some(message) = message(&line) {
+                println!("{message}");
+                failed += 1;
             }
         }
-        if !child.wait()?.success() {
+        let succeeded = child.wait()?.success();
+        eprintln!("== {}: {} s", step.name, started.elapsed().as_secs());
+        if !succeeded || failed > 0 {
             println!("{passed} passed, {} failed", failed.max(1));
             let command = step.arguments.join(" ");
             return Err(format!("{}: `cargo {command}` failed", step.name).into());
@@ -117,6 +117,12 @@ fn quick(root: &Path) -> Outcome {
     }
     println!("{passed} passed, {failed} failed");
     Ok(())
+}
+
+/// The warning or error in a line of cargo's JSON, as the compiler would print it.
+fn message(line: &str) -> Option<String> {
+    let line: Value = serde_json::from_str(line).ok()?;
+    line["message"]["rendered"].as_str().map(str::to_owned)
 }
 
 /// The figures of a runner's line `test result: ok. 12 passed; 0 failed; …`.
@@ -152,6 +158,13 @@ fn tree(root: &Path, package: &str) -> Result<String, Box<dyn std::error::Error>
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn a_warning_is_found_among_the_lines_of_a_build() {
+        let warning = r#"{"reason":"compiler-message","message":{"level":"warning","rendered":"warning: unused"}}"#;
+        assert_eq!(super::message(warning).as_deref(), Some("warning: unused"));
+        assert_eq!(super::message(r#"{"reason":"build-finished","success":true}"#), None);
+    }
+
     #[test]
     fn a_runners_line_is_added_up() {
         let line = "test result: ok. 12 passed; 0 failed; 0 ignored; 0 measured; 3 filtered out";
