@@ -44,11 +44,16 @@ fn lines(page: &str) -> Vec<String> {
     blocks.flat_map(|it| it.0.lines()).map(|it| it.trim().to_owned()).collect()
 }
 
-/// The commands of a page, one a line; those of `cargo` build what is tested here.
-fn commands(page: &str) -> String {
+/// The commands of a page that `is_wanted`, one a line.
+fn commands_that(page: &str, is_wanted: impl Fn(&str) -> bool) -> String {
     let lines = lines(page);
     let all = lines.iter().filter_map(|it| it.strip_prefix("$ "));
-    all.filter(|it| !it.starts_with("cargo ")).collect::<Vec<_>>().join("\n")
+    all.filter(|it| is_wanted(it)).collect::<Vec<_>>().join("\n")
+}
+
+/// The commands of a page without those of `cargo`, which build for half an hour and have a test of their own.
+fn commands(page: &str) -> String {
+    commands_that(page, |it| !it.starts_with("cargo "))
 }
 
 /// Runs a script in an empty folder with the examples of the project, and returns what it printed.
@@ -122,9 +127,26 @@ fn the_commands_of_readme_and_manuals_work() {
     run(&format!("PATH=\"$PATH:{}\"\n{reader}\n{script}", database.programs.display()));
 }
 
+/// README's first command serves until it is stopped, and `cargo xtask` runs this test.
+#[test]
+#[ignore = "builds the optimised programs: cargo xtask check --slow --step manuals"]
+fn the_commands_that_build_or_attack_work() {
+    let demo = commands_that("README.md", |it| it.starts_with("cargo run"));
+    let install = ["README.md", "docs/audit.md"]
+        .map(|page| commands_that(page, |it| it.starts_with("cargo install")))
+        .join("\n");
+    let script = format!(
+        "PROJECT='{}'\ndemo() {{ exec {demo}; }}\ninstall() {{\n{install}\n}}\nattack() {{\n{}\n}}\n{}",
+        project().display(),
+        commands("docs/lab.md"),
+        include_str!("tutorials/builder.sh"),
+    );
+    run(&script);
+}
+
 #[test]
 fn no_page_has_commands_that_are_not_run() {
-    for folder in ["", "docs/", "docs/spec/"] {
+    for folder in ["", "docs/", "docs/spec/", "docs/decisions/"] {
         let files = fs::read_dir(project().join(folder)).unwrap().map(|it| it.unwrap().path());
         for file in files.filter(|it| it.extension().is_some_and(|it| it == "md")) {
             let page = format!("{folder}{}", file.file_name().unwrap().display());

@@ -17,7 +17,7 @@ struct Step {
     command: &'static [&'static str],
 }
 
-const STEPS: [Step; 9] = [
+const STEPS: [Step; 10] = [
     Step {
         name: "gate",
         title: "How often a cell at the floor is shown, over ten million draws",
@@ -63,6 +63,11 @@ const STEPS: [Step; 9] = [
         command: &["xtask", "questions", "--quiet"],
     },
     Step {
+        name: "manuals",
+        title: "The commands of the manuals that build optimised programs or run all attacks",
+        command: &["test", "--quiet", "--workspace", "--test", "tutorials", "--", "--ignored"],
+    },
+    Step {
         name: "differential",
         title: "Statements beside a real PostgreSQL with the same rows",
         command: &["xtask", "differential"],
@@ -87,8 +92,18 @@ const STEPS: [Step; 9] = [
 const FILE: &str = "docs/slow-check.md";
 
 /// The names of all steps, in order.
-pub(super) const NAMES: [&str; 9] =
-    ["gate", "sim", "crash", "month", "questions", "differential", "clients", "hostile", "mutants"];
+pub(super) const NAMES: [&str; 10] = [
+    "gate",
+    "sim",
+    "crash",
+    "month",
+    "questions",
+    "manuals",
+    "differential",
+    "clients",
+    "hostile",
+    "mutants",
+];
 
 /// Runs every step, or `only` one of them, whose part of the file alone is written anew.
 #[expect(clippy::print_stdout, reason = "a task tells what it does")]

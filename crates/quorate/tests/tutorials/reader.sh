@@ -47,7 +47,7 @@ quorate() {
     # A new instance has neither officers nor an impact assessment, and the check says so.
     "check law") command quorate "$@" || [ $? = 5 ] ;;
     serve*) serve "$@" ;;
-    # Attacks take minutes, and have tests of their own: here their arguments are checked.
+    # Attacks take minutes, and run in `builder.sh`: here their arguments are checked.
     lab*) command quorate "$@" --help > /dev/null ;;
     # Two pages add the same user.
     "user add"*) [ -e "$home/password-$3" ] || typed "$*" | command quorate "$@" --json | field password > "$home/password-$3" ;;

@@ -1,0 +1,20 @@
+# Runs the functions `demo`, `install` and `attack`, which hold the commands of the manuals, in the project's folder.
+
+unset RUSTC_WORKSPACE_WRAPPER
+export CARGO_INSTALL_ROOT=$PWD
+PATH=$PWD/bin:$PATH
+cd "$PROJECT"
+# Somebody else's demo is not removed.
+test ! -e quorate-demo
+trap 'rm -rf quorate-demo' EXIT
+
+exec 3< <(demo 2>&1)
+server=$!
+while read -r line <&3 && ! [[ $line =~ (http://127[0-9.:]+) ]]; do echo "$line"; done
+curl --fail --silent --show-error --location --noproxy '*' "${BASH_REMATCH[1]}" | grep -c '<table'
+kill "$server"
+cat <&3
+
+install
+for program in quorate quorate-twin quorate-verify; do "$CARGO_INSTALL_ROOT/bin/$program" --version; done
+attack
