@@ -15,13 +15,14 @@ pub use shape::{Untied, untied};
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
+use std::sync::Arc;
 
 use privacy::{
     AmountClass, BinnedQuantile, Budget, CellLimit, CellsPerPerson, ClampedSum, ClippedSum, Floor,
     MechanismError, NormClass, Proportion, Quorum, RelativeWeight, Rho, SoftSum,
 };
 use publication::dimension::{CodeList, Codes, Dimension};
-use publication::{Filter, Period, QUESTION, View, measured};
+use publication::{Filter, Period, Publication, QUESTION, View, measured};
 use serde::Serialize;
 
 use crate::error::{Error, Result};
@@ -50,6 +51,8 @@ pub struct PrivatePlan {
     pub policy_hash: String,
     /// The public code lists.
     pub codes: Codes,
+    /// The answer whose published cells get further sums or quantiles; people are then neither drawn nor charged.
+    pub extends: Option<Arc<Publication>>,
 }
 
 /// The most cells that all tables of a question may have: a site by day or a sector by gender and age fits, and an answer stays a file that can be opened.
@@ -74,6 +77,8 @@ struct Canonical<'plan> {
     filters: &'plan [Filter],
     families: &'plan [Family],
     codes_hash: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    extends: Option<&'plan str>,
 }
 
 /// The privacy unit of every plan.
@@ -97,6 +102,7 @@ impl PrivatePlan {
             filters: &self.filters,
             families: &self.families,
             codes_hash: self.codes.hash(),
+            extends: self.extends.as_ref().map(|it| it.manifest.id.as_str()),
         })
         .map_err(|cause| Error::fault("F03", format!("plan cannot be written: {cause}")))
     }
@@ -120,8 +126,12 @@ impl PrivatePlan {
     /// # Errors
     /// [`Error`] `P04` when the parts add up beyond what a budget can hold.
     pub fn cost(&self) -> Result<Budget> {
-        let mut families = self.families.iter().map(Family::cost);
-        families
+        let costs: Vec<Option<Budget>> = match self.extends {
+            Some(_) => self.marginals().map(|it| it.1.cost_of_amounts()).collect(),
+            None => self.families.iter().map(Family::cost).collect(),
+        };
+        costs
+            .into_iter()
             .try_fold(Budget::ZERO, |sum, cost| sum.checked_add(cost?))
             .ok_or_else(|| Error::policy("P04", "the costs of this plan overflow"))
     }

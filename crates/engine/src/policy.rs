@@ -10,6 +10,7 @@ mod explain;
 mod file;
 mod forecast;
 mod lines;
+mod margins;
 mod questions;
 mod within;
 
@@ -48,6 +49,8 @@ pub struct Policy {
     pub people: Option<u32>,
     /// The most that clipping may take of people's cells.
     pub bias_at_most: BiasAtMost,
+    /// How often the weights of cells are taken from a newer release.
+    pub weights_every: clip::Renewal,
     /// Areas covered; all when empty.
     pub coverage: Vec<String>,
     /// The sites that web records are counted by: those of the vault, or the built-in ones while it has none.
@@ -138,6 +141,7 @@ impl Policy {
             approval: main.approval,
             people: main.people,
             bias_at_most: main.bias_at_most,
+            weights_every: main.weights_every,
             products,
             hash: changes::digest(&files),
             files,
@@ -197,6 +201,7 @@ impl Policy {
             filters: Vec::new(),
             families,
             policy_hash: self.hash.clone(),
+            extends: None,
             codes,
         };
         Ok(weighed(plan, &clips, earlier))
@@ -223,6 +228,7 @@ impl Policy {
             filters: Vec::new(),
             families: own.families.clone(),
             policy_hash: self.hash.clone(),
+            extends: None,
             codes: Codes::new(&self.geography, &self.sites, &self.coverage),
         };
         Ok(weighed(plan, &own.clips, earlier))

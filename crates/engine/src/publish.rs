@@ -5,6 +5,7 @@
 //! steps is finished by the next command. What stands in them is in the crate `publication`.
 
 mod csvw;
+mod extension;
 mod finest;
 mod folder;
 mod manifest;
@@ -15,6 +16,7 @@ mod shares;
 mod sheet;
 mod weights;
 
+pub(crate) use extension::repeat;
 pub(crate) use folder::finish;
 pub use folder::{Draft, read, read_manifest, recover};
 pub use manifest::manifest;

@@ -10,17 +10,19 @@ mod figures;
 mod grid;
 mod quality;
 mod quantiles;
+mod rescale;
 mod settle;
 mod sparse;
 mod sums;
 
 use ledger::{ChargeId, Receipt};
-use privacy::consistency::Figure;
-use privacy::{Entropy, EntropyFailed};
+use privacy::consistency::{Figure, Stretch};
+use privacy::{Entropy, EntropyFailed, ShownBefore};
+use publication::Publication;
 
 use crate::count::{Bounded, Counts, Sealed};
 use crate::error::{Error, Result};
-use crate::plan::{Mechanism, PrivatePlan};
+use crate::plan::{Mechanism, Opened, PrivatePlan};
 use sums::Gates;
 
 pub use quality::{Bounding, Quality};
@@ -53,6 +55,8 @@ pub struct Table {
     pub mechanism: Mechanism,
     /// Cell and noisy people, ascending by cell; everything else of the code list is hidden.
     pub cells: Vec<(u64, u64)>,
+    /// The factor of each of `cells` for what clipping removed; empty where each person counts whole.
+    pub factors: Vec<Stretch>,
     /// What is printed of each of `cells`: people that add up, and their interval.
     pub figures: Vec<Figure>,
     /// The sums of the marginal, in plan order, each with a value for each of `cells`.
@@ -67,27 +71,41 @@ pub struct Table {
 impl Table {
     /// A table with these cells of which nothing is printed or summed yet.
     fn drawn(mechanism: Mechanism, cells: Vec<(u64, u64)>) -> Self {
-        let (figures, sums) = (Vec::new(), Vec::new());
-        Self { mechanism, cells, figures, sums, quantiles: None, is_left_out: false }
+        let (factors, figures, sums) = (Vec::new(), Vec::new(), Vec::new());
+        Self { mechanism, cells, factors, figures, sums, quantiles: None, is_left_out: false }
+    }
+
+    /// The table of the cells whose gates are open.
+    fn of_gates(mechanism: Mechanism, gates: &Gates) -> Self {
+        Self::drawn(mechanism, gates.iter().map(|(cell, it)| (*cell, it.people())).collect())
+    }
+
+    /// The place of `cell` among the published ones.
+    fn position(&self, cell: u64) -> Option<usize> {
+        self.cells.binary_search_by_key(&cell, |it| it.0).ok()
+    }
+
+    /// The factor of the published cell at this place.
+    fn factor(&self, at: usize) -> Stretch {
+        self.factors.get(at).copied().unwrap_or(Stretch::NONE)
     }
 
     /// Sum number `which` of `cell`; `None` when the cell is not published, or has no such sum.
     #[must_use]
     pub fn sum(&self, which: usize, cell: u64) -> Option<u64> {
-        let at = self.cells.binary_search_by_key(&cell, |it| it.0).ok()?;
-        self.sums.get(which)?.values.get(at).copied()
+        self.sums.get(which)?.values.get(self.position(cell)?).copied()
     }
 
     /// What is printed of `cell`; `None` when it is not published.
     #[must_use]
     pub fn figure(&self, cell: u64) -> Option<&Figure> {
-        self.figures.get(self.cells.binary_search_by_key(&cell, |it| it.0).ok()?)
+        self.figures.get(self.position(cell)?)
     }
 
     /// The noisy people of `cell`; `None` when it is not published.
     #[must_use]
     pub fn people(&self, cell: u64) -> Option<u64> {
-        self.cells.binary_search_by_key(&cell, |it| it.0).ok().map(|at| self.cells[at].1)
+        self.position(cell).map(|at| self.cells[at].1)
     }
 }
 
@@ -114,13 +132,21 @@ pub fn release(
     let (mut tables, mut gates) = (Vec::new(), Vec::new());
     let marginals = plan.marginals().zip(mechanisms(&plan)?);
     for (((_, marginal), mechanism), counts) in marginals.zip(&counts) {
-        let (table, opened) = draw(mechanism, counts, entropy)?;
+        let (table, opened) = match &plan.extends {
+            Some(earlier) => published(mechanism, earlier, &marginal.name),
+            None => draw(mechanism, counts, entropy)?,
+        };
         tables.push(table);
         gates.push(if marginal.has_amounts() { opened } else { Gates::new() });
     }
-    let (mut others, withdrawn) = settle::tables(&plan, &mut tables, &counts, entropy)?;
-    figures::add(&plan, &mut tables, &mut others, &quality)?;
-    sums::draw(&plan, &mut tables, &gates, &counts, &quality, entropy)?;
+    let (mut others, mut withdrawn) = (Vec::new(), 0);
+    if plan.extends.is_none() {
+        (others, withdrawn) = settle::tables(&plan, &mut tables, &counts, entropy)?;
+        rescale::draw(&plan, &mut tables, &counts, &quality, entropy)?;
+        rescale::remainders(&plan, &tables, &mut others, &quality);
+        figures::add(&plan, &mut tables, &mut others)?;
+    }
+    sums::draw(&plan, &mut tables, &gates, &counts, entropy)?;
     quantiles::draw(&plan, &mut tables, &gates, &counts, entropy)?;
     Ok(Released { plan, tables, others, quality, withdrawn, charge, unanswered: false })
 }
@@ -166,8 +192,18 @@ fn draw(
         let opened = mechanism.release(cell, counts.at(at), entropy).map_err(no_randomness)?;
         gates.extend(opened.map(|opened| (cell, opened)));
     }
-    let cells = gates.iter().map(|(cell, opened)| (*cell, opened.people())).collect();
-    Ok((Table::drawn(mechanism, cells), gates))
+    Ok((Table::of_gates(mechanism, &gates), gates))
+}
+
+/// The cells of a table that an earlier answer published; nothing is drawn.
+fn published(mechanism: Mechanism, earlier: &Publication, table: &str) -> (Table, Gates) {
+    let rows = earlier.sheet.rows.iter().filter(|it| it.level == *table);
+    let gates = (0..).zip(rows).filter_map(|(cell, row)| {
+        let people = u64::try_from(row.people?.value).ok()?;
+        Some((cell, Opened::Before(ShownBefore::new(people, mechanism.floor())?)))
+    });
+    let gates = gates.collect();
+    (Table::of_gates(mechanism, &gates), gates)
 }
 
 #[expect(clippy::needless_pass_by_value, reason = "what map_err gives")]

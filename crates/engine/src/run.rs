@@ -9,6 +9,7 @@ mod answers;
 mod approval;
 mod desk;
 mod earlier;
+mod extension;
 mod gate;
 mod grounded;
 mod incident;
@@ -33,6 +34,7 @@ pub use agreements::{Checked, agreements};
 pub use answers::Answers;
 pub use approval::{Approved, Subject, check_open};
 pub use earlier::Earlier;
+pub use extension::Due;
 pub use gate::{Party, Who, of_access};
 pub use loss::{give_up, go_on, lost};
 pub use partner::{Months, Partner, Places};
@@ -99,10 +101,23 @@ struct Asked<'asked> {
 pub struct Outcome {
     /// The release.
     pub publication: Publication,
-    /// Whether it existed before: nothing was charged then.
-    pub existed: bool,
+    /// What was charged now; none when it existed before.
+    pub charged: Option<Budget>,
     /// Why it has no weighted totals; told only where a census is loaded and the release is new.
     pub unweighted: Option<String>,
+}
+
+impl Outcome {
+    /// A release that existed before.
+    const fn standing(publication: Publication) -> Self {
+        Self { publication, charged: None, unweighted: None }
+    }
+
+    /// Whether it existed before: nothing was charged then.
+    #[must_use]
+    pub const fn existed(&self) -> bool {
+        self.charged.is_none()
+    }
 }
 
 impl<'run> Run<'run> {
@@ -158,7 +173,7 @@ impl<'run> Run<'run> {
         let standing = Standing { disk: &Machine, releases: &releases, history };
         // Also where the policy is another by now: a second measurement is made by name alone.
         if let (false, Some(publication)) = (fresh, standing.of_days(&plan)?) {
-            return Ok(Outcome { publication, existed: true, unweighted: None });
+            return Ok(Outcome::standing(publication));
         }
         let census = vault.population()?.map(|it| it.census(&snapshot.geography));
         let title = format!("{product} {}", snapshot.period);
@@ -189,7 +204,7 @@ impl<'run> Run<'run> {
     ) -> Result<PrivatePlan> {
         let earlier = Earlier::of(self.instance, history, product);
         let about = snapshot.about(crate::product::named(product)?.view, None);
-        let earlier = earlier.weighing(snapshot.period, &about)?;
+        let earlier = earlier.weighing(snapshot.period, &about, self.policy.weights_every)?;
         let plan = self.policy.plan(product, snapshot, earlier.as_ref())?;
         let releases = self.instance.releases_dir();
         let standing = Standing { disk: &Machine, releases: &releases, history };
@@ -220,7 +235,7 @@ impl<'run> Run<'run> {
         self.allow(partner, &Use { question: true, periods: &[&month], ..Use::default() })?;
         // Also where the ledger cannot be read now: the writer's lock tells for sure.
         if let (false, Ok(Some(publication))) = (fresh, self.answered(plan)) {
-            return Ok(Outcome { publication, existed: true, unweighted: None });
+            return Ok(Outcome::standing(publication));
         }
         let ledger = self.open_ledger()?;
         // Whoever objected while it waited is not counted; a day that came meanwhile makes it another question.
@@ -237,7 +252,17 @@ impl<'run> Run<'run> {
         }
         let releases = self.instance.answers_dir();
         let standing = Standing { disk: &Machine, releases: &releases, history: ledger.history() };
-        let plan = standing.current(plan, fresh)?;
+        let plan = if fresh {
+            standing.current(plan, fresh)?
+        } else {
+            // Under the writer's lock, so that two questions at once do not both measure the same sum.
+            match extension::due(plan, &self.answers_in(&standing, plan)?, &standing)? {
+                Due::Plan(plan) => *plan,
+                Due::Nothing(publication) => {
+                    return Ok(Outcome::standing(*publication));
+                }
+            }
+        };
         let asked = Asked { partner, census: None, page: None };
         self.release((&vault, &snapshot), plan, ledger, asked)
     }
@@ -269,7 +294,24 @@ impl<'run> Run<'run> {
     /// A fault when one is not what was published, or as [`ledger_error`].
     pub fn answers(&self, plan: &PrivatePlan) -> Result<Vec<(Arc<Manifest>, Folder)>> {
         let (history, folder) = (self.history()?, self.instance.answers_dir());
+        self.answers_in(&Standing { disk: &Machine, releases: &folder, history: &history }, plan)
+    }
+
+    /// What remains to be paid for a question, beside the answers about the same groups; waits for nobody and charges nothing.
+    ///
+    /// # Errors
+    /// As [`Self::answers`].
+    pub fn due(&self, plan: &PrivatePlan) -> Result<Due> {
+        let (history, folder) = (self.history()?, self.instance.answers_dir());
         let standing = Standing { disk: &Machine, releases: &folder, history: &history };
+        extension::due(plan, &self.answers_in(&standing, plan)?, &standing)
+    }
+
+    fn answers_in(
+        &self,
+        standing: &Standing<'_>,
+        plan: &PrivatePlan,
+    ) -> Result<Vec<(Arc<Manifest>, Folder)>> {
         let read = standing.about(plan).map(|it| Ok((self.known.manifest(&it)?, it)));
         read.filter(|it: &Result<_>| it.as_ref().err().is_none_or(|it| it.code() != "F21"))
             .collect()

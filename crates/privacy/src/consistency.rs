@@ -89,7 +89,7 @@ pub fn of_sum(noisy: u64, sigma: f64, least: u64, lost: f64) -> Interval {
     }
 }
 
-/// By how much more people a number stands for than it says, on average over the cells of its family, for what clipping took.
+/// By how much more people a number stands for than it says, on average over the cells of its stratum, for what clipping took.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stretch {
     /// F, 1 or more.
@@ -246,7 +246,7 @@ pub fn reconcile(
 
 /// The same for clipped people: solved as it was measured, then stretched, bounded and rounded.
 ///
-/// All cells of one relation have the same `stretch`.
+/// Cells of one relation may have different factors: the stretched numbers are reconciled once more.
 ///
 /// # Errors
 /// As [`reconcile`].

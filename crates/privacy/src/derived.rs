@@ -85,9 +85,13 @@ pub fn sum_is_of_many(sum: &BigUint, cap: BigUint, variance: Variance) -> bool {
 /// The least noisy sum that [`sum_is_of_many`] lets pass.
 #[must_use]
 pub fn least_of_many(cap: BigUint, variance: Variance) -> BigUint {
-    let square = BigUint::from(variance.numerator()) * 2_u8 * NANO_LN_INVERSE_BETA;
-    let square = square.div_ceil(&(BigUint::from(variance.denominator()) * 1_000_000_000_u64));
-    cap * QUORUM + sqrt_up(&square)
+    cap * QUORUM + margin_of_sum(1, variance)
+}
+
+/// The margin ⌈σ·√(2·n·ln(1/β))⌉ of a sum of n = `draws` independent draws.
+pub(crate) fn margin_of_sum(draws: usize, variance: Variance) -> BigUint {
+    let square = BigUint::from(variance.numerator()) * draws * 2_u8 * NANO_LN_INVERSE_BETA;
+    sqrt_up(&square.div_ceil(&(BigUint::from(variance.denominator()) * 1_000_000_000_u64)))
 }
 
 fn leaves(group: u64, part: u64, floor: u64, margin: u64) -> bool {

@@ -21,9 +21,9 @@ pub use bounding::{BoundingKey, keep};
 pub use clip::{CellWeight, ClipFamily, Clipped, ClippedCount, NormClass, RelativeWeight, Scale};
 pub use mechanism::{
     AmountBound, AmountClass, BinnedQuantile, CellsPerPerson, ClampedSum, ClippedSum, Clipping,
-    Histogram, MechanismError, NoisyParts, NoisySum, OpenGate, PartSums, Percent, Proportion,
-    QuantileBins, Quorum, SUM_BITS, ShareLost, Shown, ShownClipped, SoftGate, SoftQuorum, SoftSum,
-    SoftSumError, Spread, SumFigure,
+    Histogram, HistogramBin, MechanismError, NoisyParts, NoisySum, OpenGate, PartSums, Percent,
+    Proportion, QuantileBins, Quorum, RescaledCell, Rescaling, SUM_BITS, ShareLost, Shown,
+    ShownBefore, ShownClipped, SoftGate, SoftQuorum, SoftSum, SoftSumError, Spread, SumFigure,
 };
 pub use meter::{Meter, Overspent};
 #[cfg(any(test, feature = "seeded-entropy"))]

@@ -7,14 +7,18 @@ mod clamped_sum;
 mod clipped_sum;
 #[cfg(test)]
 mod hockey_stick;
+mod open_gate;
 mod proportion;
 mod quorum;
+mod rescaling;
 mod soft_quorum;
 
 pub use binned_quantile::{BinnedQuantile, Histogram, Percent, QuantileBins};
-pub use cells_per_person::{CellsPerPerson, Clipping, Spread};
+pub use cells_per_person::{CellsPerPerson, Clipping, HistogramBin, Spread};
 pub use clamped_sum::ClampedSum;
-pub use clipped_sum::{AmountBound, AmountClass, ClippedSum, NoisySum, OpenGate, SumFigure};
+pub use clipped_sum::{AmountBound, AmountClass, ClippedSum, NoisySum, SumFigure};
+pub use open_gate::{OpenGate, ShownBefore};
 pub use proportion::{NoisyParts, PartSums, Proportion, ShareLost};
 pub use quorum::{MechanismError, Quorum, Shown};
+pub use rescaling::{RescaledCell, Rescaling};
 pub use soft_quorum::{SUM_BITS, ShownClipped, SoftGate, SoftQuorum, SoftSum, SoftSumError};

@@ -190,13 +190,16 @@ impl CellLimit {
     /// One cell a person: what a person-partitioning marginal has by nature.
     pub const ONE: Self = Self(NonZeroU32::MIN);
 
+    /// 4096 cells: the largest limit.
+    pub const MAX: Self = Self(NonZeroU32::MIN.saturating_add(4095));
+
     /// A limit of `cells`.
     ///
     /// # Errors
     /// [`OutOfRange`] for zero or more than 4096 cells.
     pub fn new(cells: u32) -> Result<Self, OutOfRange> {
         match NonZeroU32::new(cells) {
-            Some(limit) if cells <= 4096 => Ok(Self(limit)),
+            Some(limit) if limit <= Self::MAX.0 => Ok(Self(limit)),
             _ => Err(OutOfRange {
                 unit: "cell limit",
                 found: cells.to_string(),

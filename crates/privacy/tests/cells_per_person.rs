@@ -3,7 +3,10 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
 use privacy::noise::{DiscreteGaussian, Variance};
-use privacy::{CellLimit, CellsPerPerson, Floor, NormClass, Quorum, SeededEntropy, Spread};
+use privacy::{
+    CellLimit, CellWeight, CellsPerPerson, ClippedCount, Floor, NormClass, Quorum, RelativeWeight,
+    RescaledCell, SeededEntropy, SoftQuorum, Spread,
+};
 
 /// What clipping may take of people's cells.
 const MOST: f64 = 0.005;
@@ -52,7 +55,7 @@ fn a_limit_tells_nothing_of_one_person_unless_it_is_taken_from_rows() {
 }
 
 #[test]
-fn prints_hold_where_people_differ_and_one_factor_for_all_does_not() {
+fn prints_hold_at_the_measured_limit_and_not_at_a_guessed_one() {
     // An eighth of the people live in a small region and have 24 cells each, the others 6; 400 have 430.
     let world = [(24, 12_000), (6, 87_600), (430, 400)];
     // People of a cell by how many cells they have: of the small region, of the others, of both.
@@ -83,6 +86,65 @@ fn prints_hold_where_people_differ_and_one_factor_for_all_does_not() {
     let by_guess = held(&|_| CellLimit::new(8).unwrap());
     assert!(by_measure >= 0.93, "{by_measure}");
     assert!(by_guess < 0.7, "{by_guess}");
+}
+
+/// Three regions whose people have 6, 16 and 32 cells, and small cells that are visited by people of 128; clipped at L = 8.
+#[test]
+fn factors_by_group_and_size_hold_in_a_mixed_world_and_one_factor_for_all_does_not() {
+    let world = [(6, 850_000), (16, 120_000), (32, 30_000), (128, 10_000)];
+    // How many cells there are of a region and size, and the people of each by how many cells they have.
+    let strata: [(u64, usize, &[(u32, u32)]); 4] = [
+        (0, 100, &[(6, 51_000), (128, 300)]),
+        (0, 400, &[(6, 20), (128, 3_000)]),
+        (1, 100, &[(16, 19_200), (128, 200)]),
+        (2, 100, &[(32, 9_600), (128, 100)]),
+    ];
+    let limit = CellLimit::new(8).unwrap();
+    let sigma = SIGMA * 8_f64.sqrt();
+    let (noise, mut entropy) = (DiscreteGaussian::new(variance(sigma)), SeededEntropy::new(8412));
+    let (mut by_stratum, mut by_one, mut all, mut errors) = (0, 0, 0, Vec::new());
+    for _ in 0..10 {
+        let spread = measured(&world, "0.02", &mut entropy);
+        let each = strata.iter().flat_map(|it| std::iter::repeat_n((it.0, it.2), it.1));
+        let cells = each.map(|(group, own)| {
+            let mut people = vec![0; class_of(128).index() + 1];
+            own.iter().for_each(|it| people[class_of(it.0).index()] = it.1);
+            let counted = whole(own.iter().map(|it| part(it.0, limit) * f64::from(it.1)).sum());
+            let noisy = counted.saturating_add_signed(noise.sample(&mut entropy).unwrap());
+            RescaledCell { group, noisy, weight: RelativeWeight::FULL, people }
+        });
+        let cells: Vec<RescaledCell> = cells.collect();
+        let rescaling = spread.rescaling(limit, 1).unwrap();
+        let factors = rescaling.release(cells.iter().cloned(), &mut entropy).unwrap();
+        for (cell, own) in cells.iter().zip(factors) {
+            let truth: u32 = cell.people.iter().sum();
+            let (printed, interval) = own.sum(cell.noisy, sigma, 0, 1);
+            let (_, of_all) = spread.clipping(limit).stretch().sum(cell.noisy, sigma, 0, 1);
+            by_stratum += u32::from(interval.contains(truth.into()));
+            by_one += u32::from(of_all.contains(truth.into()));
+            all += 1;
+            errors.push(f64::from(u32::try_from(printed).unwrap()) / f64::from(truth) - 1.0);
+        }
+    }
+    errors.sort_by(f64::total_cmp);
+    let (bias, share) = (errors[errors.len() / 2], |it: u32| f64::from(it) / f64::from(all));
+    assert!(share(by_stratum) >= 0.93 && bias.abs() < 0.005, "{by_stratum} of {all}, {bias}");
+    assert!(share(by_one) < 0.5, "{by_one} of {all}");
+}
+
+/// A cell of 50 people is silent without one of them, so it may be published with probability δ at most.
+#[test]
+fn a_factor_before_the_gate_breaks_its_delta() {
+    let (one, rho, delta) = (CellLimit::ONE, "0.005".parse().unwrap(), "1e-2".parse().unwrap());
+    let gate = SoftQuorum::new(Floor::QUORUM, one, rho, delta).unwrap();
+    let gate = gate.gate(CellWeight::full(one)).unwrap();
+    let published = |percent: u64| {
+        let count = ClippedCount::of_counters(50, (50 << 20) * percent / 100);
+        let mut entropy = SeededEntropy::new(8412);
+        (0..10_000).filter(|_| gate.release(count, &mut entropy).unwrap().is_some()).count()
+    };
+    // δ allows 100 of 10,000, and chance 35 more.
+    assert!(published(100) < 135 && published(114) > 400);
 }
 
 /// How much a person of so many cells counts in each.

@@ -87,6 +87,9 @@ pub struct Manifest {
     /// What was asked, where this answers a question.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub question: Option<QuestionRecord>,
+    /// The earlier answer whose numbers this one repeats; `rho` is then the cost of the sums and quantiles that it adds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub extends: Option<String>,
     /// Whether counting stopped, so that there is no answer to this question.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unanswered: bool,

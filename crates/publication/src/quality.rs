@@ -13,6 +13,9 @@ pub struct QualityRecord {
     /// How many of them count in full together, as it was measured first; absent where each counts whole.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub limit: Option<u32>,
+    /// How many cells people have, as it was measured first; the fewest first. Empty where each counts whole.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub cells_per_person: Vec<CellsBin>,
     /// The release whose numbers weigh the cells of clipped people; absent where each counts whole.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub weighed_by: Option<String>,
@@ -45,12 +48,40 @@ pub struct Share {
     pub hi: f64,
 }
 
-/// By how much people count less than they are, with how far a cell may be from it.
+/// A bin of the histogram of cells per person; it ends where the next begins.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CellsBin {
+    /// The fewest cells of a person in it; a cell with a lower weight counts as less than one.
+    pub from: u32,
+    /// Its share of all people who have a cell.
+    pub people: Share,
+}
+
+/// The rescaling factors of the published cells, by which their noisy numbers are multiplied.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Dilution {
-    /// What was drawn is multiplied by it: 1 or more.
+    /// The mean factor: 1 or more.
     pub factor: f64,
-    /// Its standard error in a cell.
+    /// The mean standard error of a cell's factor.
     pub error: f64,
+    /// The smallest and the largest factor; absent in releases that had one factor for all cells.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub range: Option<[f64; 2]>,
+}
+
+impl QualityRecord {
+    /// The histogram of cells per person: each bin in words, e.g. `5 to 8`, with its share of people.
+    pub fn histogram(&self) -> impl Iterator<Item = (String, Share)> + '_ {
+        let next = self.cells_per_person.iter().skip(1).map(|it| Some(it.from)).chain([None]);
+        self.cells_per_person.iter().zip(next).map(|(&CellsBin { from, people }, next)| {
+            let cells = match next.map(|it| it.saturating_sub(1)) {
+                None => format!("{from} or more"),
+                Some(last) if last == from => from.to_string(),
+                Some(last) => format!("{from} to {last}"),
+            };
+            (cells, people)
+        })
+    }
 }

@@ -14,7 +14,7 @@ use engine::plan::{PrivatePlan, Quantiles, Sum};
 use privacy::Rho;
 use publication::dimension::Dimension;
 use publication::{
-    ALL, Filter, Manifest, MarginalRecord, Measure, Publication, QuantilesRecord, Sheet, SumRecord,
+    ALL, Filter, Manifest, MarginalRecord, Publication, QuantilesRecord, Sheet, SumRecord,
 };
 
 use super::answer::groups;
@@ -64,71 +64,6 @@ pub fn find<T>(
         }
     }
     Ok(None)
-}
-
-/// Gives an answer the numbers that earlier answers about the same groups published at the same accuracy: an aggregate has one value,
-/// alone and beside others. An answer that was measured anew keeps its own.
-///
-/// # Errors
-/// What `read` says.
-pub fn keep_published<T>(
-    own: &mut Publication,
-    answers: &[(Arc<Manifest>, T)],
-    read: impl Fn(&T) -> Result<Publication>,
-) -> Result<()> {
-    let Publication { manifest, sheet, .. } = own;
-    let earlier: Vec<_> = answers.iter().take_while(|it| it.0.id != manifest.id).collect();
-    let [table] = manifest.marginals.as_slice() else { return Ok(()) };
-    if earlier.iter().any(|it| asks_the_same(&it.0, manifest)) {
-        return Ok(());
-    }
-    // The oldest is written last, as it is the one that a question for its aggregates alone finds.
-    for (at, (other, folder)) in earlier.iter().enumerate().rev() {
-        let [before] = other.marginals.as_slice() else { continue };
-        let is_alike = (&other.question, &other.codes_hash, other.floor)
-            == (&manifest.question, &manifest.codes_hash, manifest.floor)
-            && (&before.name, &before.rho) == (&table.name, &table.rho)
-            && !other.unanswered;
-        if !is_alike || earlier.iter().skip(at + 1).any(|it| asks_the_same(&it.0, other)) {
-            continue;
-        }
-        let published = read(folder)?.sheet;
-        let both = sheet.rows.iter_mut().zip(&published.rows);
-        for (row, old) in both.filter(|it| it.0.people.is_some() && it.1.people.is_some()) {
-            (row.people, row.bias) = (old.people, old.bias);
-            for (measure, sum) in sheet.measures.iter().zip(&mut row.sums) {
-                let old = published.measures.iter().zip(&old.sums).find(|it| it.0 == measure);
-                *sum = old.and_then(|it| *it.1).or(*sum);
-            }
-            if sheet.quantiles == published.quantiles {
-                row.quantiles.clone_from(&old.quantiles);
-            }
-        }
-    }
-    Ok(())
-}
-
-/// What a question measures again since an answer about the same groups lacks some of what it asks for: its id, and what
-/// both hold.
-pub fn measured_again<T>(
-    plan: &PrivatePlan,
-    answers: &[(Arc<Manifest>, T)],
-) -> Option<(String, String)> {
-    let names: Vec<&str> = plan.marginals().map(|it| it.1.name.as_str()).collect();
-    let is_about_them = |it: &&(Arc<Manifest>, T)| {
-        let question = it.0.question.as_ref().filter(|_| !it.0.unanswered);
-        question.is_some_and(|it| it.view == plan.view && it.filters == plan.filters)
-            && it.0.codes_hash == plan.codes_hash()
-            && it.0.marginals.iter().map(|it| it.name.as_str()).eq(names.iter().copied())
-    };
-    let (earlier, _) = answers.iter().rfind(is_about_them)?;
-    let held = earlier.marginals.iter().flat_map(|it| &it.sums).map(|it| it.measure);
-    let held: BTreeSet<_> = held.collect();
-    let sums = plan.marginals().flat_map(|it| &it.1.sums).map(|it| it.measure);
-    let sums: BTreeSet<_> = sums.filter(|it| held.contains(it)).collect();
-    let what: Vec<&str> =
-        std::iter::once("people").chain(sums.into_iter().map(Measure::name)).collect();
-    Some((earlier.id.clone(), what.join(" and ")))
 }
 
 impl Wanted<'_> {

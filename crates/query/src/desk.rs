@@ -9,9 +9,10 @@ use std::sync::Arc;
 
 use arrow::array::RecordBatch;
 use arrow::datatypes::{DataType, SchemaRef};
+use engine::plan::PrivatePlan;
 use engine::policy::questions;
 use engine::publish;
-use engine::run::{Partner, Run, Use};
+use engine::run::{Due, Partner, Run, Use};
 use engine::vault::Vault;
 use ledger::disk::Machine;
 use privacy::Budget;
@@ -24,6 +25,7 @@ use super::explain::{self, Menu};
 use super::functions::{self, Told};
 use super::hidden::{Beside, beside};
 use super::planner::{Decision, Planned, Planner};
+use super::price::Priced;
 use super::released::{Released, product_of};
 use super::shelf::{Ground, Shelf};
 use super::work::Work;
@@ -199,8 +201,8 @@ impl<'run> Desk<'run> {
             }
             let own = planned.priced.plan.cost()?;
             cost.whole = cost.whole.checked_add(own).ok_or_else(over)?;
-            if self.standing(planned)?.is_none() {
-                cost.due = cost.due.checked_add(own).ok_or_else(over)?;
+            if let Some(due) = self.due(planned)? {
+                cost.due = cost.due.checked_add(due.cost()?).ok_or_else(over)?;
             }
         }
         Ok(cost)
@@ -339,6 +341,24 @@ impl<'run> Desk<'run> {
         Ok(found.map(|it| planned.stands.get_or_init(|| it)))
     }
 
+    /// The plan that is still to be paid for a question; none when its answer stands.
+    fn due(&self, planned: &Planned) -> Result<Option<PrivatePlan>> {
+        let Priced { plan, readings } = &planned.priced;
+        if self.fresh {
+            return Ok(Some(plan.clone()));
+        }
+        if self.standing(planned)?.is_some() {
+            return Ok(None);
+        }
+        Ok(match self.run.due(plan)? {
+            Due::Plan(plan) => Some(*plan),
+            Due::Nothing(answer) => {
+                planned.stands.get_or_init(|| (*answer, readings.clone()));
+                None
+            }
+        })
+    }
+
     /// The answer of one question, new or standing, and what it was charged now; none of one that holds for nobody.
     fn publication(
         &self,
@@ -350,26 +370,21 @@ impl<'run> Desk<'run> {
         }
         let plan = &planned.priced.plan;
         let hash = plan.hash()?;
-        let mut again = None;
-        let (mut publication, readings, charged) = if let Some((publication, readings)) =
-            self.standing(planned)?
-        {
-            (publication.clone(), readings.clone(), Budget::ZERO)
-        } else if let Some(publication) = anew.get(&hash) {
-            (publication.clone(), planned.priced.readings.clone(), Budget::ZERO)
-        } else {
-            let asking = (&self.partner, self.fresh);
-            again = cube::measured_again(plan, &self.run.answers(plan)?).filter(|_| !self.fresh);
-            let outcome = self.run.question(plan, asking)?;
-            let charged = if outcome.existed { Budget::ZERO } else { plan.cost()? };
-            anew.insert(hash, outcome.publication.clone());
-            (outcome.publication, planned.priced.readings.clone(), charged)
-        };
-        if !publication.sheet.measures.is_empty() || publication.sheet.quantiles.is_some() {
-            cube::keep_published(&mut publication, &self.run.answers(plan)?, |(path, digest)| {
-                publish::read(&Machine, path, digest)
-            })?;
-        }
+        let (publication, readings, charged) =
+            if let Some((publication, readings)) = self.standing(planned)? {
+                (publication.clone(), readings.clone(), Budget::ZERO)
+            } else if let Some(publication) = anew.get(&hash) {
+                (publication.clone(), planned.priced.readings.clone(), Budget::ZERO)
+            } else {
+                let asking = (&self.partner, self.fresh);
+                let outcome = self.run.question(plan, asking)?;
+                anew.insert(hash, outcome.publication.clone());
+                (
+                    outcome.publication,
+                    planned.priced.readings.clone(),
+                    outcome.charged.unwrap_or(Budget::ZERO),
+                )
+            };
         let manifest = &publication.manifest;
         if !paid.iter().any(|it: &Paid| it.id == manifest.id) {
             let Beside { asked, shown, mut notes } =
@@ -378,10 +393,10 @@ impl<'run> Desk<'run> {
             let untold = planned.about.iter().filter(|it| !notes.contains(it));
             notes.extend(untold.cloned().collect::<Vec<_>>());
             if charged != Budget::ZERO {
-                notes.extend(again.map(|(earlier, what)| {
+                notes.extend(manifest.extends.iter().map(|earlier| {
                     format!(
-                        "{what} of these groups are also in {earlier}, and were paid for again; it would cost less to \
-                         ask for everything in one statement"
+                        "these groups and their people are those of {earlier}; only the new aggregates were measured and \
+                         charged"
                     )
                 }));
                 notes.extend(self.run.answered_for(plan)?.filter(|_| !self.fresh).map(|days| {
@@ -400,13 +415,11 @@ impl<'run> Desk<'run> {
 }
 
 impl Desk<'_> {
-    /// What a question could be had for; nothing when it has an answer already.
-    fn offers(&self, planned: &Planned) -> Result<Option<Menu>> {
-        if self.standing(planned)?.is_some() {
-            return Ok(None);
-        }
+    /// The plan that is due for a question, and what it could be had for; nothing when it has an answer already.
+    fn offers(&self, planned: &Planned) -> Result<Option<(PrivatePlan, Menu)>> {
+        let Some(due) = self.due(planned)? else { return Ok(None) };
         let census = Vault::open(self.run.instance)?.population()?;
-        self.planner.menu(planned, census.as_ref()).map(Some)
+        Ok(Some((due, self.planner.menu(planned, census.as_ref())?)))
     }
 
     /// The answer to the same question with surer numbers.

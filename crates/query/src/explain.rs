@@ -55,8 +55,8 @@ impl Offer {
     }
 }
 
-/// What a question could be had for; nothing when it has an answer already.
-pub type Offers<'desk> = dyn Fn(&Planned) -> Result<Option<Menu>> + 'desk;
+/// The plan that is due for a question, and what it could be had for; nothing when it has an answer already.
+pub type Offers<'desk> = dyn Fn(&Planned) -> Result<Option<(PrivatePlan, Menu)>> + 'desk;
 
 /// A line of the menu, its columns one below the other.
 fn line(columns: [&str; 5]) -> String {
@@ -149,11 +149,11 @@ pub fn text(questions: &[Planned], left: Budget, offers: &Offers<'_>) -> Result<
                 );
             }
         }
-        let Some(Menu { offers, source }) = offers(planned)? else {
+        let Some((due, Menu { offers, source })) = offers(planned)? else {
             out.push_str("  free: the answer is stored, or follows from stored answers\n");
             continue;
         };
-        let _ = writeln!(out, "  {}", cost(plan)?);
+        let _ = writeln!(out, "  {}", cost(&due)?);
         if offers.is_empty() {
             continue;
         }
@@ -178,7 +178,10 @@ const Z95: f64 = 1.96;
 
 fn cost(plan: &PrivatePlan) -> Result<String> {
     let cost = plan.cost()?;
-    Ok(format!("cost rho {}, delta {}", cost.rho, cost.delta))
+    let stored = plan.extends.as_ref().map_or_else(String::new, |it| {
+        format!(", for the new aggregates alone; the others are stored in {}", it.manifest.id)
+    });
+    Ok(format!("cost rho {}, delta {}{stored}", cost.rho, cost.delta))
 }
 
 fn bins(all: &[String]) -> String {

@@ -112,6 +112,14 @@ pub fn beside((manifest, sheet): (&Manifest, &Sheet), readings: &Readings) -> Be
             ));
         }
     }
+    let unranked = shown().filter(|it| it.iter().any(|row| row.quantiles.is_empty())).count();
+    if sheet.quantiles.is_some() && unranked > 0 {
+        notes.push(format!(
+            "{unranked} of {} groups have NULL for medians and percentiles: these were measured after the count, which \
+             takes larger groups; a new measurement (quorate.fresh) has them for every published group",
+            shown().count()
+        ));
+    }
     Beside { asked: asked.len(), shown: shown().count(), notes }
 }
 

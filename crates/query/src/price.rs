@@ -122,6 +122,7 @@ pub fn price(
             .collect(),
         families,
         policy_hash: policy.hash.clone(),
+        extends: None,
         codes,
     };
     let all =

@@ -4,6 +4,8 @@
 //! Φ = Σφ of the same people, and so have its sums and bins. A function of the counters and of L alone.
 //! Proof: tally.md. Source: privacy model §2 (soft bounding).
 
+use std::sync::Arc;
+
 use privacy::{CellLimit, ClippedCount, NormClass, SUM_BITS};
 
 use super::Counts;
@@ -13,6 +15,8 @@ use crate::plan::{Family, Marginal};
 #[derive(Clone, Default)]
 pub(crate) struct Bounded {
     people: Vec<u32>,
+    /// The same people, one class after the other; empty where each person counts whole.
+    classes: Arc<Vec<u32>>,
     /// Σφ in units of 2^−20 people; empty where each person counts whole.
     units: Vec<u64>,
     /// In units of the measure, or of 2^−4 of it where people are clipped; by class, as they were counted, where people are
@@ -26,7 +30,7 @@ impl Counts {
     /// The numbers of a table in which everybody counts whole.
     pub(crate) fn whole(self) -> Bounded {
         let bins = self.bins.into_iter().map(|it| it.into_iter().map(u64::from).collect());
-        Bounded { people: self.people, units: Vec::new(), sums: self.sums, bins: bins.collect() }
+        Bounded { people: self.people, sums: self.sums, bins: bins.collect(), ..Bounded::default() }
     }
 
     /// The numbers of a table `marginal` of `family` whose people are clipped at L = `limit`.
@@ -57,6 +61,7 @@ impl Counts {
             units: weighed(&wide(&self.people), 20),
             sums: sums.collect(),
             bins: self.bins.iter().map(|it| weighed(&wide(it), 20)).collect(),
+            classes: Arc::new(self.people),
         }
     }
 }
@@ -69,6 +74,12 @@ impl Bounded {
             Some(&units) => ClippedCount::of_counters(people, units),
             None => ClippedCount::whole(people),
         }
+    }
+
+    /// The exact people of a cell by class, the lightest first.
+    pub(crate) fn people_by_class(&self, cell: u64) -> Vec<u32> {
+        let first = usize::try_from(cell).unwrap_or(usize::MAX);
+        self.classes.iter().skip(first).step_by(self.len().max(1)).copied().collect()
     }
 
     /// The exact sum number `which` of a cell; nothing in one that the table does not have.

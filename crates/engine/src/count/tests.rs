@@ -161,6 +161,7 @@ fn plan(view: View, rows: &[Dimension], limit: u32, by: &[&[Dimension]]) -> Priv
             remainders: Vec::new(),
         }],
         policy_hash: String::new(),
+        extends: None,
         codes: Codes::new(Geography::built_in(), &sites(), &[]),
     }
 }

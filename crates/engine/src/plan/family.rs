@@ -423,10 +423,16 @@ impl Marginal {
     /// What every person pays for this table, its sums and its quantiles; `None` on overflow.
     #[must_use]
     pub fn cost(&self) -> Option<Budget> {
+        self.gate_cost().checked_add(self.cost_of_amounts()?)
+    }
+
+    /// What every person pays for the sums and quantiles of this table; `None` on overflow.
+    #[must_use]
+    pub fn cost_of_amounts(&self) -> Option<Budget> {
         let beside = self.sums.iter().map(|it| it.rho);
         let beside = beside.chain(self.quantiles.iter().map(|it| it.rho));
         let mut beside = beside.map(|rho| Budget { rho, delta: Delta::ZERO });
-        beside.try_fold(self.gate_cost(), Budget::checked_add)
+        beside.try_fold(Budget::ZERO, Budget::checked_add)
     }
 
     /// Whether anything of people's amounts is drawn beside the people.

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use privacy::consistency::Gate;
 use privacy::{
     Budget, CellLimit, CellWeight, ClippedCount, Entropy, EntropyFailed, Floor, MechanismError,
-    OpenGate, Quorum, RelativeWeight, Shown, ShownClipped, SoftGate, SoftQuorum,
+    OpenGate, Quorum, RelativeWeight, Shown, ShownBefore, ShownClipped, SoftGate, SoftQuorum,
 };
 
 use super::Weights;
@@ -40,6 +40,8 @@ pub enum Opened {
     Whole(Shown),
     /// Of clipped people.
     Clipped(ShownClipped),
+    /// In the answer that a plan extends.
+    Before(ShownBefore),
 }
 
 impl Opened {
@@ -49,6 +51,7 @@ impl Opened {
         match self {
             Self::Whole(shown) => shown,
             Self::Clipped(shown) => shown,
+            Self::Before(shown) => shown,
         }
     }
 
@@ -58,6 +61,7 @@ impl Opened {
         match self {
             Self::Whole(shown) => shown.people(),
             Self::Clipped(shown) => shown.people(),
+            Self::Before(shown) => shown.people(),
         }
     }
 }
@@ -90,6 +94,12 @@ impl Mechanism {
         let ordinary = ordinary.map_or_else(|| quorum.gate(heaviest), Ok)?;
         let (weights, gates) = (weights.clone(), Arc::new(gates));
         Ok(Self::Clipped(Clipped { kept: limit, weights, gates, ordinary }))
+    }
+
+    /// Whether people are clipped.
+    #[must_use]
+    pub const fn is_clipped(&self) -> bool {
+        matches!(self, Self::Clipped(_))
     }
 
     /// The figures of a cell's gate, in people.

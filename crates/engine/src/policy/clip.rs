@@ -11,8 +11,10 @@ use std::collections::BTreeMap;
 use std::num::NonZeroU64;
 
 use privacy::{CellLimit, Delta, RelativeWeight, Rho};
-use publication::Publication;
+use publication::{Period, Publication};
+use serde::Deserialize;
 
+use super::margins::Margins;
 use crate::plan::{Family, Marginal, PrivatePlan, Quality, Weights};
 
 /// 32: a person may be in every cell of rows that have no more, so that nobody is clipped (privacy model §2).
@@ -23,6 +25,33 @@ const KEPT: u32 = 1_024;
 
 /// A cell of this many people or fewer has the full weight: three times the quorum is what noise leaves of it.
 const ORDINARY: NonZeroU64 = NonZeroU64::new(200).unwrap();
+
+/// How often the weights of cells are taken from a newer release.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Renewal {
+    /// Each month.
+    Month,
+    /// In January, April, July and October.
+    #[default]
+    Quarter,
+    /// In January.
+    Year,
+}
+
+impl Renewal {
+    /// Whether two periods have the same weights.
+    #[must_use]
+    pub fn joins(self, one: Period, other: Period) -> bool {
+        let months = match self {
+            Self::Month => 1,
+            Self::Quarter => 3,
+            Self::Year => 12,
+        };
+        let span = |it: Period| (it.first_day().year(), (it.first_day().month() - 1) / months);
+        span(one) == span(other)
+    }
+}
 
 /// How many cells of rows that have `cells` in all are kept of a person, and whether that may clip anybody.
 #[must_use]
@@ -93,7 +122,7 @@ fn twice(marginal: &Marginal) -> (Marginal, Marginal) {
     (part(rho - rho / 2, delta - delta / 2), clipped)
 }
 
-/// The weight of each cell, by the people whom the same cell had in `earlier`; a hidden one is ordinary.
+/// The weight of each cell, by the people whom the same cell had in `earlier`; those of a hidden one are estimated.
 fn weights(
     plan: &PrivatePlan,
     family: &Family,
@@ -102,12 +131,16 @@ fn weights(
 ) -> Vec<RelativeWeight> {
     let dimensions = PrivatePlan::dimensions(family, marginal);
     let rows = earlier.sheet.level(&marginal.name, &dimensions);
-    let known: BTreeMap<Vec<&str>, u64> = rows
-        .filter_map(|(labels, row)| Some((labels, u64::try_from(row.people?.value).ok()?)))
+    let known: BTreeMap<Vec<&str>, u32> = rows
+        .filter_map(|(labels, row)| Some((labels, u32::try_from(row.people?.value).ok()?)))
         .collect();
+    let (margins, mut by_people) = (Margins::of(&known), BTreeMap::new());
     let weight = |cell: u64| {
-        let people = known.get(&plan.labels(&dimensions, cell)).copied().unwrap_or_default();
-        RelativeWeight::of_prior(people, ORDINARY)
+        let labels = plan.labels(&dimensions, cell);
+        let people = known.get(&labels).copied().unwrap_or_else(|| margins.people(&labels));
+        *by_people
+            .entry(people)
+            .or_insert_with(|| RelativeWeight::of_prior(people.into(), ORDINARY))
     };
     (0..plan.cells(family, marginal)).map(weight).collect()
 }
@@ -179,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn large_cells_weigh_less_and_hidden_ones_are_ordinary() {
+    fn large_cells_weigh_less_and_small_ones_are_ordinary() {
         let (first, second) = plans();
         let of = |plan: &PrivatePlan| plan.marginals().next().unwrap().1.weights.clone().unwrap();
         let alphas: Vec<u16> = of(&second).cells.iter().map(|it| it.alpha()).collect();
@@ -189,6 +222,17 @@ mod tests {
         assert!(of(&first).cells.is_empty() && first.families[0].limit.cells() == KEPT);
         let weighed_by = second.families[0].quality.as_ref().unwrap().weighed_by.as_deref();
         assert_eq!(weighed_by, Some("presence-2026-09-1"));
+    }
+
+    #[test]
+    fn hidden_cells_are_weighed_by_the_margins_of_published_ones() {
+        let (first, _) = plans();
+        // Weekday and weekend of the first hour, and the weekday of the second: its weekend had about 500 people.
+        let earlier = presence(&first, &[40_000, 10_000, 2_000]);
+        let second = policy().outline("presence", first.period, Some(&earlier)).unwrap();
+        let weights = second.marginals().next().unwrap().1.weights.clone().unwrap();
+        let [found, expected] = [weights.relative(3), RelativeWeight::of_prior(500, ORDINARY)];
+        assert!(found.alpha().abs_diff(expected.alpha()) < 20, "{found:?} {expected:?}");
     }
 
     #[test]

@@ -34,6 +34,8 @@ pub(super) struct PolicyFile {
     #[serde(default)]
     pub bias_at_most: BiasAtMost,
     #[serde(default)]
+    pub weights_every: super::clip::Renewal,
+    #[serde(default)]
     coverage: Vec<String>,
     pub caps: Amount,
     pub reserve: Amount,

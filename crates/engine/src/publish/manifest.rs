@@ -101,6 +101,7 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
         question: plan
             .is_question()
             .then(|| QuestionRecord { view: plan.view, filters: plan.filters.clone() }),
+        extends: plan.extends.as_ref().map(|it| it.manifest.id.clone()),
         unanswered: released.unanswered,
         plan_hash: ledger::PlanHash(plan.hash()?).to_string(),
         policy_hash: plan.policy_hash.clone(),

@@ -287,6 +287,10 @@ fn quality(manifest: &Manifest) -> impl Iterator<Item = QualityFigures> + '_ {
         product: manifest.product.clone(),
         rows: it.rows.clone(),
         kept: it.kept.into(),
+        cells_per_person: it
+            .histogram()
+            .filter_map(|it| Some((it.0, ratio(Some(it.1))?)))
+            .collect(),
         bounding_loss: ratio(it.bounding_loss),
         coverage: ratio(it.coverage),
         outside: ratio(it.outside),

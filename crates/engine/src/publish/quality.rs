@@ -1,8 +1,8 @@
 //! The quality block of a release: what is told of its families as a whole (products §5).
 
 use privacy::consistency::Stretch;
-use privacy::{NoisyParts, ShareLost};
-use publication::{Dilution, QualityRecord, Share};
+use privacy::{HistogramBin, NoisyParts, ShareLost};
+use publication::{CellsBin, Dilution, QualityRecord, Share};
 
 use crate::plan::Family;
 use crate::release::{Quality, Released};
@@ -10,24 +10,30 @@ use crate::release::{Quality, Released};
 /// The records of a release, one for each family whose quality the plan measures.
 #[must_use]
 pub(super) fn records(released: &Released) -> Vec<QualityRecord> {
+    let mut tables = released.tables.iter();
     let families = released.plan.families.iter().zip(&released.quality);
-    families.filter_map(|(family, it)| Some(record(family, it.as_ref()?))).collect()
+    let records = families.filter_map(|(family, measured)| {
+        let own = family.marginals.iter().zip(&mut tables).filter(|it| family.is_on_rows(it.0));
+        let factors: Vec<Stretch> = own.flat_map(|it| &it.1.factors).copied().collect();
+        Some(record(family, measured.as_ref()?, &factors))
+    });
+    records.collect()
 }
 
-fn record(family: &Family, measured: &Quality) -> QualityRecord {
+fn record(family: &Family, measured: &Quality, factors: &[Stretch]) -> QualityRecord {
     let names: Vec<&str> = family.rows.iter().map(|it| it.name()).collect();
     let share = |it: &Option<NoisyParts>| it.as_ref()?.share_lost();
     let left = |it: ShareLost| share_of(1.0 - it.value, 1.0 - it.high, 1.0 - it.low);
     let lost = |it: ShareLost| share_of(it.value, it.low, it.high);
+    let bounding = measured.bounding.as_ref();
     QualityRecord {
         rows: if names.is_empty() { "people".to_owned() } else { names.join("_") },
         kept: family.limit.cells(),
         weighed_by: family.quality.as_ref().and_then(|it| it.weighed_by.clone()),
-        limit: measured.bounding.map(|it| it.limit.cells()),
-        bounding_loss: measured
-            .bounding
-            .map(|it| share_of(it.taken.value, it.taken.low, it.taken.high)),
-        dilution: measured.bounding.map(|it| dilution_of(&it.taken.stretch())),
+        limit: bounding.map(|it| it.limit.cells()),
+        cells_per_person: bounding.iter().flat_map(|it| &it.histogram).map(bin_of).collect(),
+        bounding_loss: bounding.map(|it| share_of(it.taken.value, it.taken.low, it.taken.high)),
+        dilution: dilution_of(factors),
         coverage: share(&measured.coverage).map(left),
         outside: share(&measured.frame).map(lost),
         visible: share(&measured.visibility).map(left),
@@ -39,8 +45,18 @@ fn share_of(value: f64, lo: f64, hi: f64) -> Share {
     Share { value, lo, hi }
 }
 
-fn dilution_of(stretch: &Stretch) -> Dilution {
-    Dilution { factor: rounded(stretch.factor), error: rounded(stretch.error) }
+fn bin_of(bin: &HistogramBin) -> CellsBin {
+    let HistogramBin { from, share, half_width } = *bin;
+    CellsBin { from, people: share_of(share, share - half_width, share + half_width) }
+}
+
+/// The factors of the published cells in short; none without any.
+fn dilution_of(factors: &[Stretch]) -> Option<Dilution> {
+    let cells = f64::from(u32::try_from(factors.len()).ok()?);
+    let mean = |of: fn(&Stretch) -> f64| rounded(factors.iter().map(of).sum::<f64>() / cells);
+    let each = || factors.iter().map(|it| rounded(it.factor));
+    let range = Some([each().reduce(f64::min)?, each().reduce(f64::max)?]);
+    Some(Dilution { factor: mean(|it| it.factor), error: mean(|it| it.error), range })
 }
 
 /// To the hundred-thousandth.
@@ -76,7 +92,7 @@ mod tests {
             let visibility = share.release(total.as_ref(), sums, &mut entropy).unwrap();
             let visibility = Some(visibility);
             let measured = Quality { bounding: None, coverage: None, frame: None, visibility };
-            record(&family, &measured).visible
+            record(&family, &measured, &[]).visible
         };
         let found = visible(10_000, 570, 30).unwrap();
         assert!((found.value - 0.95).abs() < 0.01, "{found:?}");

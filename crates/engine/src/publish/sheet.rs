@@ -207,7 +207,7 @@ fn quantiles(table: &Table, measure: Measure, cell: u64) -> Option<Box<[Estimate
     let drawn = table.quantiles.as_ref().filter(|it| it.quantiles.measure == measure)?;
     let at = table.cells.binary_search_by_key(&cell, |it| it.0).ok()?;
     let whole = |amount: u64| i64::try_from(amount).ok();
-    let all = drawn.values.get(at)?.iter().map(|bins| {
+    let all = drawn.values.get(at)?.as_ref()?.iter().map(|bins| {
         Some(Estimate {
             value: whole(drawn.quantiles.greatest(bins.value))?,
             lo: whole(drawn.quantiles.least(bins.low))?,

@@ -124,6 +124,7 @@ mod tests {
                 family(Dimension::Category, "category"),
             ],
             policy_hash: String::new(),
+            extends: None,
             codes: Codes::new(Geography::built_in(), &SiteList::of(sites), &[]),
         }
     }
@@ -134,6 +135,7 @@ mod tests {
         let cost = Budget { rho: "0.005".parse().unwrap(), delta: "1e-12".parse().unwrap() };
         let mechanism = Mechanism::new(Floor::QUORUM, CellLimit::ONE, cost, None).unwrap();
         let table = |cells: &[(u64, u64)]| Table {
+            factors: Vec::new(),
             mechanism: mechanism.clone(),
             cells: cells.to_vec(),
             figures: Vec::new(),

@@ -3,81 +3,52 @@
 //! A function of what passed its gate and stayed, and of public figures. Nothing is reconciled across families.
 //! Proof: ../release.md, privacy consistency.md. Source: privacy model §6 (consistency).
 
+use std::collections::BTreeMap;
+
 use privacy::consistency::{Figure, Measured, Stretch, reconcile_stretched};
-use privacy::residual::{CellId, Lattice, Relation};
+use privacy::residual::{Lattice, Relation};
 
+use super::Table;
 use super::grid::Grid;
-use super::{Quality, Table};
 use crate::error::{Error, Result};
-use crate::plan::{Mechanism, PrivatePlan};
+use crate::plan::PrivatePlan;
 
-/// Gives every cell of `tables` and `others` the figure that is printed of it; `quality` is of the families.
+/// Gives every cell of `tables` and `others` the figure that is printed of it.
 ///
 /// # Errors
 /// A fault when the numbers are no release of the plan's tables.
-pub(super) fn add(
-    plan: &PrivatePlan,
-    tables: &mut [Table],
-    others: &mut [Table],
-    quality: &[Option<Quality>],
-) -> Result<()> {
-    let taken = of_families(quality);
+pub(super) fn add(plan: &PrivatePlan, tables: &mut [Table], others: &mut [Table]) -> Result<()> {
     let grid = Grid::new(plan);
     let sums = grid.sums_in_families().0;
     let relations: Vec<Relation> = sums.into_iter().map(|it| it.relation).collect();
-    let mut measured = vec![None; grid.cells()];
+    let (mut measured, mut factors) = (vec![None; grid.cells()], BTreeMap::new());
     for (at, table) in tables.iter().enumerate() {
-        for (cell, number) in table.cells.iter().zip(numbers(table)) {
-            if let Some(slot) = measured.get_mut(grid.cell(at, cell.0).0) {
+        let cells = || table.cells.iter().map(|it| grid.cell(at, it.0).0);
+        for (cell, number) in cells().zip(numbers(table)) {
+            if let Some(slot) = measured.get_mut(cell) {
                 *slot = Some(number);
             }
         }
+        factors.extend(cells().zip(&table.factors));
     }
-    let stretches: Vec<Stretch> =
-        tables.iter().zip(of_tables(plan, &taken)).map(|(table, it)| stretch(table, it)).collect();
-    let of_cell = |cell: usize| stretches.get(grid.table(CellId(cell))).copied();
-    let figures = solve(&relations, &measured, |it| of_cell(it).unwrap_or(Stretch::NONE))?;
+    let figures =
+        solve(&relations, &measured, |it| factors.get(&it).map_or(Stretch::NONE, |it| **it))?;
     for (at, table) in tables.iter_mut().enumerate() {
         let of = |cell: &(u64, u64)| figures.get(grid.cell(at, cell.0).0).copied().flatten();
         table.figures = table.cells.iter().filter_map(of).collect();
     }
     cut_at_bases(plan, &grid, tables);
     // A remainder is measured for itself, and printed for itself.
-    let factors = plan.families.iter().zip(&taken);
-    let factors = factors.flat_map(|(family, it)| family.remainders.iter().map(move |_| it));
-    for (table, factor) in others.iter_mut().zip(factors) {
-        let (measured, own) =
-            (numbers(table).map(Some).collect::<Vec<_>>(), stretch(table, factor));
-        table.figures = solve(&[], &measured, |_| own)?.into_iter().flatten().collect();
+    for table in others {
+        let measured: Vec<_> = numbers(table).map(Some).collect();
+        table.figures =
+            solve(&[], &measured, |it| table.factor(it))?.into_iter().flatten().collect();
     }
     Ok(())
 }
 
-/// What clipping takes in each family.
-pub(super) fn of_families(quality: &[Option<Quality>]) -> Vec<Stretch> {
-    let taken = |it: &Option<Quality>| Some(it.as_ref()?.bounding?.taken.stretch());
-    quality.iter().map(|it| taken(it).unwrap_or(Stretch::NONE)).collect()
-}
-
-/// What clipping takes in each table's family, in release order.
-pub(super) fn of_tables<'all>(
-    plan: &'all PrivatePlan,
-    taken: &'all [Stretch],
-) -> impl Iterator<Item = &'all Stretch> {
-    let families = plan.families.iter().zip(taken);
-    families.flat_map(|(family, it)| family.marginals.iter().map(move |_| it))
-}
-
 fn numbers(table: &Table) -> impl Iterator<Item = Measured> + '_ {
     table.cells.iter().map(|it| Measured { noisy: it.1, gate: table.mechanism.gate(it.0) })
-}
-
-/// By how much more people the numbers of a table stand for than they say.
-const fn stretch(table: &Table, taken: &Stretch) -> Stretch {
-    match &table.mechanism {
-        Mechanism::Clipped(_) => *taken,
-        Mechanism::Whole(_) => Stretch::NONE,
-    }
 }
 
 /// Cuts what is printed of clipped people at the people, counted whole, of the group that holds the cell:

@@ -5,9 +5,9 @@
 //! or not, and printed only where both sides are of many.
 //! Proof: ../release.md, privacy cells_per_person.md and proportion.md. Source: products §5; privacy model §14.
 
-use privacy::{CellLimit, Clipping, Entropy, NoisyParts, PartSums, Rho};
+use privacy::{CellLimit, Clipping, Entropy, HistogramBin, NoisyParts, PartSums, Rescaling, Rho};
 
-use super::no_randomness;
+use super::{no_randomness, rescale};
 use crate::count::QualityCounts;
 use crate::error::Result;
 use crate::plan::{Family, PrivatePlan};
@@ -26,12 +26,16 @@ pub struct Quality {
 }
 
 /// How people of a family are clipped.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct Bounding {
     /// L: how many full cells fill the norm of a person.
     pub limit: CellLimit,
     /// The share of people's cells that it takes.
     pub taken: Clipping,
+    /// How many cells people have, as it is published.
+    pub histogram: Vec<HistogramBin>,
+    /// Measures what it takes from each table; none where it takes nothing that was seen.
+    pub(super) rescaling: Option<Rescaling>,
 }
 
 /// Draws the figures of each family, in plan order.
@@ -62,7 +66,13 @@ pub(super) fn figures(
                     noise_of_one(family),
                     row_cells(plan, family),
                 );
-                Some(Bounding { limit, taken: cells.clipping(limit) })
+                let tables = family.marginals.iter().filter(|it| rescale::is_measured(family, it));
+                Some(Bounding {
+                    limit,
+                    taken: cells.clipping(limit),
+                    histogram: cells.histogram(plan.floor),
+                    rescaling: cells.rescaling(limit, tables.count()),
+                })
             }
             _ => None,
         };

@@ -19,8 +19,9 @@ pub struct Ranked {
     pub quantiles: Quantiles,
     /// The mechanism that drew the bins.
     pub mechanism: BinnedQuantile,
-    /// For each of the table's cells the quantile at each share of [`Percent::GRID`].
-    pub values: Vec<[QuantileBins; Percent::GRID.len()]>,
+    /// For each of the table's cells the quantile at each share of [`Percent::GRID`]; none where an earlier answer published the
+    /// cell and its bins do not show that it still has a quorum.
+    pub values: Vec<Option<[QuantileBins; Percent::GRID.len()]>>,
 }
 
 /// Draws the bins of the cells that stand in `tables`, and keeps their quantiles; `counts` are the exact ones.
@@ -41,19 +42,16 @@ pub(super) fn draw(
         let mut values = Vec::with_capacity(table.cells.len());
         for (cell, _) in &table.cells {
             let exact = usize::try_from(*cell).map_or_else(|_| Vec::new(), |at| counts.bins(at));
-            let drawn = match gates.get(cell) {
-                Some(Opened::Whole(gate)) => {
-                    mechanism.draw(gate, &exact, entropy).map_err(no_randomness)?
-                }
-                Some(Opened::Clipped(gate)) => {
-                    let weight = table.mechanism.weight(*cell);
-                    mechanism.draw_clipped(gate, weight, &exact, entropy).map_err(not_drawn)?
-                }
-                None => {
-                    return Err(Error::fault("F03", "quantiles of a cell whose gate did not open"));
-                }
+            let missing = || Error::fault("F03", "quantiles of a cell whose gate did not open");
+            let opened = gates.get(cell).ok_or_else(missing)?;
+            let drawn = if table.mechanism.is_clipped() {
+                let weight = table.mechanism.weight(*cell);
+                mechanism.draw_clipped(opened.gate(), weight, &exact, entropy).map_err(not_drawn)?
+            } else {
+                mechanism.draw(opened.gate(), &exact, entropy).map_err(no_randomness)?
             };
-            values.push(Percent::GRID.map(|it| drawn.quantile(it)));
+            let has_quorum = !matches!(opened, Opened::Before(_)) || drawn.is_of_many(plan.floor);
+            values.push(has_quorum.then(|| Percent::GRID.map(|it| drawn.quantile(it))));
         }
         table.quantiles = Some(Ranked { quantiles: quantiles.clone(), mechanism, values });
     }

@@ -7,12 +7,11 @@
 
 use std::collections::BTreeMap;
 
-use privacy::consistency::Stretch;
 use privacy::derived::{least_of_many, sum_is_of_many};
 use privacy::{AmountBound, ClippedSum, Entropy, NoisySum, SUM_BITS, SoftSum, SoftSumError};
 use publication::Measure;
 
-use super::{Quality, Table, figures, no_randomness};
+use super::{Table, no_randomness};
 use crate::count::Bounded;
 use crate::error::{Error, Result};
 use crate::plan::{Family, Marginal, Opened, PrivatePlan, Sum};
@@ -36,7 +35,7 @@ pub struct Summed {
     pub edges: Vec<Option<(u64, u64)>>,
 }
 
-/// Draws the sums of the cells that stand in `tables`; `counts` are the exact ones, `quality` is of the families.
+/// Draws the sums of the cells that stand in `tables`; `counts` are the exact ones.
 ///
 /// # Errors
 /// A fault when a cell stands there whose gate did not open, or when the system's generator fails.
@@ -45,15 +44,12 @@ pub(super) fn draw(
     tables: &mut [Table],
     gates: &[Gates],
     counts: &[Bounded],
-    quality: &[Option<Quality>],
     entropy: &mut dyn Entropy,
 ) -> Result<()> {
-    let taken = figures::of_families(quality);
-    let taken = figures::of_tables(plan, &taken);
-    let all = plan.marginals().zip(tables).zip(gates).zip(counts).zip(taken);
-    for (((((family, marginal), table), gates), counts), taken) in all {
+    let all = plan.marginals().zip(tables).zip(gates).zip(counts);
+    for ((((family, marginal), table), gates), counts) in all {
         for (which, sum) in marginal.sums.iter().enumerate() {
-            let of = Of { plan, family, marginal, table, gates, counts, taken, which, sum };
+            let of = Of { plan, family, marginal, table, gates, counts, which, sum };
             let summed = match sum.cap {
                 Some(cap) => of.capped(cap, entropy)?,
                 None => of.clipped(entropy)?,
@@ -72,7 +68,6 @@ struct Of<'all> {
     table: &'all Table,
     gates: &'all Gates,
     counts: &'all Bounded,
-    taken: &'all Stretch,
     which: usize,
     sum: &'all Sum,
 }
@@ -88,21 +83,24 @@ impl Of<'_> {
         let rho = self.sum.rho;
         let mechanism = |cap: u64| self.plan.capped_sum(self.family, self.marginal, (cap, rho));
         let (mut values, mut edges) = (Vec::new(), Vec::new());
-        for (cell, _) in &self.table.cells {
+        for (at, (cell, _)) in self.table.cells.iter().enumerate() {
             let cap = self.sum.cap_on(self.plan.kind_of_day(self.family, self.marginal, *cell));
             let exact = usize::try_from(*cell).map_or(0, |at| self.counts.sum(self.which, at));
-            let (noisy, variance, bits, stretch) = match self.gate(*cell)? {
+            let (noisy, variance, bits) = match self.gate(*cell)? {
                 Opened::Whole(gate) => {
                     let own = mechanism(cap)?;
                     let noisy = own.release(gate, exact.into(), entropy);
-                    (noisy.map_err(no_randomness)?, own.variance(), 0, Stretch::NONE)
+                    (noisy.map_err(no_randomness)?, own.variance(), 0)
                 }
                 Opened::Clipped(gate) => {
                     let (own, weight) =
                         (SoftSum::new(cap, rho), self.table.mechanism.weight(*cell));
                     let variance = own.variance(weight).map_err(|it| not_drawn(it.into()))?;
                     let noisy = own.release(gate, weight, exact.into(), entropy);
-                    (noisy.map_err(not_drawn)? >> SUM_BITS, variance, SUM_BITS, *self.taken)
+                    (noisy.map_err(not_drawn)? >> SUM_BITS, variance, SUM_BITS)
+                }
+                Opened::Before(_) => {
+                    return Err(Error::fault("F03", "a capped sum cannot extend an answer"));
                 }
             };
             let noisy = u64::try_from(noisy.max(0)).unwrap_or(u64::MAX);
@@ -112,7 +110,7 @@ impl Of<'_> {
             let sigma = variance.to_f64().sqrt() / f64::from(1_u32 << bits);
             // What is told from a threshold on is told where noise was high.
             let least = u64::try_from(least >> bits).unwrap_or(u64::MAX);
-            let (value, around) = stretch.sum(noisy, sigma, least, cap);
+            let (value, around) = self.table.factor(at).sum(noisy, sigma, least, cap);
             values.push(value);
             edges.push(of_many.then_some((around.low, around.high.max(value))));
         }

@@ -46,6 +46,7 @@ pub(super) fn plan() -> PrivatePlan {
             remainders: Vec::new(),
         }],
         policy_hash: String::new(),
+        extends: None,
         codes: Codes::new(Geography::built_in(), SiteList::built_in(), &[]),
     }
 }
@@ -240,7 +241,7 @@ fn clipped_people_are_printed_below_their_base_and_shared_as_they_were_measured(
     let receipt = receipt(&root, &plan, plan.hash().unwrap());
     let sealed = Sealed::of_counters(tally.into_counters());
     let released = release(plan, sealed, receipt, &mut SeededEntropy::new(8)).unwrap();
-    let bounding = released.quality[0].as_ref().unwrap().bounding.unwrap();
+    let bounding = released.quality[0].as_ref().unwrap().bounding.as_ref().unwrap();
     assert_eq!(bounding.limit.cells(), 64, "nobody has more than sixty sites");
     let sheet = publish::sheet(&released);
     let people = |level: &str| {
@@ -305,6 +306,42 @@ fn intervals_hold_the_people_before_bounding_where_people_differ() {
     let mut guessed = measured;
     guessed.families[0].quality = None;
     assert!(held(&guessed) < 0.3);
+}
+
+#[test]
+fn each_group_is_rescaled_by_its_own_loss_and_the_histogram_is_published() {
+    let mut plan = clipped();
+    let quality = plan.families[0].quality.as_mut().unwrap();
+    (quality.bias_at_most, quality.cells_rho) = (0.1.try_into().unwrap(), "1".parse().ok());
+    for table in &mut plan.families[0].marginals[2..4] {
+        table.rho = "0.0005".parse().unwrap();
+    }
+    // Women have 12 of 150 sites, and men 8.
+    let key = BoundingKey::from_bytes(*b"a key for tests.");
+    let mut tally = Tally::new(TallySpec::of(&plan).unwrap(), key).unwrap();
+    for at in 0..60_000_u32 {
+        let (gender, sites) = if at < 15_000 { (0, 12) } else { (1, 8) };
+        let person = Person { token: at.wrapping_mul(0x9E37_79B9), gender, age_band: 0, sector: 0 };
+        tally.add(person, &(0..sites).map(|it: u32| u64::from((at + it) % 150)));
+    }
+    let root = TempDir::new().unwrap();
+    let receipt = receipt(&root, &plan, plan.hash().unwrap());
+    let sealed = Sealed::of_counters(tally.into_counters());
+    let released = release(plan, sealed, receipt, &mut SeededEntropy::new(8)).unwrap();
+    let quality = publish::manifest(&released, "id", "code", "now").unwrap().quality.remove(0);
+    let bins: Vec<_> = quality.histogram().map(|it| (it.0, (100.0 * it.1.value).round())).collect();
+    assert_eq!(bins, [("1 to 8".to_owned(), 75.0), ("9 or more".to_owned(), 25.0)]);
+    assert_eq!(quality.limit, Some(8));
+    // At L = 8 a woman counts as √(8/12) = 1/1.225 of a person, and a man in full.
+    let [least, most] = quality.dilution.unwrap().range.unwrap();
+    assert!(least < 1.01 && (most - 1.225).abs() < 0.02, "{least} to {most}");
+    let table = &released.tables[3];
+    for (gender, truth) in [(0, 1_200), (1, 2_400)] {
+        let own = table.cells.iter().zip(&table.figures).filter(|it| it.0.0 % 2 == gender);
+        let people: Vec<u64> = own.map(|it| it.1.people).collect();
+        let mean = people.iter().sum::<u64>() / u64::try_from(people.len()).unwrap();
+        assert!(people.len() > 100 && mean.abs_diff(truth) < 25, "{mean} for {truth}");
+    }
 }
 
 /// The plan with OTHER for the genders of a site.

@@ -41,7 +41,7 @@ pub(super) fn quality(figures: &[QualityFigures]) -> Html {
             format!("{}% ({} to {})", percent(it.value), percent(it.lo), percent(it.hi))
         }
     };
-    Html::of(
+    let covered = Html::of(
         "<table><caption>Whom the tables cover, and what bounding takes, with 95% intervals</caption>\
          <thead><tr><th scope=col>Product<th scope=col>Rows by\
          <th scope=col class=n><abbr title=\"cells of one person that count\">Kept</abbr>\
@@ -60,7 +60,18 @@ pub(super) fn quality(figures: &[QualityFigures]) -> Html {
             .figure(&share(it.outside))
             .figure(&if it.rows == "site" { share(it.visible) } else { "–".to_owned() })
     })
-    .raw("</table>")
+    .raw("</table>");
+    let measured: Vec<_> = figures.iter().filter(|it| !it.cells_per_person.is_empty()).collect();
+    covered.each(&measured, |page, it| {
+        page.raw("<details><summary>Cells per person in ")
+            .text(&it.product)
+            .raw("</summary><table><caption>How many cells people are in, with 95% intervals</caption>")
+            .raw("<thead><tr><th scope=col>Cells<th scope=col class=n>Share of people<tbody>")
+            .each(&it.cells_per_person, |table, (cells, people)| {
+                table.raw("<tr>").head(cells).figure(&share(Some(*people)))
+            })
+            .raw("</table></details>")
+    })
 }
 
 /// The budget as one bar with its legend.

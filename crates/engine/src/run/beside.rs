@@ -93,7 +93,7 @@ fn code_lists_stay_the_same_in_a_year_of_one_edition() {
     let mut second = one("2026-12");
     second.edition = second.edition.saturating_add(1);
     assert_eq!(ask(second.clone()).unwrap().publication.manifest.edition.get(), 2);
-    assert!(ask(second).unwrap().existed);
+    assert!(ask(second).unwrap().existed());
     ask(both("2026-12")).unwrap();
     ask(one("2027-01")).unwrap();
     ask(by_area("residents", &["SG"], "2026-12")).unwrap();

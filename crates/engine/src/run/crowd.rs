@@ -50,7 +50,7 @@ fn release(root: &Path, plan: PrivatePlan, reserve: Budget, seed: u64) -> Result
 
 /// Releases `product`; whether it existed.
 fn ask(root: &Path, product: &str, codes: &Codes, seed: u64) -> bool {
-    release(root, plan(product, codes), *RESERVE, seed).unwrap().existed
+    release(root, plan(product, codes), *RESERVE, seed).unwrap().existed()
 }
 
 #[test]
@@ -76,8 +76,8 @@ fn two_hundred_who_ask_one_fresh_question_get_one_draw_and_the_same_bytes() {
     let (root, codes) = (TempDir::new().unwrap(), codes());
     let ask = |asker: u64| {
         let outcome = release(root.path(), plan(QUESTION, &codes), *RESERVE, asker).unwrap();
-        let path = outcome.publication.path;
-        (outcome.existed, std::fs::read(path.join("data.csv")).unwrap())
+        let path = &outcome.publication.path;
+        (outcome.existed(), std::fs::read(path.join("data.csv")).unwrap())
     };
     let answers: Vec<(bool, Vec<u8>)> = std::thread::scope(|scope| {
         let ask = &ask;
@@ -109,12 +109,12 @@ fn a_question_spends_the_reserve_and_nothing_else() {
     let reserve = Budget { rho: "0.015".parse().unwrap(), delta: "1e-11".parse().unwrap() };
     // Products do not spend it.
     assert!(!ask(root.path(), "residents", &codes, 1));
-    assert!(!release(root.path(), question("one"), reserve, 2).unwrap().existed);
+    assert!(!release(root.path(), question("one"), reserve, 2).unwrap().existed());
     let refused = release(root.path(), question("two"), reserve, 3).unwrap_err();
     assert_eq!((refused.code(), refused.kind()), ("L06", Kind::Budget));
     assert!(refused.to_string().contains("0.005 left"), "{refused}");
     // What was answered stays for nothing, and products go on.
-    assert!(release(root.path(), question("one"), Budget::ZERO, 4).unwrap().existed);
+    assert!(release(root.path(), question("one"), Budget::ZERO, 4).unwrap().existed());
     assert!(!ask(root.path(), "presence", &codes, 5));
     let ledger = ledger(root.path());
     assert_eq!(ledger.history().spent_on(PERIOD, QUESTION), cost);

@@ -82,7 +82,7 @@ impl Desk<'_> {
         let (releases, history) = (&self.releases, self.ledger.history());
         let standing = Standing { disk: &*disk, releases, history };
         if let Some(publication) = standing.answer(&request.plan)? {
-            return Ok(Outcome { publication, existed: true, unweighted: None });
+            return Ok(Outcome::standing(publication));
         }
         self.admit(&plan, &request, &standing)?;
         let rules = (self.rules)(history)?;
@@ -97,6 +97,7 @@ impl Desk<'_> {
             let adopted = self.ledger.adopt(rules, &now).map_err(|cause| ledger_error(&cause));
             adopted.inspect_err(|_| draft.clear())?;
         }
+        let charged = Some(request.cost);
         let receipt = self.ledger.charge(request, &now).map_err(charge_refused);
         let receipt = receipt.inspect_err(|_| draft.clear())?;
         let released = match sealed {
@@ -109,6 +110,9 @@ impl Desk<'_> {
         sheet.missing = std::mem::take(&mut self.missing);
         sheet.places = std::mem::take(&mut self.places);
         let mut manifest = publish::manifest(&released, &id, self.code_hash, &now)?;
+        if let Some(earlier) = released.plan.extends.as_ref().filter(|_| !released.unanswered) {
+            publish::repeat(earlier, &mut sheet, &mut manifest);
+        }
         manifest.note_missing(&sheet);
         manifest.synthetic = self.synthetic;
         let path = self.releases.join(&id);
@@ -130,7 +134,7 @@ impl Desk<'_> {
         let recorded = self.ledger.publish(&released.charge, &id, &digest, &now);
         recorded.map_err(|cause| ledger_error(&cause))?;
         draft.publish(&id)?;
-        Ok(Outcome { publication, existed: false, unweighted })
+        Ok(Outcome { publication, charged, unweighted })
     }
 
     /// Everything that may refuse a plan, from policy, lists and ledger alone: no row was read yet.

@@ -1,12 +1,12 @@
 //! Releases of earlier periods, as the ledger has them: what a plan may know beforehand.
 
-use jiff::civil::Date;
 use ledger::disk::Machine;
 use ledger::{Charge, History, State};
 use publication::{Period, Publication};
 
 use crate::error::{Error, Result};
 use crate::instance::Instance;
+use crate::policy::clip::Renewal;
 use crate::publish;
 
 /// The releases of one product, the first charge first.
@@ -42,13 +42,18 @@ impl<'run> Earlier<'run> {
     /// The release whose numbers weigh the cells of a snapshot of `period`; none: people count whole.
     ///
     /// (1) What weighed a release of the same snapshot, so that asking again is the same question. (2) What
-    /// weighed the first clipped release of the year, as far as it is of an earlier period: weights stay the
-    /// same for a product year (privacy model §2). (3) The last period of an earlier year, else the first of
-    /// this one; of several releases of one period the first.
+    /// weighed the first clipped release since the last renewal, as far as it is of an earlier period: weights stay the
+    /// same until the next (privacy model §14). (3) The last period before that renewal, else the first since
+    /// then; of several releases of one period the first.
     ///
     /// # Errors
     /// As [`Self::newest`].
-    pub fn weighing(&self, period: Period, snapshot: &str) -> Result<Option<Publication>> {
+    pub fn weighing(
+        &self,
+        period: Period,
+        snapshot: &str,
+        every: Renewal,
+    ) -> Result<Option<Publication>> {
         let same = self.releases.iter().find(|it| it.1 == period && it.0.snapshot == snapshot);
         if let Some(same) = same {
             return match self.weighed_by(&same.2)? {
@@ -56,9 +61,8 @@ impl<'run> Earlier<'run> {
                 None => Ok(None),
             };
         }
-        let year = |period: Period| Date::year(period.first_day());
         let (own, past): (Vec<_>, Vec<_>) =
-            self.releases.iter().partition(|it| year(it.1) == year(period));
+            self.releases.iter().partition(|it| every.joins(it.1, period));
         for it in &own {
             let Some(id) = self.weighed_by(&it.2)? else { continue };
             let weighing = self.releases.iter().find(|it| it.2.release == id);
@@ -161,10 +165,19 @@ mod tests {
         (period, snapshot): (&str, &str),
         expected: Option<usize>,
     ) {
+        check_every(Renewal::Year, releases, (period, snapshot), expected);
+    }
+
+    fn check_every(
+        every: Renewal,
+        releases: &[(&str, &str, Option<usize>)],
+        (period, snapshot): (&str, &str),
+        expected: Option<usize>,
+    ) {
         let (_root, instance, ledger) = published(releases);
         let history = ledger.history();
         let earlier = Earlier::of(&instance, history, "web_audience");
-        let found = earlier.weighing(period.parse().unwrap(), snapshot).unwrap();
+        let found = earlier.weighing(period.parse().unwrap(), snapshot, every).unwrap();
         let found = found.map(|it| it.manifest.id);
         let ids: Vec<String> = history
             .charges()
@@ -198,6 +211,14 @@ mod tests {
         check(&twice, ("2027-01", "b"), Some(0));
         check(&twice, ("2027-03", "d"), Some(0));
         check(&twice[..3], ("2027-02", "c"), Some(0));
+    }
+
+    #[test]
+    fn weights_are_renewed_each_quarter_unless_the_policy_says_otherwise() {
+        let months = [("2027-01", "a", None), ("2027-02", "b", Some(0)), ("2027-03", "c", Some(0))];
+        check_every(Renewal::default(), &months[..2], ("2027-03", "c"), Some(0));
+        check_every(Renewal::default(), &months, ("2027-04", "d"), Some(2));
+        check_every(Renewal::Month, &months[..2], ("2027-03", "c"), Some(1));
     }
 
     #[test]

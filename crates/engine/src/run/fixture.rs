@@ -65,6 +65,7 @@ pub fn plan(product: &str, codes: &Codes) -> PrivatePlan {
             remainders: Vec::new(),
         }],
         policy_hash: String::new(),
+        extends: None,
         codes,
     }
 }

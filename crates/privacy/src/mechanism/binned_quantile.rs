@@ -3,15 +3,16 @@
 //! Takes the exact people of a cell in each of B bins; draws N_Z(0, L/2ρ) for every bin, whatever is asked. Clipped people
 //! count as much as clipping left of them, in units of 2^−20, with noise for the weight of their cell.
 //! What leaves is never a bin's number: for a share p the first bin whose cumulative number reaches p of all, and
-//! the bins in which the true one lies. There is nothing without a [`Shown`] cell.
+//! the bins in which the true one lies. There is nothing without an [`OpenGate`].
 //! Guarantee: ρ-zCDP over the whole marginal, no further δ. Proof: binned_quantile.md.
 //! Source: privacy model §3 (quantiles).
 
-use super::quorum::Shown;
-use super::soft_quorum::{ShownClipped, SoftSumError};
+use super::open_gate::OpenGate;
+use super::soft_quorum::SoftSumError;
 use crate::clip::{CellWeight, LATTICE_BITS};
+use crate::derived::margin_of_sum;
 use crate::noise::{DiscreteGaussian, Entropy, EntropyFailed, Variance};
-use crate::unit::{CellLimit, OutOfRange, Rho};
+use crate::unit::{CellLimit, Floor, OutOfRange, Rho};
 
 /// A share of people as a whole percentage, from 1 to 99.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -69,6 +70,8 @@ pub struct Histogram {
     cumulative: Vec<i64>,
     /// Half of the interval of a cumulative number, in the same.
     half: i64,
+    /// How many people there are at least, except with probability 10⁻⁹.
+    least: i64,
 }
 
 /// The bin of a quantile, by position, and those in which the true one lies with 95 %.
@@ -110,11 +113,11 @@ impl BinnedQuantile {
     /// [`EntropyFailed`] when there is no randomness; nothing was said then.
     pub fn draw(
         &self,
-        _gate: &Shown,
+        _gate: &dyn OpenGate,
         people: &[u64],
         entropy: &mut dyn Entropy,
     ) -> Result<Histogram, EntropyFailed> {
-        self.drawn(self.noise, people, entropy)
+        self.drawn((self.noise, 0), people, entropy)
     }
 
     /// The same for clipped people of a cell of `weight`: `units` are those of each bin, in 2^−20 people.
@@ -123,18 +126,18 @@ impl BinnedQuantile {
     /// [`SoftSumError`] when the noise is too wide, or when there is no randomness; nothing was said then.
     pub fn draw_clipped(
         &self,
-        _gate: &ShownClipped,
+        _gate: &dyn OpenGate,
         weight: CellWeight,
         units: &[u64],
         entropy: &mut dyn Entropy,
     ) -> Result<Histogram, SoftSumError> {
         let noise = Variance::of_clipped(1, weight, self.rho, LATTICE_BITS)?;
-        Ok(self.drawn(DiscreteGaussian::new(noise), units, entropy)?)
+        Ok(self.drawn((DiscreteGaussian::new(noise), LATTICE_BITS), units, entropy)?)
     }
 
     fn drawn(
         &self,
-        noise: DiscreteGaussian,
+        (noise, bits): (DiscreteGaussian, u32),
         exact: &[u64],
         entropy: &mut dyn Entropy,
     ) -> Result<Histogram, EntropyFailed> {
@@ -147,7 +150,9 @@ impl BinnedQuantile {
             all = all.saturating_add(noisy);
             cumulative.push(all);
         }
-        Ok(Histogram { cumulative, half: self.half_of(noise.variance()) })
+        let margin = i64::try_from(margin_of_sum(self.bins, noise.variance())).unwrap_or(i64::MAX);
+        let least = all.saturating_sub(margin) >> bits;
+        Ok(Histogram { cumulative, half: self.half_of(noise.variance()), least })
     }
 
     /// Half of the 95 % interval of a cumulative number, in people: 1.96·σ·√B, rounded up.
@@ -190,6 +195,12 @@ impl BinnedQuantile {
 }
 
 impl Histogram {
+    /// Whether the bins show that the cell has `floor` people or more; wrong with probability 10⁻⁹ at most.
+    #[must_use]
+    pub fn is_of_many(&self, floor: Floor) -> bool {
+        self.least >= floor.people().into()
+    }
+
     /// The quantile of a share of the people.
     ///
     /// `value` and both ends never go down as the share goes up. Where noise left nobody at all, every bin may be it.
@@ -215,9 +226,8 @@ impl Histogram {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::mechanism::Quorum;
+    use crate::mechanism::{Quorum, Shown};
     use crate::noise::SeededEntropy;
-    use crate::unit::Floor;
 
     fn shown() -> Shown {
         let quorum = Quorum::new(
@@ -322,7 +332,7 @@ mod tests {
 
     #[test]
     fn a_cell_that_noise_emptied_may_be_anything() {
-        let histogram = Histogram { cumulative: vec![-3, 2, -9], half: 4 };
+        let histogram = Histogram { cumulative: vec![-3, 2, -9], half: 4, least: 0 };
         let found = histogram.quantile(Percent::HALF);
         assert_eq!((found.value, found.low, found.high), (0, 0, 2));
     }

@@ -1,15 +1,16 @@
 //! How many cells people have, so that L follows from what is released and not from a guess.
 //!
 //! Takes the exact people of each class of [`NormClass`]; draws N_Z(0, 1/2ρ) for every class, beside a gate of
-//! everybody. What leaves is never a class's number: the L that errs least where clipping takes a stated share of
-//! people's cells at most, and the share that it takes at some L.
+//! everybody. Three things leave: the L that errs least where clipping takes a stated share of people's cells at most,
+//! the share that it takes, and the histogram in bins of many people each. An eighth of ρ is set aside for [`Rescaling`].
 //! Guarantee: ρ-zCDP, no further δ. Proof: cells_per_person.md. Source: privacy model §3 (quantiles), §14.
 
 use super::quorum::Shown;
+use super::rescaling::Rescaling;
 use crate::clip::NormClass;
 use crate::consistency::{Stretch, Unseen};
 use crate::noise::{DiscreteGaussian, Entropy, EntropyFailed, Variance};
-use crate::unit::{CellLimit, OutOfRange, Rho};
+use crate::unit::{CellLimit, Floor, OutOfRange, Rho};
 
 /// The measurement of one family.
 ///
@@ -22,12 +23,17 @@ use crate::unit::{CellLimit, OutOfRange, Rho};
 pub struct CellsPerPerson {
     kept: CellLimit,
     noise: DiscreteGaussian,
+    /// What is set aside for rescaling.
+    aside: Rho,
 }
 
 /// How the cells of people are spread: no way to the number of a class.
 #[derive(Clone)]
 pub struct Spread {
     kept: CellLimit,
+    aside: Rho,
+    /// Noisy people of each class, as they were drawn.
+    drawn: Vec<f64>,
     /// Noisy people of each class; nobody where noise alone may be what is seen.
     people: Vec<f64>,
     sigma: f64,
@@ -48,6 +54,23 @@ pub struct Clipping {
     pub people: f64,
 }
 
+/// A bin of the published histogram.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct HistogramBin {
+    /// The fewest cells that a person in it has; the bin ends where the next begins.
+    pub from: u32,
+    /// Its share of all people who have a cell, 0 to 1.
+    pub share: f64,
+    /// Half of the 95 % interval of that share.
+    pub half_width: f64,
+}
+
+/// One part of ρ in eight pays for rescaling.
+const RESCALED: u64 = 8;
+
+/// ln(300/β) for β = 10⁻⁹, rounded up: 24 classes can be joined to 300 different bins.
+const LN_BINS_BY_BETA: f64 = 26.43;
+
 /// Few people's cells lie together, where many others are: of one cell up to four times what clipping takes of all.
 const GATHERED: f64 = 4.0;
 
@@ -66,8 +89,10 @@ impl CellsPerPerson {
     /// # Errors
     /// [`OutOfRange`] when ρ is zero.
     pub fn new(kept: CellLimit, rho: Rho) -> Result<Self, OutOfRange> {
-        let noise = DiscreteGaussian::new(Variance::of_people(CellLimit::ONE, rho)?);
-        Ok(Self { kept, noise })
+        let aside = Rho::from_nano(rho.nano() / RESCALED)?;
+        let own = Rho::from_nano(rho.nano() - aside.nano())?;
+        let noise = DiscreteGaussian::new(Variance::of_people(CellLimit::ONE, own)?);
+        Ok(Self { kept, noise, aside })
     }
 
     /// Draws every class beside the gate of everybody; `people` are those of each class, the lightest first.
@@ -86,7 +111,9 @@ impl CellsPerPerson {
             let exact = people.get(class.index()).copied().map_or(0, i64::from);
             noisy.push(display(exact.saturating_add(self.noise.sample(entropy)?)));
         }
-        let mut spread = Spread { kept: self.kept, people: noisy, sigma, sure: 1.0 };
+        let Self { kept, aside, .. } = *self;
+        let mut spread =
+            Spread { kept, aside, drawn: noisy.clone(), people: noisy, sigma, sure: 1.0 };
         let sure = spread.classes().filter(|it| it.1 >= SURE * sigma).last();
         spread.sure = sure.map_or(1.0, |it| cells_of(it.0));
         let seen =
@@ -101,7 +128,7 @@ impl CellsPerPerson {
 }
 
 impl Clipping {
-    /// By how much more people a number stands for than it says, and how far cells may be from it.
+    /// One factor for all cells, with how far a cell may be from it: for cells whose loss is not measured.
     ///
     /// Clipping takes between nothing and twice its mean from most cells: half of the mean is put back, and the interval
     /// holds the rest, and what may be lost unseen (measured by `cargo xtask bench --workload honesty`).
@@ -161,6 +188,46 @@ impl Spread {
             high: (value + half).min(1.0),
             people: unseen,
         }
+    }
+
+    /// The measurement of what clipping at L = `limit` removes from each of so many `tables`; `None` when it removes nothing
+    /// from any class that was seen.
+    #[must_use]
+    pub fn rescaling(&self, limit: CellLimit, tables: usize) -> Option<Rescaling> {
+        let (heaviest, _) = self.classes().filter(|it| it.1 > 0.0).last()?;
+        let rho = self.aside.nano().checked_div(u64::try_from(tables).ok()?)?;
+        Rescaling::new((limit, heaviest), self.clipping(limit), Rho::from_nano(rho).ok()?)
+    }
+
+    /// The histogram as it is published: neighbouring classes are joined until each bin has many people.
+    ///
+    /// Guarantee: a bin of fewer than `floor` people is published with probability 10⁻⁹ at most. Empty when there are not two bins.
+    #[must_use]
+    pub fn histogram(&self, floor: Floor) -> Vec<HistogramBin> {
+        let count = |of: &[f64]| of.iter().map(|_| 1.0).sum::<f64>();
+        let is_of_many = |of: &[f64]| {
+            let margin = self.sigma * (2.0 * count(of) * LN_BINS_BY_BETA).sqrt();
+            of.iter().sum::<f64>() >= f64::from(floor.people()) + margin
+        };
+        let mut starts = vec![0];
+        for end in 1..self.drawn.len() {
+            let (before, rest) = self.drawn.split_at(end);
+            if is_of_many(&before[starts[starts.len() - 1]..]) && is_of_many(rest) {
+                starts.push(end);
+            }
+        }
+        let (all, classes) = (self.drawn.iter().sum::<f64>(), count(&self.drawn));
+        let ends = starts.iter().skip(1).copied().chain([self.drawn.len()]);
+        let bins = starts.iter().zip(ends).map(|(&start, end)| {
+            let own = &self.drawn[start..end];
+            let share = own.iter().sum::<f64>() / all;
+            let squares =
+                count(own) * (1.0 - share).powi(2) + (classes - count(own)) * share.powi(2);
+            let before = NormClass::all(self.kept).take(start).last();
+            let from = before.map_or(1, |it| it.edge().cells() + 1);
+            HistogramBin { from, share, half_width: Z95 * self.sigma * squares.sqrt() / all }
+        });
+        bins.filter(|_| starts.len() > 1).collect()
     }
 
     /// From how many standard deviations on a class is taken to have people.
@@ -254,7 +321,7 @@ mod tests {
 
     #[test]
     fn every_class_has_the_noise_that_is_paid_for() {
-        // σ = 1/√(2·0.0002) = 50 people, whatever is there.
+        // σ = 1/√(2·0.0002·7/8) = 53.5 people, whatever is there.
         let (one, delta) = (CellLimit::ONE, "1e-12".parse().unwrap());
         let quorum = Quorum::new(Floor::QUORUM, one, "1".parse().unwrap(), delta).unwrap();
         let mut entropy = SeededEntropy::new(3);
@@ -265,7 +332,21 @@ mod tests {
             drawn.people[0] - 100_000.0
         });
         let sigma = (errors.map(|it| it * it).sum::<f64>() / 2_000.0).sqrt();
-        assert!((sigma - 50.0).abs() < 4.0, "{sigma}");
+        assert!((sigma - 53.5).abs() < 2.5, "{sigma}");
+    }
+
+    #[test]
+    fn the_histogram_has_no_bin_of_few_people() {
+        let people = [(1, 30), (6, 50_000), (12, 80_000), (24, 20_000), (300, 49)];
+        let bins = spread(&people, "0.0001").histogram(Floor::QUORUM);
+        assert_eq!(bins.iter().map(|it| it.from).collect::<Vec<_>>(), [1, 7, 13]);
+        for (bin, truth) in bins.iter().zip([50_030.0, 80_000.0, 20_049.0]) {
+            let off = (bin.share - truth / 150_079.0).abs();
+            assert!(off < 1.5 * bin.half_width && bin.half_width < 0.005, "{bin:?}");
+        }
+        // Without noise, 49 people still have no bin, and 60 have one.
+        let exact = |few| spread(&[(2, 9_000), (24, few)], "100").histogram(Floor::QUORUM).len();
+        assert_eq!((exact(49), exact(60)), (0, 2));
     }
 
     #[test]
@@ -291,9 +372,9 @@ mod tests {
             let drawn = measured.release(&total, &[9_000], &mut entropy).unwrap();
             drawn.limit(0.005, 34.0, 500.0).cells()
         });
-        let limits: Vec<u32> = limits.collect();
-        let variance = f64::from(limits.iter().sum::<u32>()) / 20_000.0;
-        assert!(variance < 1.01, "{variance}");
-        assert!(limits.iter().all(|it| *it < 100), "{:?}", limits.iter().max());
+        // An L of 100 or more is expected in one run of ten; with one threshold for all classes there would be 30.
+        let (large, usual): (Vec<u32>, Vec<u32>) = limits.partition(|it| *it >= 100);
+        let variance = f64::from(usual.iter().sum::<u32>()) / 20_000.0;
+        assert!(variance < 1.01 && large.len() <= 2, "{variance} {large:?}");
     }
 }

@@ -11,24 +11,12 @@ use num_bigint::BigUint;
 use num_integer::Roots;
 
 use super::cells_per_person::{Z95, display, share_of_a_cell};
-use super::quorum::Shown;
-use super::soft_quorum::{ShownClipped, SoftSumError};
+use super::open_gate::OpenGate;
+use super::soft_quorum::SoftSumError;
 use crate::consistency::of_sum;
 use crate::derived::least_of_many;
 use crate::noise::{DiscreteGaussian, Entropy, EntropyFailed, Variance};
 use crate::unit::{CellLimit, OutOfRange, Rho};
-
-/// A cell that passed its gate, whether its people count whole or clipped: the right to say something about it.
-pub trait OpenGate: sealed::Sealed {}
-
-impl OpenGate for Shown {}
-impl OpenGate for ShownClipped {}
-
-mod sealed {
-    pub trait Sealed {}
-    impl Sealed for super::Shown {}
-    impl Sealed for super::ShownClipped {}
-}
 
 /// The edges of the classes, in units of the measure: each is a third or a half above the one before.
 const EDGES: [u64; 32] = [
@@ -108,6 +96,12 @@ pub struct ClippedSum {
 /// What clipping takes lies in a few cells, where whoever has much spends it: up to four times the share of all.
 const GATHERED: f64 = 4.0;
 
+/// A class of fewer people than four standard deviations may be noise alone: one in 32,000 is.
+const SEEN: f64 = 4.0;
+
+/// Two classes above the heaviest one that is seen have people too, where amounts have a tail.
+const TAIL: usize = 2;
+
 /// Half of ρ tells how much people have: among some ten thousand people with a few heavy ones that errs least.
 const MEASURED: u64 = 2;
 
@@ -116,12 +110,11 @@ const MEASURED: u64 = 2;
 pub struct AmountBound {
     /// B: the most that one person adds to one cell, and to all of them in squares.
     pub class: AmountClass,
-    /// What it leaves of all people's norms, in units of the measure.
-    kept: f64,
-    /// What it takes from them; 0 or more.
-    taken: f64,
-    /// The standard deviation of that.
-    unsure: f64,
+    /// What it is likely to take of all amounts, for each unit that it leaves. Norms stand for amounts: whoever has twice the
+    /// norm has about twice as much.
+    likely: f64,
+    /// What it takes at most, likewise.
+    most: f64,
 }
 
 /// The noisy sum of a cell, which nobody is told as it is.
@@ -177,37 +170,42 @@ impl ClippedSum {
         Ok(self.least_error(&noisy, cells))
     }
 
-    /// The bound at which noise, and what clipping takes and may take unseen, err least together; of those at which a cell is
-    /// told that somebody is in, if there are any.
+    /// The bound that gives the narrowest interval in a cell that somebody is in, of those at which such a cell is published.
+    ///
+    /// Classes far above the heaviest one that is seen count in the upper end of intervals alone. Their noise would else decide
+    /// the bound and move every estimate.
     fn least_error(&self, people: &[f64], cells: f64) -> AmountBound {
         let sigma = self.classes.variance().to_f64().sqrt();
         let noise = self.sigma(AmountClass(0)).map_or(0.0, |it| Z95 * it);
         let part = share_of_a_cell(cells);
         // Whoever is in a class has somewhat less than its edge.
         let amount = |it: usize| 0.85 * whole(EDGES[it]);
-        let seen = people.iter().enumerate().map(|it| (it.1 - sigma).max(0.0) * amount(it.0));
-        let told = part * seen.sum::<f64>();
+        let heaviest = people.iter().rposition(|it| *it > SEEN * sigma).unwrap_or_default();
+        let seen = || people.iter().enumerate().take(heaviest + 1 + TAIL);
+        let told = part * seen().map(|it| (it.1 - sigma).max(0.0) * amount(it.0)).sum::<f64>();
         let bounds = (0..=self.last.0).map(|at| {
             let class = AmountClass(at);
             let lost = |it: usize| (amount(it) - whole(class.edge())).max(0.0);
-            let above = || people.iter().enumerate().skip(at + 1);
-            // Noise of classes without people may outweigh those that are sure to have some.
-            let sure = above().filter(|it| *it.1 > 3.0 * sigma).map(|it| it.1 * lost(it.0));
-            let taken = above().map(|it| it.1 * lost(it.0)).sum::<f64>().max(sure.sum());
-            let kept =
-                people.iter().enumerate().map(|it| it.1 * amount(it.0).min(whole(class.edge())));
+            let deviation = |classes: usize| {
+                sigma * (0..classes).map(|it| lost(it).powi(2)).sum::<f64>().sqrt()
+            };
+            let taken = seen().map(|it| it.1 * lost(it.0)).sum::<f64>().max(0.0);
+            let kept = seen().map(|it| it.1 * amount(it.0).min(whole(class.edge())));
             let kept = kept.sum::<f64>().max(1.0);
-            let unsure = sigma * above().map(|it| lost(it.0).powi(2)).sum::<f64>().sqrt();
+            let of_all = people.iter().enumerate().map(|it| it.1 * lost(it.0)).sum::<f64>();
+            let (unsure, of_any) = (deviation(seen().count()), deviation(people.len()));
+            let most = of_all.max(taken) + Z95 * of_any;
+            // As much less as it may be noise.
+            let likely = taken.powi(3) / (taken * taken + unsure * unsure).max(1.0);
             let error = noise * whole(class.edge()) + part.sqrt() * (taken + unsure);
             let is_hidden = self.least(class).map_or(true, |it| whole(it) > told);
-            ((is_hidden, error), AmountBound { class, kept, taken, unsure })
+            ((is_hidden, error), AmountBound { class, likely: likely / kept, most: most / kept })
         });
         let order = |one: &(bool, f64), other: &(bool, f64)| {
             one.0.cmp(&other.0).then(one.1.total_cmp(&other.1))
         };
         let least = bounds.min_by(|one, other| order(&one.0, &other.0));
-        least
-            .map_or(AmountBound { class: self.last, kept: 1.0, taken: 0.0, unsure: 0.0 }, |it| it.1)
+        least.map_or(AmountBound { class: self.last, likely: 0.0, most: 0.0 }, |it| it.1)
     }
 
     /// Draws the sum of a cell whose gate has opened; `sums` are those of the people of each class in it.
@@ -239,13 +237,12 @@ impl ClippedSum {
     /// cells together.
     #[must_use]
     pub fn figures(&self, bound: AmountBound, sums: &[NoisySum]) -> Vec<SumFigure> {
-        let share = bound.share();
         let told: f64 = sums.iter().map(|it| it.value).sum();
         let sigma = self.sigma(bound.class).unwrap_or(f64::INFINITY);
         let least = self.least(bound.class).unwrap_or(u64::MAX);
         let figure = |sum: &NoisySum| {
-            let value = sum.value * (1.0 + share[0]);
-            let lost = (GATHERED * share[1] * sum.value).min(share[1] * told);
+            let value = sum.value * (1.0 + bound.likely);
+            let lost = (GATHERED * bound.most * sum.value).min(bound.most * told);
             let around = of_sum(rounded(sum.value), sigma, least, lost.max(value - sum.value));
             let edges = (around.low, around.high.max(rounded(value)));
             SumFigure { value: rounded(value), edges: sum.is_of_many.then_some(edges) }
@@ -277,21 +274,10 @@ impl ClippedSum {
 }
 
 impl AmountBound {
-    /// What clipping is likely to take of all amounts, and at most, beside what it leaves.
-    ///
-    /// Norms stand for amounts: whoever has twice the norm has about twice as much.
-    fn share(&self) -> [f64; 2] {
-        // As much less as it may be noise.
-        let square = self.taken * self.taken;
-        let likely = self.taken * square / (square + self.unsure * self.unsure).max(1.0);
-        [likely, self.taken + Z95 * self.unsure].map(|it| it / self.kept)
-    }
-
     /// The share of all amounts that clipping takes at most.
     #[must_use]
     pub fn taken_at_most(&self) -> f64 {
-        let most = self.share()[1];
-        most / (1.0 + most)
+        self.most / (1.0 + self.most)
     }
 }
 
@@ -326,7 +312,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use crate::mechanism::Quorum;
+    use crate::mechanism::{Quorum, Shown};
     use crate::noise::SeededEntropy;
     use crate::unit::Floor;
 
@@ -415,7 +401,7 @@ mod tests {
             };
             let drawn: Vec<NoisySum> = world.by_class.iter().map(draw).collect();
             let bound =
-                if is_told { bound } else { AmountBound { taken: 0.0, unsure: 0.0, ..bound } };
+                if is_told { bound } else { AmountBound { likely: 0.0, most: 0.0, ..bound } };
             for (own, truth) in sums.figures(bound, &drawn).iter().zip(&world.truth) {
                 let Some((low, high)) = own.edges else { continue };
                 told += 1;
@@ -433,9 +419,10 @@ mod tests {
             let world = world(people, spread, are_heavy);
             let (share, told) = held(&world, true);
             assert!(told > 60 && share > 0.93, "{people} {are_heavy}: {share} of {told}");
-            let (untold, _) = held(&world, false);
-            assert!(untold < share - 0.02, "what is taken must be told: {untold} beside {share}");
         }
+        // The control: where heavy users are too few to set the bound, intervals that ignore their loss must miss.
+        let (untold, _) = held(&world(30_000, 0.8, true), false);
+        assert!(untold < 0.5, "{untold}");
     }
 
     #[test]
@@ -451,10 +438,24 @@ mod tests {
     }
 
     #[test]
+    fn noise_of_empty_classes_neither_raises_the_bound_nor_moves_the_sum() {
+        // Ten million people have one minute each, and anybody could have 44,640.
+        let sums = ClippedSum::new("0.0005".parse().unwrap(), 44_640).unwrap();
+        let mut entropy = SeededEntropy::new(7);
+        for _ in 0..200 {
+            let bound = sums.bound(&gate(), &[10_000_000], 1.0, &mut entropy).unwrap();
+            let drawn = sums.release(&gate(), bound, [4_000_000].into_iter(), &mut entropy);
+            let figure = sums.figures(bound, &[drawn.unwrap()])[0];
+            assert!(bound.class.edge() <= 4 && figure.edges.is_some(), "{bound:?}");
+            assert!(figure.value.abs_diff(4_000_000) < 1_000, "{figure:?}");
+        }
+    }
+
+    #[test]
     fn where_nobody_can_have_more_nobody_is_clipped() {
         let (sums, mut entropy) =
             (ClippedSum::new("0.0005".parse().unwrap(), 1), SeededEntropy::new(7));
         let bound = sums.unwrap().bound(&gate(), &[900], 10.0, &mut entropy).unwrap();
-        assert_eq!((bound.class.edge(), bound.taken, bound.unsure), (1, 0.0, 0.0));
+        assert_eq!((bound.class.edge(), bound.likely, bound.most), (1, 0.0, 0.0));
     }
 }

@@ -139,8 +139,7 @@ fn a_sum_of_few_is_null_and_of_millions_told() {
         "{notes}"
     );
     assert!(notes.contains("sum below "), "{notes}");
-    // The bound is drawn. These sums pass the dominance rule at the largest bound, so the seed does not matter.
-    let many = published(&priced.plan, [60_000_000, 40_000_000]);
+    let many = published(&priced.plan, [6_000_000, 4_000_000]);
     let notes = hidden::beside((&many.manifest, &many.sheet), &priced.readings).notes.join("\n");
     assert!(!notes.contains("NULL"), "{notes}");
 }

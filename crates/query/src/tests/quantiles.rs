@@ -106,8 +106,8 @@ fn what_a_quantile_costs_and_where_its_bins_end_is_explained() {
     let policy = policy();
     let planner = planner(&policy, &["2026-10"]);
     let median = ask(&planner, &format!("SELECT MEDIAN(minutes) {CELLS}"));
-    let text = explain::text(&median.questions, Budget::ZERO, &|_| {
-        Ok(Some(Menu { offers: Vec::new(), source: None }))
+    let text = explain::text(&median.questions, Budget::ZERO, &|it| {
+        Ok(Some((it.priced.plan.clone(), Menu { offers: Vec::new(), source: None })))
     });
     let text = text.unwrap();
     let line = text.lines().find(|it| it.contains("quantiles")).unwrap();

@@ -1,5 +1,7 @@
 //! What is asked again is free and the same; what does not fit the reserve costs nothing.
 
+use std::collections::BTreeMap;
+
 use engine::run::{Outcome, read_ledger};
 use privacy::Budget;
 use query::{Database, Desk, Shelf};
@@ -268,7 +270,7 @@ fn what_was_published_stands_whoever_objects_and_whatever_comes_later() {
         let again = operator.at_desk(|desk| [ask(desk, days), ask(desk, homes)]);
         assert_eq!(again, first.clone().map(|it| (it.0, 0)), "{id}");
         let same = operator.run().product("residents", "2026-10".parse().unwrap()).unwrap();
-        assert!(same.existed && same.publication.manifest == released.publication.manifest);
+        assert!(same.existed() && same.publication.manifest == released.publication.manifest);
     }
     // What is measured anew is asked for by name, charged, and stands from then on.
     let fresh = |sql: &str| {
@@ -283,7 +285,8 @@ fn what_was_published_stands_whoever_objects_and_whatever_comes_later() {
     assert_eq!(operator.at_desk(|desk| ask(desk, days)), (anew.0, 0));
     let corrected = operator.run().correct("residents", "2026-10".parse().unwrap()).unwrap();
     assert!(
-        !corrected.existed && corrected.publication.manifest.id != released.publication.manifest.id
+        !corrected.existed()
+            && corrected.publication.manifest.id != released.publication.manifest.id
     );
     let now = operator.run().product("residents", "2026-10".parse().unwrap()).unwrap();
     assert_eq!(now.publication.manifest.id, corrected.publication.manifest.id);
@@ -348,20 +351,39 @@ fn a_new_measurement_replaces_the_old_one_in_every_question_that_reads_it() {
     assert_eq!(paid(both, true).0, paid("COUNT(DISTINCT subscriber_id)", false).0);
 }
 
+/// Asks the aggregates one after the other; each costs only what no earlier one has, and keeps its values.
+fn check_extended(columns: &str, groups: &str) {
+    let operator = Operator::fresh().with_reserve("0.0045");
+    let mut first = BTreeMap::new();
+    let mut costs = Vec::new();
+    let people = "COUNT(DISTINCT subscriber_id)";
+    let all = [people, "COUNT(*)", "SUM(minutes)", "MEDIAN(minutes)"];
+    for asked in [&all[..1], &all[..2], &all[1..3], &all[3..], &all[..], &all[1..2], &all[..1]] {
+        operator.at_desk(|desk| {
+            let sql = format!(
+                "SELECT {columns}, {} FROM visit JOIN subscriber USING (subscriber_id) GROUP BY {groups} ORDER BY 1",
+                asked.join(", ")
+            );
+            let decision = desk.decide(&sql).unwrap();
+            let (due, answer) = (desk.cost(&decision).unwrap().due, desk.answer(&decision).unwrap());
+            assert_eq!(due, answer.paid[0].charged, "{sql}");
+            costs.push(due);
+            let rows: Vec<Vec<String>> = answer.rows.iter().flat_map(rows).collect();
+            assert!(!rows.is_empty(), "{sql}");
+            for (at, aggregate) in (1..).zip(asked) {
+                let own: Vec<_> = rows.iter().map(|it| [it[0].clone(), it[at].clone()]).collect();
+                assert_eq!(first.entry(*aggregate).or_insert(own.clone()), &own, "{sql}");
+            }
+        });
+    }
+    let amount = Budget { rho: costs[0].rho, ..Budget::ZERO };
+    assert_eq!(costs[1..], [amount, amount, amount, Budget::ZERO, Budget::ZERO, Budget::ZERO]);
+    assert_eq!(read_ledger(&operator.instance).unwrap().charges().len(), 4);
+}
+
 #[test]
-fn an_aggregate_has_one_value_alone_and_beside_others() {
-    Operator::fresh().at_desk(|desk| {
-        let values = |numbers: &str, columns: usize| {
-            let sql = format!("SELECT gender, {numbers} FROM visit JOIN subscriber USING (subscriber_id) GROUP BY 1 ORDER BY 1");
-            ask(desk, &sql).0.into_iter().map(|it| it[..=columns].to_vec()).collect::<Vec<_>>()
-        };
-        let people = values("COUNT(DISTINCT subscriber_id)", 1);
-        assert_eq!(people.len(), 2);
-        for others in ["COUNT(*)", "AVG(minutes)", "MEDIAN(minutes)", "COUNT(*)"] {
-            assert_eq!(values(&format!("COUNT(DISTINCT subscriber_id), {others}"), 1), people, "{others}");
-        }
-        let beside = values("COUNT(*), SUM(minutes)", 1);
-        let mut alone = values("COUNT(*)", 1).into_iter().filter(|it| it[1].parse::<u64>().is_ok());
-        assert!(alone.all(|it| beside.contains(&it)));
-    });
+fn an_aggregate_has_one_value_and_one_charge_alone_and_beside_others() {
+    check_extended("gender", "gender");
+    check_extended("gender", "ROLLUP (gender)");
+    check_extended("site", "site");
 }

@@ -208,18 +208,23 @@ fn what_clipping_may_take_of_sums_is_said_beside_them() {
 }
 
 #[test]
-fn what_is_measured_a_second_time_is_said() {
+fn an_answer_that_is_extended_is_named_before_and_after() {
     Operator::fresh().at_desk(|desk| {
-        let notes = |numbers: &str| {
-            let sql = format!("SELECT hour, {numbers} FROM visit GROUP BY hour");
-            desk.answer(&desk.decide(&sql).unwrap()).unwrap().paid[0].notes.join("\n")
+        let told = |numbers: &str| {
+            let decision = desk.decide(&format!("SELECT hour, {numbers} FROM visit GROUP BY hour"));
+            let decision = decision.unwrap();
+            let explained = desk.explain(&decision).unwrap();
+            (explained, desk.answer(&decision).unwrap().paid[0].notes.join("\n"))
         };
-        let again = "of these groups are also in question-";
-        let first = notes("COUNT(DISTINCT subscriber_id), COUNT(*)");
-        assert!(!first.contains(again), "{first}");
-        let more = notes("AVG(minutes)");
-        assert!(more.contains(&format!("people and rows {again}")), "{more}");
-        assert!(!notes("COUNT(*)").contains(again), "what stands is not measured again");
+        let extended = "their people are those of question-";
+        assert!(!told("COUNT(DISTINCT subscriber_id), COUNT(*)").1.contains(extended));
+        let (before, after) = told("AVG(minutes)");
+        assert!(
+            before.contains("cost rho 0.0005, delta 0, for the new aggregates alone"),
+            "{before}"
+        );
+        assert!(after.contains(extended), "{after}");
+        assert!(!told("COUNT(*)").1.contains(extended), "what stands is not measured again");
     });
 }
 

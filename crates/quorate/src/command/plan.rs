@@ -139,13 +139,14 @@ pub fn outline(
     // The code lists are those of the vault when it holds the period, else as they would be.
     let earlier = Earlier::of(instance, history, product);
     let (plan, recut) = if let Ok(snapshot) = vault.snapshot(period) {
-        let weighing = earlier.weighing(period, &snapshot.id)?;
+        let about = snapshot.about(policy.product(product)?.product.view, None);
+        let weighing = earlier.weighing(period, &about, policy.weights_every)?;
         let plan = policy.plan(product, &snapshot, weighing.as_ref())?;
         let recut = refused(check_series(instance, history, &plan))?;
         let empty = refused(check_grounded(instance, policy, &plan, &snapshot))?;
         (plan, recut.or(empty))
     } else {
-        let weighing = earlier.weighing(period, "")?;
+        let weighing = earlier.weighing(period, "", policy.weights_every)?;
         (policy.outline(product, period, weighing.as_ref())?, None)
     };
     Ok((plan, earlier.newest(period)?, recut))

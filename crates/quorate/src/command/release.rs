@@ -244,7 +244,7 @@ pub fn run(
             0 => cause,
             _ => cause.at(format!("{product}, after {done} products were published")),
         })?;
-        if !outcome.existed {
+        if !outcome.existed() {
             let manifest = &outcome.publication.manifest;
             if let Some(earlier) = of_other_days(instance, manifest)? {
                 Output::note(&format!(
@@ -284,7 +284,7 @@ fn of_other_days(instance: &Instance, own: &Manifest) -> Result<Option<String>> 
 
 fn describe(outcome: &Outcome) -> String {
     let manifest = &outcome.publication.manifest;
-    let state = if outcome.existed {
+    let state = if outcome.existed() {
         &format!(
             "already published for the same days, on {}; nothing was charged (--correct measures again)",
             manifest.measured_on()

@@ -61,6 +61,7 @@ fn plan() -> PrivatePlan {
             remainders: Vec::new(),
         }],
         policy_hash: String::new(),
+        extends: None,
         codes: codes(),
     }
 }

@@ -1,8 +1,8 @@
 //! Quantiles of small worlds.
 
-use privacy::{Percent, SeededEntropy};
+use privacy::{Budget, Percent, SeededEntropy};
 use publication::dimension::Dimension;
-use publication::{Manifest, Measure, QUESTION, Sheet};
+use publication::{Manifest, Measure, Publication, QUESTION, Sheet};
 use tempfile::TempDir;
 
 use super::super::tests::{SITES, counts, plan, receipt};
@@ -53,10 +53,29 @@ fn a_cell_under_the_quorum_has_no_quantile_and_every_shown_cell_has_all() {
         }
         let site = &released.tables[2];
         assert_eq!(site.cells.iter().map(|it| it.0).collect::<Vec<_>>(), [1, 2]);
-        let [one, other] = site.quantiles.as_ref().unwrap().values[..] else { unreachable!() };
+        let [Some(one), Some(other)] = site.quantiles.as_ref().unwrap().values[..] else {
+            unreachable!()
+        };
         for (at, _) in Percent::GRID.iter().enumerate().take(16).skip(3) {
             assert_eq!((one[at].value, other[at].value), (2, 1), "seed {seed}");
         }
+    }
+}
+
+#[test]
+fn an_extension_keeps_the_published_cells_and_has_no_quantile_of_one_that_lost_its_quorum() {
+    let first = super::super::tests::released(&plan(), &[(4_000, 3_000), (2_000, 3_000)], 1);
+    let manifest = publish::manifest(&first, "first", "code", "now").unwrap();
+    let earlier = Publication { path: "first".into(), manifest, sheet: publish::sheet(&first) };
+    let extension = PrivatePlan { extends: Some(earlier.into()), ..ranked() };
+    assert_eq!(extension.cost().unwrap(), Budget { rho: "0.04".parse().unwrap(), ..Budget::ZERO });
+    assert_ne!(extension.hash().unwrap(), ranked().hash().unwrap());
+    for seed in 0..20 {
+        // All but 49 people of the first site are excluded by now, and a third site has come.
+        let people = counts(&extension, &[(25, 24), (2_000, 3_000), (9_000, 9_000)]);
+        let site = released(extension.clone(), people, |_, _| 1, seed).tables.remove(2);
+        assert_eq!(site.cells.iter().map(|it| it.0).collect::<Vec<_>>(), [0, 1]);
+        assert!(matches!(site.quantiles.unwrap().values[..], [None, Some(_)]), "seed {seed}");
     }
 }
 

@@ -85,6 +85,7 @@ fn plan(product: &str, coverage: &[&str], rho: &str, others: bool) -> PrivatePla
         filters: Vec::new(),
         families,
         policy_hash: String::new(),
+        extends: None,
         codes: Codes::new(Geography::built_in(), &sites, &coverage),
     }
 }

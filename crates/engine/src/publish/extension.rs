@@ -1,0 +1,31 @@
+//! An answer that extends another repeats every number of it, so that an aggregate has one value in all answers.
+
+use publication::{Manifest, Measure, Publication, Row, Sheet};
+
+/// Adds the numbers of `earlier` to the sheet and the manifest of the answer that extends it; both have the same rows.
+pub fn repeat(earlier: &Publication, sheet: &mut Sheet, manifest: &mut Manifest) {
+    let (before, added) = (&earlier.sheet, std::mem::take(&mut sheet.measures));
+    let is_summed = |it: &Measure| before.measures.contains(it) || added.contains(it);
+    sheet.measures = Measure::ALL.into_iter().filter(is_summed).collect();
+    let sum = |row: &Row, of: &[Measure], measure: &Measure| {
+        *row.sums.get(of.iter().position(|it| it == measure)?)?
+    };
+    for (row, old) in sheet.rows.iter_mut().zip(&before.rows) {
+        let sums = sheet.measures.iter();
+        let sums = sums.map(|it| sum(old, &before.measures, it).or_else(|| sum(row, &added, it)));
+        row.sums = sums.collect();
+        (row.people, row.bias) = (old.people, old.bias);
+        if sheet.quantiles.is_none() {
+            row.quantiles.clone_from(&old.quantiles);
+        }
+    }
+    sheet.quantiles = sheet.quantiles.or(before.quantiles);
+    for (table, old) in manifest.marginals.iter_mut().zip(&earlier.manifest.marginals) {
+        table.sums.extend(old.sums.iter().cloned());
+        table.sums.sort_by_key(|it| it.measure);
+        table.quantiles = table.quantiles.take().or_else(|| old.quantiles.clone());
+        table.left_out = old.left_out;
+    }
+    manifest.quality.clone_from(&earlier.manifest.quality);
+    manifest.cells_withdrawn = earlier.manifest.cells_withdrawn;
+}
