@@ -516,6 +516,10 @@ fn questions_are_asked_in_a_postgresql_of_ones_own() {
             assert_eq!(told.trim_start_matches("SELECT 2\n"), expected, "{sql}: {notices}");
         }
     }
+    let exact =
+        "SELECT AVG(minutes) = SUM(minutes) / COUNT(*), pg_typeof(hi(SUM(minutes))) FROM visit";
+    let (told, notices) = ask(exact);
+    assert_eq!(told, "t|numeric", "{notices}");
     let budget = ask("SELECT dp_budget()").0;
     let explained =
         ask("EXPLAIN PRIVACY SELECT site, COUNT(DISTINCT subscriber_id) FROM visit GROUP BY site");

@@ -59,7 +59,7 @@ pub fn exactly(values: &ArrayRef, of: &DataType) -> Result<ArrayRef, ArrowError>
     cast_with_options(values, of, &CastOptions { safe: false, ..CastOptions::default() })
 }
 
-/// Writes them into JSON with all of their digits.
+/// Writes them into JSON with all of their digits, and infinity and NaN of any type as texts.
 #[derive(Debug)]
 pub struct Digits;
 
@@ -70,19 +70,28 @@ impl EncoderFactory for Digits {
         values: &'a dyn Array,
         _: &'a EncoderOptions,
     ) -> Result<Option<NullableEncoder<'a>>, ArrowError> {
-        if !is_numeric(column) {
-            return Ok(None);
-        }
-        let texts = Texts(values.as_string::<i32>());
-        Ok(Some(NullableEncoder::new(Box::new(texts), values.nulls().cloned())))
+        let texts = match column.data_type() {
+            DataType::Float32 | DataType::Float64 => {
+                cast_with_options(values, &DataType::Utf8, &CastOptions::default())?
+                    .as_string()
+                    .clone()
+            }
+            _ if is_numeric(column) => values.as_string().clone(),
+            _ => return Ok(None),
+        };
+        Ok(Some(NullableEncoder::new(Box::new(Texts(texts)), values.nulls().cloned())))
     }
 }
 
-struct Texts<'a>(&'a StringArray);
+struct Texts(StringArray);
 
-impl Encoder for Texts<'_> {
+impl Encoder for Texts {
     fn encode(&mut self, at: usize, out: &mut Vec<u8>) {
-        let text = self.0.value(at);
+        let text = match self.0.value(at) {
+            "inf" => "Infinity",
+            "-inf" => "-Infinity",
+            text => text,
+        };
         // JSON has no number that is none, or without end.
         let is_number = text.ends_with(|it: char| it.is_ascii_digit());
         let quote: &[u8] = if is_number { b"" } else { b"\"" };
@@ -96,17 +105,29 @@ mod tests {
 
     use super::*;
 
+    fn json(rows: &RecordBatch) -> String {
+        let json = WriterBuilder::new().with_explicit_nulls(true);
+        let mut json =
+            json.with_encoder_factory(Arc::new(Digits)).build::<_, JsonArray>(Vec::new());
+        json.write(rows).unwrap();
+        json.finish().unwrap();
+        String::from_utf8(json.into_inner()).unwrap()
+    }
+
+    #[test]
+    fn infinity_is_not_null() {
+        let values = [Some(0.5), Some(f64::NEG_INFINITY), Some(f64::NAN), None];
+        let values: ArrayRef = Arc::new(arrow::array::Float64Array::from(values.to_vec()));
+        let written = json(&RecordBatch::try_from_iter([("n", values)]).unwrap());
+        assert_eq!(written, r#"[{"n":0.5},{"n":"-Infinity"},{"n":"NaN"},{"n":null}]"#);
+    }
+
     #[test]
     fn digits_are_kept_where_a_format_has_them() {
         let texts = StringArray::from(vec![Some("0.41176470588235294118"), None, Some("NaN")]);
         let schema = Arc::new(Schema::new(vec![marked(Field::new("n", DataType::Utf8, true))]));
         let rows = RecordBatch::try_new(schema, vec![Arc::new(texts)]).unwrap();
-        let json = WriterBuilder::new().with_explicit_nulls(true);
-        let mut json =
-            json.with_encoder_factory(Arc::new(Digits)).build::<_, JsonArray>(Vec::new());
-        json.write(&rows).unwrap();
-        json.finish().unwrap();
-        let written = String::from_utf8(json.into_inner()).unwrap();
+        let written = json(&rows);
         assert_eq!(written, r#"[{"n":0.41176470588235294118},{"n":null},{"n":"NaN"}]"#);
         let doubles = rows_with_doubles(&rows).unwrap();
         let doubles = doubles.column(0).as_primitive::<arrow::datatypes::Float64Type>();

@@ -305,6 +305,9 @@ impl Reader<'_> {
                 Some(Value::Text(text.clone()))
             }
             (ScalarValue::Int64(Some(number)), Dimension::Hour) => Some(Value::Number(*number)),
+            (ScalarValue::Float64(Some(number)), Dimension::Hour) => {
+                number.to_string().parse().ok().map(Value::Number)
+            }
             (ScalarValue::Date32(Some(days)), Dimension::Day) => {
                 let epoch = Date::constant(1970, 1, 1);
                 let days = jiff::Span::new().try_days(*days).ok();

@@ -167,6 +167,16 @@ pub fn value(of: &Value) -> Result<ScalarValue, Problem> {
         Value::String(it) => ScalarValue::Utf8(Some(it.clone())),
         Value::Number(it) => match it.as_i64() {
             Some(whole) => ScalarValue::Int64(Some(whole)),
+            // From 2^53 on, a JSON number may have lost whole units when it was read.
+            None if it.as_f64().is_none_or(|it| it.abs() >= 9_007_199_254_740_992.0) => {
+                let wrong = Error::input(
+                    "I68",
+                    format!("the parameter {it} has more digits than a JSON number keeps"),
+                );
+                return Err(wrong
+                    .remedy("send it as a text, and cast it in the statement: $1::numeric")
+                    .into());
+            }
             None => ScalarValue::Float64(it.as_f64()),
         },
         Value::Array(all) => list(all)?,
@@ -242,7 +252,7 @@ pub enum Plain {
     Text(String),
     /// Without a point.
     Whole(i64),
-    /// With one.
+    /// With one: `double precision`. Send a text for more digits.
     Number(f64),
     /// True or false.
     Flag(bool),

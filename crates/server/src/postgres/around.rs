@@ -467,8 +467,14 @@ impl Text<'_> {
         let named = self.named(own, items.len())?;
         let rows = from..group.or(having).or(window).unwrap_or(last);
         let tables = self.tables(&rows);
-        let mut answer =
-            Answer { text: self, tables, groups: Vec::new(), by: Vec::new(), numbers: Vec::new() };
+        let mut answer = Answer {
+            text: self,
+            tables,
+            groups: Vec::new(),
+            by: Vec::new(),
+            numbers: Vec::new(),
+            averages: Vec::new(),
+        };
         if let Some(group) = group {
             for it in self.items(group + 2..having.or(window).unwrap_or(last)) {
                 if ["ROLLUP", "CUBE", "GROUPING"].contains(&self.word(it.start).as_str()) {
@@ -688,6 +694,8 @@ struct Answer<'own, 'sql> {
     by: Vec<String>,
     /// Aggregates in their own words.
     numbers: Vec<String>,
+    /// The quotient that is written for each average, and the number that has its interval.
+    averages: Vec<(String, String)>,
 }
 
 impl Answer<'_, '_> {
@@ -717,6 +725,7 @@ impl Answer<'_, '_> {
         let name = self.text.name(of.start)?;
         AGGREGATES.iter().take(WITH_EDGES).find(|it| **it == name)?;
         let read = self.read(of.clone())?;
+        let read = self.averages.iter().find(|it| it.0 == read).map_or(read, |it| it.1.clone());
         let (number, kind) = read.split_once("::").unwrap_or((&read, ""));
         let digits = number.strip_prefix(NUMBER)?;
         let is_one =
@@ -773,8 +782,14 @@ impl Answer<'_, '_> {
                 if text.word(end) == "OVER" {
                     continue;
                 }
-                at = end;
-                self.number(&name, text.text(begin..end))
+                let call = std::mem::replace(&mut at, end);
+                match name.as_str() {
+                    "avg" => self.average(begin, call, end),
+                    "lo" | "hi" => {
+                        self.number(&text.word(call + 1).to_lowercase(), text.text(begin..end))
+                    }
+                    _ => self.number(&name, text.text(begin..end)),
+                }
             } else if !is_call && is_own && !is_alias && !is_part {
                 format!("{GROUP}{}", self.place(&name, table.as_deref())?)
             } else {
@@ -813,6 +828,18 @@ impl Answer<'_, '_> {
         format!("{NUMBER}{at}{kind}")
     }
 
+    /// An average as PostgreSQL computes it, to the last digit: the sum over the rows. Its arguments begin at `call`.
+    fn average(&mut self, begin: usize, call: usize, end: usize) -> String {
+        let text = self.text;
+        let own = self.number("avg", text.text(begin..end));
+        let sum = self.number("sum", &format!("SUM{}", text.text(call..end)));
+        let filter = text.text(text.behind(call)..end);
+        let rows = self.number("count", format!("COUNT(*) {filter}").trim_end());
+        let quotient = format!("({sum} / {rows})");
+        self.averages.push((quotient.clone(), own));
+        quotient
+    }
+
     /// What is asked: the groups and aggregates over these rows.
     fn question(&self, rows: &str) -> Option<String> {
         if self.numbers.is_empty() {
@@ -849,11 +876,11 @@ mod tests {
             "SELECT hour, round(AVG(minutes), 1), COUNT(*)*100/COUNT(DISTINCT subscriber_id) AS n FROM visit \
              WHERE site='a' GROUP BY hour HAVING COUNT(*) > 100 ORDER BY n DESC, visit.hour+1 LIMIT 5",
             &[
-                "SELECT hour AS g0, AVG(minutes) AS a0, COUNT(*) AS a1, COUNT(DISTINCT subscriber_id) AS a2 FROM visit \
+                "SELECT hour AS g0, AVG(minutes) AS a0, SUM(minutes) AS a1, COUNT(*) AS a2, COUNT(DISTINCT subscriber_id) AS a3 FROM visit \
                WHERE site='a' GROUP BY hour",
             ],
-            "SELECT g0 AS \"hour\", round(a0::numeric, 1) AS \"round\", a1*100/a2 AS n FROM (#0) AS answer \
-             WHERE a1 > 100 ORDER BY n DESC, g0+1 LIMIT 5",
+            "SELECT g0 AS \"hour\", round((a1::numeric / a2), 1) AS \"round\", a2*100/a3 AS n FROM (#0) AS answer \
+             WHERE a2 > 100 ORDER BY n DESC, g0+1 LIMIT 5",
         );
         check(
             "SELECT s.gender g, COUNT(*) hour FROM visit v JOIN subscriber s USING (subscriber_id) GROUP BY 1",
@@ -970,8 +997,8 @@ mod tests {
 
     #[test]
     fn intervals_stand_behind_the_numbers_that_are_told() {
-        let own = "SELECT hour h, AVG(minutes) AS m, COUNT(*) + 1, lo(COUNT(*)) FROM visit GROUP BY hour;";
-        let with = "SELECT g0 h, a0::numeric AS m, a1 + 1 AS \"?column?\", a2 AS \"lo\", a0_lo::numeric AS \"m_lo\", a0_hi::numeric \
+        let own = "SELECT hour h, AVG(minutes) AS m, COUNT(*) + 1, lo(SUM(minutes)) FROM visit GROUP BY hour;";
+        let with = "SELECT g0 h, (a1::numeric / a2) AS m, a2 + 1 AS \"?column?\", a3::numeric AS \"lo\", a0_lo::numeric AS \"m_lo\", a0_hi::numeric \
                     AS \"m_hi\" FROM (#) AS answer;";
         assert_eq!(with_edges(own, true), (with.to_owned(), vec![true]));
         let question = "(SELECT hour, COUNT(*) AS n FROM visit GROUP BY hour)";
