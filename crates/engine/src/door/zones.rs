@@ -109,7 +109,7 @@ fn zone(chunk: &Chunk, row: usize) -> Result<Zone, (&'static str, &'static str)>
     let point = value_of(chunk.real(6), row).zip(value_of(chunk.real(5), row));
     let shape = text_of(chunk.text(7), row).map_or(Some(Shape::default()), shape).ok_or((
         "the geometry cannot be read",
-        "POINT, POLYGON or MULTIPOLYGON as well-known text of at most 1 MB, in degrees",
+        "POINT, POLYGON or MULTIPOLYGON as well-known text of at most 1 MB, in degrees; an outline that crosses the meridian of 180° is split there",
     ))?;
     let point = point.or(shape.point);
     if point == Some((0.0, 0.0)) {
@@ -159,7 +159,10 @@ fn shape(text: &str) -> Option<Shape> {
         _ => return None,
     };
     let on_globe = |it: &(f64, f64)| it.0.abs() <= 180.0 && it.1.abs() <= 90.0;
-    outline.iter().flatten().all(on_globe).then_some(Shape { point: None, outline })
+    // Such an edge would be read the long way round the globe; only one along a pole is meant so.
+    let crosses = |it: &[(f64, f64)]| (it[0].0 - it[1].0).abs() > 180.0 && it[0].1.abs() < 90.0;
+    let is_whole = !outline.iter().flat_map(|it| it.windows(2)).any(crosses);
+    (is_whole && outline.iter().flatten().all(on_globe)).then_some(Shape { point: None, outline })
 }
 
 /// The geography of a list that a batch brings, and where it is kept.
@@ -188,4 +191,16 @@ pub fn seal(zones: &[Zone], file: &SourceFile, batch: &Batch) -> Result<(Arc<Geo
     })?;
     let stored = write(batch, zones)?;
     Ok((Arc::new(geography), stored))
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn an_outline_across_the_meridian_of_180_degrees_must_be_split() {
+        let is_read = |west: f64, east: f64| {
+            let corners = format!("{west} -17,{east} -17,{east} -16,{west} -16,{west} -17");
+            super::shape(&format!("POLYGON(({corners}))")).is_some()
+        };
+        assert!(is_read(179.5, 180.0) && is_read(-180.0, -179.5) && !is_read(179.5, -179.5));
+    }
 }

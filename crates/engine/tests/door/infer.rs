@@ -206,6 +206,7 @@ fn a_second_number_in_a_list_is_asked_about() {
         ("kontaktni_telefon;telefon_sluzby", 1),
         ("agent_msisdn;customer_msisdn", 1),
         ("telefono;movil", 1),
+        ("msisdn;msisdn_2", 1),
         ("msisdn;contact_phone", 0),
     ] {
         check("optout.csv", &list(header), "opt_out", &[], open);
@@ -473,4 +474,17 @@ fn a_list_of_consents_is_never_proposed_as_one_of_objections() {
 fn a_short_cell_number_in_any_language_is_joined_with_its_location_area() {
     let cells = rows("TAC|HUCRE_NO|BOYLAM|ENLEM", |it| format!("510{it}|11|32.85{it}|39.92{it}"));
     check("baz.csv", &cells, "cells", &["cell_id = [\"TAC\", \"HUCRE_NO\"]"], 0);
+}
+
+#[test]
+fn a_column_of_time_zones_and_a_second_flag_of_objections_are_asked_about() {
+    for column in ["timezone", "utc_offset", "TZ"] {
+        let header = format!("msisdn,time,{column},cell_id");
+        let events = rows(&header, |it| format!("479100000{it},2026-12-22 09:1{it}:00,UTC,W{it}"));
+        check("events.csv", &events, "events", &["# zone = ", &format!("{column} may say it")], 1);
+    }
+    let header = "msisdn,gender,birth_year,opt_out,do_not_track";
+    let people = rows(header, |it| format!("479100000{it},F,198{it},false,{}", it == 3));
+    let open = propose(&[("customers.csv", people.as_bytes())]).remove(0).open;
+    assert!(open.iter().any(|it| it.contains("opt_out or do_not_track")), "{open:?}");
 }

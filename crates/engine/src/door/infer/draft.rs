@@ -418,7 +418,7 @@ impl Draft {
                     lines.open.push(ask_for_order(&date.name));
                 }
                 lines.months(date);
-                lines.keys.push(ZONE.to_owned());
+                self.local_zone(&hour.name, lines);
                 lines.columns.push(format!(
                     "time = [{}, {}]",
                     quoted(&date.name),
@@ -485,9 +485,10 @@ impl Draft {
                 );
                 lines.keys.push(format!("# zone = \"UTC\"   # or \"local\": {question}"));
                 lines.open.push(question);
+            } else if is_utc {
+                lines.keys.push("zone = \"UTC\"   # by its name".to_owned());
             } else {
-                let zone = if is_utc { "zone = \"UTC\"   # by its name" } else { ZONE };
-                lines.keys.push(zone.to_owned());
+                self.local_zone(&found.name, lines);
             }
         }
         lines.months(found);
@@ -500,6 +501,20 @@ impl Draft {
         if instants.is_ambiguous && !common.has_day_first {
             lines.open.push(ask_for_order(&found.name));
         }
+    }
+
+    /// Proposes local time for a column of times without a zone; asks where another column may have their zones.
+    fn local_zone(&self, time: &str, lines: &mut Lines) {
+        let Some(other) = self.columns.iter().find(|it| words::is_of_time_zone(&it.name)) else {
+            return lines.keys.push(ZONE.to_owned());
+        };
+        let question = format!(
+            "of which zone {time} is: {} may say it ({}), and is not read. If the zones of rows differ, deliver each time with its offset",
+            other.name,
+            other.describe()
+        );
+        lines.keys.push(format!("# zone = \"UTC\"   # or \"local\": {question}"));
+        lines.open.push(question);
     }
 
     /// What else may say who objects, as the end of a question.

@@ -92,6 +92,14 @@ pub fn is_of_start(name: &str) -> bool {
     OF_STARTS.iter().any(|it| plain(name).contains(it))
 }
 
+/// Whether a column of some name may have the time zone of its row, or the offset from UTC.
+#[must_use]
+pub fn is_of_time_zone(name: &str) -> bool {
+    let mut words = name.split(|it: char| !it.is_alphanumeric());
+    let parts = ["timezone", "offset", "zeitzone", "fuseau", "zonahoraria", "fusohorario"];
+    words.any(|it| it.eq_ignore_ascii_case("tz")) || parts.iter().any(|it| plain(name).contains(it))
+}
+
 /// What is in the names of columns that may say who objects, or who agrees, to something that may be this use.
 const OF_OBJECTIONS: [&str; 12] = [
     "optout",

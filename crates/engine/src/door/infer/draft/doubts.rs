@@ -166,7 +166,21 @@ impl Draft {
         let in_part = || self.named(column.name, |it| Self::fits(column, it), in_part(column.name));
         let of_network = words::is_of_network(&found.name);
         let others: Vec<&Profile> = match column.name {
-            "subscriber_id" if of_network && is_exact => Vec::new(),
+            // On a list, `msisdn_2` may be a second number of whoever objects.
+            "subscriber_id" if of_network && is_exact => {
+                let is_second = |it: &&Profile| plain(&it.name).starts_with(&plain(&found.name));
+                let on_list = self.columns.iter().filter(|_| self.class == Some(Class::OptOut));
+                on_list.filter(is_second).collect()
+            }
+            "opt_out" if is_exact => {
+                let objects =
+                    |it: &&Profile| words::says_objection(&it.name) && it.words().len() <= 2;
+                self.columns
+                    .iter()
+                    .filter(|it| !it.words().is_empty() && it.dates().is_none())
+                    .filter(objects)
+                    .collect()
+            }
             "subscriber_id" => in_part()
                 .into_iter()
                 .filter(|it| words::is_of_network(&it.name) == of_network)
@@ -205,5 +219,6 @@ impl Draft {
             && column.has_ids()
             && !is_other("subscriber_id")
             && !is_other("postcode")
+            && !is_other("birth_year")
     }
 }
