@@ -8,6 +8,9 @@ use privacy::{
     RescaledCell, SeededEntropy, SoftQuorum, Spread,
 };
 
+/// How many cells people have, and how many people those are.
+type People = &'static [(u32, u32)];
+
 /// What clipping may take of people's cells.
 const MOST: f64 = 0.005;
 
@@ -93,7 +96,7 @@ fn prints_hold_at_the_measured_limit_and_not_at_a_guessed_one() {
 fn factors_by_group_and_size_hold_in_a_mixed_world_and_one_factor_for_all_does_not() {
     let world = [(6, 850_000), (16, 120_000), (32, 30_000), (128, 10_000)];
     // How many cells there are of a region and size, and the people of each by how many cells they have.
-    let strata: [(u64, usize, &[(u32, u32)]); 4] = [
+    let strata: [(u64, usize, People); 4] = [
         (0, 100, &[(6, 51_000), (128, 300)]),
         (0, 400, &[(6, 20), (128, 3_000)]),
         (1, 100, &[(16, 19_200), (128, 200)]),
@@ -108,7 +111,9 @@ fn factors_by_group_and_size_hold_in_a_mixed_world_and_one_factor_for_all_does_n
         let each = strata.iter().flat_map(|it| std::iter::repeat_n((it.0, it.2), it.1));
         let cells = each.map(|(group, own)| {
             let mut people = vec![0; class_of(128).index() + 1];
-            own.iter().for_each(|it| people[class_of(it.0).index()] = it.1);
+            for it in own {
+                people[class_of(it.0).index()] = it.1;
+            }
             let counted = whole(own.iter().map(|it| part(it.0, limit) * f64::from(it.1)).sum());
             let noisy = counted.saturating_add_signed(noise.sample(&mut entropy).unwrap());
             RescaledCell { group, noisy, weight: RelativeWeight::FULL, people }

@@ -393,12 +393,6 @@ impl<'run> Desk<'run> {
             let untold = planned.about.iter().filter(|it| !notes.contains(it));
             notes.extend(untold.cloned().collect::<Vec<_>>());
             if charged != Budget::ZERO {
-                notes.extend(manifest.extends.iter().map(|earlier| {
-                    format!(
-                        "these groups and their people are those of {earlier}; only the new aggregates were measured and \
-                         charged"
-                    )
-                }));
                 notes.extend(self.run.answered_for(plan)?.filter(|_| !self.fresh).map(|days| {
                     format!(
                         "this question was answered before for {days}; other days are loaded now, so it was measured again and \

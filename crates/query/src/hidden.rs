@@ -42,6 +42,14 @@ pub fn beside((manifest, sheet): (&Manifest, &Sheet), readings: &Readings) -> Be
             manifest.period
         ));
     }
+    // Said whether or not any record changed, so that it tells of none.
+    notes.extend(manifest.extends.iter().map(|earlier| {
+        format!(
+            "these groups and their people are those of {earlier}; further aggregates were measured and charged later. \
+             If many records were corrected or excluded in between, AVG and other ratios mix two states and may miss their \
+             intervals; quorate.fresh measures all of them together"
+        )
+    }));
     let wide = |it: &Dimension| matches!(it, Dimension::Region | Dimension::Lad);
     let is_wide =
         readings.iter().any(|(set, reading)| set.iter().any(wide) || reading.only.keys().any(wide));
@@ -116,7 +124,7 @@ pub fn beside((manifest, sheet): (&Manifest, &Sheet), readings: &Readings) -> Be
     if sheet.quantiles.is_some() && unranked > 0 {
         notes.push(format!(
             "{unranked} of {} groups have NULL for medians and percentiles: these were measured after the count, which \
-             takes larger groups; a new measurement (quorate.fresh) has them for every published group",
+             takes larger groups; quorate.fresh measures them together with the count",
             shown().count()
         ));
     }

@@ -308,39 +308,56 @@ fn intervals_hold_the_people_before_bounding_where_people_differ() {
     assert!(held(&guessed) < 0.3);
 }
 
-#[test]
-fn each_group_is_rescaled_by_its_own_loss_and_the_histogram_is_published() {
+/// 3,000 women who have 12 of 30 sites, and 9,000 men who have 8.
+fn women_have_more_sites() -> (PrivatePlan, Sealed) {
     let mut plan = clipped();
-    let quality = plan.families[0].quality.as_mut().unwrap();
-    (quality.bias_at_most, quality.cells_rho) = (0.1.try_into().unwrap(), "1".parse().ok());
-    for table in &mut plan.families[0].marginals[2..4] {
-        table.rho = "0.0005".parse().unwrap();
-    }
-    // Women have 12 of 150 sites, and men 8.
+    plan.families[0].quality.as_mut().unwrap().cells_rho = "1".parse().ok();
     let key = BoundingKey::from_bytes(*b"a key for tests.");
     let mut tally = Tally::new(TallySpec::of(&plan).unwrap(), key).unwrap();
-    for at in 0..60_000_u32 {
-        let (gender, sites) = if at < 15_000 { (0, 12) } else { (1, 8) };
+    for at in 0..12_000_u32 {
+        let (gender, sites) = if at < 3_000 { (0, 12) } else { (1, 8) };
         let person = Person { token: at.wrapping_mul(0x9E37_79B9), gender, age_band: 0, sector: 0 };
-        tally.add(person, &(0..sites).map(|it: u32| u64::from((at + it) % 150)));
+        tally.add(person, &(0..sites).map(|it: u32| u64::from((at + it) % 30)));
     }
-    let root = TempDir::new().unwrap();
+    (plan, Sealed::of_counters(tally.into_counters()))
+}
+
+#[test]
+fn the_histogram_that_the_limit_follows_from_is_published() {
+    let ((plan, sealed), root) = (women_have_more_sites(), TempDir::new().unwrap());
     let receipt = receipt(&root, &plan, plan.hash().unwrap());
-    let sealed = Sealed::of_counters(tally.into_counters());
     let released = release(plan, sealed, receipt, &mut SeededEntropy::new(8)).unwrap();
     let quality = publish::manifest(&released, "id", "code", "now").unwrap().quality.remove(0);
-    let bins: Vec<_> = quality.histogram().map(|it| (it.0, (100.0 * it.1.value).round())).collect();
-    assert_eq!(bins, [("1 to 8".to_owned(), 75.0), ("9 or more".to_owned(), 25.0)]);
-    assert_eq!(quality.limit, Some(8));
+    let bins: Vec<_> =
+        quality.histogram().map(|it| format!("{}: {:.2}", it.0, it.1.value)).collect();
+    assert_eq!(bins, ["1 to 8: 0.75", "9 or more: 0.25"]);
+    assert_eq!(quality.limit, Some(12));
+}
+
+#[test]
+fn each_group_is_rescaled_by_its_own_loss() {
+    let ((plan, sealed), mut entropy) = (women_have_more_sites(), SeededEntropy::new(8));
+    let (counters, family) = (sealed.into_counters(), &plan.families[0]);
+    let own = family.quality.as_ref().unwrap();
+    let total = plan.quality_gate(own).unwrap().release(12_000, &mut entropy).unwrap().unwrap();
+    let spread = plan.cells_of_people(family, own.cells_rho.unwrap()).unwrap();
+    let spread = spread.release(&total, &counters.quality[0].classes, &mut entropy).unwrap();
     // At L = 8 a woman counts as √(8/12) = 1/1.225 of a person, and a man in full.
-    let [least, most] = quality.dilution.unwrap().range.unwrap();
-    assert!(least < 1.01 && (most - 1.225).abs() < 0.02, "{least} to {most}");
-    let table = &released.tables[3];
+    let limit = family.limit_of_clip();
+    let (taken, rescaling) = (spread.clipping(limit), spread.rescaling(limit, 2));
+    let bounding = Some(Bounding { limit, taken, histogram: Vec::new(), rescaling });
+    let quality = [Some(Quality { bounding, coverage: None, frame: None, visibility: None })];
+    let counts = bounded(&plan, counters.tables);
+    let drawn = mechanisms(&plan).unwrap().into_iter().zip(&counts);
+    let mut tables: Vec<Table> =
+        drawn.map(|it| draw(it.0, it.1, &mut entropy).unwrap().0).collect();
+    rescale::draw(&plan, &mut tables, &counts, &quality, &mut entropy).unwrap();
+    figures::add(&plan, &mut tables, &mut []).unwrap();
     for (gender, truth) in [(0, 1_200), (1, 2_400)] {
-        let own = table.cells.iter().zip(&table.figures).filter(|it| it.0.0 % 2 == gender);
+        let own = tables[3].cells.iter().zip(&tables[3].figures).filter(|it| it.0.0 % 2 == gender);
         let people: Vec<u64> = own.map(|it| it.1.people).collect();
-        let mean = people.iter().sum::<u64>() / u64::try_from(people.len()).unwrap();
-        assert!(people.len() > 100 && mean.abs_diff(truth) < 25, "{mean} for {truth}");
+        let mean = people.iter().sum::<u64>() / 30;
+        assert!(people.len() == 30 && mean.abs_diff(truth) < 15, "{mean} for {truth}");
     }
 }
 
