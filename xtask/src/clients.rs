@@ -146,7 +146,8 @@ $ curl --user ada http://127.0.0.1:8080/v1/query --json '{"sql": "SELECT * FROM 
 ## What is refused
 
 Both databases are a PostgreSQL. It computes every statement about released tables, and all that stands around the answer of a question, on every wire.
-`cargo xtask differential` compares 100,000 statements with another PostgreSQL. These statements are refused:
+`cargo xtask differential` compares 100,000 statements with another PostgreSQL. Sums of `double precision` may differ in their last digits, as
+they do between any two plans. These statements are refused:
 
 | statement | SQLSTATE | instead |
 |---|---|---|

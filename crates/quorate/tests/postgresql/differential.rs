@@ -1,5 +1,6 @@
 //! Both databases of `quorate serve` beside a PostgreSQL of the test that holds the same released rows: each statement gives the same
-//! column names, types, rows and SQLSTATE, to the last digit.
+//! column names, types, rows and SQLSTATE, to the last digit. Only `double precision` may differ from the 14th digit on: PostgreSQL adds
+//! rows in the order of its plan, which depends on its statistics.
 
 use futures::TryStreamExt;
 use tokio_postgres::{Client, Config, Error, NoTls, SimpleQueryMessage};
@@ -14,20 +15,45 @@ struct Outcome {
     /// Names and types, by the extended protocol.
     columns: Result<Vec<(String, String)>, String>,
     /// By the simple protocol.
-    rows: Result<Vec<String>, String>,
+    rows: Result<Vec<Row>, String>,
+}
+
+type Row = Vec<Option<String>>;
+
+impl Outcome {
+    /// Whether two outcomes differ at most in the last digits of values of `double precision`.
+    fn is_nearly(&self, other: &Self) -> bool {
+        let (Ok(columns), Ok(own), Ok(others)) = (&self.columns, &self.rows, &other.rows) else {
+            return false;
+        };
+        let number = |it: &Option<String>| it.as_ref()?.parse::<f64>().ok();
+        let is_near = |(at, (own, other)): (usize, (&Option<String>, &Option<String>))| {
+            let both = number(own).zip(number(other));
+            let both = both.filter(|_| columns.get(at).is_some_and(|it| it.1 == "float8"));
+            own == other || both.is_some_and(|it| (it.0 - it.1).abs() < 1e-13 * it.0.abs())
+        };
+        self.columns == other.columns
+            && own.len() == others.len()
+            && own.iter().zip(others).all(|it| it.0.iter().zip(it.1).enumerate().all(is_near))
+    }
 }
 
 /// Rows that depend on the clock, the login or the object ids of an installation are not compared; their columns and errors are.
 const OF_THE_INSTALLATION: [&str; 7] =
     ["now()", "current_", "session_user", "pg_catalog", " pg_", "information_schema", "show "];
 
-async fn rows(client: &Client, sql: &str) -> Result<Vec<String>, Error> {
+async fn rows(client: &Client, sql: &str) -> Result<Vec<Row>, Error> {
     if sql.starts_with("COPY") {
-        return client.copy_out(sql).await?.map_ok(|it| format!("{it:?}")).try_collect().await;
+        return client
+            .copy_out(sql)
+            .await?
+            .map_ok(|it| vec![Some(format!("{it:?}"))])
+            .try_collect()
+            .await;
     }
     let row = |it: SimpleQueryMessage| match it {
         SimpleQueryMessage::Row(it) => {
-            Some(format!("{:?}", (0..it.len()).map(|at| it.get(at)).collect::<Vec<_>>()))
+            Some((0..it.len()).map(|at| it.get(at).map(str::to_owned)).collect())
         }
         _ => None,
     };
@@ -62,6 +88,8 @@ async fn connect(config: &Config) -> Client {
 struct Tally {
     statements: usize,
     errors: usize,
+    /// Those that differ in the last digits of `double precision` alone.
+    rounded: usize,
     differences: Vec<String>,
 }
 
@@ -73,7 +101,9 @@ impl Tally {
             let (theirs, ours) = futures::join!(outcome(&theirs, sql), outcome(&ours, sql));
             self.statements += 1;
             self.errors += usize::from(theirs.rows.is_err());
-            if theirs != ours {
+            if theirs != ours && theirs.is_nearly(&ours) {
+                self.rounded += 1;
+            } else if theirs != ours {
                 let [theirs, ours] = [theirs, ours].map(|it| format!("{it:?}"));
                 self.differences
                     .push(format!("{sql}\nPostgreSQL: {theirs:.400}\nhere: {ours:.400}"));
@@ -126,8 +156,9 @@ fn every_statement_has_the_answer_of_a_real_postgresql() {
                 tally.compare((&theirs, ours), session).await;
             }
         }
-        let Tally { statements, errors, differences } = tally;
+        let Tally { statements, errors, rounded, differences } = tally;
         println!("{statements} statements, {errors} of them errors in PostgreSQL: {} differ", differences.len());
+        println!("{rounded} more differ from the 14th digit of a double precision on");
         assert!(differences.is_empty(), "{:.9000}", differences.join("\n\n"));
         // The control: another number and another type are found.
         database.ask("UPDATE released.residents SET people = people + 1; ALTER TABLE released.residents ALTER people_lo TYPE int");
