@@ -159,13 +159,13 @@ they do between any two plans. These statements are refused:
 | `lo(n)` of a subquery beside `*`, a whole row or renamed columns | 42883, 42703 | `lo(COUNT(…))` in the subquery |
 | beside the name of a view of people: `ORDER BY … USING`, `BETWEEN SYMMETRIC`, `U&'…'`, `ONLY`, `()` or a position in grouping sets, renamed columns of the view, `pg_catalog.count`, casts and calculations in conditions and aggregates | 42601, 42803, 42883, 42501, 0A000 | the plain form, with constants as the view has them |
 | in `protected`, a `WITH` that has the name of a view of people | 0A000 | another name |
-| over HTTP: infinite dates and those before year 1, arrays with several dimensions or own bounds; a parameter too large for `bigint` | | a cast to `text`; a text as the parameter |
+| over HTTP: infinite dates and those before year 1, arrays with several dimensions or own bounds | | a cast to `text` |
 | a statement without rows over Flight SQL or HTTP, where each has a session of its own; an empty list without a type over Flight SQL | | PostgreSQL's protocol; a typed list |
 
 A view of people is not a table: a group that is hidden has no row, so a count of nobody returns no row instead of 0. A statement that only asks
 for a view's columns (`WHERE false`) describes whole numbers as `bigint`. A question may have `GROUP BY ALL` and `FOR UPDATE`, which PostgreSQL 15 refuses.
 
-Over HTTP, repeated column names get a number (`count_2`), lengths of time are texts, and a parameter with a point is read as `double precision`.
+Over HTTP, repeated column names get a number (`count_2`), lengths of time are texts, and a number among the parameters is read as if it stood in the statement, with all its digits.
 JSON has infinity and NaN as texts.
 
 ## Without a PostgreSQL
@@ -175,6 +175,7 @@ JSON has infinity and NaN as texts.
 These differences remain there:
 
 - Numbers with a point are `double precision`, where PostgreSQL may have `numeric`: 15 digits are the same.
+- A constant that cannot be calculated, such as `ln(-1)`, is no error in a branch that no row takes.
 - `SET` of a time zone or of a style has no effect, and a length of time is written in hours.
 
 ## What was run

@@ -21,7 +21,6 @@ pub const SCALAR: &[&str] = &[
     "array_append",
     "array_compact",
     "array_concat",
-    "array_dims",
     "array_distinct",
     "array_element",
     "array_except",

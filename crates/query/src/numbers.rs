@@ -21,12 +21,15 @@ use datafusion::functions::core::expr_fn::nullif;
 use datafusion::functions::math::expr_fn::ln;
 use datafusion::functions::string::expr_fn::replace;
 use datafusion::functions::utils::make_scalar_function;
-use datafusion::logical_expr::expr::{Cast, Exists, InSubquery, ScalarFunction, SetComparison};
+use datafusion::functions_nested::expr_fn::cardinality;
+use datafusion::logical_expr::expr::{
+    Cast, Exists, InList, InSubquery, ScalarFunction, SetComparison,
+};
 use datafusion::logical_expr::expr_rewriter::NamePreserver;
 use datafusion::logical_expr::{
     Between, BinaryExpr, Expr, ExprSchemable, LogicalPlan, LogicalPlanBuilder, Operator, ScalarUDF,
     Signature, SimpleScalarUDF, Subquery, Volatility, WindowFunctionDefinition, binary_expr,
-    create_udf, lit,
+    create_udf, lit, when,
 };
 use datafusion::optimizer::Analyzer;
 use jiff::Timestamp;
@@ -127,6 +130,9 @@ fn with_null(expression: Expr) -> Transformed<Expr> {
             let array = call.args.first().cloned().unwrap_or_default();
             (&FOUND, vec![Expr::ScalarFunction(call), array])
         }
+        Expr::InList(list) if list.list.iter().any(Expr::any_column_refs) => {
+            return Transformed::yes(one_by_one(list));
+        }
         Expr::InList(_) => (&UNMERGED, vec![expression]),
         Expr::BinaryExpr(ref it)
             if it.op == Operator::Or && is_equality(&it.left) && is_equality(&it.right) =>
@@ -136,6 +142,15 @@ fn with_null(expression: Expr) -> Transformed<Expr> {
         other => return Transformed::no(other),
     };
     Transformed::yes(Expr::ScalarFunction(ScalarFunction { func: Arc::clone(func), args }))
+}
+
+/// A list whose computed values are compared one by one: in a list, DataFusion takes a `CASE` for a constant.
+fn one_by_one(InList { expr, list, negated }: InList) -> Expr {
+    let (computed, constant): (Vec<Expr>, _) = list.into_iter().partition(Expr::any_column_refs);
+    let constant = (!constant.is_empty()).then(|| with_null(expr.clone().in_list(constant, false)));
+    let each = computed.into_iter().map(|it| expr.clone().eq(it));
+    let any = each.chain(constant.map(|it| it.data)).reduce(Expr::or).unwrap_or_default();
+    if negated { !any } else { any }
 }
 
 /// A condition as it is: the optimiser merges two lists of one column as if it were never NULL.
@@ -436,8 +451,15 @@ const MICROSECONDS: DataType = DataType::Duration(TimeUnit::Microsecond);
 const TIME: DataType = DataType::Timestamp(TimeUnit::Microsecond, None);
 
 /// Functions that say something else in PostgreSQL.
-const OTHERWISE: [&str; 6] =
-    ["array_length", "date_part", "date_trunc", "regexp_replace", "to_hex", "to_timestamp"];
+const OTHERWISE: [&str; 7] = [
+    "array_length",
+    "array_ndims",
+    "date_part",
+    "date_trunc",
+    "regexp_replace",
+    "to_hex",
+    "to_timestamp",
+];
 
 /// Functions whose numbers have a point in PostgreSQL, also when they are whole.
 const NUMERIC: [&str; 6] = ["ceil", "date_part", "factorial", "floor", "round", "trunc"];
@@ -474,6 +496,14 @@ impl Below {
                 let length = Box::new(Expr::ScalarFunction(ScalarFunction { func, args }));
                 let length = Expr::Cast(Cast::new(length, DataType::Int64));
                 return Ok(Transformed::yes(nullif(length, lit(0_i64))));
+            }
+            // Nor has it dimensions.
+            "array_ndims" => {
+                let is_filled =
+                    cardinality(args.first().cloned().unwrap_or_default()).gt(lit(0_u64));
+                let all = Box::new(Expr::ScalarFunction(ScalarFunction { func, args }));
+                let all = Expr::Cast(Cast::new(all, DataType::Int64));
+                return when(is_filled, all).end().map(Transformed::yes);
             }
             // A short number has eight digits at most, also below nought.
             "to_hex" if args.first().is_some_and(|it| !self.is_long(it)) => {

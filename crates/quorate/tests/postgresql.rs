@@ -764,6 +764,11 @@ fn what_is_asked_over_http_is_answered_as_over_postgresql() {
         let told = serving.over_http(&json!({ "sql": sql, "parameters": [list] }));
         assert_eq!(told, answer);
     }
+    let sql = "SELECT ($1 - 9007199254740992)::text AS n";
+    assert_eq!(
+        serving.over_http(&json!({ "sql": sql, "parameters": [(1_u64 << 63) + 1] })),
+        "9214364837600034817"
+    );
     let theirs = serving.each("quorate", &statements);
     let mut other = Vec::new();
     for (sql, theirs) in statements.iter().zip(theirs) {
@@ -785,6 +790,14 @@ fn what_is_asked_over_http_is_answered_as_over_postgresql() {
         statements.len(),
         other.join("\n")
     );
+}
+
+/// Whether PostgreSQL fails before it reads a row, in a statement with a branch that no row may take.
+fn is_of_unused_constant(serving: &Serving, sql: &str) -> bool {
+    let has_branch =
+        ["case ", "coalesce(", " and ", " or "].map(|it| sql.to_lowercase().contains(it));
+    has_branch.contains(&true)
+        && serving.ask("olga", &format!("EXPLAIN {sql}")).contains("ERROR:  22")
 }
 
 /// Where no PostgreSQL is installed the server computes itself; it tells what a PostgreSQL with the same
@@ -819,7 +832,8 @@ fn what_the_server_computes_is_what_postgresql_does() {
             // A value that cannot be is an error there whether or not a row has it.
             let is_of_no_row = theirs_is.is_some_and(|it| it.starts_with("22"))
                 && (ours_is.is_some_and(|it| it.starts_with("22"))
-                    || ours.trim_end().lines().count() < 2);
+                    || ours.trim_end().lines().count() < 2
+                    || is_of_unused_constant(&serving, sql));
             if theirs_is.is_none() && ours_is.is_some_and(|it| it != "XX000") {
                 refused.push(told);
             } else if !is_of_no_row && (theirs_is, ours_is) != (ours_is, theirs_is)

@@ -110,7 +110,7 @@ struct Asked {
     /// The values of `$1`, `$2` and so on.
     #[serde(default)]
     #[schema(value_type = Vec<Option<answer::Parameter>>)]
-    parameters: Vec<serde_json::Value>,
+    parameters: Vec<Box<serde_json::value::RawValue>>,
 }
 
 /// Answers a statement; in JSON, CSV, an Arrow stream or Parquet, as `Accept` says.
@@ -161,7 +161,6 @@ impl Asked {
         let mut asked: Self =
             serde_json::from_slice(body).map_err(|cause| Problem::body(&cause))?;
         let values = std::mem::take(&mut asked.parameters);
-        let values = values.iter().map(answer::value).collect::<Result<Vec<_>, _>>()?;
         let sql = written_into(&asked.sql, &values)?;
         Ok((asked, sql))
     }

@@ -7,6 +7,7 @@ use datafusion::sql::sqlparser::keywords::Keyword;
 use datafusion::sql::sqlparser::tokenizer::Token;
 use engine::{Error, Result};
 use query::check_length;
+use serde_json::value::RawValue;
 
 use crate::pieces::pieces;
 
@@ -30,7 +31,7 @@ pub fn numbered(sql: &str) -> String {
 ///
 /// # Errors
 /// `I68` for a parameter without a value, or a value that is no literal of a question; as [`pieces`].
-pub fn written_into(sql: &str, values: &[ScalarValue]) -> Result<String> {
+pub fn written_into(sql: &str, values: &[impl Parameter]) -> Result<String> {
     if values.is_empty() {
         return Ok(sql.to_owned());
     }
@@ -40,9 +41,12 @@ pub fn written_into(sql: &str, values: &[ScalarValue]) -> Result<String> {
         if let Token::Placeholder(name) = token {
             let at = name.strip_prefix('$').and_then(|it| it.parse::<usize>().ok());
             let at = at.and_then(|it| it.checked_sub(1));
-            let value = at.and_then(|it| values.get(it));
-            let mut literal = literal(&name, value)?;
-            if is_position && value.is_some_and(|it| it.data_type().is_integer()) {
+            let value = at.and_then(|it| values.get(it)).ok_or_else(|| {
+                Error::input("I68", format!("there is no value for the parameter {name}"))
+                    .remedy("bind a value to each parameter")
+            })?;
+            let mut literal = value.literal(&name)?;
+            if is_position && literal.trim_matches(['(', ')']).parse::<i64>().is_ok() {
                 literal = format!("({literal} + 0)");
             }
             // Apart from what stands beside it, so that the two are never read as one.
@@ -112,17 +116,69 @@ pub fn typed(sql: &str, type_of: &dyn Fn(usize) -> Option<&'static str>) -> Resu
     Ok(text)
 }
 
-fn literal(name: &str, value: Option<&ScalarValue>) -> Result<String> {
-    let value = value.ok_or_else(|| {
-        Error::input("I68", format!("there is no value for the parameter {name}"))
-            .remedy("bind a value to each parameter")
-    })?;
-    written(value).ok_or_else(|| {
-        let what =
-            format!("the parameter {name} of type {} is not allowed here", value.data_type());
-        Error::input("I68", what)
-            .allowed("texts, whole numbers, decimals, days, flags, lists of these")
-    })
+/// A value that a client binds.
+pub trait Parameter {
+    /// The literal with exactly this value, for the parameter `name`.
+    ///
+    /// # Errors
+    /// `I68` for a value that has no literal.
+    fn literal(&self, name: &str) -> Result<String>;
+}
+
+impl Parameter for ScalarValue {
+    fn literal(&self, name: &str) -> Result<String> {
+        written(self).ok_or_else(|| {
+            let what =
+                format!("the parameter {name} of type {} is not allowed here", self.data_type());
+            Error::input("I68", what)
+                .allowed("texts, whole numbers, decimals, days, flags, lists of these")
+        })
+    }
+}
+
+/// JSON as it was sent: a number keeps all its digits.
+impl Parameter for Box<RawValue> {
+    fn literal(&self, name: &str) -> Result<String> {
+        let wrong = |found: &str| {
+            Error::input("I68", format!("the parameter {name} is {found}"))
+                .allowed("null, true, false, numbers, texts, and lists of one of these")
+        };
+        let unread = |cause| wrong(&format!("not readable: {cause}"));
+        let json = self.get();
+        match kind_of(json) {
+            b'n' => Ok("NULL".to_owned()),
+            b'{' => Err(wrong("an object")),
+            b'"' => Ok(quoted(&serde_json::from_str::<String>(json).map_err(unread)?)),
+            b'[' => {
+                let all: Vec<Self> = serde_json::from_str(json).map_err(unread)?;
+                let mut kinds = all.iter().map(|it| kind_of(it.get())).filter(|it| *it != b'n');
+                let first = kinds.next();
+                if first == Some(b'[') || kinds.any(|it| Some(it) != first) {
+                    return Err(wrong("a list of several types, or of lists"));
+                }
+                Ok(array(&all.iter().map(|it| it.literal(name)).collect::<Result<Vec<_>>>()?))
+            }
+            _ => Ok(signed(json)),
+        }
+    }
+}
+
+/// The first byte of a JSON value, the same for all values of a type.
+fn kind_of(json: &str) -> u8 {
+    match json.bytes().next() {
+        Some(b'f') => b't',
+        Some(b'-' | b'0'..=b'9') => b'0',
+        other => other.unwrap_or(b'n'),
+    }
+}
+
+fn quoted(text: &str) -> String {
+    format!("'{}'", text.replace('\'', "''"))
+}
+
+/// An empty array takes its type from what stands beside it.
+fn array(elements: &[String]) -> String {
+    if elements.is_empty() { "'{}'".to_owned() } else { format!("ARRAY[{}]", elements.join(", ")) }
 }
 
 fn signed(number: &str) -> String {
@@ -144,17 +200,13 @@ pub fn written(value: &ScalarValue) -> Option<String> {
         return Some("NULL".to_owned());
     }
     match value {
-        ScalarValue::Utf8(Some(text)) | ScalarValue::LargeUtf8(Some(text)) => {
-            Some(format!("'{}'", text.replace('\'', "''")))
-        }
-        // Of which type it is says what stands beside it.
-        ScalarValue::List(list) if list.value(0).is_empty() => Some("'{}'".to_owned()),
+        ScalarValue::Utf8(Some(text)) | ScalarValue::LargeUtf8(Some(text)) => Some(quoted(text)),
         ScalarValue::List(list) => {
             let each = (0..list.value(0).len()).map(|at| {
                 let value = ScalarValue::try_from_array(&list.value(0), at).ok()?;
                 written(&value)
             });
-            Some(format!("ARRAY[{}]", each.collect::<Option<Vec<_>>>()?.join(", ")))
+            Some(array(&each.collect::<Option<Vec<_>>>()?))
         }
         ScalarValue::Date32(_) => Some(format!("DATE '{value}'")),
         ScalarValue::TimestampSecond(..)
@@ -211,12 +263,30 @@ mod tests {
         assert_eq!(written_into("a = ANY($1)", &none).unwrap(), "a = ANY( '{}' )");
         assert!(written_into("SELECT $4", &values).is_err());
         assert!(written_into("SELECT $1", &[ScalarValue::Float64(Some(f64::NAN))]).is_err());
-        assert_eq!(written_into("SELECT $1", &[]).unwrap(), "SELECT $1");
+        assert_eq!(written_into("SELECT $1", &values[..0]).unwrap(), "SELECT $1");
         // What stands in quotes of any kind stays as it was typed.
         let quoted = r"SELECT E'\\', U&'\0041', $$a;$1$$, $1, 'é' -- ü";
         let kept = r"SELECT E'\\', U&'\0041', $$a;$1$$,  'it''s' , 'é' -- ü";
         assert_eq!(written_into(quoted, &values).unwrap(), kept);
         assert_eq!(pieces(&"1+".repeat(40_000)).unwrap_err().code(), "Q15");
+    }
+
+    #[test]
+    fn a_json_value_keeps_every_digit_or_is_refused() {
+        let literal = |json: &str| RawValue::from_string(json.to_owned()).unwrap().literal("$1");
+        for (json, expected) in [
+            ("0.12345678901234567890123", "0.12345678901234567890123"),
+            ("-18446744073709551617", "(-18446744073709551617)"),
+            ("[1e-7, null, -2]", "ARRAY[1e-7, NULL, (-2)]"),
+            (r#"["it\u0027s"]"#, "ARRAY['it''s']"),
+            ("[true, false]", "ARRAY[true, false]"),
+            ("[ ]", "'{}'"),
+        ] {
+            assert_eq!(literal(json).unwrap(), expected);
+        }
+        for json in ["{}", "[{}]", "[[1]]", r#"[1, "a"]"#, r#""\ud800""#] {
+            assert_eq!(literal(json).unwrap_err().code(), "I68", "{json}");
+        }
     }
 
     #[test]

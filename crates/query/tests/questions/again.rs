@@ -69,6 +69,7 @@ fn a_window_is_its_hours_and_days_however_it_is_written() {
         "SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE day IN ('2026-10-06', '2026-10-05') AND hour IN (9, 8, 7)",
         "SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE day >= '2026-10-05' AND day < DATE '2026-10-07' AND hour > 6 AND hour < 10",
         "SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE (day = '2026-10-05' OR day = '2026-10-06') AND 7 <= hour AND 10 > hour",
+        "SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE day IN ('2026-10-06', '2026-10-05') AND (hour = 7.0 OR hour = 8 OR hour = 9)",
     ]);
 }
 

@@ -217,6 +217,12 @@ const ONCE_DIFFERENT: &[&str] = &[
     "percentile_cont(0.37) WITHIN GROUP (ORDER BY people * people)",
     "percentile_cont(0.99) WITHIN GROUP (ORDER BY people * people)",
     "percentile_cont(0.01) WITHIN GROUP (ORDER BY people * people DESC)",
+    "'1' NOT IN (lpad('a', 1, CASE area WHEN district THEN 'b' END), 'c')",
+    "7 IN (CASE WHEN people > 1000 THEN 7 END, 8, people)",
+    "array_ndims(string_to_array('', '_'))",
+    "array_ndims(ARRAY[people])",
+    "regr_intercept(people, people_lo) + regr_r2(people, people_lo) + regr_avgy(people, people_lo)",
+    "regr_sxx(people, people_lo) + regr_sxy(people, people_lo) + regr_syy(people, people_lo)",
 ];
 
 /// Functions of many rows, and what they take.

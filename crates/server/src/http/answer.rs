@@ -3,13 +3,12 @@
 use std::io;
 use std::path::Path;
 
-use arrow::datatypes::{DataType, FieldRef, Schema};
+use arrow::datatypes::{FieldRef, Schema};
 use arrow::error::ArrowError;
 use axum::Json;
 use axum::body::Body;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use datafusion::common::ScalarValue;
 use engine::{Error, Kind};
 use futures::stream;
 use query::{Described, sql_type};
@@ -156,56 +155,6 @@ pub fn content_type(name: &str) -> &'static str {
     }
 }
 
-/// A parameter.
-///
-/// # Errors
-/// What is no value of a statement.
-pub fn value(of: &Value) -> Result<ScalarValue, Problem> {
-    Ok(match of {
-        Value::Null => ScalarValue::Null,
-        Value::Bool(it) => ScalarValue::Boolean(Some(*it)),
-        Value::String(it) => ScalarValue::Utf8(Some(it.clone())),
-        Value::Number(it) => match it.as_i64() {
-            Some(whole) => ScalarValue::Int64(Some(whole)),
-            // From 2^53 on, a JSON number may have lost whole units when it was read.
-            None if it.as_f64().is_none_or(|it| it.abs() >= 9_007_199_254_740_992.0) => {
-                let wrong = Error::input(
-                    "I68",
-                    format!("the parameter {it} has more digits than a JSON number keeps"),
-                );
-                return Err(wrong
-                    .remedy("send it as a text, and cast it in the statement: $1::numeric")
-                    .into());
-            }
-            None => ScalarValue::Float64(it.as_f64()),
-        },
-        Value::Array(all) => list(all)?,
-        Value::Object(_) => return Err(no_value("an object")),
-    })
-}
-
-fn no_value(found: &str) -> Problem {
-    let wrong = Error::input("I68", format!("a parameter is {found}"));
-    wrong.allowed("null, true, false, numbers, texts, and lists of one of these").into()
-}
-
-/// A list, whose elements are of one type: numbers have a point if one has.
-fn list(all: &[Value]) -> Result<ScalarValue, Problem> {
-    let elements = all.iter().map(value).collect::<Result<Vec<_>, _>>()?;
-    let mut kinds: Vec<DataType> = elements.iter().map(ScalarValue::data_type).collect();
-    kinds.retain(|it| *it != DataType::Null);
-    let has_point = kinds.contains(&DataType::Float64);
-    let kind = match kinds.first() {
-        None => DataType::Utf8,
-        Some(first) if kinds.iter().all(|it| it == first) && !first.is_nested() => first.clone(),
-        Some(_) if has_point && kinds.iter().all(DataType::is_numeric) => DataType::Float64,
-        Some(_) => return Err(no_value("a list of several types, or of lists")),
-    };
-    let typed = elements.iter().map(|it| it.cast_to(&kind)).collect::<Result<Vec<_>, _>>();
-    let typed = typed.map_err(|cause| no_value(&format!("a list that cannot be read: {cause}")))?;
-    Ok(ScalarValue::List(ScalarValue::new_list_nullable(&typed, &kind)))
-}
-
 /// What is told of what went wrong.
 #[derive(ToSchema)]
 #[expect(dead_code, reason = "it describes what is written")]
@@ -252,7 +201,7 @@ pub enum Plain {
     Text(String),
     /// Without a point.
     Whole(i64),
-    /// With one: `double precision`. Send a text for more digits.
+    /// With one: `numeric`, with all its digits.
     Number(f64),
     /// True or false.
     Flag(bool),
