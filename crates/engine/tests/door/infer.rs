@@ -488,3 +488,44 @@ fn a_column_of_time_zones_and_a_second_flag_of_objections_are_asked_about() {
     let open = propose(&[("customers.csv", people.as_bytes())]).remove(0).open;
     assert!(open.iter().any(|it| it.contains("opt_out or do_not_track")), "{open:?}");
 }
+
+#[test]
+fn a_guessed_order_of_day_and_month_is_not_in_force() {
+    let events = rows("msisdn,time,cell_id", |it| {
+        format!("44770090012{it},0{}/10/2026 08:00:00,7", it % 9 + 1)
+    });
+    let parted = rows("msisdn,date,hour,cell_id", |it| {
+        format!("44770090012{it},0{}/10/2026,08:00:0{it},7", it % 9 + 1)
+    });
+    let people =
+        rows("msisdn,account,gender,dob", |it| format!("44770090012{it},K{it},F,01/02/198{it}"));
+    for (text, key) in [(events, "time"), (parted, "time"), (people, "date")] {
+        let proposal = propose(&[("file.csv", text.as_bytes())]).remove(0).text;
+        let with_pattern: Vec<&str> = proposal.lines().filter(|it| it.contains("%d/%m")).collect();
+        assert!(
+            matches!(with_pattern[..], [only] if only.starts_with(&format!("# {key} = "))),
+            "{proposal}"
+        );
+        assert!(proposal.contains("has the day or the month first"), "{proposal}");
+    }
+}
+
+#[test]
+fn public_lists_with_the_documented_columns_are_recognised() {
+    let zones = rows("id,level,name,parent,latitude,longitude", |it| {
+        format!("Z{it},sector,N{it},D,40.{it},3.{it}")
+    });
+    check("zonas.csv", &zones, "zones", &["level = \"level\"", "parent = \"parent\""], 0);
+    let places =
+        rows("name,latitude,longitude,radius_m", |it| format!("clinic {it},40.{it},3.{it},200"));
+    check("lugares.csv", &places, "sensitive_places", &["radius_m = \"radius_m\""], 0);
+    let postcodes = rows("postcode,sector", |it| format!("2800{it},Z{it}"));
+    check("cp.csv", &postcodes, "postcodes", &["sector = \"sector\""], 0);
+    let days = rows("date,name", |it| format!("2026-10-1{it},feast"));
+    check("holidays.csv", &days, "holidays", &["date = \"date\""], 0);
+    assert_eq!(propose(&[("days.csv", days.as_bytes())])[0].class, None);
+    // A customer record may have a postcode and a sector too.
+    let people =
+        rows("msisdn,postcode,sector,gender", |it| format!("44770090012{it},LS1 4AP,retail,F"));
+    assert_eq!(propose(&[("people.csv", people.as_bytes())])[0].class, Some("customers"));
+}

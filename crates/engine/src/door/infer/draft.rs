@@ -12,6 +12,7 @@ use super::written::Written;
 use crate::door::mapping::{DurationUnit, Mapping};
 use crate::door::schema::{Class, Column, Kind};
 
+mod documented;
 pub mod doubts;
 mod objections;
 mod parted;
@@ -65,12 +66,20 @@ struct Lines {
     constants: Vec<String>,
     values: Vec<String>,
     dates: BTreeSet<&'static str>,
+    /// Whether one of `dates` may have day and month the other way round.
+    is_order_open: bool,
     keys: Vec<String>,
     open: Vec<String>,
     used: BTreeSet<String>,
 }
 
 impl Lines {
+    /// Adds a key with a pattern of dates; it is a question, and no setting, where a column `is_open` to both orders.
+    fn key_of_dates(&mut self, key: String, is_open: Option<&Profile>) {
+        self.open.extend(is_open.map(|it| ask_for_order(&it.name)));
+        self.keys.push(if is_open.is_some() { to_confirm(&key) } else { key });
+    }
+
     /// Names the months as a column does, once.
     fn months(&mut self, column: &Profile) {
         let Some(months) = column.months else { return };
@@ -258,7 +267,9 @@ impl Draft {
             "user_is_holder",
         ];
         let of_people = of_people.iter().filter(|it| has(Class::Customers, it)).count();
-        if is_placed && has_cell {
+        if let Some(class) = self.documented() {
+            Some(class)
+        } else if is_placed && has_cell {
             Some(Class::Cells)
         } else if is_placed && has(Class::Customers, "postcode") {
             Some(Class::Zones)
@@ -328,7 +339,8 @@ impl Draft {
         }
         if !lines.dates.is_empty() {
             let dates: Vec<String> = lines.dates.iter().map(|it| format!("\"{it}\"")).collect();
-            lines.keys.push(format!("date = [{}]   # as dates are written here", dates.join(", ")));
+            let key = format!("date = [{}]   # as dates are written here", dates.join(", "));
+            lines.keys.push(if lines.is_order_open { to_confirm(&key) } else { key });
         }
         if !lines.values.is_empty() {
             lines.keys.push(format!(
@@ -402,21 +414,22 @@ impl Draft {
                 return;
             }
         }
-        if class == Class::Zones && self.zone(column, lines) {
+        let found = if self.documented() == Some(class) {
+            self.as_documented(column)
+        } else if class == Class::Zones && self.zone(column, lines)
+            || self.parted(column, lines)
+            || self.doubt(column, lines)
+        {
             return;
-        }
-        if self.parted(column, lines) || self.doubt(column, lines) {
-            return;
-        }
-        let Some(found) = self.find(column).filter(|it| !lines.used.contains(&it.name)) else {
+        } else {
+            self.find(column)
+        };
+        let Some(found) = found.filter(|it| !lines.used.contains(&it.name)) else {
             let parts = self.two_part_time().filter(|_| column.kind == Kind::Time);
             if let Some((date, hour, pattern)) = parts {
-                lines
-                    .keys
-                    .push(format!("time = \"{pattern}\"   # date and time of day stand apart"));
-                if date.dates().is_some_and(|it| it.1) && !common.has_day_first {
-                    lines.open.push(ask_for_order(&date.name));
-                }
+                let is_open = date.dates().is_some_and(|it| it.1) && !common.has_day_first;
+                let key = format!("time = \"{pattern}\"   # date and time of day stand apart");
+                lines.key_of_dates(key, is_open.then_some(date));
                 lines.months(date);
                 self.local_zone(&hour.name, lines);
                 lines.columns.push(format!(
@@ -445,6 +458,7 @@ impl Draft {
                     lines.dates.insert(pattern);
                     if is_ambiguous && !common.has_day_first {
                         lines.open.push(ask_for_order(&found.name));
+                        lines.is_order_open = true;
                     }
                 }
                 Some(("%Y-%m-%d", _)) if !lines.dates.is_empty() => {
@@ -471,7 +485,8 @@ impl Draft {
     fn instants(&self, found: &Profile, common: &Common, lines: &mut Lines) {
         let Some(instants) = found.instants() else { return };
         if instants.format != "epoch_ms" {
-            lines.keys.push(format!("time = \"{}\"", instants.format));
+            let is_open = instants.is_ambiguous && !common.has_day_first;
+            lines.key_of_dates(format!("time = \"{}\"", instants.format), is_open.then_some(found));
         }
         if !instants.with_zone {
             let name = found.name.to_lowercase();
@@ -497,9 +512,6 @@ impl Draft {
                 "resolution = \"1h\"   # all are at whole hours: nobody's speed follows from them"
                     .to_owned(),
             );
-        }
-        if instants.is_ambiguous && !common.has_day_first {
-            lines.open.push(ask_for_order(&found.name));
         }
     }
 
@@ -616,6 +628,12 @@ fn is_subscriber(value: &str) -> bool {
 /// What is asked where a date can be read in two ways.
 fn ask_for_order(column: &str) -> String {
     format!("whether {column} has the day or the month first: every value fits both")
+}
+
+/// A key with a guessed order of day and month, as a comment: no date is read until somebody confirms it.
+fn to_confirm(key: &str) -> String {
+    let key = key.split("   #").next().unwrap_or(key);
+    format!("# {key}   # remove the first # to confirm; swap %d and %m if the month is first")
 }
 
 /// Whether a value may be the name of a host.

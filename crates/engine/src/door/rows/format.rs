@@ -304,6 +304,9 @@ impl StoredColumns {
         // A file without a header has a person's row in its place, which no error may show.
         if look_like_names(&names) {
             error.allowed(choices(name, names.iter().copied()))
+        } else if !matches!(self.stored, Stored::Csv) {
+            let short = names.iter().copied().filter(|it| look_like_names(&[it]));
+            error.allowed(choices(name, short)).remedy("write the name as the file has it")
         } else {
             error
                 .allowed("a first row that names the columns; this one does not look like names")
