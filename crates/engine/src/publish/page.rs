@@ -287,6 +287,7 @@ fn quality(manifest: &Manifest) -> impl Iterator<Item = QualityFigures> + '_ {
         product: manifest.product.clone(),
         rows: it.rows.clone(),
         kept: it.kept.into(),
+        limit: it.limit.map(i64::from),
         cells_per_person: it
             .histogram()
             .filter_map(|it| Some((it.0, ratio(Some(it.1))?)))

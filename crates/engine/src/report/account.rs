@@ -45,6 +45,7 @@ pub(super) fn quality(figures: &[QualityFigures]) -> Html {
         "<table><caption>Whom the tables cover, and what bounding takes, with 95% intervals</caption>\
          <thead><tr><th scope=col>Product<th scope=col>Rows by\
          <th scope=col class=n><abbr title=\"cells of one person that count\">Kept</abbr>\
+         <th scope=col class=n><abbr title=\"measured: whoever is in more cells counts less in each\">Clipped at</abbr>\
          <th scope=col class=n>Cells lost to bounding<th scope=col class=n>Customers with any cell\
          <th scope=col class=n>Customers in no table\
          <th scope=col class=n>Web sessions with a readable host<tbody>",
@@ -55,6 +56,7 @@ pub(super) fn quality(figures: &[QualityFigures]) -> Html {
             .head(&it.product)
             .cell(&it.rows)
             .figure(&number::thousands(it.kept))
+            .figure(&it.limit.map_or_else(|| "–".to_owned(), number::thousands))
             .figure(&share(it.bounding_loss))
             .figure(&share(it.coverage))
             .figure(&share(it.outside))

@@ -227,6 +227,8 @@ pub struct QualityFigures {
     pub rows: String,
     /// Cells of a person that are kept.
     pub kept: i64,
+    /// The measured limit L: whoever is in more cells counts less in each; none where everybody counts whole.
+    pub limit: Option<i64>,
     /// How many cells people have, in words, each with its share of people.
     pub cells_per_person: Vec<(String, Ratio)>,
     /// The share of people's cells that bounding takes.

@@ -148,6 +148,7 @@ fn quality(name: &str, loss: Option<Ratio>, coverage: Option<Ratio>) -> QualityF
         product: name.into(),
         rows: "site".into(),
         kept: 128,
+        limit: Some(24),
         cells_per_person: loss.iter().map(|it| ("5 to 8".to_owned(), *it)).collect(),
         bounding_loss: loss,
         coverage,
