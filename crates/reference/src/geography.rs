@@ -113,7 +113,7 @@ impl Geography {
     /// The number of a sector by its code, e.g. `AB1 2`.
     #[must_use]
     pub fn sector_index(&self, code: &str) -> Option<u16> {
-        let at = self.sectors.binary_search_by(|it| it.code.as_str().cmp(code)).ok()?;
+        let at = self.sectors.binary_search_by(|it| it.code.bytes().cmp(code.bytes())).ok()?;
         u16::try_from(at).ok()
     }
 

@@ -27,6 +27,9 @@ fn is_former(country: &str, rest: &str) -> bool {
     }
 }
 
+/// No spelling of a number has 48 digits.
+const SPELLING_MOST: usize = 48;
+
 /// How one country writes its mobile numbers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Numbering {
@@ -35,8 +38,8 @@ pub struct Numbering {
     code: String,
     /// What stands before a number at home.
     home: String,
-    /// What may stand before a number in place of the calling code, each by itself.
-    prefixes: Vec<String>,
+    /// By the length of a spelling, what may stand before the number in it: the calling code, or something in its place.
+    prefixes: Vec<Vec<String>>,
     /// What may still stand before a number, there and behind the calling code.
     former: &'static [&'static str],
     /// How many digits a number has behind its calling code, bit by bit.
@@ -64,6 +67,7 @@ impl Numbering {
         // `00` is written for the way abroad everywhere, whatever is dialled there; and many write the prefix of
         // home behind the calling code too.
         let mut prefixes = vec![
+            code.to_owned(),
             home.to_owned(),
             String::new(),
             format!("00{code}"),
@@ -76,6 +80,11 @@ impl Numbering {
         }
         prefixes.dedup();
         let lengths = bits(lengths.split_whitespace().map(|it| it.parse().ok()))?;
+        let fits = |prefix: &str, all: usize| {
+            all.checked_sub(prefix.len()).is_some_and(|it| it < 32 && lengths >> it & 1 == 1)
+        };
+        let of_length = |all| prefixes.iter().filter(|it| fits(it, all)).cloned().collect();
+        let prefixes = (0..SPELLING_MOST).map(of_length).collect();
         let first = bits(first.chars().map(|it| it.to_digit(10)))?;
         Some(Self {
             row: row.to_owned(),
@@ -105,16 +114,9 @@ impl Numbering {
     /// spell none.
     #[must_use]
     pub fn mobile<'digits>(&self, digits: &'digits str) -> Option<(&str, &'digits str)> {
-        let mut before = [&self.code].into_iter().chain(&self.prefixes);
-        before.find_map(|it| self.mobile_behind(it, digits)).map(|it| (self.code.as_str(), it))
-    }
-
-    /// The mobile number that stands behind `prefix`: ids that are none, such as those of SIMs, mostly show it by their
-    /// length, which is looked at first.
-    fn mobile_behind<'digits>(&self, prefix: &str, digits: &'digits str) -> Option<&'digits str> {
-        let is_long_enough = self.has_length(digits.len().checked_sub(prefix.len())?);
-        let rest = if is_long_enough { digits.strip_prefix(prefix) } else { None };
-        rest.filter(|it| self.begins_mobile(it))
+        let before = self.prefixes.get(digits.len())?.iter();
+        let mut rests = before.filter_map(|it| behind(it, digits));
+        rests.find(|it| self.begins_mobile(it)).map(|it| (self.code.as_str(), it))
     }
 
     /// The same for `digits` that begin with a calling code, of whichever country.
@@ -231,6 +233,11 @@ impl Numbering {
     const fn has_length(&self, digits: usize) -> bool {
         digits < 32 && self.lengths >> digits & 1 == 1
     }
+}
+
+/// What stands behind a prefix of a few digits; quicker than `strip_prefix`, which calls the C library for each row.
+fn behind<'digits>(prefix: &str, digits: &'digits str) -> Option<&'digits str> {
+    digits.get(prefix.len()..).filter(|_| prefix.bytes().zip(digits.bytes()).all(|it| it.0 == it.1))
 }
 
 /// What mobile numbers of a country begin with, by their length; nothing where all have one.

@@ -104,7 +104,7 @@ impl Calendar {
     #[must_use]
     pub fn seconds(&self, day: u8) -> u32 {
         let edge = |day: Option<&Day>| day.map_or(self.end_ms, |it| it.start_ms);
-        let after = self.days.iter().find(|it| it.number > day);
+        let after = self.days.get(self.days.partition_point(|it| it.number <= day));
         u32::try_from((edge(after) - edge(self.day(day))) / 1_000).unwrap_or_default()
     }
 

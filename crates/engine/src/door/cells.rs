@@ -85,6 +85,21 @@ pub struct Cells {
     nowhere: HashMap<Box<str>, Vec<Nowhere>>,
 }
 
+/// The first stay of a cell.
+#[derive(Clone, Copy, Default)]
+pub struct FirstStay {
+    number: u32,
+    days: DaySet,
+}
+
+impl FirstStay {
+    /// Its number, if it holds on that day.
+    #[must_use]
+    pub fn on(self, day: u8) -> Option<u32> {
+        (self.days.unbounded_shr(day.into()) & 1 == 1).then_some(self.number)
+    }
+}
+
 /// Days on which a cell stands nowhere, though a topology has it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Nowhere {
@@ -145,15 +160,19 @@ impl Cells {
         masts.into_values().map(|it| (it.lat, it.lon, it.district))
     }
 
+    /// The first stay of a cell, which most events are of; it has no days where the cell is unknown.
+    #[must_use]
+    pub fn first_stay(&self, cell: &str) -> FirstStay {
+        let found = self.by_cell.get(cell.as_bytes());
+        found.map(|it| FirstStay { number: it.0.start, days: it.1 }).unwrap_or_default()
+    }
+
     /// The number of the stay of a cell on a day.
     ///
     /// # Errors
     /// The reason why there is none.
     pub fn stay(&self, cell: &str, day: u8) -> Result<u32, Reason> {
-        let (mut numbers, days) = self.by_cell.get(cell.as_bytes()).cloned().unwrap_or_default();
-        if days.unbounded_shr(day.into()) & 1 == 1 {
-            return Ok(numbers.start);
-        }
+        let (mut numbers, _) = self.by_cell.get(cell.as_bytes()).cloned().unwrap_or_default();
         let covers = |at: &u32| {
             let stay = usize::try_from(*at).ok().and_then(|at| self.stays.get(at));
             stay.is_some_and(|it| (it.first_day..=it.last_day).contains(&day))

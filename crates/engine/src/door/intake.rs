@@ -5,11 +5,12 @@
 
 use std::sync::Arc;
 
+use arrow::array::{Int64Array, StringArray};
 use reference::SiteList;
 use roaring::RoaringBitmap;
 
 use super::calendar::{Calendar, DaySet, Moment};
-use super::cells::{COARSE, Cells};
+use super::cells::{COARSE, Cells, FirstStay};
 use super::countries::Countries;
 use super::key::{FIRST_DAY, Key, TAGS_MAX};
 use super::missed::Event;
@@ -92,7 +93,6 @@ impl SealedSet {
 }
 
 /// Rows as sortable numbers, each with what stands beside it.
-#[derive(Default)]
 pub struct Packed {
     /// The rows ([`Key`]).
     pub keys: Vec<u64>,
@@ -100,8 +100,16 @@ pub struct Packed {
     pub beside: Vec<u32>,
 }
 
+impl Packed {
+    /// Empty, with room for so many rows.
+    #[must_use]
+    pub fn with_capacity(rows: usize) -> Self {
+        Self { keys: Vec::with_capacity(rows), beside: Vec::with_capacity(rows) }
+    }
+}
+
 impl Intake {
-    /// Takes a chunk of a file. A web record without a host goes on as a mark, and is counted among the
+    /// Adds a chunk of a file to `packed`. A web record without a host goes on as a mark, and is counted among the
     /// dropped: its host is not in the vault.
     pub fn pack(
         &self,
@@ -109,17 +117,17 @@ impl Intake {
         file: &SourceFile,
         finder: &mut SiteFinder<'_>,
         tally: &mut Tally,
-    ) -> Packed {
-        let mut packed = Packed::default();
-        packed.keys.reserve_exact(chunk.rows);
-        packed.beside.reserve_exact(chunk.rows);
+        packed: &mut Packed,
+    ) {
+        let (columns, before) = (Columns::of(chunk), packed.keys.len());
         let (mut marks, mut by_day, mut span) = (0, [0_u64; 64], (i64::MAX, i64::MIN));
         let rows: Vec<(usize, u64)> = chunk.numbered().collect();
-        let all_known = rows.chunks(TOGETHER).flat_map(|it| self.meet(chunk, it));
+        let all_known =
+            rows.chunks(TOGETHER).flat_map(|it| self.meet(columns, file.mapping.class, it));
         for (&(row, number), known) in rows.iter().zip(all_known) {
             let (outcome, visitor) = match file.mapping.class {
-                Class::Web => (self.hit(chunk, row, known, file, finder), None),
-                _ => (self.event(chunk, row, known, file), value_of(chunk.integer(3), row)),
+                Class::Web => (self.hit(columns, row, known, file, finder), None),
+                _ => (self.event(columns, row, known, file), value_of(columns.numbers, row)),
             };
             let is_home = |it| file.mapping.home_mcc.contains(&country_of(it));
             tally.at_home += u64::from(visitor.is_some_and(is_home));
@@ -129,12 +137,12 @@ impl Intake {
             if let Err(reason) = outcome
                 && Reason::PLACELESS.contains(&reason)
             {
-                self.miss(chunk, (row, number), known, reason, tally);
+                self.miss(columns, (row, number), known, reason, tally);
             }
             if let Some((key, beside)) = tally.add(number, outcome) {
                 marks += u64::from(file.mapping.class == Class::Web && key.what == HIDDEN_SITE);
                 by_day[usize::from(key.day & 63)] += 1;
-                let at = value_of(chunk.integer(1), row).unwrap_or_default();
+                let at = value_of(columns.instants, row).unwrap_or_default();
                 span = (span.0.min(at), span.1.max(at));
                 let hour = usize::try_from(at.rem_euclid(DAY_MS) / HOUR_MS).unwrap_or_default();
                 tally.by_hour[hour] += 1;
@@ -151,7 +159,7 @@ impl Intake {
         }
         if file.mapping.class == Class::Web {
             let mut lengths = [0_u64; 33];
-            for seconds in &packed.beside {
+            for seconds in &packed.beside[before..] {
                 let digits = u32::BITS - seconds.leading_zeros();
                 lengths[usize::try_from(digits).unwrap_or_default()] += 1;
             }
@@ -160,14 +168,14 @@ impl Intake {
             }
         }
         tally.take_back(Reason::HostNotVisible, marks);
-        packed
     }
 
-    /// Who stands behind the ids of some rows.
-    fn meet(&self, chunk: &Chunk, rows: &[(usize, u64)]) -> Vec<Known> {
+    /// Who stands behind the ids of some rows, and where their cells stand. Each lookup has a loop of its own, so that the
+    /// processor waits for the memory of several rows at once.
+    fn meet(&self, columns: Columns<'_>, class: Class, rows: &[(usize, u64)]) -> Vec<Known> {
         let mut last = (None, Err(Reason::NullId));
         let read = rows.iter().map(|it| {
-            let text = text_of(chunk.text(0), it.0);
+            let text = text_of(columns.ids, it.0);
             // What a phone does at one moment is often several rows.
             if text != last.0 {
                 let id = self.ids.read(text);
@@ -180,45 +188,53 @@ impl Intake {
         let pseudonyms: Vec<u128> = read.iter().map(|it| it.unwrap_or_default()).collect();
         let mut standings = Vec::with_capacity(rows.len());
         self.register.find_all(&pseudonyms, &mut standings);
-        let known = read.into_iter().zip(standings);
-        known.map(|(pseudonym, standing)| Known { pseudonym, standing }).collect()
+        let stay = |row: usize| {
+            let cell = (class != Class::Web).then(|| text_of(columns.names, row)).flatten();
+            cell.map(|it| self.cells.first_stay(without_nought(it))).unwrap_or_default()
+        };
+        let known = read.into_iter().zip(standings).zip(rows.iter().map(|it| stay(it.0)));
+        known.map(|((pseudonym, standing), stay)| Known { pseudonym, standing, stay }).collect()
     }
 
     fn hit(
         &self,
-        chunk: &Chunk,
+        columns: Columns<'_>,
         row: usize,
         known: Known,
         file: &SourceFile,
         finder: &mut SiteFinder<'_>,
     ) -> Result<(Key, u32), Reason> {
-        let admitted = self.admit(chunk, row, known, file, self.visit);
-        let admitted = admitted.map_err(|it| self.or_visitor(it, chunk, row, file))?;
-        let site = finder.find(text_of(chunk.text(2), row))?;
-        let lasted = value_of(chunk.integer(3), row).unwrap_or_default().max(0);
+        let admitted = self.admit(columns, row, known, file, self.visit);
+        let admitted = admitted.map_err(|it| self.or_visitor(it, columns, row, file))?;
+        let site = finder.find(text_of(columns.names, row))?;
+        let lasted = value_of(columns.numbers, row).unwrap_or_default().max(0);
         Ok((admitted.key(site), u32::try_from(lasted).unwrap_or(u32::MAX)))
     }
 
     fn event(
         &self,
-        chunk: &Chunk,
+        columns: Columns<'_>,
         row: usize,
         known: Known,
         file: &SourceFile,
     ) -> Result<(Key, u32), Reason> {
-        let mcc = value_of(chunk.integer(3), row).map(country_of);
+        let mcc = value_of(columns.numbers, row).map(country_of);
         if mcc.is_some_and(|it| !self.countries.has(it)) {
             return Err(Reason::UnknownCountry);
         }
-        let admitted = self.admit(chunk, row, known, file, self.presence).map_err(|reason| {
+        let admitted = self.admit(columns, row, known, file, self.presence).map_err(|reason| {
             let abroad = mcc.is_some_and(|it| !file.mapping.home_mcc.contains(&it));
             match reason {
                 Reason::UnknownSubscriber if abroad => Reason::VisitorFromAbroad,
-                reason => self.or_visitor(reason, chunk, row, file),
+                reason => self.or_visitor(reason, columns, row, file),
             }
         })?;
-        let cell = text_of(chunk.text(2), row).ok_or(Reason::UnknownCell)?;
-        let stay = self.cells.stay(without_nought(cell), admitted.moment.day)?;
+        let day = admitted.moment.day;
+        let later = || {
+            let cell = text_of(columns.names, row).ok_or(Reason::UnknownCell)?;
+            self.cells.stay(without_nought(cell), day)
+        };
+        let stay = known.stay.on(day).map_or_else(later, Ok)?;
         let at = usize::try_from(stay).unwrap_or(usize::MAX);
         if self.shut.stays.get(at).copied().unwrap_or_default() {
             return Err(Reason::SensitivePlace);
@@ -228,9 +244,15 @@ impl Intake {
     }
 
     /// A visitor instead of somebody unknown, where the mapping tells them by numbers of other countries.
-    fn or_visitor(&self, reason: Reason, chunk: &Chunk, row: usize, file: &SourceFile) -> Reason {
+    fn or_visitor(
+        &self,
+        reason: Reason,
+        columns: Columns<'_>,
+        row: usize,
+        file: &SourceFile,
+    ) -> Reason {
         let is_abroad = || {
-            let id = self.ids.read(text_of(chunk.text(0), row));
+            let id = self.ids.read(text_of(columns.ids, row));
             file.mapping.has_visitors_by_number && id.is_ok_and(|it| self.ids.is_of_abroad(&it))
         };
         let is_visitor = reason == Reason::UnknownSubscriber && is_abroad();
@@ -240,18 +262,18 @@ impl Intake {
     /// Notes the cell that an event names in vain.
     fn miss(
         &self,
-        chunk: &Chunk,
+        columns: Columns<'_>,
         (at, row): (usize, u64),
         known: Known,
         reason: Reason,
         tally: &mut Tally,
     ) {
-        let moment = value_of(chunk.integer(1), at).and_then(|it| self.calendar.locate(it));
+        let moment = value_of(columns.instants, at).and_then(|it| self.calendar.locate(it));
         let Some((day, standing)) = moment.map(|it| it.day).zip(known.standing) else { return };
         let Ok(pseudonym) = known.pseudonym else { return };
         let standing = self.register.on(day, pseudonym, standing);
         let event = Event { reason, day, person: standing.ordinal().unwrap_or_default(), row };
-        tally.missed.add(text_of(chunk.text(2), at), event, |name| {
+        tally.missed.add(text_of(columns.names, at), event, |name| {
             let id = self.ids.read(Some(name));
             id.is_ok_and(|it| !self.register.find(self.pseudonymiser.subscriber(&it)).is_empty())
         });
@@ -260,15 +282,15 @@ impl Intake {
     /// The person and the moment of a row.
     fn admit(
         &self,
-        chunk: &Chunk,
+        columns: Columns<'_>,
         row: usize,
         known: Known,
         file: &SourceFile,
         sealed: SealedSet,
     ) -> Result<Admitted, Reason> {
-        let Known { pseudonym, standing } = known;
+        let Known { pseudonym, standing, .. } = known;
         let pseudonym = pseudonym?;
-        let instant = value_of(chunk.integer(1), row).ok_or(Reason::BadTime)?;
+        let instant = value_of(columns.instants, row).ok_or(Reason::BadTime)?;
         let moment = self.calendar.locate(instant).ok_or(SealedSet::beyond(file))?;
         sealed.admits(moment.day, file)?;
         let standing = standing.ok_or(Reason::UnknownSubscriber)?;
@@ -289,11 +311,34 @@ impl Intake {
     }
 }
 
-/// What the register says of a row's id.
+/// The columns of events and web records, found once for a chunk.
+#[derive(Clone, Copy)]
+struct Columns<'chunk> {
+    ids: &'chunk StringArray,
+    instants: &'chunk Int64Array,
+    /// Cells or hosts.
+    names: &'chunk StringArray,
+    /// Countries or durations.
+    numbers: &'chunk Int64Array,
+}
+
+impl<'chunk> Columns<'chunk> {
+    fn of(chunk: &'chunk Chunk) -> Self {
+        Self {
+            ids: chunk.text(0),
+            instants: chunk.integer(1),
+            names: chunk.text(2),
+            numbers: chunk.integer(3),
+        }
+    }
+}
+
+/// What the register says of a row's id, and the topology of its cell.
 #[derive(Clone, Copy)]
 struct Known {
     pseudonym: Result<u128, Reason>,
     standing: Option<Standing>,
+    stay: FirstStay,
 }
 
 /// A person at a moment.

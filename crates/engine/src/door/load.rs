@@ -1,7 +1,7 @@
 //! One batch on its way in, step by step.
 //!
-//! Objections first, so that nobody who objected is ever loaded; then people, then where cells
-//! stood, then what people did. Each step stages its files and notes them in the period's record.
+//! Places and cells first; then objections, so that nobody who objected is ever loaded; then people,
+//! then what people did. Each step stages its files and notes them in the period's record.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -181,8 +181,11 @@ impl<'door> Load<'door> {
         let countries = self.countries(of(Class::Countries))?;
         let population = self.population(of(Class::Population))?;
         let sites = self.sites(of(Class::Web))?;
-        self.objections(of(Class::OptOut))?;
-        self.customers(of(Class::Customers), &postcodes, report)?;
+        let cells = self.cells(of(Class::Cells))?;
+        self.with_place_errors(of(Class::Cells).next().map(|_| &cells), |load| {
+            load.objections(of(Class::OptOut))?;
+            load.customers(of(Class::Customers), &postcodes, report)
+        })?;
         report.warnings.extend(self.moved()?);
         self.people_of_rows(of(Class::Events).chain(of(Class::Web)))?;
         let objections = self.check_objections(files, report);
@@ -191,7 +194,6 @@ impl<'door> Load<'door> {
             self.book.check_shares()?;
             objections.clone()?;
         }
-        let cells = self.cells(of(Class::Cells))?;
         let has_events = of(Class::Events).next().is_some();
         let places = self.sensitive_places(of(Class::SensitivePlaces), has_events, report)?;
         let shut = places.shut(cells.stays());
@@ -322,9 +324,23 @@ impl<'door> Load<'door> {
         let name = format!("{}/cells-{}.csv", self.period, self.record.cells.len());
         let path = self.batch.path(&name)?;
         self.record.cells.push(new.seal(name, &path, &mut cells)?);
-        let errors = Locator::new(&geography).place_errors(cells.masts());
-        self.record.places = Some(places::write(self.batch, (self.period, &geography), &errors)?);
         Ok(cells)
+    }
+
+    /// Runs `step`, which takes one thread, while another calculates the place errors of new cells.
+    fn with_place_errors(
+        &mut self,
+        new: Option<&Cells>,
+        step: impl FnOnce(&mut Self) -> Result<()>,
+    ) -> Result<()> {
+        let Some(cells) = new else { return step(self) };
+        let geography = Arc::clone(&self.geography);
+        let errors = std::thread::scope(|scope| {
+            let errors = scope.spawn(|| Locator::new(&geography).place_errors(cells.masts()));
+            step(self).map(|()| errors.join().unwrap_or_else(|it| std::panic::resume_unwind(it)))
+        })?;
+        self.record.places = Some(places::write(self.batch, (self.period, &geography), &errors)?);
+        Ok(())
     }
 
     /// All places where nobody is counted, those of earlier batches too; where events come before any list of the month, those of

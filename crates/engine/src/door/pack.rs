@@ -28,6 +28,9 @@ use super::site::SiteFinder;
 use super::source::SourceFile;
 use super::tally::Tally;
 
+/// 131,072 rows, 1.5 MB, are sorted at a time: sorting a batch is quicker than merging many.
+const BATCH_ROWS: usize = 1 << 17;
+
 /// Two batches: a reader is never far ahead of the sort.
 const BATCHES_AHEAD: usize = 2;
 
@@ -103,22 +106,30 @@ fn read(
     let mut finder = SiteFinder::new(&intake.sites, exact);
     let mut tally = Tally::default();
     let mut rows = SourceRows::open(file).map_err(fault)?;
-    let mut bytes_done = 0;
+    let (mut bytes_done, mut packed) = (0, Packed::with_capacity(BATCH_ROWS));
     while let Some(chunk) = rows.next_chunk().map_err(fault)? {
         chunk.note(&file.mapping, &mut tally);
-        let packed = intake.pack(&chunk, file, &mut finder, &mut tally);
+        if packed.keys.len() + chunk.rows > BATCH_ROWS
+            && !send(std::mem::replace(&mut packed, Packed::with_capacity(BATCH_ROWS)))?
+        {
+            return Ok(false);
+        }
+        intake.pack(&chunk, file, &mut finder, &mut tally, &mut packed);
         let (before, now) = (bytes_done, rows.bytes_done());
         bytes_done = now;
         let read = u64::try_from(chunk.rows).unwrap_or_default();
         let read = News::Read { rows: read, bytes: now.saturating_sub(before) };
-        if news.send(read).is_err() || !send(packed)? {
+        if news.send(read).is_err() {
             return Ok(false);
         }
     }
-    Ok(news.send(News::Done { file: at, tally: Box::new(tally) }).is_ok())
+    Ok(send(packed)? && news.send(News::Done { file: at, tally: Box::new(tally) }).is_ok())
 }
 
-fn batch(schema: &SchemaRef, packed: Packed) -> Result<RecordBatch> {
+fn batch(schema: &SchemaRef, mut packed: Packed) -> Result<RecordBatch> {
+    // The sort counts the room of a batch, and not its rows.
+    packed.keys.shrink_to_fit();
+    packed.beside.shrink_to_fit();
     let columns: Vec<ArrayRef> =
         vec![Arc::new(UInt64Array::from(packed.keys)), Arc::new(UInt32Array::from(packed.beside))];
     Ok(RecordBatch::try_new(Arc::clone(schema), columns)?)

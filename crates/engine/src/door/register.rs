@@ -5,6 +5,7 @@
 //! person on some days and for another on others: its tenures are kept apart, and are few.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::hint::black_box;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -190,6 +191,13 @@ impl Register {
     /// Step by step for all of them, so that what memory takes to answer is waited for once and not for each.
     pub fn find_all(&self, pseudonyms: &[u128], found: &mut Vec<Option<Standing>>) {
         let runs: Vec<_> = pseudonyms.iter().map(|it| self.run(*it).unwrap_or_default()).collect();
+        // A loop without a branch has many reads on their way at once; those below find them in the cache.
+        let read = |at: usize| self.pseudonyms.get(at).copied().unwrap_or_default();
+        black_box(runs.iter().fold(0, |all, run| {
+            let standing = self.standings.get(run.start).map_or(0, |it| it.0);
+            let edges = read(run.start) ^ read(run.end.wrapping_sub(1));
+            all ^ edges ^ read(run.start.midpoint(run.end)) ^ u128::from(standing)
+        }));
         let smaller = |(run, sought): (&Range<usize>, &u128)| {
             // Counting has no branch to guess, and a run is short.
             let run = self.pseudonyms.get(run.clone()).unwrap_or_default();

@@ -49,8 +49,8 @@ pub use lines::{LineMarks, Mark};
 pub use reading::shape;
 pub use text::{Packing, is_wide};
 
-/// 65,536: a few megabytes a chunk.
-const CHUNK_ROWS: usize = 1 << 16;
+/// 16,384 rows are read at a time: their columns stay in the cache from one step to the next.
+const CHUNK_ROWS: usize = 1 << 14;
 
 /// How far a reader is.
 enum Meter {

@@ -2,6 +2,7 @@
 //!
 //! Rows come by day, person, then device or site, then time; each day becomes one file.
 
+use std::hint::black_box;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -112,7 +113,8 @@ impl DayTable for VisitTable {
 pub struct PresenceSealer<'batch> {
     writer: DayWriter<'batch, PresenceTable>,
     calendar: &'batch Calendar,
-    stays: &'batch [Stay],
+    /// By the number of the stay; apart from the rest of it, so that they fit the cache.
+    districts: Vec<u16>,
     points: Vec<Point>,
     /// The device and day whose events come, and those that came: second and number of the stay.
     device: Option<Key>,
@@ -129,12 +131,12 @@ impl<'batch> PresenceSealer<'batch> {
     pub fn new(
         writer: DayWriter<'batch, PresenceTable>,
         calendar: &'batch Calendar,
-        stays: &'batch [Stay],
+        stays: &[Stay],
     ) -> Self {
         Self {
             writer,
             calendar,
-            stays,
+            districts: stays.iter().map(|it| it.district).collect(),
             points: stays.iter().map(Stay::point).collect(),
             device: None,
             events: Vec::new(),
@@ -148,6 +150,9 @@ impl<'batch> PresenceSealer<'batch> {
     /// # Errors
     /// A fault when the disk takes no more.
     pub fn take(&mut self, keys: &[u64], stays: &[u32]) -> Result<()> {
+        // Reads without a branch wait for memory together; `sift` finds the points in the cache.
+        let points = stays.iter().filter_map(|it| self.points.get(usize::try_from(*it).ok()?));
+        points.for_each(|it| _ = black_box(*it));
         for (key, stay) in keys.iter().zip(stays) {
             let event = Key::unpack(*key);
             let device = Key { second: 0, ..event };
@@ -184,8 +189,8 @@ impl<'batch> PresenceSealer<'batch> {
         let Some(Key { day, .. }) = self.device else { return };
         sift(&mut self.events, &self.points, &mut self.dropped);
         for (second, stay) in self.events.drain(..) {
-            let stay = usize::try_from(stay & !COARSE).ok().and_then(|it| self.stays.get(it));
-            self.hours.extend(stay.map(|it| (it.district, self.calendar.hour(day, second))));
+            let stay = usize::try_from(stay & !COARSE).ok().and_then(|it| self.districts.get(it));
+            self.hours.extend(stay.map(|it| (*it, self.calendar.hour(day, second))));
         }
     }
 

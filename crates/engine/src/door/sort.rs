@@ -18,12 +18,16 @@ use datafusion::physical_expr::{LexOrdering, PhysicalSortExpr};
 use datafusion::physical_plan::ExecutionPlan;
 use datafusion::physical_plan::sorts::sort::SortExec;
 use datafusion::physical_plan::sorts::sort_preserving_merge::SortPreservingMergeExec;
+use datafusion::physical_plan::stream::RecordBatchReceiverStreamBuilder;
 use datafusion::prelude::SessionConfig;
 use futures::StreamExt;
 use tokio::sync::mpsc::UnboundedReceiver;
 
 use super::pack::{News, PackExec};
 use crate::error::{Error, Result};
+
+/// Eight sorted batches, 0.8 MB, may wait to be taken.
+const MERGED_AHEAD: usize = 8;
 
 /// What a sort may use.
 #[derive(Clone, Copy, Debug)]
@@ -57,8 +61,20 @@ pub fn run(
     let context = context(limits).map_err(|cause| own(&cause))?;
     let plan = plan(pack).map_err(|cause| own(&cause))?;
     runtime.block_on(async {
-        let mut stream = plan.execute(0, context).map_err(|cause| own(&cause))?;
+        // The last merge runs on a worker, beside the thread that takes the rows.
+        let mut merged = RecordBatchReceiverStreamBuilder::new(plan.schema(), MERGED_AHEAD);
+        let (mut sorted, out) =
+            (plan.execute(0, context).map_err(|cause| own(&cause))?, merged.tx());
         drop(plan);
+        merged.spawn(async move {
+            while let Some(batch) = sorted.next().await {
+                if out.send(batch).await.is_err() {
+                    break;
+                }
+            }
+            Ok(())
+        });
+        let mut stream = merged.build();
         loop {
             tokio::select! {
                 biased;

@@ -18,9 +18,18 @@ impl Point {
     /// The great-circle distance, metres.
     #[must_use]
     pub fn distance_m(self, other: Self) -> f64 {
-        let pairs = self.0.iter().zip(other.0);
-        let chord = pairs.map(|(own, other)| (own - other).powi(2)).sum::<f64>().sqrt();
-        2.0 * RADIUS_M * (chord / 2.0).min(1.0).asin()
+        2.0 * RADIUS_M * (self.chord_squared(other).sqrt() / 2.0).min(1.0).asin()
+    }
+
+    /// The distance where it is over `least` metres, up to 500 km; near places cost no trigonometry.
+    #[must_use]
+    pub fn distance_over(self, other: Self, least: f64) -> Option<f64> {
+        let may_be = self.chord_squared(other) > 0.99 * (least / RADIUS_M).powi(2);
+        may_be.then(|| self.distance_m(other)).filter(|it| *it > least)
+    }
+
+    fn chord_squared(self, other: Self) -> f64 {
+        self.0.iter().zip(other.0).map(|(own, other)| (own - other).powi(2)).sum()
     }
 }
 

@@ -35,7 +35,7 @@ pub fn sift(events: &mut Vec<(u32, u32)>, points: &[Point], dropped: &mut Droppe
     let far = |left: u32, right: u32| {
         let point = |at: u32| usize::try_from(at).ok().and_then(|at| points.get(at).copied());
         let pair = (left != right).then(|| point(left).zip(point(right))).flatten();
-        pair.map(|(left, right)| left.distance_m(right)).filter(|it| *it > FAR_M)
+        pair.and_then(|(left, right)| left.distance_over(right, FAR_M))
     };
     let distinct = count(events);
     let mut kept: Vec<(u32, u32)> = Vec::with_capacity(events.len());

@@ -9,8 +9,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::f64::consts::PI;
 
-use rstar::RTree;
 use rstar::primitives::GeomWithData;
+use rstar::{PointDistance, RTree};
 
 use super::sphere::{RADIUS_KM, on_sphere};
 use super::{Atlas, Geography};
@@ -48,18 +48,20 @@ pub fn place_errors(
     // People who are there, and who are counted there.
     let mut districts: BTreeMap<u16, (f64, f64)> =
         masts.iter().map(|it| (it.data, (0.0, 0.0))).collect();
-    for (lat, lon, people) in people(geography, &districts.keys().copied().collect()) {
-        let there = atlas.sector(lat, lon).and_then(|it| geography.sectors.get(usize::from(it)));
-        let there = there.and_then(|it| districts.get_mut(&it.district));
-        let Some(there) = there else { continue };
-        there.0 += people;
-        let near = masts.nearest_neighbor_iter_with_distance_2(&on_sphere(lat, lon)).take(MASTS);
-        let received = |squared: f64| squared.sqrt().max(NEAREST).powf(-SLOPE);
-        let near: Vec<(u16, f64)> = near.map(|it| (it.0.data, received(it.1))).collect();
-        let all: f64 = near.iter().map(|it| it.1).sum();
-        for (district, own) in near {
-            if let Some(counted) = districts.get_mut(&district) {
-                counted.1 += people * own / all;
+    for Spread { points, people } in spreads(geography, &districts.keys().copied().collect()) {
+        let candidates = candidates(&masts, &points);
+        for (lat, lon) in points {
+            let there = atlas.sector(lat, lon).map(usize::from);
+            let there =
+                there.and_then(|it| districts.get_mut(&geography.sectors.get(it)?.district));
+            let Some(there) = there else { continue };
+            there.0 += people;
+            let near = received(&candidates, on_sphere(lat, lon));
+            let all: f64 = near.iter().map(|it| it.0).sum();
+            for (own, district) in near {
+                if let Some(counted) = districts.get_mut(&district) {
+                    counted.1 += people * own / all;
+                }
             }
         }
     }
@@ -67,27 +69,55 @@ pub fn place_errors(
     counted.map(|(district, (there, own))| (district, (own - there).abs() / own)).collect()
 }
 
-/// Points around those of the sectors of some districts, each with how many people it stands for.
-fn people(
-    geography: &Geography,
-    districts: &BTreeSet<u16>,
-) -> impl Iterator<Item = (f64, f64, f64)> {
+/// Masts among which each of some neighbouring points has its nearest ones: the tree is searched once for all of them.
+///
+/// A point at d from the first has enough masts within r + d, if the first has them within r; these are within r + 2 d of the first.
+fn candidates(masts: &RTree<Mast>, points: &[(f64, f64)]) -> Vec<Mast> {
+    let mut points = points.iter().map(|it| on_sphere(it.0, it.1));
+    let Some(first) = points.next() else { return Vec::new() };
+    let apart = points.map(|it| it.distance_2(&first)).fold(0.0, f64::max).sqrt();
+    let enough = masts.nearest_neighbor_iter_with_distance_2(&first).take(MASTS).last();
+    let reach = enough.map_or(0.0, |it| it.1.sqrt()) + 2.0 * apart + NEAREST;
+    masts.locate_within_distance(first, reach * reach).copied().collect()
+}
+
+/// How strongly the nearest masts are received at a place, each with its district.
+fn received(masts: &[Mast], place: [f64; 3]) -> Vec<(f64, u16)> {
+    let mut near: Vec<_> = masts.iter().map(|it| (it.distance_2(&place), it.data)).collect();
+    if near.len() > MASTS {
+        near.select_nth_unstable_by(MASTS, |one, other| one.0.total_cmp(&other.0));
+        near.truncate(MASTS);
+    }
+    near.iter_mut().for_each(|it| it.0 = it.0.sqrt().max(NEAREST).powf(-SLOPE));
+    near
+}
+
+/// The people of a sector.
+struct Spread {
+    /// Latitudes and longitudes around the sector's point.
+    points: Vec<(f64, f64)>,
+    /// How many people each point stands for.
+    people: f64,
+}
+
+/// The people of each sector of some districts.
+fn spreads(geography: &Geography, districts: &BTreeSet<u16>) -> impl Iterator<Item = Spread> {
     let points = geography.sectors.iter().map(|it| on_sphere(it.lat, it.lon));
     let points = RTree::bulk_load(points.collect());
     let own = geography.sectors.iter().filter(|it| districts.contains(&it.district));
-    own.flat_map(move |sector| {
+    own.map(move |sector| {
         let around =
             points.nearest_neighbor_iter_with_distance_2(&on_sphere(sector.lat, sector.lon));
         let beside = around.map(|it| it.1.sqrt()).find(|it| *it > NEAREST);
         // A circle of the area that the sector would have in a grid.
         let radius = (beside.unwrap_or(NEAREST) / PI.sqrt()).to_degrees();
         let of_longitude = sector.lat.to_radians().cos().max(0.001);
-        (0..POINTS).map(move |point| {
+        let points = (0..POINTS).map(|point| {
             let out = radius * ((f64::from(point) + 0.5) / f64::from(POINTS)).sqrt();
             let (north, east) = (f64::from(point) * GOLDEN).sin_cos();
-            let (lat, lon) = (sector.lat + out * north, sector.lon + out * east / of_longitude);
-            (lat, lon, f64::from(sector.postcodes.max(1)))
-        })
+            (sector.lat + out * north, sector.lon + out * east / of_longitude)
+        });
+        Spread { points: points.collect(), people: f64::from(sector.postcodes.max(1)) }
     })
 }
 

@@ -133,6 +133,7 @@ pub(super) const fn reason_of(column: &Column) -> Reason {
 }
 
 /// A value when it is there.
+#[inline]
 pub fn value_of<T: ArrowPrimitiveType>(
     values: &PrimitiveArray<T>,
     row: usize,
@@ -141,6 +142,7 @@ pub fn value_of<T: ArrowPrimitiveType>(
 }
 
 /// A text when it is there; an empty one is not.
+#[inline]
 pub fn text_of(values: &StringArray, row: usize) -> Option<&str> {
     values.is_valid(row).then(|| values.value(row)).filter(|it| !it.is_empty())
 }

@@ -8,6 +8,7 @@ use arrow::array::{
     Array, ArrayRef, ArrowPrimitiveType, AsArray, BooleanArray, PrimitiveArray, StringArray,
     StringBuilder,
 };
+use arrow::buffer::OffsetBuffer;
 use arrow::compute::{CastOptions, cast_with_options};
 use arrow::datatypes::{
     DataType, Date32Type, Float64Type, Int64Type, TimeUnit, TimestampMillisecondType, UInt32Type,
@@ -246,10 +247,11 @@ pub fn as_texts(values: &ArrayRef, decimal: char) -> Result<StringArray, ArrowEr
     if let Some(views) = values.as_string_view_opt()
         && let Ok(bytes) = i32::try_from(views.lengths().map(u64::from).sum::<u64>())
     {
-        let mut texts =
-            StringBuilder::with_capacity(views.len(), usize::try_from(bytes).unwrap_or_default());
-        texts.extend(views);
-        return Ok(texts.finish());
+        let mut letters = Vec::with_capacity(usize::try_from(bytes).unwrap_or_default());
+        views.bytes_iter().for_each(|it| letters.extend_from_slice(it));
+        let lengths = views.lengths().map(|it| usize::try_from(it).unwrap_or_default());
+        let offsets = OffsetBuffer::from_lengths(lengths);
+        return StringArray::try_new(offsets, letters.into(), views.nulls().cloned());
     }
     let texts = cast(values, &DataType::Utf8)?.as_string().clone();
     let kept = match values.data_type() {

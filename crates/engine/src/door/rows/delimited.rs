@@ -158,7 +158,8 @@ impl<R: BufRead> Delimited<R> {
         let line = self.reader.line();
         let mut is_begun = false;
         self.row += 1;
-        self.ends.resize(self.ends.capacity(), 0);
+        // Room for as many fields as the row before had, and one more.
+        self.ends.push(0);
         loop {
             let input = self.input.fill_buf()?;
             let is_end = input.is_empty();

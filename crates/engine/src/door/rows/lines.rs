@@ -49,7 +49,7 @@ impl Default for LineMarks {
 impl LineMarks {
     /// Goes on with the next bytes of the file.
     pub fn take(&mut self, bytes: &[u8]) {
-        self.quoted |= bytes.contains(&b'"');
+        self.quoted |= memchr::memchr(b'"', bytes).is_some();
         self.empty |= memchr::memchr(0, bytes).is_some();
         self.last = bytes.last().copied().unwrap_or(self.last);
         let mut rest = bytes;
@@ -110,7 +110,8 @@ impl LineMarks {
     /// How many rows begin in `bytes`.
     fn starts(&self, bytes: &[u8]) -> u64 {
         let first = bytes.first().is_some_and(|it| self.between && !ends_row(*it));
-        let inside = bytes.windows(2).filter(|it| ends_row(it[0]) && !ends_row(it[1])).count();
+        let ends = memchr::memchr2_iter(b'\n', b'\r', bytes);
+        let inside = ends.filter(|at| bytes.get(at + 1).is_some_and(|it| !ends_row(*it))).count();
         u64::from(first) + u64::try_from(inside).unwrap_or_default()
     }
 }
