@@ -7,8 +7,9 @@
 mod slow;
 
 use std::io::{BufRead, BufReader};
-use std::path::Path;
-use std::process::Stdio;
+use std::path::{Path, PathBuf};
+use std::sync::atomic::AtomicU32;
+use std::sync::atomic::Ordering::Relaxed;
 use std::time::Instant;
 
 use serde_json::Value;
@@ -23,34 +24,80 @@ struct Step {
     arguments: &'static [&'static str],
 }
 
-/// The step whose tests use other people's programs.
-const TESTS: &str = "tests";
+const FORMAT: Step = Step { name: "format", arguments: &["fmt", "--all", "--check"] };
 
-/// The step whose output is the compiler's messages, of which there must be none.
-const LINTS: &str = "build and lints";
+/// Its output is the compiler's messages, of which there must be none.
+const LINTS: Step = Step {
+    name: "build and lints",
+    arguments: &[
+        "build",
+        "--quiet",
+        "--workspace",
+        "--all-targets",
+        "--keep-going",
+        "--message-format=json",
+    ],
+};
 
-const STEPS: [Step; 4] = [
-    Step { name: "format", arguments: &["fmt", "--all", "--check"] },
-    Step {
-        name: LINTS,
-        arguments: &[
-            "build",
-            "--quiet",
-            "--workspace",
-            "--all-targets",
-            "--keep-going",
-            "--message-format=json",
-        ],
-    },
-    Step {
-        name: "promises made in types",
-        arguments: &["test", "--quiet", "--workspace", "--doc"],
-    },
-    Step {
-        name: TESTS,
-        arguments: &["test", "--workspace", "--no-fail-fast", "--lib", "--bins", "--tests"],
-    },
-];
+const DOC_TESTS: Step =
+    Step { name: "documentation tests", arguments: &["test", "--quiet", "--workspace", "--doc"] };
+
+const UNIT_TESTS: Step = Step {
+    name: "unit tests",
+    arguments: &["test", "--workspace", "--no-fail-fast", "--lib", "--bins"],
+};
+
+const INTEGRATION_TESTS: Step = Step {
+    name: "integration tests",
+    arguments: &["test", "--workspace", "--no-fail-fast", "--test", "*"],
+};
+
+/// What the steps have found so far.
+#[derive(Default)]
+struct Tally {
+    passed: AtomicU32,
+    failed: AtomicU32,
+}
+
+impl Step {
+    /// Runs the step with `tools` in its environment, and gives each line of its output to `print`.
+    fn run(
+        &self,
+        root: &Path,
+        tools: &[(&str, PathBuf)],
+        tally: &Tally,
+        print: &mut dyn FnMut(String),
+    ) -> Result<(), String> {
+        let named = |cause: std::io::Error| format!("{}: {cause}", self.name);
+        print(format!("== {}", self.name));
+        let (mut command, started) = (cargo(root), Instant::now());
+        command.args(self.arguments).env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
+        let (output, input) = std::io::pipe().map_err(named)?;
+        command.envs(tools.iter().cloned()).stderr(input.try_clone().map_err(named)?).stdout(input);
+        let mut child = command.spawn().map_err(named)?;
+        drop(command);
+        let mut failures = 0;
+        for line in BufReader::new(output).split(b'\n') {
+            let line = String::from_utf8_lossy(&line.map_err(named)?).into_owned();
+            if self.name != LINTS.name || !line.starts_with('{') {
+                let (passed, failed) = counts(&line).unwrap_or_default();
+                tally.passed.fetch_add(passed, Relaxed);
+                failures += failed;
+                print(line);
+            } else if let Some(message) = message(&line) {
+                failures += 1;
+                print(message);
+            }
+        }
+        let succeeded = child.wait().map_err(named)?.success() && failures == 0;
+        print(format!("== {}: {} s", self.name, started.elapsed().as_secs()));
+        if succeeded {
+            return Ok(());
+        }
+        tally.failed.fetch_add(failures.max(1), Relaxed);
+        Err(format!("{}: `cargo {}` failed", self.name, self.arguments.join(" ")))
+    }
+}
 
 /// What to check.
 #[derive(clap::Args)]
@@ -67,56 +114,54 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     if arguments.slow { slow::run(root, arguments.step.as_deref()) } else { quick(root) }
 }
 
-#[expect(clippy::print_stderr, clippy::print_stdout, reason = "a task tells what it does")]
+#[expect(clippy::print_stdout, reason = "a task tells what it does")]
 fn quick(root: &Path) -> Outcome {
     tests_stay_in_tests(root)?;
-    let unasked = advisories::check(root)?;
-    let (mut passed, mut failed) = (0, 0);
-    let mut skipped = Vec::new();
-    for step in STEPS {
-        eprintln!("== {}", step.name);
-        let (mut command, started) = (cargo(root), Instant::now());
-        command.args(step.arguments).env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
-        if step.name == TESTS {
-            for tool in tools::ALL {
-                match tool.get(root) {
-                    Ok(found) => {
-                        command.env(tool.name, found);
-                    }
-                    Err(cause) => skipped.push(format!("{}: {cause}", tool.of)),
-                }
-            }
-        }
-        let mut child = command.stdout(Stdio::piped()).spawn()?;
-        for line in BufReader::new(child.stdout.take().ok_or("no output")?).lines() {
-            let line = line?;
-            if step.name != LINTS {
-                println!("{line}");
-                let (own_passed, own_failed) = counts(&line).unwrap_or_default();
-                passed += own_passed;
-                failed += own_failed;
-            } else if let Some(message) = message(&line) {
-                println!("{message}");
-                failed += 1;
-            }
-        }
-        let succeeded = child.wait()?.success();
-        eprintln!("== {}: {} s", step.name, started.elapsed().as_secs());
-        if !succeeded || failed > 0 {
-            println!("{passed} passed, {} failed", failed.max(1));
-            let command = step.arguments.join(" ");
-            return Err(format!("{}: `cargo {command}` failed", step.name).into());
-        }
-    }
+    let mut skipped: Vec<String> = advisories::check(root)?.into_iter().collect();
+    let tally = Tally::default();
+    let outcome = steps(root, &tally, &mut skipped);
     // At the end, where it is seen: a runner shows nothing of a test that skips.
     for cause in skipped {
         println!("SKIPPED {cause}");
     }
-    if let Some(cause) = unasked {
-        println!("SKIPPED {cause}");
-    }
-    println!("{passed} passed, {failed} failed");
-    Ok(())
+    println!("{} passed, {} failed", tally.passed.into_inner(), tally.failed.into_inner());
+    Ok(outcome?)
+}
+
+/// Tools are installed during the build, and unit tests run beside integration tests, so that no core waits.
+#[expect(clippy::print_stdout, reason = "a task tells what it does")]
+fn steps(root: &Path, tally: &Tally, skipped: &mut Vec<String>) -> Result<(), String> {
+    let print = &mut |line| println!("{line}");
+    FORMAT.run(root, &[], tally, print)?;
+    let (built, tools) = together(
+        || LINTS.run(root, &[], tally, print),
+        || {
+            let found = tools::ALL.iter().filter_map(|tool| match tool.get(root) {
+                Ok(found) => Some((tool.name, found)),
+                Err(cause) => {
+                    skipped.push(format!("{}: {cause}", tool.of));
+                    None
+                }
+            });
+            found.collect::<Vec<_>>()
+        },
+    );
+    built?;
+    let mut later = Vec::new();
+    let (integration, unit) = together(
+        || INTEGRATION_TESTS.run(root, &tools, tally, print),
+        || [UNIT_TESTS, DOC_TESTS].map(|it| it.run(root, &tools, tally, &mut |it| later.push(it))),
+    );
+    later.into_iter().for_each(print);
+    unit.into_iter().chain([integration]).collect()
+}
+
+/// Runs two functions at the same time.
+fn together<A, B: Send>(one: impl FnOnce() -> A, other: impl FnOnce() -> B + Send) -> (A, B) {
+    std::thread::scope(|scope| {
+        let other = scope.spawn(other);
+        (one(), other.join().unwrap_or_else(|it| std::panic::resume_unwind(it)))
+    })
 }
 
 /// The warning or error in a line of cargo's JSON, as the compiler would print it.
