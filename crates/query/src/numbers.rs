@@ -148,7 +148,7 @@ fn with_null(expression: Expr) -> Transformed<Expr> {
 fn one_by_one(InList { expr, list, negated }: InList) -> Expr {
     let (computed, constant): (Vec<Expr>, _) = list.into_iter().partition(Expr::any_column_refs);
     let constant = (!constant.is_empty()).then(|| with_null(expr.clone().in_list(constant, false)));
-    let each = computed.into_iter().map(|it| expr.clone().eq(it));
+    let each = computed.into_iter().map(|it| Expr::eq((*expr).clone(), it));
     let any = each.chain(constant.map(|it| it.data)).reduce(Expr::or).unwrap_or_default();
     if negated { !any } else { any }
 }

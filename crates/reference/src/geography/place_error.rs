@@ -88,8 +88,7 @@ fn received(masts: &[Mast], place: [f64; 3]) -> Vec<(f64, u16)> {
         near.select_nth_unstable_by(MASTS, |one, other| one.0.total_cmp(&other.0));
         near.truncate(MASTS);
     }
-    near.iter_mut().for_each(|it| it.0 = it.0.sqrt().max(NEAREST).powf(-SLOPE));
-    near
+    near.into_iter().map(|it| (it.0.sqrt().max(NEAREST).powf(-SLOPE), it.1)).collect()
 }
 
 /// The people of a sector.
