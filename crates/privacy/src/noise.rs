@@ -5,6 +5,7 @@ mod bracket;
 mod entropy;
 mod gaussian;
 mod normal;
+mod remembered;
 mod tail;
 mod variance;
 
@@ -13,6 +14,7 @@ pub use entropy::SeededEntropy;
 pub use entropy::{Entropy, EntropyFailed, SystemEntropy};
 pub use gaussian::DiscreteGaussian;
 pub use normal::NormalQuantile;
-pub use tail::{Probability, TailError, least_excess, tail_probability};
+pub use remembered::least_excess;
+pub use tail::{Probability, TailError, tail_probability};
 pub use variance::Variance;
 pub(crate) use variance::sqrt_up;

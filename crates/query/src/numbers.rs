@@ -15,7 +15,8 @@ use arrow::error::ArrowError;
 use datafusion::common::config::ConfigOptions;
 use datafusion::common::tree_node::{Transformed, TreeNode, TreeNodeRecursion};
 use datafusion::common::{
-    Column, DFSchema, ExprSchema, JoinConstraint, Result, ScalarValue, not_impl_err,
+    Column, DFSchema, ExprSchema, JoinConstraint, Result, ScalarValue, exec_datafusion_err,
+    not_impl_err,
 };
 use datafusion::functions::core::expr_fn::nullif;
 use datafusion::functions::math::expr_fn::ln;
@@ -646,7 +647,7 @@ fn written_number(number: f64) -> String {
 /// Times as PostgreSQL writes them.
 ///
 /// # Errors
-/// Arrow's, of what is no time.
+/// Arrow's, of what is no time; an overflow beyond the year 9999.
 pub fn times_as_text(times: &dyn Array) -> Result<StringArray> {
     let has_zone = matches!(times.data_type(), DataType::Timestamp(_, Some(_)));
     let micros = cast(times, &TIME)?;
@@ -658,7 +659,9 @@ pub fn times_as_text(times: &dyn Array) -> Result<StringArray> {
         Some(format!("{text}{part}{}", if has_zone { "+00" } else { "" }))
     };
     let times = micros.as_primitive::<TimestampMicrosecondType>().iter();
-    Ok(times.map(|it| it.and_then(written)).collect())
+    let beyond =
+        || exec_datafusion_err!("overflow: a time is not between the years -9999 and 9999");
+    times.map(|it| it.map(|it| written(it).ok_or_else(beyond)).transpose()).collect()
 }
 
 fn subquery(own: Subquery, is_value: bool) -> Result<Subquery> {

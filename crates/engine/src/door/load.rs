@@ -181,7 +181,7 @@ impl<'door> Load<'door> {
         let countries = self.countries(of(Class::Countries))?;
         let population = self.population(of(Class::Population))?;
         let sites = self.sites(of(Class::Web))?;
-        let cells = self.cells(of(Class::Cells))?;
+        let (cells, of_cells) = self.cells(of(Class::Cells))?;
         self.with_place_errors(of(Class::Cells).next().map(|_| &cells), |load| {
             load.objections(of(Class::OptOut))?;
             load.customers(of(Class::Customers), &postcodes, report)
@@ -194,6 +194,8 @@ impl<'door> Load<'door> {
             self.book.check_shares()?;
             objections.clone()?;
         }
+        // After the people are judged: a topology without a usable cell has an error of its own.
+        of(Class::Cells).zip(of_cells).for_each(|(file, tally)| self.book.add(file, tally));
         let has_events = of(Class::Events).next().is_some();
         let places = self.sensitive_places(of(Class::SensitivePlaces), has_events, report)?;
         let shut = places.shut(cells.stays());
@@ -296,14 +298,18 @@ impl<'door> Load<'door> {
         chosen.map_or_else(|| self.vault.sites(), Ok)
     }
 
-    fn cells<'file>(&mut self, files: impl Iterator<Item = &'file SourceFile>) -> Result<Cells> {
+    /// The cells of the period, and what became of the rows of each new file.
+    fn cells<'file>(
+        &mut self,
+        files: impl Iterator<Item = &'file SourceFile>,
+    ) -> Result<(Cells, Vec<Tally>)> {
         let mut cells = Cells::default();
         for stored in &self.record.cells {
             cells.read(&self.vault.present(stored)?)?;
         }
         let files: Vec<&SourceFile> = files.collect();
         if files.is_empty() {
-            return Ok(cells);
+            return Ok((cells, Vec::new()));
         }
         let (calendar, geography) = (Arc::clone(&self.calendar), Arc::clone(&self.geography));
         let mut new = NewCells::new(&calendar, &geography);
@@ -320,11 +326,10 @@ impl<'door> Load<'door> {
         }
         new.settle(&mut tallies);
         self.book.note(new.doubts());
-        files.iter().zip(tallies).for_each(|(file, tally)| self.book.add(file, tally));
         let name = format!("{}/cells-{}.csv", self.period, self.record.cells.len());
         let path = self.batch.path(&name)?;
         self.record.cells.push(new.seal(name, &path, &mut cells)?);
-        Ok(cells)
+        Ok((cells, tallies))
     }
 
     /// Runs `step`, which takes one thread, while another calculates the place errors of new cells.

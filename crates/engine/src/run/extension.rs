@@ -61,8 +61,8 @@ fn has_the_groups(answer: &Manifest, plan: &PrivatePlan) -> bool {
     is_asked
         && !answer.unanswered
         && answer.floor == plan.floor.people()
-        && answer.codes_hash == plan.codes_hash()
         && tables.eq(plan.marginals().map(|(_, it)| (&it.name, Some(it.rho))))
+        && answer.codes_hash == plan.codes_hash()
 }
 
 /// Whether an answer about the same groups lacks nothing; without a published cell there is nothing to add.

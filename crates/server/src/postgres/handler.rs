@@ -212,7 +212,8 @@ fn with_times(batch: RecordBatch, fields: &[FieldInfo]) -> PgWireResult<RecordBa
         if !is_text(&field) {
             return Ok((Arc::clone(field.0), Arc::clone(column)));
         }
-        let text = times_as_text(column).map_err(|it| wrong(it.to_string()))?;
+        let text =
+            times_as_text(column).map_err(|it| wrong::error("22008", it.strip_backtrace()))?;
         let field = field.0.as_ref().clone().with_data_type(DataType::Utf8);
         let text: ArrayRef = Arc::new(text);
         Ok((Arc::new(field), text))

@@ -38,9 +38,9 @@ const ARGUMENTS: [&str; 22] = [
 ];
 
 /// The states that are told of a statement: what it named, its values, its size, what it took.
-const STATES: [&str; 13] = [
-    "0A000", "2201E", "2201F", "22003", "22012", "22023", "22P02", "42601", "42703", "42883",
-    "42P01", "53000", "54001",
+const STATES: [&str; 14] = [
+    "0A000", "2201E", "2201F", "22003", "22008", "22012", "22023", "22P02", "42601", "42703",
+    "42883", "42P01", "53000", "54001",
 ];
 
 fn called(rng: &mut Rng, form: &str, name: &str, count: usize) -> String {
@@ -84,6 +84,13 @@ fn no_function_does_more_harm_than_to_its_statement() {
             }
         }
     }
+    let late =
+        serving.block_on(client.simple_query("SELECT to_timestamp_micros(400000000000000000)"));
+    assert_eq!(
+        late.unwrap_err().code().unwrap().code(),
+        "22008",
+        "a time is never NULL for being late"
+    );
     lives(&serving);
 }
 
