@@ -14,7 +14,7 @@ use serde_json::Value;
 
 use crate::Outcome;
 use crate::bench::said;
-use crate::cargo::cargo;
+use crate::cargo::optimised;
 
 /// What to kill.
 #[derive(clap::Args)]
@@ -42,7 +42,7 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
         return Err("strace is not installed: `apt-get install strace`".into());
     }
     let temporary = tempfile::tempdir()?;
-    let bench = Bench { program: build(root)?, folder: temporary.path().to_owned() };
+    let bench = Bench { program: optimised(root)?, folder: temporary.path().to_owned() };
     bench.prepare()?;
     let (old, _) = vault(&bench.folder.join("good"))?;
     let whole = bench.copy("whole")?;
@@ -67,16 +67,6 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     }
     println!("killed {killed} times, {committed} of them after the commit: held");
     Ok(())
-}
-
-/// The program, optimised; built with its examples, so that benchmarks and this share one build.
-fn build(root: &Path) -> Result<PathBuf, Box<dyn std::error::Error>> {
-    let build = ["build", "--quiet", "--release", "--package", "quorate", "--bins", "--examples"];
-    let output = said(cargo(root).args(build).args(["--message-format", "json"]).output()?)?;
-    let built = output.lines().filter_map(|it| serde_json::from_str::<Value>(it).ok());
-    let mut programs = built.filter(|it| it["target"]["kind"][0] == "bin");
-    let program = programs.find_map(|it| it["executable"].as_str().map(PathBuf::from));
-    program.ok_or_else(|| "cargo named no program".into())
 }
 
 impl Bench {
