@@ -21,6 +21,7 @@ mod heading;
 mod hidden;
 mod hint;
 mod interval;
+mod lists;
 mod numbers;
 mod parameters;
 mod places;

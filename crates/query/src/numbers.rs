@@ -7,7 +7,7 @@
 use std::collections::HashMap;
 use std::sync::{Arc, LazyLock};
 
-use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, Datum, Float64Array, StringArray};
+use arrow::array::{Array, ArrayRef, AsArray, Datum, Float64Array, StringArray};
 use arrow::compute::cast;
 use arrow::compute::kernels::numeric;
 use arrow::datatypes::{DataType, Float64Type, Int64Type, TimeUnit, TimestampMicrosecondType};
@@ -22,20 +22,18 @@ use datafusion::functions::core::expr_fn::nullif;
 use datafusion::functions::math::expr_fn::ln;
 use datafusion::functions::string::expr_fn::replace;
 use datafusion::functions::utils::make_scalar_function;
-use datafusion::functions_nested::expr_fn::cardinality;
-use datafusion::logical_expr::expr::{
-    Cast, Exists, InList, InSubquery, ScalarFunction, SetComparison,
-};
+use datafusion::logical_expr::expr::{Cast, Exists, InSubquery, ScalarFunction, SetComparison};
 use datafusion::logical_expr::expr_rewriter::NamePreserver;
 use datafusion::logical_expr::{
     Between, BinaryExpr, Expr, ExprSchemable, LogicalPlan, LogicalPlanBuilder, Operator, ScalarUDF,
     Signature, SimpleScalarUDF, Subquery, Volatility, WindowFunctionDefinition, binary_expr,
-    create_udf, lit, when,
+    create_udf, lit,
 };
 use datafusion::optimizer::Analyzer;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
+use super::lists::{dimensions, with_null};
 use super::total::TOTAL;
 use super::unlike::{check_alike, check_bound, check_null, check_pattern, exact_percentile};
 
@@ -122,66 +120,6 @@ fn rewritten(plan: LogicalPlan) -> Result<Transformed<LogicalPlan>> {
     let columns: Vec<Expr> = columns.collect();
     LogicalPlanBuilder::from(plan).project(columns)?.build().map(Transformed::yes)
 }
-
-/// A test against a list or an array that stays unknown where PostgreSQL's is.
-fn with_null(expression: Expr) -> Transformed<Expr> {
-    let is_equality = |it: &Expr| matches!(it, Expr::BinaryExpr(it) if it.op == Operator::Eq && it.left.as_literal().or(it.right.as_literal()).is_some());
-    let (func, args) = match expression {
-        Expr::ScalarFunction(call) if call.name() == "array_has" => {
-            let array = call.args.first().cloned().unwrap_or_default();
-            (&FOUND, vec![Expr::ScalarFunction(call), array])
-        }
-        Expr::InList(list) if list.list.iter().any(Expr::any_column_refs) => {
-            return Transformed::yes(one_by_one(list));
-        }
-        Expr::InList(_) => (&UNMERGED, vec![expression]),
-        Expr::BinaryExpr(ref it)
-            if it.op == Operator::Or && is_equality(&it.left) && is_equality(&it.right) =>
-        {
-            (&UNMERGED, vec![expression])
-        }
-        other => return Transformed::no(other),
-    };
-    Transformed::yes(Expr::ScalarFunction(ScalarFunction { func: Arc::clone(func), args }))
-}
-
-/// A list whose computed values are compared one by one: in a list, DataFusion takes a `CASE` for a constant.
-fn one_by_one(InList { expr, list, negated }: InList) -> Expr {
-    let (computed, constant): (Vec<Expr>, _) = list.into_iter().partition(Expr::any_column_refs);
-    let constant = (!constant.is_empty()).then(|| with_null(expr.clone().in_list(constant, false)));
-    let each = computed.into_iter().map(|it| Expr::eq((*expr).clone(), it));
-    let any = each.chain(constant.map(|it| it.data)).reduce(Expr::or).unwrap_or_default();
-    if negated { !any } else { any }
-}
-
-/// A condition as it is: the optimiser merges two lists of one column as if it were never NULL.
-static UNMERGED: Function = LazyLock::new(|| {
-    function("unmerged", 1, DataType::Boolean, |all| {
-        let [condition] = all else { return not_impl_err!("one condition is kept") };
-        Ok(Arc::clone(condition))
-    })
-});
-
-/// Whether a value was found in an array; unknown if it was not and the array contains NULL.
-static FOUND: Function = LazyLock::new(|| {
-    let found = |all: &[ArrayRef]| -> Result<ArrayRef> {
-        let [found, arrays] = all else { return not_impl_err!("one array is searched") };
-        let (Some(found), Some(arrays)) = (found.as_boolean_opt(), arrays.as_list_opt::<i32>())
-        else {
-            return Ok(cast(found, &DataType::Boolean)?);
-        };
-        let known = found.iter().zip(arrays.iter()).map(|(found, array)| match array? {
-            array if array.is_empty() => Some(false),
-            array => found.filter(|it| *it || array.logical_null_count() == 0),
-        });
-        Ok(Arc::new(known.collect::<BooleanArray>()))
-    };
-    let found = Arc::new(make_scalar_function(found, Vec::new()));
-    let signature = Signature::any(2, Volatility::Immutable);
-    Arc::new(
-        SimpleScalarUDF::new_with_signature("found", signature, DataType::Boolean, found).into(),
-    )
-});
 
 /// What the expressions of a node read.
 struct Below {
@@ -500,11 +438,8 @@ impl Below {
             }
             // Nor has it dimensions.
             "array_ndims" => {
-                let is_filled =
-                    cardinality(args.first().cloned().unwrap_or_default()).gt(lit(0_u64));
-                let all = Box::new(Expr::ScalarFunction(ScalarFunction { func, args }));
-                let all = Expr::Cast(Cast::new(all, DataType::Int64));
-                return when(is_filled, all).end().map(Transformed::yes);
+                let all = Box::new(dimensions(ScalarFunction { func, args }));
+                return Ok(Transformed::yes(Expr::Cast(Cast::new(all, DataType::Int64))));
             }
             // A short number has eight digits at most, also below nought.
             "to_hex" if args.first().is_some_and(|it| !self.is_long(it)) => {

@@ -33,7 +33,7 @@ impl Answer {
     /// # Errors
     /// A fault when a column cannot be printed.
     pub fn to_table(&self) -> Result<String> {
-        let options = FormatOptions::default().with_null("NULL");
+        let options = FormatOptions::default().with_null("NULL").with_display_error(false);
         let empty = RecordBatch::new_empty(Arc::clone(&self.schema));
         let rows = if self.rows.is_empty() { std::slice::from_ref(&empty) } else { &self.rows[..] };
         let shown = pretty_format_batches_with_options(rows, &options);

@@ -78,7 +78,12 @@ impl Work {
         let state = self.session()?;
         let planned = async {
             let (plan, _) = self.planned(&state).await?;
-            if self.answers.is_empty() { Ok(()) } else { self.over(&state, plan).await.map(drop) }
+            if self.answers.is_empty() {
+                // The server does the same to what is free of it, and says itself what is wrong.
+                drop(as_postgresql(plan));
+                return Ok(());
+            }
+            self.over(&state, plan).await.map(drop)
         };
         runtime()?.block_on(planned)
     }

@@ -150,6 +150,8 @@ impl Parameter for Box<RawValue> {
             b'{' => Err(wrong("an object")),
             b'"' => Ok(quoted(&serde_json::from_str::<String>(json).map_err(unread)?)),
             b'[' => {
+                // A list that cannot fit a statement is not taken apart.
+                check_length(json)?;
                 let all: Vec<Self> = serde_json::from_str(json).map_err(unread)?;
                 let mut kinds = all.iter().map(|it| kind_of(it.get())).filter(|it| *it != b'n');
                 let first = kinds.next();
@@ -301,5 +303,7 @@ mod tests {
         let long = [ScalarValue::Utf8(Some("x".repeat(60_000)))];
         let often = format!("SELECT {}$1", "$1,".repeat(20_000));
         assert_eq!(written_into(&often, &long).unwrap_err().code(), "Q15");
+        let list = RawValue::from_string(format!("[{}1]", "1,".repeat(400_000))).unwrap();
+        assert_eq!(list.literal("$1").unwrap_err().code(), "Q15");
     }
 }
