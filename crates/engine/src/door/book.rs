@@ -15,7 +15,7 @@ use super::mixed::{check_codes, check_lengths};
 use super::quality::Quality;
 use super::quarantine::Quarantine;
 use super::report::{FileReport, IngestReport, RowCount, UnreadableValues};
-use super::rows::NO_HOUR;
+use super::rows::{NO_HOUR, is_json};
 use super::schema::Class;
 use super::source::SourceFile;
 use super::tally::{Reason, Tally, Unreadable, write_quarantine};
@@ -82,7 +82,7 @@ impl Book {
                 return Err(Error::input("I33", what)
                     .at(mapping.path.display())
                     .allowed("hours from 0 to 23, or to 12 with AM and PM (%I with %p)")
-                    .remedy("export the times with hours to 23 (HH24), or with AM and PM; nothing of this batch was loaded"));
+                    .remedy("export the times with hours to 23 (HH24), or map the column with AM and PM too: time = [\"time\", \"am_pm\"]; nothing of this batch was loaded"));
             }
             // A source without times says one for all of its rows, which may be midnight.
             let has_times = mapping.columns.contains_key("time");
@@ -144,10 +144,13 @@ impl Book {
             });
             let reasons = reasons.chain(unreadable).collect::<Vec<_>>().join(", ");
             let what = format!("too many rows are wrong: {reasons}, of {}", tally.read);
+            let mut own = self.files.iter().filter(|it| it.0.mapping.name == mapping.name);
+            let is_json = own.all(|it| is_json(mapping, &it.0.label));
+            let remedy = tally.remedy(mapping.class, is_json);
             let error = Error::input("I41", what)
                 .at(self.first_place(mapping))
                 .allowed(format!("max_bad_share = {} of the rows", mapping.bad_share_max))
-                .remedy(format!("{}; nothing of this batch was loaded", tally.remedy()));
+                .remedy(format!("{remedy}; nothing of this batch was loaded"));
             return Err(error);
         }
         Ok(())
@@ -409,12 +412,19 @@ fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
     }
     if file.mapping.class == Class::OptOut {
         all.extend(may_lack(file));
+        let lost: u64 = tally.counts(true).values().sum();
+        all.extend((lost > 0).then(|| {
+            format!("{label}: {lost} objections cannot be read; these people are counted until you correct these lines")
+        }));
     }
     let malformed = tally.count(Reason::MalformedRow);
     if malformed > 0 {
-        all.push(format!(
-            "{label}: {malformed} lines are not valid rows: their fields differ from those of the first line"
-        ));
+        let why = if is_json(&file.mapping, label) {
+            "they are not one object each, or have a mapped key twice, in other capitals, or below a value that is no object"
+        } else {
+            "their fields differ from those of the first line"
+        };
+        all.push(format!("{label}: {malformed} lines are not valid rows: {why}"));
     }
     all.extend(unread_objections(file, tally));
     if tally.without_zone > 0 {

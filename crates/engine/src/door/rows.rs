@@ -43,7 +43,7 @@ mod text;
 
 pub use chunk::{Chunk, flag_of, text_of, value_of};
 pub use column::{BEYOND, NO_HOUR};
-pub use format::{begins_with_columns, is_plain_csv, parts};
+pub use format::{begins_with_columns, is_json, is_plain_csv, parts};
 pub use inspect::inspect;
 pub use lines::{LineMarks, Mark};
 pub use reading::shape;

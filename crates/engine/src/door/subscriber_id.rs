@@ -376,7 +376,18 @@ fn without_fraction(text: &str) -> &str {
 
 fn writes_nothing(text: &str) -> bool {
     let word = text.trim_matches(|it: char| !it.is_alphanumeric());
-    word.is_empty() || text == r"\N" || NOTHING.contains(&word.to_lowercase().as_str())
+    word.is_empty()
+        || text == r"\N"
+        || NOTHING.contains(&word.to_lowercase().as_str())
+        || is_formula_error(text)
+}
+
+/// Whether a text is the error of a spreadsheet's formula, in any language: `#REF!`, `#NOM?`, `#NV`, `#DIV/0!`, `Err:502`.
+fn is_formula_error(text: &str) -> bool {
+    let Some(word) = text.strip_prefix('#') else {
+        return text.strip_prefix("Err:").is_some_and(is_number);
+    };
+    word.ends_with(['!', '?']) || !word.contains(|it: char| it.is_ascii_digit())
 }
 
 /// An id without the points or blanks that part its thousands: 5.11.2 has none.

@@ -13,7 +13,7 @@ use super::calendar::DaySet;
 use super::missed::Missed;
 use super::report::Examples;
 use super::rows::{BEYOND, NO_HOUR, shape};
-use super::schema::{Column, Kind};
+use super::schema::{Class, Column, Kind};
 use crate::error::{Error, Result, io_error};
 use crate::vault::manifest::Share;
 
@@ -549,11 +549,21 @@ impl Tally {
         &self.visitors
     }
 
-    /// What to do about the reason that most wrong rows have.
+    /// What to do about the reason that most wrong rows have, in files of a class that are JSON lines or not.
     #[must_use]
-    pub fn remedy(&self) -> &'static str {
+    pub fn remedy(&self, class: Class, is_json: bool) -> &'static str {
         let wrong = self.counts.iter().filter(|it| it.0.is_quarantined());
         match wrong.max_by_key(|it| it.1).map(|it| it.0) {
+            Some(Reason::MalformedRow) if is_json => {
+                "write one object per line, with each mapped key once and in the capitals of the mapping; the way to a key \
+                 such as `a.b` leads through objects only"
+            }
+            Some(Reason::NullId | Reason::RoundedId) if class == Class::OptOut => {
+                "put the lost ids back into these lines, otherwise these people would be counted"
+            }
+            Some(Reason::UnreadableValue) if is_json && self.unreadable().is_empty() => {
+                "write each id as one text or number, and not as a list or an object"
+            }
             Some(Reason::OutsidePeriod) => {
                 "check that the month is right, and that times have the unit that `time` says (milliseconds by \
                  default)"

@@ -203,6 +203,50 @@ fn a_delimiter_a_missing_header_and_rfc3339_are_options() {
 }
 
 #[test]
+fn a_value_below_something_that_is_no_object_is_not_absent() {
+    let load = |network: &str| {
+        let world = World::with_one_of_each();
+        world.map("events", "[columns]", "[columns]\nmcc = \"network.mcc\"");
+        world.map("events", "lawful_basis", "home_mcc = [1]\nlawful_basis");
+        let line = |network: &str| {
+            format!(
+                "{{\"subscriber_id\":\"test-000001\",\"event_time\":1790944200000,\"cell_id\":\"north-1\",{network}}}\n"
+            )
+        };
+        fs::create_dir_all(world.raw.join("events")).unwrap();
+        let text = line(r#""network":{"mcc":1}"#) + &line(network);
+        fs::write(world.raw.join("events/1.jsonl"), text).unwrap();
+        world.ingest()
+    };
+    for absent in [r#""network":null"#, r#""network":{}"#, r#""network":[]"#, r#""networks":7"#] {
+        assert!(load(absent).unwrap().rows["events"].quarantined.is_empty(), "{absent}");
+    }
+    for other in [
+        r#""network":[{"mcc":9}]"#,
+        r#""network":"{\"mcc\":9}""#,
+        r#""network":{"Mcc":9}"#,
+        r#""Network":{"mcc":9}"#,
+    ] {
+        let refused = load(other).unwrap_err().to_string();
+        assert!(refused.contains("malformed_row 1"), "{other}: {refused}");
+        assert!(refused.contains("one object per line") && !refused.contains("[csv]"), "{refused}");
+    }
+}
+
+#[test]
+fn an_objection_that_lost_its_id_is_to_be_corrected_and_is_told_where_it_is_tolerated() {
+    let world = World::with_one_of_each();
+    world.write("opt_out.csv", "subscriber_id", &["#REF!".to_owned()]);
+    let refused = world.ingest().unwrap_err().to_string();
+    assert!(refused.contains("put the lost ids back") && !refused.contains("raise"), "{refused}");
+    world.write("customers.csv", CUSTOMERS, &["test-000001", "test-000002"].map(adult));
+    world.write("opt_out.csv", "subscriber_id", &["#REF!", "test-000002"].map(str::to_owned));
+    world.map("opt_out", "[columns]", "max_bad_share = 1.0\n\n[columns]");
+    let warnings = world.ingest().unwrap().warnings.concat();
+    assert!(warnings.contains("1 objections cannot be read"), "{warnings}");
+}
+
+#[test]
 fn json_lines_that_are_none_are_counted_and_what_is_nested_is_unreadable() {
     let line = |instant: &str| {
         format!(

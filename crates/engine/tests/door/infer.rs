@@ -529,3 +529,21 @@ fn public_lists_with_the_documented_columns_are_recognised() {
         rows("msisdn,postcode,sector,gender", |it| format!("44770090012{it},LS1 4AP,retail,F"));
     assert_eq!(propose(&[("people.csv", people.as_bytes())])[0].class, Some("customers"));
 }
+
+#[test]
+fn a_column_that_may_change_who_is_counted_or_when_is_not_passed_over() {
+    let text = |name: &str, rows: String| propose(&[(name, rows.as_bytes())]).remove(0).text;
+    let events = rows("msisdn,time,cell_id,ampm", |it| {
+        format!("44770090000{it},2026-10-01 0{}:30:00,c{it},{}", 1 + it % 9, ["AM", "PM"][it % 2])
+    });
+    let events = text("events.csv", events);
+    assert!(events.contains("SAY: whether ampm says the half of the day"), "{events}");
+    let list = rows("subscriber_id,msisdn2", |it| format!("44770090000{it},44770090010{it}"));
+    let list = text("opt_out.csv", list);
+    assert!(list.lines().any(|it| it.contains("SAY") && it.contains("msisdn2")), "{list}");
+    let customers = rows("msisdn,gender,birth_year,postcode,churn_date", |it| {
+        format!("44770090000{it},F,198{it},LS1 1AA,{}", ["", "2026-05-01"][it % 2])
+    });
+    let customers = text("customers.csv", customers);
+    assert!(customers.contains("end_date = \"churn_date\""), "{customers}");
+}

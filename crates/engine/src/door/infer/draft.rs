@@ -349,8 +349,11 @@ impl Draft {
             ));
         }
         let unread = self.columns.iter().filter(|it| !lines.used.contains(&it.name));
+        let asked: Vec<String> =
+            unread.clone().filter_map(|it| doubts::unread_doubt(class, it)).collect();
         let unread: Vec<String> =
             unread.map(|it| format!("{} ({})", it.name, it.describe())).collect();
+        lines.open.extend(asked);
         let mut text = format!(
             "# Proposed from the first {rows} rows of {first}{more}. Read it through before you use it.\n"
         );

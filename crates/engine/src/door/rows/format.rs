@@ -484,3 +484,9 @@ pub fn is_plain_csv(mapping: &Mapping, label: &str) -> bool {
         && is_plain
         && quote.is_none_or(|it| it == '"')
 }
+
+/// Whether a file is of JSON lines.
+#[must_use]
+pub fn is_json(mapping: &Mapping, label: &str) -> bool {
+    format_by_name(mapping, label) == Some(Format::Jsonl)
+}

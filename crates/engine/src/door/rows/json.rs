@@ -2,7 +2,7 @@
 //!
 //! Numbers and flags become their own text, as it stands there; what stands in an object within is named by the way to it,
 //! `subscriber.msisdn`, and a list is kept as text, so that it is seen to be unreadable. A line that holds no object, or
-//! says a wanted key twice, is no row, and is counted.
+//! in which a wanted key is unclear, is no row, and is counted.
 
 use std::borrow::Cow;
 use std::io::{BufRead, Read};
@@ -70,7 +70,7 @@ impl<R: BufRead> JsonLines<R> {
                 break;
             }
             let object = serde_json::from_slice::<Object<'_>>(&line).ok();
-            let find = |it: &Arc<Field>| find_as_named(object.as_ref()?, it.name()).ok();
+            let find = |it: &Arc<Field>| find(object.as_ref()?, it.name()).ok();
             let values: Option<Vec<_>> = schema.fields().iter().map(find).collect();
             if object.is_none() || values.is_none() {
                 malformed.push(rows);
@@ -128,40 +128,41 @@ pub fn keys(input: impl BufRead, lines: usize, row_most: usize) -> Result<Vec<St
     Ok(names)
 }
 
-/// A key is there twice: nobody knows which value is meant.
-struct Twice;
-
-/// The same, unless a key that differs in capitals alone has a value in its place: nobody knows whether it is meant.
-fn find_as_named<'line>(
-    object: &Object<'line>,
-    name: &str,
-) -> Result<Option<&'line RawValue>, Twice> {
-    let found = find(object, name)?;
-    let is_other = |(key, value): &(Cow<'_, str>, &RawValue)| {
-        key.as_ref() != name && key.eq_ignore_ascii_case(name) && value.get() != "null"
-    };
-    if found.is_none() && object.0.iter().any(is_other) { Err(Twice) } else { Ok(found) }
-}
+/// Nobody knows which value is meant: a key is there twice or in other capitals, or the way to it leads through no object.
+struct Unclear;
 
 /// The value of a key, or of one in an object within, if there is any.
-fn find<'line>(object: &Object<'line>, name: &str) -> Result<Option<&'line RawValue>, Twice> {
-    let mut found = None;
+fn find<'line>(object: &Object<'line>, name: &str) -> Result<Option<&'line RawValue>, Unclear> {
+    let (mut found, mut is_other) = (None, false);
     for (key, value) in &object.0 {
-        let rest = name.strip_prefix(key.as_ref());
-        let value = match rest.map(|it| it.strip_prefix('.').ok_or(it)) {
-            Some(Err("")) => Some(*value),
-            Some(Ok(rest)) => match serde_json::from_str::<Object<'line>>(value.get()) {
+        let Some((head, rest)) = name.split_at_checked(key.len()) else { continue };
+        let is_null = value.get() == "null";
+        if !head.eq_ignore_ascii_case(key) || !(rest.is_empty() || rest.starts_with('.')) {
+            continue;
+        }
+        let value = match rest.strip_prefix('.') {
+            _ if head != key => {
+                is_other |= !is_null;
+                None
+            }
+            None => Some(*value),
+            Some(_) if is_null => None,
+            Some(rest) => match serde_json::from_str::<Object<'line>>(value.get()) {
                 Ok(within) => find(&within, rest)?,
-                Err(_) => None,
+                // Programs write an empty object in these ways too.
+                Err(_) if ["[]", "\"\""].contains(&value.get()) => None,
+                Err(_) => {
+                    is_other = true;
+                    None
+                }
             },
-            _ => None,
         };
         if value.is_some() && found.is_some() {
-            return Err(Twice);
+            return Err(Unclear);
         }
         found = found.or(value);
     }
-    Ok(found)
+    if found.is_none() && is_other { Err(Unclear) } else { Ok(found) }
 }
 
 /// Adds the keys of an object that hold values.

@@ -98,6 +98,10 @@ fn nothing_and_rounded_numbers_are_no_ids() {
     {
         assert_eq!(why(text), Reason::NullId, "{text:?}");
     }
+    for error in ["#REF!", "#VALUE!", "#DIV/0!", "#NAME?", "#¡REF!", "#NV", "#Н/Д", "Err:502"] {
+        assert_eq!(why(error), Reason::NullId, "{error}");
+    }
+    assert!(reader.read(Some("#4711")).is_ok());
     for text in ["4.477E+11", "4,477E+11", "4E+11", "4.4770E+11", "'4.477E+11"] {
         assert_eq!(why(text), Reason::RoundedId, "{text:?}");
         assert_eq!(reader.account(Some(text)).unwrap_err(), Reason::RoundedId, "{text:?}");

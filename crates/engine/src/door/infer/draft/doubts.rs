@@ -59,6 +59,24 @@ pub fn agree_on_ids(drafts: &mut [Draft]) {
     }
 }
 
+/// What to ask about a column that is not read, where it may change who is counted, or when.
+pub fn unread_doubt(class: Class, column: &Profile) -> Option<String> {
+    let name = &column.name;
+    let is_half_day = |it: &str| ["am", "pm"].contains(&plain(it).as_str());
+    let is_numbered = name.ends_with(|it: char| it.is_ascii_digit());
+    match class {
+        Class::Events | Class::Web if column.all(is_half_day) => Some(format!(
+            "whether {name} says the half of the day: then add it to the columns of the time, and write %I with %p"
+        )),
+        Class::OptOut if is_numbered && words::is_of_network(name) && column.has_ids() => {
+            Some(format!(
+                "whether {name} has further numbers of people who object: then deliver each on a line of its own"
+            ))
+        }
+        _ => None,
+    }
+}
+
 /// Whether a column is called exactly so.
 fn is_same(own: &str, name: &str) -> bool {
     own == name
