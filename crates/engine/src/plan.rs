@@ -6,12 +6,15 @@
 mod family;
 mod mechanism;
 mod shape;
+pub mod strata;
+mod top_up;
 
 pub use family::{
     BiasAtMost, Family, Marginal, Quality, Quantiles, Refinement, Remainder, Sum, Weights,
 };
 pub use mechanism::{Mechanism, Opened};
 pub use shape::{Untied, untied};
+pub use top_up::{DRAWS, Draws, TopUp};
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
@@ -53,6 +56,8 @@ pub struct PrivatePlan {
     pub codes: Codes,
     /// The answer whose published cells get further sums or quantiles; people are then neither drawn nor charged.
     pub extends: Option<Arc<Publication>>,
+    /// The answer whose draws are pooled with this plan's, which has the difference of the prices.
+    pub tops_up: Option<Arc<TopUp>>,
 }
 
 /// The most cells that all tables of a question may have: a site by day or a sector by gender and age fits, and an answer stays a file that can be opened.
@@ -79,6 +84,8 @@ struct Canonical<'plan> {
     codes_hash: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     extends: Option<&'plan str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    tops_up: Option<&'plan str>,
 }
 
 /// The privacy unit of every plan.
@@ -90,6 +97,10 @@ impl PrivatePlan {
     /// # Errors
     /// A fault when it cannot be written, which no plan made by this crate causes.
     pub fn canonical(&self) -> Result<String> {
+        // A question is the same whichever release weighs its cells; they change no price.
+        let unweighed = self
+            .is_question()
+            .then(|| self.families.iter().map(Family::unweighed).collect::<Vec<_>>());
         serde_json::to_string(&Canonical {
             version: 2,
             product: &self.product,
@@ -100,9 +111,10 @@ impl PrivatePlan {
             floor: self.floor.people(),
             view: self.view,
             filters: &self.filters,
-            families: &self.families,
+            families: unweighed.as_deref().unwrap_or(&self.families),
             codes_hash: self.codes.hash(),
             extends: self.extends.as_ref().map(|it| it.manifest.id.as_str()),
+            tops_up: self.tops_up.as_ref().map(|it| it.answer.as_str()),
         })
         .map_err(|cause| Error::fault("F03", format!("plan cannot be written: {cause}")))
     }

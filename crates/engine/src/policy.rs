@@ -4,13 +4,16 @@
 //! it. A policy is read whole and checked whole before anything is planned: nothing is skipped.
 
 mod allot;
+mod calendar;
 mod changes;
 pub mod clip;
 mod explain;
 mod file;
+mod fit;
 mod forecast;
 mod lines;
 mod margins;
+pub mod prior;
 mod questions;
 mod within;
 
@@ -29,8 +32,10 @@ use crate::instance::Instance;
 use crate::plan::{BiasAtMost, Family, Marginal, PrivatePlan};
 use crate::product::{self, Product};
 use crate::vault::{Snapshot, Vault};
+pub use calendar::{Every, MONTHS, Schedule, month_name};
 pub use changes::{Approval, Files};
 pub use explain::{at, explain, times};
+pub use fit::Fitted;
 pub use forecast::{Expected, Forecast, Ground, chance};
 pub use lines::{Line, figures, lines};
 pub use questions::{QuestionPolicy, questions};
@@ -50,7 +55,7 @@ pub struct Policy {
     /// The most that clipping may take of people's cells.
     pub bias_at_most: BiasAtMost,
     /// How often the weights of cells are taken from a newer release.
-    pub weights_every: clip::Renewal,
+    pub weights_every: Every,
     /// Areas covered; all when empty.
     pub coverage: Vec<String>,
     /// The sites that web records are counted by: those of the vault, or the built-in ones while it has none.
@@ -59,6 +64,8 @@ pub struct Policy {
     pub geography: Arc<Geography>,
     /// What a calendar month may cost each person.
     pub caps: Budget,
+    /// What any twelve consecutive months may cost each person, where that is limited.
+    pub caps_year: Option<Budget>,
     /// Kept back for later questions.
     pub reserve: Budget,
     /// What a later question costs.
@@ -80,6 +87,8 @@ pub struct ProductPolicy {
     pub purpose: String,
     /// The series that its releases belong to.
     pub edition: NonZeroU32,
+    /// The months in which it is measured.
+    pub schedule: Schedule,
     /// The fewest days of a month that a release may be of.
     pub days: u8,
     /// Its tables.
@@ -135,6 +144,7 @@ impl Policy {
             geography: Arc::clone(geography),
             sites: SiteList::built_in().clone(),
             caps: main.caps.budget(),
+            caps_year: main.caps_year.as_ref().map(file::Amount::budget),
             reserve: main.reserve.budget(),
             questions: main.questions,
             dpia: main.dpia,
@@ -152,18 +162,6 @@ impl Policy {
         policy.check_fit(&path)?;
         policy.check_genders(&path)?;
         Ok(policy)
-    }
-
-    /// What a month of every product costs each person, without the reserve.
-    ///
-    /// # Errors
-    /// [`Error`] `P02` when it passes what a budget can hold.
-    pub fn cost(&self) -> Result<Budget> {
-        self.products.iter().try_fold(Budget::ZERO, |sum, product| {
-            product.cost().and_then(|cost| sum.checked_add(cost)).ok_or_else(|| {
-                Error::policy("P02", "the costs of the products add up beyond any budget")
-            })
-        })
     }
 
     /// The plan of `product` for a snapshot; `earlier` is the release that weighs its cells, if there is one.
@@ -202,6 +200,7 @@ impl Policy {
             families,
             policy_hash: self.hash.clone(),
             extends: None,
+            tops_up: None,
             codes,
         };
         Ok(weighed(plan, &clips, earlier))
@@ -229,6 +228,7 @@ impl Policy {
             families: own.families.clone(),
             policy_hash: self.hash.clone(),
             extends: None,
+            tops_up: None,
             codes: Codes::new(&self.geography, &self.sites, &self.coverage),
         };
         Ok(weighed(plan, &own.clips, earlier))
@@ -308,19 +308,24 @@ impl Policy {
     }
 
     fn check_fit(&self, path: &Path) -> Result<()> {
-        let whole = self.cost()?.checked_add(self.reserve);
-        if whole.is_some_and(|whole| self.caps.checked_sub(whole).is_some()) {
-            return Ok(());
+        let over = |what: String, caps: Budget, cost: Budget| {
+            Err(Error::policy("P02", what)
+                .at(path.display())
+                .allowed(format!("rho {} and delta {} in total", caps.rho, caps.delta))
+                .remedy(format!(
+                    "with the reserve they cost rho {} and delta {}: lower the rho or delta of a table, remove a table, or \
+                     measure a product less often (`every`, `starts`)",
+                    cost.rho, cost.delta
+                )))
+        };
+        if let Some(month) = self.month_over_caps() {
+            let what =
+                format!("the cost of the products of {} exceeds the caps", month_name(month));
+            return over(what, self.caps, self.cost_of(month).saturating_add(self.reserve));
         }
-        let whole = whole.unwrap_or(Budget::MAX);
-        Err(Error::policy("P02", "the monthly cost of these products exceeds the caps")
-            .at(path.display())
-            .allowed(format!("rho {} and delta {} in total", self.caps.rho, self.caps.delta))
-            .remedy(format!(
-                "with the reserve they cost rho {} and delta {}: lower the rho or delta of a table, or remove a \
-                 table",
-                whole.rho, whole.delta
-            )))
+        let what = "the cost of the products of twelve months exceeds caps_year";
+        self.year_over_caps()
+            .map_or(Ok(()), |caps| over(what.to_owned(), caps, self.cost_of_year()))
     }
 }
 
@@ -362,8 +367,12 @@ impl ProductPolicy {
     /// What the product costs each person; `None` on overflow.
     #[must_use]
     pub fn cost(&self) -> Option<Budget> {
-        let mut families = self.families.iter().map(crate::plan::Family::cost);
-        families.try_fold(Budget::ZERO, |sum, cost| sum.checked_add(cost?))
+        self.parts().try_fold(Budget::ZERO, Budget::checked_add)
+    }
+
+    /// The price of each of its mechanisms.
+    pub fn parts(&self) -> impl Iterator<Item = Budget> {
+        self.families.iter().flat_map(Family::parts)
     }
 }
 

@@ -3,17 +3,21 @@
 //! A product is one file and one line in [`ALL`]. What is measured, and at what cost, stands in
 //! the operator's `policy/<product>.toml`, which a protection officer reads and edits.
 
+pub mod edit;
 mod presence;
 mod residents;
 mod web_audience;
 
 use std::fs;
+use std::num::NonZeroU64;
 use std::path::Path;
 
+use privacy::Rho;
 use publication::View;
 use publication::dimension::Dimension;
 
 use crate::error::{Error, Result, io_error};
+use edit::repriced;
 
 /// What the code knows of a product.
 #[derive(Debug)]
@@ -52,8 +56,20 @@ pub fn named(name: &str) -> Result<&'static Product> {
 /// # Errors
 /// A fault when a file cannot be written.
 pub fn write_templates(folder: &Path) -> Result<()> {
+    write_preset(folder, NonZeroU64::MIN)
+}
+
+/// The same with `times` the ρ of the caps, the reserve and every table; a question keeps its price.
+///
+/// # Errors
+/// A fault when a file cannot be written.
+pub fn write_preset(folder: &Path, times: NonZeroU64) -> Result<()> {
     for (name, text) in templates() {
         let path = folder.join(name);
+        let text = repriced(text, &|it| {
+            let rho = Rho::from_nano(it.rho.nano().saturating_mul(times.get())).ok();
+            rho.filter(|rho| it.section != "questions" && *rho != it.rho)
+        });
         fs::write(&path, text).map_err(|cause| io_error("write", &path, &cause))?;
     }
     Ok(())

@@ -14,6 +14,7 @@ mod rescale;
 mod settle;
 mod sparse;
 mod sums;
+mod top_up;
 
 use ledger::{ChargeId, Receipt};
 use privacy::consistency::{Figure, Stretch};
@@ -22,7 +23,7 @@ use publication::Publication;
 
 use crate::count::{Bounded, Counts, Sealed};
 use crate::error::{Error, Result};
-use crate::plan::{Mechanism, Opened, PrivatePlan};
+use crate::plan::{Draws, Mechanism, Opened, PrivatePlan};
 use sums::Gates;
 
 pub use quality::{Bounding, Quality};
@@ -42,6 +43,8 @@ pub struct Released {
     pub quality: Vec<Option<Quality>>,
     /// How many cells passed their gate and were withdrawn, remainders included.
     pub withdrawn: usize,
+    /// The draws of all measurements, where the plan tops up an answer.
+    pub draws: Option<Draws>,
     /// The charge that paid.
     pub charge: ChargeId,
     /// Whether counting stopped, so that nothing was drawn.
@@ -148,7 +151,8 @@ pub fn release(
     }
     sums::draw(&plan, &mut tables, &gates, &counts, entropy)?;
     quantiles::draw(&plan, &mut tables, &gates, &counts, entropy)?;
-    Ok(Released { plan, tables, others, quality, withdrawn, charge, unanswered: false })
+    let draws = plan.tops_up.as_ref().zip(tables.first_mut()).map(|it| top_up::add(it.1, it.0));
+    Ok(Released { plan, tables, others, quality, withdrawn, draws, charge, unanswered: false })
 }
 
 /// Opens `plan` with its receipt and draws nothing: what is released is that it could not be counted.
@@ -159,7 +163,16 @@ pub fn unanswered(plan: PrivatePlan, receipt: Receipt) -> Result<Released> {
     let charge = opened(&plan, receipt)?;
     let tables = mechanisms(&plan)?.into_iter().map(|it| Table::drawn(it, Vec::new())).collect();
     let (others, quality) = (Vec::new(), plan.families.iter().map(|_| None).collect());
-    Ok(Released { plan, tables, others, quality, withdrawn: 0, charge, unanswered: true })
+    Ok(Released {
+        plan,
+        tables,
+        others,
+        quality,
+        withdrawn: 0,
+        draws: None,
+        charge,
+        unanswered: true,
+    })
 }
 
 fn opened(plan: &PrivatePlan, receipt: Receipt) -> Result<ChargeId> {

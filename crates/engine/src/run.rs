@@ -7,6 +7,7 @@
 mod agreements;
 mod answers;
 mod approval;
+mod calendar;
 mod desk;
 mod earlier;
 mod extension;
@@ -19,6 +20,7 @@ mod ready;
 mod rules;
 mod series;
 mod standing;
+mod top_up;
 
 #[cfg(test)]
 mod beside;
@@ -33,6 +35,8 @@ pub use access::Use;
 pub use agreements::{Checked, agreements};
 pub use answers::Answers;
 pub use approval::{Approved, Subject, check_open};
+pub use calendar::due_products;
+pub use desk::Cost;
 pub use earlier::Earlier;
 pub use extension::Due;
 pub use gate::{Party, Who, of_access};
@@ -45,19 +49,19 @@ use std::time::Instant;
 
 use ledger::disk::{Machine, Patience};
 use ledger::{ChargeRequest, History, Ledger, LedgerError, PlanHash, Reader, Verified};
-use privacy::{BoundingKey, Budget, SystemEntropy};
+use privacy::{BoundingKey, Budget, Strata, SystemEntropy};
 use publication::dimension::Dimension;
-use publication::{Days, Manifest, Period, Publication, QUESTION};
+use publication::{Days, Manifest, Period, Publication};
 
-use self::desk::{Desk, Page};
-use self::standing::{Folder, Standing};
+use self::desk::{Desk, Page, Purse};
+use self::standing::{Folder, RESIDENTS, Standing};
 use crate::clock::{Clock, SystemClock};
 use crate::count::bound_and_count;
 use crate::error::{Error, Result};
 use crate::instance::Instance;
 use crate::keys::{BoundingSecret, checkpoint_signer};
 use crate::plan::PrivatePlan;
-use crate::policy::Policy;
+use crate::policy::{Expected, Policy, prior};
 use crate::publish::{Account, overview, recover};
 use crate::report;
 use crate::vault::lock::Reading;
@@ -91,7 +95,7 @@ pub struct Run<'run> {
 /// What a plan is released for, and with what beside its cells.
 struct Asked<'asked> {
     partner: &'asked Partner,
-    census: Option<Census>,
+    census: Option<(Census, Period)>,
     /// None for a question.
     page: Option<Page<'asked>>,
 }
@@ -175,7 +179,9 @@ impl<'run> Run<'run> {
         if let (false, Some(publication)) = (fresh, standing.of_days(&plan)?) {
             return Ok(Outcome::standing(publication));
         }
-        let census = vault.population()?.map(|it| it.census(&snapshot.geography));
+        calendar::check(history, self.policy, (self.policy.product(product)?, period))?;
+        let since = self.policy.product(RESIDENTS).map_or(period, |it| it.schedule.since(period));
+        let census = vault.population()?.map(|it| (it.census(&snapshot.geography), since));
         let title = format!("{product} {}", snapshot.period);
         let page = |publication: &Publication, history: &History| {
             let account = Account {
@@ -317,35 +323,72 @@ impl<'run> Run<'run> {
             .collect()
     }
 
-    /// Refuses questions of a period that would cost more, all together, than its reserve or the partner has left.
+    /// Refuses questions of a period that would together cost anybody more than its reserve or the partner has left.
     ///
     /// # Errors
     /// [`Error`] `L06` or `L07` then; as [`ledger_error`].
-    pub fn affords(&self, period: Period, cost: Budget, partner: &Partner) -> Result<()> {
+    pub fn affords(&self, period: Period, dues: &[Cost<'_>], partner: &Partner) -> Result<()> {
         let (history, month) = (self.history()?, period.to_string());
-        let afforded = desk::afford(&history, &month, cost, self.policy.reserve).and_then(|()| {
-            desk::afford_partner(&history, &month, cost, (&partner.name, partner.allowance))
-        });
-        let Err(refused) = afforded else { return Ok(()) };
-        let left =
-            self.policy.questions.affordable(self.left(period, partner)?, self.policy.reserve);
+        let (reserve, share) = (self.policy.reserve, (partner.name.as_str(), partner.allowance));
+        let mut purses =
+            dues.iter().map(|it| Purse { history: &history, period: &month, strata: it.1 });
+        let refused = purses.find_map(|it| Some((it.afford(dues, reserve, share).err()?, it)));
+        let Some((refused, purse)) = refused else { return Ok(()) };
+        let left = self.policy.questions.affordable(purse.left(reserve, share), reserve);
+        let elsewhere = if history.has_strata(&month) {
+            " A question about the residents of other areas may have more left."
+        } else {
+            ""
+        };
         Err(refused.remedy(format!(
-            "ask for fewer tables or sums, or for lower accuracy (quorate.within). The month still pays for: {left}. \
+            "ask for fewer tables or sums, or for lower accuracy (quorate.within). The month still pays for: {left}.{elsewhere} \
              Repeated questions are free; nothing was charged"
         )))
     }
 
-    /// What is left of the reserve of a period to a partner.
+    /// What is left of the reserve of a period to a partner, for questions about the people of `strata` or about everybody.
     ///
     /// # Errors
     /// As [`ledger_error`].
-    pub fn left(&self, period: Period, partner: &Partner) -> Result<Budget> {
-        let (history, period) = (self.history()?, period.to_string());
-        let of = |whole: Budget, spent| whole.checked_sub(spent).unwrap_or(Budget::ZERO);
-        let left = of(self.policy.reserve, history.spent_on(&period, QUESTION));
-        let Some(allowance) = partner.allowance else { return Ok(left) };
-        let own = of(allowance, history.spent_for(&period, QUESTION, &partner.name));
-        Ok(Budget { rho: left.rho.min(own.rho), delta: left.delta.min(own.delta) })
+    pub fn left(
+        &self,
+        (period, strata): (Period, Option<&Strata>),
+        partner: &Partner,
+    ) -> Result<Budget> {
+        let (history, month) = (self.history()?, period.to_string());
+        let purse = Purse { history: &history, period: &month, strata };
+        Ok(purse.left(self.policy.reserve, (&partner.name, partner.allowance)))
+    }
+
+    /// The question with its cells weighed by the newest release of its view, if the partner may read all of that; it costs the same.
+    ///
+    /// # Errors
+    /// A fault when that release is not what was published, or as [`ledger_error`].
+    pub fn weighed(&self, plan: &PrivatePlan, partner: &Partner) -> Result<PrivatePlan> {
+        let reads_all = partner.places.is_none() && partner.authority.is_none();
+        let product = crate::product::ALL.into_iter().find(|it| it.view == plan.view);
+        let Some(product) = product.filter(|_| reads_all && prior::table(plan).is_some()) else {
+            return Ok(plan.clone());
+        };
+        let history = self.history()?;
+        let newest = match Earlier::of(self.instance, &history, product.name).newest(plan.period) {
+            // A lost release holds up no question.
+            Err(cause) if cause.code() == "F21" => None,
+            newest => newest?,
+        };
+        let is_open = |it: &Publication| {
+            let wanted = Use {
+                products: &[product.name],
+                periods: &[&it.manifest.period],
+                ..Use::default()
+            };
+            self.allow(partner, &wanted).is_ok()
+        };
+        let Some(release) = newest.filter(is_open) else { return Ok(plan.clone()) };
+        let (census, policy) = (Vault::open(self.instance)?.population()?, self.policy);
+        let population =
+            Expected::new(prior::ANY_SIZE, &policy.geography, census.as_ref(), &policy.coverage);
+        Ok(prior::weighed(plan, &release, &population).unwrap_or_else(|| plan.clone()))
     }
 
     /// The ledger as it is now.
@@ -373,7 +416,7 @@ impl<'run> Run<'run> {
         asked: Asked<'_>,
     ) -> Result<Outcome> {
         let hash = plan.hash()?;
-        let request = self.request(&plan, hash, &asked.partner.name)?;
+        let request = self.request((&plan, snapshot), hash, &asked.partner.name)?;
         let secret = BoundingSecret::of(self.instance, snapshot.period)?;
         let key = BoundingKey::from_bytes(secret.for_plan(&hash));
         let mut entropy =
@@ -442,7 +485,12 @@ impl<'run> Run<'run> {
         Ok(ledger)
     }
 
-    fn request(&self, plan: &PrivatePlan, hash: [u8; 32], partner: &str) -> Result<ChargeRequest> {
+    fn request(
+        &self,
+        (plan, snapshot): (&PrivatePlan, &Snapshot),
+        hash: [u8; 32],
+        partner: &str,
+    ) -> Result<ChargeRequest> {
         Ok(ChargeRequest {
             plan: PlanHash(hash),
             product: plan.product.clone(),
@@ -451,6 +499,7 @@ impl<'run> Run<'run> {
             partner: partner.to_owned(),
             cost: plan.cost()?,
             caps: self.policy.caps,
+            strata: plan.strata(snapshot),
         })
     }
 }
@@ -460,7 +509,8 @@ impl<'run> Run<'run> {
 pub fn left_for_products(history: &History, period: Period, policy: &Policy) -> Budget {
     let period = period.to_string();
     let caps = desk::caps_of_products(history, &period, (policy.caps, policy.reserve));
-    history.meter(&period, caps).left()
+    let year = policy.caps_year.map(|it| history.year(&period, [policy.caps, it], None).left());
+    history.meter(&period, caps, None).left().least(year.unwrap_or(Budget::MAX))
 }
 
 /// Says whether a plan would be refused because its code lists are not those of its series.

@@ -54,6 +54,8 @@ pub struct Snapshot {
     /// The name of this state of the vault: 128 random bits drawn when its last batch came, in hexadecimal. A digest of
     /// the rows would tell whoever knows all others' whether a person's are there.
     pub id: String,
+    /// The version of people's homes: nobody has two homes under one name.
+    pub homes: String,
     /// The period.
     pub period: Period,
     /// People files; together sorted by person.
@@ -193,6 +195,7 @@ impl Vault {
         };
         Ok(Snapshot {
             id: record.snapshot.clone(),
+            homes: record.homes.clone(),
             period,
             people: record.people.iter().map(|it| self.present(it)).collect::<Result<_>>()?,
             visit: self.days(&record.visit)?,

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use privacy::{Budget, Meter};
+use privacy::{Budget, Meter, Spending, Strata};
 use serde::{Deserialize, Serialize};
 
 use crate::decisions::Decisions;
@@ -11,7 +11,7 @@ use crate::entry::{ChargeId, Entry, Paid, Record, Restoration};
 /// What every period may pay and has paid, and the charges that wait for their publication.
 #[derive(Debug, Default)]
 pub(crate) struct Books {
-    periods: BTreeMap<String, Meter>,
+    periods: BTreeMap<String, Account>,
     open: BTreeSet<ChargeId>,
     published: BTreeSet<ChargeId>,
     /// By how much the number of a charge is ahead of its place: numbers of lost charges are not given again.
@@ -20,6 +20,15 @@ pub(crate) struct Books {
     closed: Option<String>,
     /// Which policy holds, and what was approved.
     pub decisions: Decisions,
+}
+
+/// What one period allows, and what its people have paid.
+#[derive(Debug)]
+struct Account {
+    caps: Budget,
+    spending: Spending,
+    /// The newest charge that not everybody paid.
+    confined: Option<ChargeId>,
 }
 
 /// What may not be forgotten when entries are lost.
@@ -43,11 +52,49 @@ impl Sums {
 }
 
 impl Books {
-    /// The meter of `period` under `caps`, whatever the snapshot; caps once in force are never raised.
-    pub fn meter(&self, period: &str, caps: Budget) -> Meter {
-        let meter =
-            self.periods.get(period).map_or(Meter::new(caps, Budget::ZERO), |it| it.under(caps));
+    /// The meter of the people of `strata` in `period` under `caps`, whatever the snapshot; caps once in force are never raised.
+    pub fn meter(&self, period: &str, caps: Budget, strata: Option<&Strata>) -> Meter {
+        let known =
+            self.periods.get(period).map(|it| Meter::new(it.caps, it.spending.most(strata)));
+        let meter = known.map_or(Meter::new(caps, Budget::ZERO), |it| it.under(caps));
         if self.is_closed(period) { Meter::new(meter.caps(), meter.caps()) } else { meter }
+    }
+
+    /// The meter of the dearest twelve consecutive months that contain `period`; a closed month counts with its own caps, or else `monthly`.
+    pub fn year(
+        &self,
+        period: &str,
+        [monthly, yearly]: [Budget; 2],
+        strata: Option<&Strata>,
+    ) -> Meter {
+        let spent = |month: &String| {
+            let own = self.periods.get(month);
+            let known =
+                own.map_or(Budget::ZERO, |it| it.spending.most(strata.filter(|_| month == period)));
+            if self.is_closed(month) {
+                known.greatest(own.map_or(monthly, |it| it.caps))
+            } else {
+                known
+            }
+        };
+        let months: Vec<Budget> = around(period).iter().map(spent).collect();
+        let sum = |all: &[Budget]| all.iter().copied().fold(Budget::ZERO, Budget::saturating_add);
+        let dearest =
+            months.windows(months.len().min(YEAR)).map(sum).fold(Budget::ZERO, Budget::greatest);
+        Meter::new(yearly, dearest)
+    }
+
+    /// What the people of a period have paid; `None` when it was not charged.
+    pub fn spending(&self, period: &str) -> Option<&Spending> {
+        self.periods.get(period).map(|it| &it.spending)
+    }
+
+    /// The account of `period`, whose caps are `caps` at most from now on.
+    fn account(&mut self, period: &str, caps: Budget) -> &mut Account {
+        let new = || Account { caps, spending: Spending::default(), confined: None };
+        let account = self.periods.entry(period.to_owned()).or_insert_with(new);
+        account.caps = account.caps.least(caps);
+        account
     }
 
     /// The periods that were charged, ascending.
@@ -77,7 +124,10 @@ impl Books {
 
     /// What may not be forgotten of the first `size` entries.
     pub fn sums(&self, size: u64) -> Sums {
-        let paid = self.periods.iter().map(|it| (it.0.clone(), Paid::of(it.1)));
+        let paid = self.periods.iter().map(|(period, it)| {
+            let meter = Meter::new(it.caps, it.spending.most(None));
+            (period.clone(), Paid::of(&meter, it.confined.clone()))
+        });
         let next = size.saturating_add(self.ahead);
         Sums { next, closed: self.closed.clone(), paid: paid.collect() }
     }
@@ -90,13 +140,25 @@ impl Books {
                     return Err(format!("charge {} stands at place {}", charge.id, entry.place));
                 }
                 let (cost, caps) = charge.cost().zip(charge.caps()).ok_or("a cost is no number")?;
-                let mut meter = self.meter(&charge.period, caps);
+                let strata = charge.payers();
+                if strata.as_ref().is_some_and(|it| it.codes.is_empty()) {
+                    return Err(format!("nobody pays for charge {}", charge.id));
+                }
+                let mut meter = self.meter(&charge.period, caps, strata.as_ref());
                 if meter.caps() != caps {
                     return Err(format!("the caps of {} were raised", charge.period));
                 }
                 meter.charge(cost).map_err(|over| over.to_string())?;
+                if let Some(yearly) = self.decisions.caps_of_year() {
+                    let mut year = self.year(&charge.period, [caps, yearly], strata.as_ref());
+                    year.charge(cost).map_err(|over| format!("in twelve months {over}"))?;
+                }
                 self.decisions.charge(charge)?;
-                self.periods.insert(charge.period.clone(), meter);
+                let account = self.account(&charge.period, caps);
+                account.spending.add(cost, strata.as_ref());
+                if strata.is_some() {
+                    account.confined = Some(charge.id.clone());
+                }
                 self.open.insert(charge.id.clone());
                 Ok(())
             }
@@ -135,12 +197,24 @@ impl Books {
         self.ahead = ahead.ok_or("numbers of charges are given twice")?;
         for (period, lost) in &restoration.lost {
             let (cost, caps) = lost.cost().zip(lost.caps()).ok_or("a loss is no number")?;
-            let known = self.periods.get(period).copied();
-            let meter = known.unwrap_or(Meter::new(caps, Budget::ZERO)).under(caps);
-            let spent = meter.spent().checked_add(cost).ok_or("a loss is above every cap")?;
-            self.periods.insert(period.clone(), Meter::new(meter.caps(), spent));
+            self.account(period, caps).spending.add(cost, None);
         }
         self.closed = self.closed.take().max(restoration.closed.clone());
         Ok(())
     }
+}
+
+/// Months in a year.
+const YEAR: usize = 12;
+
+/// The eleven months before `period`, itself, and the eleven after it; itself alone if it is no month such as `2026-10`.
+fn around(period: &str) -> Vec<String> {
+    let number = |(year, month): (&str, &str)| {
+        Some(i32::from(year.parse::<u16>().ok()?) * 12 + i32::from(month.parse::<u8>().ok()?) - 1)
+    };
+    let name = |it: i32| format!("{:04}-{:02}", it / 12, it % 12 + 1);
+    let Some(own) = period.split_once('-').and_then(number).filter(|it| name(*it) == period) else {
+        return vec![period.to_owned()];
+    };
+    (own - 11..=own + 11).map(name).collect()
 }

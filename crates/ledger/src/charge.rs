@@ -13,12 +13,14 @@ use std::io;
 use std::path::Path;
 use std::sync::Arc;
 
-use privacy::Budget;
+use privacy::{Budget, Strata};
 
 use crate::checkpoint::CheckpointSigner;
 use crate::decisions::{Rules, Step, Withdrawal};
 use crate::disk::{Disk, Machine, Patience};
-use crate::entry::{Charge, ChargeId, Entry, Loss, PlanHash, Publication, Record, digest, line};
+use crate::entry::{
+    Charge, ChargeId, Confined, Entry, Loss, PlanHash, Publication, Record, digest, line,
+};
 use crate::error::{ChargeError, LedgerError};
 use crate::history::History;
 use crate::storage::{Image, Storage};
@@ -50,6 +52,8 @@ pub struct ChargeRequest {
     pub cost: Budget,
     /// What every person may pay in the period.
     pub caps: Budget,
+    /// The people on whom the plan can depend, and who pay; everybody when absent.
+    pub strata: Option<Strata>,
 }
 
 /// A durable charge for one plan. Not `Clone`; consumed by value.
@@ -147,13 +151,18 @@ impl Ledger {
         &self.history
     }
 
-    /// Charges every person of the period and returns the receipt once that is durable.
+    /// Charges the people of the request, and returns the receipt once that is durable.
     ///
     /// # Errors
     /// [`ChargeError`] when a cap does not allow it, or the disk failed; there is no receipt then.
     pub fn charge(&mut self, request: ChargeRequest, at: &str) -> Result<Receipt, ChargeError> {
-        let mut meter = self.history.meter(&request.period, request.caps);
+        let strata = request.strata.filter(|it| !it.codes.is_empty());
+        let mut meter = self.history.meter(&request.period, request.caps, strata.as_ref());
         meter.charge(request.cost)?;
+        if let Some(yearly) = self.history.decisions().caps_of_year() {
+            let caps = [meter.caps(), yearly];
+            self.history.year(&request.period, caps, strata.as_ref()).charge(request.cost)?;
+        }
         let id = self.history.next_charge();
         let record = Record::Charge(Charge {
             id: id.clone(),
@@ -166,6 +175,7 @@ impl Ledger {
             delta: request.cost.delta.to_string(),
             cap_rho: meter.caps().rho.to_string(),
             cap_delta: meter.caps().delta.to_string(),
+            strata: strata.map(|Strata { homes, codes }| Confined { homes, codes }),
         });
         self.append(record, at)?;
         Ok(Receipt { plan: request.plan, charge: id })

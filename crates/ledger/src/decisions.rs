@@ -47,6 +47,9 @@ pub struct Limits {
     pub reserve_delta: String,
     /// Whether officers approve releases.
     pub approved: bool,
+    /// What any twelve consecutive months may cost every person in ρ and δ, where the policy limits that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub caps_year: Option<[String; 2]>,
 }
 
 /// What was done about a release, an agreement, a policy or a partner.
@@ -98,6 +101,12 @@ impl Limits {
         budget(&self.cap_rho, &self.cap_delta)
     }
 
+    /// What twelve consecutive months may cost every person: nothing where a figure cannot be read, `None` without a limit.
+    #[must_use]
+    pub fn caps_of_year(&self) -> Option<Budget> {
+        self.caps_year.as_ref().map(|[rho, delta]| budget(rho, delta).unwrap_or_default())
+    }
+
     /// What a charge tells of the policy that it was made under.
     fn of(charge: &Charge) -> Self {
         let (rho, delta) = (charge.cap_rho.clone(), charge.cap_delta.clone());
@@ -108,6 +117,7 @@ impl Limits {
             reserve_rho: rho,
             reserve_delta: delta,
             approved: false,
+            caps_year: None,
         }
     }
 
@@ -122,7 +132,10 @@ impl Limits {
         if is_raised && is_above(self.caps(), Some(Budget::USUAL)) {
             return BOTH;
         }
-        let is_laxer = self.floor < before.floor || before.approved && !self.approved;
+        let year = |it: &Self| it.caps_of_year().or(Some(Budget::MAX));
+        let is_laxer = self.floor < before.floor
+            || before.approved && !self.approved
+            || is_above(year(self), year(before));
         usize::from(is_raised || is_laxer || is_above(reserve(self), reserve(before)))
     }
 }
@@ -145,6 +158,12 @@ impl Decisions {
     #[must_use]
     pub fn policy(&self) -> Option<&str> {
         self.policy.as_deref()
+    }
+
+    /// What the policy that holds allows in twelve consecutive months, where it limits that.
+    #[must_use]
+    pub fn caps_of_year(&self) -> Option<Budget> {
+        self.limits.as_ref()?.caps_of_year()
     }
 
     /// How many officers approved what has this digest.

@@ -2,10 +2,10 @@
 //!
 //! digest = BLAKE3(previous digest ‖ json), so a line that was touched fails at itself.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use privacy::{Budget, Meter};
+use privacy::{Budget, Meter, Strata};
 use serde::{Deserialize, Serialize};
 
 use crate::decisions::{Rules, Step, Withdrawal};
@@ -59,7 +59,7 @@ pub struct Entry {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Record {
-    /// Every person paid for a plan.
+    /// People paid for a plan.
     Charge(Charge),
     /// The plan's release was published.
     Publication(Publication),
@@ -99,9 +99,37 @@ pub struct Charge {
     pub cap_rho: String,
     /// What the period allowed every person in δ when this was charged.
     pub cap_delta: String,
+    /// The people who paid, where the plan ignores all others; everybody when absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub strata: Option<Confined>,
+}
+
+/// Strata as an entry names them.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Confined {
+    /// The version of people's homes.
+    pub homes: String,
+    /// The areas in which they live.
+    pub codes: BTreeSet<String>,
 }
 
 impl Charge {
+    /// The people who paid; `None` for everybody.
+    #[must_use]
+    pub fn payers(&self) -> Option<Strata> {
+        self.strata.clone().map(|Confined { homes, codes }| Strata { homes, codes })
+    }
+
+    /// Who paid, in words.
+    #[must_use]
+    pub fn paid_by(&self) -> String {
+        let codes = |it: &Confined| it.codes.iter().cloned().collect::<Vec<_>>().join(", ");
+        self.strata
+            .as_ref()
+            .map_or_else(|| "everybody".to_owned(), |it| format!("residents of {}", codes(it)))
+    }
+
     /// The cost, or `None` when a figure is not one that this ledger writes.
     #[must_use]
     pub fn cost(&self) -> Option<Budget> {
@@ -168,16 +196,20 @@ pub struct Paid {
     pub cap_rho: String,
     /// What the period allows in δ.
     pub cap_delta: String,
+    /// The newest charge that not everybody paid; the amounts are then the most that anybody paid.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub confined: Option<ChargeId>,
 }
 
 impl Paid {
-    pub(crate) fn of(meter: &Meter) -> Self {
+    pub(crate) fn of(meter: &Meter, confined: Option<ChargeId>) -> Self {
         let (spent, caps) = (meter.spent(), meter.caps());
         Self {
             rho: spent.rho.to_string(),
             delta: spent.delta.to_string(),
             cap_rho: caps.rho.to_string(),
             cap_delta: caps.delta.to_string(),
+            confined,
         }
     }
 

@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use privacy::{Budget, Meter};
+use privacy::{Budget, Meter, Spending, Strata};
 
 use crate::anchor::{Anchor, Head};
 use crate::books::Books;
 use crate::checkpoint::CheckpointVerifier;
 use crate::decisions::Decisions;
-use crate::entry::{Charge, ChargeId, Entry, Paid, Publication, Record};
+use crate::entry::{Charge, ChargeId, Entry, Publication, Record};
 use crate::error::LedgerError;
 use crate::tree::Tree;
 use crate::verify::{Verified, verify};
@@ -139,42 +139,52 @@ impl History {
         self.books.is_published(charge)
     }
 
-    /// What every person has paid for `period`, whatever the snapshot.
+    /// The most that any person has paid for `period`, whatever the snapshot.
     #[must_use]
     pub fn spent(&self, period: &str) -> Budget {
-        self.meter(period, Budget::MAX).spent()
+        self.meter(period, Budget::MAX, None).spent()
     }
 
-    /// What every person has paid for `product` in `period`, whatever became of it; the most there is when that
-    /// cannot be told. What a restored copy had lost may have been for any product, so it counts for each.
+    /// The most that any person has paid for `product` in `period`, as [`Self::spending`] has it.
     #[must_use]
     pub fn spent_on(&self, period: &str, product: &str) -> Budget {
-        self.sum(period, |it| it.product == product)
+        self.spending(period, |it| it.product == product).most(None)
     }
 
-    /// What of it every person has paid for `partner`.
+    /// What people have paid for the `wanted` charges of `period`, whatever became of them; the most there is when that
+    /// cannot be told. What a restored copy had lost may have been for anything, so it always counts, for everybody.
     #[must_use]
-    pub fn spent_for(&self, period: &str, product: &str, partner: &str) -> Budget {
-        self.sum(period, |it| it.product == product && it.partner == partner)
-    }
-
-    fn sum(&self, period: &str, wanted: impl Fn(&Charge) -> bool) -> Budget {
-        if self.books.is_closed(period) {
-            return Budget::MAX;
-        }
+    pub fn spending(&self, period: &str, wanted: impl Fn(&Charge) -> bool) -> Spending {
         let own = self.entries.iter().filter_map(|entry| match &entry.record {
-            Record::Charge(it) if it.period == period && wanted(it) => Some(it.cost()),
-            Record::Restoration(it) => it.lost.get(period).map(Paid::cost),
+            Record::Charge(it) if it.period == period && wanted(it) => {
+                Some((it.cost(), it.payers()))
+            }
+            Record::Restoration(it) => it.lost.get(period).map(|it| (it.cost(), None)),
             _ => None,
         });
-        let sum = |sum: Option<Budget>, cost: Option<Budget>| sum?.checked_add(cost?);
-        own.fold(Some(Budget::ZERO), sum).unwrap_or(Budget::MAX)
+        let mut spending = Spending::default();
+        for (cost, strata) in own.chain(self.books.is_closed(period).then_some((None, None))) {
+            spending.add(cost.unwrap_or(Budget::MAX), strata.as_ref());
+        }
+        spending
     }
 
-    /// The meter of `period` under `caps`: the lowest caps that any charge of it came with hold.
+    /// Whether some charge of `period` was paid by some strata alone.
     #[must_use]
-    pub fn meter(&self, period: &str, caps: Budget) -> Meter {
-        self.books.meter(period, caps)
+    pub fn has_strata(&self, period: &str) -> bool {
+        self.books.spending(period).is_some_and(|it| it.most(None) != it.by_everybody())
+    }
+
+    /// The meter of the people of `strata`, or of all, in `period`: the lowest of `caps` and of those of its charges hold.
+    #[must_use]
+    pub fn meter(&self, period: &str, caps: Budget, strata: Option<&Strata>) -> Meter {
+        self.books.meter(period, caps, strata)
+    }
+
+    /// The same of the dearest twelve consecutive months that contain `period`, under the caps of a month and of a year.
+    #[must_use]
+    pub fn year(&self, period: &str, caps: [Budget; 2], strata: Option<&Strata>) -> Meter {
+        self.books.year(period, caps, strata)
     }
 
     /// The periods that were charged, ascending.

@@ -22,7 +22,9 @@ mod verify;
 pub use charge::{ChargeRequest, Ledger, Receipt, WrongPlan};
 pub use checkpoint::{Checkpoint, CheckpointError, CheckpointSigner, CheckpointVerifier};
 pub use decisions::{BOTH, Decisions, Done, Limits, Rules, Step, Withdrawal};
-pub use entry::{Charge, ChargeId, Entry, Loss, Paid, PlanHash, Publication, Record, Restoration};
+pub use entry::{
+    Charge, ChargeId, Confined, Entry, Loss, Paid, PlanHash, Publication, Record, Restoration,
+};
 pub use error::{ChargeError, LedgerError};
 pub use history::{Charged, History, State};
 pub use proof::{ConsistencyProof, InclusionProof, ProofError};

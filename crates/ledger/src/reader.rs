@@ -88,6 +88,7 @@ mod tests {
         let charge = || {
             let cost = Budget { rho: "0.01".parse().unwrap(), ..Budget::ZERO };
             let request = ChargeRequest {
+                strata: None,
                 plan: PlanHash([1; 32]),
                 product: "residents".to_owned(),
                 period: "2026-10".to_owned(),

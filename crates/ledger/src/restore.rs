@@ -11,7 +11,7 @@ mod crash;
 use std::path::Path;
 use std::sync::Arc;
 
-use privacy::Budget;
+use privacy::{Budget, Spending};
 
 use crate::anchor::Anchor;
 use crate::books::Sums;
@@ -97,7 +97,8 @@ fn restoration(
     let sums = seen.and_then(|it| it.sums.clone()).filter(Sums::is_readable).unwrap_or_default();
     let unknown = if closed.is_some() { UNKNOWN_NUMBERS } else { 0 };
     let lost = sums.paid.into_iter().filter_map(|(period, paid)| {
-        let lost = beyond(&paid, found.paid.get(&period))?;
+        let of_all = copy.books.spending(&period).map(Spending::by_everybody);
+        let lost = beyond(&paid, found.paid.get(&period), of_all.unwrap_or_default())?;
         Some((period, lost))
     });
     Restoration {
@@ -111,14 +112,12 @@ fn restoration(
     }
 }
 
-/// What `paid` has beyond what the copy has; `None` when that is nothing.
-fn beyond(paid: &Paid, copy: Option<&Paid>) -> Option<Paid> {
-    let (cost, known) = (paid.cost()?, copy.and_then(Paid::cost).unwrap_or_default());
-    let lost = Budget {
-        rho: cost.rho.checked_sub(known.rho).unwrap_or_default(),
-        delta: cost.delta.checked_sub(known.delta).unwrap_or_default(),
-    };
+/// What `paid` has beyond what the copy has, in which everybody paid `of_all`; `None` when that is nothing.
+fn beyond(paid: &Paid, copy: Option<&Paid>, of_all: Budget) -> Option<Paid> {
+    // Nobody knows which strata paid the charges that are lost.
+    let known = copy.filter(|it| it.confined == paid.confined).and_then(Paid::cost);
+    let lost = paid.cost()?.saturating_sub(known.unwrap_or(of_all));
     let lower = copy.is_some_and(|it| it.caps() != paid.caps());
     let (rho, delta) = (lost.rho.to_string(), lost.delta.to_string());
-    (lost != Budget::ZERO || lower).then(|| Paid { rho, delta, ..paid.clone() })
+    (lost != Budget::ZERO || lower).then(|| Paid { rho, delta, confined: None, ..paid.clone() })
 }

@@ -7,5 +7,6 @@ mod ledger {
     mod fixture;
     mod proofs;
     mod restoring;
+    mod strata;
     mod tampering;
 }

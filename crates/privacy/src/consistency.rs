@@ -16,8 +16,10 @@ mod interval;
 mod lean;
 mod least_squares;
 mod ln_tail;
+mod pool;
 
 pub use interval::Interval;
+pub use pool::pool;
 
 use std::cmp::Ordering;
 

@@ -93,11 +93,11 @@ pub fn epsilon(spent: Budget, delta: f64) -> Result<f64, DeltaTooSmall> {
 }
 
 #[expect(clippy::as_conversions, clippy::cast_precision_loss, reason = "display; below 2^53")]
-fn value(rho: Rho) -> f64 {
+pub(crate) fn value(rho: Rho) -> f64 {
     rho.nano() as f64 / 1e9
 }
 
 #[expect(clippy::as_conversions, clippy::cast_precision_loss, reason = "display; rounded up")]
-fn sum_delta(spent: Budget) -> f64 {
+pub(crate) fn sum_delta(spent: Budget) -> f64 {
     spent.delta.atto() as f64 / 1e18 * (1.0 + OUTWARD)
 }

@@ -88,9 +88,6 @@ impl Meter {
     /// What is left in each currency.
     #[must_use]
     pub fn left(&self) -> Budget {
-        Budget {
-            rho: self.caps.rho.checked_sub(self.spent.rho).unwrap_or_default(),
-            delta: self.caps.delta.checked_sub(self.spent.delta).unwrap_or_default(),
-        }
+        self.caps.saturating_sub(self.spent)
     }
 }

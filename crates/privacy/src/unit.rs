@@ -139,6 +139,27 @@ impl Budget {
         })
     }
 
+    /// Both together; [`Self::MAX`], which no cap allows, on overflow.
+    #[must_use]
+    pub fn saturating_add(self, other: Self) -> Self {
+        self.checked_add(other).unwrap_or(Self::MAX)
+    }
+
+    /// What is left after `cost` in each currency, or nothing of it.
+    #[must_use]
+    pub fn saturating_sub(self, cost: Self) -> Self {
+        Self {
+            rho: self.rho.checked_sub(cost.rho).unwrap_or_default(),
+            delta: self.delta.checked_sub(cost.delta).unwrap_or_default(),
+        }
+    }
+
+    /// The greater of both, in each currency.
+    #[must_use]
+    pub fn greatest(self, other: Self) -> Self {
+        Self { rho: self.rho.max(other.rho), delta: self.delta.max(other.delta) }
+    }
+
     /// The lesser of both, in each currency.
     #[must_use]
     pub fn least(self, other: Self) -> Self {

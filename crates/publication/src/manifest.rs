@@ -90,6 +90,9 @@ pub struct Manifest {
     /// The earlier answer whose numbers this one repeats; `rho` is then the cost of the sums and quantiles that it adds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub extends: Option<String>,
+    /// The earlier answer whose numbers are pooled with this one's; `rho` is then the difference that was paid, and the table's is the sum.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tops_up: Option<String>,
     /// Whether counting stopped, so that there is no answer to this question.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unanswered: bool,

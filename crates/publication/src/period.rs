@@ -30,6 +30,12 @@ impl Period {
         self.first
     }
 
+    /// Its month of the year, 1 to 12.
+    #[must_use]
+    pub fn month(self) -> u8 {
+        self.first.month().unsigned_abs()
+    }
+
     /// Its days, ascending.
     pub fn days(self) -> impl Iterator<Item = Date> {
         self.first.series(1.day()).take_while(move |day| self.contains(*day))

@@ -1,5 +1,7 @@
 //! What a table is of: a registered view, the bins that it is confined to, and what is summed beside people.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use crate::dimension::Dimension;
@@ -24,6 +26,15 @@ pub struct Filter {
     pub dimension: Dimension,
     /// Labels of its code list, ascending.
     pub bins: Vec<String>,
+}
+
+impl Filter {
+    /// Whether it leaves everything that `other` does.
+    #[must_use]
+    pub fn contains(&self, other: &Self) -> bool {
+        let own: BTreeSet<&String> = self.bins.iter().collect();
+        self.dimension == other.dimension && other.bins.iter().all(|it| own.contains(it))
+    }
 }
 
 /// Something of a person that is summed in a cell; at least one unit of whoever is in the cell.

@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use engine::plan::{PrivatePlan, Quantiles, Sum};
+use engine::policy::prior::NOISE_MOST;
 use privacy::Rho;
 use publication::dimension::Dimension;
 use publication::{
@@ -57,7 +58,7 @@ pub fn find<T>(
         let publication = read(folder)?;
         let found = manifest.marginals.iter().find_map(|table| {
             let reading = wanted.reading(&publication.sheet, &table.name, &further)?;
-            wanted.has_numbers(table).then_some(reading)
+            wanted.has_numbers(manifest, table).then_some(reading)
         });
         if let Some(reading) = found {
             return Ok(Some((publication, BTreeMap::from([(set.clone(), reading)]))));
@@ -82,24 +83,28 @@ impl Wanted<'_> {
         }
         // Both are about the same days, whether that was said or these are all that there are.
         let own = |it: &&Filter| it.dimension != Dimension::Day;
-        let (same, further): (Vec<_>, Vec<_>) =
-            plan.filters.iter().filter(own).cloned().partition(|it| cube.filters.contains(it));
+        let further = plan.filters.iter().filter(own).filter(|it| !cube.filters.contains(it));
+        let further: Vec<Filter> = further.cloned().collect();
         let of_people = further.iter().all(|it| it.dimension.partitions_people());
-        (same.len() == cube.filters.iter().filter(own).count() && of_people).then_some(further)
+        let is_wider = |it: &Filter| plan.filters.iter().any(|of| it.contains(of));
+        (cube.filters.iter().filter(own).all(is_wider) && of_people).then_some(further)
     }
 
     /// Whether a table has the people, every sum that is asked for, and the quantiles, each as sure as it would be measured
     /// or surer.
-    fn has_numbers(&self, table: &MarginalRecord) -> bool {
-        let is_sure = |own: &str, wanted: Rho| own.parse::<Rho>().is_ok_and(|own| own >= wanted);
+    fn has_numbers(&self, manifest: &Manifest, table: &MarginalRecord) -> bool {
+        let is_weighed = manifest.quality.iter().any(|it| it.weighed_by.is_some());
+        let times =
+            if is_weighed && self.priced.is_even { u64::from(NOISE_MOST).pow(2) } else { 1 };
+        let is_sure = |own: &str, wanted: Rho| {
+            own.parse::<Rho>().is_ok_and(|own| own.nano() >= times * wanted.nano())
+        };
         let has = |sum: &Sum| {
             let same = |it: &&SumRecord| it.measure == sum.measure && it.cap == sum.cap;
             table.sums.iter().find(same).is_some_and(|it| is_sure(&it.rho, sum.rho))
         };
         let tells = |quantiles: &Quantiles| {
-            let same = |it: &&QuantilesRecord| {
-                it.measure == quantiles.measure && it.edges == quantiles.edges
-            };
+            let same = |it: &&QuantilesRecord| it.measure == quantiles.measure;
             table.quantiles.iter().find(same).is_some_and(|it| is_sure(&it.rho, quantiles.rho))
         };
         let mut own = self.priced.plan.marginals().map(|it| it.1);
@@ -118,7 +123,10 @@ impl Wanted<'_> {
             return None;
         }
         let mut only = self.only.clone();
-        only.extend(further.iter().map(|it| (it.dimension, it.bins.iter().cloned().collect())));
+        // What is read of the question's own table lies within its conditions.
+        for Filter { dimension, bins } in further {
+            only.entry(*dimension).or_insert_with(|| bins.iter().cloned().collect());
+        }
         let reading = Reading { table: table.to_owned(), only };
         let ranked = self.priced.plan.marginals().any(|it| it.1.quantiles.is_some());
         let most = if ranked { 1 } else { SUMMANDS_MAX };

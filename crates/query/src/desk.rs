@@ -15,7 +15,7 @@ use engine::publish;
 use engine::run::{Due, Partner, Run, Use};
 use engine::vault::Vault;
 use ledger::disk::Machine;
-use privacy::Budget;
+use privacy::{Budget, Strata};
 use publication::{Period, Publication};
 
 use super::answer;
@@ -144,7 +144,7 @@ impl<'run> Desk<'run> {
     /// `Q…` naming the rule, the place and a way out; `A07` a question about places that are not the partner's; `A…` as
     /// [`Run::allow`].
     pub fn decide(&self, sql: &str) -> Result<Decision> {
-        let decision = self.planner.decide(sql)?;
+        let mut decision = self.planner.decide(sql)?;
         if let Some(places) = &self.partner.places {
             decision.check_places(places, &self.ground.lists)?;
         }
@@ -156,7 +156,45 @@ impl<'run> Desk<'run> {
             ..Use::default()
         };
         self.run.allow(&self.partner, &wanted)?;
+        for planned in
+            decision.questions.iter_mut().filter(|it| !self.fresh && !it.asked.question.nothing)
+        {
+            if let Some(wider) = self.wider(&planned.priced)? {
+                planned.priced = wider;
+            }
+        }
         Ok(decision)
+    }
+
+    /// The question over the wider places of a stored answer that has its count: sums are added to that answer, so that the count
+    /// keeps its one value.
+    fn wider(&self, priced: &Priced) -> Result<Option<Priced>> {
+        let has_amounts = priced.plan.marginals().any(|it| it.1.has_amounts());
+        let snapshot = self.ground.snapshots.get(&priced.plan.period);
+        let Some((place, snapshot)) = priced.place().zip(snapshot).filter(|_| has_amounts) else {
+            return Ok(None);
+        };
+        let is_stored = |it: &Priced| -> Result<bool> {
+            Ok(!matches!(self.run.due(&it.plan)?, Due::Plan(plan) if plan.extends.is_none()))
+        };
+        if is_stored(priced)? {
+            return Ok(None);
+        }
+        let mut tried = BTreeSet::new();
+        for (manifest, _) in self.run.answers(&priced.plan)? {
+            let is_by_place = manifest.codes_hash.contains_key(place.dimension.name());
+            let Some(asked) = manifest.question.as_ref().filter(|_| is_by_place) else { continue };
+            let theirs = asked.filters.iter().find(|it| it.dimension == place.dimension);
+            if theirs.is_none_or(|it| it.contains(place))
+                && tried.insert(theirs.map(|it| it.bins.clone()))
+            {
+                let wider = priced.over(theirs, &self.ground.lists.codes, snapshot);
+                if is_stored(&wider)? {
+                    return Ok(Some(wider));
+                }
+            }
+        }
+        Ok(None)
     }
 
     /// What the partner may read for nothing, and what was published of that.
@@ -194,26 +232,28 @@ impl<'run> Desk<'run> {
     pub fn cost(&self, decision: &Decision) -> Result<Cost> {
         let mut cost = Cost { whole: Budget::ZERO, due: Budget::ZERO };
         let over = || Error::policy("P04", "the costs of this statement overflow");
-        let mut seen = BTreeSet::new();
-        for planned in decision.paid_questions() {
-            if !seen.insert(planned.priced.plan.hash()?) {
-                continue;
-            }
-            let own = planned.priced.plan.cost()?;
-            cost.whole = cost.whole.checked_add(own).ok_or_else(over)?;
-            if let Some(due) = self.due(planned)? {
-                cost.due = cost.due.checked_add(due.cost()?).ok_or_else(over)?;
-            }
+        for (planned, due) in self.dues(decision)? {
+            cost.whole = cost.whole.checked_add(planned.priced.plan.cost()?).ok_or_else(over)?;
+            cost.due = cost.due.checked_add(due).ok_or_else(over)?;
         }
         Ok(cost)
     }
 
-    /// What is left to whoever asks for questions of the month that pays, or of the newest.
-    fn left(&self, decision: &Decision) -> Result<Budget> {
-        match decision.period().or_else(|| self.planner.month().ok()) {
-            Some(period) => self.run.left(period, &self.partner),
-            None => Ok(Budget::ZERO),
+    /// Each different question of a statement, and what is still to be paid for it.
+    fn dues<'own>(&self, decision: &'own Decision) -> Result<Vec<(&'own Planned, Budget)>> {
+        let (mut seen, mut dues) = (BTreeSet::new(), Vec::new());
+        for planned in decision.paid_questions() {
+            if seen.insert(planned.priced.plan.hash()?) {
+                let due = self.due(planned)?.map(|it| it.cost()).transpose()?;
+                dues.push((planned, due.unwrap_or_default()));
+            }
         }
+        Ok(dues)
+    }
+
+    /// What is left to whoever asks for questions about the same people.
+    fn left(&self, Priced { plan, strata, .. }: &Priced) -> Result<Budget> {
+        self.run.left((plan.period, strata.as_ref()), &self.partner)
     }
 
     /// What a decided statement would measure, and how.
@@ -221,7 +261,7 @@ impl<'run> Desk<'run> {
     /// # Errors
     /// `P05` when a table has no mechanism.
     pub fn explain(&self, decision: &Decision) -> Result<String> {
-        explain::text(&decision.questions, self.left(decision)?, &|it| self.offers(it))
+        explain::text(&decision.questions, &|it| self.offers(it))
     }
 
     /// What is free of a statement whose questions are to be charged, over answers without rows: what cannot be planned then
@@ -273,15 +313,15 @@ impl<'run> Desk<'run> {
     /// # Errors
     /// `L…` then; a fault when the ledger cannot be read.
     pub fn affords(&self, decisions: &[Decision]) -> Result<()> {
-        let mut due = BTreeMap::<Period, Budget>::new();
+        let mut months = BTreeMap::<Period, Vec<(Budget, Option<&Strata>)>>::new();
         for decision in decisions {
-            let Some(period) = decision.period() else { continue };
-            let all = due.entry(period).or_insert(Budget::ZERO);
-            let over = || Error::policy("P04", "the costs of these statements overflow");
-            *all = all.checked_add(self.cost(decision)?.due).ok_or_else(over)?;
+            for (Planned { priced, .. }, due) in
+                self.dues(decision)?.into_iter().filter(|it| it.1 != Budget::ZERO)
+            {
+                months.entry(priced.plan.period).or_default().push((due, priced.strata.as_ref()));
+            }
         }
-        let mut due = due.into_iter().filter(|it| it.1 != Budget::ZERO);
-        due.try_for_each(|(period, due)| self.run.affords(period, due, &self.partner))
+        months.iter().try_for_each(|(period, dues)| self.run.affords(*period, dues, &self.partner))
     }
 
     /// Charges what is due of a decided statement, and leaves what is free to be computed.
@@ -290,8 +330,7 @@ impl<'run> Desk<'run> {
     /// `L…` when the reserve does not allow it: nothing was charged then; a fault.
     pub fn pay(&self, decision: &Decision) -> Result<Paying> {
         if decision.explain {
-            let left = self.left(decision)?;
-            let told = explain::answer(&decision.questions, left, &|it| self.offers(it));
+            let told = explain::answer(&decision.questions, &|it| self.offers(it));
             return told.map(Paying::Told);
         }
         let asking = self.planner.asking(&decision.sql);
@@ -343,7 +382,7 @@ impl<'run> Desk<'run> {
 
     /// The plan that is still to be paid for a question; none when its answer stands.
     fn due(&self, planned: &Planned) -> Result<Option<PrivatePlan>> {
-        let Priced { plan, readings } = &planned.priced;
+        let Priced { plan, readings, .. } = &planned.priced;
         if self.fresh {
             return Ok(Some(plan.clone()));
         }
@@ -370,21 +409,24 @@ impl<'run> Desk<'run> {
         }
         let plan = &planned.priced.plan;
         let hash = plan.hash()?;
-        let (publication, readings, charged) =
-            if let Some((publication, readings)) = self.standing(planned)? {
-                (publication.clone(), readings.clone(), Budget::ZERO)
-            } else if let Some(publication) = anew.get(&hash) {
-                (publication.clone(), planned.priced.readings.clone(), Budget::ZERO)
-            } else {
-                let asking = (&self.partner, self.fresh);
-                let outcome = self.run.question(plan, asking)?;
-                anew.insert(hash, outcome.publication.clone());
-                (
-                    outcome.publication,
-                    planned.priced.readings.clone(),
-                    outcome.charged.unwrap_or(Budget::ZERO),
-                )
-            };
+        let (publication, readings, charged) = if let Some((publication, readings)) =
+            self.standing(planned)?
+        {
+            (publication.clone(), readings.clone(), Budget::ZERO)
+        } else if let Some(publication) = anew.get(&hash) {
+            (publication.clone(), planned.priced.readings.clone(), Budget::ZERO)
+        } else {
+            let asking = (&self.partner, self.fresh);
+            let weighed = (!planned.priced.is_even).then(|| self.run.weighed(plan, &self.partner));
+            let outcome =
+                self.run.question(weighed.transpose()?.as_ref().unwrap_or(plan), asking)?;
+            anew.insert(hash, outcome.publication.clone());
+            (
+                outcome.publication,
+                planned.priced.readings.clone(),
+                outcome.charged.unwrap_or(Budget::ZERO),
+            )
+        };
         let manifest = &publication.manifest;
         if !paid.iter().any(|it: &Paid| it.id == manifest.id) {
             let Beside { asked, shown, mut notes } =
@@ -399,7 +441,7 @@ impl<'run> Desk<'run> {
                          charged"
                     )
                 }));
-                notes.push(self.further(plan.period, charged)?);
+                notes.push(self.further(&planned.priced, charged)?);
             }
             let (id, measured_on) = (manifest.id.clone(), manifest.measured_on().to_owned());
             paid.push(Paid { id, measured_on, charged, asked, shown, notes });
@@ -409,11 +451,11 @@ impl<'run> Desk<'run> {
 }
 
 impl Desk<'_> {
-    /// The plan that is due for a question, and what it could be had for; nothing when it has an answer already.
-    fn offers(&self, planned: &Planned) -> Result<Option<(PrivatePlan, Menu)>> {
+    /// The plan that is due for a question, what it could be had for, and what is left for it; nothing when it has an answer already.
+    fn offers(&self, planned: &Planned) -> Result<Option<(PrivatePlan, Menu, Budget)>> {
         let Some(due) = self.due(planned)? else { return Ok(None) };
         let census = Vault::open(self.run.instance)?.population()?;
-        Ok(Some((due, self.planner.menu(planned, census.as_ref())?)))
+        Ok(Some((due, self.planner.menu(planned, census.as_ref())?, self.left(&planned.priced)?)))
     }
 
     /// The answer to the same question with surer numbers.
@@ -427,14 +469,21 @@ impl Desk<'_> {
     }
 
     /// What a month still pays for, in questions and not in ρ.
-    fn further(&self, period: Period, charged: Budget) -> Result<String> {
-        let what = match questions(self.run.left(period, &self.partner)?, charged) {
+    fn further(&self, priced: &Priced, charged: Budget) -> Result<String> {
+        let what = match questions(self.left(priced)?, charged) {
             0 => "no further question at this price; lower accuracy costs less (quorate.within)"
                 .to_owned(),
             1 => "1 more question at this price".to_owned(),
             more => format!("{more} more questions at this price"),
         };
-        Ok(format!("the budget of {period} allows {what}"))
+        let period = priced.plan.period;
+        Ok(match &priced.strata {
+            Some(strata) => format!(
+                "only {} paid; their budget of {period} allows {what}",
+                explain::payers(strata)
+            ),
+            None => format!("the budget of {period} allows {what}"),
+        })
     }
 }
 
@@ -468,7 +517,12 @@ impl Told for Desk<'_> {
     fn budget(&self) -> Result<String> {
         let period = self.planner.month()?;
         let policy = self.run.policy;
-        let left = self.run.left(period, &self.partner)?;
-        Ok(format!("{period}: {}", policy.questions.affordable(left, policy.reserve)))
+        let left = self.run.left((period, None), &self.partner)?;
+        let areas = if self.run.history()?.has_strata(&period.to_string()) {
+            ", about everybody; the residents of some areas may have more left"
+        } else {
+            ""
+        };
+        Ok(format!("{period}: {}{areas}", policy.questions.affordable(left, policy.reserve)))
     }
 }

@@ -7,7 +7,7 @@ use arrow::array::{ArrayRef, RecordBatch, StringArray};
 use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
 use engine::plan::PrivatePlan;
 use engine::policy::{Within, questions};
-use privacy::{AmountClass, Budget, OutOfRange};
+use privacy::{AmountClass, Budget, OutOfRange, Strata};
 
 use super::desk::Answer;
 use super::forecast::Forecast;
@@ -55,8 +55,8 @@ impl Offer {
     }
 }
 
-/// The plan that is due for a question, and what it could be had for; nothing when it has an answer already.
-pub type Offers<'desk> = dyn Fn(&Planned) -> Result<Option<(PrivatePlan, Menu)>> + 'desk;
+/// The plan that is due for a question, what it could be had for, and what is left for it; nothing when it has an answer already.
+pub type Offers<'desk> = dyn Fn(&Planned) -> Result<Option<(PrivatePlan, Menu, Budget)>> + 'desk;
 
 /// A line of the menu, its columns one below the other.
 fn line(columns: [&str; 5]) -> String {
@@ -67,12 +67,12 @@ fn thousands(number: u64) -> String {
     engine::report::thousands(i64::try_from(number).unwrap_or(i64::MAX))
 }
 
-/// The explanation as an answer of one column; `left` is what whoever asks may still spend.
+/// The explanation as an answer of one column.
 ///
 /// # Errors
 /// As [`text`].
-pub fn answer(questions: &[Planned], left: Budget, offers: &Offers<'_>) -> Result<Answer> {
-    let text = text(questions, left, offers)?;
+pub fn answer(questions: &[Planned], offers: &Offers<'_>) -> Result<Answer> {
+    let text = text(questions, offers)?;
     let lines: ArrayRef = Arc::new(text.lines().map(Some).collect::<StringArray>());
     let wrong = |cause: arrow::error::ArrowError| Error::fault("F03", cause.to_string());
     let rows = RecordBatch::try_new(columns(), vec![lines]).map_err(wrong)?;
@@ -89,7 +89,7 @@ pub fn columns() -> SchemaRef {
 ///
 /// # Errors
 /// [`Error`] `P05` when a table has no mechanism.
-pub fn text(questions: &[Planned], left: Budget, offers: &Offers<'_>) -> Result<String> {
+pub fn text(questions: &[Planned], offers: &Offers<'_>) -> Result<String> {
     let mut out = String::new();
     for (at, planned) in (1..).zip(questions) {
         let plan = &planned.priced.plan;
@@ -149,11 +149,12 @@ pub fn text(questions: &[Planned], left: Budget, offers: &Offers<'_>) -> Result<
                 );
             }
         }
-        let Some((due, Menu { offers, source })) = offers(planned)? else {
+        let Some((due, Menu { offers, source }, left)) = offers(planned)? else {
             out.push_str("  free: the answer is stored, or follows from stored answers\n");
             continue;
         };
-        let _ = writeln!(out, "  {}", cost(&due)?);
+        let paid_by = planned.priced.strata.as_ref().map(|it| format!("; only {} pay", payers(it)));
+        let _ = writeln!(out, "  {}{}", cost(&due)?, paid_by.unwrap_or_default());
         if offers.is_empty() {
             continue;
         }
@@ -181,7 +182,25 @@ fn cost(plan: &PrivatePlan) -> Result<String> {
     let stored = plan.extends.as_ref().map_or_else(String::new, |it| {
         format!(", for the new aggregates alone; the others are stored in {}", it.manifest.id)
     });
-    Ok(format!("cost rho {}, delta {}{stored}", cost.rho, cost.delta))
+    let topped_up = match plan.tops_up.as_ref().zip(plan.marginals().next()) {
+        Some((earlier, (family, table))) => {
+            let gate = plan.mechanism(family, table)?.ordinary();
+            format!(
+                ", the difference to {}; groups that it hides are ± {:.0}, published from {}",
+                earlier.answer,
+                Z95 * gate.variance.to_f64().sqrt(),
+                gate.threshold
+            )
+        }
+        None => String::new(),
+    };
+    Ok(format!("cost rho {}, delta {}{stored}{topped_up}", cost.rho, cost.delta))
+}
+
+/// The people of some strata, in words.
+#[must_use]
+pub fn payers(strata: &Strata) -> String {
+    format!("people whose home is in {}", bins(&strata.codes.iter().cloned().collect::<Vec<_>>()))
 }
 
 fn bins(all: &[String]) -> String {

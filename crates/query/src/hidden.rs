@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use engine::policy::prior::NOISE_MOST;
 use engine::report::thousands;
 use privacy::{AmountClass, ClippedSum};
 use publication::dimension::Dimension;
@@ -42,14 +43,7 @@ pub fn beside((manifest, sheet): (&Manifest, &Sheet), readings: &Readings) -> Be
             manifest.period
         ));
     }
-    // Said whether or not any record changed, so that it tells of none.
-    notes.extend(manifest.extends.iter().map(|earlier| {
-        format!(
-            "these groups and their people are those of {earlier}; further aggregates were measured and charged later. \
-             If many records were corrected or excluded in between, AVG and other ratios mix two states and may miss their \
-             intervals; quorate.fresh measures all of them together"
-        )
-    }));
+    notes.extend(sources(manifest));
     let wide = |it: &Dimension| matches!(it, Dimension::Region | Dimension::Lad);
     let is_wide =
         readings.iter().any(|(set, reading)| set.iter().any(wide) || reading.only.keys().any(wide));
@@ -129,6 +123,33 @@ pub fn beside((manifest, sheet): (&Manifest, &Sheet), readings: &Readings) -> Be
         ));
     }
     Beside { asked: asked.len(), shown: shown().count(), notes }
+}
+
+/// What an answer has from earlier answers and releases.
+fn sources(manifest: &Manifest) -> Vec<String> {
+    let mut notes = Vec::new();
+    // Said whether or not any record changed, so that it tells of none.
+    notes.extend(manifest.extends.iter().map(|earlier| {
+        format!(
+            "these groups and their people are those of {earlier}; further aggregates were measured and charged later. \
+             If many records were corrected or excluded in between, AVG and other ratios mix two states and may miss their \
+             intervals; quorate.fresh measures all of them together"
+        )
+    }));
+    notes.extend(manifest.tops_up.iter().map(|earlier| {
+        format!(
+            "{earlier} was topped up, for the difference in price: a group that both measurements publish has their weighted mean, \
+             any other a wider interval. If many records were corrected or excluded in between, the mean mixes two states; \
+             quorate.fresh measures at once, for the full price"
+        )
+    }));
+    notes.extend(manifest.quality.iter().filter_map(|it| it.weighed_by.as_ref()).map(|release| {
+        format!(
+            "groups that are large in {release} have up to {NOISE_MOST} times the noise, so that smaller ones can be published; \
+             quorate.within gives all groups the same"
+        )
+    }));
+    notes
 }
 
 /// How far the people of places may be from those who were there.

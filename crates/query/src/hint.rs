@@ -14,6 +14,7 @@ use reference::Level;
 
 use super::bins::{Bins, Lists, Value};
 use super::places::Placed;
+use super::question::Question;
 use super::tables::PublicList;
 use super::view::{self, Meaning, column};
 use crate::error::{nearest, nearest_first};
@@ -138,6 +139,24 @@ impl Visitor for Named {
         }
         ControlFlow::Continue(())
     }
+}
+
+/// What is told of a question whose conditions hold for nobody, as `site = 'a' AND site = 'b'` does.
+#[must_use]
+pub fn nobody(question: &Question) -> String {
+    let empty = question.filters.iter().find(|it| it.1.is_empty()).map(|it| *it.0);
+    let advice = match empty {
+        Some(Dimension::Hour) => ". Hours across midnight are hour >= 22 OR hour <= 5".to_owned(),
+        Some(Dimension::Gender) => ". An unknown gender is 'X', and never NULL".to_owned(),
+        Some(own) if !own.partitions_people() => format!(
+            ". For people who did both of two things, add the counts of each and subtract the count of either ({} IN (…))",
+            column(own)
+        ),
+        _ => String::new(),
+    };
+    format!(
+        "the conditions exclude each other, or every value, so nobody was counted and nothing was charged{advice}"
+    )
 }
 
 /// What to do about a text that is no bin of a column.

@@ -20,7 +20,7 @@ use datafusion::logical_expr::LogicalPlan;
 use datafusion::prelude::SessionConfig;
 use datafusion::sql::parser::Statement;
 use engine::plan::{Family, Marginal, PrivatePlan};
-use engine::policy::{Expected, Policy, Within};
+use engine::policy::{Expected, Policy, Within, prior};
 use engine::run::Places;
 use engine::vault::population::Population;
 use publication::dimension::Dimension;
@@ -49,13 +49,8 @@ use super::split::{slot, split, uncarry};
 use super::statement::{Parsed, is_person, of_first_table, parse};
 use super::unlike::computes;
 use super::work::{Named, Work};
-use super::{Asking, allowed, functions};
+use super::{Asking, allowed, functions, hint};
 use crate::error::{Error, Result};
-
-/// What is told where conditions exclude each other, as `site = 'a' AND site = 'b'` does.
-const NOTHING: &str = "the conditions exclude each other, so nobody was counted and nothing was charged. For people \
-                       who did both of two things, add the counts of each and subtract the count of either (site IN \
-                       ('a', 'b')). Hours across midnight are hour >= 22 OR hour <= 5";
 
 /// 512 MiB: what is computed for one statement may hold.
 const MEMORY: usize = 512 << 20;
@@ -187,9 +182,8 @@ impl<'run> Planner<'run> {
             uneven.chain(paid.filter_map(|it| self.for_nothing(&it.priced.plan))).collect();
         // Questions of the same groups are told the same, once.
         notes.dedup();
-        if questions.iter().any(|it| it.asked.question.nothing) {
-            notes.push(NOTHING.to_owned());
-        }
+        let mut all = questions.iter().map(|it| &it.asked.question);
+        notes.extend(all.find(|it| it.nothing).map(hint::nobody));
         notes.extend(lacks_intervals.then(|| NO_INTERVALS.to_owned()));
         let names = called;
         Ok(Decision { sql, free, names, questions, tables, products, notes, explain, computes })
@@ -208,7 +202,7 @@ impl<'run> Planner<'run> {
     pub(super) fn menu(&self, planned: &Planned, census: Option<&Population>) -> Result<Menu> {
         let Policy { people, geography, coverage, .. } = self.policy;
         // Shares of the population are the same of any number of people.
-        let all = people.unwrap_or(1_000_000);
+        let all = people.unwrap_or(prior::ANY_SIZE);
         let public = Public {
             released: &self.released,
             expected: Expected::new(all, geography, census, coverage),
@@ -318,7 +312,10 @@ impl<'run> Planner<'run> {
             let rows = family.rows.iter().filter(|_| family.is_on_rows(table));
             rows.chain(&table.by).copied().collect()
         };
-        let asked = plan.marginals().next().filter(|_| plan.filters.is_empty()).map(groups)?;
+        let asked = plan.marginals().next().map(groups)?;
+        if !plan.filters.iter().all(|it| it.dimension.is_home() && asked.contains(&it.dimension)) {
+            return None;
+        }
         let of_view = self.policy.products.iter().filter(|it| it.product.view == plan.view);
         let is_open = |name: &str| self.released.is_open(name);
         let published = of_view.filter(|it| {
@@ -530,11 +527,6 @@ impl Decision {
         } else {
             headed(self.free.schema().as_arrow(), &self.names)
         }
-    }
-
-    /// The month that pays, if any does.
-    pub(super) fn period(&self) -> Option<Period> {
-        self.paid_questions().map(|it| it.priced.plan.period).next()
     }
 }
 

@@ -1,7 +1,7 @@
 //! Prices a question: the private plan that answers it, known before any row is read.
 //!
 //! (1) A condition on one bin of an attribute of people is asked as a table by that attribute: it costs the
-//! same, has the same noise, and answers every other bin too. (2) Where rows have many cells, a fifth of one table's
+//! same, has the same noise, and answers every other bin too; of a place of the home, those that cost the same areas. (2) Where rows have many cells, a fifth of one table's
 //! price measures how many of them people have, so that the noise fits. (3) Each grouping set is a marginal of one family; sets that cannot be settled together are
 //! refused. Source: privacy model §8 (canonical), §9 (sets).
 
@@ -10,13 +10,15 @@ use std::num::NonZeroU32;
 
 use engine::plan::{
     BiasAtMost, Family, Marginal, PrivatePlan, QUESTION_CELLS_MAX, Quality, Quantiles, Sum,
-    Weights, untied,
+    Weights, strata, untied,
 };
 use engine::policy::{Policy, clip};
 use engine::vault::Snapshot;
-use privacy::{CellLimit, Delta, OutOfRange, Rho};
+use privacy::{CellLimit, Delta, OutOfRange, Rho, Strata};
 use publication::dimension::{self, Codes, Dimension, UNKNOWN};
 use publication::{Days, Filter, Measure, QUESTION};
+
+use reference::Geography;
 
 use super::Asking;
 use super::question::Question;
@@ -31,6 +33,37 @@ pub struct Priced {
     pub plan: PrivatePlan,
     /// The table of each grouping set, and the rows of it that are the answer.
     pub readings: BTreeMap<Vec<Dimension>, Reading>,
+    /// The people who pay; everybody when absent.
+    pub strata: Option<Strata>,
+    /// Whether an accuracy was stated, which then holds for large cells too.
+    pub is_even: bool,
+}
+
+impl Priced {
+    /// The condition on the home, where it confines a table by places of which the answer is read.
+    #[must_use]
+    pub fn place(&self) -> Option<&Filter> {
+        let is_read =
+            |it: &&Filter| self.readings.values().any(|own| own.only.contains_key(&it.dimension));
+        self.plan.filters.iter().filter(|it| it.dimension.is_home()).find(is_read)
+    }
+
+    /// The same with a wider condition in the place of [`Self::place`], or none; `all` are the whole code lists.
+    #[must_use]
+    pub fn over(&self, wider: Option<&Filter>, all: &Codes, snapshot: &Snapshot) -> Self {
+        let mut plan = self.plan.clone();
+        let filters = self.plan.filters.iter();
+        plan.filters = filters
+            .filter_map(|it| if it.dimension.is_home() { wider } else { Some(it) })
+            .cloned()
+            .collect();
+        let grouped = self.plan.codes_hash();
+        let confined = plan.filters.iter().filter(|it| grouped.contains_key(it.dimension.name()));
+        plan.codes = confined.fold(all.clone().with_days(plan.period), |codes, it| {
+            codes.confined(it.dimension, &it.bins.iter().cloned().collect())
+        });
+        Self { strata: plan.strata(snapshot), plan, ..self.clone() }
+    }
 }
 
 /// Where the answer of a grouping set stands.
@@ -60,7 +93,7 @@ pub fn price(
     asking: &Asking<'_>,
 ) -> Result<Priced> {
     let codes = asking.lists.codes.clone().with_days(question.period);
-    let asked = Lifted::of(question, &codes);
+    let asked = Lifted::of(question, &codes, &snapshot.geography);
     // What a condition leaves out is empty for all to see, and no cell of a table.
     let grouped = |it: &Dimension| asked.sets.iter().any(|set| set.contains(it));
     let confined = asked.filters.iter().filter(|it| grouped(it.0));
@@ -123,6 +156,7 @@ pub fn price(
         families,
         policy_hash: policy.hash.clone(),
         extends: None,
+        tops_up: None,
         codes,
     };
     let all =
@@ -133,7 +167,8 @@ pub fn price(
     plan.check()?;
     let readings = asked.readings.into_iter();
     let readings = readings.map(|(set, (of, only))| (set, Reading { table: name(&of), only }));
-    Ok(Priced { readings: readings.collect(), plan })
+    let (strata, is_even) = (plan.strata(snapshot), asking.within.is_some());
+    Ok(Priced { readings: readings.collect(), plan, strata, is_even })
 }
 
 /// The bins that are asked for, of each dimension that is named.
@@ -148,7 +183,7 @@ struct Lifted {
 }
 
 impl Lifted {
-    fn of(question: &Question, codes: &Codes) -> Self {
+    fn of(question: &Question, codes: &Codes, geography: &Geography) -> Self {
         let plain = || Self {
             sets: question.sets.clone(),
             filters: question.filters.clone(),
@@ -159,7 +194,7 @@ impl Lifted {
                 .collect(),
         };
         let (Some(set), 1) = (question.sets.first(), question.sets.len()) else { return plain() };
-        let (lifted, filters): (BTreeMap<_, _>, BTreeMap<_, _>) =
+        let (lifted, mut filters): (BTreeMap<_, _>, BTreeMap<_, _>) =
             question.filters.clone().into_iter().partition(|(dimension, bins)| {
                 dimension.partitions_people() && (bins.len() == 1 || set.contains(dimension))
             });
@@ -170,6 +205,12 @@ impl Lifted {
         // Two places of the home do not cross; a table that is too long is asked as it was written.
         if places > 1 || with.iter().map(length).fold(1, u64::saturating_mul) > QUESTION_CELLS_MAX {
             return plain();
+        }
+        for (dimension, bins) in lifted.iter().filter(|it| it.0.is_home()) {
+            let beside = strata::beside(*dimension, bins, codes, geography);
+            if beside.len() < codes.list(*dimension).labels().len() {
+                filters.insert(*dimension, beside);
+            }
         }
         let of: Vec<Dimension> =
             dimension::ALL.into_iter().filter(|it| with.contains(it)).collect();

@@ -39,6 +39,7 @@ fn planner<'run>(policy: &'run Policy, months: &[&str]) -> Planner<'run> {
 /// A month without anybody.
 fn snapshot(period: Period) -> Snapshot {
     Snapshot {
+        homes: "first".to_owned(),
         id: "snapshot".to_owned(),
         period,
         people: Vec::new(),

@@ -29,11 +29,34 @@ pub struct ViewSpec {
     pub minutes_edges: &'static [u64],
 }
 
-/// Bins of the minutes of a person in a cell: as wide as a length of time is commonly told, the last up to the cap.
-const MINUTES_EDGES: [u64; 16] =
-    [1, 2, 5, 10, 15, 20, 30, 45, 60, 90, 120, 180, 240, 300, 420, MINUTES_CAP];
-/// 600: ten hours, the last bin of quantiles.
-const MINUTES_CAP: u64 = 600;
+/// 26 hours: of more minutes of a person on one day nothing more counts.
+const MINUTES_A_DAY: u64 = 1_560;
+
+/// Bins of the minutes of a person in a cell: as wide as a length of time is commonly told; nobody has more than the last.
+const MINUTES_EDGES: [u64; 22] = [
+    1,
+    2,
+    5,
+    10,
+    15,
+    20,
+    30,
+    45,
+    60,
+    90,
+    120,
+    180,
+    240,
+    300,
+    420,
+    600,
+    900,
+    1_500,
+    3_000,
+    6_000,
+    15_000,
+    31 * MINUTES_A_DAY,
+];
 
 /// A column of a view.
 #[derive(Debug)]
@@ -145,8 +168,7 @@ const VISIT: ViewSpec = ViewSpec {
                       hours per person and day; MEDIAN is over people, with all minutes of each",
         },
     ],
-    // Of more than a day of visits on one day nothing more counts.
-    most_a_day: [100, 1_560],
+    most_a_day: [100, MINUTES_A_DAY],
     minutes_edges: &MINUTES_EDGES,
 };
 

@@ -13,6 +13,7 @@ mod door;
 
 mod questions {
     mod again;
+    mod budget;
     mod canary;
     mod database;
     mod files;

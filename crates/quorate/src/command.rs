@@ -1,10 +1,12 @@
 //! The subcommands.
 
 pub mod agreement;
+pub mod calendar;
 pub mod check;
 pub mod decide;
 pub mod demo;
 pub mod doctor;
+pub mod fit;
 pub mod ingest;
 pub mod init;
 pub mod keys;

@@ -240,7 +240,7 @@ fn a_plan_tells_what_will_show_from_what_is_public_alone() {
     assert_eq!(by, of["id"].to_string());
     assert!((0.0..0.5).contains(&share), "few areas of all: {share}");
     let text =
-        world.run(&["--config", "data/quorate.toml", "release", "plan", "--period", "2026-11"]);
+        world.run(&["--config", "data/quorate.toml", "release", "plan", "--period", "2027-01"]);
     let text = String::from_utf8(text.stdout).unwrap();
     assert!(
         text.contains("will show") && text.contains("earlier releases") && text.contains("it fits"),
@@ -839,4 +839,106 @@ fn the_program_has_a_manual_and_says_what_it_does_not_understand_to_machines_too
     assert_eq!(told["error"]["code"], "I85");
     assert!(told["error"]["what"].as_str().unwrap().contains("rnu"), "{told}");
     assert!(run(&["release", "rnu"]).stdout.is_empty());
+}
+
+/// An instance that covers one area, with the customers of some months.
+fn with_customers_of(months: &[&str]) -> World {
+    let world = World::operator();
+    world.edit("data/policy/policy.toml", "coverage = []", "coverage = [\"BL\"]");
+    world.edit(
+        "data/policy/policy.toml",
+        "presence = \"presence.toml\"\nweb_audience = \"web_audience.toml\"",
+        "",
+    );
+    fs::write(world.path("opt_out.csv"), "subscriber_id\n").unwrap();
+    for month in months {
+        world.data(&["ingest", "operator/raw/customers.parquet", "opt_out.csv", "--period", month]);
+    }
+    world
+}
+
+#[test]
+fn a_quarterly_product_is_released_once_a_quarter_and_made_up_for_if_it_missed_its_month() {
+    let world = with_customers_of(&["2026-11", "2026-12"]);
+    let released = |period| {
+        world.data(&["release", "run", "--all", "--period", period]).as_array().unwrap().len()
+    };
+    assert_eq!(["2026-11", "2026-12", "2026-11"].map(released), [1, 0, 1]);
+    assert_eq!(world.data(&["ledger", "list"]).as_array().unwrap().len(), 1);
+    assert_eq!(world.data(&["release", "plan", "--period", "2026-12"])["cost"]["rho"], "0");
+    world.data(&["release", "run", "residents", "--period", "2026-12"]);
+}
+
+#[test]
+fn products_of_different_months_share_the_caps_and_none_takes_the_budget_of_another() {
+    let world = World::loaded();
+    world.edit("data/policy/policy.toml", "rho = \"0.05\"", "rho = \"0.04\"");
+    assert!(world.refused(&["policy", "check"], 3, "P02").contains("January"));
+    world.edit(
+        "data/policy/residents.toml",
+        "every = \"quarter\"",
+        "every = \"quarter\"\nstarts = 2",
+    );
+    world.edit("data/policy/web_audience.toml", "purpose =", "every = \"quarter\"\npurpose =");
+    let calendar = world.data(&["policy", "calendar"]);
+    assert_eq!(calendar["months"][10]["products"], serde_json::json!(["residents", "presence"]));
+    // Twelve times presence and the reserve, four times each of the others.
+    assert_eq!(calendar["twelve_months"]["rho"], "0.332");
+    let [converted, tighter] = ["", "_by_distribution"]
+        .map(|it| calendar["twelve_months"][format!("epsilon_of_products{it}")].as_f64().unwrap());
+    assert!(tighter < converted && tighter > 0.9 * converted);
+    world.refused(&["release", "run", "residents", "--period", "2026-10"], 3, "P15");
+    world.edit(
+        "data/policy/policy.toml",
+        "# [caps_year]\n# rho = \"0.5\"\n# delta",
+        "[caps_year]\nrho = \"0.33\"\ndelta",
+    );
+    assert!(world.refused(&["policy", "check"], 3, "P02").contains("caps_year"));
+}
+
+#[test]
+fn the_wide_preset_has_four_times_the_budget() {
+    let world = World::new();
+    let told = String::from_utf8(world.run(&["init", "data", "--preset", "wide"]).stdout).unwrap();
+    assert!(told.contains("at most rho 0.2 ") && told.contains("2,342 of ± 500"), "{told}");
+    assert_eq!(world.data(&["policy", "check"])["month"]["rho"], "0.182");
+}
+
+#[test]
+fn wishes_become_prices_or_the_nearest_plan_that_fits() {
+    let world = World::new();
+    world.json(&["init", "data"]);
+    let wish = |tables: &[(&str, u32)]| {
+        let one = |it: &(&str, u32)| {
+            format!("[[want]]\ntable = \"residents.{}\"\nwithin = {}\n", it.0, it.1)
+        };
+        fs::write(world.path("wants.toml"), tables.iter().map(one).collect::<String>()).unwrap();
+    };
+    let before = fs::read_to_string(world.path("data/policy/residents.toml")).unwrap();
+    wish(&[("sector_age", 8), ("sector", 16)]);
+    let refused =
+        world.run(&["--config", "data/quorate.toml", "policy", "fit", "wants.toml", "--write"]);
+    assert_eq!(refused.status.code(), Some(3));
+    assert_eq!(fs::read_to_string(world.path("data/policy/residents.toml")).unwrap(), before);
+    // Both have 0.01 together, and share it as the roots of their needs: two to one.
+    let nearest = world.data(&["policy", "fit", "wants.toml", "--nearest"]);
+    let rho = |at: usize| nearest["tables"][at]["rho"].as_str().unwrap().parse::<f64>().unwrap();
+    assert!(
+        (rho(0) + rho(1) - 0.01).abs() < 1e-6 && (rho(0) / rho(1) - 2.0).abs() < 1e-3,
+        "{nearest}"
+    );
+    // 1.96²/2w².
+    wish(&[("sector_age", 28), ("sector", 21)]);
+    world.data(&["policy", "fit", "wants.toml", "--write"]);
+    let after = fs::read_to_string(world.path("data/policy/residents.toml")).unwrap();
+    let changed: Vec<&str> = after.lines().filter(|it| !before.contains(it)).collect();
+    assert!(
+        changed.len() == 2
+            && changed[0].contains("\"0.00245")
+            && changed[1].contains("\"0.004355556\""),
+        "{changed:?}"
+    );
+    world.data(&["policy", "check"]);
+    wish(&[("sectr", 20)]);
+    assert!(world.refused(&["policy", "fit", "wants.toml"], 3, "P03").contains("residents.sector"));
 }

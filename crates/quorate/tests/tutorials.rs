@@ -64,6 +64,7 @@ fn run(script: &str) -> String {
         .args(["-e", "-o", "pipefail", "-c", script])
         .current_dir(folder.path())
         .env("PATH", format!("{}:{}", programs().display(), std::env::var("PATH").unwrap()))
+        .env("PROJECT", project())
         .env("XDG_STATE_HOME", folder.path().join("state"))
         .output()
         .unwrap();
@@ -136,8 +137,7 @@ fn the_commands_that_build_or_attack_work() {
         .map(|page| commands_that(page, |it| it.starts_with("cargo install")))
         .join("\n");
     let script = format!(
-        "PROJECT='{}'\ndemo() {{ exec {demo}; }}\ninstall() {{\n{install}\n}}\nattack() {{\n{}\n}}\n{}",
-        project().display(),
+        "demo() {{ exec {demo}; }}\ninstall() {{\n{install}\n}}\nattack() {{\n{}\n}}\n{}",
         commands("docs/lab.md"),
         include_str!("tutorials/builder.sh"),
     );

@@ -22,7 +22,7 @@ use twin::{Request, Twin, make};
 #[derive(Parser)]
 #[command(name = "quorate-twin", version, max_term_width = 100, after_help = AFTER)]
 struct Arguments {
-    /// Folders of published releases of one month; `residents` among them.
+    /// Folders of published releases of one month; `residents` among them, which may be of an earlier one.
     #[arg(required = true, value_name = "RELEASE_FOLDER")]
     releases: Vec<PathBuf>,
     /// The folder to make; it must not exist.

@@ -99,7 +99,7 @@ pub fn make(request: &Request<'_>) -> Result<Twin> {
         synthetic: true,
         notice: NOTICE,
         program: concat!("quorate-twin ", env!("CARGO_PKG_VERSION")),
-        period: releases.first().map_or_else(String::new, |it| it.manifest.period.clone()),
+        period: releases.iter().map(|it| it.manifest.period.clone()).max().unwrap_or_default(),
         seed: request.seed,
         zones: request.zones.map(digest_of_file).transpose()?,
         people: request.people.unwrap_or_else(|| usual_count(model.residents.total())),

@@ -54,13 +54,18 @@ pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
         let what = format!("the release {} is given twice", it.manifest.id);
         return Err(Error::new("T09", what).remedy("name each release folder once"));
     }
-    if let Some([a, b]) =
-        releases.array_windows().find(|[a, b]| a.manifest.period != b.manifest.period)
-    {
+    // Residents may be of an earlier month: a calendar measures them less often.
+    let residents = releases.iter().filter(|it| it.manifest.product == crate::RESIDENTS).count();
+    let newest = releases.iter().max_by_key(|it| &it.manifest.period);
+    let is_other = |it: &&Release| {
+        newest.is_some_and(|own| own.manifest.period != it.manifest.period)
+            && (residents > 1 || it.manifest.product != crate::RESIDENTS)
+    };
+    if let Some((a, b)) = releases.iter().find(is_other).zip(newest) {
         let of = |it: &Release| format!("{} is of {}", it.manifest.id, it.manifest.period);
         let what = format!("releases of two periods: {}, {}", of(a), of(b));
         return Err(Error::new("T03", what)
-            .allowed("releases of one calendar month")
+            .allowed("releases of one calendar month; residents may be of an earlier one")
             .remedy("make one twin for each month"));
     }
     let of = |it: &Release| it.manifest.product.clone();
@@ -77,7 +82,7 @@ pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
     if !releases.iter().any(|it| it.manifest.product == crate::RESIDENTS) {
         return Err(Error::new("T04", "none of the releases says where people live")
             .allowed("one release of the product `residents` at least")
-            .remedy("name the residents release of the same month too"));
+            .remedy("name the residents release of the same month, or the newest before it, too"));
     }
     Ok(releases)
 }

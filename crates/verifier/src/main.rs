@@ -131,7 +131,11 @@ fn check_ledger(
     }
     for period in history.periods() {
         let spent = history.spent(&period);
-        let _ = writeln!(text, "{period}: rho {} and delta {} in all", spent.rho, spent.delta);
+        let _ = writeln!(
+            text,
+            "{period}: rho {} and delta {} in all, at most, for each person",
+            spent.rho, spent.delta
+        );
     }
     for entry in history.entries() {
         let signed = if entry.place < size { "" } else { " (newer than the checkpoint)" };
@@ -148,10 +152,19 @@ fn check_ledger(
 
 fn describe(entry: &Entry) -> String {
     match &entry.record {
-        Record::Charge(it) => format!(
-            "charge {}: {} of {} for {}, rho {}, delta {}",
-            it.id, it.product, it.period, it.partner, it.rho, it.delta
-        ),
+        Record::Charge(it) => {
+            let paid_by = it.strata.as_ref().map(|_| format!(", paid by {}", it.paid_by()));
+            format!(
+                "charge {}: {} of {} for {}, rho {}, delta {}{}",
+                it.id,
+                it.product,
+                it.period,
+                it.partner,
+                it.rho,
+                it.delta,
+                paid_by.unwrap_or_default()
+            )
+        }
         Record::Publication(it) => format!(
             "publication {} of charge {}, manifest {}",
             it.release, it.charge, it.manifest_hash

@@ -37,6 +37,7 @@ impl Operator {
         let mut ledger = Ledger::open(&self.ledger(), &self.anchor(), signer()).unwrap();
         let cost = Budget { rho: "0.01".parse().unwrap(), ..Budget::ZERO };
         let request = ChargeRequest {
+            strata: None,
             plan: PlanHash([plan; 32]),
             product: "residents".to_owned(),
             period: "2026-10".to_owned(),

@@ -89,6 +89,10 @@ const QUESTIONS: [(&str, &str); 9] = [
     ),
 ];
 
+/// Those of them that are asked once more after the releases, which then weigh their cells.
+const WEIGHED: [&str; 3] =
+    ["people by site", "women of 25 to 34 by site", "people by area and hour"];
+
 /// A reserve pays for so many of these, some of which have sums.
 const QUESTIONS_MOST: usize = 6;
 
@@ -223,6 +227,11 @@ impl World<'_> {
                 refused.push(format!("{product} of {month}: {}", cause.to_string().trim()));
             }
         }
+        let ask = |name: &str, sql: &str| -> Outcome {
+            let answer = self.quorate(&["query", sql, "--period", MONTHS[0], "--csv"])?;
+            Ok(fs::write(draw.join(format!("{name}.csv")), answer)?)
+        };
+        self.weighed().try_for_each(|(name, sql)| ask(&name, sql))?;
         for release in fs::read_dir(self.instance().join("data/releases"))? {
             let release = release?;
             fs::rename(release.path(), draw.join(release.file_name()))?;
@@ -230,10 +239,7 @@ impl World<'_> {
         for some in self.questions().collect::<Vec<_>>().chunks(QUESTIONS_MOST) {
             fs::remove_dir_all(self.instance())?;
             said(Command::new("cp").arg("-a").args([self.loaded(), self.instance()]).output()?)?;
-            for (name, sql) in some {
-                let answer = self.quorate(&["query", sql, "--period", MONTHS[0], "--csv"])?;
-                fs::write(draw.join(format!("{name}.csv")), answer)?;
-            }
+            some.iter().try_for_each(|(name, sql)| ask(name, sql))?;
         }
         fs::remove_dir_all(self.instance())?;
         Ok(refused)
@@ -248,10 +254,17 @@ impl World<'_> {
         QUESTIONS.into_iter().filter(move |it| places || !it.1.contains("FROM presence"))
     }
 
+    fn weighed(&self) -> impl Iterator<Item = (String, &'static str)> {
+        let own = self.questions().filter(|it| WEIGHED.contains(&it.0));
+        own.map(|(name, sql)| (format!("{name}, after a release"), sql))
+    }
+
     /// One row for each month, table and size of the true number, and how people were bounded.
     fn score(&self) -> Result<Value, Box<dyn std::error::Error>> {
         let questions: Vec<Value> = self
             .questions()
+            .map(|(name, sql)| (name.to_owned(), sql))
+            .chain(self.weighed())
             .map(|(name, sql)| json!({ "name": name, "month": MONTHS[0], "sql": sql }))
             .collect();
         let mut scorer = Command::new(self.python);

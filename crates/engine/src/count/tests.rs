@@ -118,6 +118,7 @@ fn snapshot(folder: &Path, people: &[Someone]) -> Snapshot {
         (0..DAYS.len()).map(|at| (DAYS[at], day(table, at))).collect()
     };
     Snapshot {
+        homes: String::new(),
         id: "test".to_owned(),
         period: Period::of(DAYS[0]),
         people: vec![path],
@@ -162,6 +163,7 @@ fn plan(view: View, rows: &[Dimension], limit: u32, by: &[&[Dimension]]) -> Priv
         }],
         policy_hash: String::new(),
         extends: None,
+        tops_up: None,
         codes: Codes::new(Geography::built_in(), &sites(), &[]),
     }
 }

@@ -354,8 +354,12 @@ fn unreadable(values: &Unreadable) -> UnreadableValues {
 }
 
 /// Where somebody may stand on a list of objections who is not read from it.
-fn may_lack(file: &SourceFile) -> Vec<String> {
+fn may_lack(file: &SourceFile, tally: &Tally) -> Vec<String> {
     let (label, csv, mut all) = (&file.label, &file.mapping.csv, Vec::new());
+    let lost: u64 = tally.counts(true).values().sum();
+    if lost > 0 {
+        all.push(format!("{label}: {lost} objections cannot be read; these people are counted until you correct these lines"));
+    }
     if csv.skip + csv.footer > 0 {
         // A short customer number there cannot be told from a sum.
         all.push(format!(
@@ -411,11 +415,7 @@ fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
         ));
     }
     if file.mapping.class == Class::OptOut {
-        all.extend(may_lack(file));
-        let lost: u64 = tally.counts(true).values().sum();
-        all.extend((lost > 0).then(|| {
-            format!("{label}: {lost} objections cannot be read; these people are counted until you correct these lines")
-        }));
+        all.extend(may_lack(file, tally));
     }
     let malformed = tally.count(Reason::MalformedRow);
     if malformed > 0 {

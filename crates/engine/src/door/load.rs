@@ -236,6 +236,12 @@ impl<'door> Load<'door> {
         if !same || self.record.snapshot.is_empty() {
             self.record.snapshot = random_name()?;
         }
+        // Whether or not anybody moved, so that no budget tells of a person.
+        if self.record.homes.is_empty()
+            || files.iter().any(|it| it.mapping.class == Class::Customers)
+        {
+            self.record.homes = random_name()?;
+        }
         self.record.batches.push(batch.to_owned());
         // A file whose days were read anew is there once.
         let is_known = |it: &&SourceFile| {

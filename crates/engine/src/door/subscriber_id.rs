@@ -385,7 +385,7 @@ fn writes_nothing(text: &str) -> bool {
 /// Whether a text is the error of a spreadsheet's formula, in any language: `#REF!`, `#NOM?`, `#NV`, `#DIV/0!`, `Err:502`.
 fn is_formula_error(text: &str) -> bool {
     let Some(word) = text.strip_prefix('#') else {
-        return text.strip_prefix("Err:").is_some_and(is_number);
+        return text.strip_prefix("Err:").is_some_and(|it| it.parse::<u16>().is_ok());
     };
     word.ends_with(['!', '?']) || !word.contains(|it: char| it.is_ascii_digit())
 }

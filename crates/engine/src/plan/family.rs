@@ -231,6 +231,18 @@ impl Family {
         Self { marginals: self.marginals.iter().map(table).collect(), ..self.clone() }
     }
 
+    /// The family with a full weight for every cell.
+    #[must_use]
+    pub fn unweighed(&self) -> Self {
+        let mut own = self.clone();
+        own.quality.iter_mut().for_each(|it| it.weighed_by = None);
+        own.marginals
+            .iter_mut()
+            .flat_map(|it| &mut it.weights)
+            .for_each(|it| it.cells = Arc::default());
+        own
+    }
+
     /// Whether a table's cells are row cells; never where a person has one by nature.
     #[must_use]
     pub const fn is_on_rows(&self, table: &Marginal) -> bool {
@@ -280,11 +292,17 @@ impl Family {
     /// What every person pays for all tables and remainders; `None` on overflow.
     #[must_use]
     pub fn cost(&self) -> Option<Budget> {
-        let tables = self.marginals.iter().map(Marginal::cost);
+        self.parts().try_fold(Budget::ZERO, Budget::checked_add)
+    }
+
+    /// The price of each mechanism.
+    pub fn parts(&self) -> impl Iterator<Item = Budget> {
+        let tables = self
+            .marginals
+            .iter()
+            .flat_map(|it| std::iter::once(it.gate_cost()).chain(it.amounts()));
         let others = self.remainders.iter().map(Remainder::cost);
-        let quality = self.quality.iter().flat_map(Quality::costs);
-        let mut all = tables.chain(others.chain(quality).map(Some));
-        all.try_fold(Budget::ZERO, |sum, it| sum.checked_add(it?))
+        tables.chain(others).chain(self.quality.iter().flat_map(Quality::costs))
     }
 
     /// The most cells of a remainder that one person is in: as of its whole.
@@ -420,19 +438,17 @@ impl Marginal {
         Budget { rho: self.rho, delta: self.delta }
     }
 
-    /// What every person pays for this table, its sums and its quantiles; `None` on overflow.
-    #[must_use]
-    pub fn cost(&self) -> Option<Budget> {
-        self.gate_cost().checked_add(self.cost_of_amounts()?)
-    }
-
     /// What every person pays for the sums and quantiles of this table; `None` on overflow.
     #[must_use]
     pub fn cost_of_amounts(&self) -> Option<Budget> {
+        self.amounts().try_fold(Budget::ZERO, Budget::checked_add)
+    }
+
+    /// The price of each sum, and of the quantiles.
+    fn amounts(&self) -> impl Iterator<Item = Budget> {
         let beside = self.sums.iter().map(|it| it.rho);
         let beside = beside.chain(self.quantiles.iter().map(|it| it.rho));
-        let mut beside = beside.map(|rho| Budget { rho, delta: Delta::ZERO });
-        beside.try_fold(Budget::ZERO, Budget::checked_add)
+        beside.map(|rho| Budget { rho, delta: Delta::ZERO })
     }
 
     /// Whether anything of people's amounts is drawn beside the people.

@@ -45,6 +45,7 @@ impl Policy {
             reserve_rho: self.reserve.rho.to_string(),
             reserve_delta: self.reserve.delta.to_string(),
             approved: self.approval == Approval::Officers,
+            caps_year: self.caps_year.map(|it| [it.rho.to_string(), it.delta.to_string()]),
         }
     }
 

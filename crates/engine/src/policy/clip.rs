@@ -11,8 +11,7 @@ use std::collections::BTreeMap;
 use std::num::NonZeroU64;
 
 use privacy::{CellLimit, Delta, RelativeWeight, Rho};
-use publication::{Period, Publication};
-use serde::Deserialize;
+use publication::Publication;
 
 use super::margins::Margins;
 use crate::plan::{Family, Marginal, PrivatePlan, Quality, Weights};
@@ -25,33 +24,6 @@ const KEPT: u32 = 1_024;
 
 /// A cell of this many people or fewer has the full weight: three times the quorum is what noise leaves of it.
 const ORDINARY: NonZeroU64 = NonZeroU64::new(200).unwrap();
-
-/// How often the weights of cells are taken from a newer release.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Renewal {
-    /// Each month.
-    Month,
-    /// In January, April, July and October.
-    #[default]
-    Quarter,
-    /// In January.
-    Year,
-}
-
-impl Renewal {
-    /// Whether two periods have the same weights.
-    #[must_use]
-    pub fn joins(self, one: Period, other: Period) -> bool {
-        let months = match self {
-            Self::Month => 1,
-            Self::Quarter => 3,
-            Self::Year => 12,
-        };
-        let span = |it: Period| (it.first_day().year(), (it.first_day().month() - 1) / months);
-        span(one) == span(other)
-    }
-}
 
 /// How many cells of rows that have `cells` in all are kept of a person, and whether that may clip anybody.
 #[must_use]

@@ -65,6 +65,15 @@ pub fn explain(policy: &Policy, period: Period) -> Result<String> {
             );
         }
     }
+    if let Some(Budget { rho, delta }) = policy.caps_year {
+        let _ = writeln!(
+            text,
+            "Any twelve consecutive months are limited to rho {rho} and delta {delta}."
+        );
+    }
+    text.push_str(
+        "`quorate policy calendar` shows what the products and the reserve cost, month by month.\n",
+    );
     text.push_str("Over a lifetime the loss has no limit unless the caps are lowered.\n");
     for product in &policy.products {
         self::product(policy, product, period, &mut text)?;
@@ -103,8 +112,12 @@ fn product(policy: &Policy, own: &ProductPolicy, period: Period, text: &mut Stri
     let plan = policy.outline(own.product.name, period, None)?;
     let cost = plan.cost()?;
     let _ = writeln!(text, "\n{}: {}", own.product.name, own.product.summary);
-    let _ =
-        writeln!(text, "  Purpose: {}. Cost: rho {}, delta {}.", own.purpose, cost.rho, cost.delta);
+    let (purpose, every) = (&own.purpose, own.schedule.every.name());
+    let _ = writeln!(
+        text,
+        "  Purpose: {purpose}. Cost: rho {}, delta {}, once a {every}.",
+        cost.rho, cost.delta
+    );
     text.push_str(&figures(&lines(&plan, None, None)?));
     Ok(())
 }

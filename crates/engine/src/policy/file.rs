@@ -13,6 +13,7 @@ use serde::{Deserialize, Deserializer};
 use super::ProductPolicy;
 use super::QuestionPolicy;
 use super::allot::allot;
+use super::calendar::{Every, MONTHS, Schedule};
 use super::changes::Approval;
 use crate::error::choices;
 use crate::error::{Error, Result};
@@ -33,11 +34,12 @@ pub(super) struct PolicyFile {
     pub people: Option<u32>,
     #[serde(default)]
     pub bias_at_most: BiasAtMost,
-    #[serde(default)]
-    pub weights_every: super::clip::Renewal,
+    #[serde(default = "quarter")]
+    pub weights_every: Every,
     #[serde(default)]
     coverage: Vec<String>,
     pub caps: Amount,
+    pub caps_year: Option<Amount>,
     pub reserve: Amount,
     #[serde(default)]
     pub questions: QuestionPolicy,
@@ -63,6 +65,10 @@ pub(super) struct ProductFile {
     /// Another one begins a new series, whose code lists may be others.
     #[serde(default = "first")]
     edition: NonZeroU32,
+    #[serde(default)]
+    every: Every,
+    /// One of the months in which it is measured; January when absent.
+    starts: Option<u8>,
     /// The fewest days of a month that a release may be of.
     #[serde(default)]
     days: u8,
@@ -111,7 +117,11 @@ const fn yes() -> bool {
     true
 }
 
-const fn first() -> NonZeroU32 {
+const fn quarter() -> Every {
+    Every::Quarter
+}
+
+pub(super) const fn first() -> NonZeroU32 {
     NonZeroU32::MIN
 }
 
@@ -128,7 +138,7 @@ fn exact_if_any<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Rho>, D::Er
     exact(from).map(Some)
 }
 
-fn parse<T: serde::de::DeserializeOwned>(path: &Path, text: &str) -> Result<T> {
+pub(super) fn parse<T: serde::de::DeserializeOwned>(path: &Path, text: &str) -> Result<T> {
     toml::from_str(text).map_err(|cause: toml::de::Error| {
         let at = cause.span().map_or(0, |span| span.start).min(text.len());
         let line = text[..at].matches('\n').count() + 1;
@@ -203,6 +213,12 @@ impl ProductFile {
         names
             .into_iter()
             .try_for_each(|it| check_text(path, "name", it, "a name for each table"))?;
+        let schedule = Schedule { every: self.every, starts: self.starts.unwrap_or(1) };
+        if !MONTHS.contains(&schedule.starts) {
+            return Err(Error::policy("P06", format!("there is no month {}", schedule.starts))
+                .at(format!("{}: starts", path.display()))
+                .allowed("1 for January to 12 for December"));
+        }
         let shares = self.rhos(path)?;
         let tables = self.family.iter_mut().flat_map(|it| &mut it.tables);
         tables.zip(shares).for_each(|(table, rho)| table.rho = Some(rho));
@@ -225,7 +241,7 @@ impl ProductFile {
             return Err(Error::policy("P03", wrong.what).at(path.display()).allowed(wrong.allowed));
         }
         let (purpose, edition, days) = (self.purpose, self.edition, self.days);
-        Ok(ProductPolicy { product, purpose, edition, days, families, clips })
+        Ok(ProductPolicy { product, purpose, edition, schedule, days, families, clips })
     }
 
     /// The ρ of each table, in order: its own, or its share of the product's.

@@ -40,14 +40,8 @@ impl<'table> Margins<'table> {
     }
 
     /// The estimated people of a hidden cell.
-    #[expect(
-        clippy::as_conversions,
-        clippy::cast_possible_truncation,
-        clippy::cast_sign_loss,
-        reason = "between zero and a published number"
-    )]
     pub(super) fn people(&self, labels: &[&str]) -> u32 {
-        self.product(labels).min(self.smallest).round() as u32
+        whole(self.product(labels).min(self.smallest))
     }
 
     /// A label without a published cell has the least effect of its dimension.
@@ -55,6 +49,17 @@ impl<'table> Margins<'table> {
         let each = self.effects.iter().zip(labels);
         each.map(|((effects, least), label)| *effects.get(label).unwrap_or(least)).product()
     }
+}
+
+/// An expected number of people as the nearest whole one.
+#[expect(
+    clippy::as_conversions,
+    clippy::cast_possible_truncation,
+    clippy::cast_sign_loss,
+    reason = "saturates, as it should"
+)]
+pub(super) const fn whole(people: f64) -> u32 {
+    people.round() as u32
 }
 
 #[cfg(test)]

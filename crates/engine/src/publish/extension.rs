@@ -24,7 +24,9 @@ pub fn repeat(earlier: &Publication, sheet: &mut Sheet, manifest: &mut Manifest)
         table.sums.extend(old.sums.iter().cloned());
         table.sums.sort_by_key(|it| it.measure);
         table.quantiles = table.quantiles.take().or_else(|| old.quantiles.clone());
-        table.left_out = old.left_out;
+        // Its people are those of the earlier gates.
+        (table.sigma, table.threshold, table.left_out) = (old.sigma, old.threshold, old.left_out);
+        table.delta.clone_from(&old.delta);
     }
     manifest.quality.clone_from(&earlier.manifest.quality);
     manifest.cells_withdrawn = earlier.manifest.cells_withdrawn;

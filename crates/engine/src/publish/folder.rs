@@ -248,6 +248,7 @@ mod tests {
         let mut ledger = Ledger::open(&dir, &anchor, signer).unwrap();
         let cost = privacy::Budget { rho: "0.01".parse().unwrap(), ..privacy::Budget::ZERO };
         let request = ChargeRequest {
+            strata: None,
             plan: PlanHash([1; 32]),
             product: "residents".to_owned(),
             period: "2026-10".to_owned(),

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use privacy::{Budget, conversion};
+use privacy::{Budget, CellLimit, Variance, conversion};
 use publication::{Days, Manifest, MarginalRecord, QuantilesRecord, QuestionRecord, SumRecord};
 
 use super::quality;
 use crate::error::{Error, Result};
-use crate::plan::{Marginal, Sum, UNIT};
+use crate::plan::{Marginal, Sum, TopUp, UNIT};
 use crate::policy;
 use crate::release::{Released, Summed, Table};
 
@@ -22,7 +22,6 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
     let epsilon = conversion::epsilon(cost, epsilon_delta)
         .map_err(|cause| Error::fault("F03", cause.to_string()))?;
     let count = |cells: usize| u64::try_from(cells).unwrap_or(u64::MAX);
-    let shortened = |sigma: f64| (sigma * 1e4).round() / 1e4;
     let record =
         |name: &str, cost: Budget, cells: usize, in_list: u64, table: &Table| MarginalRecord {
             name: name.to_owned(),
@@ -71,7 +70,10 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
         let cells = whole.map_or(0, |whole| plan.cells(family, whole));
         record(&it.name, it.cost(), table.cells.len(), cells, table)
     });
-    let marginals: Vec<MarginalRecord> = tables.chain(others).collect();
+    let mut marginals: Vec<MarginalRecord> = tables.chain(others).collect();
+    if let Some((earlier, record)) = plan.tops_up.as_ref().zip(marginals.first_mut()) {
+        pooled(record, earlier, cost)?;
+    }
     let days = Days::of(&plan.snapshot, &plan.period.to_string());
     Ok(Manifest {
         id: id.to_owned(),
@@ -102,6 +104,7 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
             .is_question()
             .then(|| QuestionRecord { view: plan.view, filters: plan.filters.clone() }),
         extends: plan.extends.as_ref().map(|it| it.manifest.id.clone()),
+        tops_up: plan.tops_up.as_ref().map(|it| it.answer.clone()),
         unanswered: released.unanswered,
         plan_hash: ledger::PlanHash(plan.hash()?).to_string(),
         policy_hash: plan.policy_hash.clone(),
@@ -110,4 +113,19 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
         created: created.to_owned(),
         files: BTreeMap::new(),
     })
+}
+
+/// Makes the facts of a table those of both measurements: the earlier ones, and this one for `cost`.
+fn pooled(record: &mut MarginalRecord, earlier: &TopUp, cost: Budget) -> Result<()> {
+    let both = earlier.paid.saturating_add(cost);
+    let variance = CellLimit::new(record.l0).and_then(|it| Variance::of_people(it, both.rho));
+    let variance = variance.map_err(|cause| Error::fault("F03", cause.to_string()))?;
+    (record.rho, record.delta) = (both.rho.to_string(), both.delta.to_string());
+    record.sigma = shortened(variance.to_f64().sqrt());
+    record.threshold = record.threshold.min(earlier.threshold);
+    Ok(())
+}
+
+fn shortened(figure: f64) -> f64 {
+    (figure * 1e4).round() / 1e4
 }

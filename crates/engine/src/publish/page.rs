@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use ledger::{History, State};
 use privacy::{Budget, conversion};
 use publication::dimension::{DAY_TYPES, Dimension};
-use publication::{Manifest, MarginalRecord, Publication, Row, Share, Sheet};
+use publication::{Manifest, MarginalRecord, Publication, QUESTION, Row, Share, Sheet};
 use publication::{Measure, Ratio};
 use reference::{Geography, Level, SiteList};
 
@@ -303,7 +303,8 @@ fn quality(manifest: &Manifest) -> impl Iterator<Item = QualityFigures> + '_ {
 /// before the ledger says so.
 fn budget(period: &str, manifests: &[&Manifest], policy: &Policy, history: &History) -> BudgetUse {
     let mut spent: Vec<Spent> = Vec::new();
-    for charged in history.charges().into_iter().filter(|it| it.charge.period == period) {
+    let products = history.charges().into_iter().filter(|it| it.charge.product != QUESTION);
+    for charged in products.filter(|it| it.charge.period == period) {
         let own = manifests.iter().any(|it| it.ledger_entry == charged.charge.id.as_str());
         let product = match charged.state {
             State::Published(_) => charged.charge.product,
@@ -315,6 +316,18 @@ fn budget(period: &str, manifests: &[&Manifest], policy: &Policy, history: &Hist
             Some(own) => own.rho += rho,
             None => spent.push(Spent { product, rho }),
         }
+    }
+    // Questions about different areas do not add up.
+    let asked = history.spending(period, |it| it.product == QUESTION).most(None).rho;
+    if history
+        .charges()
+        .iter()
+        .any(|it| it.charge.period == period && it.charge.product == QUESTION)
+    {
+        spent.push(Spent {
+            product: QUESTION.to_owned(),
+            rho: decimal(&asked.min(policy.caps.rho).to_string()),
+        });
     }
     let all = history.spent(period);
     let left = policy.caps.rho.checked_sub(all.rho).unwrap_or_default();

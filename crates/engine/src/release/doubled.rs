@@ -125,6 +125,7 @@ mod tests {
             ],
             policy_hash: String::new(),
             extends: None,
+            tops_up: None,
             codes: Codes::new(Geography::built_in(), &SiteList::of(sites), &[]),
         }
     }

@@ -47,6 +47,7 @@ pub(super) fn plan() -> PrivatePlan {
         }],
         policy_hash: String::new(),
         extends: None,
+        tops_up: None,
         codes: Codes::new(Geography::built_in(), SiteList::built_in(), &[]),
     }
 }
@@ -54,6 +55,7 @@ pub(super) fn plan() -> PrivatePlan {
 pub(super) fn receipt(root: &TempDir, plan: &PrivatePlan, hash: [u8; 32]) -> Receipt {
     let cost = plan.cost().unwrap();
     let request = ChargeRequest {
+        strata: None,
         plan: PlanHash(hash),
         product: "web_audience".to_owned(),
         period: "2026-10".to_owned(),

@@ -45,7 +45,7 @@ fn ask(root: &Path, plan: PrivatePlan, census: Option<Census>) -> Result<Outcome
         reserve: *RESERVE,
         allowance: None,
         code_hash: "code",
-        census,
+        census: census.map(|it| (it, plan.period)),
         missing: publication::Missing::default(),
         places: publication::PlaceErrors::default(),
         synthetic: true,

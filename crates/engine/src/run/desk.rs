@@ -14,15 +14,15 @@ use std::sync::Arc;
 use jiff::{RoundMode, Timestamp, TimestampRound, Unit};
 use ledger::disk::Disk;
 use ledger::{BOTH, ChargeError, ChargeRequest, History, Ledger, Rules, State};
-use privacy::{Budget, Entropy, Meter, Overspent};
-use publication::{Manifest, Missing, PlaceErrors, Publication, QUESTION, Sheet};
+use privacy::{Budget, Entropy, Meter, Overspent, Spending, Strata};
+use publication::{Manifest, Missing, Period, PlaceErrors, Publication, QUESTION, Sheet};
 
 use super::standing::Standing;
 use super::{Outcome, ledger_error, series};
 use crate::clock::Clock;
 use crate::count::Sealed;
 use crate::error::{Error, Result};
-use crate::plan::PrivatePlan;
+use crate::plan::{DRAWS, PrivatePlan};
 use crate::policy::Approval;
 use crate::publish;
 use crate::publish::{Draft, Ground, recover, weighted};
@@ -43,8 +43,8 @@ pub(super) struct Desk<'desk> {
     /// What of it questions for this partner may cost, where that is less.
     pub allowance: Option<Budget>,
     pub code_hash: &'desk str,
-    /// What weights compare residents with; none without a census.
-    pub census: Option<Census>,
+    /// What weights compare residents with, and the first period whose residents may be; none without a census.
+    pub census: Option<(Census, Period)>,
     /// What of the code lists was never loaded.
     pub missing: Missing,
     /// How far people of places may be from those who were there.
@@ -86,8 +86,12 @@ impl Desk<'_> {
         }
         self.admit(&plan, &request, &standing)?;
         let rules = (self.rules)(history)?;
-        let census = self.census.take();
-        let residents = census.as_ref().map(|_| standing.residents(&plan)).transpose()?.flatten();
+        let yearly = rules
+            .as_ref()
+            .map_or(history.decisions().caps_of_year(), |it| it.limits.caps_of_year());
+        yearly.map_or(Ok(()), |it| afford_year(history, &request, it))?;
+        let (census, since) = self.census.take().unzip();
+        let residents = since.map(|it| standing.residents(&plan, it)).transpose()?.flatten();
         let name = format!("{}-{}", plan.product, plan.period);
         let draft = Draft::start(&*disk, &self.releases, &name, room(&plan))?;
         // To the minute, and before a row is read: how long a count takes depends on the rows.
@@ -128,6 +132,9 @@ impl Desk<'_> {
             (publication, unweighted)
         } else {
             draft.write_answer(&sheet, &mut manifest)?;
+            if let Some(draws) = &released.draws {
+                draft.write(DRAWS, &draws.to_csv()?, &mut manifest)?;
+            }
             (Publication { path, manifest, sheet }, None)
         };
         let digest = draft.seal(&publication.manifest)?;
@@ -147,9 +154,12 @@ impl Desk<'_> {
         let history = self.ledger.history();
         plan.check()?;
         if plan.is_question() {
-            afford(history, &request.period, request.cost, self.reserve)?;
-            let partner = (request.partner.as_str(), self.allowance);
-            afford_partner(history, &request.period, request.cost, partner)?;
+            let purse = Purse { history, period: &request.period, strata: request.strata.as_ref() };
+            purse.afford(
+                &[(request.cost, purse.strata)],
+                self.reserve,
+                (&request.partner, self.allowance),
+            )?;
         } else {
             series::check(plan, standing)?;
             if self.approval == Approval::Officers {
@@ -161,7 +171,7 @@ impl Desk<'_> {
         } else {
             caps_of_products(history, &request.period, (request.caps, self.reserve))
         };
-        let mut meter = history.meter(&request.period, caps);
+        let mut meter = history.meter(&request.period, caps, request.strata.as_ref());
         meter.charge(request.cost).map_err(|cause| budget_spent(&cause))
     }
 }
@@ -206,28 +216,73 @@ pub(super) fn caps_of_products(
     caps.checked_sub(kept).unwrap_or(Budget::ZERO)
 }
 
-/// Refuses questions that cost more than the reserve of a period has left.
-///
-/// # Errors
-/// `L06` then.
-pub(super) fn afford(history: &History, period: &str, cost: Budget, reserve: Budget) -> Result<()> {
-    let mut meter = Meter::new(reserve, history.spent_on(period, QUESTION));
-    meter.charge(cost).map_err(|cause| reserve_spent(&cause))
+/// What questions of a period may still cost the people of some strata, or everybody.
+pub(super) struct Purse<'own> {
+    pub history: &'own History,
+    pub period: &'own str,
+    pub strata: Option<&'own Strata>,
 }
 
-/// Refuses questions that cost more than what a partner may spend of the reserve of a period.
-///
-/// # Errors
-/// `L07` then.
-pub(super) fn afford_partner(
-    history: &History,
-    period: &str,
-    cost: Budget,
-    (partner, allowance): (&str, Option<Budget>),
-) -> Result<()> {
-    let Some(allowance) = allowance else { return Ok(()) };
-    let mut meter = Meter::new(allowance, history.spent_for(period, QUESTION, partner));
-    meter.charge(cost).map_err(|cause| share_spent(partner, &cause))
+/// What a question costs, and whom: some strata, or everybody.
+pub type Cost<'own> = (Budget, Option<&'own Strata>);
+
+/// A partner, and what its questions may cost each person where that is limited.
+type Share<'own> = (&'own str, Option<Budget>);
+
+impl Purse<'_> {
+    /// Refuses questions that together cost these people more than is left.
+    ///
+    /// # Errors
+    /// `L06` for the reserve, `L07` for the partner's share of it.
+    pub fn afford(
+        &self,
+        dues: &[Cost<'_>],
+        reserve: Budget,
+        (partner, allowance): Share<'_>,
+    ) -> Result<()> {
+        let charge = |caps: Budget, partner: Option<&str>| {
+            let mut spending = self.spending(partner);
+            let before = spending.most(self.strata);
+            for (cost, strata) in dues {
+                spending.add(*cost, *strata);
+            }
+            // A sum that overflows has lost its cost.
+            let least = dues
+                .iter()
+                .filter(|it| it.1 == self.strata)
+                .fold(Budget::ZERO, |most, it| most.greatest(it.0));
+            Meter::new(caps, before)
+                .charge(spending.most(self.strata).saturating_sub(before).greatest(least))
+        };
+        charge(reserve, None).map_err(|cause| reserve_spent(&cause))?;
+        let Some(allowance) = allowance else { return Ok(()) };
+        charge(allowance, Some(partner)).map_err(|cause| share_spent(partner, &cause))
+    }
+
+    /// What is left of the reserve to a partner.
+    pub fn left(&self, reserve: Budget, (partner, allowance): Share<'_>) -> Budget {
+        let left =
+            |caps: Budget, partner| caps.saturating_sub(self.spending(partner).most(self.strata));
+        left(reserve, None).least(allowance.map_or(Budget::MAX, |it| left(it, Some(partner))))
+    }
+
+    /// What all questions have cost, or those of one partner.
+    fn spending(&self, partner: Option<&str>) -> Spending {
+        let is_wanted = |it: &ledger::Charge| {
+            it.product == QUESTION && partner.is_none_or(|own| it.partner == own)
+        };
+        self.history.spending(self.period, is_wanted)
+    }
+}
+
+/// Refuses a charge that would take twelve consecutive months above their caps.
+fn afford_year(history: &History, request: &ChargeRequest, yearly: Budget) -> Result<()> {
+    let mut meter = history.year(&request.period, [request.caps, yearly], request.strata.as_ref());
+    meter.charge(request.cost).map_err(|cause| {
+        Error::budget("L01", format!("in twelve consecutive months {cause}")).remedy(
+            "nothing was charged; see `quorate ledger budget`, and caps_year in policy.toml",
+        )
+    })
 }
 
 /// Writes the totals of the population, if there is anything for them to stand on.

@@ -6,7 +6,7 @@ use publication::{Period, Publication};
 
 use crate::error::{Error, Result};
 use crate::instance::Instance;
-use crate::policy::clip::Renewal;
+use crate::policy::Every;
 use crate::publish;
 
 /// The releases of one product, the first charge first.
@@ -52,7 +52,7 @@ impl<'run> Earlier<'run> {
         &self,
         period: Period,
         snapshot: &str,
-        every: Renewal,
+        every: Every,
     ) -> Result<Option<Publication>> {
         let same = self.releases.iter().find(|it| it.1 == period && it.0.snapshot == snapshot);
         if let Some(same) = same {
@@ -126,6 +126,7 @@ mod tests {
         for (at, (period, snapshot, weighed_by)) in (0_u8..).zip(releases) {
             let caps = Budget { rho: "1".parse().unwrap(), delta: "1e-6".parse().unwrap() };
             let request = ChargeRequest {
+                strata: None,
                 plan: PlanHash([at; 32]),
                 product: "web_audience".to_owned(),
                 period: (*period).to_owned(),
@@ -165,11 +166,11 @@ mod tests {
         (period, snapshot): (&str, &str),
         expected: Option<usize>,
     ) {
-        check_every(Renewal::Year, releases, (period, snapshot), expected);
+        check_every(Every::Year, releases, (period, snapshot), expected);
     }
 
     fn check_every(
-        every: Renewal,
+        every: Every,
         releases: &[(&str, &str, Option<usize>)],
         (period, snapshot): (&str, &str),
         expected: Option<usize>,
@@ -216,9 +217,9 @@ mod tests {
     #[test]
     fn weights_are_renewed_each_quarter_unless_the_policy_says_otherwise() {
         let months = [("2027-01", "a", None), ("2027-02", "b", Some(0)), ("2027-03", "c", Some(0))];
-        check_every(Renewal::default(), &months[..2], ("2027-03", "c"), Some(0));
-        check_every(Renewal::default(), &months, ("2027-04", "d"), Some(2));
-        check_every(Renewal::Month, &months[..2], ("2027-03", "c"), Some(1));
+        check_every(Every::Quarter, &months[..2], ("2027-03", "c"), Some(0));
+        check_every(Every::Quarter, &months, ("2027-04", "d"), Some(2));
+        check_every(Every::Month, &months[..2], ("2027-03", "c"), Some(1));
     }
 
     #[test]

@@ -1,7 +1,8 @@
 //! A question about groups that were counted before pays only for the sums and quantiles that it adds.
 //!
 //! (1) The oldest answer that has all of its numbers stands. (2) Else the newest answer about the same groups at the same
-//! accuracy is extended: its cells and numbers stay, and the rest is measured. Reads published answers alone.
+//! accuracy is extended: its cells and numbers stay, and the rest is measured. (3) Else a less accurate answer is topped up,
+//! where it can be. Reads published answers alone.
 //! Source: privacy model §8 (extended answers).
 
 use std::sync::Arc;
@@ -12,8 +13,9 @@ use publication::dimension::Dimension;
 use publication::{Filter, Manifest, MarginalRecord, Publication};
 
 use super::standing::{Folder, Standing};
+use super::top_up;
 use crate::error::Result;
-use crate::plan::{Marginal, PrivatePlan};
+use crate::plan::{Family, Marginal, PrivatePlan};
 use crate::publish;
 
 /// What remains to be done for a question.
@@ -21,7 +23,7 @@ use crate::publish;
 pub enum Due {
     /// Nothing: this answer has all of its numbers.
     Nothing(Box<Publication>),
-    /// This plan must be paid for: the question's own, or one that extends an answer.
+    /// This plan must be paid for: the question's own, or one that extends or tops up an answer.
     Plan(Box<PrivatePlan>),
 }
 
@@ -38,18 +40,22 @@ pub(super) fn due(
     if let Some(own) = standing.newest(plan)? {
         return Ok(Due::Nothing(own.into()));
     }
-    let mut alike = answers.iter().filter(|it| has_the_groups(&it.0, plan));
+    let same = answers.iter().filter(|it| has_the_groups(&it.0, plan));
+    let mut alike = same.clone().filter(|it| is_as_accurate(&it.0, plan));
     if let Some((_, folder)) = alike.clone().find(|it| has_the_numbers(&it.0, plan)) {
         return Ok(Due::Nothing(read(folder)?.into()));
     }
-    let Some((_, folder)) = alike.next_back() else { return Ok(Due::Plan(plan.clone().into())) };
-    let extension = extending(plan, read(folder)?);
-    // An extension whose count stopped stays unanswered.
-    let stopped = standing.answer(&PlanHash(extension.hash()?))?;
-    Ok(stopped.map_or_else(|| Due::Plan(extension.into()), |it| Due::Nothing(it.into())))
+    let further = match alike.next_back() {
+        Some((_, folder)) => Some(extending(plan, read(folder)?)),
+        None => top_up::plan(plan, same, standing)?,
+    };
+    let Some(further) = further else { return Ok(Due::Plan(plan.clone().into())) };
+    // One whose count stopped stays unanswered.
+    let stopped = standing.answer(&PlanHash(further.hash()?))?;
+    Ok(stopped.map_or_else(|| Due::Plan(further.into()), |it| Due::Nothing(it.into())))
 }
 
-/// Whether an answer counted the groups of `plan`, at the same accuracy.
+/// Whether an answer counted the groups of `plan`.
 fn has_the_groups(answer: &Manifest, plan: &PrivatePlan) -> bool {
     // Both are about the same days, whether a condition names them or no others are loaded.
     let is_kept = |it: &&Filter| it.dimension != Dimension::Day;
@@ -57,12 +63,17 @@ fn has_the_groups(answer: &Manifest, plan: &PrivatePlan) -> bool {
         it.view == plan.view
             && it.filters.iter().filter(is_kept).eq(plan.filters.iter().filter(is_kept))
     });
-    let tables = answer.marginals.iter().map(|it| (&it.name, it.rho.parse::<Rho>().ok()));
     is_asked
         && !answer.unanswered
         && answer.floor == plan.floor.people()
-        && tables.eq(plan.marginals().map(|(_, it)| (&it.name, Some(it.rho))))
+        && answer.marginals.iter().map(|it| &it.name).eq(plan.marginals().map(|it| &it.1.name))
         && answer.codes_hash == plan.codes_hash()
+}
+
+/// Whether an answer about the same groups has the price of `plan` in each table.
+fn is_as_accurate(answer: &Manifest, plan: &PrivatePlan) -> bool {
+    let prices = answer.marginals.iter().map(|it| it.rho.parse::<Rho>().ok());
+    prices.eq(plan.marginals().map(|it| Some(it.1.rho)))
 }
 
 /// Whether an answer about the same groups lacks nothing; without a published cell there is nothing to add.
@@ -79,13 +90,17 @@ fn lacking(table: &Marginal, record: &MarginalRecord) -> Marginal {
     table
 }
 
-/// The plan that adds to `answer` what `plan` asks for besides; people are clipped at the L of that answer.
+/// The plan that adds to `answer` what `plan` asks for besides; people are clipped at the L of that answer, unless it had weights.
 fn extending(plan: &PrivatePlan, answer: Publication) -> PrivatePlan {
-    let limits = answer.manifest.quality.iter().map(|it| CellLimit::new(it.limit?).ok());
+    let limits = answer
+        .manifest
+        .quality
+        .iter()
+        .map(|it| CellLimit::new(it.limit.filter(|_| it.weighed_by.is_none())?).ok());
     let mut plan = plan.clone().clipped_at(&limits.collect::<Vec<_>>());
     let mut records = answer.manifest.marginals.iter();
     for family in &mut plan.families {
-        family.quality = None;
+        *family = Family { quality: None, ..family.unweighed() };
         for (table, record) in family.marginals.iter_mut().zip(&mut records) {
             *table = lacking(table, record);
         }

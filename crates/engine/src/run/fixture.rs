@@ -66,6 +66,7 @@ pub fn plan(product: &str, codes: &Codes) -> PrivatePlan {
         }],
         policy_hash: String::new(),
         extends: None,
+        tops_up: None,
         codes,
     }
 }
@@ -86,6 +87,7 @@ pub fn rules(history: &History) -> Result<Option<Rules>> {
         reserve_rho: rho,
         reserve_delta: delta,
         approved: false,
+        caps_year: None,
     };
     let (hash, by) = ("00".to_owned(), "system-user-0".to_owned());
     let rules = Rules { hash, limits, changes: Vec::new(), by };
@@ -94,6 +96,7 @@ pub fn rules(history: &History) -> Result<Option<Rules>> {
 
 pub fn request(plan: &PrivatePlan) -> ChargeRequest {
     ChargeRequest {
+        strata: None,
         plan: PlanHash(plan.hash().unwrap()),
         product: plan.product.clone(),
         period: PERIOD.to_owned(),

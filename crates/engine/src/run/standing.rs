@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use ledger::disk::Disk;
 use ledger::{Charge, History, PlanHash, State};
-use publication::{Days, Publication, QUESTION, about};
+use publication::{Days, Period, Publication, QUESTION, about};
 
 use crate::error::Result;
 use crate::plan::PrivatePlan;
@@ -23,7 +23,7 @@ pub(super) struct Standing<'desk> {
 pub(super) type Folder = (PathBuf, String);
 
 /// The product whose people the weights compare with the census.
-const RESIDENTS: &str = "residents";
+pub(super) const RESIDENTS: &str = "residents";
 
 impl Standing<'_> {
     /// The release that answers the same plan.
@@ -103,13 +103,14 @@ impl Standing<'_> {
         })
     }
 
-    /// The newest release of residents of the plan's period.
+    /// The newest release of residents of a period from `since` to the plan's.
     ///
     /// # Errors
     /// A fault when it is not what was published.
-    pub fn residents(&self, plan: &PrivatePlan) -> Result<Option<Publication>> {
-        let period = plan.period.to_string();
-        let own = self.folders(move |it| it.product == RESIDENTS && it.period == period).last();
+    pub fn residents(&self, plan: &PrivatePlan, since: Period) -> Result<Option<Publication>> {
+        let periods = since.to_string()..=plan.period.to_string();
+        let own =
+            self.folders(move |it| it.product == RESIDENTS && periods.contains(&it.period)).last();
         own.map(|(path, digest)| publish::read(self.disk, &path, &digest)).transpose()
     }
 

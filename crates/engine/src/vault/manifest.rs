@@ -138,6 +138,9 @@ impl TableRecord {
 pub struct PeriodRecord {
     /// What is sealed now, by name: drawn at random for every batch, so that it tells nothing of the rows.
     pub snapshot: String,
+    /// The version of people's homes, by name: drawn at random for every batch with a customer record.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub homes: String,
     /// All persons are below it.
     pub persons: u32,
     /// People, one file a batch that brought new ones.

@@ -30,6 +30,7 @@ fn open(disk: &SimulatedDisk) -> Result<Ledger, LedgerError> {
 
 fn request() -> ChargeRequest {
     ChargeRequest {
+        strata: None,
         plan: PlanHash([1; 32]),
         product: "residents".to_owned(),
         period: "2026-10".to_owned(),

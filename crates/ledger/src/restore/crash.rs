@@ -48,6 +48,7 @@ impl World {
         let mut ledger = Ledger::open_on(disk, dir, anchor, Self::signer(), Patience::None)?;
         for _ in 0..2 {
             let request = ChargeRequest {
+                strata: None,
                 plan: PlanHash([1; 32]),
                 product: "residents".to_owned(),
                 period: "2026-10".to_owned(),

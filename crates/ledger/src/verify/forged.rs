@@ -22,6 +22,7 @@ fn charge(place: u64, rho: &str) -> Record {
         delta: "0".to_owned(),
         cap_rho: "0.05".to_owned(),
         cap_delta: "0".to_owned(),
+        strata: None,
     })
 }
 

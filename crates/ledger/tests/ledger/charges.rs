@@ -50,7 +50,7 @@ fn caps_of_a_period_fall_and_never_rise() {
     assert!(ledger.charge(under("0.05", "0.006"), AT).is_err());
     let _last = ledger.charge(under("0.05", "0.005"), AT).unwrap();
     drop(ledger);
-    let left = place.history().meter("2026-10", budget("0.05", "1e-10")).left();
+    let left = place.history().meter("2026-10", budget("0.05", "1e-10"), None).left();
     assert_eq!(left.rho, privacy::Rho::ZERO, "the lowest cap holds after a restart");
 }
 

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use ledger::{ChargeRequest, CheckpointSigner, History, Ledger, LedgerError, PlanHash};
-use privacy::Budget;
+use privacy::{Budget, Strata};
 use tempfile::TempDir;
 
 pub fn signer() -> CheckpointSigner {
@@ -48,6 +48,7 @@ pub fn budget(rho: &str, delta: &str) -> Budget {
 
 pub fn request(plan: u8, cost: Budget) -> ChargeRequest {
     ChargeRequest {
+        strata: None,
         plan: PlanHash([plan; 32]),
         product: "residents".to_owned(),
         period: "2026-10".to_owned(),
@@ -74,4 +75,11 @@ pub fn filled_with(rho: &str) -> Place {
         }
     }
     place
+}
+
+/// A charge to some strata of a version of the homes.
+pub fn within((homes, codes): (&str, &[&str]), rho: &str) -> ChargeRequest {
+    let codes = codes.iter().map(|it| (*it).to_owned()).collect();
+    let strata = Some(Strata { homes: homes.to_owned(), codes });
+    ChargeRequest { strata, ..request(0, budget(rho, "0")) }
 }

@@ -11,7 +11,7 @@ use ledger::{
 use privacy::Budget;
 use tempfile::TempDir;
 
-use super::fixture::{AT, Place, budget, filled, request, signer};
+use super::fixture::{AT, Place, budget, filled, request, signer, within};
 
 const WHY: Restored<'_> = Restored { reason: "the disk broke", month: "2026-11", count_all: false };
 
@@ -176,4 +176,30 @@ fn a_clock_that_was_set_back_does_not_turn_the_entries_round() {
     drop(ledger);
     let verified = verify(&place.dir, &place.anchor, &signer().verifier()).unwrap();
     assert!(verified.backdated.is_empty());
+}
+
+#[test]
+fn a_stratum_gets_nothing_back_that_it_paid_after_the_copy_was_made() {
+    for (lost, spent) in
+        [(within(("one", &["M"]), "0.01"), "0.04"), (request(9, budget("0.005", "0")), "0.035")]
+    {
+        let (place, kept) = (filled(), TempDir::new().unwrap());
+        drop(place.open().charge(within(("one", &["LS"]), "0.01"), AT).unwrap());
+        copy(&place.dir, kept.path());
+        drop(place.open().charge(lost, AT).unwrap());
+        copy(kept.path(), &place.dir);
+        let ledger = go_on(&place, WHY).unwrap();
+        let manchester = within(("one", &["M"]), "0").strata;
+        let meter = ledger.history().meter("2026-10", Budget::MAX, manchester.as_ref());
+        assert_eq!(meter.spent().rho.to_string(), spent);
+    }
+}
+
+#[test]
+fn a_closed_month_counts_in_the_year_with_its_own_caps() {
+    let place = filled();
+    let ledger = go_on(&place, Restored { month: "2026-10", count_all: true, ..WHY }).unwrap();
+    // Ten more closed months of which nothing is known, at the lower caps of now.
+    let year = ledger.history().year("2026-11", [budget("0.001", "0"), Budget::MAX], None);
+    assert_eq!(year.spent().rho.to_string(), "0.06");
 }

@@ -6,9 +6,11 @@
 
 use super::{Quorum, SoftQuorum};
 use crate::clip::{CellWeight, Scale};
-use crate::conversion;
+use crate::meter::Meter;
 use crate::noise::{Variance, least_excess};
+use crate::strata::{Spending, Strata};
 use crate::unit::{Budget, CellLimit, Delta, Floor, Rho};
+use crate::{accounting, conversion};
 
 /// The probabilities of one outcome under two neighbours.
 type Pair = (f64, f64);
@@ -303,4 +305,56 @@ fn a_rule_on_the_true_rest_of_a_group_tells_one_person_with_certainty() {
         let outcomes = vec![(with.0, without.0), (with.1, without.1)];
         assert!((divergence(&[outcomes], 6.0) - 1.0).abs() < 1e-12);
     }
+}
+
+/// What a ledger with room for two plans admits of four, two about each stratum, and how far that passes its caps for a person whom
+/// `reads` of them count.
+fn excess_by_strata(charged: [(&str, &str); 4], reads: [bool; 4]) -> f64 {
+    let cost = budget("0.2", "1e-9");
+    let (caps, gate) = (cost.saturating_add(cost), Gate::of(&quorum(1, cost)));
+    let mut spending = Spending::default();
+    let admitted = charged.into_iter().zip(reads).filter_map(|((homes, code), reads)| {
+        let strata = Strata { homes: homes.to_owned(), codes: [code.to_owned()].into() };
+        Meter::new(caps, spending.most(Some(&strata))).charge(cost).ok()?;
+        spending.add(cost, Some(&strata));
+        Some(gate.outcomes(whole(70 + i64::from(reads)), whole(70)))
+    });
+    excess(&admitted.collect::<Vec<_>>(), caps)
+}
+
+#[test]
+fn two_strata_spend_the_caps_each_and_a_charge_to_too_few_breaks_them() {
+    let apart = [("1", "north"), ("1", "north"), ("1", "south"), ("1", "south")];
+    assert!(excess_by_strata(apart, [true, true, false, false]) <= 0.0);
+    assert!(excess_by_strata(apart, [false, false, true, true]) <= 0.0);
+    // A plan of the south that also counts the north; or somebody who moved there, under the same name of the homes.
+    assert!(excess_by_strata(apart, [true; 4]) > 0.0);
+    let moved = [("1", "north"), ("1", "north"), ("2", "south"), ("2", "south")];
+    assert!(excess_by_strata(moved, [true; 4]) <= 0.0);
+}
+
+#[test]
+fn a_topped_up_release_keeps_the_promise_of_both_prices_and_not_that_of_one() {
+    let costs = [budget("0.05", "1e-4"), budget("0.15", "3e-4")];
+    let gates = costs.map(|it| Gate::of(&quorum(1, it)));
+    let worst = |promised: Budget| {
+        let both = |people: i64| gates.map(|it| it.outcomes(whole(people + 1), whole(people)));
+        around(47..=66).into_iter().map(|it| excess(&both(it), promised)).fold(f64::MIN, f64::max)
+    };
+    assert!(worst(costs[0].saturating_add(costs[1])) <= 0.0);
+    assert!(worst(costs[0]) > 0.0);
+}
+
+#[test]
+fn the_dominating_gaussian_bounds_the_exact_privacy_loss_and_is_close_to_it() {
+    let costs = [budget("0.02", "1e-8"), budget("0.01", "1e-8")];
+    let gates = costs.map(|it| Gate::of(&quorum(1, it)));
+    let epsilon = accounting::epsilon(costs, 1e-6).unwrap();
+    let exact = |people: i64, epsilon: f64| {
+        divergence(&gates.map(|it| it.outcomes(whole(people + 1), whole(people))), epsilon)
+    };
+    for people in [48, 49, 50, 80, 90, 200] {
+        assert!(exact(people, epsilon) <= 1e-6, "{people}");
+    }
+    assert!(exact(200, 0.94 * epsilon) > 1e-6, "{epsilon}");
 }

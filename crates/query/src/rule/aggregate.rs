@@ -81,8 +81,10 @@ pub fn read(
         },
         ("count", [argument], false) => {
             source(argument, relation, asking)?;
-            Err(wrong("COUNT of a column is not supported".to_owned())
-                .remedy("write  COUNT(*) … WHERE column IS NOT NULL"))
+            Err(wrong("COUNT of a column is not supported".to_owned()).remedy(format!(
+                "write  COUNT(*) … WHERE {} IS NOT NULL",
+                argument.try_as_col().map_or("…", |it| it.name())
+            )))
         }
         ("sum" | "avg", [argument], false) => match source(argument, relation, asking)? {
             Source::Column(Meaning::Amount(measure)) if name == "sum" => Ok(Answered::Sum(measure)),

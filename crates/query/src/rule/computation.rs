@@ -13,8 +13,8 @@ pub const RULE: Rule = Rule {
     refused: "SELECT substr(site, 1, 3), COUNT(*) FROM visit GROUP BY 1",
     instead: "SELECT site, COUNT(*) FROM visit GROUP BY site",
     way: "use the plain column, and calculate on the answer: SELECT … FROM (your question) AS answer. To count \
-          people over several days or hours, use a condition such as day IN (…): a sum of daily counts contains \
-          people more than once",
+          people over several values of a column, choose them with IN (…): a sum of their counts may contain people \
+          more than once",
 };
 
 /// An expression on rows.

@@ -12,7 +12,7 @@ pub const RULE: Rule = Rule {
     refused: "SELECT COUNT(*) FROM visit a JOIN visit b ON a.subscriber_id = b.subscriber_id",
     instead: "SELECT gender, COUNT(*) FROM visit JOIN subscriber USING (subscriber_id) GROUP BY gender",
     way: "join on this key only. For people who did both of two things, ask three questions: add the counts of each, \
-          and subtract the count of either (site IN ('a', 'b'))",
+          and subtract the count of either (IN with both values)",
 };
 
 /// A join of another kind; `found` says which.

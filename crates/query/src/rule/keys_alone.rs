@@ -18,6 +18,6 @@ pub const RULE: Rule = Rule {
 #[must_use]
 pub fn alone(sql: &str, needle: &str) -> Error {
     let error = refuse(&RULE, "the statement asks for groups without a count")
-        .allowed("at least one of COUNT(DISTINCT subscriber_id), COUNT(*), SUM, AVG");
+        .allowed("groups with an aggregate, such as COUNT(DISTINCT subscriber_id) or COUNT(*)");
     mark(error, sql, needle)
 }

@@ -210,7 +210,11 @@ impl Reader<'_> {
                 let error = refuse(
                     &RULE,
                     format!("`{}` is an amount and cannot be used in a condition", column.name),
-                );
+                )
+                .remedy(format!(
+                    "remove the condition, and ask for SUM({0}), AVG({0}) or MEDIAN({0})",
+                    column.name
+                ));
                 return Err(self.at(
                     error.allowed("SUM and AVG of the amount; conditions on other columns"),
                     expression,

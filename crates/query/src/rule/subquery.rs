@@ -12,7 +12,7 @@ pub const RULE: Rule = Rule {
     refused: "SELECT COUNT(*) FROM visit WHERE site IN (SELECT site FROM visit GROUP BY site)",
     instead: "SELECT site, COUNT(*) FROM visit WHERE site IN ('bbc.co.uk', 'gov.uk') GROUP BY site",
     way: "write the values of the inner query as a list. For people who did both of two things, add the counts of \
-          each and subtract the count of either (site IN ('a', 'b'))",
+          each and subtract the count of either (IN with both values)",
 };
 
 /// A subquery where rows are chosen, or one that refers outwards.

@@ -40,6 +40,7 @@ fn published(plan: &PrivatePlan, people: [u32; 2]) -> Publication {
     let (dir, anchor) = (root.path().join("ledger"), root.path().join("anchor"));
     let cost = plan.cost().unwrap();
     let request = ChargeRequest {
+        strata: None,
         plan: PlanHash(plan.hash().unwrap()),
         product: plan.product.clone(),
         period: plan.period.to_string(),

@@ -106,13 +106,13 @@ fn what_a_quantile_costs_and_where_its_bins_end_is_explained() {
     let policy = policy();
     let planner = planner(&policy, &["2026-10"]);
     let median = ask(&planner, &format!("SELECT MEDIAN(minutes) {CELLS}"));
-    let text = explain::text(&median.questions, Budget::ZERO, &|it| {
-        Ok(Some((it.priced.plan.clone(), Menu { offers: Vec::new(), source: None })))
+    let text = explain::text(&median.questions, &|it| {
+        Ok(Some((it.priced.plan.clone(), Menu { offers: Vec::new(), source: None }, Budget::ZERO)))
     });
     let text = text.unwrap();
     let line = text.lines().find(|it| it.contains("quantiles")).unwrap();
     assert!(
-        line.contains("quantiles of minutes: 16 bins, up to 600 per person and cell"),
+        line.contains("quantiles of minutes: 22 bins, up to 48360 per person and cell"),
         "{text}"
     );
     assert!(line.ends_with(&format!("rho {}", policy.questions.rho)), "{text}");

@@ -38,7 +38,8 @@ in a notice.
 cannot tell which.
 
 **Repeats.** A question that anybody asked before costs nothing and returns the same numbers, in whatever words it is asked. A
-condition on one attribute of people also answers the others: after `gender = 'F'`, the same question about men is free.
+condition on one attribute of people also answers the others: after `gender = 'F'`, the same question about men is free; after
+`district = 'LS1'`, so is that about the other districts of its area.
 
 **Sums.** `COUNT(*)`, `SUM` and `AVG` are over rows. The program first measures how much people have in total, and people with very
 large amounts count with less. Intervals allow for this. With about ten thousand people in a group, the upper end of the interval can be
@@ -63,6 +64,16 @@ Nothing is charged, and nothing in the explanation depends on the records.
 Lower accuracy costs less. `SET quorate.within = '500'` (`--within 500`, header `Quorate-Within`) asks for intervals of ± 500 people,
 at a hundredth of the price of ± 50. The steps are 20, 50, 100, 200, 500, 1,000, 2,000 and 5,000, so that people with similar needs
 share answers. A more accurate stored answer also answers a less accurate question, free of charge.
+
+**Topping up.** If a count of people was answered with less accuracy, more accuracy costs only the difference. The program measures again and
+returns the weighted mean. Questions with sums, quantiles, grouping sets, or more than 32 sites, places and hours together pay the full price.
+
+**Areas.** A condition on the home (`area`, `district`, `sector`, `lad` or `region` of `subscriber`) confines the charge to the postcode areas that it
+touches. Each area has the whole budget: questions about Leeds leave that of Manchester as it was. A question about everybody needs budget in
+every area. A condition on where people were seen confines nothing.
+
+**Large groups.** If you state no accuracy and a release has the same sites or places, large groups get up to three times the noise. Smaller groups
+then need less, and more of them are published.
 
 The menu in the explanation has one line per step: the smallest number that is published, the expected share of published groups, the
 price, and how many such questions the month still pays for. The share is estimated from published releases and the population.

@@ -12,7 +12,7 @@ const BY_GENDER: &str = "SELECT gender, COUNT(DISTINCT subscriber_id) AS n, lo(C
                          FROM subscriber GROUP BY gender ORDER BY n DESC";
 
 /// A desk whose numbers are `within` so many people, where that is said.
-fn at_desk<T>(operator: &Operator, within: &str, ask: impl FnOnce(&Desk<'_>) -> T) -> T {
+pub fn at_desk<T>(operator: &Operator, within: &str, ask: impl FnOnce(&Desk<'_>) -> T) -> T {
     let run = operator.run();
     let database = (Database::Protected, None);
     let mut desk = Desk::open(&run, &Shelf::default(), database, partner()).unwrap();

@@ -330,3 +330,34 @@ fn the_only_site_of_a_category_is_one_question_in_every_wording() {
         }
     });
 }
+
+#[test]
+fn a_hint_names_no_column_that_the_statement_cannot_have() {
+    let operator = Operator::fresh();
+    let told = |sql: &str| {
+        operator.at_desk(|desk| {
+            desk.decide(sql).map_or_else(|it| it.to_string(), |it| it.notes.concat())
+        })
+    };
+    for (sql, wanted, unwanted) in [
+        ("SELECT COUNT(*) FROM visit WHERE minutes > 5", "SUM(minutes)", "joined by AND"),
+        ("SELECT COUNT(*) FROM subscriber WHERE gender IS NULL", "unknown gender is 'X'", "site"),
+        (
+            "SELECT COUNT(*) FROM subscriber WHERE area = 'BL' AND district = 'AB10'",
+            "exclude each other",
+            "hour",
+        ),
+        ("SELECT COUNT(*) FROM visit WHERE hour >= 22 AND hour <= 5", "across midnight", "site"),
+        (
+            "SELECT COUNT(*) FROM presence a JOIN presence b USING (subscriber_id)",
+            "both of two",
+            "site IN",
+        ),
+        ("SELECT upper(gender), COUNT(*) FROM subscriber GROUP BY 1", "plain column", "day IN"),
+        ("SELECT DISTINCT area FROM presence", "COUNT(DISTINCT subscriber_id)", "SUM"),
+        ("SELECT COUNT(site) FROM visit", "WHERE site IS NOT NULL", "WHERE column"),
+    ] {
+        let told = told(sql);
+        assert!(told.contains(wanted) && !told.contains(unwanted), "{sql}: {told}");
+    }
+}

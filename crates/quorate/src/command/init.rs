@@ -1,9 +1,13 @@
 //! `quorate init DIR`: a data folder with a policy and mappings to edit.
 
+use std::num::NonZeroU64;
 use std::path::PathBuf;
 
-use clap::Args;
+use clap::{Args, ValueEnum};
+use engine::policy::{self, Policy};
+use engine::report::bound;
 use engine::{Instance, Result, product};
+use privacy::conversion;
 use serde_json::json;
 
 use crate::output::Output;
@@ -13,19 +17,56 @@ use crate::output::Output;
 pub struct Init {
     /// The folder.
     dir: PathBuf,
+    /// How much each person may pay in a month.
+    #[arg(long, value_enum, default_value_t = Preset::Strict)]
+    preset: Preset,
+}
+
+/// A policy to begin with.
+#[derive(Clone, Copy, ValueEnum)]
+enum Preset {
+    /// Caps of rho 0.05.
+    Strict,
+    /// Caps of rho 0.2: half the noise in every table, and four times the questions.
+    Wide,
+}
+
+impl Preset {
+    /// Its ρ as a multiple of the strict one.
+    const fn times(self) -> NonZeroU64 {
+        match self {
+            Self::Strict => NonZeroU64::MIN,
+            Self::Wide => NonZeroU64::MIN.saturating_add(3),
+        }
+    }
+}
+
+/// What a policy buys and costs.
+fn buys(policy: &Policy) -> String {
+    let delta = policy::at(policy.caps);
+    let epsilon = conversion::epsilon(policy.caps, delta).map(bound).unwrap_or_default();
+    format!(
+        "a month costs each person at most rho {} (epsilon {epsilon} at delta {delta:.1e}); it pays for {} products, and for \
+         questions: {}",
+        policy.caps.rho,
+        policy.products.len(),
+        policy.questions.affordable(policy.reserve, policy.reserve)
+    )
 }
 
 impl Init {
     pub fn run(self, output: &Output) -> Result<()> {
         let instance = Instance::init(&self.dir)?;
-        product::write_templates(&instance.policy_dir())?;
+        product::write_preset(&instance.policy_dir(), self.preset.times())?;
+        let policy = Policy::read(&instance)?;
         output.result(&json!({ "dir": instance.root, "keys": instance.config.keys_dir }), || {
             format!(
                 "made {}\n  policy/   what may be released: the protection officer's\n  \
                  mapping/  which files and columns hold what: the engineer's\n\
-                 keys are kept apart, in {}\nnext: quorate --config {} ingest SOURCE",
+                 keys are kept apart, in {}\n{}\nnext: quorate --config {} ingest SOURCE",
                 instance.root.display(),
                 instance.config.keys_dir.display(),
+                buys(&policy),
                 self.dir.join("quorate.toml").display()
             )
         })

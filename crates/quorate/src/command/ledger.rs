@@ -1,6 +1,7 @@
 //! `quorate ledger list | show | verify | key | prove | budget | resume | lost`: what was charged and published,
 //! what is left, and how others can check it.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
@@ -11,7 +12,7 @@ use engine::run::{ledger_error, read_ledger, verify_ledger};
 use engine::{Error, Instance, Result, policy};
 use error::io_error;
 use ledger::{Charged, Checkpoint, Entry, History, Record, State};
-use privacy::conversion;
+use privacy::{Strata, conversion};
 use serde_json::{Value, json};
 
 use crate::command::loss::{Lost, Resume};
@@ -113,9 +114,9 @@ fn show(instance: &Instance, id: &str, output: &Output) -> Result<()> {
         let (own, (state, release)) = (&charged.charge, state(charged));
         let mut text = format!(
             "{}: {state}\n  at        {}\n  product   {}\n  period    {}\n  snapshot  {}\n  for       \
-             {}\n  cost      rho {}, delta {}\n  plan      {}\n",
+             {}\n  cost      rho {}, delta {}\n  paid by   {}\n  plan      {}\n",
             own.id, charged.at, own.product, own.period, own.snapshot, own.partner, own.rho,
-            own.delta, own.plan_hash
+            own.delta, own.paid_by(), own.plan_hash
         );
         match &charged.state {
             State::Published(it) => {
@@ -200,12 +201,12 @@ fn charge_entry(history: &History, id: &str) -> Result<u64> {
 
 fn budget(instance: &Instance, output: &Output) -> Result<()> {
     let history = read_ledger(instance)?;
-    let caps = policy::Policy::read(instance)?.caps;
+    let policy::Policy { caps, caps_year, .. } = policy::Policy::read(instance)?;
     let rows: Vec<Value> = history
         .periods()
         .iter()
         .map(|period| {
-            let meter = history.meter(period, caps);
+            let meter = history.meter(period, caps, None);
             let (spent, left) = (meter.spent(), meter.left());
             let delta = policy::at(spent);
             json!({
@@ -214,6 +215,8 @@ fn budget(instance: &Instance, output: &Output) -> Result<()> {
                 "left": { "rho": left.rho.to_string(), "delta": left.delta.to_string() },
                 "epsilon": conversion::epsilon(spent, delta).ok(),
                 "epsilon_delta": delta,
+                "strata": strata(&history, period),
+                "left_of_twelve_months": caps_year.map(|it| history.year(period, [caps, it], None).left().rho.to_string()),
             })
         })
         .collect();
@@ -236,7 +239,29 @@ fn budget(instance: &Instance, output: &Output) -> Result<()> {
                 bound(row["epsilon"].as_f64().unwrap_or(f64::NAN)),
                 row["epsilon_delta"].as_f64().unwrap_or(f64::NAN),
             );
+            if let Some(strata) = row["strata"].as_object() {
+                let own =
+                    strata.iter().map(|it| format!("{} {}", it.0, it.1.as_str().unwrap_or("")));
+                let own = own.collect::<Vec<_>>().join(", ");
+                let _ = writeln!(
+                    text,
+                    "  that is the most that anybody spent; rho by area of the home: {own}"
+                );
+            }
+            if let Some(left) = row["left_of_twelve_months"].as_str() {
+                let _ = writeln!(text, "  left of twelve consecutive months: rho {left}");
+            }
         }
         text
     })
+}
+
+/// The ρ that the residents of each area, and of all others, have spent at most; `None` where everybody paid every charge.
+fn strata(history: &History, period: &str) -> Option<BTreeMap<String, String>> {
+    let charges = history.charges().into_iter().filter(|it| it.charge.period == period);
+    let homes = charges.filter_map(|it| it.charge.payers()).next_back()?.homes;
+    let spending = history.spending(period, |_| true);
+    let others = spending.most(Some(&Strata { homes: homes.clone(), codes: BTreeSet::new() }));
+    let all = spending.by_stratum(&homes).chain([("elsewhere", others)]);
+    Some(all.map(|(code, spent)| (code.to_owned(), spent.rho.to_string())).collect())
 }

@@ -5,8 +5,10 @@ use std::sync::Arc;
 
 use clap::Args;
 use engine::plan::PrivatePlan;
-use engine::policy::{self, Expected, Forecast, Ground, Line, Policy};
-use engine::run::{Earlier, check_grounded, check_series, left_for_products, read_ledger, stands};
+use engine::policy::{self, Expected, Forecast, Ground, Line, Policy, ProductPolicy};
+use engine::run::{
+    Earlier, check_grounded, check_series, due_products, left_for_products, read_ledger, stands,
+};
 use engine::vault::Vault;
 use engine::{Instance, Kind, Result};
 use ledger::History;
@@ -14,6 +16,7 @@ use privacy::Budget;
 use publication::{Period, Publication};
 use serde_json::{Value, json};
 
+use crate::command::calendar::Loss;
 use crate::command::policy::period;
 use crate::output::Output;
 
@@ -21,10 +24,10 @@ use crate::output::Output;
 #[derive(Args)]
 pub struct PlanArguments {
     /// The product; all of the policy when absent.
-    product: Option<String>,
+    pub product: Option<String>,
     /// The period, e.g. 2026-10; the present month when absent.
     #[arg(long)]
-    period: Option<String>,
+    pub period: Option<String>,
 }
 
 /// What one product would measure.
@@ -69,7 +72,11 @@ impl PlanArguments {
     }
 
     pub fn run(self, instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
-        let Scope { period, products, vault, expected, history } = self.scope(instance, policy)?;
+        let Scope { period, mut products, vault, expected, history } =
+            self.scope(instance, policy)?;
+        if self.product.is_none() {
+            products = on_calendar(&history, policy, period);
+        }
         let parts = products.into_iter().map(|product| {
             let (plan, earlier, recut) =
                 outline(instance, policy, (&vault, &history), (product, period))?;
@@ -83,6 +90,11 @@ impl PlanArguments {
         let sum = due.try_fold(Budget::ZERO, |sum, it| sum.checked_add(it.cost));
         let fits = sum.is_some_and(|sum| left.checked_sub(sum).is_some());
         let sum = sum.unwrap_or(Budget::MAX);
+        let own = policy
+            .products
+            .iter()
+            .filter(|of| parts.iter().any(|it| it.product == of.product.name));
+        let loss = Loss::of(&own.flat_map(ProductPolicy::parts).collect::<Vec<_>>(), Budget::ZERO);
         let value = json!({
             "period": period.to_string(),
             "cost": amount(sum),
@@ -90,6 +102,7 @@ impl PlanArguments {
             "caps": amount(policy.caps),
             "reserve": amount(policy.reserve),
             "fits": fits,
+            "loss": loss.value(),
             "products": parts.iter().map(product).collect::<Vec<_>>(),
         });
         output.result(&value, || {
@@ -123,10 +136,20 @@ impl PlanArguments {
                  questions: {verdict}",
                 sum.rho, sum.delta, left.rho, left.delta, policy.reserve.rho
             );
+            let _ = writeln!(text, "These products together: {}.", loss.of_products());
             text.push_str(&grounds(&parts));
             text
         })
     }
+}
+
+/// The products that a period releases; says which are left out.
+pub fn on_calendar(history: &History, policy: &Policy, period: Period) -> Vec<&'static str> {
+    let (due, left_out) = due_products(history, policy, period);
+    for why in &left_out {
+        Output::note(why);
+    }
+    due
 }
 
 /// What a product would measure in a period, the release before that tells how much will show, and why it would be refused.

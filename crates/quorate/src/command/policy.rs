@@ -1,23 +1,25 @@
-//! `quorate policy check | explain | diff | approve | menu`: does it hold together, what does it mean, what changed, and what
-//! would other prices buy.
+//! `quorate policy check | explain | diff | approve | calendar | menu | fit`: does it hold together, what does it mean, what changed,
+//! what does a year cost, and what would other prices buy.
 
 use std::path::Path;
 
 use clap::Subcommand;
-use engine::policy;
+use engine::policy::{self, MONTHS};
 use engine::run::{Subject, read_ledger};
 use engine::{Clock, Instance, Result, SystemClock};
 use publication::Period;
 use serde_json::json;
 
+use crate::command::calendar;
 use crate::command::decide::Deciding;
+use crate::command::fit::Fit;
 use crate::command::plan::PlanArguments;
 use crate::output::Output;
 
 /// What to do with the policy.
 #[derive(Subcommand)]
 pub enum Policy {
-    /// Whether the policy holds together and a month's plan fits its caps.
+    /// Whether the policy holds together and every month fits its caps.
     Check,
     /// What the policy means, in plain words and figures.
     Explain,
@@ -27,13 +29,19 @@ pub enum Policy {
     Approve(Deciding),
     /// How sure each table would be, and how much of it would show, at a quarter to four times its price.
     Menu(PlanArguments),
+    /// The products of each month, and what one, twelve and twenty-four months cost a person.
+    Calendar,
+    /// The prices that give tables the accuracy, or the share of published cells, that you want.
+    Fit(Fit),
 }
 
 impl Policy {
     pub fn run(self, folder: &Path, output: &Output) -> Result<()> {
         let instance = Instance::open(folder)?;
         let policy = policy::Policy::read(&instance)?;
-        let (cost, caps) = (policy.cost()?, policy.caps);
+        let dearest =
+            MONTHS.into_iter().rev().max_by_key(|it| policy.cost_of(*it).rho).unwrap_or(1);
+        let (cost, caps) = (policy.cost_of(dearest), policy.caps);
         let now = self::period(&instance);
         let value = json!({
             "floor": policy.floor.people(),
@@ -44,11 +52,13 @@ impl Policy {
         });
         match self {
             Self::Menu(of) => of.menu(&instance, &policy, output),
+            Self::Calendar => calendar::show(&policy, output),
+            Self::Fit(of) => of.run(&instance, &policy, output),
             Self::Check => output.result(&value, || {
                 format!(
-                    "the policy is valid: a month of {} products costs rho {} of {} and delta {} of {}; {} is \
+                    "the policy is valid: the dearest month, of {} products, costs rho {} of {} and delta {} of {}; {} is \
                      reserved for questions",
-                    policy.products.len(),
+                    policy.due(dearest).count(),
                     cost.rho,
                     caps.rho,
                     cost.delta,

@@ -106,7 +106,7 @@ pub fn ask(desk: &Desk<'_>, trail: &Trail, sql: &str, csv: bool) -> Result<Said>
     let text = match (csv, decision.explain) {
         (true, _) => answer.to_csv()?,
         (false, true) => answer.lines(),
-        (false, false) => format!("{}\n({})", answer.to_table()?, rows(answer.len())),
+        (false, false) => format!("{}\n({})", answer.to_table()?, rows(&answer)),
     };
     let questions: Vec<Value> = answer.paid.iter().map(paid).collect();
     let value = json!({
@@ -166,9 +166,11 @@ fn paid(it: &Paid) -> Value {
     })
 }
 
-fn rows(count: usize) -> String {
-    match count {
-        0 => "no rows: none of the groups is published".to_owned(),
+fn rows(answer: &Answer) -> String {
+    let is_hidden = !answer.paid.is_empty() && answer.paid.iter().all(|it| it.shown == 0);
+    match answer.len() {
+        0 if is_hidden => "no rows: none of the groups is published".to_owned(),
+        0 => "no rows".to_owned(),
         1 => "1 row".to_owned(),
         more => format!("{} rows", thousands(u64::try_from(more).unwrap_or(u64::MAX))),
     }

@@ -19,7 +19,7 @@ use publication::{Manifest, Period, QUESTION, about};
 use serde_json::json;
 
 use crate::command::decide::{Named, Propose};
-use crate::command::plan::PlanArguments;
+use crate::command::plan::{PlanArguments, on_calendar};
 use crate::command::{PROGRAM, code_hash, thousands, waiting};
 use crate::output::Output;
 use crate::progress::Bar;
@@ -74,7 +74,7 @@ pub struct RunArguments {
     /// The product.
     #[arg(required_unless_present = "all", conflicts_with = "all")]
     product: Option<String>,
-    /// Every product of the policy.
+    /// Every product that the policy's calendar has in the period, or that missed its month.
     #[arg(long)]
     all: bool,
     /// The period, e.g. 2026-10.
@@ -100,12 +100,15 @@ impl Release {
                 let period: Period = arguments.period.parse()?;
                 let products: Vec<&str> = match &arguments.product {
                     Some(product) => vec![product],
-                    None => policy.products.iter().map(|it| it.product.name).collect(),
+                    None => on_calendar(&*read_ledger(&instance)?, &policy, period),
                 };
                 let outcomes = run(&instance, &policy, &products, (period, arguments.correct))?;
                 let manifests: Vec<_> =
                     outcomes.iter().map(|it| &it.publication.manifest).collect();
-                output.result(&manifests, || outcomes.iter().map(describe).collect())
+                output.result(&manifests, || match &outcomes[..] {
+                    [] => format!("the calendar has no product in {period}"),
+                    all => all.iter().map(describe).collect(),
+                })
             }
         }
     }
@@ -261,7 +264,7 @@ pub fn run(
         }
         outcomes.push(outcome);
     }
-    if outcomes.is_empty() {
+    if policy.products.is_empty() {
         return Err(Error::policy("P03", "the policy has no product"));
     }
     Ok(outcomes)

@@ -23,6 +23,12 @@ pub struct Simulate {
     /// Local days.
     #[arg(long, default_value_t = 7, value_name = "D")]
     days: u16,
+    /// Mean calls, texts and data sessions of a SIM and day [default: 12].
+    #[arg(long, value_name = "N")]
+    events: Option<u8>,
+    /// Mean web pages of a SIM and day [default: 8].
+    #[arg(long, value_name = "N")]
+    pages: Option<u8>,
     /// The first day; all lie in its month. Another month of the same seed has the same people.
     #[arg(long, default_value = "2026-10-01", value_name = "DATE")]
     first_day: Date,
@@ -64,6 +70,7 @@ impl Simulate {
             let factor = factor.parse().unwrap_or(f64::NAN);
             rates.scale(name, factor).map_err(|it| Error::input("I60", it.to_string()))?;
         }
+        let usual = World::default();
         let world = World {
             rates,
             subscribers: self.subscribers,
@@ -79,7 +86,8 @@ impl Simulate {
                 Spread::Outwards => simulator::Spread::Outwards,
                 Spread::Gb => simulator::Spread::GreatBritain,
             },
-            ..World::default()
+            events_per_day: self.events.map_or(usual.events_per_day, f64::from),
+            web_per_day: self.pages.map_or(usual.web_per_day, f64::from),
         };
         let summary = simulate(&world, &self.dir)?;
         output.result(&summary, || {

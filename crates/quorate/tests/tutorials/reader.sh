@@ -30,6 +30,8 @@ before() {
         quorate init new
         cd new
         quorate ingest ../operator/raw/customers.csv --period 2026-10
+        sed -i 's/^# people = .*/people = 300_000/' policy/policy.toml
+        sed -n '/^\[\[want/,/^```/p' "$PROJECT/docs/policy.md" | grep -v '^```' > wants.toml
         ;;
     esac
 }

@@ -136,6 +136,26 @@ fn releases_of_two_periods_are_t03() {
 }
 
 #[test]
+fn residents_may_be_of_an_earlier_month_and_not_of_a_later_one() {
+    for (period, is_made) in [("2026-08", true), ("2026-11", false)] {
+        let operator = super::sample::bolton();
+        let folders = fs::read_dir(operator.path(""))
+            .unwrap()
+            .map(|it| it.unwrap().path().join("manifest.json"));
+        for path in folders {
+            let mut manifest: serde_json::Value =
+                serde_json::from_slice(&fs::read(&path).unwrap()).unwrap();
+            if manifest["product"] == "residents" {
+                manifest["period"] = period.into();
+                fs::write(path, manifest.to_string()).unwrap();
+            }
+        }
+        let made = operator.twin("t", Some(100), 1).map(|it| it.period).ok();
+        assert_eq!(made.as_deref(), is_made.then_some("2026-10"));
+    }
+}
+
+#[test]
 fn no_residents_is_t04() {
     let mut operator = Operator::new();
     let data = "level,site,people,people_lo,people_hi,status\nsite,a,80,72,88,A\n";

@@ -349,8 +349,10 @@ impl Draft {
             ));
         }
         let unread = self.columns.iter().filter(|it| !lines.used.contains(&it.name));
-        let asked: Vec<String> =
-            unread.clone().filter_map(|it| doubts::unread_doubt(class, it)).collect();
+        let unasked = unread.clone().filter(|it| {
+            !lines.open.iter().any(|open| open.split(' ').any(|word| word == it.name))
+        });
+        let asked: Vec<String> = unasked.filter_map(|it| doubts::unread_doubt(class, it)).collect();
         let unread: Vec<String> =
             unread.map(|it| format!("{} ({})", it.name, it.describe())).collect();
         lines.open.extend(asked);

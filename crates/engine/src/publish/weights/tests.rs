@@ -62,6 +62,7 @@ fn plan() -> PrivatePlan {
         }],
         policy_hash: String::new(),
         extends: None,
+        tops_up: None,
         codes: codes(),
     }
 }

@@ -86,6 +86,7 @@ fn plan(product: &str, coverage: &[&str], rho: &str, others: bool) -> PrivatePla
         families,
         policy_hash: String::new(),
         extends: None,
+        tops_up: None,
         codes: Codes::new(Geography::built_in(), &sites, &coverage),
     }
 }

@@ -1,0 +1,93 @@
+//! Which products a month releases: those of the calendar, and those that missed their month.
+//!
+//! A product outside the calendar never takes the budget of one within it. Reads policy and ledger alone.
+
+use ledger::{Charged, History, State};
+use privacy::Budget;
+use publication::Period;
+
+use super::left_for_products;
+use crate::error::{Error, Result};
+use crate::policy::{Policy, ProductPolicy};
+
+/// The products to release for a period, and a sentence for each that is left out.
+#[must_use]
+pub fn due_products(
+    history: &History,
+    policy: &Policy,
+    period: Period,
+) -> (Vec<&'static str>, Vec<String>) {
+    let (mut due, mut left_out) = (Vec::new(), Vec::new());
+    for own in &policy.products {
+        let (name, every) = (own.product.name, own.schedule.every.name());
+        let newest = published(history, own)
+            .filter(|it| (own.schedule.since(period)..=period).contains(it))
+            .max();
+        match newest {
+            Some(newest) if newest < period => {
+                left_out.push(format!(
+                    "{name} is measured once a {every}, and was published for {newest}"
+                ));
+            }
+            None if check(history, policy, (own, period)).is_err() => {
+                left_out.push(format!("{name} is measured once a {every}; it missed its month, and {period} cannot pay for it"));
+            }
+            _ => due.push(name),
+        }
+    }
+    (due, left_out)
+}
+
+/// Refuses a product outside the calendar that would take what the month's own products still need.
+///
+/// # Errors
+/// `P15` then.
+pub(super) fn check(
+    history: &History,
+    policy: &Policy,
+    (own, period): (&ProductPolicy, Period),
+) -> Result<()> {
+    if own.schedule.is_due(period.month()) {
+        return Ok(());
+    }
+    let cost = |it: &ProductPolicy| it.cost().unwrap_or(Budget::MAX);
+    let waiting =
+        policy.due(period.month()).filter(|of| published(history, of).all(|it| it != period));
+    let free =
+        waiting.map(cost).fold(left_for_products(history, period, policy), Budget::saturating_sub);
+    let free = free.least(free_of_year(history, policy, period));
+    if free.checked_sub(cost(own)).is_some() {
+        return Ok(());
+    }
+    let what = format!(
+        "{} is not on the calendar of {period}, and costs rho {} and delta {}",
+        own.product.name,
+        cost(own).rho,
+        cost(own).delta
+    );
+    Err(Error::policy("P15", what)
+        .allowed(format!("rho {} and delta {}, which the calendar leaves", free.rho, free.delta))
+        .remedy("`quorate policy calendar` shows its months; nothing was charged"))
+}
+
+/// What the yearly caps leave beside the calendar, and beside other releases outside it within a year of `period`.
+fn free_of_year(history: &History, policy: &Policy, period: Period) -> Budget {
+    let Some(caps) = policy.caps_year else { return Budget::MAX };
+    let number = |it: Period| 12 * i32::from(it.first_day().year()) + i32::from(it.month());
+    let outside = history.charges().into_iter().filter_map(|Charged { charge, .. }| {
+        let (own, month) =
+            (policy.product(&charge.product).ok()?, charge.period.parse::<Period>().ok()?);
+        let is_near = number(month).abs_diff(number(period)) < 12;
+        charge.cost().filter(|_| is_near && !own.schedule.is_due(month.month()))
+    });
+    outside.fold(caps.saturating_sub(policy.cost_of_year()), Budget::saturating_sub)
+}
+
+/// The periods of which a product is published.
+fn published(history: &History, own: &ProductPolicy) -> impl Iterator<Item = Period> {
+    let charges =
+        history.charges().into_iter().filter(|it| matches!(it.state, State::Published(_)));
+    charges
+        .filter(|it| it.charge.product == own.product.name)
+        .filter_map(|it| it.charge.period.parse().ok())
+}

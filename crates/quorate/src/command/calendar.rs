@@ -1,0 +1,129 @@
+//! `quorate policy calendar`: what each month measures, and what one, twelve and twenty-four months cost a person.
+
+use std::fmt::Write;
+
+use engine::Result;
+use engine::policy::{self, MONTHS, Policy, ProductPolicy, month_name};
+use engine::report::bound;
+use privacy::{Budget, accounting, conversion};
+use serde_json::{Value, json};
+
+use crate::output::Output;
+
+/// What others have published with differential privacy, each in its own unit.
+const OTHERS: [&str; 3] = [
+    "Google Community Mobility Reports: epsilon 2.64 for each user and day (Aktay et al. 2020)",
+    "LinkedIn Audience Engagements: epsilon 34.9 for each analyst and month (Rogers et al. 2020)",
+    "US Census 2020 redistricting data: rho 2.63 for each person, once (Abowd et al. 2022)",
+];
+
+/// What some months cost each person.
+pub struct Loss {
+    /// Their products.
+    products: Budget,
+    /// The same with every reserve spent.
+    all: Budget,
+    /// The δ at which each ε is stated.
+    delta: f64,
+    /// ε of all; then of the products, by the same conversion and by their privacy-loss distribution.
+    epsilons: [Option<f64>; 3],
+}
+
+impl Loss {
+    /// The loss of mechanisms with these prices, beside a reserve for questions.
+    pub fn of(parts: &[Budget], reserve: Budget) -> Self {
+        let products = parts.iter().copied().fold(Budget::ZERO, Budget::saturating_add);
+        let all = products.saturating_add(reserve);
+        let delta = policy::at(all);
+        let [of_all, converted] = [all, products].map(|it| conversion::epsilon(it, delta).ok());
+        let epsilons = [of_all, converted, accounting::epsilon(parts.iter().copied(), delta)];
+        Self { products, all, delta, epsilons }
+    }
+
+    /// The loss of some months of the year.
+    fn of_months(policy: &Policy, months: &[u8]) -> Self {
+        let parts: Vec<Budget> =
+            months.iter().flat_map(|it| policy.due(*it)).flat_map(ProductPolicy::parts).collect();
+        Self::of(
+            &parts,
+            months.iter().fold(Budget::ZERO, |sum, _| sum.saturating_add(policy.reserve)),
+        )
+    }
+
+    /// The ε of the products, as a sentence.
+    pub fn of_products(&self) -> String {
+        let [_, converted, tighter] = self.epsilons.map(epsilon);
+        format!(
+            "epsilon {converted} at delta {:.1e}, or {tighter} by their privacy-loss distribution",
+            self.delta
+        )
+    }
+
+    /// For programs.
+    pub fn value(&self) -> Value {
+        json!({
+            "rho_of_products": self.products.rho.to_string(),
+            "rho": self.all.rho.to_string(),
+            "delta": self.all.delta.to_string(),
+            "epsilon_delta": self.delta,
+            "epsilon": self.epsilons[0],
+            "epsilon_of_products": self.epsilons[1],
+            "epsilon_of_products_by_distribution": self.epsilons[2],
+        })
+    }
+
+    fn columns(&self) -> [String; 7] {
+        let [all, converted, tighter] = self.epsilons.map(epsilon);
+        let (rho, delta) = (self.all.rho.to_string(), self.all.delta.to_string());
+        [
+            self.products.rho.to_string(),
+            rho,
+            delta,
+            all,
+            format!("{:.1e}", self.delta),
+            converted,
+            tighter,
+        ]
+    }
+}
+
+fn epsilon(found: Option<f64>) -> String {
+    found.map_or_else(|| "none".to_owned(), bound)
+}
+
+/// Prints the calendar.
+pub fn show(policy: &Policy, output: &Output) -> Result<()> {
+    let names = |month: u8| policy.due(month).map(|it| it.product.name).collect::<Vec<_>>();
+    let months = MONTHS.map(|it| (it, Loss::of_months(policy, &[it])));
+    let free = |it: &Loss| policy.caps.saturating_sub(it.all).rho.to_string();
+    let [year, two_years] = [1, 2].map(|years| Loss::of_months(policy, &MONTHS.repeat(years)));
+    let month = |(month, loss): &(u8, Loss)| json!({ "month": month, "products": names(*month), "free": free(loss), "cost": loss.value() });
+    let value = json!({
+        "months": months.iter().map(month).collect::<Vec<_>>(),
+        "twelve_months": year.value(),
+        "twenty_four_months": two_years.value(),
+        "others": OTHERS,
+    });
+    output.result(&value, || {
+        let mut text = format!("{:<10} {:>9} {:^39} {:^21}\n", "", "products", "with the reserve", "products: epsilon by");
+        let mut line = |name: &str, columns: [String; 7], free: &str, products: &str| {
+            let columns = columns.iter().fold(String::new(), |line, it| line + &format!(" {it:>9}"));
+            let _ = writeln!(text, "{}", format!("{name:<10}{columns} {free:>9}  {products}").trim_end());
+        };
+        let heads = ["rho", "rho", "delta", "epsilon", "at delta", "rho", "PLD"].map(str::to_owned);
+        line("", heads, "free rho", "measured");
+        for (month, loss) in &months {
+            line(&month_name(*month), loss.columns(), &free(loss), &names(*month).join(", "));
+        }
+        line("12 months", year.columns(), "", "");
+        line("24 months", two_years.columns(), "", "");
+        text.push_str(
+            "\nAll figures are for each person. The ledger charges rho. PLD is the privacy-loss distribution of the products' noise: a \
+             tighter bound\nfor the same releases. Free rho pays for corrections, or for further products.\n",
+        );
+        if let Some(Budget { rho, delta }) = policy.caps_year {
+            let _ = writeln!(text, "Any twelve consecutive months are limited to rho {rho} and delta {delta}.");
+        }
+        text + "\nOthers, in their own units; a day is not a month:\n  " + &OTHERS.join("\n  ")
+    })
+}
