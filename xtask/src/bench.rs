@@ -2,8 +2,9 @@
 //!
 //! W1 to W3 release people by site, W4 loads raw files and W5 places events, beside DuckDB on the same files; W6 asks questions; W7 draws
 //! noise beside OpenDP; W9 goes from a clone to the first result; `utility` releases tables beside other tools of
-//! differential privacy at the same ε; `honesty` holds what is printed against the truth.
+//! differential privacy at the same ε; `honesty` holds what is printed against the truth; `budget` asks what a month pays for.
 
+mod budget;
 mod honesty;
 mod layout;
 mod page;
@@ -46,13 +47,16 @@ pub(crate) struct Arguments {
     /// The data folder that `wires` asks, with released presence and nobody who may log in; one of its own when absent.
     #[arg(long, value_name = "FOLDER")]
     instance: Option<PathBuf>,
+    /// In `budget`, also ask until the reserve refuses: 1,600 questions.
+    #[arg(long)]
+    exhaust: bool,
     /// Print the raw results as JSON.
     #[arg(long)]
     json: bool,
     /// Whom to run ours beside; nobody where the disk will not hold what a peer writes, ClickHouse in W1 and W2.
     #[arg(long, value_enum, default_value_t = Beside::Duckdb)]
     beside: Beside,
-    /// Write docs/performance.md, docs/utility.md and docs/honesty.md from the committed results, and measure nothing.
+    /// Write docs/performance.md, docs/utility.md, docs/honesty.md and docs/budget.md from the committed results, and measure nothing.
     #[arg(long)]
     page: bool,
     /// What W9 runs in the clone, with its arguments; README's first command when absent.
@@ -124,13 +128,16 @@ enum Workload {
     Utility,
     /// Whether printed intervals hold the people who were there.
     Honesty,
+    /// What a month's reserve buys.
+    Budget,
 }
 
 pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     if arguments.page {
         return page::write(root)
             .and_then(|()| utility::page(root))
-            .and_then(|()| honesty::page(root));
+            .and_then(|()| honesty::page(root))
+            .and_then(|()| budget::page(root));
     }
     match arguments.workload {
         Workload::W1 => web::run(web::Which::W1, arguments, root),
@@ -144,6 +151,7 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
         Workload::Layout => layout::run(arguments),
         Workload::W7 => w7::run(arguments.json, root),
         Workload::Utility => utility::run(arguments, root),
+        Workload::Budget => budget::run(arguments, root),
         Workload::Honesty => honesty::run(arguments, root),
     }
 }

@@ -1,0 +1,201 @@
+//! `budget`: what a month's reserve buys an operator of some size, from answers that were asked for.
+//!
+//! (1) Simulate and load one day. (2) Ask five questions at three accuracies, each time with an empty ledger. (3) Release, and ask again.
+//! (4) With `--exhaust`, ask until the reserve refuses, and let one area ask a thousand questions. docs/budget.md shows committed results.
+
+mod page;
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use serde_json::{Value, json};
+
+use super::{measured, said, spread, text};
+use crate::Outcome;
+use crate::cargo::optimised;
+pub(super) use page::write as page;
+
+type Found<T> = Result<T, Box<dyn std::error::Error>>;
+
+/// Events and web pages of a SIM on the one day: few, so that 27 million people load in minutes.
+const ACTIVITY: [&str; 4] = ["--events", "2", "--pages", "1"];
+
+const PERIOD: &str = "2026-10";
+
+const QUESTIONS: [(&str, &str); 5] = [
+    (
+        "residents by district and age",
+        "SELECT district, age_band, # FROM subscriber GROUP BY district, age_band",
+    ),
+    (
+        "residents of LS by sector",
+        "SELECT sector, # FROM subscriber WHERE area = 'LS' GROUP BY sector",
+    ),
+    ("people by site", "SELECT site, # FROM visit GROUP BY site"),
+    (
+        "women of 25 to 34 by site",
+        "SELECT site, # FROM visit JOIN subscriber USING (subscriber_id) WHERE gender = 'F' AND age_band = '25-34' GROUP BY site",
+    ),
+    ("people by district and hour", "SELECT area, hour, # FROM presence GROUP BY area, hour"),
+];
+
+const AGES: [&str; 7] = ["18-24", "25-34", "35-44", "45-54", "55-64", "65-74", "75+"];
+
+#[expect(clippy::print_stdout, clippy::print_stderr, reason = "a benchmark is printed")]
+pub(super) fn run(arguments: &super::Arguments, root: &Path) -> Outcome {
+    let temporary = tempfile::tempdir()?;
+    let folder = arguments.scratch.as_deref().unwrap_or(temporary.path()).join("budget");
+    let (people, exhaust) =
+        (arguments.subscribers(), if arguments.exhaust { " --exhaust" } else { "" });
+    let again =
+        format!("cargo xtask bench --workload budget --subscribers {people}{exhaust} --json");
+    let mut result = super::facts(root, "budget", &again)?;
+    let operator = Operator { folder, program: optimised(root)? };
+    eprintln!("simulating and loading");
+    operator.load(people)?;
+    eprintln!("asking");
+    let mut answers = Vec::new();
+    for within in [None, Some("200"), Some("1000")] {
+        for (name, sql) in QUESTIONS {
+            operator.begin()?;
+            answers.push(operator.answer((name, sql), within, false)?);
+        }
+    }
+    eprintln!("releasing, and asking again");
+    operator.begin()?;
+    for product in ["presence", "web_audience"] {
+        operator.quorate(&["release", "run", product, "--period", PERIOD])?;
+    }
+    for question in &QUESTIONS[2..] {
+        answers.push(operator.answer(*question, None, true)?);
+    }
+    if arguments.exhaust {
+        eprintln!("asking until the reserve refuses");
+        result["exhausted"] = operator.exhaust()?;
+    }
+    fs::remove_dir_all(&operator.folder)?;
+    (result["people"], result["answers"]) = (people.into(), answers.into());
+    if arguments.json {
+        println!("{}", result.to_string().replace("{\"after", "\n{\"after"));
+    } else {
+        print!("{}", page::page(&[result]));
+    }
+    Ok(())
+}
+
+struct Operator {
+    folder: PathBuf,
+    program: PathBuf,
+}
+
+impl Operator {
+    fn quorate(&self, command: &[&str]) -> Found<Value> {
+        let mut program = Command::new(&self.program);
+        program.env("XDG_STATE_HOME", self.folder.join("instance/keys"));
+        program.arg("--config").arg(self.folder.join("instance/data/quorate.toml"));
+        measured(&said(program.arg("--json").args(command).output()?)?)
+    }
+
+    fn load(&self, people: u32) -> Outcome {
+        fs::create_dir_all(self.folder.join("instance"))?;
+        let (world, people) = (self.folder.join("world"), people.to_string());
+        let size = [
+            "simulate",
+            "--dir",
+            text(&world)?,
+            "--subscribers",
+            &people,
+            "--days",
+            "1",
+            "--spread",
+            "gb",
+        ];
+        self.quorate(&[&size[..], &ACTIVITY].concat())?;
+        self.quorate(&["init", text(&self.folder.join("instance/data"))?])?;
+        self.quorate(&["ingest", text(&world.join("raw"))?])?;
+        fs::remove_dir_all(world)?;
+        Ok(fs::rename(self.folder.join("instance"), self.folder.join("loaded"))?)
+    }
+
+    /// Begins with what was loaded, and an empty ledger; files are shared and not copied.
+    fn begin(&self) -> Outcome {
+        let (loaded, instance) = (self.folder.join("loaded"), self.folder.join("instance"));
+        if instance.exists() {
+            fs::remove_dir_all(&instance)?;
+        }
+        said(Command::new("cp").arg("-al").args([loaded, instance]).output()?).map(drop)
+    }
+
+    fn ask(&self, sql: &str, within: Option<&str>) -> Found<Value> {
+        let sql = sql.replace('#', "COUNT(DISTINCT subscriber_id) AS n");
+        let within = within.into_iter().flat_map(|it| ["--within", it]);
+        self.quorate(
+            &["query", &sql, "--period", PERIOD].into_iter().chain(within).collect::<Vec<_>>(),
+        )
+    }
+
+    /// What a question cost and showed.
+    fn answer(
+        &self,
+        (name, sql): (&str, &str),
+        within: Option<&str>,
+        after_release: bool,
+    ) -> Found<Value> {
+        let mut answer = self.ask(sql, within)?;
+        let rows = answer["rows"].as_array().cloned().unwrap_or_default();
+        let number = |row: &Value, name: &str| row[name].as_f64().unwrap_or(f64::NAN);
+        let paid = answer["questions"][0].take();
+        Ok(json!({
+            "after_release": after_release,
+            "question": name,
+            "within": within,
+            "rho": paid["rho"],
+            "groups": paid["groups_asked"],
+            "published": paid["groups_published"],
+            "smallest": spread(&rows, |it| number(it, "n"))[0],
+            "half_width": spread(&rows, |it| (number(it, "n_hi") - number(it, "n_lo")) / 2.0)[1],
+        }))
+    }
+
+    /// How many of these conditions are answered for a charge, until the reserve refuses.
+    fn charged(
+        &self,
+        conditions: impl Iterator<Item = String>,
+        within: &str,
+    ) -> Found<(u32, bool)> {
+        let mut charged = 0;
+        for condition in conditions {
+            match self.ask(&format!("SELECT # FROM subscriber WHERE {condition}"), Some(within)) {
+                Ok(answer) => charged += u32::from(answer["questions"][0]["rho"] != "0"),
+                Err(cause) if cause.to_string().contains("L06") => return Ok((charged, true)),
+                Err(cause) => return Err(cause),
+            }
+        }
+        Ok((charged, false))
+    }
+
+    /// Questions about everybody until the reserve refuses; then, with an empty ledger, a thousand about one area.
+    fn exhaust(&self) -> Found<Value> {
+        // Two bands or more, and not all: one band would be answered with all the others.
+        let bands = (0_u8..127).filter(|it| it.count_ones() > 1).map(|bits| {
+            let own = (0..AGES.len()).filter(|at| bits >> at & 1 == 1).map(|at| AGES[at]);
+            format!("age_band IN ('{}')", own.collect::<Vec<_>>().join("', '"))
+        });
+        let with = |others: Vec<String>| {
+            let bands = bands.clone();
+            others
+                .into_iter()
+                .flat_map(move |other| bands.clone().map(move |it| format!("{it} AND {other}")))
+        };
+        self.begin()?;
+        let genders = ["IN ('F', 'M', 'X')", "<> 'F'", "<> 'M'", "<> 'X'", "= 'F'"];
+        let (national, refused) =
+            self.charged(with(genders.map(|it| format!("gender {it}")).into()), "500")?;
+        self.begin()?;
+        let districts = (2..=10).map(|it| format!("district IN ('LS1', 'LS{it}')"));
+        let (local, _) = self.charged(with(districts.collect()).take(1_000), "1000")?;
+        let strata = self.quorate(&["ledger", "budget"])?[0]["strata"].take();
+        Ok(json!({ "national": national, "refused": refused, "local": local, "strata": strata }))
+    }
+}

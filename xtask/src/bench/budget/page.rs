@@ -1,0 +1,125 @@
+//! docs/budget.md: the committed results of `budget`, as a reader sees them.
+
+use std::fmt::Write;
+use std::fs;
+use std::path::Path;
+
+use serde_json::Value;
+
+use super::super::machine_text;
+use super::Found;
+use crate::Outcome;
+
+const PAGE: &str = "docs/budget.md";
+
+const RESULTS: [&str; 3] = [
+    "docs/bench/budget-small.json",
+    "docs/bench/budget-medium.json",
+    "docs/bench/budget-large.json",
+];
+
+/// The reserve of the default policy, in ρ.
+const RESERVE: f64 = 0.0045;
+
+const HEAD: &str = "# What a month buys
+
+Written by `cargo xtask bench --page` from the results in [bench](bench). Do not edit.
+
+The default policy keeps ρ 0.0045 of each month for questions. This page shows what that buys three simulated operators, whose customers live all
+over Great Britain. Every line is one answer that was asked for; noise makes its figures vary a little.
+
+- *Accuracy* is what the question asked for (`quorate.within`). *After a release* means the default price, with weights from a release of the same day.
+- *A month* is how many such questions the reserve pays for. Each postcode area has that many for questions about its own residents.
+- *Half-width* is that of the median 95 % interval, in people. [honesty.md](honesty.md) shows how often intervals hold the truth.
+
+One day was loaded, with two events and one web page of each SIM. Over a month people have more sites and places, so these tables have larger groups and
+more noise. [Topping up](questions.md#what-it-costs) and [the calendar](policy.md#the-calendar) stretch the budget further.
+";
+
+/// Writes the page from the committed results.
+pub(in super::super) fn write(root: &Path) -> Outcome {
+    Ok(fs::write(root.join(PAGE), page(&read(root)?))?)
+}
+
+fn read(root: &Path) -> Found<Vec<Value>> {
+    let read = |file| Ok(serde_json::from_str(&fs::read_to_string(root.join(file))?)?);
+    RESULTS.into_iter().map(read).collect()
+}
+
+/// The page of these results.
+pub(super) fn page(results: &[Value]) -> String {
+    let mut text = HEAD.to_owned();
+    for result in results {
+        let told = |name: &str| result[name].as_str().unwrap_or_default();
+        let _ = writeln!(
+            text,
+            "\n## {} SIMs\n\nCommit {}, {}: `{}`\n\n| question | accuracy | ρ | a month | groups published | smallest | half-width |\n\
+             |---|---|---|---|---|---|---|",
+            whole(&result["people"]),
+            told("commit"),
+            machine_text(result),
+            told("again")
+        );
+        let answers = result["answers"].as_array().map_or(&[][..], Vec::as_slice);
+        for (name, _) in super::QUESTIONS {
+            text.extend(answers.iter().filter(|it| it["question"] == name).map(line));
+        }
+        text.extend(result.get("exhausted").map(exhausted));
+    }
+    text
+}
+
+fn line(answer: &Value) -> String {
+    let accuracy = match answer["within"].as_str() {
+        Some(within) => format!("± {within}"),
+        None if answer["after_release"] == true => "after a release".to_owned(),
+        None => "default".to_owned(),
+    };
+    let rho = answer["rho"].as_str().unwrap_or_default();
+    let month = Value::from((RESERVE / rho.parse().unwrap_or(f64::NAN) + 1e-9).floor());
+    let [published, groups, smallest, half] =
+        ["published", "groups", "smallest", "half_width"].map(|it| whole(&answer[it]));
+    let name = answer["question"].as_str().unwrap_or_default();
+    format!(
+        "| {name} | {accuracy} | {rho} | {} | {published} of {groups} | {smallest} | {half} |\n",
+        whole(&month)
+    )
+}
+
+fn exhausted(found: &Value) -> String {
+    let end = if found["refused"] == true {
+        "the reserve refused the next"
+    } else {
+        "the reserve had not ended"
+    };
+    let spent = |area: &str| found["strata"][area].as_str().unwrap_or_default();
+    format!(
+        "\n{} different questions of ± 500 about everybody were answered and charged; {end}. With an empty ledger, {} questions of ± 1,000 about \
+         residents of LS cost that area ρ {}, and all other areas {}.\n",
+        whole(&found["national"]),
+        whole(&found["local"]),
+        spent("LS"),
+        spent("elsewhere")
+    )
+}
+
+/// A number with commas between its thousands; a dash for none.
+fn whole(number: &Value) -> String {
+    let Some(digits) = number.as_f64().map(|it| format!("{it:.0}")) else {
+        return "–".to_owned();
+    };
+    let groups = digits.as_bytes().rchunks(3).rev().map(String::from_utf8_lossy);
+    groups.collect::<Vec<_>>().join(",")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_page_is_what_the_committed_results_give() {
+        let root = crate::root();
+        let found = fs::read_to_string(root.join(PAGE)).unwrap();
+        assert!(found == page(&read(&root).unwrap()), "{PAGE} is old: cargo xtask bench --page");
+    }
+}
