@@ -21,6 +21,9 @@ type Found<T> = Result<T, Box<dyn std::error::Error>>;
 /// Events and web pages of a SIM on the one day: few, so that 27 million people load in minutes.
 const ACTIVITY: [&str; 4] = ["--events", "2", "--pages", "1"];
 
+/// The pseudonyms of 27 million SIMs and of their accounts take 1.1 GB, and may take half of the memory.
+const MEMORY: &str = "4 GB";
+
 const PERIOD: &str = "2026-10";
 
 const QUESTIONS: [(&str, &str); 5] = [
@@ -113,7 +116,7 @@ impl Operator {
         ];
         self.quorate(&[&size[..], &ACTIVITY].concat())?;
         self.quorate(&["init", text(&self.folder.join("instance/data"))?])?;
-        self.quorate(&["ingest", text(&world.join("raw"))?])?;
+        self.quorate(&["ingest", text(&world.join("raw"))?, "--memory", MEMORY])?;
         fs::remove_dir_all(world)?;
         Ok(fs::rename(self.folder.join("instance"), self.folder.join("loaded"))?)
     }

@@ -1,6 +1,7 @@
 # Runs the functions `demo`, `install` and `attack`, which hold the commands of the manuals, in the project's folder.
 
-unset RUSTC_WORKSPACE_WRAPPER
+# Build scripts watch what cargo tells a test: with it, everything would be compiled again.
+unset RUSTC_WORKSPACE_WRAPPER "${!CARGO_PKG_@}" "${!CARGO_MANIFEST_@}"
 export CARGO_INSTALL_ROOT=$PWD
 PATH=$PWD/bin:$PATH
 cd "$PROJECT"

@@ -30,7 +30,8 @@ over Great Britain. Every line is one answer that was asked for; noise makes its
 
 - *Accuracy* is what the question asked for (`quorate.within`). *After a release* means the default price, with weights from a release of the same day.
 - *A month* is how many such questions the reserve pays for. Each postcode area has that many for questions about its own residents.
-- *Half-width* is that of the median 95 % interval, in people. [honesty.md](honesty.md) shows how often intervals hold the truth.
+- *Half-width* is that of the median 95 % interval, in people. [honesty.md](honesty.md) shows how often intervals hold the truth. Near the
+  threshold it is wider than was asked for. By site or place it may be too: the price supposes how many cells people have, and the noise follows the measured number.
 
 One day was loaded, with two events and one web page of each SIM. Over a month people have more sites and places, so these tables have larger groups and
 more noise. [Topping up](questions.md#what-it-costs) and [the calendar](policy.md#the-calendar) stretch the budget further.
