@@ -21,7 +21,7 @@ const QUICK: [&str; 10] = [
 ];
 
 /// What is never below a crate as it ships: crates of ours, then libraries.
-const NEVER: [(&str, &str); 12] = [
+const NEVER: [(&str, &str); 13] = [
     ("error", "quorate- arrow datafusion tokio"),
     ("privacy", "quorate- arrow datafusion tokio jiff"),
     ("reference", "quorate- arrow datafusion tokio"),
@@ -31,29 +31,19 @@ const NEVER: [(&str, &str); 12] = [
     ("formats", "quorate-privacy quorate-ledger quorate-engine datafusion tokio"),
     ("twin", "quorate-privacy quorate-ledger quorate-engine datafusion tokio"),
     ("simulator", "quorate-engine quorate-ledger quorate-privacy datafusion tokio"),
-    ("engine", "quorate-query quorate-server quorate-simulator quorate-formats axum pgwire tonic"),
-    ("query", "quorate-server quorate-simulator quorate-formats axum pgwire tonic"),
-    ("server", "quorate-simulator quorate-formats quorate-twin"),
+    (
+        "engine",
+        "quorate-ingest quorate-query quorate-server quorate-simulator quorate-formats axum pgwire tonic",
+    ),
+    ("ingest", "quorate-query quorate-server quorate-simulator quorate-formats axum pgwire tonic"),
+    ("query", "quorate-ingest quorate-server quorate-simulator quorate-formats axum pgwire tonic"),
+    ("server", "quorate-ingest quorate-simulator quorate-formats quorate-twin"),
 ];
 
 /// The rooms of the engine as a record, a plan and a release go through them: each imports rooms before it alone.
-const ROOMS: [&str; 16] = [
-    "clock",
-    "instance",
-    "report",
-    "vault",
-    "keys",
-    "door",
-    "retention",
-    "plan",
-    "product",
-    "policy",
-    "count",
-    "release",
-    "publish",
-    "run",
-    "law",
-    "lib",
+const ROOMS: [&str; 14] = [
+    "clock", "instance", "report", "vault", "keys", "plan", "product", "policy", "count",
+    "release", "publish", "run", "law", "lib",
 ];
 
 /// The packages below one of ours, itself left out.

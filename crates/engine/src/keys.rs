@@ -57,7 +57,8 @@ impl PseudonymKey {
     }
 
     /// The bytes, for the one function that makes pseudonyms.
-    pub(crate) const fn bytes(&self) -> &[u8; 32] {
+    #[must_use]
+    pub const fn bytes(&self) -> &[u8; 32] {
         &self.0
     }
 }
@@ -225,7 +226,7 @@ fn make(draft: &Path, path: &Path, folder: &Path) -> Result<()> {
 ///
 /// # Errors
 /// A fault when the system's generator fails.
-pub(crate) fn random_name() -> Result<String> {
+pub fn random_name() -> Result<String> {
     let bits = fresh()?;
     let word = bits.iter().take(16).fold(0_u128, |word, byte| word << 8 | u128::from(*byte));
     Ok(format!("{word:032x}"))

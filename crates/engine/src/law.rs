@@ -12,11 +12,9 @@ use publication::Publication;
 
 use crate::error::Result;
 use crate::instance::Instance;
-use crate::keys::Today;
 use crate::policy::{Approval, Policy};
 use crate::product;
 use crate::publish;
-use crate::retention::{Mode, Purged, purge};
 use crate::run::{agreements, read_ledger};
 use crate::vault::Vault;
 use crate::vault::manifest::PeriodRecord;
@@ -69,14 +67,15 @@ pub struct Finding {
     pub wrong: Vec<String>,
 }
 
-/// Checks every rule on an instance that has so many officers who may log in.
+/// Checks every rule on an instance that has so many officers who may log in; `expired` is what a purge would remove, a line each.
 ///
 /// # Errors
 /// A fault when something cannot be looked at: a rule that cannot be checked does not hold.
 pub fn check(
     instance: &Instance,
     policy: &Policy,
-    (officers, today): (usize, Today),
+    officers: usize,
+    expired: Vec<String>,
 ) -> Result<Vec<Finding>> {
     let (vault, history) = (Vault::open(instance)?, read_ledger(instance)?);
     let periods = &vault.manifest().periods;
@@ -85,7 +84,7 @@ pub fn check(
     let wrong = [
         uninformed(periods),
         without_objections(periods),
-        expired(&purge(instance, today, Mode::DryRun)?),
+        expired.into_iter().map(|it| format!("{it}; `quorate purge` removes them")).collect(),
         unassessed(policy, instance.config.synthetic),
         unapproved(policy, officers),
         small(&published),
@@ -130,24 +129,6 @@ fn uninformed(periods: &BTreeMap<String, PeriodRecord>) -> Vec<String> {
 fn without_objections(periods: &BTreeMap<String, PeriodRecord>) -> Vec<String> {
     let unknown = periods.iter().filter(|it| it.1.persons > 0 && it.1.objections_as_of.is_none());
     unknown.map(|it| format!("{}: no source tells who objects", it.0)).collect()
-}
-
-/// G3: what a purge would remove.
-fn expired(of: &Purged) -> Vec<String> {
-    let tables =
-        of.tables.iter().map(|(period, tables)| format!("{period}: {}", tables.join(", ")));
-    let periods = of.periods.iter().map(|it| format!("{it}: all data, and the key"));
-    let rows = of.rows.iter().filter(|it| *it.1 > 0);
-    let rows =
-        rows.map(|(period, _)| format!("{period}: rows of people who objected or were erased"));
-    let files =
-        (!of.files.is_empty()).then(|| format!("{} reports and quarantine files", of.files.len()));
-    tables
-        .chain(periods)
-        .chain(rows)
-        .chain(files)
-        .map(|it| format!("{it}; `quorate purge` removes them"))
-        .collect()
 }
 
 /// G4: the assessment is still that of the example.
@@ -228,7 +209,7 @@ mod tests {
             notice: notice.map(str::to_owned),
         };
         let (mapping, hash, file) = ("web".to_owned(), String::new(), "web.csv".to_owned());
-        let loaded = vec![Loaded { mapping, hash, file, basis }];
+        let loaded = vec![Loaded { mapping, hash, file, attributes: None, basis }];
         BTreeMap::from([(
             "2026-10".to_owned(),
             PeriodRecord { persons: 9, loaded, ..PeriodRecord::default() },
@@ -252,14 +233,6 @@ mod tests {
             record.objections_as_of = Some(jiff::Timestamp::UNIX_EPOCH);
         }
         assert!(without_objections(&periods).is_empty());
-    }
-
-    #[test]
-    fn what_a_purge_would_remove_is_beyond_its_time() {
-        assert!(expired(&Purged::default()).is_empty());
-        let rows = BTreeMap::from([("2026-10".to_owned(), 3)]);
-        let old = Purged { periods: vec!["2026-01".to_owned()], rows, ..Purged::default() };
-        assert_eq!(expired(&old).len(), 2);
     }
 
     #[test]

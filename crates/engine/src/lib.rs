@@ -1,10 +1,9 @@
 //! The engine: the only crate that plans and runs over subscriber data.
 //!
-//! One way in (`door`), one place to stay (`vault`), one way out (`release`).
+//! The crate `ingest` fills the `vault`; `release` is the only way out of it.
 
 pub mod clock;
 pub mod count;
-pub mod door;
 pub mod instance;
 pub mod keys;
 pub mod law;
@@ -14,7 +13,6 @@ pub mod product;
 pub mod publish;
 pub mod release;
 pub mod report;
-pub mod retention;
 pub mod run;
 pub mod vault;
 

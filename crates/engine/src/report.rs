@@ -8,7 +8,7 @@
 mod account;
 mod compact;
 mod figures;
-pub(crate) mod html;
+pub mod html;
 mod number;
 mod tables;
 mod template;

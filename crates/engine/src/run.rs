@@ -540,7 +540,7 @@ pub fn stands(
 /// Says whether a release of a product would be refused because nothing of it was loaded.
 ///
 /// # Errors
-/// `I53` then; a fault when mappings cannot be read.
+/// `I53` then; a fault when the vault cannot be read.
 pub fn check_grounded(
     instance: &Instance,
     policy: &Policy,

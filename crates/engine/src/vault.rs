@@ -18,18 +18,18 @@ use crate::error::{Error, Result, io_error};
 use crate::instance::Instance;
 use crate::report::Grounds;
 
-pub(crate) mod batch;
-pub(crate) mod compact;
+pub mod batch;
+pub mod compact;
 mod copy;
-pub(crate) mod facts;
+pub mod facts;
 mod holdings;
-pub(crate) mod lock;
-pub(crate) mod manifest;
-pub(crate) mod places;
+pub mod lock;
+pub mod manifest;
+pub mod places;
 pub mod population;
-pub(crate) mod table;
+pub mod table;
 mod whole;
-pub(crate) mod zones;
+pub mod zones;
 
 pub use copy::PersonCopy;
 pub use holdings::{ClassDays, DayHeld, Holding};
@@ -230,9 +230,11 @@ impl Vault {
         Grounds { by_consent, keeps_out: !record.sensitive.is_empty() }
     }
 
-    /// The mappings whose files are in a period.
-    pub(crate) fn mappings_of(&self, period: Period) -> BTreeSet<String> {
-        self.record(period).loaded.into_iter().map(|it| it.mapping).collect()
+    /// The attributes of people that the files of a period have; `None` where an earlier version loaded one without noting them.
+    pub(crate) fn attributes(&self, period: Period) -> Option<BTreeSet<String>> {
+        let each: Option<Vec<_>> =
+            self.record(period).loaded.into_iter().map(|it| it.attributes).collect();
+        each.map(|it| it.into_iter().flatten().collect())
     }
 
     /// The zones that the operator brought, or the built-in geography.
@@ -256,7 +258,10 @@ impl Vault {
     }
 
     /// The frozen site list, or the built-in one while no web record was ever loaded.
-    pub(crate) fn sites(&self) -> Result<SiteList> {
+    ///
+    /// # Errors
+    /// `F10` when it is missing or was changed.
+    pub fn sites(&self) -> Result<SiteList> {
         let Some(stored) = &self.manifest.sites else { return Ok(SiteList::built_in().clone()) };
         let path = self.present(stored)?;
         let text = fs::read_to_string(&path).map_err(|cause| io_error("read", &path, &cause))?;
@@ -266,17 +271,22 @@ impl Vault {
     }
 
     /// The record of `period`, empty when there is none.
-    pub(crate) fn record(&self, period: Period) -> PeriodRecord {
+    #[must_use]
+    pub fn record(&self, period: Period) -> PeriodRecord {
         self.manifest.periods.get(&period.to_string()).cloned().unwrap_or_default()
     }
 
     /// What the manifest says.
-    pub(crate) const fn manifest(&self) -> &Manifest {
+    #[must_use]
+    pub const fn manifest(&self) -> &Manifest {
         &self.manifest
     }
 
     /// The path of a stored file that is there.
-    pub(crate) fn present(&self, stored: &Stored) -> Result<PathBuf> {
+    ///
+    /// # Errors
+    /// `F10` when it is missing.
+    pub fn present(&self, stored: &Stored) -> Result<PathBuf> {
         let path = self.folder.join(&stored.file);
         if path.is_file() {
             return Ok(path);
@@ -285,7 +295,10 @@ impl Vault {
     }
 
     /// The path of a stored file that is there, and is what was stored.
-    pub(crate) fn whole(&self, stored: &Stored) -> Result<PathBuf> {
+    ///
+    /// # Errors
+    /// `F10` when it is missing or was changed.
+    pub fn whole(&self, stored: &Stored) -> Result<PathBuf> {
         let path = self.present(stored)?;
         whole::check(&path, stored)?;
         Ok(path)

@@ -7,7 +7,7 @@
     reason = "a test may fail and say why"
 )]
 
-#[path = "../../engine/tests/door/fixture.rs"]
+#[path = "../../ingest/tests/door/fixture.rs"]
 #[expect(dead_code, reason = "the tests of the door use the rest")]
 mod door;
 

@@ -9,8 +9,8 @@ use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use engine::door::{IngestOptions, ingest};
 use engine::{Clock, Instance, SystemClock};
+use ingest::{IngestOptions, ingest};
 use simulator::{Format, Spread, World};
 
 /// The month of the simulated day.

@@ -10,19 +10,20 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
-use engine::door::{IngestOptions, IngestReport};
 use engine::policy::Policy;
 use engine::publish::{Account, overview};
 use engine::run::read_ledger;
 use engine::vault::Vault;
 use engine::{Error, Instance, Result, product, report};
 use error::io_error;
+use ingest::{IngestOptions, IngestReport};
 use publication::{Period, Publication};
 use serde::{Deserialize, Serialize};
 use simulator::{Truth, World};
 
 use crate::command::demo::Demo;
-use crate::command::{PROGRAM, ingest, release, simulate};
+use crate::command::ingest::ingest as load;
+use crate::command::{PROGRAM, release, simulate};
 use crate::output::Output;
 use summary::Summary;
 
@@ -63,8 +64,7 @@ pub fn prepare(demo: &Demo) -> Result<Shown> {
     Output::note("loading the raw files");
     let period = Period::of(world.first_day);
     let options = IngestOptions { period: Some(period), ..IngestOptions::default() };
-    let loaded =
-        first_report(&instance, ingest::ingest(&instance, &[operator.join("raw")], options)?)?;
+    let loaded = first_report(&instance, load(&instance, &[operator.join("raw")], options)?)?;
     let policy = Policy::read(&instance)?;
     let products: Vec<&str> = product::ALL.iter().map(|it| it.name).collect();
     Output::note(&format!("releasing {}", products.join(", ")));

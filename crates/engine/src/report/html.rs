@@ -1,6 +1,6 @@
 //! Text that is safe to print in a page.
 //!
-//! Only a literal of this crate enters as markup; everything else is escaped on the way in, so a
+//! Only a literal of the source enters as markup; everything else is escaped on the way in, so a
 //! hostile site or district name stays a name.
 
 use publication::{Estimate, Ratio};
@@ -10,11 +10,12 @@ use super::number;
 
 /// Markup under construction.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Html(String);
+#[must_use]
+pub struct Html(String);
 
 impl Html {
-    /// Markup that this crate spells out.
-    pub(crate) fn of(markup: &'static str) -> Self {
+    /// Markup that the source spells out.
+    pub fn of(markup: &'static str) -> Self {
         Self(markup.to_owned())
     }
 
@@ -42,14 +43,14 @@ impl Html {
         Self(data)
     }
 
-    /// Adds markup that this crate spells out.
-    pub(crate) fn raw(mut self, markup: &'static str) -> Self {
+    /// Adds markup that the source spells out.
+    pub fn raw(mut self, markup: &'static str) -> Self {
         self.0.push_str(markup);
         self
     }
 
     /// Adds `text`, escaped for elements and quoted attributes.
-    pub(crate) fn text(mut self, text: &str) -> Self {
+    pub fn text(mut self, text: &str) -> Self {
         for letter in text.chars() {
             match letter {
                 '<' => self.0.push_str("&lt;"),
@@ -64,22 +65,22 @@ impl Html {
     }
 
     /// Adds what `row` makes of each item, in order.
-    pub(crate) fn each<T>(self, items: &[T], row: impl Fn(Self, &T) -> Self) -> Self {
+    pub fn each<T>(self, items: &[T], row: impl Fn(Self, &T) -> Self) -> Self {
         items.iter().fold(self, row)
     }
 
     /// Adds a text cell.
-    pub(crate) fn cell(self, text: &str) -> Self {
+    pub fn cell(self, text: &str) -> Self {
         self.raw("<td>").text(text)
     }
 
     /// Adds the heading cell of a row.
-    pub(crate) fn head(self, text: &str) -> Self {
+    pub fn head(self, text: &str) -> Self {
         self.raw("<th scope=row>").text(text)
     }
 
     /// Adds a number cell.
-    pub(crate) fn figure(self, text: &str) -> Self {
+    pub fn figure(self, text: &str) -> Self {
         self.raw("<td class=n>").text(text)
     }
 
@@ -113,7 +114,8 @@ impl Html {
     }
 
     /// The markup.
-    pub(crate) fn as_str(&self) -> &str {
+    #[must_use]
+    pub fn as_str(&self) -> &str {
         &self.0
     }
 }

@@ -1,6 +1,6 @@
 //! Whether anything that a plan of a product measures was ever loaded: decided before a charge, and never from rows.
 //!
-//! Looks at which days are sealed and at what the mappings of loaded files hold. A release without a day, of fewer days
+//! Looks at which days are sealed and at which attributes the loaded files have. A release without a day, of fewer days
 //! than the policy asks, or by homes or ages that no record tells, would cost everybody and say nothing.
 
 use std::collections::BTreeSet;
@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 use publication::View;
 use publication::dimension::Dimension;
 
-use crate::door::{Class, mappings};
 use crate::error::{Error, Result};
 use crate::instance::Instance;
 use crate::plan::PrivatePlan;
@@ -22,7 +21,7 @@ const AGE: [&str; 1] = ["birth_year"];
 /// Refuses a plan that could publish nothing.
 ///
 /// # Errors
-/// `I53` saying what is missing and what to do; a fault when mappings cannot be read.
+/// `I53` saying what is missing and what to do; a fault when the vault cannot be read.
 pub fn check(
     instance: &Instance,
     own: &ProductPolicy,
@@ -56,16 +55,9 @@ pub fn check(
     if needs.iter().all(|it| !it.1) {
         return Ok(());
     }
-    let loaded = Vault::open(instance)?.mappings_of(period);
-    let all = mappings(instance)?;
-    let known = all.iter().filter(|it| it.class == Class::Customers && loaded.contains(&it.name));
-    let told: BTreeSet<&str> = known
-        .flat_map(|it| it.columns.keys().chain(it.constants.keys()).map(String::as_str))
-        .collect();
-    // A mapping that was renamed or removed since tells nothing of what it loaded.
-    let is_whole = loaded.iter().all(|name| all.iter().any(|it| it.name == *name));
+    let Some(told) = Vault::open(instance)?.attributes(period) else { return Ok(()) };
     for (what, is_needed, columns) in needs {
-        if is_whole && is_needed && !columns.iter().any(|it| told.contains(it)) {
+        if is_needed && !columns.iter().any(|it| told.contains(*it)) {
             return Err(missing(format!(
                 "tables of {product} use {what}, which no loaded record contains"
             ))

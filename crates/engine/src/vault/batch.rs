@@ -33,6 +33,7 @@ impl Batch {
     }
 
     /// Where sorting may put what memory does not hold.
+    #[must_use]
     pub fn spill_dir(&self) -> PathBuf {
         self.staging.join("spill")
     }

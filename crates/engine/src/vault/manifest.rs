@@ -212,6 +212,9 @@ pub struct Loaded {
     pub hash: String,
     /// What it was called.
     pub file: String,
+    /// The columns of a customer record that its mapping fills; empty for other files. Earlier versions did not note them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub attributes: Option<BTreeSet<String>>,
     /// Why its rows may be used.
     #[serde(flatten)]
     pub basis: Basis,
@@ -340,6 +343,7 @@ fn digest(text: &str) -> String {
 }
 
 /// A vault that is not as it was left.
+#[must_use]
 pub fn damaged(path: &Path, why: &str) -> Error {
     Error::fault("F10", format!("the vault is damaged: {why}"))
         .at(path.display())

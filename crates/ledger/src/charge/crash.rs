@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 
-use privacy::Budget;
+use privacy::{Budget, Strata};
 
 use super::{ChargeRequest, Ledger};
 use crate::checkpoint::CheckpointSigner;
@@ -16,6 +16,8 @@ use crate::error::{ChargeError, LedgerError};
 
 const AT: &str = "2026-11-01T00:00:00Z";
 const COST: &str = "0.01";
+/// The strata that the charges of a life go to, in turn; none stands for everybody.
+const PAYERS: [&[&str]; 4] = [&[], &["LS"], &["LS", "YO"], &["YO"]];
 const FAULTS: [Fault; 3] = [Fault::Undone, Fault::Half, Fault::Done];
 
 fn rho(text: &str) -> Budget {
@@ -28,9 +30,14 @@ fn open(disk: &SimulatedDisk) -> Result<Ledger, LedgerError> {
     Ledger::open_on(Arc::new(disk.clone()), dir, anchor, signer, Patience::None)
 }
 
-fn request() -> ChargeRequest {
+fn strata(codes: &[&str]) -> Option<Strata> {
+    let codes = codes.iter().map(|it| (*it).to_owned()).collect();
+    Some(Strata { homes: "h".to_owned(), codes }).filter(|it| !it.codes.is_empty())
+}
+
+fn request(payers: &[&str]) -> ChargeRequest {
     ChargeRequest {
-        strata: None,
+        strata: strata(payers),
         plan: PlanHash([1; 32]),
         product: "residents".to_owned(),
         period: "2026-10".to_owned(),
@@ -46,8 +53,10 @@ fn request() -> ChargeRequest {
 struct Witness {
     /// How often something was drawn under each charge.
     draws: BTreeMap<String, u32>,
+    /// The strata that each draw can depend on.
+    payers: Vec<&'static [&'static str]>,
     /// Lives: each may leave one charge without a draw.
-    lives: u64,
+    lives: usize,
     /// A sync has failed: the ledger may notice a loss and refuse to open.
     damaged: bool,
 }
@@ -60,7 +69,9 @@ impl Witness {
         self.damaged |= matches!(trouble, Some(Trouble::Failed(..)));
         let Ok(mut ledger) = open(disk) else { return };
         for charge in 0..2 {
-            let Ok(receipt) = ledger.charge(request(), AT) else { continue };
+            let payers = PAYERS[(2 * self.lives + charge) % PAYERS.len()];
+            let Ok(receipt) = ledger.charge(request(payers), AT) else { continue };
+            self.payers.push(payers);
             let paid = receipt.open(&PlanHash([1; 32])).unwrap();
             *self.draws.entry(paid.to_string()).or_default() += 1;
             if charge == 0 {
@@ -78,23 +89,27 @@ impl Witness {
             Err(_) if self.damaged => return None,
             Err(cause) => return Some(format!("it does not open: {cause}")),
         };
-        let draws: u64 = self.draws.values().map(|&it| u64::from(it)).sum();
         if let Some((charge, _)) = self.draws.iter().find(|it| *it.1 > 1) {
             return Some(format!("charge {charge} paid for two draws"));
         }
-        let cost = rho(COST).rho.nano();
-        let spent = ledger.history().spent("2026-10").rho.nano();
-        if spent < draws * cost {
-            return Some(format!("{draws} draws, {} charges", spent / cost));
+        let (history, cost) = (ledger.history(), rho(COST).rho.nano());
+        let written = history.charges();
+        // Nobody asks about the residents of ZE alone.
+        for code in ["LS", "YO", "ZE"] {
+            let meter = history.meter("2026-10", rho("1"), strata(&[code]).as_ref());
+            let charges = usize::try_from(meter.spent().rho.nano() / cost).unwrap();
+            let draws = self.payers.iter().filter(|it| it.is_empty() || it.contains(&code)).count();
+            if !(draws..=draws + 2 * self.lives).contains(&charges) {
+                return Some(format!("{code}: {draws} draws, {charges} charges"));
+            }
+            let pays = |it: &Strata| it.codes.contains(code);
+            if written.iter().filter(|it| it.charge.payers().as_ref().is_none_or(pays)).count()
+                != charges
+            {
+                return Some(format!("{code}: two sums differ"));
+            }
         }
-        if spent > (draws + 2 * self.lives) * cost {
-            return Some("charged more than was asked".to_owned());
-        }
-        let written = ledger.history().charges().into_iter().filter_map(|it| it.charge.cost());
-        if written.map(|it| it.rho.nano()).sum::<u64>() != spent {
-            return Some("two sums differ".to_owned());
-        }
-        ledger.charge(request(), AT).err().map(|cause| cause.to_string())
+        ledger.charge(request(&[]), AT).err().map(|cause| cause.to_string())
     }
 }
 
@@ -151,8 +166,8 @@ fn after_a_failed_write_nothing_more_is_charged_until_a_restart() {
     let mut ledger = open(&disk).unwrap();
     let opened = disk.steps();
     disk.restart(Some(Trouble::Failed(0, Fault::Half)));
-    assert!(opened > 0 && ledger.charge(request(), AT).is_err());
-    let again = ledger.charge(request(), AT).unwrap_err();
+    assert!(opened > 0 && ledger.charge(request(&[]), AT).is_err());
+    let again = ledger.charge(request(&[]), AT).unwrap_err();
     assert!(matches!(again, ChargeError::Ledger(LedgerError::Stopped(_))), "{again}");
 }
 

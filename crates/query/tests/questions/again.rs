@@ -265,9 +265,9 @@ fn what_was_published_stands_whoever_objects_and_whatever_comes_later() {
     let released = operator.run().product("residents", "2026-10".parse().unwrap()).unwrap();
     // Somebody who is there, and somebody who is not.
     for id in ["north-a-000001", "nobody-000001"] {
-        let objection = engine::door::rights::Request::Object;
+        let objection = ingest::rights::Request::Object;
         let clock = engine::SystemClock;
-        engine::door::rights::leave_out(&operator.instance, id, objection, &clock).unwrap();
+        ingest::rights::leave_out(&operator.instance, id, objection, &clock).unwrap();
         let again = operator.at_desk(|desk| [ask(desk, days), ask(desk, homes)]);
         assert_eq!(again, first.clone().map(|it| (it.0, 0)), "{id}");
         let same = operator.run().product("residents", "2026-10".parse().unwrap()).unwrap();

@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use engine::door::{IngestOptions, ingest};
 use engine::{Result, SystemClock};
+use ingest::{IngestOptions, ingest};
 use privacy::Budget;
 use publication::Publication;
 use query::Paid;

@@ -5,9 +5,9 @@ use std::fs::{self, File, TryLockError};
 use std::path::PathBuf;
 use std::sync::Mutex;
 
-use engine::door::rights::{Request, leave_out};
 use engine::run::{Run, read_ledger};
 use engine::{Clock, SystemClock};
+use ingest::rights::{Request, leave_out};
 use query::{Database, Desk, Shelf};
 
 use super::super::door::files_below;

@@ -9,6 +9,7 @@ use engine::law::{self, Finding, RULES};
 use engine::policy::Policy;
 use engine::run::of_access;
 use engine::{Error, Instance, Result};
+use ingest::retention::{Mode, purge};
 use serde_json::{Value, json};
 
 use crate::command::today;
@@ -29,8 +30,9 @@ impl Check {
         let users = accounts(&instance)?.users().map_err(of_access)?;
         let may_approve =
             users.iter().filter(|it| it.role == Role::Officer && it.disabled.is_none());
-        let about = (may_approve.count(), today(&instance, true)?);
-        let findings = law::check(&instance, &Policy::read(&instance)?, about)?;
+        let expired = purge(&instance, today(&instance, true)?, Mode::DryRun)?.lines();
+        let findings =
+            law::check(&instance, &Policy::read(&instance)?, may_approve.count(), expired)?;
         let broken = findings.iter().filter(|it| !it.wrong.is_empty()).count();
         if broken == 0 {
             let value: Vec<Value> = findings.iter().map(described).collect();

@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
-use engine::door::{self, FileReport, IngestOptions, IngestReport, Progress, Purpose};
 use engine::instance::Config;
 use engine::{Instance, Result, SystemClock};
+use ingest::{FileReport, IngestOptions, IngestReport, Progress, Purpose};
 
 use crate::command::thousands;
 use crate::output::Output;
@@ -51,7 +51,7 @@ impl Ingest {
         let options = IngestOptions { period, days, replace, purpose };
         let (bar, mut code) = (bar(purpose), ExitCode::SUCCESS);
         let (mut at, clock) = (progress(&bar), &SystemClock);
-        door::ingest_months(&instance, &self.sources, &options, clock, &mut at, &mut |report| {
+        ingest::ingest_months(&instance, &self.sources, &options, clock, &mut at, &mut |report| {
             if report.refused.is_some() {
                 code = ExitCode::FAILURE;
             }
@@ -90,7 +90,7 @@ pub fn ingest(
     options: IngestOptions,
 ) -> Result<IngestReport> {
     let bar = bar(options.purpose);
-    door::ingest(instance, sources, &options, &SystemClock, &mut progress(&bar))
+    ingest::ingest(instance, sources, &options, &SystemClock, &mut progress(&bar))
 }
 
 /// 20 files are shown with where their rows went; the quality report has all.

@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
-use engine::door::{self, Proposal};
 use engine::{Instance, Result};
+use ingest::Proposal;
 
 use crate::output::Output;
 
@@ -29,7 +29,7 @@ impl Mapping {
         match self {
             Self::Infer { files, write } => {
                 let instance = Instance::open(folder)?;
-                let proposals = door::infer(&files, &instance.zone())?;
+                let proposals = ingest::infer(&files, &instance.zone())?;
                 let mut written = Vec::new();
                 for proposal in proposals.iter().filter(|it| write && it.class.is_some()) {
                     let class = proposal.class.unwrap_or_default();
@@ -37,7 +37,7 @@ impl Mapping {
                 }
                 output.result(&proposals, || describe(&proposals, &written))
             }
-            Self::Columns => Output::raw(&door::accepted_values()),
+            Self::Columns => Output::raw(&ingest::accepted_values()),
         }
     }
 }

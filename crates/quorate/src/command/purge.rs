@@ -4,8 +4,8 @@ use std::fmt::Write;
 use std::path::Path;
 
 use clap::Args;
-use engine::retention::{self, Mode};
 use engine::{Instance, Result};
+use ingest::retention::{self, Mode};
 
 use crate::command::{thousands, today};
 use crate::output::Output;

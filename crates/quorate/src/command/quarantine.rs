@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Subcommand;
-use engine::door::{self, IngestOptions, Purpose, Quarantine as Waiting};
 use engine::{Instance, Result, SystemClock};
+use ingest::{IngestOptions, Purpose, Quarantine as Waiting};
 
 use super::ingest::{describe, describe_plan, outcome};
 use crate::command::thousands;
@@ -44,11 +44,17 @@ impl Quarantine {
                 let purpose = if plan { Purpose::Plan } else { Purpose::Load };
                 let options = IngestOptions { period, purpose, ..IngestOptions::default() };
                 let bar = Bar::new("reading again");
-                let report =
-                    door::replay(&instance, &batch, &sources, &options, &SystemClock, &mut |it| {
+                let report = ingest::replay(
+                    &instance,
+                    &batch,
+                    &sources,
+                    &options,
+                    &SystemClock,
+                    &mut |it| {
                         bar.at(it.bytes_done, it.bytes_total);
                         bar.rows(it.stage, it.rows);
-                    })?;
+                    },
+                )?;
                 output.result(&report, || match purpose {
                     Purpose::Load => describe(&report),
                     Purpose::Plan => describe_plan(&report),

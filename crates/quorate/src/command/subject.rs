@@ -5,8 +5,8 @@ use std::io::{BufRead, IsTerminal, Read};
 use std::path::Path;
 
 use clap::Subcommand;
-use engine::door::rights::{self, Request, SubjectReceipt, SubjectState, SubjectStatus};
 use engine::{Error, Instance, Result, SystemClock};
+use ingest::rights::{self, Request, SubjectReceipt, SubjectState, SubjectStatus};
 use serde::Serialize;
 
 use crate::output::Output;

@@ -2,8 +2,8 @@
 
 use arrow::util::display::{ArrayFormatter, FormatOptions};
 use engine::SystemClock;
-use engine::door::rights::{Request, leave_out};
 use engine::run::read_ledger;
+use ingest::rights::{Request, leave_out};
 use parquet::arrow::arrow_reader::ParquetRecordBatchReaderBuilder;
 use prost::bytes::Bytes;
 use serde_json::{Value, json};

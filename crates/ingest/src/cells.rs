@@ -1,0 +1,409 @@
+//! Where the cells stood, and on which days: from a topology file to places in postcode districts.
+//!
+//! Kept per period as `vault/<period>/cells-<n>.csv` so that later batches need not bring it
+//! again; a later file overrules an earlier one cell by cell. A place keeps its number for the
+//! period. Nothing here is about people.
+
+use std::cmp::Ordering;
+use std::collections::BTreeMap;
+use std::fs;
+use std::ops::Range;
+use std::path::Path;
+
+use hashbrown::HashMap;
+use reference::Geography;
+use serde::{Deserialize, Serialize};
+use smallvec::SmallVec;
+
+use super::calendar::{Calendar, DaySet};
+use super::location::Locator;
+use super::register::ALWAYS;
+use super::rows::{Chunk, text_of, value_of, without_nought};
+use super::sphere::Point;
+use super::tally::{Reason, Tally};
+use engine::vault::manifest::{Stored, damaged};
+use error::{Error, Result, io_error};
+
+/// 100 m: cells that are not farther from each other are of one mast. Source: stays, "kept".
+const MAST_M: f64 = 100.0;
+
+/// 1 January 2100, in days since 1970: whatever ends later has no end.
+const NO_END: i32 = 47_482;
+
+/// Beside the number of a stay: the instant of the event was cut, so that nobody's speed follows from it.
+pub const COARSE: u32 = 1 << 31;
+
+/// One stay of a cell: the days, by number, both ends in, and the place.
+#[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
+pub struct Stay {
+    first_day: u8,
+    last_day: u8,
+    /// Number of the district.
+    pub district: u16,
+    /// Where, degrees.
+    pub lat: f64,
+    /// Where, degrees.
+    pub lon: f64,
+}
+
+impl Stay {
+    /// Where on the sphere.
+    #[must_use]
+    pub fn point(&self) -> Point {
+        Point::new(self.lat, self.lon)
+    }
+
+    /// Its days.
+    fn days(&self) -> DaySet {
+        let days = self.first_day..=self.last_day.min(63);
+        days.fold(0, |set, day| set | 1 << day)
+    }
+}
+
+/// Days on which a cell stands at places that are no one mast.
+fn days_at_two_places(listed: &[Listed]) -> DaySet {
+    let (mut doubtful, mut stands) = (0, [None::<Point>; 64]);
+    for Listed { stay, .. } in listed {
+        let here = stay.point();
+        for (day, there) in (0_u8..).zip(&mut stands).filter(|it| stay.days() >> it.0 & 1 == 1) {
+            let there = there.get_or_insert(here);
+            if there.distance_m(here) > MAST_M {
+                doubtful |= 1 << day;
+            }
+        }
+    }
+    doubtful
+}
+
+/// The cells of a period.
+#[derive(Clone, Default)]
+pub struct Cells {
+    stays: Vec<Stay>,
+    /// The numbers of a cell's stays, and the days of the first: most events need no other memory than this entry.
+    by_cell: HashMap<SmallVec<[u8; 24]>, (Range<u32>, DaySet)>,
+    /// Cells that a topology has and that stand nowhere.
+    nowhere: HashMap<Box<str>, Vec<Nowhere>>,
+}
+
+/// The first stay of a cell.
+#[derive(Clone, Copy, Default)]
+pub struct FirstStay {
+    number: u32,
+    days: DaySet,
+}
+
+impl FirstStay {
+    /// Its number, if it holds on that day.
+    #[must_use]
+    pub fn on(self, day: u8) -> Option<u32> {
+        (self.days.unbounded_shr(day.into()) & 1 == 1).then_some(self.number)
+    }
+}
+
+/// Days on which a cell stands nowhere, though a topology has it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Nowhere {
+    first_day: u8,
+    last_day: u8,
+    /// Whether it stands at two places at once; else at one that cannot be.
+    is_ambiguous: bool,
+}
+
+/// A stay as it is stored, or a cell that stands nowhere.
+#[derive(Serialize, Deserialize)]
+struct Kept {
+    cell: String,
+    first_day: u8,
+    last_day: u8,
+    district: u16,
+    latitude: f64,
+    longitude: f64,
+    /// Absent for a stay.
+    #[serde(default)]
+    is_ambiguous: Option<bool>,
+}
+
+impl Cells {
+    /// Reads stored cells; what it holds overrules what is here.
+    ///
+    /// # Errors
+    /// `F10` when the file is damaged.
+    pub fn read(&mut self, path: &Path) -> Result<()> {
+        let broken = |_| damaged(path, "the cells cannot be read");
+        let mut reader = csv::Reader::from_path(path).map_err(broken)?;
+        let kept = reader.deserialize().collect::<std::result::Result<Vec<Kept>, _>>();
+        self.overrule(&kept.map_err(broken)?);
+        Ok(())
+    }
+
+    /// Whether there is none.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.stays.is_empty()
+    }
+
+    /// Every stay, by number.
+    #[must_use]
+    pub fn stays(&self) -> &[Stay] {
+        &self.stays
+    }
+
+    /// Masts, each once: latitude, longitude, the number of the district. Cells within about 100 m are of one.
+    pub fn masts(&self) -> impl Iterator<Item = (f64, f64, u16)> {
+        let stands = self.by_cell.values().filter_map(|(it, _)| {
+            let (first, last) = (usize::try_from(it.start).ok()?, usize::try_from(it.end).ok()?);
+            self.stays.get(first..last)
+        });
+        let thousandths = |degrees: f64| (1_000.0 * (degrees + 360.0)).round().to_bits();
+        let masts: BTreeMap<(u64, u64), &Stay> =
+            stands.flatten().map(|it| ((thousandths(it.lat), thousandths(it.lon)), it)).collect();
+        masts.into_values().map(|it| (it.lat, it.lon, it.district))
+    }
+
+    /// The first stay of a cell, which most events are of; it has no days where the cell is unknown.
+    #[must_use]
+    pub fn first_stay(&self, cell: &str) -> FirstStay {
+        let found = self.by_cell.get(cell.as_bytes());
+        found.map(|it| FirstStay { number: it.0.start, days: it.1 }).unwrap_or_default()
+    }
+
+    /// The number of the stay of a cell on a day.
+    ///
+    /// # Errors
+    /// The reason why there is none.
+    pub fn stay(&self, cell: &str, day: u8) -> Result<u32, Reason> {
+        let (mut numbers, _) = self.by_cell.get(cell.as_bytes()).cloned().unwrap_or_default();
+        let covers = |at: &u32| {
+            let stay = usize::try_from(*at).ok().and_then(|at| self.stays.get(at));
+            stay.is_some_and(|it| (it.first_day..=it.last_day).contains(&day))
+        };
+        numbers.find(covers).ok_or_else(|| {
+            let nowhere = self.nowhere.get(cell);
+            let then = nowhere.into_iter().flatten();
+            match then.clone().find(|it| (it.first_day..=it.last_day).contains(&day)) {
+                Some(Nowhere { is_ambiguous: true, .. }) => Reason::AmbiguousCell,
+                Some(_) => Reason::MisplacedCell,
+                None if nowhere.is_some() || self.by_cell.contains_key(cell.as_bytes()) => {
+                    Reason::CellNotValid
+                }
+                None => Reason::UnknownCell,
+            }
+        })
+    }
+
+    /// Takes what a topology says of its cells, in their order; it overrules all that was said of them.
+    fn overrule(&mut self, kept: &[Kept]) {
+        let number = |at: usize| u32::try_from(at).unwrap_or(u32::MAX);
+        for own in kept.chunk_by(|left, right| left.cell == right.cell) {
+            let Some(cell) = own.first().map(|it| &*it.cell) else { continue };
+            let first = self.stays.len();
+            let nowhere = own.iter().filter_map(|it| {
+                let (first_day, last_day) = (it.first_day, it.last_day);
+                it.is_ambiguous.map(|is_ambiguous| Nowhere { first_day, last_day, is_ambiguous })
+            });
+            let nowhere: Vec<Nowhere> = nowhere.collect();
+            let stays = own.iter().filter(|it| it.is_ambiguous.is_none());
+            self.stays.extend(stays.map(|it| Stay {
+                first_day: it.first_day,
+                last_day: it.last_day,
+                district: it.district,
+                lat: it.latitude,
+                lon: it.longitude,
+            }));
+            let stays = number(first)..number(self.stays.len());
+            // A place that cannot be says nothing against one that was there before.
+            if let Some(stay) = self.stays.get(first) {
+                self.by_cell.insert(cell.as_bytes().into(), (stays, stay.days()));
+            }
+            if nowhere.is_empty() {
+                self.nowhere.remove(cell);
+            } else {
+                self.nowhere.insert(cell.into(), nowhere);
+            }
+        }
+    }
+}
+
+/// 20 places tell how exactly they are written, and whether one of them is more than a mast.
+const POINTS: usize = 20;
+
+/// 30 cells at one point are more than a mast has, where they are a tenth of all.
+const AT_ONE_POINT: usize = 30;
+
+/// Cells that a batch brings.
+pub struct NewCells<'door> {
+    calendar: &'door Calendar,
+    locator: Locator<'door>,
+    listed: BTreeMap<String, Vec<Listed>>,
+    nowhere: BTreeMap<String, Vec<Nowhere>>,
+}
+
+/// A cell as a row of a topology has it.
+struct Listed {
+    file: usize,
+    row: u64,
+    /// Its first and last day, by days since 1970.
+    dates: (Option<i32>, Option<i32>),
+    stay: Stay,
+}
+
+impl<'door> NewCells<'door> {
+    /// No cells yet.
+    #[must_use]
+    pub fn new(calendar: &'door Calendar, geography: &'door Geography) -> Self {
+        let locator = Locator::new(geography);
+        Self { calendar, locator, listed: BTreeMap::new(), nowhere: BTreeMap::new() }
+    }
+
+    /// Takes the rows of a topology file by its number; cells without a first day stand since that of the file, if it has one.
+    pub fn take(&mut self, chunk: &Chunk, tally: &mut Tally, (file, since): (usize, Option<i32>)) {
+        let name = |row: usize| text_of(chunk.text(0), row).map(without_nought);
+        let mut lose = |cell: &str| {
+            let (first_day, last_day) = ALWAYS;
+            let nowhere = Nowhere { first_day, last_day, is_ambiguous: false };
+            self.nowhere.entry(cell.to_owned()).or_default().push(nowhere);
+        };
+        chunk.refused().filter_map(name).for_each(&mut lose);
+        for (row, number) in chunk.numbered() {
+            let cell = name(row).ok_or(Reason::UnknownCell);
+            let listed = cell.and_then(|cell| {
+                let listed = listed(chunk, row, since, (self.calendar, &self.locator));
+                let listed = listed.map(|it| Listed { file, row: number, ..it });
+                if listed.is_err() {
+                    lose(cell);
+                }
+                Ok((cell, listed?))
+            });
+            if let Some((cell, listed)) = tally.add(number, listed) {
+                self.listed.entry(cell.to_owned()).or_default().push(listed);
+            }
+        }
+    }
+
+    /// Settles cells that are listed more than once: one without an end, or with the first day of a later one as its last, ends
+    /// where that begins, and those at two places on one day are out, since none says which is right. Rows are counted in the
+    /// tallies of their files.
+    pub fn settle(&mut self, tallies: &mut [Tally]) {
+        for (cell, listed) in self.listed.iter_mut().filter(|it| it.1.len() > 1) {
+            listed.sort_by_key(|it| (it.dates, it.file, it.row));
+            let begins: Vec<i32> = listed.iter().filter_map(|it| it.dates.0).collect();
+            for open in listed.iter_mut() {
+                let next = begins.iter().find(|it| open.dates.0.is_none_or(|from| from < **it));
+                if open.dates.1.is_some() && open.dates.1.as_ref() != next {
+                    continue;
+                }
+                let ends = next.map(|it| it.saturating_sub(1));
+                if let Ok(days) = self.calendar.tenure((open.dates.0, ends)) {
+                    (open.stay.first_day, open.stay.last_day) = days;
+                }
+            }
+            let doubtful = days_at_two_places(listed);
+            listed.retain(|it| {
+                let is_sure = it.stay.days() & doubtful == 0;
+                if !is_sure {
+                    if let Some(tally) = tallies.get_mut(it.file) {
+                        tally.withdraw(it.row, Reason::AmbiguousCell);
+                    }
+                    let Stay { first_day, last_day, .. } = it.stay;
+                    let nowhere = Nowhere { first_day, last_day, is_ambiguous: true };
+                    self.nowhere.entry(cell.clone()).or_default().push(nowhere);
+                }
+                is_sure
+            });
+        }
+        self.listed.retain(|_, it| !it.is_empty());
+    }
+
+    /// What is doubtful of all places together, once they are settled.
+    #[must_use]
+    pub fn doubts(&self) -> Vec<String> {
+        let mut points = BTreeMap::<(u64, u64), usize>::new();
+        for stay in self.listed.values().flatten().map(|it| &it.stay) {
+            *points.entry((stay.lat.to_bits(), stay.lon.to_bits())).or_default() += 1;
+        }
+        let all: usize = points.values().sum();
+        let is_coarse = |degrees: f64| (degrees * 100.0 - (degrees * 100.0).round()).abs() < 1e-6;
+        let is_rounded =
+            |it: &(u64, u64)| is_coarse(f64::from_bits(it.0)) && is_coarse(f64::from_bits(it.1));
+        let mut doubts = Vec::new();
+        if all >= POINTS && points.len() > 1 && points.keys().all(is_rounded) {
+            doubts.push(
+                "cells: all places have two decimals or fewer, which is a kilometre: people near the border of a zone count in its neighbour"
+                    .to_owned(),
+            );
+        }
+        let most = points.values().max().copied().unwrap_or_default();
+        if most >= AT_ONE_POINT && 10 * most >= all && points.len() >= POINTS {
+            doubts.push(format!(
+                "cells: {most} of {all} stand at one point: if that is written where a place is not known, leave these cells out, or their \
+                 people are counted there"
+            ));
+        }
+        doubts
+    }
+
+    /// Writes the cells and lets them overrule `known`.
+    ///
+    /// # Errors
+    /// A fault when the file cannot be written.
+    pub fn seal(self, file: String, path: &Path, known: &mut Cells) -> Result<Stored> {
+        let mut kept: Vec<Kept> = Vec::new();
+        for (cell, listed) in self.listed {
+            let mut stays: Vec<Stay> = listed.into_iter().map(|it| it.stay).collect();
+            stays.sort_by(|left, right| left.partial_cmp(right).unwrap_or(Ordering::Equal));
+            stays.dedup();
+            kept.extend(stays.into_iter().map(|it| Kept {
+                cell: cell.clone(),
+                first_day: it.first_day,
+                last_day: it.last_day,
+                district: it.district,
+                latitude: it.lat,
+                longitude: it.lon,
+                is_ambiguous: None,
+            }));
+        }
+        for (cell, nowhere) in self.nowhere {
+            kept.extend(nowhere.into_iter().map(|it| Kept {
+                cell: cell.clone(),
+                first_day: it.first_day,
+                last_day: it.last_day,
+                district: 0,
+                latitude: 0.0,
+                longitude: 0.0,
+                is_ambiguous: Some(it.is_ambiguous),
+            }));
+        }
+        kept.sort_by(|left, right| left.cell.cmp(&right.cell));
+        let mut text = csv::Writer::from_writer(Vec::new());
+        kept.iter().try_for_each(|it| text.serialize(it)).map_err(fault)?;
+        let text = text.into_inner().map_err(fault)?;
+        fs::write(path, &text)
+            .and_then(|()| fs::File::open(path)?.sync_all())
+            .map_err(|cause| io_error("write", path, &cause))?;
+        known.overrule(&kept);
+        Ok(Stored { file, hash: blake3::hash(&text).to_hex().to_string() })
+    }
+}
+
+/// The stay of a row; one without a day when it lies outside the period and the one before.
+fn listed(
+    chunk: &Chunk,
+    row: usize,
+    since: Option<i32>,
+    (calendar, locator): (&Calendar, &Locator<'_>),
+) -> Result<Listed, Reason> {
+    let place = value_of(chunk.real(1), row).zip(value_of(chunk.real(2), row));
+    let district = locator.district(place)?;
+    let (lat, lon) = place.ok_or(Reason::BadPlace)?;
+    // The last day of the calendar is none.
+    let ends = value_of(chunk.day(4), row).filter(|it| *it < NO_END);
+    let dates = (value_of(chunk.day(3), row).or(since), ends);
+    let (first_day, last_day) = calendar.tenure(dates)?;
+    // A cell that did not stand in the period is known all the same.
+    let stay = Stay { first_day, last_day, district, lat, lon };
+    Ok(Listed { file: 0, row: 0, dates, stay })
+}
+
+fn fault(cause: impl std::fmt::Display) -> Error {
+    Error::fault("F11", cause.to_string())
+}

@@ -1,0 +1,433 @@
+//! From the customer record to people: who is one person, who is out and why.
+//!
+//! (1) Contracts of one SIM on the same days become one. (2) Machines, business SIMs and ended contracts are out.
+//! (3) SIMs of one account whose user is the holder are one person, with the attributes of the first phone; so are
+//! those of accounts that share a SIM. (4) Another user of the account is a person when a birth year is known.
+//! (5) Whoever objected, is under 18 or of unknown age is out, with all SIMs. (6) More SIMs than one person can have
+//! are of no person, whichever loads they came with, and so are holders of one account who were born in different years:
+//! joined they would be one person with everybody's movements, apart one person might be two. Their rows are refused.
+//! The record alone decides, never how people move.
+//! Memory: that of one shelf of 64; the others wait as [`Shelves`] say. Source: privacy model §1.
+
+use std::collections::BTreeMap;
+
+use publication::Period;
+use reference::{AgeBand, Gender};
+use roaring::RoaringTreemap;
+
+use super::calendar::Calendar;
+use super::key::FIRST_DAY;
+use super::mapping::Mapping;
+use super::objectors::Objectors;
+use super::people::{Attributes, Changes, Target};
+use super::postcodes::Postcodes;
+use super::pseudonym::Pseudonymiser;
+use super::register::{ALWAYS, Register, Standing, Tenure};
+use super::rows::{Chunk, flag_of, text_of, value_of};
+use super::shelves::Shelves;
+use super::subscriber_id::IdReader;
+use super::tally::{Reason, Tally};
+use error::Result;
+
+mod contracts;
+mod sim;
+
+pub use contracts::{Folded, Joined, fold as fold_contracts};
+pub use sim::Sim;
+use sim::{Doubt, Role};
+
+/// 10,000 numbers of a file tell of which country they are.
+const NUMBERS_LOOKED_AT: u64 = 10_000;
+
+/// SIMs that are not loaded, by reason.
+pub type Exclusions = BTreeMap<&'static str, u64>;
+
+/// Rows that are refused once it shows what they are together, as [`Sim`] counts them.
+pub type Refused = BTreeMap<Reason, RoaringTreemap>;
+
+/// What whole accounts come to.
+#[derive(Default)]
+pub struct People {
+    /// What they change.
+    pub changes: Changes,
+    /// SIMs that are nobody's to load.
+    pub out: Exclusions,
+    /// Rows that say what cannot be.
+    pub refused: Refused,
+}
+
+/// What one person can have.
+pub struct Limits {
+    /// Further accounts of a person, by the account that names the person.
+    pub others: BTreeMap<u128, Vec<u128>>,
+    /// The most SIMs.
+    pub sims_max: usize,
+    /// How many pseudonyms lead to each person who was loaded before.
+    pub names: Vec<u16>,
+}
+
+/// Reads the customer record of one period.
+pub struct Customers<'door> {
+    /// Reads ids.
+    pub ids: &'door IdReader,
+    /// Makes pseudonyms.
+    pub pseudonymiser: &'door Pseudonymiser,
+    /// Who is known already.
+    pub register: &'door Register,
+    /// Sectors of postcodes.
+    pub postcodes: &'door Postcodes,
+    /// Who objected for good.
+    pub objectors: &'door Objectors,
+    /// The period.
+    pub period: Period,
+    /// Its days.
+    pub calendar: &'door Calendar,
+}
+
+impl Customers<'_> {
+    /// Takes rows of a customer file that so many rows of other files come before; returns the pseudonyms of numbers and accounts
+    /// that object in rows which are refused.
+    ///
+    /// # Errors
+    /// A fault when the disk takes no more.
+    pub fn take(
+        &self,
+        chunk: &Chunk,
+        (rows_before, mapping): (u64, &Mapping),
+        tally: &mut Tally,
+        sims: &mut Shelves<Sim>,
+    ) -> Result<Vec<u128>> {
+        let mut refused: Vec<usize> = chunk.refused().collect();
+        for (row, number) in chunk.numbered() {
+            let sim = self.sim(chunk, row, mapping);
+            refused.extend(sim.is_err().then_some(row));
+            if let Some(sim) = tally.add(number, sim) {
+                if tally.phone_numbers.of < NUMBERS_LOOKED_AT
+                    && let Ok(id) = self.ids.read(text_of(chunk.text(0), row))
+                    && let Some(is_own) = self.ids.is_of_country(&id)
+                {
+                    tally.phone_numbers.of += 1;
+                    tally.phone_numbers.part += u64::from(is_own);
+                }
+                let postcode = text_of(chunk.text(7), row);
+                if mapping.postcode_digits.is_none()
+                    && let Some(digits) = postcode.and_then(|it| self.postcodes.length_of(it))
+                {
+                    *tally.postcode_lengths.entry(digits).or_default() += 1;
+                }
+                if let Some(postcode) = postcode
+                    && sim.sector == u16::MAX
+                {
+                    tally.homes_unknown += 1;
+                    tally.postcode_digits =
+                        tally.postcode_digits.or_else(|| self.postcodes.digits_of(postcode));
+                }
+                let row = u32::try_from(rows_before + number).unwrap_or(u32::MAX);
+                sims.put(sim.subscriber, Sim { row, ..sim })?;
+            }
+        }
+        Ok(refused.into_iter().flat_map(|row| self.objecting(chunk, row, mapping)).collect())
+    }
+
+    /// The number of a row whose user objects, there or on a list, and the account if the user holds it: an objection counts whatever
+    /// else is wrong with the row.
+    fn objecting(&self, chunk: &Chunk, row: usize, mapping: &Mapping) -> Vec<u128> {
+        let Ok(id) = self.ids.read(text_of(chunk.text(0), row)) else { return Vec::new() };
+        let subscriber = self.pseudonymiser.subscriber(&id);
+        let objects = flag_of(chunk.flag(5), row) == Some(true)
+            || self.objectors.hold(&id)
+            || self.register.find(subscriber).last().is_some_and(|it| it.1.objected());
+        if !objects {
+            return Vec::new();
+        }
+        let is_holder = flag_of(chunk.flag(2), row) != Some(false);
+        let account =
+            text_of(chunk.text(1), row).filter(|it| is_holder && !mapping.accounts.is_none(it));
+        let account = self.ids.account(account).ok().flatten();
+        account.map(|it| self.pseudonymiser.account(&it)).into_iter().chain([subscriber]).collect()
+    }
+
+    fn sim(
+        &self,
+        chunk: &Chunk,
+        row: usize,
+        mapping: &Mapping,
+    ) -> std::result::Result<Sim, Reason> {
+        let id = self.ids.read(text_of(chunk.text(0), row))?;
+        let doubt = if id.is_round() { Doubt::Round } else { Doubt::None };
+        let subscriber = self.pseudonymiser.subscriber(&id);
+        let account = text_of(chunk.text(1), row).filter(|it| !mapping.accounts.is_none(it));
+        let account = self.ids.account(account)?;
+        let flag = |column: usize| flag_of(chunk.flag(column), row);
+        let holder = flag(2).unwrap_or(true);
+        // Whoever objected with another number, or a former one, is the holder of the same account.
+        let own = account.as_ref().filter(|_| holder);
+        let objected =
+            self.objectors.hold(&id) || own.is_some_and(|it| self.objectors.hold_account(it));
+        let year = value_of(chunk.integer(4), row).and_then(|it| u16::try_from(it).ok());
+        let is_later = |it: &u16| i32::from(*it) > i32::from(self.period.first_day().year());
+        let year = match year.filter(is_later) {
+            // Nobody was born later: of 45 the century is the last one.
+            Some(later) if mapping.spelling.has_short_years() => Some(later - 100),
+            Some(_) => return Err(Reason::BornLater),
+            None => year,
+        };
+        let sector = text_of(chunk.text(7), row).and_then(|it| match mapping.postcode_digits {
+            Some(digits) => self.postcodes.sector_of_digits(it, digits),
+            None => self.postcodes.sector(it),
+        });
+        let gender = text_of(chunk.text(6), row).and_then(Gender::parse).unwrap_or(Gender::X);
+        let dates = (value_of(chunk.day(9), row), value_of(chunk.day(10), row));
+        let tenure = self.calendar.tenure(dates)?;
+        let role = match Role::parse(text_of(chunk.text(3), row)) {
+            Role::Phone | Role::Tablet if tenure.1 < FIRST_DAY => Role::Ended,
+            role => role,
+        };
+        Ok(Sim {
+            account: account.map_or(subscriber, |it| self.pseudonymiser.account(&it)),
+            subscriber,
+            row: 0,
+            birth_year: year.unwrap_or_default(),
+            sector: sector.unwrap_or(u16::MAX),
+            gender: gender.index(),
+            role,
+            tenure,
+            // What is not said counts against loading: one person more, or somebody who objects.
+            holder,
+            opt_out: objected || flag(5).unwrap_or(true),
+            consent: flag(8).unwrap_or(false),
+            doubt,
+        })
+    }
+
+    /// Folds the SIMs of whole accounts into people.
+    pub fn fold(&self, mut sims: Vec<Sim>, limits: &Limits) -> People {
+        sims.sort_unstable_by_key(|it| (it.account, it.row));
+        let mut folding = Folding { customers: self, limits, people: People::default() };
+        for account in sims.chunk_by(|left, right| left.account == right.account) {
+            folding.account(account);
+        }
+        folding.people
+    }
+
+    /// The band of the youngest age that the user can have: a child is never taken for an adult.
+    fn age_band(&self, sim: &Sim) -> std::result::Result<AgeBand, &'static str> {
+        let year = u32::try_from(self.period.first_day().year()).unwrap_or_default();
+        let birth_year = u32::from(sim.birth_year);
+        match AgeBand::from_birth_year(birth_year, year) {
+            Some(band) => Ok(band),
+            None if birth_year > 0 && birth_year + 18 >= year => Err("under_18"),
+            None => Err("unknown_age"),
+        }
+    }
+}
+
+/// Why somebody is left out who objected.
+const OBJECTED: &str = "opt_out";
+
+/// Why somebody is left out who was a person earlier in the period, and then none: rows of before would be another's.
+const GONE: &str = "excluded_before";
+
+struct Folding<'door> {
+    customers: &'door Customers<'door>,
+    limits: &'door Limits,
+    people: People,
+}
+
+impl Folding<'_> {
+    fn account(&mut self, sims: &[Sim]) {
+        let (mut holder, mut beside) = (Vec::<&Sim>::new(), Vec::new());
+        // Whoever objects with one of the numbers, also that of a machine, is left out with all.
+        let mut has_objected = sims.iter().any(|it| it.holder && it.opt_out);
+        for sim in sims {
+            match sim.exclusion() {
+                Some(why) => {
+                    let standing = self.exclude(&[sim.subscriber], &[sim], why);
+                    has_objected |= sim.holder && standing.objected();
+                    if sim.holder && standing == Standing::EXCLUDED {
+                        beside.push((sim.subscriber, sim.tenure));
+                    }
+                }
+                None if sim.holder => holder.push(sim),
+                None if sim.doubt != Doubt::None => self.refuse(&[], &[sim], 1),
+                None if sim.account == sim.subscriber => {
+                    self.person(&[sim.subscriber], &[sim], &[]);
+                }
+                None => {
+                    let name = self.customers.pseudonymiser.user(sim.subscriber, sim.account);
+                    self.person(&[name], &[sim], &[]);
+                }
+            }
+        }
+        let Some(first) = holder.first() else { return };
+        let mut names = vec![first.account];
+        names.extend(self.limits.others.get(&first.account).into_iter().flatten());
+        let count = self.sims_of(&names, &holder);
+        if count > self.limits.sims_max || holder.iter().any(|it| it.doubt != Doubt::None) {
+            return self.refuse(&names, &holder, count);
+        }
+        let mut births = holder.iter().map(|it| it.birth_year).filter(|it| *it > 0);
+        let nobody = Gender::X.index();
+        let mut genders = holder.iter().map(|it| it.gender).filter(|it| *it != nobody);
+        if births.next().is_some_and(|first| births.any(|it| it != first))
+            || genders.next().is_some_and(|first| genders.any(|it| it != first))
+        {
+            return self.refuse(&names, &holder, count);
+        }
+        if has_objected {
+            self.exclude(&names, &holder, OBJECTED);
+        } else {
+            self.person(&names, &holder, &beside);
+        }
+    }
+
+    /// How many SIMs a person has: those of this record, and those that came with earlier ones of the period. An account
+    /// that was joined before and is not in this record counts as one.
+    fn sims_of(&self, names: &[u128], sims: &[&Sim]) -> usize {
+        let register = self.customers.register;
+        let own: Vec<Standing> =
+            apart(names, sims).flat_map(|it| register.find(it)).map(|it| it.1).collect();
+        let mut persons: Vec<u32> = own.iter().filter_map(|it| it.ordinal()).collect();
+        persons.sort_unstable();
+        persons.dedup();
+        let of_person = |it: &u32| self.limits.names.get(usize::try_from(*it).ok()?).copied();
+        let names: usize = persons.iter().filter_map(of_person).map(usize::from).sum();
+        // The account that leads to a person is no SIM of the person.
+        let led = names.saturating_sub(own.iter().filter(|it| it.ordinal().is_some()).count());
+        let before = led + own.iter().filter_map(|it| it.crowd()).max().unwrap_or_default();
+        if before == 0 || before + sims.len() <= self.limits.sims_max {
+            return before + sims.len();
+        }
+        let again = sims.iter().filter(|it| !register.find(it.subscriber).is_empty()).count();
+        sims.len() + before.saturating_sub(again)
+    }
+
+    /// Refuses the rows of SIMs that no one person can have; whoever objects among them is out all the same. Who was
+    /// taken for their holder before is nobody any more.
+    fn refuse(&mut self, names: &[u128], sims: &[&Sim], count: usize) {
+        let has = |doubt: Doubt| sims.iter().any(|it| it.doubt == doubt);
+        let why = if has(Doubt::Round) {
+            Reason::RoundedId
+        } else if has(Doubt::Crowded) || count > self.limits.sims_max {
+            Reason::CrowdedAccount
+        } else {
+            Reason::SeveralHolders
+        };
+        let known = self.known(names, sims);
+        self.people.changes.suppressed.extend(known.iter().filter_map(|it| it.ordinal()));
+        let crowded = Target::Known(Standing::crowded(count));
+        self.people.changes.targets.extend(apart(names, sims).map(|it| (it, ALWAYS, crowded)));
+        for sim in sims {
+            let known = self.known(&[], &[sim]);
+            if sim.opt_out || known.iter().any(|it| it.objected()) {
+                self.exclude(&[sim.subscriber], &[sim], OBJECTED);
+            } else if known.contains(&Standing::GONE) {
+                self.exclude(&[sim.subscriber], &[sim], GONE);
+            } else {
+                let rows = self.people.refused.entry(why).or_default();
+                rows.insert(u64::from(sim.row));
+                self.people.changes.targets.push((sim.subscriber, sim.tenure, crowded));
+            }
+        }
+    }
+
+    /// Settles one person, named by a pseudonym or more, with one SIM or more; `beside` are numbers of the same person that
+    /// were left out.
+    fn person(&mut self, names: &[u128], sims: &[&Sim], beside: &[(u128, Tenure)]) {
+        let known = self.known(names, sims);
+        let objected = sims.iter().any(|it| it.opt_out) || known.iter().any(|it| it.objected());
+        let phone = sims.iter().find(|it| it.role == Role::Phone).or(sims.first());
+        let (Some(phone), Some(name)) = (phone, names.first()) else { return };
+        let age_band = match self.customers.age_band(phone) {
+            _ if objected => Err(OBJECTED),
+            _ if known.contains(&Standing::GONE) => Err(GONE),
+            band => band.map(AgeBand::index),
+        };
+        let age_band = match age_band {
+            Ok(band) => band,
+            Err(why) => {
+                self.exclude(names, sims, why);
+                return;
+            }
+        };
+        let mut ordinals: Vec<u32> = known.iter().filter_map(|it| it.ordinal()).collect();
+        ordinals.sort_unstable();
+        ordinals.dedup();
+        // An account that nobody knows has a number that somebody had, and no day says since when.
+        let register = self.customers.register;
+        let is_moved = phone.account != phone.subscriber
+            && apart(names, sims).all(|it| register.find(it).is_empty());
+        let changes = &mut self.people.changes;
+        let position = changes.fresh.len();
+        let before = ordinals.first().copied();
+        changes.suppressed.extend(ordinals.iter().skip(1));
+        let attributes = Attributes { gender: phone.gender, age_band, sector: phone.sector };
+        match before {
+            Some(ordinal) => changes.told.push((ordinal, attributes, is_moved)),
+            None => changes.fresh.push((*name, attributes)),
+        }
+        let point = |consent| match before {
+            Some(ordinal) => Target::Known(Standing::person(ordinal, consent)),
+            None => Target::Fresh { position, consent },
+        };
+        let of_sims = sims.iter().map(|it| (it.subscriber, it.tenure, point(it.consent)));
+        changes.targets.extend(of_sims);
+        changes.targets.extend(apart(names, sims).map(|it| (it, ALWAYS, point(false))));
+        let near = match before {
+            Some(ordinal) => Target::Known(Standing::beside(ordinal)),
+            None => Target::Beside { position },
+        };
+        changes.targets.extend(beside.iter().map(|it| (it.0, it.1, near)));
+    }
+
+    /// Leaves SIMs out, and says how they stand then; a person who was loaded before is suppressed and stays out.
+    fn exclude(&mut self, names: &[u128], sims: &[&Sim], why: &'static str) -> Standing {
+        *self.people.out.entry(why).or_default() += u64::try_from(sims.len()).unwrap_or_default();
+        let known = self.known(names, sims);
+        let changes = &mut self.people.changes;
+        let ordinals = known.iter().filter_map(|it| it.ordinal());
+        let was_person = ordinals.clone().count() > 0 || known.contains(&Standing::GONE);
+        changes.suppressed.extend(ordinals);
+        let standing = if why == OBJECTED || known.iter().any(|it| it.objected()) {
+            Standing::OUT
+        } else if was_person {
+            Standing::GONE
+        } else {
+            Standing::EXCLUDED
+        };
+        let target = Target::Known(standing);
+        changes.targets.extend(sims.iter().map(|it| (it.subscriber, it.tenure, target)));
+        changes.targets.extend(apart(names, sims).map(|it| (it, ALWAYS, target)));
+        standing
+    }
+
+    /// Everybody who stood behind a person's pseudonyms until now. A number whose contract began inside
+    /// the period or the one before may have been somebody else's.
+    fn known(&self, names: &[u128], sims: &[&Sim]) -> Vec<Standing> {
+        let register = self.customers.register;
+        let of_names = apart(names, sims).flat_map(|it| register.find(it)).map(|it| it.1);
+        let of_sims = sims.iter().flat_map(|sim| {
+            let standings = register.find(sim.subscriber).into_iter();
+            standings.filter(|it| {
+                let stays = it.1.objected() || it.1 == Standing::GONE;
+                let same = sim.tenure.0 == ALWAYS.0 || it.0 == sim.tenure || stays;
+                same && overlap(it.0, sim.tenure)
+            })
+        });
+        of_names.chain(of_sims.map(|it| it.1)).collect()
+    }
+}
+
+/// Names of a person that are none of the SIMs' own.
+fn apart<'it>(names: &'it [u128], sims: &'it [&Sim]) -> impl Iterator<Item = u128> + 'it {
+    names.iter().copied().filter(|name| sims.iter().all(|it| it.subscriber != *name))
+}
+
+/// Whether two tenures share a day.
+const fn overlap(left: Tenure, right: Tenure) -> bool {
+    let (from, to) = (
+        if left.0 > right.0 { left.0 } else { right.0 },
+        if left.1 < right.1 { left.1 } else { right.1 },
+    );
+    from <= to
+}

@@ -1,0 +1,800 @@
+//! From the columns of a file to the text of a mapping.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use jiff::tz::TimeZone;
+
+use super::Proposal;
+use super::profile::Profile;
+use super::words::{self, CELL_PARTS, Language, plain};
+use super::written::Written;
+use crate::mapping::{DurationUnit, Mapping};
+use crate::schema::{Class, Column, Kind};
+
+mod documented;
+pub mod doubts;
+mod objections;
+mod parted;
+
+/// Files that are alike, and what their columns hold.
+pub struct Draft {
+    /// The files.
+    pub paths: Vec<PathBuf>,
+    written: Written,
+    columns: Vec<Profile>,
+    /// All languages, those that the file's own names are in first.
+    languages: Vec<&'static Language>,
+    class: Option<Class>,
+    /// The names of subscribers' columns that all files of people have; empty when there is none.
+    common_ids: BTreeSet<String>,
+}
+
+/// The parts of a cell's id that all files with cells have, by position in [`CELL_PARTS`].
+pub fn common_cell_parts(drafts: &[Draft]) -> BTreeSet<usize> {
+    let with_cells =
+        drafts.iter().filter(|it| matches!(it.class, Some(Class::Events | Class::Cells)));
+    let parts = with_cells
+        .map(|it| it.cell_parts().into_iter().map(|it| it.0).collect::<BTreeSet<usize>>());
+    parts.reduce(|all, own| &all & &own).unwrap_or_default()
+}
+
+/// Whether dates of these files are seen to have the day first: one that has it is like the others of an operator.
+pub fn has_day_first(drafts: &[Draft]) -> bool {
+    let all = || drafts.iter().flat_map(|it| &it.columns);
+    let proven = |first: &str| {
+        all().any(|it| {
+            it.dates().is_some_and(|it| it.0.starts_with(first) && !it.1)
+                || it.instants().is_some_and(|it| it.format.starts_with(first) && !it.is_ambiguous)
+        })
+    };
+    proven("%d") && !proven("%m")
+}
+
+/// What all files of an operator have in common.
+pub struct Common {
+    /// The parts that every id of a cell has.
+    pub parts: BTreeSet<usize>,
+    /// Whether the day stands before the month.
+    pub has_day_first: bool,
+}
+
+/// The lines of a mapping, and what is left to say.
+#[derive(Default)]
+struct Lines {
+    columns: Vec<String>,
+    constants: Vec<String>,
+    values: Vec<String>,
+    dates: BTreeSet<&'static str>,
+    /// Whether one of `dates` may have day and month the other way round.
+    is_order_open: bool,
+    keys: Vec<String>,
+    open: Vec<String>,
+    used: BTreeSet<String>,
+}
+
+impl Lines {
+    /// Adds a key with a pattern of dates; it is a question, and no setting, where a column `is_open` to both orders.
+    fn key_of_dates(&mut self, key: String, is_open: Option<&Profile>) {
+        self.open.extend(is_open.map(|it| ask_for_order(&it.name)));
+        self.keys.push(if is_open.is_some() { to_confirm(&key) } else { key });
+    }
+
+    /// Names the months as a column does, once.
+    fn months(&mut self, column: &Profile) {
+        let Some(months) = column.months else { return };
+        let names: Vec<String> = months.iter().map(|it| quoted(it)).collect();
+        let key = format!("months = [{}]   # as they begin here", names.join(", "));
+        if !self.keys.contains(&key) {
+            self.keys.push(key);
+        }
+    }
+}
+
+impl Draft {
+    /// What a file seems to be.
+    #[must_use]
+    pub fn new(path: &Path, written: Written, columns: Vec<Profile>) -> Self {
+        let names: Vec<String> = columns.iter().map(|it| plain(&it.name)).collect();
+        let languages = words::spoken(&names).concat();
+        let paths = vec![path.to_owned()];
+        let mut draft =
+            Self { paths, written, columns, languages, class: None, common_ids: BTreeSet::new() };
+        draft.class = draft.classify();
+        draft
+    }
+
+    /// Whether another file can be read by the same mapping.
+    #[must_use]
+    pub fn is_like(&self, path: &Path, written: &Written, columns: &[Profile]) -> bool {
+        let names = |it: &[Profile]| it.iter().map(|it| it.name.clone()).collect::<Vec<_>>();
+        let own = self.paths.first().map(|it| pattern(it));
+        self.written == *written
+            && names(&self.columns) == names(columns)
+            && own == Some(pattern(path))
+    }
+
+    /// The column that fits and is called as columns of a kind are, in any language: exactly, else as a part of its name.
+    fn called(&self, of: &str, fits: impl Fn(&Profile) -> bool) -> Option<&Profile> {
+        let exact = self.named(of, &fits, |own, name| own == name);
+        // `hucre_no` is the number of a cell.
+        let is_numbered = |own: &str, name: &str| {
+            of == "cell_id"
+                && own
+                    .strip_prefix(name)
+                    .is_some_and(|it| ["id", "no", "nr", "num", "code"].contains(&it))
+        };
+        let others = [self.named(of, &fits, in_part(of)), self.named(of, &fits, is_numbered)];
+        exact.into_iter().chain(others.concat()).next()
+    }
+
+    /// The columns that fit and whose names are names of a kind, the likeliest first.
+    fn named(
+        &self,
+        of: &str,
+        fits: impl Fn(&Profile) -> bool,
+        is: impl Fn(&str, &str) -> bool,
+    ) -> Vec<&Profile> {
+        let (mut all, own) = (Vec::<&Profile>::new(), plain(of));
+        let mut names = vec![own.as_str()];
+        self.languages.iter().flat_map(|it| it.names(of)).for_each(|it| names.push(it));
+        for name in names {
+            let is_new = |it: &&Profile| {
+                is(&plain(&it.name), name)
+                    && (it.values.is_empty() || fits(it))
+                    && (of != "subscriber_id" || !self.is_of_other_party(it))
+                    && (of != "end_date" || !words::is_of_commitment(&it.name))
+                    && !all.iter().any(|known| known.name == it.name)
+            };
+            let mut own: Vec<&Profile> = self.columns.iter().filter(is_new).collect();
+            own.sort_by_key(|it| words::distance(&it.name));
+            all.extend(own);
+        }
+        all
+    }
+
+    /// Whether a column is of whom the subscriber called: `callee`, or `numero_b` beside `numero_a`.
+    fn is_of_other_party(&self, column: &Profile) -> bool {
+        if words::OTHER_PARTY.iter().any(|it| plain(&column.name).contains(it)) {
+            return true;
+        }
+        let words = |name: &str| -> Vec<String> {
+            name.split(|it: char| !it.is_alphanumeric()).map(str::to_lowercase).collect()
+        };
+        let own = words(&column.name);
+        let caller: Vec<String> =
+            own.iter().map(|it| if it == "b" { "a".to_owned() } else { it.clone() }).collect();
+        own != caller && self.columns.iter().any(|it| words(&it.name) == caller)
+    }
+
+    /// The column of the file that a canonical one seems to be.
+    fn find(&self, column: &Column) -> Option<&Profile> {
+        let fits = |it: &Profile| Self::fits(column, it);
+        let called = match column.name {
+            "subscriber_id" => self.common_id(),
+            "account_id" => self.coarsest_account(column),
+            _ => None,
+        };
+        let called = called.or_else(|| self.called(column.name, fits));
+        if called.is_some() {
+            return called;
+        }
+        if column.kind == Kind::Time
+            && let Some(found) = self.called("date", |it| it.instants().is_some())
+        {
+            return Some(found);
+        }
+        // Without a name that is known, one column alone may have such values.
+        let mut own = self.columns.iter().filter(|it| match column.name {
+            "subscriber_id" => it.all(is_subscriber) && !self.is_of_other_party(it),
+            // Phone numbers may be as many seconds since 1970.
+            "time" => {
+                it.instants().is_some()
+                    && !words::names("subscriber_id").any(|name| name == plain(&it.name))
+            }
+            "host" => it.all(is_host),
+            _ => false,
+        });
+        own.next().filter(|_| own.next().is_none())
+    }
+
+    fn fits(column: &Column, it: &Profile) -> bool {
+        match column.kind {
+            Kind::Time => it.instants().is_some(),
+            Kind::Day => it.dates().is_some() || it.instants().is_some(),
+            Kind::BirthYear => {
+                it.dates().is_some() || it.all(|it| it.len() == 4 && it.parse::<u16>().is_ok())
+            }
+            Kind::Real => {
+                let most = if column.name == "latitude" { 90.0 } else { 180.0 };
+                it.decimal().is_some() && it.numbers().all(|it| it.abs() <= most)
+            }
+            Kind::Flag => (1..=4).contains(&it.words().len()),
+            Kind::Code(_) => !it.words().is_empty(),
+            Kind::Text if column.name == "host" => it.all(is_host),
+            // Numbers of cells are shorter.
+            Kind::Text if column.name == "subscriber_id" => {
+                it.all(|it| it.chars().filter(|it| it.is_alphanumeric()).count() >= 7)
+            }
+            // Kinds of contract come again and again; a file of firms alone has its accounts by name.
+            Kind::Text if column.name == "account_id" => {
+                it.has_ids() && 4 * it.different() >= it.values.len()
+            }
+            _ => true,
+        }
+    }
+
+    /// The columns of date and time of day, where an instant has two, and the pattern of both.
+    fn two_part_time(&self) -> Option<(&Profile, &Profile, String)> {
+        let date = self.called("date", |it| it.dates().is_some())?;
+        let is_hour = |it: &Profile| it.name != date.name && it.hours().is_some();
+        let hour = self.called("hour", is_hour).filter(|it| is_hour(it));
+        let hour = hour.or_else(|| self.called("time", is_hour).filter(|it| is_hour(it)))?;
+        let pattern = format!("{} {}", date.dates()?.0, hour.hours()?);
+        Some((date, hour, pattern))
+    }
+
+    /// The columns of the parts of a cell's id, the coarsest first; none when one column has all of it.
+    fn cell_parts(&self) -> Vec<(usize, &Profile)> {
+        let part = |(at, names): (usize, &&[&str])| {
+            let found = self.columns.iter().find(|it| names.contains(&plain(&it.name).as_str()));
+            found.map(|it| (at, it))
+        };
+        let mut parts: Vec<_> = CELL_PARTS.iter().enumerate().filter_map(part).collect();
+        // A number of 16 bits beside a location area is used again in the next one, whatever it is called.
+        if parts.last().is_some_and(|it| it.0 == 3 && it.1.all(|it| it.parse::<u32>().is_ok())) {
+            let is_short = |it: &Profile| it.all(|it| it.parse::<u16>().is_ok());
+            parts.extend(self.called("cell_id", is_short).map(|it| (4, it)));
+        }
+        let has = |at: usize| parts.iter().any(|it| it.0 == at);
+        if has(3) && has(4) { parts } else { Vec::new() }
+    }
+
+    fn classify(&self) -> Option<Class> {
+        let has =
+            |class: Class, name: &str| class.column(name).is_some_and(|it| self.find(it).is_some());
+        let is_placed = has(Class::Cells, "latitude") && has(Class::Cells, "longitude");
+        let has_cell = has(Class::Cells, "cell_id") || !self.cell_parts().is_empty();
+        let has_id = has(Class::OptOut, "subscriber_id");
+        let has_time = has(Class::Events, "time") || self.two_part_time().is_some();
+        let of_people = [
+            "birth_year",
+            "gender",
+            "account_id",
+            "postcode",
+            "start_date",
+            "sim_role",
+            "user_is_holder",
+        ];
+        let of_people = of_people.iter().filter(|it| has(Class::Customers, it)).count();
+        if let Some(class) = self.documented() {
+            Some(class)
+        } else if is_placed && has_cell {
+            Some(Class::Cells)
+        } else if is_placed && has(Class::Customers, "postcode") {
+            Some(Class::Zones)
+        } else if has_id && has_time && has(Class::Web, "host") {
+            Some(Class::Web)
+        } else if has_id && has_time && has_cell {
+            Some(Class::Events)
+        } else if has_id && of_people >= 2 {
+            Some(Class::Customers)
+        } else if has_id && self.columns.len() <= 3 {
+            Some(Class::OptOut)
+        } else if has_cell && !has_id && !has_time {
+            // Its places are written in a way that is asked for.
+            Some(Class::Cells)
+        } else {
+            self.classify_by_values()
+        }
+    }
+
+    /// What files in other languages seem to be: what is not found by name is asked for.
+    fn classify_by_values(&self) -> Option<Class> {
+        let any = |is: &dyn Fn(&Profile) -> bool| self.columns.iter().any(is);
+        if !any(&|it| it.all(is_subscriber)) {
+            return None;
+        }
+        let is_birth =
+            |it: &Profile| it.dates().is_some() && it.values.iter().any(|it| it.contains("19"));
+        if any(&|it| it.instants().is_some()) || self.two_part_time().is_some() {
+            Some(if any(&|it| it.all(is_host)) { Class::Web } else { Class::Events })
+        } else if any(&is_birth) {
+            Some(Class::Customers)
+        } else {
+            None
+        }
+    }
+
+    /// The proposal; `common` is what all files show together.
+    #[must_use]
+    pub fn propose(&self, common: &Common, home: &TimeZone) -> Proposal {
+        let files: Vec<String> = self.paths.iter().map(|it| name(it)).collect();
+        let rows = self.columns.first().map_or(0, |it| it.rows);
+        let more = if files.len() > 1 {
+            format!(" and {} more like it", files.len() - 1)
+        } else {
+            String::new()
+        };
+        let first = files.first().cloned().unwrap_or_default();
+        let Some(class) = self.class else {
+            let columns =
+                self.columns.iter().map(|it| format!("#   {}: {}\n", it.name, it.describe()));
+            let text = format!(
+                "# {first}{more}: no class of source has these columns.\n{}\
+                 # If the file is needed, name it and its columns in the file of its class in mapping/, such as mapping/cells.toml.\n\
+                 # `quorate mapping columns` lists the columns of each class.\n",
+                columns.collect::<String>()
+            );
+            return Proposal {
+                files,
+                class: None,
+                text,
+                open: vec!["what the file holds, if anything of it is wanted".to_owned()],
+            };
+        };
+        let mut lines = Lines::default();
+        for column in class.columns() {
+            self.column(class, column, common, &mut lines);
+        }
+        if !lines.dates.is_empty() {
+            let dates: Vec<String> = lines.dates.iter().map(|it| format!("\"{it}\"")).collect();
+            let key = format!("date = [{}]   # as dates are written here", dates.join(", "));
+            lines.keys.push(if lines.is_order_open { to_confirm(&key) } else { key });
+        }
+        if !lines.values.is_empty() {
+            lines.keys.push(format!(
+                "values = {{ {} }}   # words of the source",
+                lines.values.join(", ")
+            ));
+        }
+        let unread = self.columns.iter().filter(|it| !lines.used.contains(&it.name));
+        let unasked = unread.clone().filter(|it| {
+            !lines.open.iter().any(|open| open.split(' ').any(|word| word == it.name))
+        });
+        let asked: Vec<String> = unasked.filter_map(|it| doubts::unread_doubt(class, it)).collect();
+        let unread: Vec<String> =
+            unread.map(|it| format!("{} ({})", it.name, it.describe())).collect();
+        lines.open.extend(asked);
+        let mut text = format!(
+            "# Proposed from the first {rows} rows of {first}{more}. Read it through before you use it.\n"
+        );
+        for open in &lines.open {
+            text += &format!("# SAY: {open}\n");
+        }
+        let pattern = self.paths.first().map(|it| pattern(it)).unwrap_or_default();
+        text += &format!(
+            "\nclass = \"{}\"\nfiles = [\"{pattern}\", \"*/{pattern}\"]\n{}",
+            class.name(),
+            basis(class)
+        );
+        text += &self.written.keys();
+        lines.keys.iter().for_each(|it| text += &format!("{it}\n"));
+        text += "\n[columns]\n";
+        lines.columns.iter().for_each(|it| text += &format!("{it}\n"));
+        if !lines.constants.is_empty() {
+            text += "\n[constants]\n";
+            lines.constants.iter().for_each(|it| text += &format!("{it}\n"));
+        }
+        if !unread.is_empty() {
+            text += &format!("\n# Not read: {}.\n", unread.join(", "));
+        }
+        // What is proposed must be a mapping, or say what it lacks.
+        if let Err(cause) = Mapping::parse(&text, Path::new("proposal"), home)
+            && lines.open.is_empty()
+        {
+            lines.open.push(cause.to_string());
+        }
+        let names = self.columns.iter().map(|it| it.name.as_str()).chain([first.as_str()]);
+        if class == Class::OptOut && !names.into_iter().any(words::says_objection) {
+            let question = format!(
+                "what {first} lists: nothing in its names says that these people object. If they do, call it opt_out.csv, or write the mapping by hand"
+            );
+            return Proposal {
+                files,
+                class: None,
+                text: format!("# SAY: {question}\n"),
+                open: vec![question],
+            };
+        }
+        Proposal { files, class: Some(class.name()), text, open: lines.open }
+    }
+
+    fn column(&self, class: Class, column: &'static Column, common: &Common, lines: &mut Lines) {
+        let name = column.name;
+        if column.kind == Kind::Text && name == "cell_id" {
+            let parts: Vec<&Profile> = self
+                .cell_parts()
+                .into_iter()
+                .filter(|it| common.parts.contains(&it.0))
+                .map(|it| it.1)
+                .collect();
+            if !parts.is_empty() {
+                let names: Vec<String> = parts.iter().map(|it| quoted(&it.name)).collect();
+                lines.columns.push(format!(
+                    "cell_id = [{}]   # a cell's number is one in its area alone",
+                    names.join(", ")
+                ));
+                lines.used.extend(parts.iter().map(|it| it.name.clone()));
+                return;
+            }
+        }
+        let found = if self.documented() == Some(class) {
+            self.as_documented(column)
+        } else if class == Class::Zones && self.zone(column, lines)
+            || self.parted(column, lines)
+            || self.doubt(column, lines)
+        {
+            return;
+        } else {
+            self.find(column)
+        };
+        let Some(found) = found.filter(|it| !lines.used.contains(&it.name)) else {
+            let parts = self.two_part_time().filter(|_| column.kind == Kind::Time);
+            if let Some((date, hour, pattern)) = parts {
+                let is_open = date.dates().is_some_and(|it| it.1) && !common.has_day_first;
+                let key = format!("time = \"{pattern}\"   # date and time of day stand apart");
+                lines.key_of_dates(key, is_open.then_some(date));
+                lines.months(date);
+                self.local_zone(&hour.name, lines);
+                lines.columns.push(format!(
+                    "time = [{}, {}]",
+                    quoted(&date.name),
+                    quoted(&hour.name)
+                ));
+                lines.used.extend([date.name.clone(), hour.name.clone()]);
+            } else if class == Class::OptOut && name == "opt_out" {
+                self.objections(column, lines);
+            } else if column.mandatory {
+                let (constant, question) = missing(name);
+                let or = if name == "opt_out" { self.or_objections() } else { String::new() };
+                lines.open.push(format!("{question}{or}"));
+                lines.constants.push(format!("# {name} = {constant}   # {question}"));
+            }
+            return;
+        };
+        let by = if self.written.has_names { "" } else { "   # by its values" };
+        lines.columns.push(format!("{name} = {}{by}", quoted(&found.name)));
+        lines.used.insert(found.name.clone());
+        match column.kind {
+            Kind::Time => self.instants(found, common, lines),
+            Kind::Day | Kind::BirthYear => match found.dates().inspect(|_| lines.months(found)) {
+                Some((pattern, is_ambiguous)) if pattern != "%Y-%m-%d" && pattern != "%Y%m%d" => {
+                    lines.dates.insert(pattern);
+                    if is_ambiguous && !common.has_day_first {
+                        lines.open.push(ask_for_order(&found.name));
+                        lines.is_order_open = true;
+                    }
+                }
+                Some(("%Y-%m-%d", _)) if !lines.dates.is_empty() => {
+                    lines.dates.insert("%Y-%m-%d");
+                }
+                _ => {}
+            },
+            Kind::Real if found.decimal() == Some(',') => {
+                let key = "decimal = \",\"";
+                if !lines.keys.iter().any(|it| it == key) {
+                    lines.keys.push(key.to_owned());
+                }
+            }
+            Kind::Duration => duration(found, lines),
+            Kind::Flag | Kind::Code(_) => {
+                let names: Vec<String> = self.columns.iter().map(|it| plain(&it.name)).collect();
+                words(column, found, &names, lines);
+            }
+            _ => {}
+        }
+    }
+
+    /// How the instants of a column are written, and of which zone they are.
+    fn instants(&self, found: &Profile, common: &Common, lines: &mut Lines) {
+        let Some(instants) = found.instants() else { return };
+        if instants.format != "epoch_ms" {
+            let is_open = instants.is_ambiguous && !common.has_day_first;
+            lines.key_of_dates(format!("time = \"{}\"", instants.format), is_open.then_some(found));
+        }
+        if !instants.with_zone {
+            let name = found.name.to_lowercase();
+            let is_utc = name
+                .split(|it: char| !it.is_alphanumeric())
+                .any(|it| ["utc", "gmt", "zulu"].contains(&it));
+            if self.written.is_parquet && !is_utc {
+                let question = format!(
+                    "of which zone {} is: Parquet has it without one, and programs write UTC so as well as what their clocks show",
+                    found.name
+                );
+                lines.keys.push(format!("# zone = \"UTC\"   # or \"local\": {question}"));
+                lines.open.push(question);
+            } else if is_utc {
+                lines.keys.push("zone = \"UTC\"   # by its name".to_owned());
+            } else {
+                self.local_zone(&found.name, lines);
+            }
+        }
+        lines.months(found);
+        if found.is_hourly() {
+            lines.keys.push(
+                "resolution = \"1h\"   # all are at whole hours: nobody's speed follows from them"
+                    .to_owned(),
+            );
+        }
+    }
+
+    /// Proposes local time for a column of times without a zone; asks where another column may have their zones.
+    fn local_zone(&self, time: &str, lines: &mut Lines) {
+        let Some(other) = self.columns.iter().find(|it| words::is_of_time_zone(&it.name)) else {
+            return lines.keys.push(ZONE.to_owned());
+        };
+        let question = format!(
+            "of which zone {time} is: {} may say it ({}), and is not read. If the zones of rows differ, deliver each time with its offset",
+            other.name,
+            other.describe()
+        );
+        lines.keys.push(format!("# zone = \"UTC\"   # or \"local\": {question}"));
+        lines.open.push(question);
+    }
+
+    /// What else may say who objects, as the end of a question.
+    fn or_objections(&self) -> String {
+        let names = self.columns.iter().map(|it| it.name.as_str());
+        let others = names.filter(|it| words::may_object(it)).collect::<Vec<_>>().join(", ");
+        if others.is_empty() { others } else { format!("; or whether it does, in {others}") }
+    }
+
+    /// A column of a list of places with all their levels; whether it was one.
+    fn zone(&self, column: &Column, lines: &mut Lines) -> bool {
+        let is_level = ["district", "area", "region", "country"].contains(&column.name);
+        match column.name {
+            "id" => {
+                let postcode = Class::Customers.column("postcode").and_then(|it| self.find(it));
+                let Some(id) = postcode else { return false };
+                lines
+                    .columns
+                    .push(format!("id = {}   # people live in postcodes", quoted(&id.name)));
+                lines.used.insert(id.name.clone());
+            }
+            "level" => lines.constants.push(
+                "level = \"sector\"   # a row is the finest zone, with all that it lies in"
+                    .to_owned(),
+            ),
+            _ if is_level => {
+                let may_be = |it: &Profile| {
+                    !lines.used.contains(&it.name)
+                        && (column.name != "country" || it.words().len() == 1)
+                };
+                let found = self.called(column.name, may_be);
+                if let Some(found) = found {
+                    lines.columns.push(format!("{} = {}", column.name, quoted(&found.name)));
+                    lines.used.insert(found.name.clone());
+                } else if column.name == "country" {
+                    let question = "which country these places are in";
+                    lines.open.push(question.to_owned());
+                    lines.constants.push(format!("# country = \"ES\"   # {question}"));
+                }
+            }
+            "name" | "parent" | "lad" | "geometry" => {}
+            _ => return false,
+        }
+        true
+    }
+}
+
+/// The unit of durations, as the column is called, or a question.
+fn duration(found: &Profile, lines: &mut Lines) {
+    let parts = |it: &str| {
+        let (first, last) = it.split_once(':')?;
+        last.parse::<u8>().ok().filter(|it| *it < 60).and(first.parse::<u32>().ok())
+    };
+    if found.all(|it| parts(it).is_some()) {
+        // 90:00 are no hours.
+        if found.values.iter().filter_map(|it| parts(it)).any(|it| it > 24) {
+            lines
+                .keys
+                .push("duration = \"mm:ss\"   # some have over 24 before the colon".to_owned());
+            return;
+        }
+        let question =
+            format!("whether {} has minutes and seconds, or hours and minutes", found.name);
+        lines.keys.push(format!("# duration = \"mm:ss\"   # or \"hh:mm\": {question}"));
+        lines.open.push(question);
+        return;
+    }
+    let unit = DurationUnit::of_name(&found.name);
+    let has_numbers = found.values.iter().any(|it| it.parse::<f64>().is_ok());
+    if unit.is_none() && has_numbers {
+        let question = format!(
+            "whether {} counts seconds or milliseconds: half of its values are over {}",
+            found.name,
+            found.median()
+        );
+        lines.keys.push(format!("# duration = \"milliseconds\"   # {question}"));
+        lines.open.push(question);
+    }
+    lines.keys.extend(unit.map(|it| format!("duration = \"{}\"   # by its name", it.name())));
+}
+
+/// What is proposed where instants name no zone.
+const ZONE: &str = "zone = \"local\"   # the instants name none; \"local\" is that of quorate.toml; say \"UTC\" if they are of UTC";
+
+/// Whether a column's own name has one of a kind in it; short ones are in too many others.
+fn in_part(of: &str) -> impl Fn(&str, &str) -> bool {
+    let least = if of == "subscriber_id" { 5 } else { 6 };
+    move |own, name| own.contains(name) && name.chars().count() >= least
+}
+
+/// Whether a value may be the id of a subscriber: a number of some length, or a hash.
+fn is_subscriber(value: &str) -> bool {
+    let digits = value.trim_start_matches('+');
+    let is_number =
+        (9..=15).contains(&digits.len()) && digits.bytes().all(|it| it.is_ascii_digit());
+    is_number || (value.len() >= 16 && value.bytes().all(|it| it.is_ascii_hexdigit()))
+}
+
+/// What is asked where a date can be read in two ways.
+fn ask_for_order(column: &str) -> String {
+    format!("whether {column} has the day or the month first: every value fits both")
+}
+
+/// A key with a guessed order of day and month, as a comment: no date is read until somebody confirms it.
+fn to_confirm(key: &str) -> String {
+    let key = key.split("   #").next().unwrap_or(key);
+    format!("# {key}   # remove the first # to confirm; swap %d and %m if the month is first")
+}
+
+/// Whether a value may be the name of a host.
+fn is_host(value: &str) -> bool {
+    value.contains('.') && value.chars().any(char::is_alphabetic) && !value.contains(' ')
+}
+
+/// The words of a column that are not known without being said, in a file whose columns have these `names`.
+fn words(column: &Column, found: &Profile, names: &[String], lines: &mut Lines) {
+    let words = found.words();
+    let texts: Vec<&str> = words.iter().map(|it| it.0).collect();
+    let meanings = words::meanings(column, &texts, &words::spoken(names));
+    let mut own: Vec<(&str, Vec<String>)> = Vec::new();
+    // Single letters count no more once there are words of one's own.
+    let mut letters: Vec<(&str, String)> = Vec::new();
+    for ((word, count), meanings) in words.iter().zip(meanings) {
+        let mut meanings = meanings.into_iter();
+        let meaning = meanings.next().filter(|_| meanings.next().is_none());
+        match meaning {
+            Some(meaning) if is_built_in(column, word, meaning) => {
+                letters.extend((word.len() == 1).then(|| (meaning, format!("{word:?}"))));
+            }
+            Some(meaning) => match own.iter_mut().find(|it| it.0 == meaning) {
+                Some(all) => all.1.push(format!("{word:?}")),
+                None => own.push((meaning, vec![format!("{word:?}")])),
+            },
+            None if *count >= 3 => {
+                lines.open.push(format!("what {word:?} means in {} ({count} rows)", found.name));
+            }
+            None => lines.open.push(format!("what some rare words mean in {}", found.name)),
+        }
+    }
+    let is_marked_alone = column.kind == Kind::Flag
+        && found.values.len() < found.rows
+        && own.iter().map(|it| it.0).chain(letters.iter().map(|it| it.0)).all(|it| it == "true");
+    if is_marked_alone && !words.is_empty() {
+        // Who is not marked is the other: else nothing said counts against loading.
+        own.push(("false", vec!["\"\"".to_owned()]));
+    }
+    if !own.is_empty() {
+        for (meaning, letter) in letters {
+            match own.iter_mut().find(|it| it.0 == meaning) {
+                Some(all) => all.1.push(letter),
+                None => own.push((meaning, vec![letter])),
+            }
+        }
+        let own: Vec<String> = own
+            .into_iter()
+            .map(|(meaning, words)| format!("{meaning} = [{}]", words.join(", ")))
+            .collect();
+        lines.values.push(format!("{} = {{ {} }}", column.name, own.join(", ")));
+    }
+}
+
+/// Whether a word is read so without being said.
+fn is_built_in(column: &Column, word: &str, meaning: &str) -> bool {
+    if let Kind::Code(codes) = column.kind {
+        return codes.iter().any(|it| {
+            it.name == meaning
+                && (it.name.eq_ignore_ascii_case(word)
+                    || it.words.iter().any(|it| it.eq_ignore_ascii_case(word)))
+        });
+    }
+    let known = if meaning == "true" {
+        ["true", "t", "yes", "y", "1"]
+    } else {
+        ["false", "f", "no", "n", "0"]
+    };
+    known.iter().any(|it| it.eq_ignore_ascii_case(word))
+}
+
+/// A text as TOML has it: with its letters as they are, whatever language they are of.
+fn quoted(text: &str) -> String {
+    toml::Value::from(text).to_string()
+}
+
+/// What may stand for a column that no file has, and what to ask.
+fn missing(column: &str) -> (&'static str, &'static str) {
+    match column {
+        "account_id" => (
+            "\"\"",
+            "which column joins the SIMs of one customer (map subscriber_id again if none does)",
+        ),
+        "user_is_holder" => (
+            "true",
+            "whether the holder of the contract uses the SIM: no column that is understood tells",
+        ),
+        "sim_role" => (
+            "\"phone\"",
+            "whether all SIMs are people's phones: no column that is understood tells machines and firms apart; see those that are not read",
+        ),
+        "birth_year" => (
+            "1980",
+            "where the year or date of birth is: without it nobody is known to be an adult",
+        ),
+        "opt_out" => (
+            "false",
+            "whether a list of objections comes every day, so that this record need not say who objects",
+        ),
+        "cell_id" => ("\"…\"", "which column names the cell"),
+        "latitude" | "longitude" => (
+            "0.0",
+            "which columns have latitude and longitude, in degrees: X and Y of a national grid, in metres, are to be converted",
+        ),
+        "time" => ("\"…\"", "which column says when"),
+        "subscriber_id" => ("\"…\"", "which column is the subscriber"),
+        _ => ("\"…\"", "which column this is"),
+    }
+}
+
+/// Why rows of a class may be used, as new instances have it.
+fn basis(class: Class) -> String {
+    let (lawful, document, notice) = match class {
+        Class::Customers => ("contract", "customer-record", true),
+        Class::Web => ("consent", "web-records", true),
+        Class::Events => ("legitimate_interests", "event-records", true),
+        Class::OptOut => ("legal_obligation", "opt-out-feed", false),
+        Class::Cells => ("legitimate_interests", "cell-topology", false),
+        _ => ("public_data", class.name(), false),
+    };
+    let notice = if notice {
+        "notice = \"privacy-notice-2026-01\"   # what told people: confirm\n"
+    } else {
+        ""
+    };
+    format!(
+        "lawful_basis = \"{lawful}\"   # confirm\ndocument = \"{document}\"   # the id of the document that records \
+         it: confirm\n{notice}"
+    )
+}
+
+fn name(path: &Path) -> String {
+    path.file_name().unwrap_or_default().to_string_lossy().into_owned()
+}
+
+/// The name of a file with a star for each number of three digits or more; parts of a table are known by its folder.
+fn pattern(path: &Path) -> String {
+    let name = name(path);
+    if let Some((_, extensions)) = name.split_once('.').filter(|it| it.0.starts_with("part-")) {
+        let folders = path.parent().into_iter().flat_map(Path::ancestors);
+        let mut folders = folders.map(self::name).filter(|it| !it.contains('='));
+        return format!("{}/part-*.{extensions}", folders.next().unwrap_or_default());
+    }
+    let (mut out, mut digits) = (String::new(), String::new());
+    for character in name.chars().chain(['\0']) {
+        if character.is_ascii_digit() || (!digits.is_empty() && character == '-') {
+            digits.push(character);
+            continue;
+        }
+        if digits.len() >= 3 {
+            out.push('*');
+        } else {
+            out += &digits;
+        }
+        digits.clear();
+        out.extend((character != '\0').then_some(character));
+    }
+    out
+}

@@ -1,0 +1,355 @@
+//! One row of events or web records becomes a number, or a reason why not.
+//!
+//! The raw id is read, turned into a pseudonym and dropped in [`Intake::meet`]; what goes on is
+//! a day, a person's ordinal, a second, and a place or a site.
+
+use std::sync::Arc;
+
+use arrow::array::{Int64Array, StringArray};
+use reference::SiteList;
+use roaring::RoaringBitmap;
+
+use super::calendar::{Calendar, DaySet, Moment};
+use super::cells::{COARSE, Cells, FirstStay};
+use super::countries::Countries;
+use super::key::{FIRST_DAY, Key, TAGS_MAX};
+use super::missed::Event;
+use super::network::country_of;
+use super::pseudonym::Pseudonymiser;
+use super::register::{Register, Standing};
+use super::rows::{Chunk, text_of, value_of, without_nought};
+use super::schema::Class;
+use super::sensitive::Shut;
+use super::site::SiteFinder;
+use super::source::SourceFile;
+use super::subscriber_id::IdReader;
+use super::tally::{Reason, Tally};
+use engine::vault::HIDDEN_SITE;
+
+const DAY_MS: i64 = 86_400_000;
+const HOUR_MS: i64 = 3_600_000;
+
+/// 512 rows are looked up together: their pseudonyms take 8 KB and stay in the nearest cache.
+const TOGETHER: usize = 512;
+
+/// Everything that rows are held against.
+pub struct Intake {
+    /// Reads ids.
+    pub ids: IdReader,
+    /// Makes pseudonyms.
+    pub pseudonymiser: Pseudonymiser,
+    /// Who stands behind them.
+    pub register: Register,
+    /// Persons whom every scan drops: nothing more of them is stored, whichever SIM it comes from.
+    pub suppressed: RoaringBitmap,
+    /// Days and hours of the period.
+    pub calendar: Arc<Calendar>,
+    /// Places of cells.
+    pub cells: Cells,
+    /// Which of them see nobody.
+    pub shut: Shut,
+    /// The public list of sites.
+    pub sites: Arc<SiteList>,
+    /// The countries that are known.
+    pub countries: Countries,
+    /// What is sealed of presence.
+    pub presence: SealedSet,
+    /// What is sealed of visits.
+    pub visit: SealedSet,
+}
+
+/// Which days of a table are sealed, in the period and in the one before.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct SealedSet {
+    /// Those days.
+    pub days: DaySet,
+    /// Those whose rows this load replaces, when it does nothing else.
+    pub replaced: Option<DaySet>,
+    /// Those whose rows were replaced after the rows that are read again had come.
+    pub gone: DaySet,
+}
+
+impl SealedSet {
+    /// Whether a row of `day` may still come in: on a day that is open or replaced, or of rows that waited, whose day is
+    /// then sealed anew. A row of the period before is late once its day is sealed there, and counts in no other month.
+    fn admits(self, day: u8, file: &SourceFile) -> Result<(), Reason> {
+        let is_in = |days: DaySet| days >> day & 1 == 1;
+        if let Some(replaced) = self.replaced {
+            return if is_in(replaced) { Ok(()) } else { Err(Reason::OtherDay) };
+        }
+        match (day >= FIRST_DAY, is_in(self.days)) {
+            _ if file.only.is_some() && is_in(self.gone) => Err(Reason::ReplacedDay),
+            (true, true) if file.only.is_none() => Err(Reason::LateRow),
+            (true, _) => Ok(()),
+            (false, true) if !file.in_period_before => Err(Reason::LateRow),
+            (false, _) => Err(Self::beyond(file)),
+        }
+    }
+
+    /// Why a row of no day of the period is out: a file that is read for some hours of it has the other month's too.
+    const fn beyond(file: &SourceFile) -> Reason {
+        if file.is_of_other_month { Reason::OtherDay } else { Reason::OutsidePeriod }
+    }
+}
+
+/// Rows as sortable numbers, each with what stands beside it.
+pub struct Packed {
+    /// The rows ([`Key`]).
+    pub keys: Vec<u64>,
+    /// The number of the cell's stay, or the seconds that a hit lasted.
+    pub beside: Vec<u32>,
+}
+
+impl Packed {
+    /// Empty, with room for so many rows.
+    #[must_use]
+    pub fn with_capacity(rows: usize) -> Self {
+        Self { keys: Vec::with_capacity(rows), beside: Vec::with_capacity(rows) }
+    }
+}
+
+impl Intake {
+    /// Adds a chunk of a file to `packed`. A web record without a host goes on as a mark, and is counted among the
+    /// dropped: its host is not in the vault.
+    pub fn pack(
+        &self,
+        chunk: &Chunk,
+        file: &SourceFile,
+        finder: &mut SiteFinder<'_>,
+        tally: &mut Tally,
+        packed: &mut Packed,
+    ) {
+        let (columns, before) = (Columns::of(chunk), packed.keys.len());
+        let (mut marks, mut by_day, mut span) = (0, [0_u64; 64], (i64::MAX, i64::MIN));
+        let rows: Vec<(usize, u64)> = chunk.numbered().collect();
+        let all_known =
+            rows.chunks(TOGETHER).flat_map(|it| self.meet(columns, file.mapping.class, it));
+        for (&(row, number), known) in rows.iter().zip(all_known) {
+            let (outcome, visitor) = match file.mapping.class {
+                Class::Web => (self.hit(columns, row, known, file, finder), None),
+                _ => (self.event(columns, row, known, file), value_of(columns.numbers, row)),
+            };
+            let is_home = |it| file.mapping.home_mcc.contains(&country_of(it));
+            tally.at_home += u64::from(visitor.is_some_and(is_home));
+            if let (Err(Reason::VisitorFromAbroad), Some(mcc)) = (&outcome, visitor) {
+                tally.add_visitor(mcc);
+            }
+            if let Err(reason) = outcome
+                && Reason::PLACELESS.contains(&reason)
+            {
+                self.miss(columns, (row, number), known, reason, tally);
+            }
+            if let Some((key, beside)) = tally.add(number, outcome) {
+                marks += u64::from(file.mapping.class == Class::Web && key.what == HIDDEN_SITE);
+                by_day[usize::from(key.day & 63)] += 1;
+                let at = value_of(columns.instants, row).unwrap_or_default();
+                span = (span.0.min(at), span.1.max(at));
+                let hour = usize::try_from(at.rem_euclid(DAY_MS) / HOUR_MS).unwrap_or_default();
+                tally.by_hour[hour] += 1;
+                tally.midnights += u64::from(key.second == 0 || at.rem_euclid(DAY_MS) == 0);
+                packed.keys.push(key.pack());
+                packed.beside.push(beside);
+            }
+        }
+        for (day, rows) in (0..).zip(by_day).filter(|it| it.1 > 0) {
+            tally.add_day(day, rows);
+        }
+        if span.0 <= span.1 {
+            tally.add_span(span);
+        }
+        if file.mapping.class == Class::Web {
+            let mut lengths = [0_u64; 33];
+            for seconds in &packed.beside[before..] {
+                let digits = u32::BITS - seconds.leading_zeros();
+                lengths[usize::try_from(digits).unwrap_or_default()] += 1;
+            }
+            for (digits, visits) in (0..).zip(lengths).filter(|it| it.1 > 0) {
+                *tally.lasted.entry(digits).or_default() += visits;
+            }
+        }
+        tally.take_back(Reason::HostNotVisible, marks);
+    }
+
+    /// Who stands behind the ids of some rows, and where their cells stand. Each lookup has a loop of its own, so that the
+    /// processor waits for the memory of several rows at once.
+    fn meet(&self, columns: Columns<'_>, class: Class, rows: &[(usize, u64)]) -> Vec<Known> {
+        let mut last = (None, Err(Reason::NullId));
+        let read = rows.iter().map(|it| {
+            let text = text_of(columns.ids, it.0);
+            // What a phone does at one moment is often several rows.
+            if text != last.0 {
+                let id = self.ids.read(text);
+                last = (text, id.map(|it| self.pseudonymiser.subscriber(&it)));
+            }
+            last.1
+        });
+        let read: Vec<Result<u128, Reason>> = read.collect();
+        // A row without an id is refused before anybody asks who it is.
+        let pseudonyms: Vec<u128> = read.iter().map(|it| it.unwrap_or_default()).collect();
+        let mut standings = Vec::with_capacity(rows.len());
+        self.register.find_all(&pseudonyms, &mut standings);
+        let stay = |row: usize| {
+            let cell = (class != Class::Web).then(|| text_of(columns.names, row)).flatten();
+            cell.map(|it| self.cells.first_stay(without_nought(it))).unwrap_or_default()
+        };
+        let known = read.into_iter().zip(standings).zip(rows.iter().map(|it| stay(it.0)));
+        known.map(|((pseudonym, standing), stay)| Known { pseudonym, standing, stay }).collect()
+    }
+
+    fn hit(
+        &self,
+        columns: Columns<'_>,
+        row: usize,
+        known: Known,
+        file: &SourceFile,
+        finder: &mut SiteFinder<'_>,
+    ) -> Result<(Key, u32), Reason> {
+        let admitted = self.admit(columns, row, known, file, self.visit);
+        let admitted = admitted.map_err(|it| self.or_visitor(it, columns, row, file))?;
+        let site = finder.find(text_of(columns.names, row))?;
+        let lasted = value_of(columns.numbers, row).unwrap_or_default().max(0);
+        Ok((admitted.key(site), u32::try_from(lasted).unwrap_or(u32::MAX)))
+    }
+
+    fn event(
+        &self,
+        columns: Columns<'_>,
+        row: usize,
+        known: Known,
+        file: &SourceFile,
+    ) -> Result<(Key, u32), Reason> {
+        let mcc = value_of(columns.numbers, row).map(country_of);
+        if mcc.is_some_and(|it| !self.countries.has(it)) {
+            return Err(Reason::UnknownCountry);
+        }
+        let admitted = self.admit(columns, row, known, file, self.presence).map_err(|reason| {
+            let abroad = mcc.is_some_and(|it| !file.mapping.home_mcc.contains(&it));
+            match reason {
+                Reason::UnknownSubscriber if abroad => Reason::VisitorFromAbroad,
+                reason => self.or_visitor(reason, columns, row, file),
+            }
+        })?;
+        let day = admitted.moment.day;
+        let later = || {
+            let cell = text_of(columns.names, row).ok_or(Reason::UnknownCell)?;
+            self.cells.stay(without_nought(cell), day)
+        };
+        let stay = known.stay.on(day).map_or_else(later, Ok)?;
+        let at = usize::try_from(stay).unwrap_or(usize::MAX);
+        if self.shut.stays.get(at).copied().unwrap_or_default() {
+            return Err(Reason::SensitivePlace);
+        }
+        let beside = if file.mapping.is_coarse { stay | COARSE } else { stay };
+        Ok((admitted.key(admitted.device), beside))
+    }
+
+    /// A visitor instead of somebody unknown, where the mapping tells them by numbers of other countries.
+    fn or_visitor(
+        &self,
+        reason: Reason,
+        columns: Columns<'_>,
+        row: usize,
+        file: &SourceFile,
+    ) -> Reason {
+        let is_abroad = || {
+            let id = self.ids.read(text_of(columns.ids, row));
+            file.mapping.has_visitors_by_number && id.is_ok_and(|it| self.ids.is_of_abroad(&it))
+        };
+        let is_visitor = reason == Reason::UnknownSubscriber && is_abroad();
+        if is_visitor { Reason::VisitorFromAbroad } else { reason }
+    }
+
+    /// Notes the cell that an event names in vain.
+    fn miss(
+        &self,
+        columns: Columns<'_>,
+        (at, row): (usize, u64),
+        known: Known,
+        reason: Reason,
+        tally: &mut Tally,
+    ) {
+        let moment = value_of(columns.instants, at).and_then(|it| self.calendar.locate(it));
+        let Some((day, standing)) = moment.map(|it| it.day).zip(known.standing) else { return };
+        let Ok(pseudonym) = known.pseudonym else { return };
+        let standing = self.register.on(day, pseudonym, standing);
+        let event = Event { reason, day, person: standing.ordinal().unwrap_or_default(), row };
+        tally.missed.add(text_of(columns.names, at), event, |name| {
+            let id = self.ids.read(Some(name));
+            id.is_ok_and(|it| !self.register.find(self.pseudonymiser.subscriber(&it)).is_empty())
+        });
+    }
+
+    /// The person and the moment of a row.
+    fn admit(
+        &self,
+        columns: Columns<'_>,
+        row: usize,
+        known: Known,
+        file: &SourceFile,
+        sealed: SealedSet,
+    ) -> Result<Admitted, Reason> {
+        let Known { pseudonym, standing, .. } = known;
+        let pseudonym = pseudonym?;
+        let instant = value_of(columns.instants, row).ok_or(Reason::BadTime)?;
+        let moment = self.calendar.locate(instant).ok_or(SealedSet::beyond(file))?;
+        sealed.admits(moment.day, file)?;
+        let standing = standing.ok_or(Reason::UnknownSubscriber)?;
+        let standing = self.register.on(moment.day, pseudonym, standing);
+        match standing {
+            Standing::BETWEEN => return Err(Reason::NoContract),
+            it if it.crowd().is_some() => return Err(Reason::CrowdedSubscriber),
+            _ => {}
+        }
+        let person = standing.ordinal().filter(|it| !self.suppressed.contains(*it));
+        let person = person.ok_or(Reason::ExcludedSubscriber)?;
+        if file.mapping.basis.is_consent() && !standing.consents() {
+            return Err(Reason::NoConsent);
+        }
+        // Enough of the pseudonym to tell the devices of one person apart.
+        let device = u32::try_from(pseudonym % u128::from(TAGS_MAX)).unwrap_or_default();
+        Ok(Admitted { person, device, moment })
+    }
+}
+
+/// The columns of events and web records, found once for a chunk.
+#[derive(Clone, Copy)]
+struct Columns<'chunk> {
+    ids: &'chunk StringArray,
+    instants: &'chunk Int64Array,
+    /// Cells or hosts.
+    names: &'chunk StringArray,
+    /// Countries or durations.
+    numbers: &'chunk Int64Array,
+}
+
+impl<'chunk> Columns<'chunk> {
+    fn of(chunk: &'chunk Chunk) -> Self {
+        Self {
+            ids: chunk.text(0),
+            instants: chunk.integer(1),
+            names: chunk.text(2),
+            numbers: chunk.integer(3),
+        }
+    }
+}
+
+/// What the register says of a row's id, and the topology of its cell.
+#[derive(Clone, Copy)]
+struct Known {
+    pseudonym: Result<u128, Reason>,
+    standing: Option<Standing>,
+    stay: FirstStay,
+}
+
+/// A person at a moment.
+struct Admitted {
+    person: u32,
+    device: u32,
+    moment: Moment,
+}
+
+impl Admitted {
+    const fn key(&self, what: u32) -> Key {
+        Key { day: self.moment.day, person: self.person, what, second: self.moment.second }
+    }
+}

@@ -1,0 +1,476 @@
+//! The door: how a record enters, and where it loses its identity.
+//!
+//! (1) Lock, and sweep what a killed batch left. (2) Find the files, check each against its mapping.
+//! (3) Settle the period and its days; skip what is in already. (4) Objections, customers, places. (5) Events and
+//! web records: pseudonymised, reduced, sorted, sealed by day. (6) Commit. Nothing of a batch that
+//! fails stays behind. Mappings: docs/mapping.md.
+
+mod book;
+mod calendar;
+mod cells;
+mod census;
+mod contract;
+mod countries;
+mod customers;
+mod declare;
+mod delta;
+mod held;
+mod infer;
+mod intake;
+mod key;
+mod letters;
+mod listed;
+mod load;
+mod location;
+mod mapping;
+mod missed;
+mod mixed;
+mod months;
+mod moved;
+mod network;
+mod objections;
+mod objectors;
+mod pack;
+mod people;
+mod postcodes;
+mod pseudonym;
+mod quality;
+mod quality_page;
+mod quarantine;
+mod register;
+mod replace;
+mod report;
+pub mod retention;
+pub mod rights;
+mod room;
+mod rows;
+mod schema;
+mod seal;
+mod sensitive;
+mod shelves;
+mod site;
+mod site_list;
+mod sort;
+mod source;
+mod sphere;
+mod stays;
+mod store;
+mod subscriber_id;
+mod tally;
+mod told;
+mod versions;
+mod zones;
+
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use publication::Period;
+
+use declare::Declaration;
+use engine::clock::Clock;
+use engine::instance::{Instance, free};
+use engine::vault::Vault;
+use engine::vault::batch::{Batch, sweep};
+use engine::vault::lock::{VaultLock, WhileRead};
+use engine::vault::manifest::PeriodRecord;
+use error::{Error, Result};
+use load::{Load, Setting};
+use months::Months;
+use source::{Claimed, SourceFile};
+use store::Stores;
+
+pub use declare::DayRange;
+pub use engine::vault::manifest::Share;
+pub use infer::{Proposal, infer};
+pub use key::SITES_MAX;
+pub use quality::{Day, Quality};
+pub use quarantine::{Quarantine, WaitingFile};
+pub use report::{
+    Examples, FileReport, IngestReport, MissedCell, MissedCells, PeopleCount, ReplacedDay,
+    RowCount, UnreadableValues,
+};
+use schema::Class;
+pub use schema::accepted_values;
+
+/// What a caller decides about an ingest.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct IngestOptions {
+    /// The period; without it the month of the days, or of the dates in the names of files.
+    pub period: Option<Period>,
+    /// The days that events and web records are of; without it the dates in the names of their files,
+    /// else the whole period.
+    pub days: Option<DayRange>,
+    /// Days that are loaded and whose files were wrong: rows of them, and no others, are read and take the place of
+    /// those that are there.
+    pub replace: Option<DayRange>,
+    /// Whether anything is to be stored.
+    pub purpose: Purpose,
+}
+
+/// What an ingest is for.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Purpose {
+    /// To load: all of it or nothing.
+    #[default]
+    Load,
+    /// To tell what a load would do; nothing stays behind, not even a key.
+    Plan,
+}
+
+/// How far an ingest is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Progress<'stage> {
+    /// What is being done.
+    pub stage: &'stage str,
+    /// Rows read in this stage.
+    pub rows: u64,
+    /// Bytes of source files read in this stage, about.
+    pub bytes_done: u64,
+    /// Bytes to read in this stage.
+    pub bytes_total: u64,
+}
+
+/// Loads `sources` (folders with `_SUCCESS`, or single files) into the vault.
+///
+/// Guarantee: either everything is in when this returns, or nothing; loading the same files again
+/// changes nothing; a plan reads and checks everything and leaves the instance as it was. The raw ids of
+/// the files are nowhere in the instance.
+///
+/// # Errors
+/// An input error (`I…`) naming the file and the mapping, before anything is loaded; a fault
+/// (`F…`) of the machine.
+pub fn ingest(
+    instance: &Instance,
+    sources: &[PathBuf],
+    options: &IngestOptions,
+    clock: &dyn Clock,
+    progress: &mut dyn FnMut(Progress<'_>),
+) -> Result<IngestReport> {
+    take_in(instance, sources, options, Scope::Whole, clock, progress)
+}
+
+/// Loads `sources` as [`ingest`] does, month by month where the names of their files say several; `hear` gets the report of
+/// each as soon as it is loaded.
+///
+/// A month of which all files of days are in is passed over, unless it is the last: what else the sources hold is of that.
+///
+/// # Errors
+/// As [`ingest`], and whatever `hear` says; the months before are loaded then.
+pub fn ingest_months(
+    instance: &Instance,
+    sources: &[PathBuf],
+    options: &IngestOptions,
+    clock: &dyn Clock,
+    progress: &mut dyn FnMut(Progress<'_>),
+    hear: &mut dyn FnMut(IngestReport) -> Result<()>,
+) -> Result<()> {
+    let is_said = options.period.is_some() || options.days.is_some() || options.replace.is_some();
+    let months = if is_said { Vec::new() } else { months_of(instance, sources)? };
+    let Some(last) = months.last().filter(|_| months.len() > 1) else {
+        return hear(ingest(instance, sources, options, clock, progress)?);
+    };
+    for month in &months {
+        let scope = if month == last { Scope::Last } else { Scope::Earlier };
+        let options = IngestOptions { period: Some(*month), ..*options };
+        let report = take_in(instance, sources, &options, scope, clock, progress)?;
+        if month == last || !report.nothing_changed() || !report.files.is_empty() {
+            hear(report)?;
+        }
+    }
+    Ok(())
+}
+
+/// The months that the names of files say.
+fn months_of(instance: &Instance, sources: &[PathBuf]) -> Result<Vec<Period>> {
+    let vault = Vault::open(instance)?;
+    let files = source::discover(&Stores::new()?, sources, &mappings(instance)?)?;
+    Ok(months::of_all(&files, |it| vault.record(it).persons > 0))
+}
+
+/// What a load takes of its sources.
+enum Scope {
+    /// All that is of its month, whatever else is there.
+    Whole,
+    /// The files of one of several months, when any of them is new.
+    Earlier,
+    /// Those of the last month.
+    Last,
+    /// The rows that wait of a batch.
+    Waiting(Quarantine),
+}
+
+/// Reads again the rows of `batch` that did not get in, in the files as they were loaded.
+///
+/// Rows of a day that is sealed by now get into it: the day is sealed anew, what was published stands, and what is
+/// measured from then on is charged as ever. With the next period in `options` they are late rows of that. No other day
+/// is sealed unless `options` say so. Guarantee: as [`ingest`]; rows that still do not get in wait on, under the same
+/// batch.
+///
+/// # Errors
+/// As [`ingest`]; `I55` when nothing waits of that batch, or in none of these files.
+pub fn replay(
+    instance: &Instance,
+    batch: &str,
+    sources: &[PathBuf],
+    options: &IngestOptions,
+    clock: &dyn Clock,
+    progress: &mut dyn FnMut(Progress<'_>),
+) -> Result<IngestReport> {
+    let waiting = Quarantine::read(instance, batch)?.ok_or_else(|| {
+        Error::input("I55", format!("the quarantine has no batch `{batch}`"))
+            .remedy("`quorate quarantine list` shows the batches")
+    })?;
+    let period = options.period.map_or_else(|| waiting.period.parse(), Ok)?;
+    let options = IngestOptions { period: Some(period), ..*options };
+    take_in(instance, sources, &options, Scope::Waiting(waiting), clock, progress)
+}
+
+fn take_in(
+    instance: &Instance,
+    sources: &[PathBuf],
+    options: &IngestOptions,
+    scope: Scope,
+    clock: &dyn Clock,
+    progress: &mut dyn FnMut(Progress<'_>),
+) -> Result<IngestReport> {
+    let started = clock.now();
+    let _lock = VaultLock::take(instance)?;
+    let vault = Vault::open(instance)?;
+    sweep(instance, vault.manifest(), WhileRead::Leave)?;
+    let mappings = mappings(instance)?;
+    let mut hear = |bytes_done, bytes_total| {
+        progress(Progress { stage: "check", rows: 0, bytes_done, bytes_total });
+    };
+    let stores = Stores::new()?;
+    let claimed = source::discover(&stores, sources, &mappings)?;
+    let (claimed, of_others) = of_month(claimed, options, &scope);
+    let files = source::digested(claimed, instance.config.memory, &mut hear)?;
+    let files = match &scope {
+        Scope::Waiting(waiting) => waiting.choose(instance, files)?,
+        _ => files,
+    };
+    let (files, empty) = with_rows(files)?;
+    let known = |it: &SourceFile| (it.mapping.name.clone(), it.bytes_hash().to_owned());
+    let replayed: Vec<(String, String)> = files.iter().map(known).collect();
+    let declaration = Declaration::of(&files, options)?;
+    let period = declaration.period;
+    let record = vault.record(period);
+    let as_of = objections::as_of(&files, record.objections_as_of);
+    let (mut new, already) = choose(files, &declaration, &scope, (&vault, &mappings))?;
+    let mut report = IngestReport {
+        batch: batch_id(&declaration, &new, &record),
+        period: period.to_string(),
+        files_already_loaded: already.into_iter().map(|it| it.label).collect(),
+        files_of_other_months: of_others,
+        files_empty: empty,
+        ..IngestReport::default()
+    };
+    let waiting = if let Scope::Waiting(waiting) = scope { Some(waiting) } else { None };
+    if let Some(waiting) = &waiting {
+        report.batch.clone_from(&waiting.batch);
+        report.replay = 1 + replays(&vault, &waiting.batch);
+    }
+    report.people.total = record.persons;
+    if !new.is_empty() {
+        // Without anybody loaded it is not objections that are missing first.
+        let brings_people = new.iter().any(|it| it.mapping.class == Class::Customers);
+        if as_of.is_some() || record.persons > 0 || brings_people {
+            objections::check_fresh(&new, as_of, started)?;
+            report.warnings.extend(objections::named_of_old(&new, started));
+        }
+        let (vault_dir, memory) = (instance.vault_dir(), instance.config.memory);
+        room::check(&new, memory, &vault_dir, free(&vault_dir))?;
+        let batch = Batch::begin(&vault_dir, &report.name())?;
+        let purpose = options.purpose;
+        let mut contracts = vault.manifest().contracts.clone();
+        contract::hold(&mut new, &mut contracts)?;
+        let setting = Setting {
+            instance,
+            vault: &vault,
+            batch: &batch,
+            declaration,
+            contracts,
+            purpose,
+            as_of,
+            waiting: waiting.as_ref().map(|it| it.batch.clone()),
+        };
+        let (manifest, book) = Load::begin(setting, progress)?.run(&new, &mut report)?;
+        if purpose == Purpose::Load {
+            // Before the commit: a crash in between leaves places of rows that the next load writes again.
+            let folder = instance.quarantine_dir().join(report.name());
+            let period = waiting.as_ref().map_or(&report.period, |it| &it.period);
+            book.write_quarantine(&folder, &report.batch, period)?;
+            batch.commit(&manifest)?;
+            let beside = new.iter().filter(|it| it.is_of_other_month);
+            Quarantine::forget_hours(instance, &beside.map(known).collect::<Vec<_>>())?;
+        }
+    }
+    if let (Some(waiting), Purpose::Load) = (waiting, options.purpose) {
+        waiting.forget(instance, &replayed)?;
+    }
+    report.seconds = clock.now().duration_since(started).as_secs_f64();
+    match options.purpose {
+        Purpose::Load => report.write(&instance.reports_dir())?,
+        Purpose::Plan => report.files_loaded.clear(),
+    }
+    Ok(report)
+}
+
+/// Parts files in those that a load reads and those that are in already.
+///
+/// # Errors
+/// `I27`, `I52` when some cannot be read together, or not for what is declared.
+fn choose(
+    files: Vec<SourceFile>,
+    declaration: &Declaration,
+    scope: &Scope,
+    (vault, mappings): (&Vault, &[Arc<mapping::Mapping>]),
+) -> Result<(Vec<SourceFile>, Vec<SourceFile>)> {
+    let period = declaration.period;
+    let record = vault.record(period);
+    let mut seen = loaded_before(&record);
+    if declaration.replaces {
+        // Days are read anew from whatever files they are in.
+        let of_days = mappings.iter().filter(|it| it.class.is_of_days());
+        let of_days: BTreeSet<&str> = of_days.map(|it| it.name.as_str()).collect();
+        seen.retain(|it| !of_days.contains(it.0.as_str()));
+    }
+    // Rows that still wait are read as often as they are asked for.
+    let is_new = |file: &SourceFile| {
+        seen.insert((file.mapping.name.clone(), file.hash.clone())) || file.only.is_some()
+    };
+    let (mut new, mut already): (Vec<_>, Vec<_>) = files.into_iter().partition(is_new);
+    check_repeated(&already, &new, &record)?;
+    versions::check(&new)?;
+    replace::check(declaration, &new, &record)?;
+    let before = loaded_before(&vault.record(period.before()?));
+    // Rows that wait have never got in.
+    for file in new.iter_mut().filter(|it| it.only.is_none()) {
+        file.in_period_before = before.contains(&(file.mapping.name.clone(), file.hash.clone()));
+        file.is_of_other_month = Months::of(&file.mapping, &file.label).is_beside(period);
+    }
+    let is_done = |it: &SourceFile| {
+        it.in_period_before && !Months::of(&it.mapping, &it.label).may_hold(period, false)
+    };
+    already.extend(new.extract_if(.., |it| is_done(it)));
+    if matches!(scope, Scope::Earlier) && !new.iter().any(|it| it.mapping.class.is_of_days()) {
+        already.append(&mut new);
+    }
+    Ok((new, already))
+}
+
+/// The files that a load reads, and the names of those that are of other months alone: of later ones, or, where each month is
+/// loaded by itself, of any.
+fn of_month(
+    all: Vec<Claimed>,
+    options: &IngestOptions,
+    scope: &Scope,
+) -> (Vec<Claimed>, Vec<String>) {
+    let days = options.replace.or(options.days).map(|it| Period::of(it.first));
+    let Some(period) = options.period.or(days) else { return (all, Vec::new()) };
+    let is_whole = matches!(scope, Scope::Whole);
+    let is_own =
+        |(file, mapping): &Claimed| Months::of(mapping, &file.label).may_hold(period, is_whole);
+    let has_days = |it: &&Claimed| it.1.class.is_of_days();
+    if matches!(scope, Scope::Waiting(_)) || !all.iter().filter(has_days).any(is_own) {
+        return (all, Vec::new());
+    }
+    let (own, others): (Vec<_>, Vec<_>) = all.into_iter().partition(is_own);
+    let others = others.into_iter().filter(|_| is_whole).map(|it| it.0.label);
+    (own, others.collect())
+}
+
+/// What the engineer says of source files, by name.
+///
+/// # Errors
+/// `I21` when nothing is said, `I30` when something is wrong, a fault when a file cannot be read.
+fn mappings(instance: &Instance) -> Result<Vec<Arc<mapping::Mapping>>> {
+    mapping::load(&instance.mapping_dir(), &instance.zone())
+}
+
+/// Inspects files; those without a row are passed over where another of their mapping has one, and are named.
+///
+/// # Errors
+/// As [`rows::inspect`]; `I23` when no file of a mapping holds a row. An empty list of objections is a list.
+fn with_rows(files: Vec<SourceFile>) -> Result<(Vec<SourceFile>, Vec<String>)> {
+    let (mut full, mut empty) = (Vec::new(), Vec::new());
+    for file in files {
+        let counts = rows::inspect(&file)?
+            || (file.mapping.class == schema::Class::OptOut && file.bytes > 0);
+        if counts { full.push(file) } else { empty.push(file) }
+    }
+    // A file that should begin with its columns and has no byte was cut off.
+    let is_cut = |it: &&SourceFile| it.bytes == 0 && rows::begins_with_columns(it);
+    let alone = |it: &&SourceFile| full.iter().all(|full| full.mapping.name != it.mapping.name);
+    if let Some(file) = empty.iter().find(|it| alone(it) || is_cut(it)) {
+        let what = if file.bytes == 0 { "the file is empty" } else { "the file holds no row" };
+        return Err(Error::input("I23", what)
+            .at(file.path.display())
+            .remedy("deliver it again, or remove it from the source"));
+    }
+    Ok((full, empty.into_iter().map(|it| it.label).collect()))
+}
+
+/// How often rows of a batch were read again.
+fn replays(vault: &Vault, batch: &str) -> usize {
+    let names = vault.manifest().periods.values().flat_map(|it| &it.batches);
+    names.filter(|it| it.split_once('.').is_some_and(|it| it.0 == batch)).count()
+}
+
+/// The person of a row that waits for its day.
+fn person_of_key(key: u64) -> u32 {
+    key::Key::unpack(key).person
+}
+
+/// A file is known by the mapping that claims it and by its bytes, never by its name.
+fn loaded_before(record: &PeriodRecord) -> BTreeSet<(String, String)> {
+    record.loaded.iter().map(|it| (it.mapping.clone(), it.hash.clone())).collect()
+}
+
+/// Refuses a file that names days, and has the bytes of a file of other days: its export stood still, and the rows of its
+/// days are missing.
+///
+/// # Errors
+/// `I52` naming both.
+fn check_repeated(already: &[SourceFile], new: &[SourceFile], record: &PeriodRecord) -> Result<()> {
+    let loaded = record.loaded.iter().map(|it| (&it.mapping, &it.hash, &it.file));
+    let others: Vec<_> =
+        loaded.chain(new.iter().map(|it| (&it.mapping.name, &it.hash, &it.label))).collect();
+    let of_days =
+        |it: &&SourceFile| matches!(it.mapping.class, schema::Class::Events | schema::Class::Web);
+    for file in already.iter().filter(of_days) {
+        let days = declare::dates(&file.label);
+        let same = others.iter().filter(|it| (it.0, it.1) == (&file.mapping.name, &file.hash));
+        let mut named = same.map(|it| (it.2, declare::dates(it.2)));
+        let is_other = |it: &(&String, Vec<_>)| !it.1.is_empty() && it.1 != days;
+        if !days.is_empty()
+            && let Some((name, _)) = named.next().filter(is_other)
+            && named.all(|it| is_other(&it))
+        {
+            let what =
+                format!("`{}` is identical with `{name}`, the file of another day", file.label);
+            return Err(Error::input("I52", what)
+                .at(file.path.display())
+                .allowed("different rows for each day")
+                .remedy("check whether the export repeats itself, and deliver the day again; nothing of this batch \
+                         was loaded"));
+        }
+    }
+    Ok(())
+}
+
+/// The id of a batch: a digest over its period and files, and over the batches before where it replaces rows of theirs.
+fn batch_id(declaration: &Declaration, files: &[SourceFile], record: &PeriodRecord) -> String {
+    let mut hasher = blake3::Hasher::new();
+    hasher.update(declaration.period.to_string().as_bytes());
+    if declaration.replaces {
+        for batch in &record.batches {
+            hasher.update(batch.as_bytes());
+        }
+    }
+    for file in files {
+        hasher.update(format!("{}\0{}\n", file.mapping.name, file.hash).as_bytes());
+    }
+    hasher.finalize().to_hex().chars().take(16).collect()
+}

@@ -1,0 +1,487 @@
+//! One batch on its way in, step by step.
+//!
+//! Places and cells first; then objections, so that nobody who objected is ever loaded; then people,
+//! then what people did. Each step stages its files and notes them in the period's record.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use jiff::Timestamp;
+use jiff::civil::Date;
+use publication::Period;
+use reference::{Geography, SiteList};
+
+use super::book::Book;
+use super::calendar::Calendar;
+use super::cells::{Cells, NewCells};
+use super::contract::Contracts;
+use super::countries::Countries;
+use super::customers::Exclusions;
+use super::declare::{Declaration, dates};
+use super::intake::{Intake, SealedSet};
+use super::listed::Listed;
+use super::location::Locator;
+use super::objectors::Objectors;
+use super::people::People;
+use super::pseudonym::Pseudonymiser;
+use super::register::Register;
+use super::report::IngestReport;
+use super::rows::{Chunk, SourceRows};
+use super::schema::Class;
+use super::sensitive::{SensitivePlaces, Shut};
+use super::site_list;
+use super::source::SourceFile;
+use super::subscriber_id::IdReader;
+use super::tally::Tally;
+use super::{Progress, Purpose};
+use engine::instance::Instance;
+use engine::keys::{PseudonymKey, random_name};
+use engine::vault::Vault;
+use engine::vault::batch::Batch;
+use engine::vault::manifest::{Loaded, Manifest, PeriodRecord, TableRecord};
+use engine::vault::places;
+use engine::vault::table::read_persons;
+use error::{Error, Result, io_error};
+
+mod days;
+mod persons;
+mod public;
+mod replaced;
+
+/// What a batch works with and what it has done so far.
+pub struct Load<'door> {
+    instance: &'door Instance,
+    vault: &'door Vault,
+    batch: &'door Batch,
+    declaration: Declaration,
+    /// The batch whose rows are read again.
+    waiting: Option<String>,
+    period: Period,
+    calendar: Arc<Calendar>,
+    purpose: Purpose,
+    progress: &'door mut dyn FnMut(Progress<'_>),
+    geography: Arc<Geography>,
+    ids: IdReader,
+    pseudonymiser: Pseudonymiser,
+    objectors: Objectors,
+    listed: Listed,
+    people: People<'door>,
+    record: PeriodRecord,
+    manifest: Manifest,
+    book: Book,
+    /// Rows of every sealed day, by table.
+    day_rows: BTreeMap<&'static str, Vec<(String, u64)>>,
+}
+
+/// Refuses files that were written to while they were read: of what came later nothing would be in, and their days would
+/// be sealed without it.
+fn check_unchanged(files: &[SourceFile]) -> Result<()> {
+    for file in files {
+        let is_same = file.object.is_unchanged();
+        if !is_same.map_err(|cause| io_error("look at", &file.path, &cause))? {
+            return Err(Error::input("I24", "the file was modified while it was read")
+                .at(file.path.display())
+                .allowed("files that are complete")
+                .remedy("load it when its writer has finished; nothing of this batch was loaded"));
+        }
+    }
+    Ok(())
+}
+
+/// Where a batch comes from and goes to.
+pub struct Setting<'door> {
+    /// The instance.
+    pub instance: &'door Instance,
+    /// The vault as it is.
+    pub vault: &'door Vault,
+    /// Where files are staged.
+    pub batch: &'door Batch,
+    /// Which month and days it is for.
+    pub declaration: Declaration,
+    /// The columns that sources came with.
+    pub contracts: Contracts,
+    /// Whether anything is to be stored.
+    pub purpose: Purpose,
+    /// When the newest source that says who objects was written.
+    pub as_of: Option<Timestamp>,
+    /// The batch whose rows are read again.
+    pub waiting: Option<String>,
+}
+
+impl<'door> Load<'door> {
+    /// Reads what earlier batches left.
+    ///
+    /// # Errors
+    /// A fault when the vault cannot be read.
+    pub fn begin(
+        setting: Setting<'door>,
+        progress: &'door mut dyn FnMut(Progress<'_>),
+    ) -> Result<Self> {
+        let Setting { instance, vault, batch, declaration, contracts, purpose, as_of, waiting } =
+            setting;
+        let period = declaration.period;
+        let geography = vault.geography()?;
+        let mut manifest = vault.manifest().clone();
+        manifest.contracts = contracts;
+        let ids = IdReader::of(instance, &manifest)?;
+        manifest.numbering = Some(ids.frozen());
+        let mut record = vault.record(period);
+        record.objections_as_of = as_of;
+        let tables = record.pseudonyms.iter().map(|it| vault.present(it));
+        let register = Register::read(&tables.collect::<Result<Vec<_>>>()?)?;
+        let suppressed = record.suppressed.iter().map(|it| read_persons(&vault.present(it)?));
+        let suppressed = suppressed.collect::<Result<Vec<_>>>()?.concat();
+        let key = match purpose {
+            Purpose::Load => PseudonymKey::of(instance, period),
+            Purpose::Plan => PseudonymKey::or_passing(instance, period),
+        };
+        let calendar = Calendar::new(period, &instance.zone())?;
+        // Days that are replaced now are read under what is said now.
+        let again = declaration.days.filter(|_| declaration.replaces);
+        let is_again =
+            |it: Date| again.is_some_and(|range| (range.first..=range.last).contains(&it));
+        let loaded = calendar.set(|it| record.has_day(&it.to_string()) && !is_again(it));
+        Ok(Self {
+            instance,
+            vault,
+            batch,
+            declaration,
+            waiting,
+            period,
+            calendar: Arc::new(calendar),
+            purpose,
+            progress,
+            geography,
+            ids,
+            pseudonymiser: Pseudonymiser::new(&key?),
+            objectors: Objectors::read(vault, instance)?,
+            listed: Listed::default(),
+            people: People::new(batch, period, (register, suppressed), loaded),
+            record,
+            manifest,
+            book: Book::default(),
+            day_rows: BTreeMap::new(),
+        })
+    }
+
+    /// Stages all files; returns what is to exist from now on, and the places of wrong rows.
+    ///
+    /// # Errors
+    /// `I41` when too many rows are wrong, and whatever a step says.
+    pub fn run(
+        mut self,
+        files: &[SourceFile],
+        report: &mut IngestReport,
+    ) -> Result<(Manifest, Book)> {
+        let of = |class| files.iter().filter(move |it| it.mapping.class == class);
+        let persons_before = self.record.persons;
+        self.zones(of(Class::Zones))?;
+        self.holidays(of(Class::Holidays))?;
+        let postcodes = self.postcodes(of(Class::Postcodes))?.of_country(self.ids.country());
+        let countries = self.countries(of(Class::Countries))?;
+        let population = self.population(of(Class::Population))?;
+        let sites = self.sites(of(Class::Web))?;
+        let (cells, of_cells) = self.cells(of(Class::Cells))?;
+        self.with_place_errors(of(Class::Cells).next().map(|_| &cells), |load| {
+            load.objections(of(Class::OptOut))?;
+            load.customers(of(Class::Customers), &postcodes, report)
+        })?;
+        report.warnings.extend(self.moved()?);
+        self.people_of_rows(of(Class::Events).chain(of(Class::Web)))?;
+        let objections = self.check_objections(files, report);
+        if self.purpose == Purpose::Load {
+            // A record that cannot be read makes every objection unknown: it is what is told.
+            self.book.check_shares()?;
+            objections.clone()?;
+        }
+        // After the people are judged: a topology without a usable cell has an error of its own.
+        of(Class::Cells).zip(of_cells).for_each(|(file, tally)| self.book.add(file, tally));
+        let has_events = of(Class::Events).next().is_some();
+        let places = self.sensitive_places(of(Class::SensitivePlaces), has_events, report)?;
+        let shut = places.shut(cells.stays());
+        report.areas_left_out = self.codes_of(&shut.districts);
+        self.check_ready(files, &cells, &report.sims_excluded)?;
+        let intake = self.intake(cells, shut, sites, countries.clone())?;
+        self.presence(files, &intake, report)?;
+        self.visit(files, &intake, report)?;
+        match (self.book.check_shares().and(objections), self.purpose) {
+            (Err(refusal), Purpose::Load) => return Err(refusal),
+            (judged, _) => {
+                let refused = judged.err().map(|it| it.to_string());
+                report.refused = report.refused.take().or(refused);
+            }
+        }
+        if self.purpose == Purpose::Load {
+            check_unchanged(files)?;
+        }
+        self.book.report(report, &countries, &self.calendar);
+        report.quality.coverage = self.coverage(&population)?;
+        for (table, rows) in std::mem::take(&mut self.day_rows) {
+            let sealed = report.days_sealed.get(table).map_or(&[][..], Vec::as_slice);
+            report.quality.compare(table, &rows, sealed);
+        }
+        report.people.new = self.record.persons - persons_before;
+        report.people.total = self.record.persons;
+        report.people.suppressed =
+            u32::try_from(self.people.suppressed().len()).unwrap_or(u32::MAX);
+        report.files_loaded = files.iter().map(|it| it.label.clone()).collect();
+        self.finish(files, &report.name())
+    }
+
+    fn finish(mut self, files: &[SourceFile], batch: &str) -> Result<(Manifest, Book)> {
+        // What no scan reads leaves the snapshot as it is, and what was released of it paid for.
+        let is_reference = |it: &SourceFile| it.mapping.class.is_reference();
+        let holidays_before = self.vault.record(self.period).holidays;
+        let same = files.iter().all(is_reference) && self.record.holidays == holidays_before;
+        if !same || self.record.snapshot.is_empty() {
+            self.record.snapshot = random_name()?;
+        }
+        // Whether or not anybody moved, so that no budget tells of a person.
+        if self.record.homes.is_empty()
+            || files.iter().any(|it| it.mapping.class == Class::Customers)
+        {
+            self.record.homes = random_name()?;
+        }
+        self.record.batches.push(batch.to_owned());
+        // A file whose days were read anew is there once.
+        let is_known = |it: &&SourceFile| {
+            let mut loaded = self.record.loaded.iter();
+            loaded.any(|own| (&own.mapping, &own.hash) == (&it.mapping.name, &it.hash))
+        };
+        let new: Vec<&SourceFile> = files.iter().filter(|it| !is_known(it)).collect();
+        self.record.loaded.extend(new.into_iter().map(|file| Loaded {
+            mapping: file.mapping.name.clone(),
+            hash: file.hash.clone(),
+            file: file.label.clone(),
+            attributes: Some(file.mapping.attributes()),
+            basis: file.mapping.basis.clone(),
+        }));
+        self.manifest.periods.insert(self.period.to_string(), self.record);
+        Ok((self.manifest, self.book))
+    }
+
+    /// Reads a file to its end; a row is counted by `take`.
+    fn read(
+        &mut self,
+        stage: &str,
+        file: &SourceFile,
+        mut take: impl FnMut(&mut Self, &Chunk, &mut Tally) -> Result<()>,
+    ) -> Result<Tally> {
+        let (mut rows, mut tally, mut seen) = (SourceRows::open(file)?, Tally::default(), 0);
+        while let Some(chunk) = rows.next_chunk()? {
+            chunk.note(&file.mapping, &mut tally);
+            take(self, &chunk, &mut tally)?;
+            seen += u64::try_from(chunk.rows).unwrap_or_default();
+            (self.progress)(Progress {
+                stage,
+                rows: seen,
+                bytes_done: rows.bytes_done(),
+                bytes_total: file.bytes,
+            });
+        }
+        (self.progress)(Progress {
+            stage,
+            rows: seen,
+            bytes_done: file.bytes,
+            bytes_total: file.bytes,
+        });
+        Ok(tally)
+    }
+
+    /// The public list of the batch, frozen when web records come for the first time.
+    fn sites<'file>(&mut self, web: impl Iterator<Item = &'file SourceFile>) -> Result<SiteList> {
+        let mut chosen = None;
+        for file in web {
+            let list = site_list::of(&file.mapping)?;
+            if self.manifest.sites.is_none() {
+                let path = self.batch.path("sites.csv")?;
+                self.manifest.sites = Some(site_list::freeze(&list, &path)?);
+            }
+            if let Some(frozen) = &self.manifest.sites {
+                site_list::check_frozen(frozen, &list, &file.mapping)?;
+            }
+            chosen = Some(list);
+        }
+        chosen.map_or_else(|| self.vault.sites(), Ok)
+    }
+
+    /// The cells of the period, and what became of the rows of each new file.
+    fn cells<'file>(
+        &mut self,
+        files: impl Iterator<Item = &'file SourceFile>,
+    ) -> Result<(Cells, Vec<Tally>)> {
+        let mut cells = Cells::default();
+        for stored in &self.record.cells {
+            cells.read(&self.vault.present(stored)?)?;
+        }
+        let files: Vec<&SourceFile> = files.collect();
+        if files.is_empty() {
+            return Ok((cells, Vec::new()));
+        }
+        let (calendar, geography) = (Arc::clone(&self.calendar), Arc::clone(&self.geography));
+        let mut new = NewCells::new(&calendar, &geography);
+        let days: Vec<Option<i32>> = files.iter().map(|it| day_of_snapshot(it)).collect();
+        let first = days.iter().flatten().min().copied();
+        let mut tallies = Vec::new();
+        for ((at, file), day) in files.iter().enumerate().zip(&days) {
+            // What the first snapshot has stood there before.
+            let since = day.filter(|it| Some(*it) != first);
+            tallies.push(self.read("cells", file, |_, chunk, tally| {
+                new.take(chunk, tally, (at, since));
+                Ok(())
+            })?);
+        }
+        new.settle(&mut tallies);
+        self.book.note(new.doubts());
+        let name = format!("{}/cells-{}.csv", self.period, self.record.cells.len());
+        let path = self.batch.path(&name)?;
+        self.record.cells.push(new.seal(name, &path, &mut cells)?);
+        Ok((cells, tallies))
+    }
+
+    /// Runs `step`, which takes one thread, while another calculates the place errors of new cells.
+    fn with_place_errors(
+        &mut self,
+        new: Option<&Cells>,
+        step: impl FnOnce(&mut Self) -> Result<()>,
+    ) -> Result<()> {
+        let Some(cells) = new else { return step(self) };
+        let geography = Arc::clone(&self.geography);
+        let errors = std::thread::scope(|scope| {
+            let errors = scope.spawn(|| Locator::new(&geography).place_errors(cells.masts()));
+            step(self).map(|()| errors.join().unwrap_or_else(|it| std::panic::resume_unwind(it)))
+        })?;
+        self.record.places = Some(places::write(self.batch, (self.period, &geography), &errors)?);
+        Ok(())
+    }
+
+    /// All places where nobody is counted, those of earlier batches too; where events come before any list of the month, those of
+    /// the month before.
+    fn sensitive_places<'file>(
+        &mut self,
+        files: impl Iterator<Item = &'file SourceFile>,
+        has_events: bool,
+        report: &mut IngestReport,
+    ) -> Result<SensitivePlaces> {
+        let mut all = SensitivePlaces::default();
+        for file in files {
+            let mut new = SensitivePlaces::default();
+            let geography = Arc::clone(&self.geography);
+            let locator = Locator::new(&geography);
+            let tally = self.read("sensitive places", file, |_, chunk, tally| {
+                new.take(chunk, &locator, tally);
+                Ok(())
+            })?;
+            self.book.add(file, tally);
+            let name = format!("{}/sensitive-{}.csv", self.period, self.record.sensitive.len());
+            let path = self.batch.path(&name)?;
+            self.record.sensitive.push(new.seal(name, &path)?);
+            all.read(&path)?;
+        }
+        let month = self.period.before()?;
+        let before = self.vault.record(month).sensitive;
+        if has_events && self.record.sensitive.is_empty() && !before.is_empty() {
+            before.iter().try_for_each(|it| all.read(&self.vault.present(it)?))?;
+            let name = format!("{}/sensitive-0.csv", self.period);
+            self.record.sensitive.push(all.seal(name.clone(), &self.batch.path(&name)?)?);
+            report.warnings.push(format!(
+                "there is no list of sensitive places for {}; the list of {month} remains in force",
+                self.period
+            ));
+        }
+        let known = self.vault.record(self.period).sensitive;
+        known.iter().try_for_each(|it| all.read(&self.vault.present(it)?))?;
+        Ok(all)
+    }
+
+    fn codes_of(&self, districts: &BTreeSet<u16>) -> Vec<String> {
+        let district = |at: &u16| self.geography.districts.get(usize::from(*at));
+        districts.iter().filter_map(district).map(|it| it.code.clone()).collect()
+    }
+
+    /// Rows of people need people, and events need places.
+    fn check_ready(&self, files: &[SourceFile], cells: &Cells, out: &Exclusions) -> Result<()> {
+        let first = |class| files.iter().find(|it| it.mapping.class == class);
+        let missing = |code, what: &str, file: &SourceFile, class, out: &Exclusions| {
+            let what = format!("{what} for {} yet", self.period);
+            let source =
+                if class == Class::Cells { "topology of cells" } else { "customer record" };
+            // A source that is there and lets nobody in is not missing: it says why.
+            Err(match self.book.all_out(class, out) {
+                Some((why, place)) => {
+                    Error::input(code, format!("{what}: {why}")).at(place).remedy(
+                        "correct the file or its mapping; docs/mapping.md explains each reason",
+                    )
+                }
+                None => Error::input(code, what)
+                    .at(file.path.display())
+                    .remedy(format!("load the {source} first, or in the same batch")),
+            })
+        };
+        let events = first(Class::Events);
+        match (events.or(first(Class::Web)), events) {
+            (Some(file), _) if self.record.persons == 0 => {
+                missing("I42", "nobody is loaded", file, Class::Customers, out)
+            }
+            (_, Some(file)) if cells.is_empty() => {
+                missing("I47", "no cell is known", file, Class::Cells, &Exclusions::new())
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// What rows are held against; the register moves in, since people are settled now.
+    fn intake(
+        &mut self,
+        cells: Cells,
+        shut: Shut,
+        sites: SiteList,
+        countries: Countries,
+    ) -> Result<Arc<Intake>> {
+        let before = self.vault.record(self.period.before()?);
+        let sealed = |table: fn(&PeriodRecord) -> &TableRecord| {
+            let own = |it: Date| if self.period.contains(it) { &self.record } else { &before };
+            let days = self.calendar.set(|it| table(own(it)).days.contains_key(&it.to_string()));
+            let is_gone = |it: Date| {
+                let by = table(own(it)).replaced.get(&it.to_string());
+                by.zip(self.waiting.as_ref())
+                    .is_some_and(|(by, it_was)| own(it).came_before(it_was, by))
+            };
+            let range = self.declaration.days.filter(|_| self.declaration.replaces);
+            let replaced = range.map(|range| {
+                days & self.calendar.set(|it| (range.first..=range.last).contains(&it))
+            });
+            SealedSet { days, replaced, gone: self.calendar.set(is_gone) }
+        };
+        let (presence, visit) = (sealed(|it| &it.presence), sealed(|it| &it.visit));
+        let register = self.people.seal(&mut self.record)?;
+        self.instance.config.check_memory(register.bytes())?;
+        Ok(Arc::new(Intake {
+            ids: self.ids.clone(),
+            pseudonymiser: self.pseudonymiser.clone(),
+            register,
+            suppressed: self.people.suppressed().iter().collect(),
+            calendar: Arc::clone(&self.calendar),
+            cells,
+            shut,
+            sites: Arc::new(sites),
+            countries,
+            presence,
+            visit,
+        }))
+    }
+}
+
+/// The day of a snapshot of the topology, in days since 1970: the one in its name, where its rows have none.
+fn day_of_snapshot(file: &SourceFile) -> Option<i32> {
+    let says = |name: &str| {
+        file.mapping.columns.contains_key(name) || file.mapping.constants.contains_key(name)
+    };
+    if says("valid_date_start") {
+        return None;
+    }
+    let dates = dates(&file.label);
+    let [date] = dates[..] else { return None };
+    let since = date.since(jiff::civil::date(1970, 1, 1)).ok()?;
+    Some(since.get_days())
+}

@@ -1,0 +1,417 @@
+//! The two tables of what people did: read, sort, hold back, seal by day.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use jiff::civil::Date;
+use tokio::sync::mpsc::unbounded_channel;
+
+use super::Load;
+use crate::calendar::DaySet;
+use crate::declare::{dates, doubtful_days};
+use crate::held::{self, Held};
+use crate::intake::{Intake, SealedSet};
+use crate::mixed::{check_clock, doubtful_nights};
+use crate::months::dates_of_files;
+use crate::pack::{News, PackExec};
+use crate::report::IngestReport;
+use crate::rows::parts as parts_of;
+use crate::schema::Class;
+use crate::seal::{DayTable, DayWriter, PresenceSealer, PresenceTable, SealedDays};
+use crate::seal::{VisitSealer, VisitTable};
+use crate::sort::{SortLimits, TakeRows, run};
+use crate::source::SourceFile;
+use crate::tally::{Reason, Tally};
+use crate::{Progress, Purpose};
+use engine::vault::manifest::TableRecord;
+use engine::vault::table::row_count;
+use error::{Error, Result};
+
+/// 48 MB: the program and its tables of reference.
+const PROGRAM_BYTES: u64 = 48_000_000;
+
+/// A day with a twentieth of another's rows may be the first minutes behind it, and not a day of the file.
+const FEW_ROWS: u64 = 20;
+
+/// 16 MB: what one sorted stream needs to hold a few batches, twice each.
+const STREAM_BYTES: u64 = 16_000_000;
+
+impl Load<'_> {
+    /// Seals the presence of people from event files.
+    pub(super) fn presence(
+        &mut self,
+        files: &[SourceFile],
+        intake: &Arc<Intake>,
+        report: &mut IngestReport,
+    ) -> Result<()> {
+        let record = std::mem::take(&mut self.record.presence);
+        let declared = self.declared(files, Class::Events, intake.presence)?;
+        let writer = self.writer::<PresenceTable>(intake, declared, &record)?;
+        let mut sealer = PresenceSealer::new(writer, &intake.calendar, intake.cells.stays());
+        let taken = declared | intake.presence.days;
+        let table = Table { class: Class::Events, name: PresenceTable::NAME, taken, record };
+        let mut record =
+            self.sort(table, files, intake, report, &mut |keys, stays| sealer.take(keys, stays))?;
+        sealer.finish()?;
+        for (reason, rows) in [
+            (Reason::Duplicate, sealer.dropped.duplicates),
+            (Reason::SameTimeElsewhere, sealer.dropped.elsewhere),
+            (Reason::SuspiciousJump, sealer.dropped.jumps),
+        ] {
+            self.book.take_back(Class::Events, reason, rows);
+        }
+        let sealed = sealer.sealed()?;
+        self.check_days(files, Class::Events, &sealed, report)?;
+        self.note(&mut record, sealed, PresenceTable::NAME, report)?;
+        self.record.presence = record;
+        Ok(())
+    }
+
+    /// Seals the visits of people from web files.
+    pub(super) fn visit(
+        &mut self,
+        files: &[SourceFile],
+        intake: &Arc<Intake>,
+        report: &mut IngestReport,
+    ) -> Result<()> {
+        let record = std::mem::take(&mut self.record.visit);
+        let declared = self.declared(files, Class::Web, intake.visit)?;
+        let writer = self.writer::<VisitTable>(intake, declared, &record)?;
+        let mut sealer = VisitSealer::new(writer, &intake.calendar);
+        let taken = declared | intake.visit.days;
+        let table = Table { class: Class::Web, name: VisitTable::NAME, taken, record };
+        let mut record = self
+            .sort(table, files, intake, report, &mut |keys, seconds| sealer.take(keys, seconds))?;
+        self.book.take_back(Class::Web, Reason::Duplicate, sealer.duplicates);
+        let sealed = sealer.finish()?;
+        self.check_days(files, Class::Web, &sealed, report)?;
+        if sealed.known > 0 {
+            report.warnings.push(format!(
+                "{} visits of rows that came later are at a site where the person was in that hour already: each is one with the visit \
+                 that is there, and as long as the longer of both; deliver whole days for their whole length",
+                sealed.known
+            ));
+        }
+        self.note(&mut record, sealed, VisitTable::NAME, report)?;
+        self.record.visit = record;
+        Ok(())
+    }
+
+    /// The days that this batch seals: those declared and not sealed yet; none without a file.
+    ///
+    /// Where files are cut at midnight of another zone, a day is sealed once every file is in that holds some of it. The
+    /// first month has none of the month before.
+    fn declared(
+        &mut self,
+        files: &[SourceFile],
+        class: Class,
+        sealed: SealedSet,
+    ) -> Result<DaySet> {
+        let own: Vec<&SourceFile> = files.iter().filter(|it| it.mapping.class == class).collect();
+        let Some(first) = own.first() else { return Ok(0) };
+        if let Some(replaced) = sealed.replaced {
+            return Ok(replaced);
+        }
+        let mut days = self.declaration.days(files, class);
+        if first.mapping.cut.is_none() || self.declaration.days.is_some() {
+            return Ok(self.calendar.set(|it| days.contains(&it)) & !sealed.days);
+        }
+        let before = self.record.loaded.iter();
+        let before = before.filter(|it| own.iter().any(|own| own.mapping.name == it.mapping));
+        days.extend(own.iter().flat_map(|it| dates(&it.label)));
+        days.extend(before.flat_map(|it| dates(&it.file)));
+        let has_before = !self.vault.record(self.period.before()?).loaded.is_empty();
+        let is_there =
+            |it: &Date| days.contains(it) || (!has_before && *it < self.period.first_day());
+        let parts = |it: Date| dates_of_files(it, &first.mapping);
+        let open = |it: Date| {
+            let is_sealed = self.calendar.number(it).is_some_and(|it| sealed.days >> it & 1 == 1);
+            self.period.contains(it) && !is_sealed
+        };
+        // Of a day at the edge of the month one file is of the month beside it.
+        let edges = self.period.days().filter(|it| open(*it)).filter_map(|day| {
+            let (there, missing): (Vec<Date>, Vec<Date>) = parts(day).into_iter().partition(is_there);
+            let other = missing.first().filter(|it| !there.is_empty() && !self.period.contains(**it))?;
+            Some(format!(
+                "{}: {day} waits for the file of {other}, which has some of its hours; where that is there already, load it into this month \
+                 too: --period {}",
+                class.name(),
+                self.period
+            ))
+        });
+        let edges: Vec<String> = edges.collect();
+        let whole = self.calendar.set(|it| open(it) && parts(it).iter().all(is_there));
+        self.book.note(edges);
+        Ok(whole)
+    }
+
+    fn writer<'door, T: DayTable>(
+        &self,
+        intake: &'door Intake,
+        declared: DaySet,
+        record: &TableRecord,
+    ) -> Result<DayWriter<'door, T>>
+    where
+        Self: 'door,
+    {
+        let before = record.days.iter().map(|(day, stored)| {
+            // Of a day that is replaced nothing is taken over.
+            let path =
+                (!self.declaration.replaces).then(|| self.vault.present(stored)).transpose()?;
+            Ok((day.clone(), (stored.clone(), path)))
+        });
+        let (before, number) = (before.collect::<Result<_>>()?, self.record.batches.len());
+        let month = (self.period, &*intake.calendar);
+        Ok(DayWriter::new(self.batch, month, declared, before, number))
+    }
+
+    /// Hands the rows of a table to `take` in order; returns its record with the rows held back.
+    fn sort(
+        &mut self,
+        table: Table,
+        files: &[SourceFile],
+        intake: &Arc<Intake>,
+        report: &mut IngestReport,
+        take: &mut TakeRows<'_>,
+    ) -> Result<TableRecord> {
+        let Table { class, name, taken, mut record } = table;
+        let files: Vec<SourceFile> =
+            files.iter().filter(|it| it.mapping.class == class).cloned().collect();
+        if files.is_empty() {
+            return Ok(record);
+        }
+        let stage = class.name();
+        let bytes_total = files.iter().map(|it| it.bytes).sum();
+        let threads = self.instance.config.threads;
+        let (news, heard) = unbounded_channel();
+        let shares = usize::try_from(self.instance.config.memory / STREAM_BYTES).unwrap_or(threads);
+        let partitions = threads.min(shares).max(1);
+        // Fewer files than threads are read in parts.
+        let count = if files.len() < partitions { partitions.div_ceil(files.len()) } else { 1 };
+        let mut parts = Vec::new();
+        let mut of_file = Vec::new();
+        for (at, file) in files.iter().enumerate() {
+            let own = if count > 1 { parts_of(file, count)? } else { vec![file.clone()] };
+            of_file.extend(own.iter().map(|_| at));
+            parts.extend(own);
+        }
+        let partitions = partitions.min(parts.len()).max(1);
+        let waiting = record.held.take().map(|it| self.vault.present(&it)).transpose()?;
+        let waiting: Vec<_> = waiting.into_iter().collect();
+        for path in &waiting {
+            self.book.readmit(class, held::count(path, class)?);
+        }
+        let pack = PackExec::new(parts, waiting, Arc::clone(intake), news, partitions);
+        let spill = self.batch.spill_dir();
+        // The register is in memory all the while, and a quarter is for readers and writers; sorting gets the
+        // rest, and never less than an eighth.
+        let all = self.instance.config.memory;
+        let in_use = intake.register.bytes() + PROGRAM_BYTES + all / 4;
+        let memory = all.saturating_sub(in_use).max(all / 8);
+        let limits = SortLimits { memory, threads, spill: &spill };
+        let (mut rows, mut bytes_done) = (0, 0);
+        let mut tallies = Vec::new();
+        let progress = &mut *self.progress;
+        let mut hear = |it| {
+            match it {
+                News::Read { rows: more, bytes } => {
+                    rows += more;
+                    bytes_done += bytes;
+                }
+                News::Done { file, tally } => tallies.push((file, tally)),
+            }
+            progress(Progress { stage, rows, bytes_done, bytes_total });
+        };
+        let file = format!("{}/held-{name}-{}.parquet", self.period, self.record.batches.len());
+        let mut kept_back = Held::new(self.batch, file, taken);
+        run(pack, limits, heard, &mut hear, &mut |keys, beside| {
+            kept_back.part(keys, beside, take)
+        })?;
+        progress(Progress { stage, rows, bytes_done: bytes_total, bytes_total });
+        let mut by_file: Vec<Tally> = files.iter().map(|_| Tally::default()).collect();
+        for (part, tally) in tallies {
+            if let Some(whole) = of_file.get(part).and_then(|at| by_file.get_mut(*at)) {
+                whole.join(&tally);
+            }
+        }
+        self.check_names(&files, &by_file, &record, report)?;
+        self.book.note(doubtful_nights(files.iter().zip(&by_file)));
+        for (file, tally) in files.iter().zip(by_file) {
+            self.book.add(file, tally);
+        }
+        report.rows_held.insert(name, kept_back.rows);
+        record.held = kept_back.finish()?;
+        Ok(record)
+    }
+
+    /// Refuses a file whose name says the day on which it was delivered: that day would be sealed without a row.
+    ///
+    /// # Errors
+    /// `I52` when no file that names a day has a row of it, and its rows are of others; `I33` as [`check_clock`].
+    fn check_names(
+        &self,
+        files: &[SourceFile],
+        tallies: &[Tally],
+        before: &TableRecord,
+        report: &mut IngestReport,
+    ) -> Result<()> {
+        let is_named = |it: &SourceFile| it.only.is_none() && it.mapping.cut.is_none();
+        if self.declaration.days.is_some() || !files.iter().all(is_named) {
+            return Ok(());
+        }
+        let mut seen = BTreeMap::<Date, DaySet>::new();
+        for (file, tally) in files.iter().zip(tallies) {
+            for date in dates(&file.label) {
+                *seen.entry(date).or_default() |= tally.days();
+            }
+        }
+        for (file, tally) in files.iter().zip(tallies) {
+            if let Err(refusal) = check_clock(file, tally, &self.calendar) {
+                return self.refuse(refusal, report);
+            }
+        }
+        for (file, tally) in files.iter().zip(tallies) {
+            let Some((first, last)) = self.span_of(file, tally) else { continue };
+            let what = format!(
+                "`{}` has two dates in its name, and rows of days between them",
+                file.label
+            );
+            let error = Error::input("I52", what)
+                .at(file.path.display())
+                .allowed("names with the day of their rows, or with two points between the first and the last")
+                .remedy(format!("say that it is of all of them: --days {first}..{last}; nothing was sealed"));
+            return self.refuse(error, report);
+        }
+        let is_there = |date: &Date| {
+            let days = seen.get(date).copied().unwrap_or_default();
+            before.days.contains_key(&date.to_string())
+                || self.calendar.number(*date).is_some_and(|it| days >> it & 1 == 1)
+        };
+        let is_of_others = |file: &SourceFile, tally: &Tally| {
+            let named = dates(&file.label);
+            !tally.by_day.is_empty() && !named.is_empty() && !named.iter().any(is_there)
+        };
+        let mut all = files.iter().zip(tallies);
+        let Some((file, tally)) = all.find(|it| is_of_others(it.0, it.1)) else { return Ok(()) };
+        let first = tally.by_day.keys().next().and_then(|it| self.calendar.date(*it));
+        let first = first.map_or_else(String::new, |it| it.to_string());
+        let what = format!(
+            "no row of `{}` has the date in its name; the first date is {first}",
+            file.label
+        );
+        // Read as UTC, a clock's evening or morning is another day.
+        let remedy = if tally.without_zone > 0 {
+            "set the time zone in the mapping, e.g. zone = \"local\": the times have none, and were read as UTC"
+                .to_owned()
+        } else {
+            format!("state the days of the rows, e.g. --days {first}")
+        };
+        let error = Error::input("I52", what)
+            .at(file.path.display())
+            .allowed("names with the days of their rows, or --days")
+            .remedy(format!("{remedy}; nothing was sealed"));
+        self.refuse(error, report)
+    }
+
+    /// The first and the last day in a name that has two, where rows are of days between them.
+    fn span_of(&self, file: &SourceFile, tally: &Tally) -> Option<(Date, Date)> {
+        let named = dates(&file.label);
+        let [first, last] = named[..] else { return None };
+        let is_between =
+            |day: &u8| self.calendar.date(*day).is_some_and(|it| first < it && it < last);
+        tally.by_day.keys().any(is_between).then_some((first, last))
+    }
+
+    /// Ends a load; a plan goes on, and tells it.
+    pub(super) fn refuse(&self, error: Error, report: &mut IngestReport) -> Result<()> {
+        if self.purpose == Purpose::Load {
+            return Err(error);
+        }
+        report.refused.get_or_insert(error.to_string());
+        Ok(())
+    }
+
+    /// Tells days that are sealed without a row.
+    ///
+    /// # Errors
+    /// `I52` when a day with no or few rows comes from a name with several dates, of which one may be that of the export.
+    fn check_days(
+        &self,
+        files: &[SourceFile],
+        class: Class,
+        sealed: &SealedDays,
+        report: &mut IngestReport,
+    ) -> Result<()> {
+        let most = sealed.rows.iter().map(|it| it.1).max().unwrap_or_default();
+        let few = |day: &str| {
+            sealed
+                .rows
+                .iter()
+                .find(|it| it.0 == day && FEW_ROWS * it.1 < most.max(1))
+                .map(|it| it.1)
+        };
+        let doubtful = doubtful_days(files, class);
+        let mut doubt = doubtful.iter().filter_map(|it| Some((it, few(&it.0.to_string())?)));
+        if let Some(((day, name), rows)) = doubt.next().filter(|_| self.declaration.days.is_none())
+        {
+            let rows =
+                if rows == 0 { "no row is".to_owned() } else { format!("{rows} of its rows are") };
+            let what = format!("`{name}` has several dates in its name, and {rows} of {day}");
+            let error = Error::input("I52", what)
+                .allowed("names with only the days of their rows, or --days")
+                .remedy("state the days of the rows, e.g. --days 2026-10-05; nothing was sealed");
+            self.refuse(error, report)?;
+        }
+        let empty = sealed.rows.iter().filter(|it| it.1 == 0).map(|it| it.0.as_str());
+        let empty: Vec<&str> = empty.collect();
+        if empty.is_empty() || self.declaration.replaces {
+            return Ok(());
+        }
+        let (first, last, count) = (empty[0], empty[empty.len() - 1], empty.len());
+        report.warnings.push(match count {
+            1 => format!("{}: no row is of {first}, which is sealed", class.name()),
+            _ => format!(
+                "{}: {count} days from {first} to {last} are sealed without a row",
+                class.name()
+            ),
+        });
+        Ok(())
+    }
+
+    /// Notes what was sealed, beside the days that were there.
+    fn note(
+        &mut self,
+        record: &mut TableRecord,
+        sealed: SealedDays,
+        name: &'static str,
+        report: &mut IngestReport,
+    ) -> Result<()> {
+        if self.declaration.replaces {
+            self.note_replaced(record, &sealed, name, report)?;
+            let batch = report.name();
+            record.replaced.extend(sealed.days.keys().map(|it| (it.clone(), batch.clone())));
+        } else {
+            let (anew, now) =
+                sealed.days.keys().cloned().partition(|it| record.days.contains_key(it));
+            report.days_sealed.insert(name, now);
+            report.days_sealed_anew.insert(name, anew);
+        }
+        let mut rows = sealed.rows;
+        for (day, stored) in record.days.iter().filter(|it| !sealed.days.contains_key(it.0)) {
+            rows.push((day.clone(), row_count(&self.vault.present(stored)?)?));
+        }
+        rows.sort();
+        self.day_rows.insert(name, rows);
+        record.days.extend(sealed.days);
+        Ok(())
+    }
+}
+
+/// A table on its way.
+struct Table {
+    class: Class,
+    name: &'static str,
+    /// The days whose rows go on; the others wait.
+    taken: DaySet,
+    record: TableRecord,
+}

@@ -1,0 +1,408 @@
+//! The three sources of people: who objects, who is a customer, whose rows are there.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use arrow::array::UInt32Array;
+use jiff::civil::Date;
+use roaring::RoaringTreemap;
+
+use super::Load;
+use crate::customers::{
+    Customers, Exclusions, Folded, Joined, Limits, Refused, Sim, fold_contracts,
+};
+use crate::listed::Listed;
+use crate::network::country_of;
+use crate::people::{Attributes, Changes, Target};
+use crate::postcodes::Postcodes;
+use crate::register::{ALWAYS, Standing};
+use crate::report::IngestReport;
+use crate::rows::{flag_of, text_of, value_of};
+use crate::schema::Class;
+use crate::shelves::{SHELVES, Shelves};
+use crate::source::SourceFile;
+use crate::tally::{Reason, Tally};
+use engine::vault::table;
+use error::Result;
+
+/// 20 customers under 18 are no chance, where they are a quarter of all.
+const YOUNG: u64 = 20;
+
+/// The warning for a record of `of` customers in which so many are children that their dates may be misread.
+fn too_young(out: &Exclusions, of: u64) -> Option<String> {
+    let young = out.get("under_18").filter(|it| **it >= YOUNG && 4 * *it > of)?;
+    Some(format!(
+        "customers: {young} of {of} are under 18 and were excluded; check that dates of birth are read correctly (`date`), with \
+         years such as 1986 or 86"
+    ))
+}
+
+impl Load<'_> {
+    /// Whoever objects is never loaded from now on, and suppressed when loaded already.
+    pub(super) fn objections<'file>(
+        &mut self,
+        files: impl Iterator<Item = &'file SourceFile>,
+    ) -> Result<()> {
+        for file in files {
+            let (ids, tally) = self.objectors_of(file)?;
+            self.book.add(file, tally);
+            // Rows that are read again are a few of a list that was judged.
+            let is_list = file.only.is_none();
+            if is_list {
+                self.listed.is_there = true;
+                self.record.lists += 1;
+                self.listed.place = file.path.display().to_string();
+            }
+            let mut changes = Changes::default();
+            let mut first = BTreeSet::new();
+            for id in ids {
+                let known = self.people.register.find(id);
+                let is_known = known.iter().any(|it| it.1 != Standing::FORETOLD);
+                if !known.iter().any(|it| it.1.objected()) {
+                    first.insert(id);
+                }
+                if is_list {
+                    self.listed.add(id, is_known);
+                }
+                changes.suppressed.extend(known.iter().filter_map(|it| it.1.holder()));
+                let standing = if is_known { Standing::OUT } else { Standing::FORETOLD };
+                changes.targets.push((id, ALWAYS, Target::Known(standing)));
+            }
+            self.record.objected += u64::try_from(first.len()).unwrap_or_default();
+            self.people.apply(changes, &mut self.record)?;
+        }
+        // Lists that came before any customer are judged with the first ones.
+        if self.record.persons == 0 {
+            if self.listed.place.is_empty() {
+                "the lists of earlier batches".clone_into(&mut self.listed.place);
+            }
+            for id in self.people.register.foretold() {
+                self.listed.add(id, false);
+            }
+        }
+        self.listed.settle();
+        Ok(())
+    }
+
+    /// The pseudonyms on a list of objections.
+    fn objectors_of(&mut self, file: &SourceFile) -> Result<(Vec<u128>, Tally)> {
+        let (mut ids, mut round) = (Vec::new(), BTreeMap::<u128, RoaringTreemap>::new());
+        let is_list = file.only.is_none();
+        let mut tally = self.read("objections", file, |load, chunk, tally| {
+            for (row, number) in chunk.numbered() {
+                // A list may keep those who think otherwise now; who says nothing objects.
+                let id = if flag_of(chunk.flag(1), row) == Some(false) {
+                    Err(Reason::NoObjection)
+                } else {
+                    load.ids.read(text_of(chunk.text(0), row))
+                };
+                if let Some(id) = tally.add(number, id) {
+                    let pseudonym = load.pseudonymiser.subscriber(&id);
+                    if is_list {
+                        load.listed.written(pseudonym, &id, number, &load.ids);
+                        if !load.ids.is_whole_number(&id) {
+                            for other in id.variants() {
+                                let other = load.pseudonymiser.subscriber(&other);
+                                let known = load.people.register.find(other);
+                                let is_known = known.iter().any(|it| it.1 != Standing::FORETOLD);
+                                load.listed.may_be(other, pseudonym, is_known);
+                            }
+                        }
+                    }
+                    if id.is_round() {
+                        round.entry(pseudonym).or_default().insert(number);
+                    } else {
+                        ids.push(pseudonym);
+                    }
+                }
+            }
+            Ok(())
+        })?;
+        for (id, rows) in round {
+            if rows.len() > 1 {
+                // A spreadsheet made one number of several.
+                tally.refuse(Reason::RoundedId, &rows);
+            } else {
+                ids.push(id);
+            }
+        }
+        Ok((ids, tally))
+    }
+
+    /// The customer record: shelved by subscriber, so that nobody is there twice, then by account, so that the
+    /// SIMs of a person are together.
+    pub(super) fn customers<'file>(
+        &mut self,
+        files: impl Iterator<Item = &'file SourceFile>,
+        postcodes: &Postcodes,
+        report: &mut IngestReport,
+    ) -> Result<()> {
+        // At most two sets of shelves are filled at a time, and a smaller one.
+        let memory = self.instance.config.memory / 8;
+        let spill = self.batch.spill_dir();
+        let mut by_subscriber = Shelves::new(&spill, "subscribers", memory);
+        let (mut read, mut rows_before, mut objecting) = (Vec::new(), 0, Vec::new());
+        // The newest row about somebody counts.
+        let mut files: Vec<&SourceFile> = files.collect();
+        files.sort_by_key(|it| it.written());
+        for file in files {
+            let (own, mut rows) = ((rows_before, &*file.mapping), 0);
+            let tally = self.read("customers", file, |load, chunk, tally| {
+                rows = chunk.first_row + u64::try_from(chunk.rows).unwrap_or_default();
+                let taken =
+                    load.customer_reader(postcodes).take(chunk, own, tally, &mut by_subscriber);
+                taken.map(|it| objecting.extend(it))
+            })?;
+            read.push((file, rows_before, tally));
+            rows_before += rows;
+        }
+        let Some((first, ..)) = read.first() else { return Ok(()) };
+        self.leave_out(objecting)?;
+        let sims_max = usize::from(first.mapping.accounts.max_sims);
+        let (mut by_account, mut joined) =
+            (Shelves::new(&spill, "accounts", memory), Joined::default());
+        for shelf in 0..SHELVES {
+            let days = &*self.calendar;
+            let (sims, folded) =
+                fold_contracts(by_subscriber.take(shelf)?, (sims_max, days), &mut joined);
+            let Folded { duplicates, superseded, two_accounts } = folded;
+            self.book.take_back(Class::Customers, Reason::Duplicate, duplicates);
+            self.book.take_back(Class::Customers, Reason::Superseded, superseded);
+            self.book.take_back(Class::Customers, Reason::TwoAccounts, two_accounts);
+            for sim in sims {
+                self.listed.meet(sim.subscriber);
+                by_account.put(sim.account, sim)?;
+            }
+        }
+        let names = self.people.register.names_of(self.record.persons);
+        let limits = Limits { others: joined.others(), sims_max, names };
+        let people_before = self.record.people.len();
+        let mut arrivals = self.people.arrivals(&self.record, memory);
+        let (mut out, mut refused) = (Exclusions::new(), Refused::new());
+        for shelf in 0..SHELVES {
+            let mut sims = Vec::new();
+            for sim in by_account.take(shelf)? {
+                // The account that names a person is the greatest: on this shelf, or on one that comes yet.
+                let name = if sim.holder { joined.name(sim.account) } else { sim.account };
+                let sim = Sim { account: name, ..sim };
+                if Shelves::<Sim>::of(name) == shelf {
+                    sims.push(sim);
+                } else {
+                    by_account.put(name, sim)?;
+                }
+            }
+            let people = self.customer_reader(postcodes).fold(sims, &limits);
+            arrivals.add(people.changes)?;
+            for (why, sims) in people.out {
+                *out.entry(why).or_default() += sims;
+            }
+            for (of, rows) in people.refused {
+                *refused.entry(of).or_default() |= rows;
+            }
+        }
+        for (reason, rows) in refused {
+            let mut rows = rows.into_iter().peekable();
+            let ends: Vec<u64> = read.iter().skip(1).map(|it| it.1).chain([u64::MAX]).collect();
+            for ((_, before, tally), end) in read.iter_mut().zip(ends) {
+                let own = std::iter::from_fn(|| rows.next_if(|it| *it <= end));
+                tally.refuse(reason, &own.map(|it| it - *before).collect());
+            }
+        }
+        let as_of = read.iter().map(|it| it.0.written()).max();
+        report.warnings.extend(too_young(&out, read.iter().map(|it| it.2.kept).sum()));
+        for (file, _, tally) in read {
+            self.book.add(file, tally);
+        }
+        let told = self.people.take_in(arrivals, &mut self.record)?;
+        if as_of < self.record.customers_as_of {
+            report.older_record = true;
+        } else {
+            self.record.customers_as_of = as_of;
+            let name = self.record.batches.len().to_string();
+            let before = &mut self.record.people[..people_before];
+            let corrected = told.correct(before, (self.vault, self.batch, &name))?;
+            report.people.corrected = u32::try_from(corrected.people).unwrap_or(u32::MAX);
+            if !corrected.replaced.is_empty() {
+                report.warnings.push(format!(
+                    "customers: {} numbers have another account now, and a holder of another gender or age: somebody else, since a day that \
+                     nothing says. Nobody is counted with them this month; map start_date, and each holder counts on their own days",
+                    corrected.replaced.len()
+                ));
+                let suppressed = corrected.replaced;
+                self.people
+                    .apply(Changes { suppressed, ..Changes::default() }, &mut self.record)?;
+            }
+        }
+        report.sims_excluded = out;
+        Ok(())
+    }
+
+    /// Excludes the people behind these numbers and accounts for the month.
+    fn leave_out(&mut self, names: Vec<u128>) -> Result<()> {
+        if names.is_empty() {
+            return Ok(());
+        }
+        let mut changes = Changes::default();
+        for name in names {
+            self.listed.meet(name);
+            let known = self.people.register.find(name);
+            changes.suppressed.extend(known.iter().filter_map(|it| it.1.holder()));
+            changes.targets.push((name, ALWAYS, Target::Known(Standing::OUT)));
+        }
+        self.people.apply(changes, &mut self.record)
+    }
+
+    /// What a record corrects that loaded days do not show until they are read again.
+    ///
+    /// # Errors
+    /// `F10` when a table of a day is damaged.
+    pub(super) fn moved(&self) -> Result<Vec<String>> {
+        let mut left = self.people.moved.left.clone();
+        for person in self.people.suppressed() {
+            left.remove(person);
+        }
+        let wanted = left.values().fold(0, |all, days| all | days);
+        let (mut persons, mut days) = (BTreeSet::<u32>::new(), BTreeSet::new());
+        for (number, date) in self.calendar.days().filter(|it| wanted >> it.0 & 1 == 1) {
+            let tables = [&self.record.presence.days, &self.record.visit.days];
+            for stored in tables.iter().filter_map(|it| it.get(&date.to_string())) {
+                let path = self.vault.present(stored)?;
+                table::read(&path, |batch| {
+                    let column: &UInt32Array = table::column(batch, 0, &path)?;
+                    // Rows are sorted by person.
+                    for own in column.values().chunk_by(|one, other| one == other) {
+                        let person = own
+                            .first()
+                            .filter(|it| left.get(it).is_some_and(|it| it >> number & 1 == 1));
+                        persons.extend(person);
+                        days.extend(person.map(|_| date));
+                    }
+                    Ok(())
+                })?;
+            }
+        }
+        let remedy = |days: &BTreeSet<Date>| {
+            let [first, last] =
+                [days.first(), days.last()].map(|it| it.map_or_else(String::new, Date::to_string));
+            let range = if first == last { first } else { format!("{first}..{last}") };
+            format!(
+                "read these days again with their files: quorate ingest --replace {range} SOURCE"
+            )
+        };
+        let mut told = Vec::new();
+        if !persons.is_empty() {
+            told.push(format!(
+                "customers: {} people have rows on loaded days on which a number of theirs was somebody else's, or nobody's, as this record \
+                 says; the rows count for them until you {}",
+                persons.len(),
+                remedy(&days)
+            ));
+        }
+        let came = self.calendar.days().filter(|it| self.people.moved.came >> it.0 & 1 == 1);
+        let came: BTreeSet<Date> = came.map(|it| it.1).collect();
+        if !came.is_empty() {
+            told.push(format!(
+                "customers: {} numbers are of people now who were left out when days were loaded; their rows of these days are missing until you \
+                 {}",
+                self.people.moved.numbers,
+                remedy(&came)
+            ));
+        }
+        Ok(told)
+    }
+
+    fn customer_reader<'load>(&'load self, postcodes: &'load Postcodes) -> Customers<'load> {
+        Customers {
+            ids: &self.ids,
+            pseudonymiser: &self.pseudonymiser,
+            register: &self.people.register,
+            postcodes,
+            objectors: &self.objectors,
+            period: self.period,
+            calendar: &self.calendar,
+        }
+    }
+
+    /// Every id is a person where a mapping says so, but for visitors from abroad; such rows are read twice.
+    pub(super) fn people_of_rows<'file>(
+        &mut self,
+        files: impl Iterator<Item = &'file SourceFile>,
+    ) -> Result<()> {
+        let (mut names, mut objected): (Vec<u128>, Vec<u128>) = (Vec::new(), Vec::new());
+        let mut distinct = 0;
+        for file in files.filter(|it| it.mapping.people_from_rows) {
+            let of_events = file.mapping.class == Class::Events;
+            let home = &file.mapping.home_mcc;
+            self.read("people", file, |load, chunk, _| {
+                let abroad = |row: usize| {
+                    let mcc = of_events
+                        .then(|| value_of(chunk.integer(3), row))
+                        .flatten()
+                        .map(country_of);
+                    mcc.is_some_and(|it| !home.contains(&it))
+                };
+                let rows = chunk.numbered().filter(|it| !abroad(it.0));
+                let ids = rows.filter_map(|(row, _)| {
+                    let id = load.ids.read(text_of(chunk.text(0), row)).ok()?;
+                    (!load.objectors.hold(&id)).then(|| load.pseudonymiser.subscriber(&id))
+                });
+                for name in ids {
+                    match load.people.register.find(name).first() {
+                        None => names.push(name),
+                        Some((_, Standing::FORETOLD)) => objected.push(name),
+                        Some(_) => {}
+                    }
+                }
+                // Sorting only when the list has doubled keeps it at twice the people.
+                if names.len() > 2 * distinct + chunk.rows {
+                    names.sort_unstable();
+                    names.dedup();
+                    distinct = names.len();
+                }
+                Ok(())
+            })?;
+        }
+        for list in [&mut names, &mut objected] {
+            list.sort_unstable();
+            list.dedup();
+        }
+        let target = |(position, name): (usize, &u128)| {
+            (*name, ALWAYS, Target::Fresh { position, consent: false })
+        };
+        let mut changes = Changes {
+            targets: names.iter().enumerate().map(target).collect(),
+            fresh: names.iter().map(|it| (*it, Attributes::UNKNOWN)).collect(),
+            ..Changes::default()
+        };
+        for name in objected {
+            self.listed.meet(name);
+            changes.targets.push((name, ALWAYS, Target::Known(Standing::OUT)));
+        }
+        self.people.apply(changes, &mut self.record)
+    }
+
+    /// Holds the lists of objections against everybody who is known now; while nobody is, nobody can tell.
+    pub(super) fn check_objections(
+        &mut self,
+        files: &[SourceFile],
+        report: &mut IngestReport,
+    ) -> Result<()> {
+        let before = self.vault.record(self.period.before()?);
+        let has_rows = files.iter().any(|it| it.mapping.class.is_of_days());
+        let is_missing = before.lists > 0 && self.record.lists == 0;
+        if has_rows && is_missing && self.instance.config.objections_kept_min > 0.0 {
+            return Err(Listed::missing(self.period));
+        }
+        if self.record.objections_known.is_none() {
+            // Lists of changes alone are short, and those of a month together are not.
+            let all = before.objections_known.map_or(0, |it| it.of).max(before.objected);
+            self.listed.check_length(all, self.instance.config.objections_kept_min)?;
+        }
+        if self.record.persons == 0 {
+            return self.listed.check_spelling();
+        }
+        report.objections_known = self.listed.known();
+        report.warnings.extend(self.listed.unknown());
+        self.record.objections_known = report.objections_known.or(self.record.objections_known);
+        self.listed.check(self.instance.config.unknown_objections_max)
+    }
+}

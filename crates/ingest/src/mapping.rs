@@ -1,0 +1,578 @@
+//! A mapping file: how one kind of source file is read.
+//!
+//! Everything about a mapping that does not need the data is checked here, before any file is
+//! opened: keys, canonical names, constants, basis, bounds.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use encoding_rs::Encoding;
+use jiff::SignedDuration;
+use jiff::tz::TimeZone;
+use serde::Deserialize;
+
+use super::contract::ContractMode;
+use super::network::country_of;
+use super::schema::{Class, Kind};
+use super::store::Beside;
+use engine::vault::manifest::Basis;
+use error::choices;
+use error::{Error, Result, io_error};
+
+mod accounts;
+mod month_names;
+mod pattern;
+mod piece;
+mod spelling;
+mod time_format;
+
+pub use accounts::Accounts;
+pub use month_names::MonthNames;
+pub use pattern::Pattern;
+pub use piece::{Piece, together};
+pub use spelling::{DurationUnit, Spelling};
+use spelling::{OneOrMore, SpellingKeys, Values};
+use time_format::offset_of;
+pub use time_format::{TimeFormat, Written};
+
+/// 5 %: what may be unusable before a batch is refused whole.
+const BAD_SHARE_MAX: f64 = 0.05;
+
+/// The lawful bases of GDPR Article 6, and data that is public already.
+const BASES: [&str; 7] = [
+    "consent",
+    "contract",
+    "legal_obligation",
+    "vital_interests",
+    "public_task",
+    "legitimate_interests",
+    "public_data",
+];
+
+/// A mapping file, checked.
+#[derive(Clone, Debug)]
+pub struct Mapping {
+    /// Its file name without the extension.
+    pub name: String,
+    /// The file itself.
+    pub path: PathBuf,
+    /// What the source holds.
+    pub class: Class,
+    /// Which files it claims.
+    pub files: Vec<Pattern>,
+    /// The format; the extension of each file decides when it is not set.
+    pub format: Option<Format>,
+    /// Canonical name to the column of the file, or to several that are read as one.
+    pub columns: BTreeMap<String, Vec<Piece>>,
+    /// Canonical name to the value that all rows have.
+    pub constants: BTreeMap<String, String>,
+    /// How values are written.
+    pub spelling: Spelling,
+    /// The encoding of texts, where a file has no mark; UTF-8 when absent.
+    pub encoding: Option<&'static Encoding>,
+    /// How many digits a postcode has whose noughts in front a program took away; `None` when none did.
+    pub postcode_digits: Option<usize>,
+    /// At whose midnight files of a day are cut, when it is not the operator's own.
+    pub cut: Option<TimeZone>,
+    /// Country codes of the operator's own network; rows of others without a customer record are of
+    /// visitors.
+    pub home_mcc: Vec<i64>,
+    /// Whether rows without a customer record are of visitors where their number is of another country.
+    pub has_visitors_by_number: bool,
+    /// Whether instants are cut to more than a few minutes, so that nobody's speed follows from them.
+    pub is_coarse: bool,
+    /// Why the rows may be used at all.
+    pub basis: Basis,
+    /// How CSV files are written.
+    pub csv: CsvOptions,
+    /// Whether every id of the rows is a person without a customer record.
+    pub people_from_rows: bool,
+    /// The list that sites are looked up in, when it is not the built-in one.
+    pub sites: Option<SitesFrom>,
+    /// What accounts of customers are.
+    pub accounts: Accounts,
+    /// What becomes of columns that were never there.
+    pub contract: ContractMode,
+    /// Quarantined share of rows above which the batch is refused.
+    pub bad_share_max: f64,
+}
+
+/// How a file is encoded.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Format {
+    /// Comma-separated values, plain, gzip or Zstandard.
+    Csv,
+    /// One JSON object a line, plain, gzip or Zstandard.
+    Jsonl,
+    /// Apache Parquet.
+    Parquet,
+}
+
+/// How a CSV file is written.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct CsvOptions {
+    /// One ASCII character between fields.
+    pub delimiter: char,
+    /// One ASCII character around fields that hold others; an empty text for none.
+    #[serde(deserialize_with = "one_character")]
+    pub quote: Option<char>,
+    /// Whether the first row names the columns; else they are called `1`, `2` and so on.
+    pub header: bool,
+    /// Lines before the header, or before the first row.
+    pub skip: usize,
+    /// Rows at the end that are none, such as a count of rows.
+    pub footer: usize,
+    /// The ASCII character that begins a line which is no row.
+    pub comment: Option<char>,
+    /// The ASCII character before a quote that is part of a text; quotes may be doubled all the same.
+    pub escape: Option<char>,
+}
+
+fn one_character<'de, D: serde::Deserializer<'de>>(
+    from: D,
+) -> std::result::Result<Option<char>, D::Error> {
+    let text = String::deserialize(from)?;
+    let mut characters = text.chars();
+    match (characters.next(), characters.next()) {
+        (one, None) => Ok(one),
+        _ => Err(serde::de::Error::custom("quote is one character, or \"\" for none")),
+    }
+}
+
+impl Default for CsvOptions {
+    fn default() -> Self {
+        Self {
+            delimiter: ',',
+            quote: Some('"'),
+            header: true,
+            skip: 0,
+            footer: 0,
+            comment: None,
+            escape: None,
+        }
+    }
+}
+
+/// A public list of sites beside the mapping.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SitesFrom {
+    /// The file, relative to the mapping.
+    pub list: PathBuf,
+    /// The column with what the host column holds.
+    pub key: String,
+    /// The column with what a page calls it.
+    pub label: String,
+    /// How a host finds its site.
+    #[serde(rename = "match", default)]
+    pub matching: Match,
+    /// The column with the category of each site; one category for all when absent.
+    pub category: Option<String>,
+    /// The column that says whether a site is sensitive (health, religion, politics, sexuality …).
+    pub sensitive: Option<String>,
+    /// Who attests that no site of the list is sensitive.
+    pub none_sensitive: Option<String>,
+}
+
+/// How a host finds its site.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Match {
+    /// The longest key that the host is or lies under.
+    #[default]
+    Subdomains,
+    /// The whole value, letter by letter.
+    Exact,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Keys {
+    class: Class,
+    files: Vec<String>,
+    format: Option<Format>,
+    encoding: Option<String>,
+    #[serde(default)]
+    columns: BTreeMap<String, OneOrMore<String>>,
+    #[serde(default)]
+    constants: BTreeMap<String, toml::Value>,
+    time: Option<OneOrMore<TimeFormat>>,
+    zone: Option<String>,
+    date: Option<OneOrMore<TimeFormat>>,
+    #[serde(default)]
+    months: Vec<String>,
+    decimal: Option<char>,
+    thousands: Option<char>,
+    duration: Option<DurationUnit>,
+    #[serde(default)]
+    values: Values,
+    cut: Option<String>,
+    postcode_digits: Option<usize>,
+    home_mcc: Option<Vec<i64>>,
+    visitors: Option<Visitors>,
+    resolution: Option<String>,
+    lawful_basis: String,
+    document: String,
+    notice: Option<String>,
+    #[serde(default)]
+    csv: CsvOptions,
+    people: Option<PeopleKeys>,
+    sites: Option<SitesFrom>,
+    accounts: Option<Accounts>,
+    #[serde(default)]
+    contract: ContractMode,
+    max_bad_share: Option<f64>,
+}
+
+/// What tells visitors from abroad, beside `mcc`.
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Visitors {
+    ByNumber,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct PeopleKeys {
+    from: PeopleFrom,
+    adults_only: String,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum PeopleFrom {
+    Rows,
+}
+
+/// All mappings of a folder, by name, for an operator whose days begin in `home`.
+///
+/// # Errors
+/// `I21` when there is none, `I30` when one is wrong, a fault when one cannot be read.
+pub fn load(folder: &Path, home: &TimeZone) -> Result<Vec<Arc<Mapping>>> {
+    let listed = fs::read_dir(folder).and_then(Iterator::collect::<Result<Vec<_>, _>>);
+    let listed = listed.map_err(|cause| io_error("list", folder, &cause))?;
+    let mut paths: Vec<PathBuf> = listed.into_iter().map(|it| it.path()).collect();
+    paths.retain(|it| it.extension().is_some_and(|it| it == "toml"));
+    paths.sort();
+    if paths.is_empty() {
+        return Err(Error::input("I21", "there is no mapping file")
+            .at(folder.display())
+            .remedy("write one for each kind of source file: docs/mapping.md"));
+    }
+    paths.iter().map(|path| Mapping::read(path, home).map(Arc::new)).collect()
+}
+
+impl Mapping {
+    /// The columns of a customer record that it fills; none for a mapping of another class.
+    pub fn attributes(&self) -> BTreeSet<String> {
+        let filled = self.columns.keys().chain(self.constants.keys());
+        filled.filter(|_| self.class == Class::Customers).cloned().collect()
+    }
+
+    /// The mapping for a file of a table that keeps names and values of columns outside of its files.
+    #[must_use]
+    pub fn beside(self: Arc<Self>, beside: &Beside) -> Arc<Self> {
+        if beside.names.is_empty() && beside.constants.is_empty() {
+            return self;
+        }
+        let mut own = Self::clone(&self);
+        for (name, pieces) in &self.columns {
+            let pieces: Vec<Piece> = pieces.iter().map(|it| it.beside(beside)).collect();
+            if let [Piece::Value(value)] = pieces.as_slice() {
+                own.columns.remove(name);
+                own.constants.insert(name.clone(), value.clone());
+            } else {
+                own.columns.insert(name.clone(), pieces);
+            }
+        }
+        Arc::new(own)
+    }
+
+    fn read(path: &Path, home: &TimeZone) -> Result<Self> {
+        let text = fs::read_to_string(path).map_err(|cause| io_error("read", path, &cause))?;
+        Self::parse(&text, path, home).map_err(|error| error.at(path.display()))
+    }
+
+    /// The mapping that `text` says; `path` names it.
+    ///
+    /// # Errors
+    /// `I30`, `I31` when it is wrong.
+    pub fn parse(text: &str, path: &Path, home: &TimeZone) -> Result<Self> {
+        let keys: Keys = toml::from_str(text).map_err(|cause| {
+            let before = cause.span().and_then(|it| text.get(..it.start)).unwrap_or_default();
+            let line = before.matches('\n').count() + 1;
+            wrong(format!("line {line} of the mapping is invalid: {}", cause.message()))
+        })?;
+        check(&keys)?;
+        check_polarity(&keys)?;
+        let has_seconds = unit_of_name(&keys) == Some(DurationUnit::Seconds);
+        let spelling = SpellingKeys {
+            time: keys.time,
+            zone: keys.zone,
+            date: keys.date,
+            months: keys.months,
+            decimal: keys.decimal,
+            thousands: keys.thousands,
+            duration: keys.duration,
+            has_seconds,
+            values: keys.values,
+        };
+        let encoding = keys.encoding.as_deref().map(encoding).transpose()?;
+        let cut = keys.cut.as_deref().map(cut).transpose()?;
+        let resolution = keys.resolution.as_deref().map(resolution).transpose()?;
+        let constant = |value: toml::Value| match value {
+            toml::Value::String(text) => text,
+            other => other.to_string(),
+        };
+        Ok(Self {
+            name: path.file_stem().unwrap_or_default().to_string_lossy().into_owned(),
+            path: path.to_owned(),
+            class: keys.class,
+            files: keys.files.iter().map(|it| Pattern::new(it)).collect(),
+            format: keys.format,
+            columns: keys
+                .columns
+                .into_iter()
+                .map(|(key, it)| (key, Piece::columns(it.all())))
+                .collect(),
+            constants: keys.constants.into_iter().map(|(key, it)| (key, constant(it))).collect(),
+            spelling: spelling.read(keys.class, home)?,
+            encoding,
+            postcode_digits: keys.postcode_digits,
+            cut,
+            home_mcc: keys.home_mcc.into_iter().flatten().map(country_of).collect(),
+            has_visitors_by_number: keys.visitors.is_some(),
+            is_coarse: resolution.is_some_and(|it| it > EXACT),
+            basis: Basis {
+                lawful: keys.lawful_basis,
+                document: keys.document,
+                notice: keys.notice,
+            },
+            csv: keys.csv,
+            people_from_rows: keys.people.is_some(),
+            sites: keys.sites,
+            accounts: keys.accounts.unwrap_or_default(),
+            contract: keys.contract,
+            // Whoever cannot be read on a list of objections would be counted, and whoever is at a place of such a list.
+            bad_share_max: keys.max_bad_share.unwrap_or(match keys.class {
+                Class::OptOut | Class::SensitivePlaces => 0.0,
+                _ => BAD_SHARE_MAX,
+            }),
+        })
+    }
+}
+
+/// Everything that the types do not say already.
+fn check(keys: &Keys) -> Result<()> {
+    let known = keys.class.columns();
+    let names = || known.iter().map(|it| it.name);
+    for (table, key) in keys
+        .columns
+        .keys()
+        .map(|it| ("columns", it))
+        .chain(keys.constants.keys().map(|it| ("constants", it)))
+    {
+        if !names().any(|it| it == key) {
+            let class = keys.class.name();
+            return Err(wrong(format!("[{table}] {key} is not a column of class \"{class}\""))
+                .allowed(choices(key, names())));
+        }
+        if keys.columns.contains_key(key) && keys.constants.contains_key(key) {
+            return Err(
+                wrong(format!("{key} is both a column and a constant")).allowed("one of the two")
+            );
+        }
+    }
+    let given = |name: &str| keys.columns.contains_key(name) || keys.constants.contains_key(name);
+    if let Some(missing) = known.iter().find(|it| it.mandatory && !given(it.name)) {
+        return Err(Error::input(
+            "I31",
+            format!("the mapping does not say where {} is", missing.name),
+        )
+        .allowed(format!("[columns] {} = \"…\", or the same under [constants]", missing.name)));
+    }
+    if !BASES.contains(&keys.lawful_basis.as_str()) {
+        return Err(wrong(format!("lawful_basis = \"{}\" is not known", keys.lawful_basis))
+            .allowed(choices(&keys.lawful_basis, BASES)));
+    }
+    if keys.document.trim().is_empty() {
+        return Err(
+            wrong("document is empty".to_owned()).allowed("the id of the document that records it")
+        );
+    }
+    let told = keys.notice.as_ref().is_some_and(|it| !it.trim().is_empty());
+    if matches!(keys.class, Class::Customers | Class::Events | Class::Web) && !told {
+        return Err(wrong(
+            "notice is missing: the people in these rows must have been informed".to_owned(),
+        )
+        .allowed("notice = \"<version of the privacy notice that informed them>\""));
+    }
+    if keys.files.is_empty() {
+        return Err(wrong("files is empty".to_owned()).allowed("one pattern or more"));
+    }
+    if keys.max_bad_share.is_some_and(|it| !(0.0..=1.0).contains(&it)) {
+        return Err(wrong("max_bad_share is out of range".to_owned()).allowed("0.0 to 1.0"));
+    }
+    let marks = [Some(keys.csv.delimiter), keys.csv.quote, keys.csv.comment, keys.csv.escape];
+    if !marks.iter().flatten().all(char::is_ascii) {
+        return Err(wrong("[csv] delimiter, quote, comment and escape are ASCII".to_owned())
+            .allowed("one ASCII character each"));
+    }
+    for (name, pieces) in &keys.columns {
+        let kind = keys.class.column(name).map(|it| it.kind);
+        let OneOrMore::More(pieces) = pieces else { continue };
+        let may_be_joined =
+            matches!(kind, Some(Kind::Text | Kind::Time | Kind::Code(_) | Kind::Flag));
+        if pieces.is_empty() || !may_be_joined {
+            return Err(wrong(format!("[columns] {name} is read from one column")).allowed(
+                "a list for ids, texts, codes and instants alone, e.g. cell_id = [\"lac\", \"ci\"]",
+            ));
+        }
+    }
+    if keys.home_mcc.is_some() != (keys.class == Class::Events && given("mcc")) {
+        return Err(wrong("home_mcc and the column mcc go together".to_owned())
+            .allowed("home_mcc = [234, 235] with mcc under [columns] of events, or neither"));
+    }
+    check_digits_and_cut(keys)?;
+    check_radius(keys)?;
+    check_duration(keys)?;
+    if keys.class != Class::Web && keys.sites.is_some() {
+        return Err(wrong("[sites] belongs to class \"web\" alone".to_owned()));
+    }
+    if !keys.class.is_of_days() && keys.people.is_some() {
+        return Err(wrong("[people] says who rows are of".to_owned())
+            .allowed("[people] with class \"events\" or \"web\""));
+    }
+    if keys.accounts.as_ref().is_some_and(|it| keys.class != Class::Customers || it.max_sims == 0) {
+        return Err(wrong("[accounts] cannot be used".to_owned())
+            .allowed("max_sims of 1 or more, and none, in a mapping of class \"customers\""));
+    }
+    if let Some(sites) = &keys.sites
+        && sites.sensitive.is_some()
+            == sites.none_sensitive.as_ref().is_some_and(|it| !it.trim().is_empty())
+    {
+        return Err(wrong("[sites] does not say which sites are sensitive".to_owned()).allowed(
+            "sensitive = \"<column with true or false>\", or none_sensitive = \"<who attests that>\"",
+        ));
+    }
+    match &keys.people {
+        Some(PeopleKeys { from: PeopleFrom::Rows, adults_only })
+            if adults_only.trim().is_empty() =>
+        {
+            Err(wrong("[people] adults_only is empty".to_owned())
+                .allowed("a statement of who attests that no row is of a child"))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Keys that belong to some classes alone.
+fn check_digits_and_cut(keys: &Keys) -> Result<()> {
+    if keys.postcode_digits.is_some_and(|it| keys.class != Class::Customers || it > 10) {
+        return Err(wrong("postcode_digits cannot be used".to_owned())
+            .allowed("at most 10, in a mapping of class \"customers\""));
+    }
+    if !keys.class.is_of_days() && (keys.visitors.is_some() || keys.resolution.is_some()) {
+        return Err(wrong("visitors and resolution belong to rows of days".to_owned())
+            .allowed("visitors and resolution with class \"events\" or \"web\""));
+    }
+    if !keys.class.is_of_days() && keys.cut.is_some() {
+        return Err(wrong("cut belongs to files of days".to_owned())
+            .allowed("cut with class \"events\" or \"web\""));
+    }
+    Ok(())
+}
+
+/// Refuses a flag whose column is named for the opposite, unless `[values]` says how to read it: those who refused would be counted.
+fn check_polarity(keys: &Keys) -> Result<()> {
+    const AGREES: [&str; 6] = ["optin", "optedin", "consent", "agree", "allow", "permi"];
+    const REFUSES: [&str; 7] =
+        ["optout", "optedout", "object", "refus", "donot", "withdr", "revok"];
+    for (flag, is_refusal) in [("opt_out", true), ("consent_vas", false)] {
+        let Some(OneOrMore::One(name)) = keys.columns.get(flag) else { continue };
+        let letters: String = name.to_lowercase().chars().filter(|it| it.is_alphabetic()).collect();
+        let has = |words: &[&str]| words.iter().any(|it| letters.contains(it));
+        let is_opposite = if is_refusal { has(&AGREES) && !has(&REFUSES) } else { has(&REFUSES) };
+        if is_opposite && !keys.values.get(flag).is_some_and(|it| it.contains_key("true")) {
+            return Err(wrong(format!("the name of the column `{name}` suggests the opposite of {flag}"))
+                .allowed(format!("the meaning of its values, such as [values] {flag} = {{ true = [\"N\"], false = [\"Y\"] }}")));
+        }
+    }
+    Ok(())
+}
+
+/// The unit that the name of the column of durations tells.
+fn unit_of_name(keys: &Keys) -> Option<DurationUnit> {
+    let Some(OneOrMore::One(name)) = keys.columns.get("duration_s") else { return None };
+    DurationUnit::of_name(name)
+}
+
+/// Refuses a column that is called as one of milliseconds or minutes, and would be read as seconds.
+fn check_duration(keys: &Keys) -> Result<()> {
+    let unit = unit_of_name(keys).filter(|it| *it != DurationUnit::Seconds);
+    let (Some(unit), None, Some(OneOrMore::One(name))) =
+        (unit, keys.duration, keys.columns.get("duration_s"))
+    else {
+        return Ok(());
+    };
+    let unit = unit.name();
+    Err(wrong(format!(
+        "the name of the column `{name}` suggests {unit}, and `duration` is not set"
+    ))
+    .allowed(format!("duration = \"{unit}\", or duration = \"seconds\" if they are"))
+    .remedy(format!("set duration = \"{unit}\" in the mapping")))
+}
+
+/// Refuses a column of radii that is called as one of kilometres: they are read as metres.
+fn check_radius(keys: &Keys) -> Result<()> {
+    let Some(OneOrMore::One(name)) = keys.columns.get("radius_m") else { return Ok(()) };
+    let mut words = name.split(|it: char| !it.is_alphanumeric());
+    if !words
+        .any(|it| it.to_lowercase().starts_with("km") || it.to_lowercase().starts_with("kilom"))
+    {
+        return Ok(());
+    }
+    Err(wrong(format!(
+        "the name of the column `{name}` suggests kilometres, but radii are in metres"
+    ))
+    .allowed("metres")
+    .remedy("export metres, or rename the column if it already has metres"))
+}
+
+/// 3 minutes: nobody travels 10 km in less, so that instants cut to more say nothing of speed.
+const EXACT: SignedDuration = SignedDuration::from_mins(3);
+
+/// To what instants are cut.
+fn resolution(text: &str) -> Result<SignedDuration> {
+    let length = text.parse().ok().filter(|it: &SignedDuration| it.is_positive());
+    length.filter(|it| *it <= SignedDuration::from_hours(1)).ok_or_else(|| {
+        wrong(format!("resolution = \"{text}\" cannot be used"))
+            .allowed("what instants are cut to, an hour at most: \"1h\", \"15m\"")
+    })
+}
+
+/// The zone at whose midnight files are cut.
+fn cut(name: &str) -> Result<TimeZone> {
+    let offset = offset_of(name).filter(|_| name.len() > 1).map(TimeZone::fixed);
+    offset.map_or_else(|| TimeZone::get(name), Ok).map_err(|_| {
+        wrong(format!("cut = \"{name}\" is not a time zone")).allowed(
+            "the zone at whose midnight the files of a day are cut: \"UTC\", a place, or \"+01:00\"",
+        )
+    })
+}
+
+/// An encoding by its name, as the WHATWG lists them.
+fn encoding(name: &str) -> Result<&'static Encoding> {
+    Encoding::for_label(name.as_bytes()).ok_or_else(|| {
+        wrong(format!("encoding = \"{name}\" is not known"))
+            .allowed("\"utf-8\", \"windows-1252\", \"iso-8859-2\", \"utf-16le\" and others of the WHATWG's list")
+    })
+}
+
+fn wrong(what: String) -> Error {
+    Error::input("I30", what)
+}

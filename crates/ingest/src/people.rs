@@ -1,0 +1,303 @@
+//! People as the vault knows them: numbers with a few attributes, and who stands behind which
+//! pseudonym.
+//!
+//! Every source of people (objections, customers, rows) ends as [`Changes`], whole or part by part; one
+//! function lets them in. Guarantee: a pseudonym that once had an ordinal never gets another one.
+
+use std::sync::Arc;
+
+use arrow::array::{UInt8Array, UInt16Array, UInt32Array};
+use arrow::datatypes::DataType;
+use publication::Period;
+use reference::Gender;
+
+use super::calendar::DaySet;
+use super::key::PERSONS_MAX;
+use super::moved::Moved;
+use super::pseudonym::token;
+use super::register::{self, Entry, Register, Standing, Tenure};
+use super::shelves::{SHELVES, Shelves};
+use super::told::{Told, Word};
+use engine::vault::batch::Batch;
+use engine::vault::manifest::PeriodRecord;
+use engine::vault::table::TableWriter;
+use error::{Error, Result};
+
+/// What is known of a person; 255 and 65,535 stand for unknown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Attributes {
+    /// Position of the gender.
+    pub gender: u8,
+    /// Position of the age band.
+    pub age_band: u8,
+    /// Number of the home sector.
+    pub sector: u16,
+}
+
+impl Attributes {
+    /// Nothing is known: gender X, as of whoever does not state it, and no age band and home.
+    pub const UNKNOWN: Self =
+        Self { gender: Gender::X.index(), age_band: u8::MAX, sector: u16::MAX };
+}
+
+/// Where a pseudonym is to point.
+#[derive(Clone, Copy, Debug)]
+pub enum Target {
+    /// At what is known already.
+    Known(Standing),
+    /// At the fresh person with this position.
+    Fresh {
+        /// Position in [`Changes::fresh`].
+        position: usize,
+        /// Whether the person consented.
+        consent: bool,
+    },
+    /// Beside the fresh person with this position, see [`Standing::beside`].
+    Beside {
+        /// Position in [`Changes::fresh`].
+        position: usize,
+    },
+}
+
+/// What a source says about people.
+#[derive(Default)]
+pub struct Changes {
+    /// New persons by the pseudonym that names each.
+    pub fresh: Vec<(u128, Attributes)>,
+    /// Where pseudonyms are to point, and on which days; the last word about the same days counts.
+    pub targets: Vec<(u128, Tenure, Target)>,
+    /// What is said of persons who are loaded already.
+    pub told: Vec<Word>,
+    /// Persons whom every later scan drops.
+    pub suppressed: Vec<u32>,
+}
+
+/// The people of one period while a batch changes them.
+pub struct People<'batch> {
+    batch: &'batch Batch,
+    period: Period,
+    /// Who stands behind each pseudonym.
+    pub register: Register,
+    suppressed: Vec<u32>,
+    suppressed_before: usize,
+    /// What is said otherwise now of days that are loaded.
+    pub moved: Moved,
+}
+
+impl<'batch> People<'batch> {
+    /// The people as earlier batches left them, which loaded some days.
+    #[must_use]
+    pub fn new(
+        batch: &'batch Batch,
+        period: Period,
+        (register, out): (Register, Vec<u32>),
+        loaded: DaySet,
+    ) -> Self {
+        let (suppressed_before, moved) = (out.len(), Moved::new(loaded));
+        Self { batch, period, register, suppressed: out, suppressed_before, moved }
+    }
+
+    /// Applies changes that memory holds.
+    ///
+    /// # Errors
+    /// As [`Arrivals::add`] and [`Self::take_in`].
+    pub fn apply(&mut self, changes: Changes, record: &mut PeriodRecord) -> Result<()> {
+        let mut arrivals = self.arrivals(record, u64::MAX);
+        arrivals.add(changes)?;
+        self.take_in(arrivals, record).map(drop)
+    }
+
+    /// Ready for changes part by part, of which `memory` bytes are held.
+    #[must_use]
+    pub fn arrivals(&self, record: &PeriodRecord, memory: u64) -> Arrivals<'batch> {
+        Arrivals {
+            batch: self.batch,
+            file: format!("{}/people-{}.parquet", self.period, record.people.len()),
+            writer: None,
+            next: record.persons,
+            entries: Shelves::new(&self.batch.spill_dir(), "entries", memory),
+            told: Told::new(&self.batch.spill_dir(), memory / 4),
+            suppressed: Vec::new(),
+        }
+    }
+
+    /// Lets pseudonyms point where `arrivals` say; writes what is new. Returns what was said of persons who were there
+    /// before.
+    ///
+    /// # Errors
+    /// A fault when a table cannot be written.
+    pub fn take_in(
+        &mut self,
+        arrivals: Arrivals<'batch>,
+        record: &mut PeriodRecord,
+    ) -> Result<Told> {
+        let Arrivals { writer, next, mut entries, told, suppressed, .. } = arrivals;
+        self.suppressed.extend(suppressed);
+        if let Some(writer) = writer {
+            record.people.push(writer.finish()?);
+            record.persons = next;
+        }
+        let mut growing = std::mem::take(&mut self.register).growing();
+        let mut table: Option<register::Run> = None;
+        for shelf in 0..SHELVES {
+            let run = settled(entries.take(shelf)?, growing.before(), &mut self.moved);
+            if run.is_empty() {
+                continue;
+            }
+            let table = match &mut table {
+                Some(open) => open,
+                none => {
+                    let number = record.pseudonyms.len();
+                    let file = format!("{}/pseudonyms-{number}.parquet", self.period);
+                    none.insert(register::Run::create(&file, self.batch.path(&file)?)?)
+                }
+            };
+            table.write(&run)?;
+            growing.add(&run);
+        }
+        self.register = growing.finish();
+        record.pseudonyms.extend(table.map(register::Run::finish).transpose()?);
+        Ok(told)
+    }
+
+    /// Writes the suppression list when it grew, and hands the register on.
+    ///
+    /// # Errors
+    /// A fault when it cannot be written.
+    pub fn seal(&mut self, record: &mut PeriodRecord) -> Result<Register> {
+        self.suppressed.sort_unstable();
+        self.suppressed.dedup();
+        if self.suppressed.len() > self.suppressed_before {
+            let file = format!("{}/suppressed-{}.parquet", self.period, record.batches.len());
+            let columns = [("person", DataType::UInt32)];
+            let mut writer = TableWriter::create(&file, self.batch.path(&file)?, &columns)?;
+            writer.write(vec![Arc::new(UInt32Array::from(self.suppressed.clone()))])?;
+            record.suppressed = Some(writer.finish()?);
+        }
+        Ok(std::mem::take(&mut self.register))
+    }
+
+    /// Who is suppressed.
+    #[must_use]
+    pub fn suppressed(&self) -> &[u32] {
+        &self.suppressed
+    }
+}
+
+/// Changes on their way in: fresh persons are written at once, where pseudonyms point is put in order.
+pub struct Arrivals<'batch> {
+    batch: &'batch Batch,
+    file: String,
+    writer: Option<TableWriter>,
+    next: u32,
+    entries: Shelves<Entry>,
+    told: Told,
+    suppressed: Vec<u32>,
+}
+
+impl Arrivals<'_> {
+    /// Gives fresh persons their ordinals and notes what points at them.
+    ///
+    /// # Errors
+    /// `I46` when there are too many people, a fault when the disk takes no more.
+    pub fn add(&mut self, changes: Changes) -> Result<()> {
+        let Changes { fresh, targets, told, suppressed } = changes;
+        self.suppressed.extend(suppressed);
+        told.into_iter().try_for_each(|it| self.told.add(it))?;
+        let ordinals = ordinals(&fresh, self.next)?;
+        if !fresh.is_empty() {
+            let writer = match &mut self.writer {
+                Some(open) => open,
+                none => {
+                    let path = self.batch.path(&self.file)?;
+                    none.insert(TableWriter::create(&self.file, path, &COLUMNS)?)
+                }
+            };
+            write(writer, fresh, self.next)?;
+            self.next += u32::try_from(ordinals.len()).unwrap_or_default();
+        }
+        for (pseudonym, tenure, target) in targets {
+            let ordinal = |at: usize| ordinals.get(at).copied().unwrap_or_default();
+            let standing = match target {
+                Target::Known(standing) => standing,
+                Target::Fresh { position, consent } => Standing::person(ordinal(position), consent),
+                Target::Beside { position } => Standing::beside(ordinal(position)),
+            };
+            self.entries.put(pseudonym, (pseudonym, tenure, standing))?;
+        }
+        Ok(())
+    }
+}
+
+/// What is new of some entries, by pseudonym and days: the last word about the same days, where `before` does
+/// not say the same.
+fn settled(mut run: Vec<Entry>, before: &Register, moved: &mut Moved) -> Vec<Entry> {
+    run.reverse();
+    run.sort_by_key(|it| (it.0, it.1));
+    run.dedup_by_key(|it| (it.0, it.1));
+    let mut all = Vec::with_capacity(run.len());
+    for own in run.chunk_by(|left, right| left.0 == right.0) {
+        let Some(&(pseudonym, ..)) = own.first() else { continue };
+        let known = before.find(pseudonym);
+        let first = all.len();
+        all.extend_from_slice(own);
+        // Before the first day of which anything is said now, whoever stood there stands there still: rows of then are theirs.
+        let days = own.iter().map(|it| it.1).filter(|it| it.0 <= it.1);
+        if let Some(last) = days.map(|it| it.0).min().and_then(|it| it.checked_sub(1)) {
+            let before = known.iter().filter(|it| it.0.0 <= last && it.0.0 <= it.0.1);
+            all.extend(before.map(|it| (pseudonym, (it.0.0, it.0.1.min(last)), it.1)));
+        }
+        if let Some(now) = all.get_mut(first..) {
+            now.sort_by_key(|it| it.1);
+        }
+        if all.iter().skip(first).map(|it| (it.1, it.2)).eq(known.iter().copied()) {
+            all.truncate(first);
+        } else {
+            moved.note(&known, all.get(first..).unwrap_or_default());
+        }
+    }
+    all
+}
+
+/// The ordinals of fresh persons: by ascending pseudonym, so that they tell nothing of the file.
+fn ordinals(fresh: &[(u128, Attributes)], first: u32) -> Result<Vec<u32>> {
+    let room = usize::try_from(PERSONS_MAX - first).unwrap_or_default();
+    if fresh.len() > room {
+        return Err(Error::input("I46", "there are more people than a vault can hold")
+            .allowed(format!("{PERSONS_MAX} in a period")));
+    }
+    let mut order: Vec<usize> = (0..fresh.len()).collect();
+    order.sort_unstable_by_key(|at| fresh.get(*at).map(|it| it.0));
+    let mut ordinals = vec![0; fresh.len()];
+    for (ordinal, position) in (first..).zip(order) {
+        if let Some(slot) = ordinals.get_mut(position) {
+            *slot = ordinal;
+        }
+    }
+    Ok(ordinals)
+}
+
+const COLUMNS: [(&str, DataType); 5] = [
+    ("person", DataType::UInt32),
+    ("token", DataType::UInt32),
+    ("gender", DataType::UInt8),
+    ("age_band", DataType::UInt8),
+    ("sector", DataType::UInt16),
+];
+
+fn write(writer: &mut TableWriter, mut fresh: Vec<(u128, Attributes)>, first: u32) -> Result<()> {
+    fresh.sort_unstable_by_key(|it| it.0);
+    let mut next = first;
+    for part in fresh.chunks(1 << 16) {
+        let end = next + u32::try_from(part.len()).unwrap_or_default();
+        writer.write(vec![
+            Arc::new(UInt32Array::from_iter_values(next..end)),
+            Arc::new(UInt32Array::from_iter_values(part.iter().map(|it| token(it.0)))),
+            Arc::new(UInt8Array::from_iter_values(part.iter().map(|it| it.1.gender))),
+            Arc::new(UInt8Array::from_iter_values(part.iter().map(|it| it.1.age_band))),
+            Arc::new(UInt16Array::from_iter_values(part.iter().map(|it| it.1.sector))),
+        ])?;
+        next = end;
+    }
+    Ok(())
+}

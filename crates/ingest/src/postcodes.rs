@@ -1,0 +1,262 @@
+//! The sector of a postcode: by the rule of the built-in geography, or by the operator's list.
+
+use std::collections::HashMap;
+use std::path::Path;
+use std::sync::Arc;
+
+use reference::Geography;
+use serde::{Deserialize, Serialize};
+
+use super::letters::as_name;
+use super::rows::{Chunk, text_of};
+use super::tally::{Reason, Tally};
+use engine::vault::batch::Batch;
+use engine::vault::facts;
+use engine::vault::manifest::Stored;
+use error::Result;
+
+/// A postcode as the vault keeps it.
+#[derive(Serialize, Deserialize)]
+struct Kept {
+    postcode: String,
+    sector: String,
+}
+
+/// Finds the sector of a postcode.
+pub struct Postcodes {
+    geography: Arc<Geography>,
+    list: Option<HashMap<Box<str>, u16>>,
+    /// The sectors of an operator's own zones by their codes without blanks; none where two would be the same.
+    bare: HashMap<String, Option<u16>>,
+    /// How many digits all of those codes have, if they are numbers of one length: longer postcodes begin with one.
+    digits: Option<usize>,
+    /// What may stand before a postcode for the operator's own country, as in `HR-10000`.
+    signs: Vec<String>,
+}
+
+/// The signs of countries on vehicles (UN Convention on Road Traffic, 1968), where they are not their codes of two letters.
+const SIGNS: [(&str, &str); 24] = [
+    ("AT", "A"),
+    ("BA", "BIH"),
+    ("BE", "B"),
+    ("DE", "D"),
+    ("EE", "EST"),
+    ("ES", "E"),
+    ("FI", "FIN"),
+    ("FR", "F"),
+    ("GB", "UK"),
+    ("HU", "H"),
+    ("IE", "IRL"),
+    ("IT", "I"),
+    ("LI", "FL"),
+    ("LU", "L"),
+    ("ME", "MNE"),
+    ("MK", "NMK"),
+    ("NO", "N"),
+    ("PT", "P"),
+    ("RS", "SRB"),
+    ("RU", "RUS"),
+    ("SE", "S"),
+    ("SI", "SLO"),
+    ("SM", "RSM"),
+    ("UA", "UKR"),
+];
+
+impl Postcodes {
+    /// By the rule that a sector is the start of its postcodes, as in Great Britain, or the postcode itself.
+    #[must_use]
+    pub fn by_rule(geography: Arc<Geography>) -> Self {
+        let mut bare = HashMap::new();
+        if !geography.is_built_in() {
+            for (at, sector) in (0_u16..).zip(&geography.sectors) {
+                bare.entry(compact(&sector.code)).and_modify(|it| *it = None).or_insert(Some(at));
+            }
+        }
+        let is_number = |it: &String| it.bytes().all(|it| it.is_ascii_digit());
+        let digits = bare.keys().next().map(String::len);
+        let digits = digits.filter(|all| bare.keys().all(|it| is_number(it) && it.len() == *all));
+        Self { geography, list: None, bare, digits, signs: Vec::new() }
+    }
+
+    /// By a list without a postcode yet.
+    #[must_use]
+    pub fn listed(geography: Arc<Geography>) -> Self {
+        let (list, bare) = (Some(HashMap::new()), HashMap::new());
+        Self { geography, list, bare, digits: None, signs: Vec::new() }
+    }
+
+    /// The same for customers of a country: its sign may stand before a postcode, and that of another makes it one of none.
+    #[must_use]
+    pub fn of_country(self, country: Option<&str>) -> Self {
+        let sign = SIGNS.iter().find(|it| Some(it.0) == country).map(|it| it.1);
+        Self { signs: country.into_iter().chain(sign).map(str::to_owned).collect(), ..self }
+    }
+
+    /// By a stored list; a postcode whose sector the geography does not know is in none.
+    ///
+    /// # Errors
+    /// `F10` when the file is damaged.
+    pub fn read(geography: Arc<Geography>, path: &Path) -> Result<Self> {
+        let mut list = HashMap::new();
+        for Kept { postcode, sector } in facts::read(path)? {
+            if let Some(sector) = geography.sector_index(&sector) {
+                list.insert(postcode.into(), sector);
+            }
+        }
+        Ok(Self { list: Some(list), ..Self::listed(geography) })
+    }
+
+    /// Takes the rows of a list; a postcode in two sectors is in neither, since nothing says which is right.
+    pub fn take(&mut self, chunk: &Chunk, tally: &mut Tally) {
+        for (row, number) in chunk.numbered() {
+            let found = text_of(chunk.text(0), row).map(compact).filter(|it| !it.is_empty());
+            let sector = text_of(chunk.text(1), row).map(as_name);
+            let sector = sector.and_then(|it| self.geography.sector_index(&it));
+            let known = found.zip(sector).ok_or(Reason::UnknownZone);
+            let list = self.list.get_or_insert_default();
+            let known = known.and_then(|(postcode, sector)| match list.get(postcode.as_str()) {
+                Some(other) if *other != sector => {
+                    list.insert(postcode.into(), u16::MAX);
+                    Err(Reason::TwoZones)
+                }
+                _ => Ok((postcode, sector)),
+            });
+            if let Some((postcode, sector)) = tally.add(number, known) {
+                list.insert(postcode.into(), sector);
+            }
+        }
+    }
+
+    /// Writes the list into a batch.
+    ///
+    /// # Errors
+    /// A fault when the file cannot be written.
+    pub fn seal(&self, batch: &Batch) -> Result<Stored> {
+        let mut sorted: Vec<_> = self.list.iter().flatten().collect();
+        sorted.sort_unstable();
+        let kept = sorted.into_iter().filter_map(|(postcode, sector)| {
+            let sector = self.geography.sectors.get(usize::from(*sector))?;
+            Some(Kept { postcode: postcode.to_string(), sector: sector.code.clone() })
+        });
+        facts::write(batch, "postcodes", kept)
+    }
+
+    /// The number of the sector of a postcode in any spacing and case.
+    #[must_use]
+    pub fn sector(&self, postcode: &str) -> Option<u16> {
+        match &self.list {
+            None => {
+                let postcode = self.whole(postcode);
+                let own = || self.geography.sector_index(postcode);
+                let bare = |text: &str| self.bare.get(&compact(text)).copied().flatten();
+                // The name of a town or the number of a street may stand behind it.
+                let first = || bare(postcode.split([' ', '-']).next()?);
+                self.geography
+                    .sector_of_postcode(postcode)
+                    .or_else(own)
+                    .or_else(|| bare(postcode))
+                    .or_else(first)
+                    .or_else(|| self.begun(postcode))
+            }
+            Some(list) => {
+                let postcode = compact(self.whole(postcode));
+                list.get(postcode.as_str()).copied().filter(|it| *it != u16::MAX)
+            }
+        }
+    }
+
+    /// The sector whose number a longer one begins with.
+    fn begun(&self, postcode: &str) -> Option<u16> {
+        let is_number = postcode.bytes().all(|it| it.is_ascii_digit());
+        let start = postcode.get(..self.digits?).filter(|_| is_number)?;
+        self.bare.get(start).copied().flatten()
+    }
+
+    /// The sector of a postcode of so many digits, which may have lost its noughts in front; a longer number is of another
+    /// country, and so of none.
+    #[must_use]
+    pub fn sector_of_digits(&self, postcode: &str, digits: usize) -> Option<u16> {
+        let postcode = self.whole(postcode);
+        let is_longer = postcode.len() > digits && postcode.bytes().all(|it| it.is_ascii_digit());
+        if is_longer { None } else { self.sector(&format!("{postcode:0>digits$}")) }
+    }
+
+    /// How many digits a postcode has, where sectors are numbers that postcodes begin with.
+    #[must_use]
+    pub fn length_of(&self, postcode: &str) -> Option<usize> {
+        let digits = self.whole(postcode);
+        let is_long_enough = self.digits.is_some_and(|it| digits.len() >= it);
+        (is_long_enough && digits.bytes().all(|it| it.is_ascii_digit())).then_some(digits.len())
+    }
+
+    /// How many digits a postcode of no sector would have with the noughts in front that it lost; `None` where they would
+    /// not help.
+    #[must_use]
+    pub fn digits_of(&self, postcode: &str) -> Option<usize> {
+        let digits = self.whole(postcode);
+        let is_number = !digits.is_empty() && digits.bytes().all(|it| it.is_ascii_digit());
+        let mut longer = (digits.len() + 1..=digits.len() + 3).filter(|_| is_number);
+        longer.find(|it| self.sector(&format!("{digits:0>it$}")).is_some())
+    }
+
+    /// A postcode without blanks around it, its country in front and the fraction that a program gave it.
+    fn whole<'text>(&self, postcode: &'text str) -> &'text str {
+        let postcode = postcode.trim();
+        let parts = postcode.split_once(['-', ' ']);
+        let is_own = |it: &&(&str, &str)| {
+            it.1.starts_with(|it: char| it.is_ascii_digit())
+                && self.signs.iter().any(|sign| sign.eq_ignore_ascii_case(it.0))
+        };
+        let postcode = parts.as_ref().filter(is_own).map_or(postcode, |it| it.1);
+        let bare = postcode.strip_suffix(".0").unwrap_or(postcode);
+        if bare.bytes().all(|it| it.is_ascii_digit()) { bare } else { postcode }
+    }
+}
+
+/// Without spaces and hyphens, in capitals.
+fn compact(postcode: &str) -> String {
+    let name = as_name(postcode);
+    let letters = name.chars().filter(|it| *it != ' ' && *it != '-');
+    letters.flat_map(char::to_uppercase).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn zones(codes: [&str; 3]) -> Postcodes {
+        let bare = (0_u16..).zip(codes).map(|(at, code)| (compact(code), Some(at))).collect();
+        let mut own = Postcodes::by_rule(Arc::clone(Geography::built_in()));
+        own.digits = Some(4);
+        own.bare = bare;
+        own
+    }
+
+    #[test]
+    fn a_postcode_of_an_own_zone_is_found_as_files_write_it() {
+        let own = zones(["15 00", "0150", "1200"]);
+        for (written, sector) in [
+            ("1500", Some(0)),
+            ("1500.0", Some(0)),
+            ("15 00", Some(0)),
+            ("1500-123", Some(0)),
+            ("1500 Town", Some(0)),
+            ("15001", Some(0)),
+            ("150", None),
+            ("15x01", None),
+        ] {
+            assert_eq!(own.sector(written), sector, "{written}");
+        }
+        let own = own.of_country(Some("AT"));
+        for (written, sector) in
+            [("AT-1500", Some(0)), ("A 1500", Some(0)), ("a-1500.0", Some(0)), ("D-1500", None)]
+        {
+            assert_eq!(own.sector(written), sector, "{written}");
+        }
+        assert_eq!((own.digits_of("150"), own.digits_of("77")), (Some(4), None));
+        let lengths = ["150", "1500", "15001", "15000 Town"].map(|it| own.length_of(it));
+        assert_eq!(lengths, [None, Some(4), Some(5), None]);
+        let of_four = ["150", "1500.0", "15001"].map(|it| own.sector_of_digits(it, 4));
+        assert_eq!(of_four, [Some(1), Some(0), None]);
+    }
+}

@@ -1,0 +1,367 @@
+//! What a person may ask of the operator: to be left out, erased, told what is stored, and how it stands.
+//!
+//! Objecting and being erased take effect at once: every later scan drops the person, no later load
+//! brings the person in, in this period or another, and the rows go with the next purge. The raw id is
+//! read once; what stays is a keyed hash in the list of objectors and, in each period, a pseudonym
+//! that leads to nobody. A receipt holds no identifier. Source: UK GDPR articles 15, 17, 21; governance §4.
+
+use std::collections::BTreeSet;
+
+use jiff::Timestamp;
+use publication::Period;
+use serde::Serialize;
+
+use super::calendar::Calendar;
+use super::held::{self, WaitingRow};
+use super::objectors::Objectors;
+use super::people::{Changes, People, Target};
+use super::pseudonym::Pseudonymiser;
+use super::register::{ALWAYS, Register, Standing};
+use super::subscriber_id::{IdReader, SubscriberId};
+use engine::clock::Clock;
+use engine::instance::Instance;
+use engine::keys::{PseudonymKey, random_name};
+use engine::vault::batch::{Batch, sweep};
+use engine::vault::lock::{VaultLock, WhileRead};
+use engine::vault::manifest::PeriodRecord;
+use engine::vault::table::read_persons;
+use engine::vault::{PersonCopy, Vault};
+use error::{Error, Result};
+
+/// What is asked for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Request {
+    /// To be left out from now on (article 21).
+    Object,
+    /// To be left out, and to have everything removed (article 17).
+    Erase,
+}
+
+/// What was done for somebody who asked; it names nobody.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct SubjectReceipt {
+    /// Whether anything was ever held of this number.
+    pub held: bool,
+    /// A random name, proof that the request was done; none when there was nothing to do it to.
+    pub receipt: Option<String>,
+    /// What was asked for.
+    pub request: Request,
+    /// When it took effect.
+    pub at: String,
+    /// The periods from whose every later scan the person is left out.
+    pub periods: Vec<String>,
+    /// Periods whose key is destroyed: nobody's rows can be told there any more, so none were left out or removed.
+    pub unlinkable: Vec<String>,
+    /// What remains to be done, or what becomes of the request.
+    pub remaining: String,
+}
+
+/// How a person stands in one period.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum SubjectState {
+    /// Nothing is stored.
+    Unknown,
+    /// Rows are stored and counted.
+    Counted,
+    /// Known, and not counted: a child, a machine, a firm, no contract; or found to be one of these later.
+    Excluded,
+    /// Objected: left out of every scan.
+    LeftOut,
+    /// The key is destroyed: nobody can tell.
+    Unlinkable,
+}
+
+/// How a person stands.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct SubjectStatus {
+    /// Whether anything is held of this number.
+    pub held: bool,
+    /// Whether the person objected: by name here, or on the newest of the operator's lists and records that has this number.
+    pub objected: bool,
+    /// Period by period.
+    pub periods: Vec<(String, SubjectState)>,
+}
+
+/// Everything that is stored about a person.
+#[derive(Clone, Debug, Serialize)]
+pub struct SubjectCopy {
+    /// Whether anything is held of this number.
+    pub held: bool,
+    /// Whether the person objected: by name here, or on the newest of the operator's lists and records that has this number.
+    pub objected: bool,
+    /// Period by period; none where nothing is stored or the key is destroyed.
+    pub periods: Vec<(String, StoredCopy)>,
+    /// What `periods` cannot have.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub note: Option<&'static str>,
+}
+
+/// What becomes of the rows of somebody who was loaded and then left out.
+const UNLINKED: &str = "this number is excluded in a month that is not listed here: any rows of that month are not counted, can \
+                        no longer be linked to the person, and will be deleted by the next purge. `quorate subject status` \
+                        shows each month";
+
+/// What a copy holds of a number that changed hands within a month.
+const SEVERAL: &str = "this number had several holders or contracts in a month. The rows of all are included, each \
+                       on the days of the contract; hand over only the rows of the person who asks";
+
+/// What is stored about a person in one period.
+#[derive(Clone, Debug, Serialize)]
+pub struct StoredCopy {
+    /// What scans read.
+    #[serde(flatten)]
+    pub sealed: PersonCopy,
+    /// Rows that wait for the batch that brings their day.
+    pub waiting: Vec<WaitingRow>,
+}
+
+/// Leaves subscribers out of everything from now on; `text` has one id a line, in any spelling that the door reads.
+///
+/// Who is not known yet is kept on the list of objectors all the same: no later load brings that person in. A
+/// snapshot of which nobody leaves keeps its name, and with it what was released.
+///
+/// # Errors
+/// `I54` when a line is no id, after which nothing changed; `I43` while an ingest runs; a fault of the machine, after
+/// which nothing changed.
+pub fn leave_out(
+    instance: &Instance,
+    text: &str,
+    request: Request,
+    clock: &dyn Clock,
+) -> Result<Vec<SubjectReceipt>> {
+    let _lock = VaultLock::take(instance)?;
+    let vault = Vault::open(instance)?;
+    let (reader, ids) = read(instance, &vault, text)?;
+    sweep(instance, vault.manifest(), WhileRead::Leave)?;
+    let name = random_name()?;
+    let batch = Batch::begin(&instance.vault_dir(), &name)?;
+    let mut manifest = vault.manifest().clone();
+    manifest.numbering = Some(reader.frozen());
+    let mut objectors = Objectors::read(&vault, instance)?;
+    ids.iter().try_for_each(|it| objectors.add(it))?;
+    let (mut periods, mut unlinkable) = (Vec::new(), Vec::new());
+    let mut held = vec![false; ids.len()];
+    for period in vault.periods()? {
+        let Some(month) = Month::of(instance, &vault, period)? else {
+            unlinkable.push(period.to_string());
+            continue;
+        };
+        let (mut changes, mut persons) = (Changes::default(), BTreeSet::new());
+        for (id, held) in ids.iter().zip(&mut held) {
+            let (pseudonym, standings) = month.find(id);
+            let known = standings.iter().any(|it| *it != Standing::FORETOLD);
+            *held |= known;
+            let standing = if known { Standing::OUT } else { Standing::FORETOLD };
+            changes.targets.push((pseudonym, ALWAYS, Target::Known(standing)));
+            persons.extend(standings.iter().filter_map(|it| it.holder()));
+        }
+        changes.suppressed.extend(&persons);
+        if !persons.is_empty() {
+            objectors.add_beside(period, month.register.leading_to(&persons))?;
+        }
+        let Month { mut record, register, suppressed, .. } = month;
+        let before = record.suppressed.clone();
+        let mut people = People::new(&batch, period, (register, suppressed), 0);
+        people.apply(changes, &mut record)?;
+        people.seal(&mut record)?;
+        record.batches.push(name.clone());
+        if record.suppressed != before {
+            record.snapshot = random_name()?;
+        }
+        manifest.periods.insert(period.to_string(), record);
+        periods.push(period.to_string());
+    }
+    check_lines(&reader, &ids, &held)?;
+    manifest.objectors = Some(objectors.write(&batch, &name)?);
+    batch.commit(&manifest)?;
+    let at = clock.now();
+    let at = Timestamp::from_second(at.as_second()).unwrap_or(at).to_string();
+    let receipt = |held: bool| {
+        let rows = match request {
+            _ if !held => {
+                "no data are stored for this number; the objection is kept, and applies if the number is loaded later"
+            }
+            Request::Object => "rows go with the next `quorate purge`",
+            Request::Erase => {
+                "run `quorate purge`; until then the rows exist, but no count reads them"
+            }
+        };
+        Ok(SubjectReceipt {
+            held,
+            receipt: held.then(random_name).transpose()?,
+            request,
+            at: at.clone(),
+            periods: if held { periods.clone() } else { Vec::new() },
+            remaining: remaining(instance, rows, &unlinkable)?,
+            unlinkable: unlinkable.clone(),
+        })
+    };
+    held.into_iter().map(receipt).collect()
+}
+
+/// Refuses lines that nobody has and that may be no id, or none that is whole: whoever they are of would be counted.
+fn check_lines(reader: &IdReader, ids: &[SubscriberId<'_>], held: &[bool]) -> Result<()> {
+    let mut lines = (1..).zip(ids.iter().zip(held));
+    let Some((number, _)) = lines.find(|(_, (id, held))| !**held && reader.is_doubtful(id)) else {
+        return Ok(());
+    };
+    Err(Error::input(
+        "I54",
+        format!("id number {number} is unknown and looks incomplete, or has other text around it"),
+    )
+    .allowed("one complete id per line, and nothing else")
+    .remedy("correct the line; no request was carried out"))
+}
+
+/// How subscribers stand; `text` has one id a line.
+///
+/// # Errors
+/// `I54` when a line is no id; a fault of the machine.
+pub fn status(instance: &Instance, text: &str) -> Result<Vec<SubjectStatus>> {
+    let vault = Vault::open(instance)?;
+    let (_, ids) = read(instance, &vault, text)?;
+    let objectors = Objectors::read(&vault, instance)?;
+    let status =
+        |id| SubjectStatus { held: false, objected: objectors.hold(id), periods: Vec::new() };
+    let mut all: Vec<SubjectStatus> = ids.iter().map(status).collect();
+    for period in vault.periods()? {
+        let month = Month::of(instance, &vault, period)?;
+        for (id, status) in ids.iter().zip(&mut all) {
+            let state = month.as_ref().map_or(SubjectState::Unlinkable, |it| it.state(id));
+            if let Some(objected) = month.as_ref().and_then(|it| it.objected(id)) {
+                status.objected = objected || objectors.hold(id);
+            }
+            status.held |= !matches!(state, SubjectState::Unknown | SubjectState::Unlinkable);
+            status.periods.push((period.to_string(), state));
+        }
+    }
+    Ok(all)
+}
+
+/// What a request has not done yet, with what it cannot do in months whose key is destroyed.
+fn remaining(instance: &Instance, rows: &str, unlinkable: &[String]) -> Result<String> {
+    let Some(newest) = unlinkable.iter().max() else { return Ok(rows.to_owned()) };
+    let last = newest.parse::<Period>()?.days_after(instance.config.retention.people)?;
+    Ok(format!(
+        "{rows}; rows of {}, if any, can no longer be linked to anybody, so they are neither excluded nor deleted \
+         separately; a purge after {last} deletes the last of them",
+        unlinkable.join(", ")
+    ))
+}
+
+/// Everything that is stored about subscribers, each of the whole person, with all SIMs; `text` has one id a line.
+///
+/// # Errors
+/// `I54` when a line is no id; a fault of the machine.
+pub fn export(instance: &Instance, text: &str) -> Result<Vec<SubjectCopy>> {
+    let vault = Vault::open(instance)?;
+    let (_, ids) = read(instance, &vault, text)?;
+    let objectors = Objectors::read(&vault, instance)?;
+    let copy = |id| SubjectCopy {
+        held: false,
+        objected: objectors.hold(id),
+        periods: Vec::new(),
+        note: None,
+    };
+    let mut all: Vec<SubjectCopy> = ids.iter().map(copy).collect();
+    for period in vault.periods()? {
+        let Some(month) = Month::of(instance, &vault, period)? else { continue };
+        for (id, copy) in ids.iter().zip(&mut all) {
+            let (_, standings) = month.find(id);
+            if let Some(objected) = month.objected(id) {
+                copy.objected = objected || objectors.hold(id);
+            }
+            copy.held |= standings.iter().any(|it| *it != Standing::FORETOLD);
+            let mut ordinals: Vec<u32> = standings.iter().filter_map(|it| it.ordinal()).collect();
+            ordinals.sort_unstable();
+            ordinals.dedup();
+            if ordinals.len() > 1 {
+                copy.note = Some(SEVERAL);
+            }
+            if standings.contains(&Standing::OUT) || standings.contains(&Standing::GONE) {
+                copy.note = Some(UNLINKED);
+            }
+            if !ordinals.is_empty() {
+                let calendar = Calendar::new(period, &instance.zone())?;
+                let waiting = held::rows_of(&vault, &calendar, &month.record, &ordinals)?;
+                let sealed = vault.copy_of(period, &ordinals)?;
+                copy.periods.push((period.to_string(), StoredCopy { sealed, waiting }));
+            }
+        }
+    }
+    Ok(all)
+}
+
+/// The ids in the lines of `text`; blank lines are none.
+fn read<'text>(
+    instance: &Instance,
+    vault: &Vault,
+    text: &'text str,
+) -> Result<(IdReader, Vec<SubscriberId<'text>>)> {
+    let reader = IdReader::of(instance, vault.manifest())?;
+    let lines = (1..).zip(text.lines()).filter(|it| !it.1.trim().is_empty());
+    let ids = lines.map(|(number, line)| {
+        reader.read(Some(line)).map_err(|why| {
+            Error::input("I54", format!("line {number} is not a subscriber id: {}", why.name()))
+                .allowed("one complete id per line")
+                .remedy("correct the line; no request was carried out")
+        })
+    });
+    let ids = ids.collect::<Result<Vec<_>>>()?;
+    if ids.is_empty() {
+        return Err(Error::input("I54", "there is no subscriber id")
+            .allowed("ids on standard input, one per line"));
+    }
+    Ok((reader, ids))
+}
+
+/// What is known of people in one period.
+struct Month {
+    pseudonymiser: Pseudonymiser,
+    record: PeriodRecord,
+    register: Register,
+    suppressed: Vec<u32>,
+}
+
+impl Month {
+    /// `None` when the key of the period is destroyed.
+    fn of(instance: &Instance, vault: &Vault, period: Period) -> Result<Option<Self>> {
+        let key = match PseudonymKey::of(instance, period) {
+            Err(cause) if cause.code() == "I48" => return Ok(None),
+            key => key?,
+        };
+        let record = vault.record(period);
+        let tables = record.pseudonyms.iter().map(|it| vault.present(it));
+        let register = Register::read(&tables.collect::<Result<Vec<_>>>()?)?;
+        let suppressed = record.suppressed.iter().map(|it| read_persons(&vault.present(it)?));
+        let suppressed = suppressed.collect::<Result<Vec<_>>>()?.concat();
+        Ok(Some(Self { pseudonymiser: Pseudonymiser::new(&key), record, register, suppressed }))
+    }
+
+    /// The pseudonym of a subscriber, and who stands behind it.
+    fn find(&self, id: &SubscriberId<'_>) -> (u128, Vec<Standing>) {
+        let pseudonym = self.pseudonymiser.subscriber(id);
+        (pseudonym, self.register.find(pseudonym).into_iter().map(|it| it.1).collect())
+    }
+
+    /// Whether who has this number now objected; nothing where nobody ever heard of it.
+    fn objected(&self, id: &SubscriberId<'_>) -> Option<bool> {
+        self.find(id).1.last().map(|it| it.objected())
+    }
+
+    fn state(&self, id: &SubscriberId<'_>) -> SubjectState {
+        let (_, standings) = self.find(id);
+        let counted = |it: &Standing| it.ordinal().is_some_and(|it| !self.suppressed.contains(&it));
+        if standings.iter().any(counted) {
+            SubjectState::Counted
+        } else if standings.iter().any(|it| *it == Standing::OUT || it.ordinal().is_some()) {
+            SubjectState::LeftOut
+        } else if standings.iter().all(|it| *it == Standing::FORETOLD) {
+            SubjectState::Unknown
+        } else {
+            SubjectState::Excluded
+        }
+    }
+}

@@ -1,0 +1,476 @@
+//! Opens a source file and yields its rows in canonical columns, a chunk at a time.
+//!
+//! CSV, JSON lines and Parquet meet here: what comes out has the columns of the class, in their order and
+//! kinds. A row with a value that cannot be read is refused, and the value counted by its column.
+//! Guarantee: never more than one chunk of one file in memory, each of a limited size.
+
+use std::collections::BTreeMap;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::Path;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use arrow::array::{
+    Array, ArrayRef, AsArray, RecordBatch, StringArray, StringBuilder, UInt32Array, new_null_array,
+};
+use arrow::compute::{cast, take};
+use arrow::datatypes::DataType;
+use arrow::error::ArrowError;
+
+use super::declare::dates;
+use super::mapping::{Mapping, Piece};
+use super::schema::{Column, Kind};
+use super::source::SourceFile;
+use super::tally::Reason;
+use batch::Batch;
+use chunk::reason_of;
+use column::canonical_type;
+use error::{Error, Result};
+use reading::Reading;
+
+mod batch;
+mod chunk;
+mod column;
+mod delimited;
+mod format;
+mod inspect;
+mod json;
+mod lines;
+mod nested;
+mod reading;
+mod spaced;
+mod text;
+
+pub use chunk::{Chunk, flag_of, text_of, value_of};
+pub use column::{BEYOND, NO_HOUR};
+pub use format::{begins_with_columns, is_json, is_plain_csv, parts};
+pub use inspect::inspect;
+pub use lines::{LineMarks, Mark};
+pub use reading::shape;
+pub use text::{Packing, is_wide};
+
+/// 16,384 rows are read at a time: their columns stay in the cache from one step to the next.
+const CHUNK_ROWS: usize = 1 << 14;
+
+/// How far a reader is.
+enum Meter {
+    /// Bytes of the file that were read.
+    Bytes(Arc<AtomicU64>),
+    /// All rows of the file.
+    RowsOf(u64),
+}
+
+type Batches = Box<dyn Iterator<Item = Result<Batch, ArrowError>> + Send>;
+
+/// The rows of an open file.
+pub struct SourceRows<'file> {
+    file: &'file SourceFile,
+    places: Vec<Place>,
+    /// Positions of columns that are off the contract.
+    off: Vec<usize>,
+    batches: Batches,
+    meter: Meter,
+    first_row: u64,
+    next_row: u64,
+}
+
+/// Where a canonical column comes from.
+enum Place {
+    /// A column of each batch, by number.
+    Stored(usize),
+    /// Several that are read as one.
+    Joined(Vec<Part>),
+    /// One value for all rows.
+    Constant(ArrayRef),
+    /// Nowhere: null for all rows.
+    Absent,
+}
+
+/// A part of a canonical column.
+enum Part {
+    Stored(usize),
+    Value(String),
+}
+
+impl<'file> SourceRows<'file> {
+    /// Opens a file.
+    ///
+    /// # Errors
+    /// `I24` when the file is damaged, `I32` when a column is not there, `I33` when it is of
+    /// another kind, `I35` when a constant cannot be read.
+    pub fn open(file: &'file SourceFile) -> Result<Self> {
+        Self::open_with(file, CHUNK_ROWS)
+    }
+
+    fn open_with(file: &'file SourceFile, chunk_rows: usize) -> Result<Self> {
+        let stored = guarded(&file.path, || format::columns(file))?;
+        let mapping = &file.mapping;
+        let mut wanted: Vec<usize> = Vec::new();
+        let mut places = Vec::new();
+        for column in mapping.class.columns() {
+            let mut find = |name: &str, is_part: bool| {
+                let at = stored.find(name, column, is_part, file)?;
+                wanted.push(at);
+                Ok::<_, Error>(at)
+            };
+            places.push(match mapping.columns.get(column.name).map(Vec::as_slice) {
+                Some([Piece::Column(name)]) => Place::Stored(find(name, false)?),
+                Some(pieces) => {
+                    let part = |piece: &Piece| match piece {
+                        Piece::Column(name) => find(name, true).map(Part::Stored),
+                        Piece::Value(value) => Ok(Part::Value(value.clone())),
+                    };
+                    Place::Joined(pieces.iter().map(part).collect::<Result<_>>()?)
+                }
+                None => match mapping.constants.get(column.name) {
+                    Some(value) => Place::Constant(constant(value, column, mapping)?),
+                    None => Place::Absent,
+                },
+            });
+        }
+        let mut off: Vec<usize> =
+            file.off_contract.iter().filter_map(|it| stored.position(it)).collect();
+        wanted.extend(&off);
+        wanted.sort_unstable();
+        wanted.dedup();
+        let settle = |at: &mut usize| *at = wanted.binary_search(at).unwrap_or_default();
+        for place in &mut places {
+            match place {
+                Place::Stored(at) => settle(at),
+                Place::Joined(parts) => parts.iter_mut().for_each(|it| {
+                    if let Part::Stored(at) = it {
+                        settle(at);
+                    }
+                }),
+                Place::Constant(_) | Place::Absent => {}
+            }
+        }
+        off.iter_mut().for_each(settle);
+        let (batches, meter) =
+            guarded(&file.path, || format::batches(file, stored, wanted, chunk_rows))?;
+        let first_row = file.part.as_ref().map_or(1, |it| it.first_row);
+        Ok(Self { file, places, off, batches, meter, first_row, next_row: first_row })
+    }
+
+    /// The next chunk; `None` at the end.
+    ///
+    /// # Errors
+    /// `I24` when the file turns out to be damaged.
+    pub fn next_chunk(&mut self) -> Result<Option<Chunk>> {
+        let batch = loop {
+            let next = guarded(&self.file.path, || Ok(self.batches.next()))?;
+            let Some(batch) = next else { return Ok(None) };
+            let batch = batch.map_err(|cause| self.broken(&cause.to_string()))?;
+            match batch.passed {
+                Some(key) => self.check_passed(&batch, key)?,
+                None => break batch,
+            }
+        };
+        let mut refused = BTreeMap::new();
+        let (mut columns, mut unreadable) = (Vec::new(), Vec::new());
+        let (mut without_zone, mut without_unit, mut hours) = (0, 0, 0);
+        for (place, column) in self.places.iter().zip(self.file.mapping.class.columns()) {
+            let read = place.read(&batch.rows, column, &self.file.mapping);
+            let read = read.map_err(|cause| damaged(&self.file.path, &cause.to_string()))?;
+            for value in &read.unreadable {
+                refused.entry(value.row).or_insert(reason_of(column));
+            }
+            if !read.unreadable.is_empty() {
+                unreadable.push((column, read.unreadable));
+            }
+            hours |= read.hours;
+            match column.kind {
+                Kind::Duration => without_unit += read.unsaid,
+                _ => without_zone += read.unsaid,
+            }
+            columns.push(read.values);
+        }
+        refused.extend(batch.malformed.iter().map(|it| (*it, Reason::MalformedRow)));
+        refused.extend(batch.empty.iter().map(|it| (*it, Reason::EmptyRow)));
+        let rows = batch.rows.num_rows();
+        let first_row = self.next_row;
+        self.next_row += u64::try_from(rows).unwrap_or(u64::MAX);
+        let (only, deleted) = (self.file.only.clone(), self.file.deleted.clone());
+        let off = self.off.iter().map(|at| Arc::clone(batch.rows.column(*at))).collect();
+        Ok(Some(Chunk {
+            columns,
+            off,
+            refused,
+            unreadable,
+            without_zone,
+            without_unit,
+            hours,
+            rows,
+            first_row,
+            only,
+            deleted,
+        }))
+    }
+
+    /// Refuses to pass over a row of somebody: the title or footer that the mapping speaks of is not there today.
+    fn check_passed(&self, batch: &Batch, key: &str) -> Result<()> {
+        let SourceFile { mapping, path, .. } = self.file;
+        let columns = mapping.class.columns();
+        if columns.first().is_none_or(|it| it.name != "subscriber_id") {
+            return Ok(());
+        }
+        let rows = 0..batch.rows.num_rows();
+        let mut whole: Vec<usize> = rows.filter(|it| !batch.malformed.contains(it)).collect();
+        for (place, column) in self.places.iter().zip(columns).filter(|it| it.1.mandatory) {
+            let read = place.read(&batch.rows, column, mapping);
+            let values = read.map_err(|cause| damaged(path, &cause.to_string()))?.values;
+            let ids = values.as_string_opt::<i32>().filter(|_| column.name == "subscriber_id");
+            whole.retain(|it| values.is_valid(*it) && ids.is_none_or(|all| is_id(all.value(*it))));
+        }
+        if whole.is_empty() {
+            return Ok(());
+        }
+        let lines = if key == "skip" { "first" } else { "last" };
+        let what = format!("[csv] {key} skips the {lines} lines, but one of them is a row");
+        Err(Error::input("I33", what)
+            .at(format!("{}, file {}", mapping.path.display(), path.display()))
+            .allowed(format!("{key} only for lines that are not rows, such as a title or a total"))
+            .remedy(format!(
+                "if this file has no such line, add one, or remove {key} from the mapping; otherwise the person of \
+                 this row would be missing. Nothing of this batch was loaded"
+            )))
+    }
+
+    /// A damaged file; a reader of a part counts its lines from there.
+    fn broken(&self, why: &str) -> Error {
+        let error = damaged(&self.file.path, why);
+        let place =
+            format!("{}, rows counted from row {}", self.file.path.display(), self.first_row);
+        if self.first_row > 1 { error.at(place) } else { error }
+    }
+
+    /// How many bytes of the file are behind, about.
+    pub fn bytes_done(&self) -> u64 {
+        let bytes = self.file.bytes;
+        match &self.meter {
+            Meter::Bytes(done) => done.load(Ordering::Relaxed).min(bytes),
+            Meter::RowsOf(all) => {
+                bytes.saturating_mul(self.next_row - self.first_row) / (*all).max(1)
+            }
+        }
+    }
+}
+
+impl Place {
+    fn read(
+        &self,
+        batch: &RecordBatch,
+        column: &'static Column,
+        mapping: &Mapping,
+    ) -> Result<column::Column, ArrowError> {
+        let reading = || Reading::new(column, &mapping.spelling);
+        match self {
+            Self::Stored(at) => column::read(batch.column(*at), &reading()),
+            Self::Joined(parts) => {
+                let joined: ArrayRef = Arc::new(joined(parts, batch, column.kind)?);
+                column::read(&joined, &reading())
+            }
+            Self::Constant(value) => {
+                take(value, &UInt32Array::from(vec![0; batch.num_rows()]), None).map(Into::into)
+            }
+            Self::Absent => {
+                Ok(new_null_array(&canonical_type(column.kind), batch.num_rows()).into())
+            }
+        }
+    }
+}
+
+/// Several columns as one text; where a part is missing, all of it is.
+///
+/// Date and time have a space between them. The parts of an id have a hyphen, and are the same however they are
+/// written: 07 is 7, lte is LTE. So do those of a code, where one that is missing says something too: `yes-`.
+fn joined(parts: &[Part], batch: &RecordBatch, kind: Kind) -> Result<StringArray, ArrowError> {
+    let mut texts: Vec<Result<StringArray, &str>> = Vec::new();
+    for own in parts {
+        texts.push(match own {
+            Part::Stored(at) => Ok(as_part(batch.column(*at))?),
+            Part::Value(value) => Err(value),
+        });
+    }
+    let (mut all, mut text) = (StringBuilder::new(), String::new());
+    for row in 0..batch.num_rows() {
+        text.clear();
+        let (mut is_whole, mut is_code) = (true, false);
+        for (at, part) in texts.iter().enumerate() {
+            let part = match part {
+                Ok(column) => text_of(column, row).map(str::trim).filter(|it| !it.is_empty()),
+                Err(value) => Some(*value),
+            };
+            if matches!(kind, Kind::Code(_) | Kind::Flag) {
+                text.extend((at > 0).then_some('-'));
+                text.push_str(part.unwrap_or_default());
+                is_code |= part.is_some();
+                is_whole = is_code;
+                continue;
+            }
+            let Some(part) = part else {
+                is_whole = false;
+                break;
+            };
+            if kind == Kind::Time {
+                text.extend((!text.is_empty()).then_some(' '));
+                text.push_str(part);
+            } else {
+                text.extend((!text.is_empty()).then_some('-'));
+                let part = without_nought(part);
+                let is_number = part.bytes().all(|it| it.is_ascii_digit());
+                let bare = if is_number { part.trim_start_matches('0') } else { part };
+                text.extend(bare.chars().map(|it| it.to_ascii_uppercase()));
+                text.extend(bare.is_empty().then_some('0'));
+            }
+        }
+        all.append_option(is_whole.then_some(text.as_str()));
+    }
+    Ok(all.finish())
+}
+
+/// Whether a text may be the id of somebody, and no count of rows or date as titles and footers have them.
+fn is_id(text: &str) -> bool {
+    let digits = text.chars().filter(char::is_ascii_digit).count();
+    digits >= 7 && !text.starts_with("000") && dates(text).is_empty()
+}
+
+/// A part as text; midnight is no part of a date.
+fn as_part(values: &ArrayRef) -> Result<StringArray, ArrowError> {
+    match values.data_type() {
+        DataType::Timestamp(_, None) => column::as_texts(&cast(values, &DataType::Date32)?, '.'),
+        _ => column::as_texts(values, '.'),
+    }
+}
+
+/// A whole number without the fraction that a program gave it where one was missing: 77.0 is 77.
+#[must_use]
+pub fn without_nought(text: &str) -> &str {
+    let whole = text.strip_suffix(".0");
+    whole.filter(|it| it.bytes().all(|it| it.is_ascii_digit())).unwrap_or(text)
+}
+
+fn constant(value: &str, column: &Column, mapping: &Mapping) -> Result<ArrayRef> {
+    let stored: ArrayRef = Arc::new(StringArray::from(vec![value]));
+    let wrong = || {
+        Error::input("I35", format!("[constants] {} = \"{value}\" cannot be read", column.name))
+            .at(mapping.path.display())
+            .allowed(column.kind.accepts())
+    };
+    // An instant may be written as RFC 3339 has it, whatever the file does.
+    if let (Kind::Time, Ok(at)) = (column.kind, value.parse::<jiff::Timestamp>()) {
+        return Ok(Arc::new(arrow::array::Int64Array::from(vec![at.as_millisecond()])));
+    }
+    let read = column::read(&stored, &Reading::new(column, &mapping.spelling));
+    let read = read.map_err(|_| wrong())?.values;
+    if read.null_count() == 0 { Ok(read) } else { Err(wrong()) }
+}
+
+/// The columns of a file by name, with the texts of its first rows.
+///
+/// # Errors
+/// `I24` when the file is damaged.
+pub fn sample(file: &SourceFile, rows: usize) -> Result<Vec<(String, StringArray)>> {
+    let stored = guarded(&file.path, || format::columns(file))?;
+    let names: Vec<String> = stored.names().map(str::to_owned).collect();
+    let all = (0..names.len()).collect();
+    let (mut batches, _) = guarded(&file.path, || format::batches(file, stored, all, rows))?;
+    let wrong = |cause: ArrowError| damaged(&file.path, &cause.to_string());
+    let first = batches.find(|it| it.as_ref().is_ok_and(|it| it.passed.is_none()) || it.is_err());
+    let Some(batch) = first.transpose().map_err(wrong)? else { return Ok(Vec::new()) };
+    let column = |(name, values): (String, &ArrayRef)| {
+        // Lists and maps hold nothing that is read.
+        let texts = if values.data_type().is_nested() {
+            StringArray::new_null(values.len())
+        } else {
+            column::as_texts(values, '.').map_err(wrong)?
+        };
+        Ok((name, texts))
+    };
+    names.into_iter().zip(batch.rows.columns()).map(column).collect()
+}
+
+/// The names of a file's columns.
+///
+/// Guarantee: none is a person's value. Files whose columns are known by name were found to have those of their
+/// mapping, so their first row is one of names; long numbers in a name are not told all the same.
+///
+/// # Errors
+/// `I24` when the file is damaged.
+pub fn column_names(file: &SourceFile) -> Result<Vec<String>> {
+    let stored = guarded(&file.path, || format::columns(file))?;
+    let mut names: Vec<String> = Vec::new();
+    for (number, name) in (1..).zip(stored.names()) {
+        let digits = name.chars().filter(char::is_ascii_digit).count();
+        let name = match name.trim() {
+            "" => format!("(column {number}, without a name)"),
+            long if digits > 6 => shape(long),
+            name => name.to_owned(),
+        };
+        let again = names.iter().filter(|it| **it == name).count();
+        names.push(if again > 0 { format!("{name} ({})", again + 1) } else { name });
+    }
+    Ok(names)
+}
+
+/// A file whose bytes are not what its name says; `why` is what a library said of it.
+fn damaged(path: &Path, why: &str) -> Error {
+    let told = without_values(why);
+    let error = Error::input("I24", format!("the file cannot be read to its end: {told}"))
+        .at(path.display())
+        .allowed("whole CSV or JSON lines (plain, gzip or Zstandard), or whole Parquet");
+    if why.contains("invalid type: sequence") {
+        return error
+            .remedy("write one object per line, without brackets around them: `jq -c '.[]'`");
+    }
+    if why.contains("EOF while parsing an object") {
+        return error.remedy(
+            "see that each object stands on one line (`jq -c .` writes them so), and that the file came to its end",
+        );
+    }
+    if why.contains("too much memory") {
+        return error.remedy("unpack it first (`zstd -d --long=31`), or give more --memory");
+    }
+    if why.contains("a quote opens") {
+        return error.remedy(
+            "write a quote that is part of a text twice (\"\"), or say csv = { quote = \"\" } in the mapping if quotes \
+             enclose nothing in this file; nothing of this batch was loaded",
+        );
+    }
+    error.remedy("deliver the file again; nothing of this batch was loaded")
+}
+
+/// Lets a library read bytes that may be damaged; one that gives up in a panic has found damage.
+fn guarded<T>(path: &Path, read: impl FnOnce() -> Result<T>) -> Result<T> {
+    catch_unwind(AssertUnwindSafe(read)).unwrap_or_else(|_| Err(damaged(path, "it is damaged")))
+}
+
+/// A library's message without what may be a value of the file, such as an id: everything quoted or
+/// bracketed, and every number that is not a line, row or column.
+fn without_values(message: &str) -> String {
+    let mut words: Vec<&str> = Vec::new();
+    for word in message.split_whitespace() {
+        if word.contains(['"', '\'', '`', '{', '[', '<', '\u{2018}', '\u{201c}']) {
+            words.push("…");
+            break;
+        }
+        let digits = word.chars().filter(char::is_ascii_digit).count();
+        let place = words.last().is_some_and(|it| ["line", "row", "column"].contains(it));
+        words.push(if digits > 2 && !place { "…" } else { word });
+    }
+    words.join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::without_values;
+
+    #[test]
+    fn a_message_keeps_its_places_and_loses_its_values() {
+        let check = |message: &str, kept: &str| assert_eq!(without_values(message), kept);
+        check("invalid type: string \"447700900123\", at line 10", "invalid type: string …");
+        check("expected a map at line 1045 column 124", "expected a map at line 1045 column 124");
+        check("cannot read 447700900123 as a number", "cannot read … as a number");
+        check("got 'x' in row 3", "got …");
+    }
+}

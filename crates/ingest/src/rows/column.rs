@@ -1,0 +1,705 @@
+//! Reads a stored column as its canonical kind: fast where a whole array can be cast, value by value elsewhere.
+//!
+//! Guarantee: a value that is there and cannot be read is noted as such; none becomes absent.
+
+use std::sync::Arc;
+
+use arrow::array::{
+    Array, ArrayRef, ArrowPrimitiveType, AsArray, BooleanArray, PrimitiveArray, StringArray,
+    StringBuilder,
+};
+use arrow::buffer::OffsetBuffer;
+use arrow::compute::{CastOptions, cast_with_options};
+use arrow::datatypes::{
+    DataType, Date32Type, Float64Type, Int64Type, TimeUnit, TimestampMillisecondType, UInt32Type,
+};
+use arrow::error::ArrowError;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+use jiff::{Timestamp, ToSpan};
+
+use super::reading::{Reading, Value, days_since_1970, is_of_calendar, shown_in};
+use crate::mapping::TimeFormat;
+use crate::schema::Kind;
+
+/// 256 bytes: the longest id, host or name; 16 MB for the outline of a place.
+const TEXT_MOST: usize = 256;
+const GEOMETRY_MOST: usize = 16_000_000;
+
+const DAY_MS: i64 = 86_400_000;
+
+/// How a date or time is told that lies where none can be meant.
+pub const BEYOND: &str = "a time beyond the calendar";
+
+/// How a time is told that no clock of the zone showed.
+pub const NO_HOUR: &str = "an hour that summer time left out";
+
+/// The first of January 2200, in days since 1970: later dates are looked at one by one.
+const FAR: i32 = 84_006;
+
+/// 10 letters: 2026-10-01.
+const ISO_DATE: usize = 10;
+
+/// The values of a column.
+pub struct Column {
+    /// In the canonical type; null where there is none, or none that can be read.
+    pub values: ArrayRef,
+    /// Those that cannot be read.
+    pub unreadable: Vec<Unreadable>,
+    /// Instants that name no zone and durations that name no unit, where the mapping says none either.
+    pub unsaid: u64,
+    /// The hours that clocks showed, bit by bit.
+    pub hours: u32,
+}
+
+/// A value that is there and cannot be read.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Unreadable {
+    /// The row in its batch.
+    pub row: usize,
+    /// The value itself; whoever shows it decides how much of it.
+    pub value: Box<str>,
+}
+
+impl From<ArrayRef> for Column {
+    fn from(values: ArrayRef) -> Self {
+        Self { values, unreadable: Vec::new(), unsaid: 0, hours: 0 }
+    }
+}
+
+/// The type that the door computes with.
+#[must_use]
+pub const fn canonical_type(kind: Kind) -> DataType {
+    match kind {
+        Kind::Text | Kind::Geometry | Kind::Code(_) => DataType::Utf8,
+        Kind::Time | Kind::Integer | Kind::Duration | Kind::BirthYear => DataType::Int64,
+        Kind::Real | Kind::Length => DataType::Float64,
+        Kind::Flag => DataType::Boolean,
+        Kind::Day => DataType::Date32,
+    }
+}
+
+/// Whether values of a stored type can be meant as a kind at all, or as a part of an instant that stands in several.
+#[must_use]
+pub fn can_hold(stored: &DataType, kind: Kind, is_part: bool) -> bool {
+    match stored {
+        DataType::Date32 | DataType::Date64 | DataType::Time32(_) | DataType::Time64(_)
+            if is_part && kind == Kind::Time =>
+        {
+            true
+        }
+        DataType::Dictionary(_, values) => can_hold(values, kind, is_part),
+        // A date has no hour.
+        DataType::Date32 | DataType::Date64 => {
+            matches!(kind, Kind::Day | Kind::BirthYear | Kind::Flag)
+        }
+        DataType::Timestamp(_, _) => {
+            matches!(kind, Kind::Time | Kind::Day | Kind::BirthYear | Kind::Flag)
+        }
+        DataType::Boolean => matches!(kind, Kind::Flag | Kind::Code(_)),
+        DataType::Duration(_) => kind == Kind::Duration,
+        DataType::Binary | DataType::LargeBinary | DataType::BinaryView | DataType::Null => true,
+        other => other.is_string() || other.is_numeric(),
+    }
+}
+
+/// Reads a column.
+///
+/// # Errors
+/// What Arrow says of an array that cannot be cast at all.
+pub fn read(values: &ArrayRef, reading: &Reading<'_>) -> Result<Column, ArrowError> {
+    let texts_of_bytes: ArrayRef;
+    let values = if values.data_type().is_binary() {
+        texts_of_bytes = Arc::new(garbled(values)?);
+        &texts_of_bytes
+    } else {
+        values
+    };
+    let said: ArrayRef;
+    let values = if reading.has_word_for_nothing() && values.null_count() > 0 {
+        let texts = as_texts(values, reading.decimal())?;
+        said =
+            Arc::new(texts.iter().map(|it| Some(it.unwrap_or_default())).collect::<StringArray>());
+        &said
+    } else {
+        values
+    };
+    match reading.kind {
+        Kind::Text | Kind::Geometry | Kind::Code(_) => texts(values, reading),
+        Kind::Flag => flags(values, reading),
+        Kind::Time => times(values, reading),
+        Kind::Day => days(values, reading).map(of_calendar),
+        Kind::Real | Kind::Length => {
+            let is_text = reading.kind == Kind::Length && !values.data_type().is_numeric();
+            let read = if is_text { Reading::length } else { Reading::real };
+            numbers::<Float64Type>(values, reading, read).map(|mut column| {
+                // A cast lets through what has no end.
+                let all = column.values.as_primitive::<Float64Type>();
+                if all.values().iter().any(|it| !it.is_finite()) {
+                    let endless = |row: &usize| all.is_valid(*row) && !all.value(*row).is_finite();
+                    let rows = (0..all.len()).filter(endless);
+                    column
+                        .unreadable
+                        .extend(rows.map(|row| Unreadable { row, value: "NaN".into() }));
+                    let finite = all.iter().map(|it| it.filter(|it| it.is_finite()));
+                    column.values = Arc::new(finite.collect::<PrimitiveArray<Float64Type>>());
+                }
+                column
+            })
+        }
+        Kind::Integer => numbers::<Int64Type>(values, reading, Reading::integer),
+        Kind::Duration => {
+            let mut lasted = durations(values, reading)?;
+            if !reading.says_unit() && !matches!(values.data_type(), DataType::Duration(_)) {
+                let texts = as_texts(values, reading.decimal())?;
+                let numbers = texts.iter().flatten().filter(|it| reading.real(it.trim()).is_some());
+                lasted.unsaid = u64::try_from(numbers.count()).unwrap_or(u64::MAX);
+            }
+            Ok(lasted)
+        }
+        Kind::BirthYear if is_of_time(values) => {
+            let Column { values: days, mut unreadable, .. } = days(values, reading)?;
+            let year = |(row, day): (usize, Option<i32>)| {
+                let read = |it| Reading::year_of_birth(it).map_or(Value::Unreadable, Value::Read);
+                note(row, Some(BEYOND), day.map_or(Value::Absent, read), &mut unreadable)
+            };
+            let years: PrimitiveArray<Int64Type> =
+                days.as_primitive::<Date32Type>().iter().enumerate().map(year).collect();
+            Ok(Column { values: Arc::new(years), unreadable, unsaid: 0, hours: 0 })
+        }
+        Kind::BirthYear => {
+            Ok(each(&as_texts(values, reading.decimal())?, reading, Reading::birth_year))
+        }
+    }
+}
+
+/// Bytes as texts, with a mark in the place of those that are none: no text with it can be read.
+fn garbled(bytes: &ArrayRef) -> Result<StringArray, ArrowError> {
+    let bytes = cast(bytes, &DataType::BinaryView)?;
+    Ok(bytes.as_binary_view().iter().map(|it| it.map(String::from_utf8_lossy)).collect())
+}
+
+fn durations(values: &ArrayRef, reading: &Reading<'_>) -> Result<Column, ArrowError> {
+    if let DataType::Duration(unit) = values.data_type() {
+        return Ok(each(&seconds(values, *unit)?, reading, |_, text| {
+            text.parse().ok().and_then(Reading::whole_seconds)
+        }));
+    }
+    if let Some(lasted) = whole_durations(values, reading)? {
+        return Ok(lasted);
+    }
+    let is_number = values.data_type().is_numeric();
+    let read = if is_number { Reading::seconds } else { Reading::duration };
+    Ok(each(&as_texts(values, reading.decimal())?, reading, read))
+}
+
+/// Durations that name their own unit, as texts of seconds.
+fn seconds(values: &ArrayRef, unit: TimeUnit) -> Result<StringArray, ArrowError> {
+    let of_one = match unit {
+        TimeUnit::Second => 1.0,
+        TimeUnit::Millisecond => 1e3,
+        TimeUnit::Microsecond => 1e6,
+        TimeUnit::Nanosecond => 1e9,
+    };
+    let numbers = cast(&cast(values, &DataType::Int64)?, &DataType::Float64)?;
+    let numbers = numbers.as_primitive::<Float64Type>().iter();
+    Ok(numbers.map(|it| it.map(|it| (it / of_one).to_string())).collect())
+}
+
+/// Durations that are stored as whole numbers; `None` when they must be read one by one.
+fn whole_durations(values: &ArrayRef, reading: &Reading<'_>) -> Result<Option<Column>, ArrowError> {
+    if !values.data_type().is_integer() || reading.has_words() {
+        return Ok(None);
+    }
+    let numbers = cast(values, &DataType::UInt32)?;
+    let unit = reading.seconds_a_unit();
+    let lasted = numbers
+        .as_primitive::<UInt32Type>()
+        .unary_opt::<_, Int64Type>(|it| Reading::whole_seconds(f64::from(it) * unit));
+    let is_read = lasted.null_count() == values.null_count();
+    let lasted: ArrayRef = Arc::new(lasted);
+    Ok(is_read.then(|| Column::from(lasted)))
+}
+
+fn is_of_time(values: &ArrayRef) -> bool {
+    matches!(values.data_type(), DataType::Timestamp(_, _) | DataType::Date32 | DataType::Date64)
+}
+
+/// Casts; what cannot be cast is null.
+fn cast(values: &ArrayRef, to: &DataType) -> Result<ArrayRef, ArrowError> {
+    let lenient = CastOptions { safe: true, ..CastOptions::default() };
+    if values.data_type() == to {
+        Ok(Arc::clone(values))
+    } else {
+        cast_with_options(values, to, &lenient)
+    }
+}
+
+/// Values as texts, with `decimal` before fractions.
+///
+/// A whole number is one in any type: programs turn whole numbers into others where one is missing. One that has more
+/// digits than its type keeps is written so that nobody takes it for whole.
+///
+/// # Errors
+/// What Arrow says of an array that cannot be cast at all.
+pub fn as_texts(values: &ArrayRef, decimal: char) -> Result<StringArray, ArrowError> {
+    // The same as the cast, which is compiled with less optimisation (decision 3): every text of Parquet comes this way.
+    if let Some(views) = values.as_string_view_opt()
+        && let Ok(bytes) = i32::try_from(views.lengths().map(u64::from).sum::<u64>())
+    {
+        let mut letters = Vec::with_capacity(usize::try_from(bytes).unwrap_or_default());
+        views.bytes_iter().for_each(|it| letters.extend_from_slice(it));
+        let lengths = views.lengths().map(|it| usize::try_from(it).unwrap_or_default());
+        let offsets = OffsetBuffer::from_lengths(lengths);
+        return StringArray::try_new(offsets, letters.into(), views.nulls().cloned());
+    }
+    let texts = cast(values, &DataType::Utf8)?.as_string().clone();
+    let kept = match values.data_type() {
+        DataType::Float16 => 2_048.0,
+        DataType::Float32 => 16_777_216.0,
+        DataType::Float64 => 9_007_199_254_740_992.0,
+        it if it.is_decimal() => f64::INFINITY,
+        _ => return Ok(texts),
+    };
+    let numbers = cast(values, &DataType::Float64)?;
+    let numbers = numbers.as_primitive::<Float64Type>().iter();
+    let text = |(text, number): (Option<&str>, Option<f64>)| {
+        let (text, number) = (text?, number.unwrap_or_default());
+        if number.abs() > kept {
+            return Some(format!("{number:.1e}"));
+        }
+        Some(match text.split_once('.') {
+            Some((whole, fraction)) if fraction.bytes().all(|it| it == b'0') => whole.to_owned(),
+            _ => text.replace('.', decimal.encode_utf8(&mut [0; 4])),
+        })
+    };
+    Ok(texts.iter().zip(numbers).map(text).collect())
+}
+
+/// Texts as they are, where none is too long, garbled or a word with a meaning.
+fn texts(values: &ArrayRef, reading: &Reading<'_>) -> Result<Column, ArrowError> {
+    let most = if reading.kind == Kind::Geometry { GEOMETRY_MOST } else { TEXT_MOST };
+    // A repeated text of some length takes its memory only when it is copied.
+    if let Some(views) = values.as_string_view_opt()
+        && views.lengths().any(|it| usize::try_from(it).is_ok_and(|it| it > most))
+    {
+        let mut short = StringBuilder::new();
+        let mut unreadable = Vec::new();
+        for (row, text) in views.iter().enumerate() {
+            let fits = text.filter(|it| it.len() <= most);
+            short.append_option(fits);
+            if let (Some(text), None) = (text, fits) {
+                unreadable.push(Unreadable { row, value: text.chars().take(40).collect() });
+            }
+        }
+        let short: ArrayRef = Arc::new(short.finish());
+        let mut column = texts(&short, reading)?;
+        column.unreadable.extend(unreadable);
+        return Ok(column);
+    }
+    let stored = as_texts(values, '.')?;
+    let is_plain = |text: &str| text.len() <= most && !may_be_other(text);
+    let garbled = memchr::memmem::find(stored.value_data(), "\u{fffd}".as_bytes()).is_some();
+    if !reading.has_words() && !garbled && stored.iter().flatten().all(is_plain) {
+        let values: ArrayRef = Arc::new(stored);
+        return Ok(Column::from(values));
+    }
+    let mut read = StringBuilder::new();
+    let mut unreadable = Vec::new();
+    for (row, text) in stored.iter().enumerate() {
+        let value = text.map_or(Value::Absent, |it| reading.text(it));
+        let value = match value {
+            Value::Read(it) if it.len() > most || it.contains('\u{fffd}') => Value::Unreadable,
+            value => value,
+        };
+        read.append_option(if let Value::Read(text) = value { Some(text) } else { None });
+        if value == Value::Unreadable {
+            let value = text.unwrap_or_default().chars().take(40).collect();
+            unreadable.push(Unreadable { row, value });
+        }
+    }
+    Ok(Column { values: Arc::new(read.finish()), unreadable, unsaid: 0, hours: 0 })
+}
+
+/// Whether a text may mean something else than itself: one as long as a word for no value, one that begins as a
+/// formula, and one with blanks around it, or letters that may be some.
+const fn may_be_other(text: &str) -> bool {
+    match text.as_bytes() {
+        [b'\\', _] | [b'N' | b'n', _, _, _] | [b'=', ..] => true,
+        [first, .., last] => !first.is_ascii_graphic() || !last.is_ascii_graphic(),
+        [only] => !only.is_ascii_graphic(),
+        [] => false,
+    }
+}
+
+fn flags(values: &ArrayRef, reading: &Reading<'_>) -> Result<Column, ArrowError> {
+    if *values.data_type() == DataType::Boolean && !reading.has_own_words() {
+        return Ok(Column::from(Arc::clone(values)));
+    }
+    let texts = as_texts(values, reading.decimal())?;
+    let mut unreadable = Vec::new();
+    let flag = |(row, text): (usize, Option<&str>)| {
+        note(
+            row,
+            text,
+            text.map_or(Value::Absent, |it| reading.value(it, |_, text| Reading::flag(text))),
+            &mut unreadable,
+        )
+    };
+    let read: BooleanArray = texts.iter().enumerate().map(flag).collect();
+    Ok(Column { values: Arc::new(read), unreadable, unsaid: 0, hours: 0 })
+}
+
+/// The value, if there is one; one that cannot be read is noted.
+fn note<T>(
+    row: usize,
+    text: Option<&str>,
+    value: Value<T>,
+    unreadable: &mut Vec<Unreadable>,
+) -> Option<T> {
+    match value {
+        Value::Read(value) => Some(value),
+        Value::Absent => None,
+        Value::Unreadable => {
+            let value = text.unwrap_or_default().chars().take(40).collect();
+            unreadable.push(Unreadable { row, value });
+            None
+        }
+    }
+}
+
+/// Reads every text by itself.
+fn each<'mapping>(
+    texts: &StringArray,
+    reading: &Reading<'mapping>,
+    read: impl Fn(&Reading<'mapping>, &str) -> Option<i64>,
+) -> Column {
+    let mut unreadable = Vec::new();
+    let value = |(row, text): (usize, Option<&str>)| {
+        note(row, text, text.map_or(Value::Absent, |it| reading.value(it, &read)), &mut unreadable)
+    };
+    let values: PrimitiveArray<Int64Type> = texts.iter().enumerate().map(value).collect();
+    Column { values: Arc::new(values), unreadable, unsaid: 0, hours: 0 }
+}
+
+/// Casts numbers, and reads one by one what a cast does not.
+fn numbers<'mapping, T: ArrowPrimitiveType>(
+    values: &ArrayRef,
+    reading: &Reading<'mapping>,
+    read: impl Fn(&Reading<'mapping>, &str) -> Option<T::Native>,
+) -> Result<Column, ArrowError> {
+    let stored = values.data_type();
+    // A cast would cut a fraction off, and knows nothing of commas.
+    let may_cut = (stored.is_floating() || stored.is_decimal()) && T::DATA_TYPE.is_integer();
+    let is_plain =
+        stored.is_numeric() || (reading.has_plain_numbers() && reading.kind != Kind::Length);
+    if !reading.has_words() && !may_cut && is_plain {
+        let fast = cast(values, &T::DATA_TYPE)?;
+        if fast.null_count() == values.null_count() {
+            return Ok(Column::from(fast));
+        }
+    }
+    let texts = as_texts(values, reading.decimal())?;
+    let mut unreadable = Vec::new();
+    let value = |(row, text): (usize, Option<&str>)| {
+        note(row, text, text.map_or(Value::Absent, |it| reading.value(it, &read)), &mut unreadable)
+    };
+    let values: PrimitiveArray<T> = texts.iter().enumerate().map(value).collect();
+    Ok(Column { values: Arc::new(values), unreadable, unsaid: 0, hours: 0 })
+}
+
+fn days(values: &ArrayRef, reading: &Reading<'_>) -> Result<Column, ArrowError> {
+    match values.data_type() {
+        DataType::Date32 | DataType::Date64 => {
+            cast(values, &DataType::Date32).and_then(|it| without_absent(it.into(), reading))
+        }
+        DataType::Timestamp(_, zone) => {
+            let is_of_a_clock = zone.is_none();
+            let instants = cast(values, &DataType::Timestamp(TimeUnit::Millisecond, None))?;
+            let date = |at: i64| {
+                // Midnight of UTC is a date as it stands; the last one of the calendar is no instant any more.
+                if at.rem_euclid(DAY_MS) == 0 {
+                    return i32::try_from(at / DAY_MS).ok();
+                }
+                let at = Timestamp::from_millisecond(at).ok()?;
+                let of_a_clock = || TimeZone::UTC.to_datetime(at).date();
+                days_since_1970(if is_of_a_clock { of_a_clock() } else { reading.date_of(at) })
+            };
+            let instants = instants.as_primitive::<TimestampMillisecondType>();
+            let mut unreadable = Vec::new();
+            let day = |(row, at): (usize, Option<i64>)| {
+                let value =
+                    at.map_or(Value::Absent, |it| date(it).map_or(Value::Unreadable, Value::Read));
+                note(row, Some(BEYOND), value, &mut unreadable)
+            };
+            let days: PrimitiveArray<Date32Type> = instants.iter().enumerate().map(day).collect();
+            without_absent(
+                Column { values: Arc::new(days), unreadable, unsaid: 0, hours: 0 },
+                reading,
+            )
+        }
+        _ => {
+            let texts = as_texts(values, reading.decimal())?;
+            // A cast takes an instant for the day that it has in UTC.
+            let is_short = texts.iter().flatten().all(|it| it.len() <= ISO_DATE);
+            if reading.has_plain_dates() && !reading.has_words() && is_short {
+                let texts: ArrayRef = Arc::new(texts);
+                let days = cast(&texts, &DataType::Date32)?;
+                if days.null_count() == texts.null_count() {
+                    return Ok(Column::from(days));
+                }
+                return Ok(days_one_by_one(texts.as_string(), reading));
+            }
+            Ok(days_one_by_one(&texts, reading))
+        }
+    }
+}
+
+/// Days without those that are of another calendar, which are noted.
+fn of_calendar(column: Column) -> Column {
+    let days = column.values.as_primitive::<Date32Type>();
+    if days.iter().flatten().all(|it| it <= FAR) {
+        return column;
+    }
+    let mut unreadable = column.unreadable;
+    let own = |(row, day): (usize, Option<i32>)| {
+        let date = Date::new(1970, 1, 1).ok()?.checked_add(i64::from(day?).days()).ok();
+        if date.is_none_or(is_of_calendar) {
+            return day;
+        }
+        let value = date.map(|it| it.to_string()).unwrap_or_default().into();
+        unreadable.push(Unreadable { row, value });
+        None
+    };
+    let days: PrimitiveArray<Date32Type> = days.iter().enumerate().map(own).collect();
+    Column { values: Arc::new(days), unreadable, ..column }
+}
+
+/// Days of a typed column without those that stand for none, such as 1900-01-01 where the mapping says so.
+fn without_absent(column: Column, reading: &Reading<'_>) -> Result<Column, ArrowError> {
+    if !reading.has_own_words() {
+        return Ok(column);
+    }
+    let texts = as_texts(&column.values, '.')?;
+    let is_there = |text: Option<&str>| text.is_some_and(|it| reading.text(it) != Value::Absent);
+    let days = column.values.as_primitive::<Date32Type>().iter().zip(texts.iter());
+    let days: PrimitiveArray<Date32Type> =
+        days.map(|(day, text)| day.filter(|_| is_there(text))).collect();
+    Ok(Column { values: Arc::new(days), ..column })
+}
+
+/// Reads every date by itself.
+fn days_one_by_one(texts: &StringArray, reading: &Reading<'_>) -> Column {
+    let mut unreadable = Vec::new();
+    let reading = reading.beside(texts.iter().flatten());
+    let day = |(row, text): (usize, Option<&str>)| {
+        let value = text.map_or(Value::Absent, |it| reading.value(it, Reading::day));
+        note(row, text, value, &mut unreadable)
+    };
+    let days: PrimitiveArray<Date32Type> = texts.iter().enumerate().map(day).collect();
+    Column { values: Arc::new(days), unreadable, unsaid: 0, hours: 0 }
+}
+
+fn times(values: &ArrayRef, reading: &Reading<'_>) -> Result<Column, ArrowError> {
+    let zone = reading.zone();
+    match (values.data_type(), reading.times()) {
+        (DataType::Timestamp(_, Some(_)), _) => {
+            let utc =
+                cast(values, &DataType::Timestamp(TimeUnit::Millisecond, Some("+00:00".into())))?;
+            cast(&utc, &DataType::Int64).map(Column::from)
+        }
+        (DataType::Timestamp(_, None), _) => {
+            let clock = cast(values, &DataType::Timestamp(TimeUnit::Millisecond, None))?;
+            let clock = clock.as_primitive::<TimestampMillisecondType>();
+            let there = u64::try_from(clock.len() - clock.null_count()).unwrap_or_default();
+            let mut unreadable = Vec::new();
+            let placed = clock.iter().enumerate().map(|(row, shown)| {
+                let read = |it| from_clock(it, &zone).map_or(Value::Unreadable, Value::Read);
+                note(row, Some(NO_HOUR), shown.map_or(Value::Absent, read), &mut unreadable)
+            });
+            let placed: PrimitiveArray<Int64Type> = placed.collect();
+            let unsaid = if reading.says_zone() { 0 } else { there };
+            let shown = clock.iter().flatten().map(|it| it.rem_euclid(DAY_MS) / 3_600_000);
+            let hours = shown.fold(0, |all, it| all | 1 << it);
+            Ok(Column { values: Arc::new(placed), unreadable, unsaid, hours })
+        }
+        (_, [TimeFormat::Epoch(1_000_000)]) => {
+            numbers::<Int64Type>(values, reading, |it, text| it.time(text).map(|it| it.0))
+        }
+        _ => {
+            let texts = as_texts(values, reading.decimal())?;
+            let reading = reading.beside(texts.iter().flatten());
+            let (mut unreadable, mut unsaid, mut hours) = (Vec::new(), 0, 0);
+            let time = |(row, text): (usize, Option<&str>)| {
+                let value = text.map_or(Value::Absent, |it| reading.value(it, Reading::time));
+                let is_gone = value == Value::Unreadable
+                    && text.is_some_and(|it| reading.was_left_out(it.trim()));
+                let text = if is_gone { Some(NO_HOUR) } else { text };
+                let (at, hour) = note(row, text, value, &mut unreadable)?;
+                hours |= hour.map_or(0, |it| 1 << it);
+                unsaid += u64::from(hour.is_some() && !reading.says_zone());
+                Some(at)
+            };
+            let read: PrimitiveArray<Int64Type> = texts.iter().enumerate().map(time).collect();
+            Ok(Column { values: Arc::new(read), unreadable, unsaid, hours })
+        }
+    }
+}
+
+/// Milliseconds since 1970 of what a clock in `zone` showed, as milliseconds on that clock; none of an hour that it left out.
+fn from_clock(shown: i64, zone: &TimeZone) -> Option<i64> {
+    if *zone == TimeZone::UTC {
+        return Some(shown);
+    }
+    let shown = TimeZone::UTC.to_datetime(Timestamp::from_millisecond(shown).ok()?);
+    Some(shown_in(zone, shown)?.as_millisecond())
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use arrow::array::{
+        BinaryArray, Date32Array, Decimal128Array, DurationMillisecondArray, DurationSecondArray,
+        Float32Array, Float64Array, Int32Array, StringViewArray, TimestampMicrosecondArray,
+    };
+
+    use super::*;
+    use crate::mapping::Mapping;
+
+    /// What a column of customers of an operator in Madrid reads of an array: texts, and `?` where it cannot.
+    fn read_all(column: &str, values: &ArrayRef) -> Vec<String> {
+        read_with("", column, values)
+    }
+
+    /// The same under a mapping with more `keys`.
+    fn read_with(keys: &str, column: &str, values: &ArrayRef) -> Vec<String> {
+        let text = "class = \"customers\"\nfiles = [\"*\"]\nlawful_basis = \"contract\"\ndocument = \"d\"\nnotice = \"n\"\n\
+                    columns = { subscriber_id = \"a\", account_id = \"a\", user_is_holder = \"a\", sim_role = \"a\", birth_year = \"a\", opt_out = \"a\" }";
+        let madrid = TimeZone::get("Europe/Madrid").unwrap();
+        let text = format!("{keys}{text}");
+        let mapping = Mapping::parse(&text, Path::new("m.toml"), &madrid).unwrap();
+        let column = mapping.class.column(column).unwrap();
+        let read = read(values, &Reading::new(column, &mapping.spelling)).unwrap();
+        assert_eq!(read.values.data_type(), &canonical_type(column.kind));
+        let texts = as_texts(&read.values, '.').unwrap();
+        let mut shown: Vec<String> = texts.iter().map(|it| it.unwrap_or("-").to_owned()).collect();
+        for value in &read.unreadable {
+            assert_eq!(shown[value.row], "-");
+            "?".clone_into(&mut shown[value.row]);
+        }
+        shown
+    }
+
+    fn strings(values: &[&str]) -> ArrayRef {
+        Arc::new(StringArray::from(values.to_vec()))
+    }
+
+    #[test]
+    fn arrays_of_any_type_are_read_as_texts_would_be() {
+        let long = "x".repeat(300);
+        let check = |column: &str, values: ArrayRef, expected: &[&str]| {
+            assert_eq!(read_all(column, &values), expected, "{column}");
+        };
+        check(
+            "end_date",
+            strings(&["2026-09-30", "", "0", "30/09/2026", "9999-12-31"]),
+            &["2026-09-30", "-", "?", "?", "9999-12-31"],
+        );
+        check(
+            "subscriber_id",
+            strings(&["a", "NULL", " b ", "\\N", "caf\u{fffd}", &long]),
+            &["a", "-", "b", "-", "?", "?"],
+        );
+        check("subscriber_id", Arc::new(StringViewArray::from(vec!["a", &long])), &["a", "?"]);
+        check(
+            "subscriber_id",
+            Arc::new(BinaryArray::from(vec![&b"447700900001"[..], &b"Pozna\xf1"[..]])),
+            &["447700900001", "?"],
+        );
+        check(
+            "subscriber_id",
+            Arc::new(
+                Decimal128Array::from(vec![447_700_900_001])
+                    .with_precision_and_scale(38, 0)
+                    .unwrap(),
+            ),
+            &["447700900001"],
+        );
+        check(
+            "birth_year",
+            Arc::new(Float64Array::from(vec![Some(1985.0), None, Some(1985.5)])),
+            &["1985", "-", "?"],
+        );
+        // Programs make other numbers of whole ones where one is missing; a short type loses digits of long ones.
+        let whole = || Float64Array::from(vec![Some(447_700_900_001.0), None]);
+        check("subscriber_id", Arc::new(whole()), &["447700900001", "-"]);
+        let cut = Float32Array::from(vec![447_700_900_001.0, 77.0]);
+        check("subscriber_id", Arc::new(cut), &["4.5e11", "77"]);
+        check("opt_out", Arc::new(Float64Array::from(vec![1.0, 0.0])), &["true", "false"]);
+        check("opt_out", Arc::new(Int32Array::from(vec![1, 0, 7])), &["true", "false", "?"]);
+        check("gender", Arc::new(Int32Array::from(vec![1])), &["?"]);
+        // 2026-09-30 in Madrid, written as an instant; 9999-12-31 in UTC.
+        let stamps =
+            TimestampMicrosecondArray::from(vec![1_790_719_200_000_000, 253_402_214_400_000_000]);
+        check("end_date", Arc::new(stamps.with_timezone("UTC")), &["2026-09-30", "9999-12-31"]);
+        // 2568-11-30, 2025 in Thailand, and 2999-12-31 for "never": in any type.
+        let far = Date32Array::from(vec![218_749, 376_199]);
+        check("end_date", Arc::new(far), &["?", "2999-12-31"]);
+        check("end_date", strings(&["2568-11-30", "2999-12-31"]), &["?", "2999-12-31"]);
+        // The same as texts, whatever stands beside it.
+        check("end_date", strings(&["2026-09-29T22:00:00Z"]), &["2026-09-30"]);
+        check("end_date", strings(&["2026-09-29T22:00:00Z", "soon"]), &["2026-09-30", "?"]);
+    }
+
+    #[test]
+    fn a_length_has_the_unit_of_its_type_and_none_below_nought() {
+        let text = "class = \"web\"\nfiles = [\"*\"]\nlawful_basis = \"contract\"\ndocument = \"d\"\nnotice = \"n\"\nduration = \"milliseconds\"\n\
+                    columns = { subscriber_id = \"a\", time = \"b\", host = \"c\", duration_s = \"d\" }";
+        let mapping = Mapping::parse(text, Path::new("m.toml"), &TimeZone::UTC).unwrap();
+        let reading = Reading::new(mapping.class.column("duration_s").unwrap(), &mapping.spelling);
+        let check = |values: ArrayRef, expected: &[Option<i64>], unreadable: usize| {
+            let read = read(&values, &reading).unwrap();
+            assert_eq!(
+                read.values.as_primitive::<Int64Type>().iter().collect::<Vec<_>>(),
+                expected
+            );
+            assert_eq!(read.unreadable.len(), unreadable);
+        };
+        check(Arc::new(DurationMillisecondArray::from(vec![30_000, 600])), &[Some(30), Some(1)], 0);
+        check(Arc::new(DurationSecondArray::from(vec![30])), &[Some(30)], 0);
+        check(Arc::new(Int32Array::from(vec![30_000, -1])), &[Some(30), None], 1);
+        check(strings(&["-0.4", "400"]), &[None, Some(0)], 1);
+    }
+
+    #[test]
+    fn an_hour_that_clocks_left_out_is_of_another_zone() {
+        let warsaw = TimeZone::get("Europe/Warsaw").unwrap();
+        let text = "class = \"events\"\nfiles = [\"*\"]\nlawful_basis = \"contract\"\ndocument = \"d\"\nnotice = \"n\"\nzone = \"local\"\n\
+                    time = \"%Y-%m-%d %H:%M:%S\"\ncolumns = { subscriber_id = \"a\", time = \"b\", cell_id = \"c\" }";
+        let mapping = Mapping::parse(text, Path::new("m.toml"), &warsaw).unwrap();
+        let reading = Reading::new(mapping.class.column("time").unwrap(), &mapping.spelling);
+        let clocks = ["2026-03-29 01:30:00", "2026-03-29 02:30:00", "2026-10-25 02:30:00"];
+        let texts = read(&strings(&clocks), &reading).unwrap();
+        let stored = [1_774_747_800_000_000, 1_774_751_400_000_000, 1_792_895_400_000_000];
+        let stored: ArrayRef = Arc::new(TimestampMicrosecondArray::from(stored.to_vec()));
+        let stored = read(&stored, &reading);
+        for read in [texts, stored.unwrap()] {
+            let rows: Vec<usize> = read.unreadable.iter().map(|it| it.row).collect();
+            assert_eq!((rows, read.values.null_count()), (vec![1], 1));
+        }
+    }
+
+    #[test]
+    fn what_a_mapping_says_of_words_and_numbers_holds_for_all_types() {
+        let keys = "decimal = \",\"\nvalues = { opt_out = { true = [\"false\"], false = [\"true\"] }, end_date = { absent = [\"1900-01-01\"] } }\n";
+        let check = |column: &str, values: ArrayRef, expected: &[&str]| {
+            assert_eq!(read_with(keys, column, &values), expected, "{column}");
+        };
+        check("opt_out", Arc::new(BooleanArray::from(vec![true, false])), &["false", "true"]);
+        check("opt_out", strings(&["TRUE", "false"]), &["false", "true"]);
+        let days = Date32Array::from(vec![-25_567, 20_726]);
+        check("end_date", Arc::new(days), &["-", "2026-09-30"]);
+        check("birth_year", Arc::new(Float64Array::from(vec![1985.0])), &["1985"]);
+    }
+}

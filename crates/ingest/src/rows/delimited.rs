@@ -1,0 +1,400 @@
+//! Rows of CSV: `csv-core` splits them, and what it would pass over in silence is found here.
+//!
+//! A row with another number of fields is no row, and is counted; a quote that never closes, or takes in the rows
+//! behind it, ends the file with its place, and so does a second header with other columns. Guarantee: memory holds one row and one batch, each of a limited length.
+
+use std::io::{BufRead, Read};
+use std::sync::Arc;
+
+use arrow::array::{ArrayRef, RecordBatch, RecordBatchOptions, StringArray};
+use arrow::buffer::{Buffer, NullBuffer, OffsetBuffer, ScalarBuffer};
+use arrow::datatypes::SchemaRef;
+use arrow::error::ArrowError;
+use csv_core::{ReadRecordResult, Reader, ReaderBuilder};
+
+use super::Batch;
+use crate::mapping::CsvOptions;
+
+/// 1 MB: the longest row; 64 MB where outlines of places stand.
+pub const ROW_MOST: usize = 1_000_000;
+
+/// 8 MB: a batch ends earlier when its values are long.
+const BATCH_MOST: usize = 8_000_000;
+
+/// The rows of a file.
+pub struct Delimited<R> {
+    reader: Reader,
+    input: R,
+    delimiter: u8,
+    /// The columns to read, by number, in their order.
+    wanted: Vec<usize>,
+    schema: SchemaRef,
+    names: Vec<String>,
+    /// Names of all columns; those at the end that have none may be missing.
+    width: std::ops::RangeInclusive<usize>,
+    rows_most: usize,
+    row_most: usize,
+    has_comments: bool,
+    /// Rows at the end that are none, and the last ones read, which may be those.
+    footer: usize,
+    held: Option<Batch>,
+    /// The row that is being read: its fields without quotes, and where each ends.
+    fields: Vec<u8>,
+    ends: Vec<usize>,
+    /// The number of the row, from 1; that of the header is 0.
+    row: u64,
+    done: bool,
+}
+
+/// What is read of a file.
+#[derive(Clone)]
+pub struct Extent {
+    /// The columns to read, by number, ascending.
+    pub wanted: Vec<usize>,
+    /// Those columns alone.
+    pub schema: SchemaRef,
+    /// The names of all columns, when the file has them: a line that repeats them is no row.
+    pub names: Vec<String>,
+    /// How many fields a row may have.
+    pub width: std::ops::RangeInclusive<usize>,
+    /// The longest batch, rows.
+    pub rows_most: usize,
+    /// The longest row, bytes.
+    pub row_most: usize,
+}
+
+/// The parser that a mapping asks for.
+fn parser(options: &CsvOptions) -> Reader {
+    let byte = |it: char| u8::try_from(it).unwrap_or(b',');
+    let mut builder = ReaderBuilder::new();
+    builder.delimiter(byte(options.delimiter)).comment(options.comment.map(byte));
+    builder.escape(options.escape.map(byte));
+    match options.quote {
+        Some(quote) => builder.quote(byte(quote)),
+        None => builder.quoting(false),
+    };
+    builder.build()
+}
+
+/// The fields of the first row; none when there is no row.
+///
+/// # Errors
+/// What is wrong with it, without a word of it.
+pub fn first_row(input: impl BufRead, options: &CsvOptions) -> Result<Vec<String>, ArrowError> {
+    let extent = Extent {
+        wanted: Vec::new(),
+        schema: Arc::new(arrow::datatypes::Schema::empty()),
+        names: Vec::new(),
+        width: 0..=usize::MAX,
+        rows_most: 1,
+        row_most: ROW_MOST,
+    };
+    let mut rows = Delimited::new(input, options, extent);
+    rows.skip_lines(options.skip)?;
+    if !rows.next_row()? {
+        return Ok(Vec::new());
+    }
+    let fields =
+        (0..rows.ends.len()).map(|it| String::from_utf8_lossy(rows.field(it)).into_owned());
+    Ok(fields.collect())
+}
+
+impl<R: BufRead> Delimited<R> {
+    /// Reads `input` from where it stands.
+    pub fn new(input: R, options: &CsvOptions, extent: Extent) -> Self {
+        let Extent { wanted, schema, names, width, rows_most, row_most } = extent;
+        Self {
+            reader: parser(options),
+            input,
+            delimiter: u8::try_from(options.delimiter).unwrap_or(b','),
+            wanted,
+            schema,
+            names,
+            width,
+            rows_most,
+            row_most,
+            has_comments: options.comment.is_some(),
+            footer: options.footer,
+            held: None,
+            fields: vec![0; 4_096],
+            ends: vec![0; 64],
+            row: 0,
+            done: false,
+        }
+    }
+
+    /// Passes lines that are before the header; what they say, as far as a row may be long.
+    ///
+    /// # Errors
+    /// What the source says.
+    pub fn skip_lines(&mut self, lines: usize) -> Result<Vec<u8>, ArrowError> {
+        let (mut passed, most) = (Vec::new(), u64::try_from(self.row_most).unwrap_or(u64::MAX));
+        for _ in 0..lines {
+            self.input.by_ref().take(most).read_until(b'\n', &mut passed)?;
+            if !passed.ends_with(b"\n") {
+                self.input.skip_until(b'\n')?;
+            }
+        }
+        Ok(passed)
+    }
+
+    /// Passes a row, such as the header.
+    ///
+    /// # Errors
+    /// As [`Self::next_row`].
+    pub fn skip_row(&mut self) -> Result<(), ArrowError> {
+        self.next_row()?;
+        self.row = 0;
+        Ok(())
+    }
+
+    fn wrong(&self, what: &str) -> ArrowError {
+        ArrowError::CsvError(format!("{what} in row {}", self.row))
+    }
+
+    /// Reads the next row into `fields` and `ends`; whether there was one.
+    fn next_row(&mut self) -> Result<bool, ArrowError> {
+        let (mut filled, mut count) = (0, 0);
+        let line = self.reader.line();
+        let mut is_begun = false;
+        self.row += 1;
+        // Room for as many fields as the row before had, and one more.
+        self.ends.push(0);
+        loop {
+            let input = self.input.fill_buf()?;
+            let is_end = input.is_empty();
+            if is_end && !is_begun {
+                return Ok(false);
+            }
+            // A last line without its end is a row all the same; inside quotes this ends nothing.
+            let input = if is_end { b"\n" } else { input };
+            let (result, read, written, ended) =
+                self.reader.read_record(input, &mut self.fields[filled..], &mut self.ends[count..]);
+            is_begun |= input[..read].iter().any(|it| !matches!(it, b'\n' | b'\r'));
+            filled += written;
+            count += ended;
+            if !is_end {
+                self.input.consume(read);
+            }
+            match result {
+                ReadRecordResult::Record => break,
+                ReadRecordResult::InputEmpty if is_end => {
+                    // A comment may end here as well.
+                    if filled == 0 && count == 0 && self.has_comments {
+                        return Ok(false);
+                    }
+                    return Err(self.wrong("a quote opens and never closes"));
+                }
+                ReadRecordResult::InputEmpty => {}
+                ReadRecordResult::OutputFull if self.fields.len() >= self.row_most => {
+                    return Err(self.wrong(
+                        "there are too many bytes (a quote that never closes, or no line ends)",
+                    ));
+                }
+                ReadRecordResult::OutputFull => {
+                    self.fields.resize((2 * self.fields.len()).min(self.row_most), 0);
+                }
+                ReadRecordResult::OutputEndsFull if self.ends.len() >= 1 << 14 => {
+                    return Err(self.wrong("there are too many fields"));
+                }
+                ReadRecordResult::OutputEndsFull => self.ends.resize(2 * self.ends.len(), 0),
+                ReadRecordResult::End => return Ok(false),
+            }
+        }
+        self.ends.truncate(count);
+        if self.reader.line() - line > 1 {
+            self.check_lines()?;
+        }
+        Ok(true)
+    }
+
+    fn field(&self, number: usize) -> &[u8] {
+        let end = |at: usize| self.ends.get(at).copied().unwrap_or_default();
+        let start = number.checked_sub(1).map_or(0, end);
+        self.fields.get(start..end(number)).unwrap_or_default()
+    }
+
+    /// A field of several lines may be an address; one whose parts look like the columns that would stand there has a
+    /// quote too many.
+    fn check_lines(&self) -> Result<(), ArrowError> {
+        if (0..self.ends.len()).any(|it| self.holds_rows(it)) {
+            return Err(self.wrong("a quote opens and takes in the rows behind it"));
+        }
+        Ok(())
+    }
+
+    /// Whether a field of several lines, parted where its marks are, has values such as the row itself has there.
+    fn holds_rows(&self, number: usize) -> bool {
+        let field = self.field(number);
+        let marks = memchr::memchr_iter(self.delimiter, field).count();
+        if !field.contains(&b'\n') || marks + 1 < *self.width.start() {
+            return false;
+        }
+        let (mut alike, mut other) = (0, 0);
+        for (line, first) in
+            field.split(|it| *it == b'\n').zip([number].into_iter().chain(std::iter::repeat(0)))
+        {
+            for (part, at) in line.split(|it| *it == self.delimiter).zip(first..) {
+                let own = self.field(at);
+                if at == number || part.is_empty() || own.is_empty() {
+                    continue;
+                }
+                if are_numbers(part, own) {
+                    // Nothing but the same column of another row has as long a number there.
+                    return true;
+                }
+                if are_alike(part, own) {
+                    alike += 1;
+                } else {
+                    other += 1;
+                }
+            }
+        }
+        // Nothing to compare with is no proof that all is well.
+        alike >= other
+    }
+
+    /// Whether the row is the header again, as in files that were joined.
+    fn repeats_header(&self) -> bool {
+        let named = |at: usize, name: &String| self.field(at) == name.as_bytes();
+        self.names.first().is_some_and(|it| named(0, it))
+            && self.names.iter().enumerate().all(|(at, name)| named(at, name))
+    }
+
+    /// Refuses a header that comes again with other columns, or in another order: rows behind it would be misread.
+    fn check_names(&self) -> Result<(), ArrowError> {
+        let is_name = |at: usize| self.names.iter().any(|it| it.as_bytes() == self.field(at));
+        if self.field(0).is_empty() || !is_name(0) || self.repeats_header() {
+            return Ok(());
+        }
+        let named = (0..self.ends.len()).filter(|it| is_name(*it)).count();
+        if named > 1 && 2 * named > self.ends.len() {
+            return Err(self.wrong("the header comes again with its columns in another order"));
+        }
+        Ok(())
+    }
+
+    /// Whether the row that was read has its fields: empty ones behind the last column say nothing.
+    fn is_whole(&self) -> bool {
+        let most = *self.width.end();
+        self.ends.len() >= *self.width.start()
+            && !self.repeats_header()
+            && (most..self.ends.len()).all(|it| self.field(it).is_empty())
+    }
+
+    fn batch(&mut self) -> Result<Option<Batch>, ArrowError> {
+        let mut columns: Vec<Texts> = self.wanted.iter().map(|_| Texts::default()).collect();
+        let (mut rows, mut bytes) = (0, 0);
+        let (mut malformed, mut empty) = (Vec::new(), Vec::new());
+        while rows < self.rows_most && bytes < BATCH_MOST {
+            if !self.next_row()? {
+                self.done = true;
+                break;
+            }
+            self.check_names()?;
+            let is_empty = self.ends.last() == Some(&0);
+            let is_whole = !is_empty && self.is_whole();
+            if is_empty {
+                empty.push(rows);
+            } else if !is_whole {
+                malformed.push(rows);
+            }
+            for (column, number) in columns.iter_mut().zip(&self.wanted) {
+                let field = if is_whole { self.field(*number) } else { &[] };
+                bytes += field.len();
+                column.push(field)?;
+            }
+            rows += 1;
+        }
+        if rows == 0 {
+            return Ok(None);
+        }
+        let columns: Vec<ArrayRef> =
+            columns.into_iter().map(Texts::finish).collect::<Result<_, _>>()?;
+        let count = RecordBatchOptions::new().with_row_count(Some(rows));
+        let rows = RecordBatch::try_new_with_options(Arc::clone(&self.schema), columns, &count)?;
+        Ok(Some(Batch { rows, malformed, empty, passed: None }))
+    }
+}
+
+impl<R: BufRead> Iterator for Delimited<R> {
+    type Item = Result<Batch, ArrowError>;
+
+    fn next(&mut self) -> Option<Self::Item> {
+        while !self.done {
+            let batch = self.batch();
+            self.done |= batch.is_err();
+            let Some(batch) = batch.transpose() else { break };
+            let batch = match batch {
+                // The last rows may be the footer, until more rows have come.
+                Ok(batch) if self.footer > 0 => batch.behind(self.held.take()),
+                batch => return Some(batch),
+            };
+            match batch.map(|it| it.split(self.footer)) {
+                Ok((rows, held)) => {
+                    self.held = Some(held);
+                    if rows.rows.num_rows() > 0 {
+                        return Some(Ok(rows));
+                    }
+                }
+                Err(cause) => return Some(Err(cause)),
+            }
+        }
+        self.held.take().map(|it| Ok(Batch { passed: Some("footer"), ..it }))
+    }
+}
+
+/// Whether two values may be of one column: of about the same length, and both with digits, letters and blanks or without.
+fn are_alike(one: &[u8], other: &[u8]) -> bool {
+    let kinds = |text: &[u8]| {
+        let has = |is: fn(&u8) -> bool| text.iter().any(is);
+        (has(u8::is_ascii_digit), has(u8::is_ascii_alphabetic), has(|it| *it == b' '))
+    };
+    let (short, long) = (one.len().min(other.len()), one.len().max(other.len()));
+    kinds(one) == kinds(other) && long <= 2 * short
+}
+
+/// Whether two values are long numbers of about the same length, as ids are.
+fn are_numbers(one: &[u8], other: &[u8]) -> bool {
+    let is_number = |it: &[u8]| it.len() >= 7 && it.iter().all(u8::is_ascii_digit);
+    is_number(one) && is_number(other) && one.len().abs_diff(other.len()) <= 1
+}
+
+/// A column of texts that grows; an empty one is none.
+struct Texts {
+    bytes: Vec<u8>,
+    ends: Vec<i32>,
+    there: Vec<bool>,
+}
+
+impl Default for Texts {
+    fn default() -> Self {
+        Self { bytes: Vec::new(), ends: vec![0], there: Vec::new() }
+    }
+}
+
+impl Texts {
+    fn push(&mut self, text: &[u8]) -> Result<(), ArrowError> {
+        self.bytes.extend_from_slice(text);
+        let end = i32::try_from(self.bytes.len());
+        self.ends.push(end.map_err(|_| ArrowError::CsvError("a column is too long".to_owned()))?);
+        self.there.push(!text.is_empty());
+        Ok(())
+    }
+
+    fn finish(self) -> Result<ArrayRef, ArrowError> {
+        let nulls = NullBuffer::from(self.there);
+        if std::str::from_utf8(&self.bytes).is_ok() {
+            let ends = OffsetBuffer::new(ScalarBuffer::from(self.ends));
+            let texts = StringArray::try_new(ends, Buffer::from_vec(self.bytes), Some(nulls))?;
+            return Ok(Arc::new(texts));
+        }
+        // Texts of another encoding than the mapping says: what is garbled shows it.
+        let texts = self.ends.windows(2).zip(nulls.iter()).map(|(ends, there)| {
+            let at = |it: i32| usize::try_from(it).unwrap_or_default();
+            let text = self.bytes.get(at(ends[0])..at(ends[1])).filter(|_| there);
+            text.map(String::from_utf8_lossy)
+        });
+        Ok(Arc::new(texts.collect::<StringArray>()))
+    }
+}

@@ -1,0 +1,224 @@
+//! The plain bytes of a file of text: unpacked, and in UTF-8 whatever it was written in.
+//!
+//! How a file is packed is told by its first bytes; its name may say otherwise.
+
+use std::io::{self, BufRead, BufReader, Cursor, Read};
+use std::ops::Range;
+use std::path::Path;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use encoding_rs::Encoding;
+use encoding_rs_io::DecodeReaderBytesBuilder;
+use flate2::bufread::GzDecoder;
+
+use crate::source::SourceFile;
+use crate::store::ObjectReader;
+use error::{Error, Result, io_error};
+
+/// 2^27 bytes: the window of `zstd` unless it is told otherwise; 2^31 is the longest that there is.
+const WINDOW_LOG: std::ops::RangeInclusive<u32> = 27..=31;
+
+/// The marks of Unicode's encodings.
+const MARKS: [&[u8]; 3] = [b"\xef\xbb\xbf", b"\xff\xfe", b"\xfe\xff"];
+
+/// How a file is packed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Packing {
+    /// Not at all.
+    #[default]
+    Plain,
+    /// gzip.
+    Gzip,
+    /// Zstandard.
+    Zstandard,
+    /// A spreadsheet, or packed as nothing here unpacks: no rows stand in it.
+    Archive,
+}
+
+impl Packing {
+    /// The packing of a file that begins with these bytes.
+    #[must_use]
+    pub fn of(first: &[u8]) -> Self {
+        match first {
+            [0x1f, 0x8b, ..] => Self::Gzip,
+            // A frame, or one that is to be skipped.
+            [0x28, 0xb5, 0x2f, 0xfd, ..] | [0x50..=0x5f, 0x2a, 0x4d, 0x18, ..] => Self::Zstandard,
+            // ZIP, old spreadsheets, xz, bzip2 and 7-Zip.
+            [b'P', b'K', 3, 4, ..]
+            | [0xd0, 0xcf, 0x11, 0xe0, ..]
+            | [0xfd, b'7', b'z', b'X', ..]
+            | [b'B', b'Z', b'h', b'1'..=b'9', 0x31, ..]
+            | [b'7', b'z', 0xbc, 0xaf, ..] => Self::Archive,
+            _ => Self::Plain,
+        }
+    }
+
+    /// Refuses an archive.
+    ///
+    /// # Errors
+    /// `I24` then.
+    pub fn check(self, path: &Path) -> Result<()> {
+        if self != Self::Archive {
+            return Ok(());
+        }
+        Err(Error::input("I24", "the file is a spreadsheet, or compressed in an unsupported way")
+            .at(path.display())
+            .allowed("CSV or JSON lines (plain, gzip or Zstandard), or Parquet")
+            .remedy("save the sheet as CSV in UTF-8, or unpack the file (ZIP, xz, bzip2, 7-Zip)"))
+    }
+}
+
+/// Whether a text begins with the mark of another encoding than UTF-8, or is seen to be in it.
+#[must_use]
+pub fn is_wide(first: &[u8]) -> bool {
+    first.starts_with(b"\xff\xfe") || first.starts_with(b"\xfe\xff") || unmarked(first).is_some()
+}
+
+/// UTF-16 without a mark: every other byte of its first letters is nought.
+fn unmarked(first: &[u8]) -> Option<&'static Encoding> {
+    match first {
+        [one, 0, other, 0, ..] if *one > 0 && *other > 0 => Some(encoding_rs::UTF_16LE),
+        [0, one, 0, other, ..] if *one > 0 && *other > 0 => Some(encoding_rs::UTF_16BE),
+        _ => None,
+    }
+}
+
+/// The plain bytes of a `range` of a file of text; `done` counts those of the file itself.
+///
+/// # Errors
+/// A fault when it cannot be read.
+pub fn plain(
+    file: &SourceFile,
+    range: Range<u64>,
+    done: &Arc<AtomicU64>,
+) -> Result<Box<dyn BufRead + Send>> {
+    let wrong = |cause: io::Error| io_error("read", &file.path, &cause);
+    let begins = range.start == 0;
+    let open = Counted { inner: file.object.reader(range), done: Arc::clone(done) };
+    let mut unpacked: Box<dyn Read + Send> = match file.packing {
+        Packing::Plain | Packing::Archive => Box::new(open),
+        Packing::Gzip => {
+            let first = GzDecoder::new(BufReader::with_capacity(1 << 17, open));
+            Box::new(Members(Some(first)))
+        }
+        Packing::Zstandard => {
+            let mut decoder = zstd::Decoder::new(open).map_err(wrong)?;
+            decoder.window_log_max(window_log(file.memory)).map_err(wrong)?;
+            Box::new(decoder)
+        }
+    };
+    let mut mark = Vec::with_capacity(4);
+    let said = file.mapping.encoding.filter(|it| it.is_single_byte());
+    let is_marked = |it: &[u8]| MARKS.iter().any(|mark| it.starts_with(mark));
+    if begins {
+        // Damage shows here already, as it would at the next read.
+        let length = if said.is_some() { LOOKED_AT } else { TAR_MARK.end };
+        let read = unpacked.by_ref().take(length).read_to_end(&mut mark);
+        read.map_err(|cause| super::damaged(&file.path, &cause.to_string()))?;
+        check_once(file, &mark)?;
+    }
+    if let Some(said) = said.filter(|_| is_utf8(&mark) && !is_marked(&mark)) {
+        let what = format!("the file is in UTF-8, and not in {}", said.name());
+        return Err(Error::input("I24", what)
+            .at(file.path.display())
+            .allowed("the encoding that the mapping says")
+            .remedy(format!("remove `encoding` from mapping/{}.toml", file.mapping.name)));
+    }
+    let is_marked = is_marked(&mark);
+    let encoding = file.mapping.encoding.or_else(|| unmarked(&mark));
+    let whole = Cursor::new(mark).chain(unpacked);
+    if !is_marked && encoding.is_none_or(|it| it == encoding_rs::UTF_8) {
+        return Ok(Box::new(BufReader::with_capacity(1 << 18, whole)));
+    }
+    let mut builder = DecodeReaderBytesBuilder::new();
+    builder.encoding(encoding).bom_override(true).strip_bom(true).utf8_passthru(true);
+    Ok(Box::new(BufReader::with_capacity(1 << 18, builder.build(whole))))
+}
+
+/// Where `tar` has its mark.
+const TAR_MARK: Range<u64> = 257..262;
+
+/// Refuses text that is packed once more below its packing, or is an archive of files.
+fn check_once(file: &SourceFile, first: &[u8]) -> Result<()> {
+    let begins = usize::try_from(TAR_MARK.start).unwrap_or_default();
+    let what = if first.get(begins..).is_some_and(|it| it.starts_with(b"ustar")) {
+        "the file is an archive of files (tar)"
+    } else if file.packing != Packing::Plain && Packing::of(first) != Packing::Plain {
+        "the file is packed twice"
+    } else {
+        return Ok(());
+    };
+    Err(Error::input("I24", what)
+        .at(file.path.display())
+        .allowed("CSV or JSON lines, plain or packed once by gzip or Zstandard")
+        .remedy("unpack it, and deliver what is in it"))
+}
+
+/// 64 kB: where no letter of another alphabet stands, it matters little how the rest is read.
+const LOOKED_AT: u64 = 1 << 16;
+
+/// Whether the beginning of a text has letters outside of ASCII, all of them as UTF-8 writes them: in no other encoding
+/// more than a few are.
+fn is_utf8(text: &[u8]) -> bool {
+    let whole = match std::str::from_utf8(text) {
+        Ok(text) => text,
+        // The last letter may be cut.
+        Err(cause) if cause.error_len().is_none() => {
+            std::str::from_utf8(&text[..cause.valid_up_to()]).unwrap_or_default()
+        }
+        Err(_) => return false,
+    };
+    !whole.is_ascii()
+}
+
+/// All members of a gzip file; noughts behind the last one fill a block of a tape or disk, and say nothing.
+struct Members<R>(Option<GzDecoder<R>>);
+
+impl<R: BufRead> Read for Members<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        while let Some(member) = &mut self.0 {
+            let read = member.read(buffer)?;
+            if read > 0 || buffer.is_empty() {
+                return Ok(read);
+            }
+            let rest = self.0.take().map(GzDecoder::into_inner);
+            self.0 = rest.map(next_member).transpose()?.flatten();
+        }
+        Ok(0)
+    }
+}
+
+/// The member that begins in `input`, behind noughts or none.
+fn next_member<R: BufRead>(mut input: R) -> io::Result<Option<GzDecoder<R>>> {
+    loop {
+        let bytes = input.fill_buf()?;
+        let (all, noughts) = (bytes.len(), bytes.iter().take_while(|it| **it == 0).count());
+        input.consume(noughts);
+        if noughts < all {
+            return Ok(Some(GzDecoder::new(input)));
+        }
+        if all == 0 {
+            return Ok(None);
+        }
+    }
+}
+
+/// The longest window that a quarter of the memory holds.
+fn window_log(memory: u64) -> u32 {
+    (memory / 4).max(1).ilog2().clamp(*WINDOW_LOG.start(), *WINDOW_LOG.end())
+}
+
+/// Counts what is read through it.
+struct Counted {
+    inner: ObjectReader,
+    done: Arc<AtomicU64>,
+}
+
+impl Read for Counted {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let read = self.inner.read(buffer)?;
+        self.done.fetch_add(u64::try_from(read).unwrap_or_default(), Ordering::Relaxed);
+        Ok(read)
+    }
+}

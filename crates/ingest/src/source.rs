@@ -1,0 +1,336 @@
+//! Which files there are, and which mapping claims each.
+//!
+//! A folder is complete when it holds `_SUCCESS`; a file given by itself is complete. Names that
+//! start with `_` or `.` are markers, not data. Every other file must be claimed by one mapping.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use jiff::Timestamp;
+use jiff::tz::TimeZone;
+use roaring::RoaringTreemap;
+
+use super::declare::dates;
+use super::delta::{self, Tables};
+use super::mapping::{Mapping, Pattern};
+use super::rows::{LineMarks, Mark, Packing, is_plain_csv, is_wide};
+use super::store::{Beside, Listed, Object, Stores};
+use error::{Error, Result, io_error};
+
+/// A file to load.
+#[derive(Clone)]
+pub struct SourceFile {
+    /// What the user calls it.
+    pub path: PathBuf,
+    /// Where its bytes are.
+    pub object: Object,
+    /// What to call it: its path relative to the source, with `/`.
+    pub label: String,
+    /// How it is read.
+    pub mapping: Arc<Mapping>,
+    /// Its size, bytes.
+    pub bytes: u64,
+    /// How it is packed, where it is text.
+    pub packing: Packing,
+    /// What reading it may hold, bytes.
+    pub memory: u64,
+    /// BLAKE3 of its bytes, in hexadecimal.
+    pub hash: String,
+    /// When it was last written.
+    pub modified: Timestamp,
+    /// Whether the period before has loaded it: its rows of that period are not late then.
+    pub in_period_before: bool,
+    /// Whether its name is of another month: files that are cut at midnight of another zone hold some hours of this one.
+    pub is_of_other_month: bool,
+    /// The rows to read when it is read again; all when absent.
+    pub only: Option<Arc<RoaringTreemap>>,
+    /// How many rows it had in all when it is read again.
+    pub rows_before: Option<u64>,
+    /// Rows that were deleted without it.
+    pub deleted: Option<Arc<RoaringTreemap>>,
+    /// New columns; rows with a value there are dropped.
+    pub off_contract: Vec<String>,
+    /// Whether its last line has its end, where that can be seen.
+    pub has_end: bool,
+    /// Where rows of plain CSV begin, here and there.
+    pub marks: Arc<[Mark]>,
+    /// The part to read; all of it when absent.
+    pub part: Option<Part>,
+}
+
+/// A part of a file that can be read beside the others.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Part {
+    /// Where it is.
+    pub extent: Extent,
+    /// The number of its first row in the file, from 1.
+    pub first_row: u64,
+}
+
+/// Where a part is in its file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Extent {
+    /// Row groups of Parquet.
+    Groups(Range<usize>),
+    /// Bytes of plain CSV, from the first of a row on.
+    Bytes(Range<u64>),
+}
+
+impl SourceFile {
+    /// When it was written: the day in its name, where it has one; copying changes the time of a file.
+    #[must_use]
+    pub fn written(&self) -> Timestamp {
+        let dates = dates(&self.label);
+        let [date] = dates[..] else { return self.modified };
+        let midnight = TimeZone::UTC.to_ambiguous_timestamp(date.into()).compatible();
+        midnight.unwrap_or(self.modified)
+    }
+
+    /// Reads only these rows, which did not get in before, of so many in all; they are a file of their own.
+    pub fn replay(&mut self, rows: RoaringTreemap, rows_before: u64) {
+        let mut bytes = Vec::with_capacity(rows.serialized_size());
+        // Writing to memory cannot fail.
+        drop(rows.serialize_into(&mut bytes));
+        self.hash = format!("{} rows {}", self.hash, blake3::hash(&bytes).to_hex());
+        self.only = Some(Arc::new(rows));
+        self.rows_before = Some(rows_before);
+    }
+
+    /// BLAKE3 of the bytes of the file, whichever rows are read.
+    #[must_use]
+    pub fn bytes_hash(&self) -> &str {
+        self.hash.split_once(' ').map_or(&self.hash, |it| it.0)
+    }
+}
+
+/// A file and the mapping that claims it.
+pub type Claimed = (Listed, Arc<Mapping>);
+
+/// Finds every file of `sources`, in the order of their names.
+///
+/// # Errors
+/// `I20` when a folder is not complete, `I21` when no mapping claims a file, `I22` when two do; a fault when
+/// something cannot be read.
+pub fn discover(
+    stores: &Stores,
+    sources: &[PathBuf],
+    mappings: &[Arc<Mapping>],
+) -> Result<Vec<Claimed>> {
+    let mut claimed = Vec::new();
+    for source in sources {
+        let place = stores.open(source)?;
+        let below = place.files()?;
+        let file = if below.is_empty() { place.file()? } else { None };
+        let (listed, single) = if let Some(object) = file {
+            let whole = slashed(&std::path::absolute(source).unwrap_or_else(|_| source.clone()));
+            // What its folders say of it goes with it.
+            let parts: Vec<&str> = whole.split('/').collect();
+            let first = parts.iter().position(|it| it.contains('=')).unwrap_or(parts.len() - 1);
+            let label = parts.get(first..).unwrap_or_default().join("/");
+            let beside = Beside::of_folders(&label);
+            (vec![Listed { label, path: source.clone(), object, beside }], true)
+        } else {
+            let Tables { mut files, others } = delta::tables(source, &place, below)?;
+            if files.is_empty() || !others.is_empty() {
+                files.extend(complete(source, others)?);
+            }
+            (files, false)
+        };
+        for listed in listed {
+            let mapping = claim(&listed.path, &listed.label, single, mappings)?;
+            let mapping = mapping.beside(&listed.beside);
+            claimed.push((listed, mapping));
+        }
+    }
+    Ok(claimed)
+}
+
+/// Digests files, to be read with `memory` bytes; tells `hear` the bytes done and all bytes.
+///
+/// # Errors
+/// `I24` when lines of text have bytes that are nought; a fault when something cannot be read.
+pub fn digested(
+    claimed: Vec<Claimed>,
+    memory: u64,
+    hear: &mut dyn FnMut(u64, u64),
+) -> Result<Vec<SourceFile>> {
+    let bytes_total = claimed.iter().map(|it| it.0.object.bytes).sum();
+    let mut bytes_done = 0;
+    claimed
+        .into_iter()
+        .map(|(Listed { label, path, object, beside }, mapping)| {
+            let lined = is_plain_csv(&mapping, &label);
+            let Digest { hash, packing, marks, has_end } = digest(&object, &path, lined)?;
+            bytes_done += object.bytes;
+            hear(bytes_done, bytes_total);
+            let (bytes, modified) = (object.bytes, object.modified);
+            let in_period_before = false;
+            Ok(SourceFile {
+                path,
+                object,
+                label,
+                mapping,
+                bytes,
+                packing,
+                memory,
+                hash,
+                modified,
+                in_period_before,
+                is_of_other_month: false,
+                only: None,
+                rows_before: None,
+                deleted: beside.deleted,
+                off_contract: Vec::new(),
+                has_end,
+                marks: marks.into(),
+                part: None,
+            })
+        })
+        .collect()
+}
+
+/// The data of a complete folder.
+fn complete(source: &Path, mut files: Vec<Listed>) -> Result<Vec<Listed>> {
+    if files.iter().all(|it| it.label != "_SUCCESS") {
+        return Err(Error::input("I20", "the source folder is incomplete: it has no _SUCCESS")
+            .at(source.display())
+            .allowed("a folder with an empty file _SUCCESS, or single files")
+            .remedy("wait until the writer has finished; if it has, create the file `_SUCCESS`"));
+    }
+    let is_data = |part: &str| !part.starts_with(['_', '.']);
+    let passed = files.iter().find(|it| is_hidden_data(&it.label));
+    if let Some(passed) = passed {
+        let what =
+            format!("the file `{}` would be ignored, because of how its name begins", passed.label);
+        return Err(Error::input("I21", what)
+            .at(passed.path.display())
+            .allowed("names of data that begin with neither _ nor a point; marks of programs such as _SUCCESS and folders such as _temporary may be there")
+            .remedy("rename it, or remove it from the folder"));
+    }
+    files.retain(|it| it.label.split('/').all(is_data));
+    let labels: BTreeSet<String> = files.iter().map(|it| it.label.clone()).collect();
+    files.retain(|it| !is_beside_data(&it.label, &labels));
+    if files.is_empty() {
+        return Err(Error::input("I20", "the source folder contains no data").at(source.display()));
+    }
+    for file in &mut files {
+        file.beside = Beside::of_folders(&file.label);
+    }
+    Ok(files)
+}
+
+/// Whether a file that is passed over has data by its name: what programs leave beside their data has none, or begins with
+/// `._` as those of macOS do.
+fn is_hidden_data(label: &str) -> bool {
+    const DATA: [&str; 8] = ["csv", "tsv", "txt", "json", "jsonl", "ndjson", "parquet", "dat"];
+    let (folders, name) = label.rsplit_once('/').unwrap_or(("", label));
+    let is_hidden = |it: &str| it.starts_with(['_', '.']);
+    let mut endings = name.rsplit('.').skip_while(|it| ["gz", "zst"].contains(it));
+    let is_data = endings.next().is_some_and(|it| DATA.contains(&it.to_ascii_lowercase().as_str()));
+    is_hidden(name) && !name.starts_with("._") && !folders.split('/').any(is_hidden) && is_data
+}
+
+/// Whether a file says something of another beside it, such as its digest, or was left by a program that shows folders.
+fn is_beside_data(label: &str, all: &BTreeSet<String>) -> bool {
+    const SAY: [&str; 7] = ["md5", "sha1", "sha256", "sha512", "crc", "ok", "done"];
+    const LEFT: [&str; 2] = ["thumbs.db", "desktop.ini"];
+    let name = label.rsplit('/').next().unwrap_or(label).to_lowercase();
+    let of_another = label.rsplit_once('.').is_some_and(|(data, ending)| {
+        SAY.contains(&ending.to_lowercase().as_str()) && all.contains(data)
+    });
+    of_another || LEFT.contains(&name.as_str())
+}
+
+fn claim(
+    path: &Path,
+    label: &str,
+    single: bool,
+    mappings: &[Arc<Mapping>],
+) -> Result<Arc<Mapping>> {
+    let whole = slashed(&std::path::absolute(path).unwrap_or_else(|_| path.to_owned()));
+    let name = if single { &whole } else { label };
+    // Folders such as `day=2026-10-01` part a table, and may be named or not.
+    let parts: Vec<&str> = name.split('/').filter(|it| !it.contains('=')).collect();
+    let bare = parts.join("/");
+    let claimed = |names: &[&str]| -> Vec<&Arc<Mapping>> {
+        let claims = |it: &Pattern, name: &str| {
+            if single { it.claims_end_of(name) } else { it.claims(name) }
+        };
+        let is_claimed = |it: &&Arc<Mapping>| {
+            it.files.iter().any(|it| names.iter().any(|name| claims(it, name)))
+        };
+        mappings.iter().filter(is_claimed).collect()
+    };
+    let mut claimed_by = claimed(&[name, &bare]);
+    if claimed_by.is_empty()
+        && let Some(folder) = whole.strip_suffix(label).and_then(|it| it.rsplit('/').nth(1))
+    {
+        // The source may be the folder that a pattern names.
+        claimed_by = claimed(&[&format!("{folder}/{bare}")]);
+    }
+    let claimed = claimed_by;
+    match claimed.as_slice() {
+        [mapping] => Ok(Arc::clone(mapping)),
+        [] => {
+            let patterns = mappings.iter().map(|mapping| {
+                let files: Vec<&str> = mapping.files.iter().map(Pattern::as_str).collect();
+                format!("{}: {}", mapping.name, files.join(" "))
+            });
+            Err(Error::input("I21", format!("no mapping claims the file `{label}`"))
+                .at(path.display())
+                .allowed(patterns.collect::<Vec<_>>().join("; "))
+                .remedy("add the file to a mapping's `files`, or write a mapping: docs/mapping.md"))
+        }
+        [first, second, ..] => Err(Error::input(
+            "I22",
+            format!("two mappings claim the file `{label}`: {} and {}", first.name, second.name),
+        )
+        .at(path.display())
+        .remedy("narrow the `files` of one of them")),
+    }
+}
+
+/// What is known of the bytes of a file before any is read as a row.
+struct Digest {
+    hash: String,
+    packing: Packing,
+    marks: Vec<Mark>,
+    has_end: bool,
+}
+
+/// Digests a file, and notes where its rows begin when they stand in lines.
+///
+/// # Errors
+/// `I24` when lines of text have bytes that are nought; a fault when it cannot be read.
+fn digest(object: &Object, path: &Path, mut lined: bool) -> Result<Digest> {
+    let (mut hasher, mut lines) = (blake3::Hasher::new(), LineMarks::default());
+    let mut packing = Packing::Plain;
+    for (at, piece) in object.ranges().enumerate() {
+        let piece = piece.map_err(|cause| io_error("read", path, &cause))?;
+        if at == 0 {
+            packing = Packing::of(&piece);
+            lined &= packing == Packing::Plain && !is_wide(&piece);
+        }
+        hasher.update(&piece);
+        if lined {
+            lines.take(&piece);
+        }
+    }
+    if lines.has_empty() {
+        let what = "the file contains zero bytes: it was not written completely";
+        return Err(Error::input("I24", what)
+            .at(path.display())
+            .allowed("text to the end")
+            .remedy("copy it again, and compare its size with the original"));
+    }
+    let has_end = lines.has_end();
+    let marks = if lined { lines.finish() } else { Vec::new() };
+    Ok(Digest { hash: hasher.finalize().to_hex().to_string(), packing, marks, has_end })
+}
+
+fn slashed(path: &Path) -> String {
+    let parts = path.components().filter(|it| *it != std::path::Component::RootDir);
+    parts.map(|it| it.as_os_str().to_string_lossy()).collect::<Vec<_>>().join("/")
+}

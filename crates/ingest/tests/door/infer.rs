@@ -1,0 +1,549 @@
+//! Proposed mappings of operators whose files nobody has seen: what is read, and what is asked.
+
+use std::fs;
+
+use ingest::{Proposal, infer};
+use jiff::tz::TimeZone;
+use tempfile::TempDir;
+
+/// The proposals for some files.
+fn propose(files: &[(&str, &[u8])]) -> Vec<Proposal> {
+    let folder = TempDir::new().unwrap();
+    let paths = files.iter().map(|(name, bytes)| {
+        let path = folder.path().join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(&path, bytes).unwrap();
+        path
+    });
+    infer(&paths.collect::<Vec<_>>(), &TimeZone::UTC).unwrap()
+}
+
+/// One file is of a class, has these lines in its proposal, and leaves this many questions.
+fn check(name: &str, text: &str, class: &str, lines: &[&str], open: usize) {
+    let proposal = propose(&[(name, text.as_bytes())]).remove(0);
+    assert_eq!(proposal.class, Some(class), "{}", proposal.text);
+    for line in lines {
+        assert!(proposal.text.contains(line), "no `{line}` in:\n{}", proposal.text);
+    }
+    assert_eq!(proposal.open.len(), open, "{:?}\n{}", proposal.open, proposal.text);
+}
+
+/// A header and ten rows of it.
+fn rows(header: &str, row: impl Fn(usize) -> String) -> String {
+    let rows: Vec<String> = (0..10).map(row).collect();
+    format!("{header}\n{}\n", rows.join("\n"))
+}
+
+#[test]
+fn customers_of_many_countries_are_understood() {
+    let hungarian =
+        rows("Telefonszám;Ügyfélszám;Neme;Születési dátum;Irányítószám", |it| {
+            format!("3630123456{it};U{it};{};198{it}.03.2{it}.;1051", ["N", "F"][it % 2])
+        });
+    let lines = [
+        "subscriber_id = \"Telefonszám\"",
+        "account_id = \"Ügyfélszám\"",
+        "birth_year = \"Születési dátum\"",
+        "date = [\"%Y.%m.%d.\"]",
+        "postcode = \"Irányítószám\"",
+    ];
+    // Who holds the contract, what SIMs are for and who objects: no column tells.
+    check("ugyfelek.csv", &hungarian, "customers", &lines, 3);
+    check("ugyfelek.csv", &hungarian, "customers", &["F = [\"N\"]", "M = [\"F\"]"], 3);
+    let dutch = rows("telefoonnummer,klantnummer,geslacht,geboortedatum,postcode", |it| {
+        format!("3161234567{it},K{it},{},2{it}-03-198{it},1011 AB", ["V", "M"][it % 2])
+    });
+    check("klanten.csv", &dutch, "customers", &["F = [\"V\"]", "date = [\"%d-%m-%Y\"]"], 3);
+    let polish = rows("numer telefonu,nr umowy,płeć,data urodzenia,kod pocztowy", |it| {
+        format!("4850112345{it},U{it},{},198{it}-03-01,00-950", ["K", "M"][it % 2])
+    });
+    check("klienci.csv", &polish, "customers", &["F = [\"K\"]", "postcode = \"kod pocztowy\""], 3);
+    let indonesian = rows("nomor hp,nomor kontrak,jenis kelamin,tanggal lahir,consent", |it| {
+        format!("62812345678{it},K{it},{},1{it}/03/1985,{}", ["P", "L"][it % 2], ["Y", "T"][it % 2])
+    });
+    let lines = ["F = [\"P\"]", "M = [\"L\"]", "consent_vas = { false = [\"T\"], true = [\"Y\"] }"];
+    check("pelanggan.csv", &indonesian, "customers", &lines, 3);
+    // Nothing tells whether V is a woman, as in Dutch, or a man, as in Lithuanian.
+    let unknown = rows("msisdn,account,gender,dob,zip", |it| {
+        format!("3161234567{it},K{it},{},198{it}-03-01,1011", ["V", "M"][it % 2])
+    });
+    check("customers.csv", &unknown, "customers", &["SAY: what \"V\" means"], 5);
+}
+
+#[test]
+fn events_of_many_countries_are_understood() {
+    let turkish = rows("Abone No;Tarih;Saat;Baz İstasyonu", |it| {
+        format!("90532123456{it};0{}.10.2026;1{it}:05;3400{it}", it % 9 + 1)
+    });
+    let lines = ["time = \"%d.%m.%Y %H:%M\"", "time = [\"Tarih\", \"Saat\"]", "delimiter = \";\""];
+    check("cdr_20261005.csv", &turkish, "events", &lines, 0);
+    let japanese = rows("電話番号,日時,基地局", |it| {
+        format!("8190123456{it:02},2026/10/05 1{it}:05:00,T{it}")
+    });
+    check("cdr.csv", &japanese, "events", &["time = \"%Y/%m/%d %H:%M:%S\""], 0);
+    // Clocks of twelve hours with the blank that nobody sees, and numbers for hours.
+    let american = rows("phone,call date,cell id", |it| {
+        format!("2015550{it:03},10/1{it}/2026 {}:05\u{202f}PM,T{it}", it + 1)
+    });
+    check("cdr.csv", &american, "events", &["time = \"%m/%d/%Y %I:%M %p\""], 0);
+    let indian = rows("A Party|Call Date|Call Time|Cell ID", |it| {
+        format!("91987650000{it}|05-Oct-2026|0{}:05:00 PM|D1", it % 9 + 1)
+    });
+    let lines = ["footer = 1", "time = \"%d-%b-%Y %I:%M:%S %p\""];
+    check("cdr.txt", &format!("{indian}Total|10||\n"), "events", &lines, 0);
+    let numbers = rows("msisdn,date,time,cell", |it| {
+        format!("44770090000{it},20261005,{}3000,T{it}", it + 1)
+    });
+    check("cdr.csv", &numbers, "events", &["time = \"%Y%m%d %H%M%S\""], 0);
+}
+
+#[test]
+fn whoever_was_called_is_not_the_subscriber() {
+    for (called, caller) in [
+        ("numero_b", "numero_a"),
+        ("msisdn_b", "msisdn_a"),
+        ("RUFNUMMER_B", "RUFNUMMER_A"),
+        ("b_number", "a_number"),
+        ("called_msisdn", "calling_msisdn"),
+        ("callee", "caller"),
+        ("destino", "origen"),
+    ] {
+        let text = rows(&format!("{called},{caller},event_time,cell_id"), |it| {
+            format!("4860110000{it},4860110079{it},2026-10-05 1{it}:00:00,W{it}")
+        });
+        check("cdr.csv", &text, "events", &[&format!("subscriber_id = \"{caller}\"")], 0);
+    }
+}
+
+#[test]
+fn a_list_with_those_who_agree_is_not_one_of_objections_alone() {
+    let list = |header: &str, words: [&str; 2]| {
+        rows(header, |it| format!("4860110000{it},{}", words[usize::from(it > 3)]))
+    };
+    let status = list("msisdn,status", ["OPT-OUT", "OPT-IN"]);
+    let lines = ["opt_out = \"status\"", "true = [\"OPT-OUT\"], false = [\"OPT-IN\"]"];
+    check("optout.csv", &status, "opt_out", &lines, 0);
+    let lines = ["opt_out = \"consent\"", "opt_out = { true = [\"N\"], false = [\"Y\"] }"];
+    check("optout.csv", &list("msisdn,consent", ["N", "Y"]), "opt_out", &lines, 0);
+    let lines = ["opt_out = { true = [\"0\"], false = [\"1\"] }"];
+    check("optout.csv", &list("msisdn,consent", ["0", "1"]), "opt_out", &lines, 0);
+    let unknown = list("msisdn,status", ["zzz", "qqq"]);
+    check("optout.csv", &unknown, "opt_out", &["SAY: which words of status"], 1);
+}
+
+#[test]
+fn homes_come_before_bills_and_a_name_tells_the_unit() {
+    let people =
+        rows("msisdn,account_id,gender,date_of_birth,billing_postcode,home_postcode", |it| {
+            format!("4860110000{it},A{it},F,198{it}-03-01,00-00{it},30-00{it}")
+        });
+    check("customers.csv", &people, "customers", &["postcode = \"home_postcode\""], 3);
+    let hits = rows("msisdn,time,host,duration_ms", |it| {
+        format!("4860110000{it},2026-10-05T1{it}:00:00Z,www.example.org,{it}000")
+    });
+    let lines = ["duration_s = \"duration_ms\"", "duration = \"milliseconds\""];
+    check("web.csv", &hits, "web", &lines, 0);
+}
+
+#[test]
+fn a_table_in_parts_is_one_mapping_and_an_old_encoding_is_found_by_its_names() {
+    let part = |it: usize| format!("msisdn,event_time,cell_id\n44770090000{it},1791189000000,T1\n");
+    let (first, second) = (part(1), part(2));
+    let proposals = propose(&[
+        ("cdr/day=2026-10-05/part-00000-aa-c000.csv", first.as_bytes()),
+        ("cdr/day=2026-10-06/part-00001-bb-c000.csv", second.as_bytes()),
+    ]);
+    assert_eq!(proposals.len(), 1);
+    assert!(proposals[0].text.contains("files = [\"cdr/part-*.csv\""), "{}", proposals[0].text);
+    let russian = rows("телефон;дата рождения;пол;договор", |it| {
+        format!("7912345678{it};0{}.03.1985;{};D{it}", it % 9 + 1, ["Ж", "М"][it % 2])
+    });
+    let cyrillic: Vec<u8> = russian
+        .chars()
+        .map(|it| match u32::from(it) {
+            code @ 0x410..=0x44f => u8::try_from(code - 0x410 + 0xc0).unwrap(),
+            code => u8::try_from(code).unwrap(),
+        })
+        .collect();
+    let proposal = propose(&[("clients.csv", &cyrillic)]).remove(0);
+    for line in ["encoding = \"windows-1251\"", "gender = \"пол\"", "F = [\"Ж\"]"] {
+        assert!(proposal.text.contains(line), "no `{line}` in:\n{}", proposal.text);
+    }
+}
+
+#[test]
+fn what_joins_people_is_never_a_date_a_name_or_a_guess() {
+    let people = |columns: &str, own: fn(usize) -> String| {
+        rows(&format!("msisdn;{columns};datum_narozeni;pohlavi;psc"), |it| {
+            format!("42060212345{it};{};198{it}-03-01;{};11000", own(it), ["Z", "M"][it % 2])
+        })
+    };
+    let dates = people("smlouva_od;cislo_uctu", |it| format!("2024-03-0{};90{it}1", it % 3 + 1));
+    let lines = ["account_id = \"cislo_uctu\"", "start_date = \"smlouva_od\""];
+    check("zakaznici.csv", &dates, "customers", &lines, 3);
+    let dates =
+        people("contrato_desde;numero_cuenta", |it| format!("2024030{};90{it}1", it % 3 + 1));
+    check("clientes.csv", &dates, "customers", &["account_id = \"numero_cuenta\""], 3);
+    // Namesakes are two people, and a kind of contract is nobody.
+    let names =
+        people("zakaznik;smlouva_typ", |it| format!("Jan Novak{};P{}", " ".repeat(it % 2), it % 2));
+    check("zakaznici.csv", &names, "customers", &["# account_id = "], 4);
+    // A customer has several contracts.
+    let contracts = people("contract_no;customer_no", |it| format!("C{it}1;K{}", it / 2));
+    check("customers.csv", &contracts, "customers", &["account_id = \"customer_no\""], 3);
+    // Neither is called as accounts are, and either may be one.
+    let unknown = people("smlouva_kod;klic_platce", |it| format!("S{it}1;K{it}2"));
+    let question =
+        "# SAY: whether smlouva_kod or klic_platce is what joins the SIMs of one customer";
+    check("zakaznici.csv", &unknown, "customers", &[question, "# account_id = "], 4);
+}
+
+#[test]
+fn a_second_number_in_a_list_is_asked_about() {
+    let list = |header: &str| rows(header, |it| format!("42060212345{it};42077700099{}", it % 2));
+    for (header, open) in [
+        ("telefon_sluzby;kontaktni_telefon", 1),
+        ("kontaktni_telefon;telefon_sluzby", 1),
+        ("agent_msisdn;customer_msisdn", 1),
+        ("telefono;movil", 1),
+        ("msisdn;msisdn_2", 1),
+        ("msisdn;contact_phone", 0),
+    ] {
+        check("optout.csv", &list(header), "opt_out", &[], open);
+    }
+}
+
+#[test]
+fn files_of_people_agree_on_one_kind_of_id() {
+    let people = rows("imsi,msisdn,account_id,gender,dob", |it| {
+        format!("23030000000000{it},42060212345{it},A{it},F,198{it}-03-01")
+    });
+    let events = |id: &str| {
+        rows(&format!("{id},event_time,cell_id"), |it| {
+            format!("23030000000000{it},2026-10-05T1{it}:00:00Z,W{it}")
+        })
+    };
+    for id in ["imsi", "msisdn"] {
+        let events = events(id);
+        let proposals =
+            propose(&[("customers.csv", people.as_bytes()), ("cdr.csv", events.as_bytes())]);
+        for it in proposals {
+            assert!(it.text.contains(&format!("\nsubscriber_id = \"{id}\"")), "{}", it.text);
+        }
+    }
+}
+
+#[test]
+fn a_duration_without_a_unit_is_asked_about() {
+    let hits = |of: &str| {
+        rows("msisdn;time;host;duration", |it| {
+            format!(
+                "4860110000{it};2026-10-05T1{it}:00:00Z;www.example.org;{}",
+                of.replace('9', &it.to_string())
+            )
+        })
+    };
+    let question =
+        "# SAY: whether duration counts seconds or milliseconds: half of its values are over 1517";
+    check("web.csv", &hits("1917").replace(";1017", ";1517"), "web", &[question], 1);
+    check("web.csv", &hits("00:00:09"), "web", &[], 0);
+}
+
+#[test]
+fn a_region_is_no_country() {
+    let places = rows("psc;obec;okres;kraj;lat;lon", |it| {
+        format!("1{it}000;Obec {it};Okres {};Kraj {};50.{it};14.{it}", it / 2, it / 4)
+    });
+    let lines = ["district = \"obec\"", "area = \"okres\"", "region = \"kraj\"", "# country = "];
+    check("obce.csv", &places, "zones", &lines, 1);
+}
+
+#[test]
+fn what_may_be_an_objection_or_a_place_is_asked_for_and_not_passed_over() {
+    let people = rows("msisdn;account;dob;do_not_contact;opt_in", |it| {
+        format!("4860110000{it};9{it};198{it}-01-01;{};Y", ["Y", "N"][it % 2])
+    });
+    let question = "need not say who objects; or whether it does, in do_not_contact, opt_in";
+    check("people.csv", &people, "customers", &[question], 3);
+    let masts =
+        rows("cell_id;x;y;valid_from", |it| format!("W{it};52013{it};18012{it};2020-01-01"));
+    check("masts.csv", &masts, "cells", &["X and Y of a national grid"], 2);
+}
+
+#[test]
+fn the_network_s_own_number_comes_before_whoever_called() {
+    let calls = |header: &str, way: [&str; 2]| {
+        rows(&format!("{header},call_type,start_time,cell_id"), |it| {
+            let numbers =
+                ["4860110000", "4860110079", "4860110000"].map(|own| format!("{own}{it}"));
+            let numbers = numbers[..header.split(',').count()].join(",");
+            format!("{numbers},{},2026-10-05 1{it}:00:00,W{it}", way[it % 2])
+        })
+    };
+    for header in [
+        "calling_number,called_number,served_msisdn",
+        "calling_number,called_number,msisdn",
+        "servedMSISDN,calling_number,called_number",
+    ] {
+        let served = header.split(',').find(|it| it.to_lowercase().contains("msisdn")).unwrap();
+        let line = format!("\nsubscriber_id = \"{served}\"");
+        check("cdr.csv", &calls(header, ["MOC", "MTC"]), "events", &[&line], 0);
+    }
+    let question = "# SAY: whose number caller is in rows of received calls";
+    check("cdr.csv", &calls("caller,callee", ["MOC", "MTC"]), "events", &[question], 1);
+    check("cdr.csv", &calls("caller,callee", ["out", "in"]), "events", &[question], 1);
+    check("cdr.csv", &calls("caller,callee", ["voice", "sms"]), "events", &[], 0);
+}
+
+#[test]
+fn a_time_is_of_its_start_and_of_the_zone_in_its_name() {
+    let events = |header: &str| {
+        rows(&format!("{header},msisdn,cell_id"), |it| {
+            format!("2026-10-01 23:50:00,2026-10-05 1{it}:00:00,4860110000{it},W{it}")
+        })
+    };
+    let check = |header: &str, line: &str, open| {
+        check("cdr.csv", &events(header), "events", &[line], open);
+    };
+    check("timestamp,event_start", "# SAY: whether timestamp or event_start says when", 1);
+    check("load_time,start_time", "\ntime = \"start_time\"", 0);
+    check("export_date,start_time_utc", "zone = \"UTC\"", 0);
+    check("export_date,start_time", "zone = \"local\"", 0);
+}
+
+#[test]
+fn an_old_encoding_without_names_is_told_by_its_letters() {
+    let names =
+        ["Győr", "Fertő", "Tűrje", "Hőgyész", "Főt", "Kőszeg", "Mezőkövesd", "Bő", "Üröm", "Ősi"];
+    let places = rows("postcode,town,region,lat,lon", |it| {
+        format!("{},{},Dunántúl,47.{it},17.{it}", 9_000 + it, names[it])
+    });
+    let bytes: Vec<u8> = places
+        .chars()
+        .map(|it| match it {
+            'ő' => 0xf5,
+            'ű' => 0xfb,
+            'Ő' => 0xd5,
+            other => u8::try_from(u32::from(other)).unwrap(),
+        })
+        .collect();
+    let proposal = propose(&[("places.csv", &bytes)]).remove(0);
+    assert!(proposal.text.contains("encoding = \"windows-1250\""), "{}", proposal.text);
+}
+
+#[test]
+fn a_consent_to_something_else_is_asked_about() {
+    let people = |consents: &str| {
+        rows(&format!("msisdn,account_id,dob,{consents}"), |it| {
+            let said = vec![["Y", "N"][it % 2]; consents.split(',').count()].join(",");
+            format!("4860110000{it},A{it},198{it}-03-01,{said}")
+        })
+    };
+    check("customers.csv", &people("consent"), "customers", &["consent_vas = \"consent\""], 3);
+    for other in ["marketing_consent", "marketing_consent,profiling_consent"] {
+        check("customers.csv", &people(other), "customers", &["# consent_vas = "], 4);
+    }
+}
+
+#[test]
+fn a_flag_with_a_word_more_may_say_the_opposite_and_is_asked_about() {
+    let people = |column: &str, words: [&str; 2]| {
+        rows(&format!("msisdn,gender,birth_year,{column}"), |it| {
+            format!("4860110000{it},F,198{it},{}", words[usize::from(it > 3)])
+        })
+    };
+    for column in ["no_objection", "has_not_objected", "kein_widerspruch", "opt_out_paper_bill"] {
+        let proposal = propose(&[("customers.csv", people(column, ["Y", "N"]).as_bytes())]);
+        let open = proposal[0].open.join("\n");
+        assert!(
+            open.contains(&format!("whether {column} is true of whoever objects")),
+            "{column}: {open}"
+        );
+        assert!(!proposal[0].text.contains(&format!("\nopt_out = \"{column}\"")));
+    }
+    for column in ["opt_out", "opt_out_flag", "customer_opted_out"] {
+        let proposal = propose(&[("customers.csv", people(column, ["Y", "N"]).as_bytes())]);
+        assert!(proposal[0].text.contains(&format!("\nopt_out = \"{column}\"")), "{column}");
+    }
+    // ναι and όχι in Latin letters, or oui and non.
+    let proposal = propose(&[("customers.csv", people("opt_out", ["N", "O"]).as_bytes())]);
+    assert!(
+        proposal[0].open.iter().any(|it| it.contains("what \"N\" means")),
+        "{:?}",
+        proposal[0].open
+    );
+}
+
+#[test]
+fn names_of_any_language_are_written_as_they_are() {
+    let calls = rows(
+        "หมายเลขโทรศัพท์|CALLED_NO|START_DATE|START_TIME|TAC|ECI",
+        |it| format!("6681014250{it}|6681014259{it}|20261005|1{it}3000|11|2{it}"),
+    );
+    let lines = ["\"หมายเลขโทรศัพท์\"", "time = [\"START_DATE\", \"START_TIME\"]"];
+    let proposal = propose(&[("cdr.csv", calls.as_bytes())]).remove(0);
+    for line in lines {
+        assert!(proposal.text.contains(line), "no `{line}` in:\n{}", proposal.text);
+    }
+}
+
+#[test]
+fn what_a_file_has_of_its_own_is_proposed_or_asked() {
+    let people = |header: &str, more: &dyn Fn(usize) -> String| {
+        rows(&format!("msisdn,account_id,dob,{header}"), |it| {
+            format!("4860110000{it},A{it},198{it}-03-01,{}", more(it))
+        })
+    };
+    let since = people("opted_out_at", &|it| {
+        if it % 3 == 0 { "2026-05-03".to_owned() } else { String::new() }
+    });
+    check(
+        "customers.csv",
+        &since,
+        "customers",
+        &["opt_out = { true = [\"*\"], false = [\"\"] }"],
+        2,
+    );
+    let flags = people("is_m2m,is_business", &|it| {
+        format!("{},{}", ["N", "Y"][it % 2], ["Y", "N", "N"][it % 3])
+    });
+    let lines = [
+        "sim_role = [\"is_m2m\", \"is_business\"]",
+        "m2m = [\"Y-Y\", \"Y-N\"], business = [\"N-Y\"], phone = [\"N-N\"]",
+    ];
+    check("customers.csv", &flags, "customers", &lines, 2);
+    let escaped = people("address", &|it| format!("\"Calle \\\"Sol\\\" {it}, bajo\""));
+    check("customers.csv", &escaped, "customers", &["escape = \"\\\\\""], 3);
+    let events = |when: &dyn Fn(usize) -> String| {
+        let own = (0..30).map(|it| format!("{},48601100{it:03},W{it}", when(it)));
+        format!("event_time,msisdn,cell_id\n{}\n", own.collect::<Vec<_>>().join("\n"))
+    };
+    let spanish = events(&|it| format!("{:02}-DIC-26 08.{it:02}.10", it % 28 + 1));
+    check(
+        "cdr.csv",
+        &spanish,
+        "events",
+        &["months = [\"ene\", \"feb\"", "time = \"%d-%b-%y %H.%M.%S\""],
+        0,
+    );
+    let hourly = events(&|it| format!("2026-12-01 {:02}:00:00", it % 24));
+    check("cdr.csv", &hourly, "events", &["resolution = \"1h\""], 0);
+    let first = events(&|it| format!("09:{it:02}:33 19.10.2026."));
+    check("cdr.csv", &first, "events", &["time = \"%H:%M:%S %d.%m.%Y.\""], 0);
+    let web = |length: &dyn Fn(usize) -> String| {
+        rows("event_time,msisdn,host,duration", |it| {
+            format!("2026-12-01 08:0{it}:10,4860110000{it},www.example{it}.org,{}", length(it))
+        })
+    };
+    check("web.csv", &web(&|it| format!("05:3{it}")), "web", &["# duration = \"mm:ss\""], 1);
+    check("web.csv", &web(&|it| format!("9{it}:30")), "web", &["\nduration = \"mm:ss\""], 0);
+}
+
+#[test]
+fn the_zone_of_times_in_parquet_is_asked_for() {
+    use std::sync::Arc;
+
+    use arrow::array::{ArrayRef, RecordBatch, StringArray, TimestampMicrosecondArray};
+
+    let texts = |of: &str| -> ArrayRef {
+        Arc::new((0..10).map(|it| Some(format!("{of}{it}"))).collect::<StringArray>())
+    };
+    let times = (0..10).map(|it| 1_791_189_000_000_000 + it * 61_000_000).collect::<Vec<i64>>();
+    let times: ArrayRef = Arc::new(TimestampMicrosecondArray::from(times));
+    let columns = [("event_time", times), ("msisdn", texts("4860110000")), ("cell_id", texts("W"))];
+    let rows = RecordBatch::try_from_iter(columns).unwrap();
+    let mut bytes = Vec::new();
+    let mut writer = parquet::arrow::ArrowWriter::try_new(&mut bytes, rows.schema(), None).unwrap();
+    writer.write(&rows).unwrap();
+    writer.close().unwrap();
+    let proposal = propose(&[("cdr.parquet", &bytes)]).remove(0);
+    assert!(proposal.text.contains("# zone = \"UTC\""), "{}", proposal.text);
+    assert!(proposal.open.iter().any(|it| it.contains("of which zone")), "{:?}", proposal.open);
+}
+
+#[test]
+fn a_list_of_consents_is_never_proposed_as_one_of_objections() {
+    let list = |column: &str| {
+        rows(&format!("msisdn,{column}"), |it| format!("44770090000{it},{}", ["Y", "N"][it % 2]))
+    };
+    check("opt_out.csv", &list("opt_in"), "opt_out", &["true = [\"N\"], false = [\"Y\"]"], 0);
+    check("opt_out.csv", &list("flag"), "opt_out", &["true_or_false = ["], 1);
+}
+
+#[test]
+fn a_short_cell_number_in_any_language_is_joined_with_its_location_area() {
+    let cells = rows("TAC|HUCRE_NO|BOYLAM|ENLEM", |it| format!("510{it}|11|32.85{it}|39.92{it}"));
+    check("baz.csv", &cells, "cells", &["cell_id = [\"TAC\", \"HUCRE_NO\"]"], 0);
+}
+
+#[test]
+fn a_column_of_time_zones_and_a_second_flag_of_objections_are_asked_about() {
+    for column in ["timezone", "utc_offset", "TZ"] {
+        let header = format!("msisdn,time,{column},cell_id");
+        let events = rows(&header, |it| format!("479100000{it},2026-12-22 09:1{it}:00,UTC,W{it}"));
+        check("events.csv", &events, "events", &["# zone = ", &format!("{column} may say it")], 1);
+    }
+    let header = "msisdn,gender,birth_year,opt_out,do_not_track";
+    let people = rows(header, |it| format!("479100000{it},F,198{it},false,{}", it == 3));
+    let open = propose(&[("customers.csv", people.as_bytes())]).remove(0).open;
+    assert!(open.iter().any(|it| it.contains("opt_out or do_not_track")), "{open:?}");
+}
+
+#[test]
+fn a_guessed_order_of_day_and_month_is_not_in_force() {
+    let events = rows("msisdn,time,cell_id", |it| {
+        format!("44770090012{it},0{}/10/2026 08:00:00,7", it % 9 + 1)
+    });
+    let parted = rows("msisdn,date,hour,cell_id", |it| {
+        format!("44770090012{it},0{}/10/2026,08:00:0{it},7", it % 9 + 1)
+    });
+    let people =
+        rows("msisdn,account,gender,dob", |it| format!("44770090012{it},K{it},F,01/02/198{it}"));
+    for (text, key) in [(events, "time"), (parted, "time"), (people, "date")] {
+        let proposal = propose(&[("file.csv", text.as_bytes())]).remove(0).text;
+        let with_pattern: Vec<&str> = proposal.lines().filter(|it| it.contains("%d/%m")).collect();
+        assert!(
+            matches!(with_pattern[..], [only] if only.starts_with(&format!("# {key} = "))),
+            "{proposal}"
+        );
+        assert!(proposal.contains("has the day or the month first"), "{proposal}");
+    }
+}
+
+#[test]
+fn public_lists_with_the_documented_columns_are_recognised() {
+    let zones = rows("id,level,name,parent,latitude,longitude", |it| {
+        format!("Z{it},sector,N{it},D,40.{it},3.{it}")
+    });
+    check("zonas.csv", &zones, "zones", &["level = \"level\"", "parent = \"parent\""], 0);
+    let places =
+        rows("name,latitude,longitude,radius_m", |it| format!("clinic {it},40.{it},3.{it},200"));
+    check("lugares.csv", &places, "sensitive_places", &["radius_m = \"radius_m\""], 0);
+    let postcodes = rows("postcode,sector", |it| format!("2800{it},Z{it}"));
+    check("cp.csv", &postcodes, "postcodes", &["sector = \"sector\""], 0);
+    let days = rows("date,name", |it| format!("2026-10-1{it},feast"));
+    check("holidays.csv", &days, "holidays", &["date = \"date\""], 0);
+    assert_eq!(propose(&[("days.csv", days.as_bytes())])[0].class, None);
+    // A customer record may have a postcode and a sector too.
+    let people =
+        rows("msisdn,postcode,sector,gender", |it| format!("44770090012{it},LS1 4AP,retail,F"));
+    assert_eq!(propose(&[("people.csv", people.as_bytes())])[0].class, Some("customers"));
+}
+
+#[test]
+fn a_column_that_may_change_who_is_counted_or_when_is_not_passed_over() {
+    let text = |name: &str, rows: String| propose(&[(name, rows.as_bytes())]).remove(0).text;
+    let events = rows("msisdn,time,cell_id,ampm", |it| {
+        format!("44770090000{it},2026-10-01 0{}:30:00,c{it},{}", 1 + it % 9, ["AM", "PM"][it % 2])
+    });
+    let events = text("events.csv", events);
+    assert!(events.contains("SAY: whether ampm says the half of the day"), "{events}");
+    let list = rows("subscriber_id,msisdn2", |it| format!("44770090000{it},44770090010{it}"));
+    let list = text("opt_out.csv", list);
+    assert!(list.lines().any(|it| it.contains("SAY") && it.contains("msisdn2")), "{list}");
+    let customers = rows("msisdn,gender,birth_year,postcode,churn_date", |it| {
+        format!("44770090000{it},F,198{it},LS1 1AA,{}", ["", "2026-05-01"][it % 2])
+    });
+    let customers = text("customers.csv", customers);
+    assert!(customers.contains("end_date = \"churn_date\""), "{customers}");
+}
