@@ -7,6 +7,7 @@ mod amounts;
 mod bound_and_count;
 mod bounded;
 mod counters;
+mod person;
 mod row_map;
 mod scan;
 mod sorted_rows;
@@ -36,7 +37,7 @@ use row_map::{Columns, OTHER_DAY, in_detail};
 use sorted_rows::RowKind;
 pub(crate) use tally::TallySpec;
 #[cfg(test)]
-pub(crate) use tally::{Person, Tally};
+pub(crate) use {person::Person, tally::Tally};
 
 /// Exact aggregates. No `Debug`, `Display` or `Serialize`: cannot be logged or sent.
 ///

@@ -9,7 +9,7 @@ use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 
 use jiff::tz::TimeZone;
-use publication::QUESTION;
+use ledger::Subject;
 
 use crate::error::{Error, Result, io_error};
 
@@ -137,8 +137,8 @@ impl Instance {
 
     /// Where the folders of a product stand, or of questions.
     #[must_use]
-    pub fn published_dir(&self, product: &str) -> PathBuf {
-        if product == QUESTION { self.answers_dir() } else { self.releases_dir() }
+    pub fn published_dir(&self, subject: &Subject) -> PathBuf {
+        if subject.is_question() { self.answers_dir() } else { self.releases_dir() }
     }
 
     /// Quality reports, for the operator alone.

@@ -97,7 +97,7 @@ pub fn check(
 /// The published releases of products.
 fn published(instance: &Instance, history: &History) -> Result<Vec<Publication>> {
     let products =
-        history.charges().into_iter().filter(|it| product::named(&it.charge.product).is_ok());
+        history.charges().into_iter().filter(|it| product::named(it.charge.subject.name()).is_ok());
     let published = products.filter_map(|it| match it.state {
         State::Published(own) => {
             Some((instance.releases_dir().join(own.release), own.manifest_hash))

@@ -20,12 +20,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
+use ledger::Subject;
 use privacy::{
     AmountClass, BinnedQuantile, Budget, CellLimit, CellsPerPerson, ClampedSum, ClippedSum, Floor,
     MechanismError, NormClass, Proportion, Quorum, RelativeWeight, Rho, SoftSum,
 };
 use publication::dimension::{CodeList, Codes, Dimension};
-use publication::{Filter, Period, Publication, QUESTION, View, measured};
+use publication::{Filter, Period, Publication, View, measured};
 use serde::Serialize;
 
 use crate::error::{Error, Result};
@@ -33,8 +34,8 @@ use crate::error::{Error, Result};
 /// A request for released cells of one product and period.
 #[derive(Clone, Debug)]
 pub struct PrivatePlan {
-    /// The product's registered name.
-    pub product: String,
+    /// The product or the question.
+    pub subject: Subject,
     /// The series that it belongs to: releases of one product whose code lists are the same.
     pub edition: NonZeroU32,
     /// The period whose meter pays.
@@ -103,7 +104,7 @@ impl PrivatePlan {
             .then(|| self.families.iter().map(Family::unweighed).collect::<Vec<_>>());
         serde_json::to_string(&Canonical {
             version: 2,
-            product: &self.product,
+            product: self.subject.name(),
             edition: self.edition,
             period: self.period.to_string(),
             snapshot: &self.snapshot,
@@ -151,7 +152,7 @@ impl PrivatePlan {
     /// Whether it answers a question of a partner, and is no product.
     #[must_use]
     pub fn is_question(&self) -> bool {
-        self.product == QUESTION
+        self.subject.is_question()
     }
 
     /// All marginals with their families, in release order.
@@ -313,7 +314,7 @@ impl PrivatePlan {
     /// A sum is of people who count whole, and of one measure each; so are quantiles, by bins that ascend.
     fn check_amounts(&self, family: &Family, marginal: &Marginal) -> Result<()> {
         let wrong = |what: &str| {
-            let name = format!("{} / {}", self.product, marginal.name);
+            let name = format!("{} / {}", self.subject, marginal.name);
             Err(Error::policy("P05", format!("{name}: {what}")))
         };
         if let Some(quantiles) = &marginal.quantiles {
@@ -344,7 +345,7 @@ impl PrivatePlan {
     }
 
     fn no_mechanism(&self, name: &str, cause: &MechanismError) -> Error {
-        Error::policy("P05", format!("{} / {name}: {cause}", self.product))
+        Error::policy("P05", format!("{} / {name}: {cause}", self.subject))
     }
 
     /// The plan as if it had only the marginals that are `kept`, and the remainders between them.

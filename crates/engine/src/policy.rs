@@ -190,7 +190,7 @@ impl Policy {
             );
         }
         let plan = PrivatePlan {
-            product: product.to_owned(),
+            subject: product.into(),
             edition: own.edition,
             period: snapshot.period,
             snapshot: snapshot.about(own.product.view, None),
@@ -218,7 +218,7 @@ impl Policy {
     ) -> Result<PrivatePlan> {
         let own = self.product(product)?;
         let plan = PrivatePlan {
-            product: product.to_owned(),
+            subject: product.into(),
             edition: own.edition,
             period,
             snapshot: String::new(),

@@ -34,7 +34,7 @@ mod fixture;
 pub use access::Use;
 pub use agreements::{Checked, agreements};
 pub use answers::Answers;
-pub use approval::{Approved, Subject, check_open};
+pub use approval::{Approved, Proposal, check_open};
 pub use calendar::due_products;
 pub use desk::Cost;
 pub use earlier::Earlier;
@@ -44,6 +44,7 @@ pub use loss::{give_up, go_on, lost};
 pub use partner::{Months, Partner, Places};
 pub use ready::Seen;
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Instant;
 
@@ -262,7 +263,8 @@ impl<'run> Run<'run> {
             standing.current(plan, fresh)?
         } else {
             // Under the writer's lock, so that two questions at once do not both measure the same sum.
-            match extension::due(plan, &self.answers_in(&standing, plan)?, &standing)? {
+            let answers = self.answers_in(&standing, plan)?;
+            match extension::due((plan, &snapshot.homes), &answers, &standing)? {
                 Due::Plan(plan) => *plan,
                 Due::Nothing(publication) => {
                     return Ok(Outcome::standing(*publication));
@@ -303,14 +305,14 @@ impl<'run> Run<'run> {
         self.answers_in(&Standing { disk: &Machine, releases: &folder, history: &history }, plan)
     }
 
-    /// What remains to be paid for a question, beside the answers about the same groups; waits for nobody and charges nothing.
+    /// What remains to be paid for a question over this version of the customer records, given the stored answers; waits for nobody and charges nothing.
     ///
     /// # Errors
     /// As [`Self::answers`].
-    pub fn due(&self, plan: &PrivatePlan) -> Result<Due> {
+    pub fn due(&self, plan: &PrivatePlan, records: &str) -> Result<Due> {
         let (history, folder) = (self.history()?, self.instance.answers_dir());
         let standing = Standing { disk: &Machine, releases: &folder, history: &history };
-        extension::due(plan, &self.answers_in(&standing, plan)?, &standing)
+        extension::due((plan, records), &self.answers_in(&standing, plan)?, &standing)
     }
 
     fn answers_in(
@@ -335,8 +337,13 @@ impl<'run> Run<'run> {
         let refused = purses.find_map(|it| Some((it.afford(dues, reserve, share).err()?, it)));
         let Some((refused, purse)) = refused else { return Ok(()) };
         let left = self.policy.questions.affordable(purse.left(reserve, share), reserve);
-        let elsewhere = if history.has_strata(&month) {
+        let homes = Vault::open(self.instance)?.record(period).homes;
+        let unasked = Strata { homes, codes: BTreeSet::new() };
+        let other = Purse { strata: Some(&unasked), ..purse };
+        let elsewhere = if other.left(reserve, share) != purse.left(reserve, share) {
             " A question about the residents of other areas may have more left."
+        } else if history.has_strata(&month) {
+            " People may have moved with a new customer record, so earlier questions about one area now count for all."
         } else {
             ""
         };
@@ -424,7 +431,7 @@ impl<'run> Run<'run> {
         let mut desk = Desk {
             disk: Arc::new(Machine),
             ledger,
-            releases: self.instance.published_dir(&plan.product),
+            releases: self.instance.published_dir(&plan.subject),
             reserve: self.policy.reserve,
             allowance: asked.partner.allowance,
             code_hash: self.code_hash,
@@ -432,6 +439,7 @@ impl<'run> Run<'run> {
             missing: snapshot.missing(plan.view),
             places: snapshot.places(plan.view),
             synthetic: self.instance.config.synthetic,
+            records: snapshot.homes.clone(),
             clock: self.clock,
             entropy: &mut entropy,
             approval: self.policy.approval,
@@ -493,7 +501,7 @@ impl<'run> Run<'run> {
     ) -> Result<ChargeRequest> {
         Ok(ChargeRequest {
             plan: PlanHash(hash),
-            product: plan.product.clone(),
+            subject: plan.subject.clone(),
             period: plan.period.to_string(),
             snapshot: plan.snapshot.clone(),
             partner: partner.to_owned(),
@@ -547,7 +555,7 @@ pub fn check_grounded(
     plan: &PrivatePlan,
     snapshot: &Snapshot,
 ) -> Result<()> {
-    grounded::check(instance, policy.product(&plan.product)?, (plan, snapshot))
+    grounded::check(instance, policy.product(plan.subject.name())?, (plan, snapshot))
 }
 
 /// The ledger of a data folder, for reading now.

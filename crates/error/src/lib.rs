@@ -133,7 +133,7 @@ impl Error {
     /// name files and other people's accounts.
     #[must_use]
     pub fn is_for_clients(&self) -> bool {
-        matches!(self.code(), "F15" | "F16" | "I68")
+        matches!(self.code(), "F15" | "F16" | "I68" | "I84")
             || matches!(self.kind(), Kind::Policy | Kind::Budget)
     }
 

@@ -31,23 +31,7 @@ fn scored<'own, 'name>(
     known: &'own [&'name str],
 ) -> impl Iterator<Item = (usize, &'name str)> + use<'own, 'name> {
     let wrong = wrong.to_lowercase();
-    known.iter().map(move |it| (distance(&wrong, &it.to_lowercase()), *it))
-}
-
-/// Letters to insert, drop or change (Levenshtein).
-fn distance(left: &str, right: &str) -> usize {
-    let right: Vec<char> = right.chars().collect();
-    let mut row: Vec<usize> = (0..=right.len()).collect();
-    for (at, letter) in (1..).zip(left.chars()) {
-        let mut next = vec![at];
-        for (other, pair) in right.iter().zip(row.windows(2)) {
-            let [diagonal, above] = pair else { continue };
-            let before = next.last().copied().unwrap_or(at);
-            next.push((diagonal + usize::from(*other != letter)).min(above + 1).min(before + 1));
-        }
-        row = next;
-    }
-    row.last().copied().unwrap_or_default()
+    known.iter().map(move |it| (strsim::levenshtein(&wrong, &it.to_lowercase()), *it))
 }
 
 #[cfg(test)]

@@ -24,6 +24,7 @@ use crate::entry::{
 use crate::error::{ChargeError, LedgerError};
 use crate::history::History;
 use crate::storage::{Image, Storage};
+use crate::subject::Subject;
 use crate::verify::{Verified, check};
 
 /// The one writer of a ledger.
@@ -40,8 +41,8 @@ pub struct Ledger {
 pub struct ChargeRequest {
     /// The plan that the receipt will open.
     pub plan: PlanHash,
-    /// The product.
-    pub product: String,
+    /// What is paid for.
+    pub subject: Subject,
     /// The period whose meter pays.
     pub period: String,
     /// The snapshot that is read.
@@ -167,7 +168,7 @@ impl Ledger {
         let record = Record::Charge(Charge {
             id: id.clone(),
             plan_hash: request.plan.to_string(),
-            product: request.product,
+            subject: request.subject,
             period: request.period,
             snapshot: request.snapshot,
             partner: request.partner,
@@ -251,7 +252,12 @@ impl Ledger {
         }
         // A clock that was set back does not turn the order of entries round.
         let last = self.history.entries().last().map_or("", |it| it.at.as_str());
-        let entry = Entry { place: self.next_place(), at: at.max(last).to_owned(), record };
+        let entry = Entry {
+            schema: Some(Entry::SCHEMA),
+            place: self.next_place(),
+            at: at.max(last).to_owned(),
+            record,
+        };
         let json =
             serde_json::to_vec(&entry).map_err(|cause| self.unwritable(cause.to_string()))?;
         let head = digest(self.history.head(), &json);

@@ -9,6 +9,7 @@ use privacy::{Budget, Meter, Strata};
 use serde::{Deserialize, Serialize};
 
 use crate::decisions::{Rules, Step, Withdrawal};
+use crate::subject::Subject;
 
 /// The digest of a canonical plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,12 +48,39 @@ impl fmt::Display for ChargeId {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Entry {
+    /// The version of its layout; older entries do not say, and have version 1.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub schema: Option<u32>,
     /// Its place, from 0.
     pub place: u64,
     /// When it was written, UTC in RFC 3339; never before the entry before it.
     pub at: String,
     /// What it records.
     pub record: Record,
+}
+
+impl Entry {
+    /// The layout that this program writes, and the newest that it reads.
+    pub const SCHEMA: u32 = 1;
+
+    /// Reads the JSON of a line, or says why it is not an entry.
+    pub(crate) fn read(json: &[u8]) -> Result<Self, String> {
+        #[derive(Deserialize)]
+        struct Versioned {
+            schema: u32,
+        }
+        let entry = serde_json::from_slice::<Self>(json);
+        let schema = match &entry {
+            Ok(entry) => entry.schema,
+            Err(_) => serde_json::from_slice(json).ok().map(|Versioned { schema }| schema),
+        };
+        match schema.filter(|it| *it > Self::SCHEMA) {
+            Some(schema) => {
+                Err(format!("a newer program wrote it (schema {schema}): upgrade this one"))
+            }
+            None => entry.map_err(|cause| format!("it is not an entry ({cause})")),
+        }
+    }
 }
 
 /// What an entry records.
@@ -83,8 +111,9 @@ pub struct Charge {
     pub id: ChargeId,
     /// Digest of the canonical plan, in hexadecimal.
     pub plan_hash: String,
-    /// The product.
-    pub product: String,
+    /// What it paid for.
+    #[serde(rename = "product")]
+    pub subject: Subject,
     /// The period, which is the meter's key whatever the snapshot.
     pub period: String,
     /// The snapshot that was read.

@@ -145,10 +145,10 @@ impl History {
         self.meter(period, Budget::MAX, None).spent()
     }
 
-    /// The most that any person has paid for `product` in `period`, as [`Self::spending`] has it.
+    /// The most that any person has paid for the questions of `period`, as [`Self::spending`] has it.
     #[must_use]
-    pub fn spent_on(&self, period: &str, product: &str) -> Budget {
-        self.spending(period, |it| it.product == product).most(None)
+    pub fn spent_on_questions(&self, period: &str) -> Budget {
+        self.spending(period, |it| it.subject.is_question()).most(None)
     }
 
     /// What people have paid for the `wanted` charges of `period`, whatever became of them; the most there is when that

@@ -16,6 +16,7 @@ mod proof;
 mod reader;
 mod restore;
 mod storage;
+mod subject;
 mod tree;
 mod verify;
 
@@ -30,4 +31,5 @@ pub use history::{Charged, History, State};
 pub use proof::{ConsistencyProof, InclusionProof, ProofError};
 pub use reader::Reader;
 pub use restore::Restored;
+pub use subject::Subject;
 pub use verify::{Verified, audit, verify};

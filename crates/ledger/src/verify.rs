@@ -243,8 +243,7 @@ fn entry<'line>(
     if said != found.as_bytes() {
         return Err("it is not what was written after the line before".to_owned());
     }
-    let entry: Entry =
-        serde_json::from_slice(json).map_err(|cause| format!("it is not an entry ({cause})"))?;
+    let entry: Entry = Entry::read(json)?;
     if serde_json::to_vec(&entry).ok().as_deref() != Some(json) {
         return Err("it is not written as the ledger writes".to_owned());
     }

@@ -20,7 +20,7 @@ mod word;
 pub use estimate::{Estimate, Ratio};
 pub use folder::{Publication, Read};
 pub use manifest::{
-    Manifest, MarginalRecord, QUESTION, QuantilesRecord, QuestionRecord, SumRecord, WeightsRecord,
+    Manifest, MarginalRecord, QuantilesRecord, QuestionRecord, SumRecord, WeightsRecord,
 };
 pub use missing::{Days, MISSING, Missing, about, measured};
 pub use period::Period;

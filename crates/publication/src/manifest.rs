@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 use std::path::Path;
 
-use error::{Result, io_error};
+use error::{Error, Result, io_error};
 use serde::{Deserialize, Serialize};
 
 use crate::folder::{Read, changed};
@@ -18,13 +18,13 @@ const NAME: &str = "manifest.json";
 /// 12 places are named in a sentence, and of more their number; all stand in the manifest.
 const NAMED: usize = 12;
 
-/// The product of every release that answers a question.
-pub const QUESTION: &str = "question";
-
 /// The facts of one release; keys as interfaces.md names them.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Manifest {
+    /// The version of this file's layout; 1 where an older release does not say.
+    #[serde(default = "first")]
+    pub schema: NonZeroU32,
     /// The release.
     pub id: String,
     /// The product.
@@ -108,6 +108,13 @@ pub struct Manifest {
     pub created: String,
     /// Digests of the other files.
     pub files: BTreeMap<String, String>,
+}
+
+/// The one key that every layout of a manifest has.
+#[derive(Deserialize)]
+struct Versioned {
+    #[serde(default = "first")]
+    schema: NonZeroU32,
 }
 
 /// What weighted totals stand on.
@@ -209,9 +216,15 @@ pub struct QuestionRecord {
     /// What people and rows were confined to.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub filters: Vec<Filter>,
+    /// The version of the customer records that it counted: a random name, new with each record that is loaded.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub records: String,
 }
 
 impl Manifest {
+    /// The layout that this program writes, and the newest that it reads.
+    pub const SCHEMA: NonZeroU32 = NonZeroU32::MIN;
+
     /// The day on which it was measured, in UTC, e.g. `2026-11-02`.
     #[must_use]
     pub fn measured_on(&self) -> &str {
@@ -227,6 +240,17 @@ impl Manifest {
         let bytes = read(&path).map_err(|cause| io_error("read the release", &path, &cause))?;
         if recorded.is_some_and(|it| it != blake3::hash(&bytes).to_hex().as_str()) {
             return Err(changed(folder, NAME));
+        }
+        let Versioned { schema } =
+            serde_json::from_slice(&bytes).map_err(|_| changed(folder, NAME))?;
+        if schema > Self::SCHEMA {
+            let what =
+                format!("a newer program wrote this release: its manifest has schema {schema}");
+            let allowed = format!("schema {} or older", Self::SCHEMA);
+            return Err(Error::fault("F08", what)
+                .at(path.display())
+                .allowed(allowed)
+                .remedy("upgrade the program"));
         }
         serde_json::from_slice(&bytes).map_err(|_| changed(folder, NAME))
     }

@@ -94,8 +94,11 @@ impl Wanted<'_> {
     /// or surer.
     fn has_numbers(&self, manifest: &Manifest, table: &MarginalRecord) -> bool {
         let is_weighed = manifest.quality.iter().any(|it| it.weighed_by.is_some());
-        let times =
-            if is_weighed && self.priced.is_even { u64::from(NOISE_MOST).pow(2) } else { 1 };
+        let times = if is_weighed && self.priced.within.is_some() {
+            u64::from(NOISE_MOST).pow(2)
+        } else {
+            1
+        };
         let is_sure = |own: &str, wanted: Rho| {
             own.parse::<Rho>().is_ok_and(|own| own.nano() >= times * wanted.nano())
         };

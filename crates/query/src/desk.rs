@@ -175,7 +175,9 @@ impl<'run> Desk<'run> {
             return Ok(None);
         };
         let is_stored = |it: &Priced| -> Result<bool> {
-            Ok(!matches!(self.run.due(&it.plan)?, Due::Plan(plan) if plan.extends.is_none()))
+            Ok(
+                !matches!(self.run.due(&it.plan, &snapshot.homes)?, Due::Plan(plan) if plan.extends.is_none()),
+            )
         };
         if is_stored(priced)? {
             return Ok(None);
@@ -251,6 +253,11 @@ impl<'run> Desk<'run> {
         Ok(dues)
     }
 
+    /// The version of the customer records of a month.
+    fn records(&self, period: Period) -> &str {
+        self.ground.snapshots.get(&period).map_or("", |it| &it.homes)
+    }
+
     /// What is left to whoever asks for questions about the same people.
     fn left(&self, Priced { plan, strata, .. }: &Priced) -> Result<Budget> {
         self.run.left((plan.period, strata.as_ref()), &self.partner)
@@ -314,7 +321,7 @@ impl<'run> Desk<'run> {
     /// `L…` then; a fault when the ledger cannot be read.
     pub fn affords(&self, decisions: &[Decision]) -> Result<()> {
         let mut months = BTreeMap::<Period, Vec<(Budget, Option<&Strata>)>>::new();
-        for decision in decisions {
+        for decision in decisions.iter().filter(|it| !it.explain) {
             for (Planned { priced, .. }, due) in
                 self.dues(decision)?.into_iter().filter(|it| it.1 != Budget::ZERO)
             {
@@ -389,7 +396,7 @@ impl<'run> Desk<'run> {
         if self.standing(planned)?.is_some() {
             return Ok(None);
         }
-        Ok(match self.run.due(plan)? {
+        Ok(match self.run.due(plan, self.records(plan.period))? {
             Due::Plan(plan) => Some(*plan),
             Due::Nothing(answer) => {
                 planned.stands.get_or_init(|| (*answer, readings.clone()));
@@ -409,28 +416,28 @@ impl<'run> Desk<'run> {
         }
         let plan = &planned.priced.plan;
         let hash = plan.hash()?;
-        let (publication, readings, charged) = if let Some((publication, readings)) =
-            self.standing(planned)?
-        {
-            (publication.clone(), readings.clone(), Budget::ZERO)
-        } else if let Some(publication) = anew.get(&hash) {
-            (publication.clone(), planned.priced.readings.clone(), Budget::ZERO)
-        } else {
-            let asking = (&self.partner, self.fresh);
-            let weighed = (!planned.priced.is_even).then(|| self.run.weighed(plan, &self.partner));
-            let outcome =
-                self.run.question(weighed.transpose()?.as_ref().unwrap_or(plan), asking)?;
-            anew.insert(hash, outcome.publication.clone());
-            (
-                outcome.publication,
-                planned.priced.readings.clone(),
-                outcome.charged.unwrap_or(Budget::ZERO),
-            )
-        };
+        let (publication, readings, charged) =
+            if let Some((publication, readings)) = self.standing(planned)? {
+                (publication.clone(), readings.clone(), Budget::ZERO)
+            } else if let Some(publication) = anew.get(&hash) {
+                (publication.clone(), planned.priced.readings.clone(), Budget::ZERO)
+            } else {
+                let asking = (&self.partner, self.fresh);
+                let weighed =
+                    planned.priced.within.is_none().then(|| self.run.weighed(plan, &self.partner));
+                let outcome =
+                    self.run.question(weighed.transpose()?.as_ref().unwrap_or(plan), asking)?;
+                anew.insert(hash, outcome.publication.clone());
+                (
+                    outcome.publication,
+                    planned.priced.readings.clone(),
+                    outcome.charged.unwrap_or(Budget::ZERO),
+                )
+            };
         let manifest = &publication.manifest;
         if !paid.iter().any(|it: &Paid| it.id == manifest.id) {
             let Beside { asked, shown, mut notes } =
-                beside((manifest, &publication.sheet), &readings);
+                beside((manifest, &publication.sheet), &readings, planned.priced.within);
             // An answer by area that holds this one has told the place error already.
             let untold = planned.about.iter().filter(|it| !notes.contains(it));
             notes.extend(untold.cloned().collect::<Vec<_>>());
@@ -441,7 +448,9 @@ impl<'run> Desk<'run> {
                          charged"
                     )
                 }));
-                notes.push(self.further(&planned.priced, charged)?);
+                // What was topped up cost less than a new question does.
+                let price = if manifest.tops_up.is_some() { plan.cost()? } else { charged };
+                notes.push(self.further(&planned.priced, price)?);
             }
             let (id, measured_on) = (manifest.id.clone(), manifest.measured_on().to_owned());
             paid.push(Paid { id, measured_on, charged, asked, shown, notes });
@@ -469,8 +478,8 @@ impl Desk<'_> {
     }
 
     /// What a month still pays for, in questions and not in ρ.
-    fn further(&self, priced: &Priced, charged: Budget) -> Result<String> {
-        let what = match questions(self.left(priced)?, charged) {
+    fn further(&self, priced: &Priced, price: Budget) -> Result<String> {
+        let what = match questions(self.left(priced)?, price) {
             0 => "no further question at this price; lower accuracy costs less (quorate.within)"
                 .to_owned(),
             1 => "1 more question at this price".to_owned(),
@@ -518,11 +527,15 @@ impl Told for Desk<'_> {
         let period = self.planner.month()?;
         let policy = self.run.policy;
         let left = self.run.left((period, None), &self.partner)?;
-        let areas = if self.run.history()?.has_strata(&period.to_string()) {
-            ", about everybody; the residents of some areas may have more left"
-        } else {
-            ""
-        };
-        Ok(format!("{period}: {}{areas}", policy.questions.affordable(left, policy.reserve)))
+        let all = format!("{period}: {}", policy.questions.affordable(left, policy.reserve));
+        let unasked = Strata { homes: self.records(period).to_owned(), codes: BTreeSet::new() };
+        let most = self.run.left((period, Some(&unasked)), &self.partner)?;
+        if most == left {
+            return Ok(all);
+        }
+        let most = policy.questions.affordable(most, policy.reserve);
+        Ok(format!(
+            "{all}, about everybody; about the residents of an area that nobody has asked about: {most}"
+        ))
     }
 }

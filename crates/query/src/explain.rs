@@ -153,6 +153,11 @@ pub fn text(questions: &[Planned], offers: &Offers<'_>) -> Result<String> {
             out.push_str("  free: the answer is stored, or follows from stored answers\n");
             continue;
         };
+        if plan.marginals().any(|it| it.1.weights.is_some()) {
+            out.push_str(
+                "  intervals are wider than this if people are in more cells than expected\n",
+            );
+        }
         let paid_by = planned.priced.strata.as_ref().map(|it| format!("; only {} pay", payers(it)));
         let _ = writeln!(out, "  {}{}", cost(&due)?, paid_by.unwrap_or_default());
         if offers.is_empty() {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use engine::policy::Within;
 use engine::policy::prior::NOISE_MOST;
 use engine::report::thousands;
 use privacy::{AmountClass, ClippedSum};
@@ -28,7 +29,11 @@ pub struct Beside {
 
 /// What is told of the numbers that a question asked for, and of those that its answer does not have.
 #[must_use]
-pub fn beside((manifest, sheet): (&Manifest, &Sheet), readings: &Readings) -> Beside {
+pub fn beside(
+    (manifest, sheet): (&Manifest, &Sheet),
+    readings: &Readings,
+    within: Option<Within>,
+) -> Beside {
     let read = |name: &str| manifest.marginals.iter().find(|it| it.name == name);
     let asked: Vec<Vec<&Row>> =
         readings.iter().flat_map(|(set, reading)| groups(sheet, set, reading)).collect();
@@ -43,6 +48,7 @@ pub fn beside((manifest, sheet): (&Manifest, &Sheet), readings: &Readings) -> Be
             manifest.period
         ));
     }
+    notes.extend(within.and_then(|it| missed(it, shown().flatten().copied())));
     notes.extend(sources(manifest));
     let wide = |it: &Dimension| matches!(it, Dimension::Region | Dimension::Lad);
     let is_wide =
@@ -125,6 +131,22 @@ pub fn beside((manifest, sheet): (&Manifest, &Sheet), readings: &Readings) -> Be
     Beside { asked: asked.len(), shown: shown().count(), notes }
 }
 
+/// Says so when the median interval is over a tenth wider than was asked for; groups near the threshold have a notice of their own.
+fn missed<'row>(within: Within, shown: impl Iterator<Item = &'row Row>) -> Option<String> {
+    let reliable = shown.filter_map(|it| it.people).filter(|it| !it.near_threshold);
+    let mut halves: Vec<i64> = reliable.map(|it| (it.hi - it.lo) / 2).collect();
+    halves.sort_unstable();
+    let (median, asked) = (*halves.get(halves.len() / 2)?, i64::from(within.people()));
+    (10 * median > 11 * asked).then(|| {
+        format!(
+            "you asked for ± {}, and the median interval is ± {}: people are in more groups than the price supposed. A smaller \
+             quorate.within narrows it",
+            thousands(asked),
+            thousands(median)
+        )
+    })
+}
+
 /// What an answer has from earlier answers and releases.
 fn sources(manifest: &Manifest) -> Vec<String> {
     let mut notes = Vec::new();
@@ -138,9 +160,9 @@ fn sources(manifest: &Manifest) -> Vec<String> {
     }));
     notes.extend(manifest.tops_up.iter().map(|earlier| {
         format!(
-            "{earlier} was topped up, for the difference in price: a group that both measurements publish has their weighted mean, \
-             any other a wider interval. If many records were corrected or excluded in between, the mean mixes two states; \
-             quorate.fresh measures at once, for the full price"
+            "{earlier} was topped up, for the difference in price: large groups have the weighted mean of both measurements, \
+             and groups near the first threshold have the second alone. Both counted the same customer records; if many people \
+             objected in between, use quorate.fresh"
         )
     }));
     notes.extend(manifest.quality.iter().filter_map(|it| it.weighed_by.as_ref()).map(|release| {

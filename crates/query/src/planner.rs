@@ -312,7 +312,8 @@ impl<'run> Planner<'run> {
             let rows = family.rows.iter().filter(|_| family.is_on_rows(table));
             rows.chain(&table.by).copied().collect()
         };
-        let asked = plan.marginals().next().map(groups)?;
+        // Released tables have people, and no sums of questions.
+        let asked = plan.marginals().next().filter(|it| !it.1.has_amounts()).map(groups)?;
         if !plan.filters.iter().all(|it| it.dimension.is_home() && asked.contains(&it.dimension)) {
             return None;
         }

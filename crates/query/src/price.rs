@@ -12,11 +12,11 @@ use engine::plan::{
     BiasAtMost, Family, Marginal, PrivatePlan, QUESTION_CELLS_MAX, Quality, Quantiles, Sum,
     Weights, strata, untied,
 };
-use engine::policy::{Policy, clip};
+use engine::policy::{Policy, Within, clip};
 use engine::vault::Snapshot;
 use privacy::{CellLimit, Delta, OutOfRange, Rho, Strata};
 use publication::dimension::{self, Codes, Dimension, UNKNOWN};
-use publication::{Days, Filter, Measure, QUESTION};
+use publication::{Days, Filter, Measure};
 
 use reference::Geography;
 
@@ -35,8 +35,8 @@ pub struct Priced {
     pub readings: BTreeMap<Vec<Dimension>, Reading>,
     /// The people who pay; everybody when absent.
     pub strata: Option<Strata>,
-    /// Whether an accuracy was stated, which then holds for large cells too.
-    pub is_even: bool,
+    /// The accuracy that was stated, which then holds for large cells too.
+    pub within: Option<Within>,
 }
 
 impl Priced {
@@ -99,14 +99,17 @@ pub fn price(
     let confined = asked.filters.iter().filter(|it| grouped(it.0));
     let codes = confined.fold(codes, |codes, (dimension, bins)| codes.confined(*dimension, bins));
     let rows = rows(&asked.sets, asking)?;
-    let cells = |it: &Dimension| u64::try_from(codes.list(*it).labels().len()).unwrap_or(u64::MAX);
-    let (limit, may_clip) = clip::kept(rows.iter().map(cells).fold(1, u64::saturating_mul));
-    let supposed = supposed(&rows, (&asked.filters, &codes), policy)?;
     let about = snapshot.about(question.view, asked.filters.get(&Dimension::Day));
+    let days = Days::of(&about, &question.period.to_string()).map_or(1, |it| it.loaded);
+    // Nobody is counted on a day that is not loaded, and which days are loaded is public.
+    let bins =
+        |it: &Dimension| if *it == Dimension::Day { days } else { codes.list(*it).labels().len() };
+    let cells = rows.iter().map(|it| u64::try_from(bins(it)).unwrap_or(u64::MAX));
+    let (limit, may_clip) = clip::kept(cells.fold(1, u64::saturating_mul));
+    let supposed = supposed(&rows, bins, policy)?;
     let norm = if may_clip { supposed } else { limit };
     let cost = |limit| policy.questions.price(asking.within, limit, policy.reserve);
     let of_sums = cost(CellLimit::ONE)?.rho;
-    let days = Days::of(&about, &question.period.to_string()).map_or(1, |it| it.loaded);
     let sum = |measure: &Measure| {
         let most = Some(view::of(question.view).most(*measure, days));
         Sum { measure: *measure, cap: None, most, rho: of_sums, days: None }
@@ -144,7 +147,7 @@ pub fn price(
     }
     let filters = asked.filters.into_iter();
     let plan = PrivatePlan {
-        product: QUESTION.to_owned(),
+        subject: ledger::Subject::Question,
         edition: NonZeroU32::MIN,
         period: question.period,
         snapshot: about,
@@ -167,8 +170,8 @@ pub fn price(
     plan.check()?;
     let readings = asked.readings.into_iter();
     let readings = readings.map(|(set, (of, only))| (set, Reading { table: name(&of), only }));
-    let (strata, is_even) = (plan.strata(snapshot), asking.within.is_some());
-    Ok(Priced { readings: readings.collect(), plan, strata, is_even })
+    let strata = plan.strata(snapshot);
+    Ok(Priced { readings: readings.collect(), plan, strata, within: asking.within })
 }
 
 /// The bins that are asked for, of each dimension that is named.
@@ -286,12 +289,11 @@ fn measured(mut family: Family, is_beside: bool, bias_at_most: BiasAtMost) -> Re
 /// What L is supposed to be: the product of the policy's figures, each at most as many as there are bins to be in.
 fn supposed(
     rows: &[Dimension],
-    (filters, codes): (&BTreeMap<Dimension, BTreeSet<String>>, &Codes),
+    bins: impl Fn(&Dimension) -> usize,
     policy: &Policy,
 ) -> Result<CellLimit> {
     let own = |dimension: &Dimension| {
-        let all = codes.list(*dimension).labels().len();
-        let bins = u32::try_from(filters.get(dimension).map_or(all, BTreeSet::len)).ok();
+        let bins = u32::try_from(bins(dimension)).ok();
         policy.questions.cells(*dimension).min(bins.unwrap_or(u32::MAX)).max(1)
     };
     let cells = rows.iter().map(own).fold(1, u32::saturating_mul).min(CELLS_PER_PERSON_MAX);

@@ -90,7 +90,7 @@ impl Released {
                 partner.months.is_none_or(|it| month.is_ok_and(|month| it.contains(month)));
             let is_approved =
                 !coarse || history.decisions().approvals(&charged.charge.plan_hash) >= BOTH;
-            if is_open && is_approved && product::named(&charged.charge.product).is_ok() {
+            if is_open && is_approved && product::named(charged.charge.subject.name()).is_ok() {
                 let charge = charged.charge;
                 let own = Listed {
                     folder: instance.releases_dir().join(of.release),
@@ -99,7 +99,7 @@ impl Released {
                     snapshot: charge.snapshot,
                     superseded: None,
                 };
-                published.entry(charge.product).or_default().push(own);
+                published.entry(charge.subject.into()).or_default().push(own);
             }
         }
         let (places, closed) = (partner.places.clone(), BTreeSet::new());

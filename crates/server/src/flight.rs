@@ -135,8 +135,8 @@ impl Answers {
 /// Who asks of which database and what for, as the call says.
 fn asker<T>(request: &Request<T>) -> Answered<Asker> {
     let header = |name: &str| {
-        let value = request.metadata().get(name).and_then(|it| it.to_str().ok());
-        value.unwrap_or_default().to_owned()
+        let value = request.metadata().get(name).map(|it| it.as_encoded_bytes());
+        String::from_utf8_lossy(value.unwrap_or_default()).into_owned()
     };
     let login = request.extensions().get::<Login>().cloned().ok_or_else(nobody)?;
     let database = match header("database").as_str() {

@@ -105,12 +105,29 @@ struct Asked {
     intervals: Option<bool>,
     /// How sure numbers are to be: half of their 95 % interval, in people, as `200` or `2% of 10000`. Less sure ones cost less.
     #[serde(default)]
-    #[schema(example = "200")]
-    within: Option<String>,
+    #[schema(example = "200", value_type = Option<String>)]
+    within: Option<Accuracy>,
     /// The values of `$1`, `$2` and so on.
     #[serde(default)]
     #[schema(value_type = Vec<Option<answer::Parameter>>)]
     parameters: Vec<Box<serde_json::value::RawValue>>,
+}
+
+/// An accuracy as JSON has it.
+#[derive(Debug, serde::Deserialize)]
+#[serde(untagged)]
+enum Accuracy {
+    People(u32),
+    Text(String),
+}
+
+impl Accuracy {
+    fn text(self) -> String {
+        match self {
+            Self::People(people) => people.to_string(),
+            Self::Text(text) => text,
+        }
+    }
 }
 
 /// Answers a statement; in JSON, CSV, an Arrow stream or Parquet, as `Accept` says.
@@ -143,12 +160,13 @@ async fn query(State(service): Served, caller: Caller, request: Request) -> Answ
     let user = login.user.name.as_str();
     let (body, _held) = body::whole(&service.limits, user, request.into_body()).await?;
     let (asked, sql) = Asked::read(&body)?;
+    let within = asked.within.map(Accuracy::text);
     let said = Said {
         database: asked.database.as_deref(),
         purpose: asked.purpose.as_deref(),
         fresh: asked.fresh,
         intervals: asked.intervals,
-        within: asked.within.as_deref(),
+        within: within.as_deref(),
     };
     let asker = caller.asker(login, said)?;
     let told = client::read(service, &asker, sql).await?;

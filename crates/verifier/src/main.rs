@@ -157,7 +157,7 @@ fn describe(entry: &Entry) -> String {
             format!(
                 "charge {}: {} of {} for {}, rho {}, delta {}{}",
                 it.id,
-                it.product,
+                it.subject,
                 it.period,
                 it.partner,
                 it.rho,

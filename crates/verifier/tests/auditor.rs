@@ -39,7 +39,7 @@ impl Operator {
         let request = ChargeRequest {
             strata: None,
             plan: PlanHash([plan; 32]),
-            product: "residents".to_owned(),
+            subject: "residents".into(),
             period: "2026-10".to_owned(),
             snapshot: "s".to_owned(),
             partner: "public".to_owned(),

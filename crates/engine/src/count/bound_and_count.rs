@@ -27,7 +27,8 @@ use datafusion::physical_plan::{
 use publication::View;
 
 use super::counters::Counters;
-use super::sorted_rows::{PeopleCursor, ROW_BITS, RowCursor, RowKind};
+use super::row_map::ROW_BITS;
+use super::sorted_rows::{PeopleCursor, RowCursor, RowKind};
 use super::tally::{Tally, TallySpec};
 use privacy::BoundingKey;
 

@@ -12,6 +12,9 @@ use super::terms::Term;
 use crate::error::{Error, Result};
 use crate::plan::PrivatePlan;
 
+/// 40: the bits of a row that name its cell; those above are the place of its person in a block.
+pub const ROW_BITS: u32 = 40;
+
 /// How the rows of a family are mapped to its cells.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RowMap {
@@ -78,7 +81,7 @@ const WEEKEND_AT: u32 = 21;
 const PLACE_AT: u32 = 22;
 /// 38 bits in all.
 const DETAIL_BITS: u32 = PLACE_AT + u16::BITS;
-const _: () = assert!(MINUTES_MAX > 24 * 60 && DETAIL_BITS <= super::sorted_rows::ROW_BITS);
+const _: () = assert!(MINUTES_MAX > 24 * 60 && DETAIL_BITS <= ROW_BITS);
 const _: () = assert!(OTHER_DAY < 1 << (WEEKEND_AT - DAY_AT) && 24 < 1 << (DAY_AT - HOUR_AT));
 
 impl Detail {

@@ -7,8 +7,8 @@ use datafusion::common::{DataFusionError, Result};
 use datafusion::execution::SendableRecordBatchStream;
 use futures::StreamExt;
 
-use super::row_map::{Columns, Detail, presence_cell};
-use super::tally::Person;
+use super::person::Person;
+use super::row_map::{Columns, Detail, ROW_BITS, presence_cell};
 
 /// How a row of a table names its cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,9 +30,6 @@ pub enum RowKind {
         columns: Columns,
     },
 }
-
-/// 40: the bits of a row that name its cell; those above are the place of its person in a block.
-pub const ROW_BITS: u32 = 40;
 
 /// Consecutive people, dense in their ordinal.
 pub struct Block {

@@ -147,7 +147,7 @@ fn plan(view: View, rows: &[Dimension], limit: u32, by: &[&[Dimension]]) -> Priv
     let mut marginals: Vec<Marginal> = by.iter().enumerate().map(marginal).collect();
     marginals.push(Marginal { name: "base".to_owned(), rows: false, ..marginals[0].clone() });
     PrivatePlan {
-        product: "test".to_owned(),
+        subject: "test".into(),
         edition: std::num::NonZeroU32::MIN,
         period: Period::of(DAYS[0]),
         snapshot: "test".to_owned(),

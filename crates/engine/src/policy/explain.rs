@@ -53,9 +53,11 @@ pub fn explain(policy: &Policy, period: Period) -> Result<String> {
          published ones; the manifest says how many.\n\n",
     );
     let _ = writeln!(text, "Privacy loss if every month is spent in full:");
-    for (months, budget) in
-        HORIZONS.iter().filter_map(|&months| Some((months, times(policy.caps, months)?)))
-    {
+    let spent = |months: u64| {
+        let years = policy.caps_year.and_then(|it| times(it, months.div_ceil(12)));
+        Some((months, times(policy.caps, months)?.least(years.unwrap_or(Budget::MAX))))
+    };
+    for (months, budget) in HORIZONS.into_iter().filter_map(spent) {
         let delta = at(budget);
         if let Ok(epsilon) = conversion::epsilon(budget, delta) {
             let _ = writeln!(

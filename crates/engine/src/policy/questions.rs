@@ -80,7 +80,9 @@ impl QuestionPolicy {
             return Ok(Budget { rho: self.rho, delta: self.delta });
         };
         if within < self.within_at_least {
-            let what = format!("an accuracy of ± {within} people is not available");
+            let what = format!(
+                "accuracies are rounded down to a step, and ± {within} people is not available"
+            );
             let allowed = format!("± {} people or more", self.within_at_least);
             return Err(Error::policy("P10", what).allowed(allowed));
         }

@@ -250,7 +250,7 @@ mod tests {
         let request = ChargeRequest {
             strata: None,
             plan: PlanHash([1; 32]),
-            product: "residents".to_owned(),
+            subject: "residents".into(),
             period: "2026-10".to_owned(),
             snapshot: String::new(),
             partner: "public".to_owned(),

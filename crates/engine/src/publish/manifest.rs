@@ -76,8 +76,9 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
     }
     let days = Days::of(&plan.snapshot, &plan.period.to_string());
     Ok(Manifest {
+        schema: Manifest::SCHEMA,
         id: id.to_owned(),
-        product: plan.product.clone(),
+        product: plan.subject.to_string(),
         edition: plan.edition,
         synthetic: false,
         period: plan.period.to_string(),
@@ -100,9 +101,11 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
         cells_missing: 0,
         codes_hash: plan.codes_hash(),
         weights: None,
-        question: plan
-            .is_question()
-            .then(|| QuestionRecord { view: plan.view, filters: plan.filters.clone() }),
+        question: plan.is_question().then(|| QuestionRecord {
+            view: plan.view,
+            filters: plan.filters.clone(),
+            records: String::new(),
+        }),
         extends: plan.extends.as_ref().map(|it| it.manifest.id.clone()),
         tops_up: plan.tops_up.as_ref().map(|it| it.answer.clone()),
         unanswered: released.unanswered,

@@ -5,10 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use ledger::{History, State};
 use privacy::{Budget, conversion};
 use publication::dimension::{DAY_TYPES, Dimension};
-use publication::{Manifest, MarginalRecord, Publication, QUESTION, Row, Share, Sheet};
+use publication::{Manifest, MarginalRecord, Publication, Row, Share, Sheet};
 use publication::{Measure, Ratio};
 use reference::{Geography, Level, SiteList};
 
+use crate::plan::{Family, PrivatePlan};
 use crate::policy::{self, Policy};
 use crate::report::{
     BudgetUse, DistrictPeople, Grounds, GroupIndex, Headline, Horizon, MapShapes, MarginalCost,
@@ -36,16 +37,44 @@ pub struct Account<'page> {
     pub truth: Option<Vec<TruthRow>>,
 }
 
+/// The tables of a release, found by their dimensions: an officer may rename them.
+#[derive(Clone, Copy)]
+struct Tables<'page> {
+    sheet: &'page Sheet,
+    families: &'page [Family],
+}
+
+impl<'page> Tables<'page> {
+    /// The rows of the table by exactly `keys`, each with its labels in that order; none when there is no such table.
+    fn by(self, keys: &[Dimension]) -> impl Iterator<Item = (Vec<&'page str>, &'page Row)> {
+        let is_wanted = |family, table| {
+            let own = PrivatePlan::dimensions(family, table);
+            own.len() == keys.len() && own.iter().all(|it| keys.contains(it))
+        };
+        let mut found = self.families.iter().flat_map(|family| {
+            family.marginals.iter().filter(move |table| is_wanted(family, table))
+        });
+        self.sheet.level(found.next().map_or("", |it| &it.name), keys)
+    }
+
+    /// The tables of the family whose rows are by `dimension`.
+    fn of_rows(self, dimension: Dimension) -> Self {
+        let own = self.families.iter().find(|it| it.rows == [dimension]);
+        Self { families: own.map(std::slice::from_ref).unwrap_or_default(), ..self }
+    }
+}
+
 /// The page of one release or of several of one period.
 #[must_use]
 pub fn overview(title: &str, publications: &[Publication], account: Account<'_>) -> Report {
-    let sheet = |product: &str| {
-        publications.iter().find(|it| it.manifest.product == product).map(|it| &it.sheet)
+    let tables = |product: &str| {
+        let sheet = &publications.iter().find(|it| it.manifest.product == product)?.sheet;
+        Some(Tables { sheet, families: &account.policy.product(product).ok()?.families })
     };
     let manifests: Vec<&Manifest> = publications.iter().map(|it| &it.manifest).collect();
     let geography = &*account.policy.geography;
-    let residents = sheet("residents").map(|it| residents(it, geography));
-    let presence = sheet("presence").map(presence).unwrap_or_default();
+    let residents = tables("residents").map(|it| residents(it, geography));
+    let presence = tables("presence").map(presence).unwrap_or_default();
     let shown: BTreeSet<&str> = residents
         .iter()
         .flat_map(|it| it.districts.iter().map(|it| it.code.as_str()))
@@ -65,7 +94,7 @@ pub fn overview(title: &str, publications: &[Publication], account: Account<'_>)
         geography: shapes,
         residents,
         presence,
-        web: sheet("web_audience").map(|it| web(it, account.sites, geography)),
+        web: tables("web_audience").map(|it| web(it, account.sites, geography)),
         costs: manifests.iter().flat_map(|it| costs(it)).collect(),
         quality: manifests.iter().flat_map(|it| quality(it)).collect(),
         budget: budget(&period, &manifests, account.policy, account.history),
@@ -150,15 +179,15 @@ fn place_name(geography: &Geography, code: &str) -> String {
     place.map_or_else(|| code.to_owned(), |it| it.name.clone())
 }
 
-fn residents(sheet: &Sheet, geography: &Geography) -> Residents {
+fn residents(tables: Tables<'_>, geography: &Geography) -> Residents {
     let pyramid = [Dimension::Area, Dimension::GenderPlus, Dimension::AgeBand];
     Residents {
-        districts: sheet
-            .level("district", &[Dimension::District])
+        districts: tables
+            .by(&[Dimension::District])
             .map(|(keys, row)| DistrictPeople { code: keys[0].to_owned(), people: row.people })
             .collect(),
-        pyramid: sheet
-            .level("area_gender_plus_age", &pyramid)
+        pyramid: tables
+            .by(&pyramid)
             .map(|(keys, row)| PyramidGroup {
                 area: keys[0].to_owned(),
                 area_name: place_name(geography, keys[0]),
@@ -171,16 +200,17 @@ fn residents(sheet: &Sheet, geography: &Geography) -> Residents {
 }
 
 /// Who was there on an average day, if that was measured, and who was seen at least once.
-fn presence(sheet: &Sheet) -> Vec<Presence> {
-    let average = sheet.measures.iter().position(|it| *it == Measure::AverageDay);
-    average.map(Some).into_iter().chain([None]).map(|it| present(sheet, it)).collect()
+fn presence(tables: Tables<'_>) -> Vec<Presence> {
+    let average = tables.sheet.measures.iter().position(|it| *it == Measure::AverageDay);
+    average.map(Some).into_iter().chain([None]).map(|it| present(tables, it)).collect()
 }
 
 /// The sum at the position `average` of each cell, or else its people.
-fn present(sheet: &Sheet, average: Option<usize>) -> Presence {
+fn present(tables: Tables<'_>, average: Option<usize>) -> Presence {
+    let sheet = tables.sheet;
     let keys = [Dimension::PresentIn, Dimension::DayType, Dimension::Hour];
     let mut days = BTreeMap::<(&str, &str), [Option<publication::Estimate>; 24]>::new();
-    let loaded = sheet.level("district_hour_day_type", &keys).filter(|it| !sheet.is_missing(it.1));
+    let loaded = tables.by(&keys).filter(|it| !sheet.is_missing(it.1));
     for (keys, row) in loaded {
         let hour = keys[2].parse::<usize>().unwrap_or(usize::MAX);
         if let Some(cell) = days.entry((keys[0], keys[1])).or_default().get_mut(hour) {
@@ -209,32 +239,27 @@ fn present(sheet: &Sheet, average: Option<usize>) -> Presence {
     }
 }
 
-/// The tables of a web release: which rows they hold, and by what dimension they are split.
-const GROUPS: [(&str, Dimension); 3] = [
-    ("gender_plus", Dimension::GenderPlus),
-    ("age", Dimension::AgeBand),
-    ("region", Dimension::Region),
-];
+/// The groups by which the page splits an audience.
+const GROUPS: [Dimension; 3] = [Dimension::GenderPlus, Dimension::AgeBand, Dimension::Region];
 
-fn web(sheet: &Sheet, sites: &SiteList, geography: &Geography) -> Web {
-    let all = |level: &str| sheet.level(level, &[]).find_map(|(_, row)| row.people);
-    let (base, category_base) = (all("base"), all("category_base"));
-    let of_sites = web_rows(sheet, WebKind::Site, Dimension::Site, (sites, geography));
-    let of_categories = web_rows(sheet, WebKind::Category, Dimension::Category, (sites, geography));
+fn web(tables: Tables<'_>, sites: &SiteList, geography: &Geography) -> Web {
+    let all = |rows| tables.of_rows(rows).by(&[]).find_map(|(_, row)| row.people);
+    let (base, category_base) = (all(Dimension::Site), all(Dimension::Category));
+    let of_sites = web_rows(tables, WebKind::Site, Dimension::Site, (sites, geography));
+    let of_categories =
+        web_rows(tables, WebKind::Category, Dimension::Category, (sites, geography));
     Web { base, category_base, rows: of_sites.into_iter().chain(of_categories).collect() }
 }
 
 fn web_rows(
-    sheet: &Sheet,
+    tables: Tables<'_>,
     kind: WebKind,
     dimension: Dimension,
     (sites, geography): (&SiteList, &Geography),
 ) -> Vec<WebRow> {
-    let level = dimension.name();
     let mut groups = BTreeMap::<&str, Vec<GroupIndex>>::new();
-    let names: Vec<String> = GROUPS.iter().map(|(name, _)| format!("{level}_{name}")).collect();
-    for (name, (_, by)) in names.iter().zip(GROUPS) {
-        for (keys, row) in sheet.level(name, &[dimension, by]) {
+    for by in GROUPS {
+        for (keys, row) in tables.by(&[dimension, by]) {
             groups.entry(keys[0]).or_default().push(GroupIndex {
                 dimension: by.name().to_owned(),
                 value: if by == Dimension::Region {
@@ -261,7 +286,7 @@ fn web_rows(
             groups: groups.remove(keys[0]).unwrap_or_default(),
         }
     };
-    sheet.level(level, &[dimension]).map(row).collect()
+    tables.by(&[dimension]).map(row).collect()
 }
 
 fn costs(manifest: &Manifest) -> Vec<MarginalCost> {
@@ -303,13 +328,13 @@ fn quality(manifest: &Manifest) -> impl Iterator<Item = QualityFigures> + '_ {
 /// before the ledger says so.
 fn budget(period: &str, manifests: &[&Manifest], policy: &Policy, history: &History) -> BudgetUse {
     let mut spent: Vec<Spent> = Vec::new();
-    let products = history.charges().into_iter().filter(|it| it.charge.product != QUESTION);
+    let products = history.charges().into_iter().filter(|it| !it.charge.subject.is_question());
     for charged in products.filter(|it| it.charge.period == period) {
         let own = manifests.iter().any(|it| it.ledger_entry == charged.charge.id.as_str());
         let product = match charged.state {
-            State::Published(_) => charged.charge.product,
-            State::Abandoned if own => charged.charge.product,
-            State::Abandoned => format!("{} (abandoned)", charged.charge.product),
+            State::Published(_) => charged.charge.subject.into(),
+            State::Abandoned if own => charged.charge.subject.into(),
+            State::Abandoned => format!("{} (abandoned)", charged.charge.subject),
         };
         let rho = decimal(&charged.charge.rho);
         match spent.iter_mut().find(|it| it.product == product) {
@@ -318,14 +343,14 @@ fn budget(period: &str, manifests: &[&Manifest], policy: &Policy, history: &Hist
         }
     }
     // Questions about different areas do not add up.
-    let asked = history.spending(period, |it| it.product == QUESTION).most(None).rho;
+    let asked = history.spending(period, |it| it.subject.is_question()).most(None).rho;
     if history
         .charges()
         .iter()
-        .any(|it| it.charge.period == period && it.charge.product == QUESTION)
+        .any(|it| it.charge.period == period && it.charge.subject.is_question())
     {
         spent.push(Spent {
-            product: QUESTION.to_owned(),
+            product: ledger::Subject::Question.into(),
             rho: decimal(&asked.min(policy.caps.rho).to_string()),
         });
     }
@@ -375,17 +400,23 @@ mod tests {
 
     #[test]
     fn an_average_day_is_not_everybody_who_was_there_on_any() {
+        let folder = tempfile::TempDir::new().unwrap();
+        crate::product::write_templates(folder.path()).unwrap();
+        let policy = Policy::read_folder(folder.path(), Geography::built_in()).unwrap();
+        let mut families = policy.product("presence").unwrap().families.clone();
+        families[0].marginals[0].name = "renamed".to_owned();
         let shown = |data: &str| {
-            let presence = presence(&Sheet::from_csv(data.as_bytes()).unwrap());
+            let sheet = &Sheet::from_csv(data.as_bytes()).unwrap();
+            let presence = presence(Tables { sheet, families: &families });
             let at_eight = |it: &Presence| it.cells[0].hours[8].map(|it| (it.value, it.lo, it.hi));
             presence.iter().map(|it| (it.is_average, at_eight(it))).collect::<Vec<_>>()
         };
         let with = "level,present_in,hour,day_type,people,people_lo,people_hi,average_day,average_day_lo,\
-                    average_day_hi,status\ndistrict_hour_day_type,SG1,8,weekday,2309,2162,2456,1053,910,1197,A\n";
+                    average_day_hi,status\nrenamed,SG1,8,weekday,2309,2162,2456,1053,910,1197,A\n";
         let once = (false, Some((2_309, 2_162, 2_456)));
         assert_eq!(shown(with), [(true, Some((1_053, 910, 1_197))), once]);
         let without = "level,present_in,hour,day_type,people,people_lo,people_hi,status\n\
-                       district_hour_day_type,SG1,8,weekday,2309,2162,2456,A\n";
+                       renamed,SG1,8,weekday,2309,2162,2456,A\n";
         assert_eq!(shown(without), [once]);
     }
 }

@@ -7,7 +7,6 @@ use privacy::consistency::Figure;
 use privacy::derived;
 use publication::{Ratio, Shares};
 
-use super::sheet::ratio;
 use crate::plan::{Family, Marginal};
 use crate::release::{Released, Table};
 
@@ -93,4 +92,15 @@ fn index(own: Ratio, base: Ratio) -> Ratio {
     let above = |it: Ratio| (it.hi - it.value) / it.value.max(f64::MIN_POSITIVE);
     let (lo, hi) = (below(own).hypot(above(base)), above(own).hypot(below(base)));
     Ratio { value, lo: (value * (1.0 - lo)).max(0.0), hi: value * (1.0 + hi) }
+}
+
+/// A quotient of two released counts with its 95 % interval, cut to 0..=1; each count has the relative errors by which it may
+/// be too high and too low.
+///
+/// First-order propagation, as if the errors were independent.
+fn ratio(part: (f64, [f64; 2]), whole: (f64, [f64; 2])) -> Ratio {
+    let value = (part.0 / whole.0).clamp(0.0, 1.0);
+    let ([high, low], [of_high, of_low]) = (part.1, whole.1);
+    let (lo, hi) = (value * (1.0 - high.hypot(of_low)), value * (1.0 + low.hypot(of_high)));
+    Ratio { value, lo: lo.clamp(0.0, 1.0), hi: hi.clamp(0.0, 1.0) }
 }

@@ -6,8 +6,8 @@ use privacy::Percent;
 use privacy::consistency::{Figure, Standing};
 use publication::dimension::{self, Dimension};
 use publication::{
-    ALL, Estimate, Measure, Missing, OTHER, PERCENTS, PlaceErrors, Ratio, Row, Shares, Sheet, View,
-    Word, Words,
+    ALL, Estimate, Measure, Missing, OTHER, PERCENTS, PlaceErrors, Row, Shares, Sheet, View, Word,
+    Words,
 };
 
 use super::shares;
@@ -216,16 +216,4 @@ fn quantiles(table: &Table, measure: Measure, cell: u64) -> Option<Box<[Estimate
         })
     });
     all.collect()
-}
-
-/// A quotient of two released counts with its 95 % interval, cut to 0..=1; each count has the relative errors by which it may
-/// be too high and too low.
-///
-/// First-order propagation, as if the errors were independent.
-#[must_use]
-pub(super) fn ratio(part: (f64, [f64; 2]), whole: (f64, [f64; 2])) -> Ratio {
-    let value = (part.0 / whole.0).clamp(0.0, 1.0);
-    let ([high, low], [of_high, of_low]) = (part.1, whole.1);
-    let (lo, hi) = (value * (1.0 - high.hypot(of_low)), value * (1.0 + low.hypot(of_high)));
-    Ratio { value, lo: lo.clamp(0.0, 1.0), hi: hi.clamp(0.0, 1.0) }
 }

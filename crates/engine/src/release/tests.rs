@@ -31,7 +31,7 @@ pub(super) fn plan() -> PrivatePlan {
         table("site_gender_plus", true, &[Dimension::GenderPlus]),
     ];
     PrivatePlan {
-        product: "web_audience".to_owned(),
+        subject: "web_audience".into(),
         edition: std::num::NonZeroU32::MIN,
         period: "2026-10".parse().unwrap(),
         snapshot: "test".to_owned(),
@@ -57,7 +57,7 @@ pub(super) fn receipt(root: &TempDir, plan: &PrivatePlan, hash: [u8; 32]) -> Rec
     let request = ChargeRequest {
         strata: None,
         plan: PlanHash(hash),
-        product: "web_audience".to_owned(),
+        subject: "web_audience".into(),
         period: "2026-10".to_owned(),
         snapshot: "test".to_owned(),
         partner: "public".to_owned(),

@@ -1,15 +1,6 @@
 //! Short arrays for what a page holds tens of thousands of.
 
-use serde::{Serialize, Serializer};
-
-use super::figures::GroupIndex;
-
-/// `[dimension, value, composition, index]`.
-impl Serialize for GroupIndex {
-    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-        (&self.dimension, &self.value, &self.composition, &self.index).serialize(to)
-    }
-}
+use serde::Serializer;
 
 /// Rings with four decimals, about ten metres.
 pub(super) fn rings<S: Serializer>(rings: &[Vec<(f64, f64)>], to: S) -> Result<S::Ok, S::Error> {

@@ -218,6 +218,13 @@ pub struct GroupIndex {
     pub index: Option<Ratio>,
 }
 
+/// `[dimension, value, composition, index]`.
+impl Serialize for GroupIndex {
+    fn serialize<S: serde::Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        (&self.dimension, &self.value, &self.composition, &self.index).serialize(to)
+    }
+}
+
 /// What is told of tables that are bounded together.
 #[derive(Clone, Debug, Serialize)]
 pub struct QualityFigures {

@@ -21,7 +21,7 @@ const EVERYTHING: &str = "everything";
 
 /// What officers approve.
 #[derive(Clone, Copy, Debug)]
-pub enum Subject<'a> {
+pub enum Proposal<'a> {
     /// The policy as it is written now.
     Policy,
     /// The agreement of a partner as it is written now.
@@ -77,7 +77,7 @@ impl Run<'_> {
     /// reason; `A…` for an agreement that cannot be read; as [`ledger_error`].
     pub fn approve(
         &self,
-        subject: Subject<'_>,
+        subject: Proposal<'_>,
         (officer, reason): (&Officer, &str),
     ) -> Result<Approved> {
         let reason = checked(reason)?.to_owned();
@@ -96,22 +96,22 @@ impl Run<'_> {
     }
 
     /// What is approved, by name and digest.
-    fn named(&self, subject: Subject<'_>, history: &History) -> Result<(String, String)> {
+    fn named(&self, subject: Proposal<'_>, history: &History) -> Result<(String, String)> {
         match subject {
-            Subject::Policy => Ok(("policy".to_owned(), self.policy.hash.clone())),
-            Subject::Agreement(partner) => {
+            Proposal::Policy => Ok(("policy".to_owned(), self.policy.hash.clone())),
+            Proposal::Agreement(partner) => {
                 let partner = Name::new(partner).map_err(of_access)?;
                 let agreements = Agreements::of(&self.instance.root);
                 let hash = agreements.digest(&partner).map_err(of_access)?;
                 Ok((format!("agreement {partner}"), hash))
             }
-            Subject::Release(id) => {
+            Proposal::Release(id) => {
                 plan_of(history, id).map(|it| (id.to_owned(), it)).ok_or_else(|| {
                     Error::input("I64", format!("there is no proposal or release `{id}`"))
                         .remedy("`quorate release propose PRODUCT --period PERIOD` makes one")
                 })
             }
-            Subject::Thaw(partner) => {
+            Proposal::Thaw(partner) => {
                 let of = frozen_name(partner);
                 let found = history.decisions().frozen().find(|it| it.of == of);
                 let found = found.map(|it| (it.of.clone(), it.hash.clone()));

@@ -49,6 +49,7 @@ fn ask(root: &Path, plan: PrivatePlan, census: Option<Census>) -> Result<Outcome
         missing: publication::Missing::default(),
         places: publication::PlaceErrors::default(),
         synthetic: true,
+        records: String::new(),
         clock: &Noon,
         entropy: &mut SeededEntropy::new(1),
         approval: Approval::None,

@@ -76,7 +76,7 @@ fn free_of_year(history: &History, policy: &Policy, period: Period) -> Budget {
     let number = |it: Period| 12 * i32::from(it.first_day().year()) + i32::from(it.month());
     let outside = history.charges().into_iter().filter_map(|Charged { charge, .. }| {
         let (own, month) =
-            (policy.product(&charge.product).ok()?, charge.period.parse::<Period>().ok()?);
+            (policy.product(charge.subject.name()).ok()?, charge.period.parse::<Period>().ok()?);
         let is_near = number(month).abs_diff(number(period)) < 12;
         charge.cost().filter(|_| is_near && !own.schedule.is_due(month.month()))
     });
@@ -88,6 +88,6 @@ fn published(history: &History, own: &ProductPolicy) -> impl Iterator<Item = Per
     let charges =
         history.charges().into_iter().filter(|it| matches!(it.state, State::Published(_)));
     charges
-        .filter(|it| it.charge.product == own.product.name)
+        .filter(|it| it.charge.subject == own.product.name)
         .filter_map(|it| it.charge.period.parse().ok())
 }

@@ -12,11 +12,11 @@ use std::sync::{Arc, Mutex};
 use ledger::disk::{Disk, Fault, Patience, Power, SimulatedDisk, Trouble, repeat, seeds};
 use ledger::{CheckpointSigner, Ledger, State};
 use privacy::{Entropy, EntropyFailed, SeededEntropy};
+use publication::Publication;
 use publication::dimension::Codes;
-use publication::{Publication, QUESTION};
 
 use super::desk::{Desk, Page};
-use super::fixture::{Noon, PERIOD, RESERVE, codes, plan, request, rules, sealed};
+use super::fixture::{Noon, PERIOD, QUESTION, RESERVE, codes, plan, request, rules, sealed};
 use crate::policy::Approval;
 
 const FAULTS: [Fault; 3] = [Fault::Undone, Fault::Half, Fault::Done];
@@ -121,6 +121,7 @@ impl<'codes> World<'codes> {
             missing: publication::Missing::default(),
             places: publication::PlaceErrors::default(),
             synthetic: false,
+            records: String::new(),
             clock: &Noon,
             entropy: &mut entropy,
             approval: Approval::None,

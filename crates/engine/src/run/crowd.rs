@@ -6,13 +6,12 @@ use std::sync::Arc;
 use ledger::disk::{Machine, Patience};
 use ledger::{CheckpointSigner, Ledger};
 use privacy::{Budget, SeededEntropy};
-use publication::QUESTION;
 use publication::dimension::Codes;
 use tempfile::TempDir;
 
 use super::Outcome;
 use super::desk::{Desk, Page};
-use super::fixture::{Noon, PERIOD, RESERVE, codes, plan, request, rules, sealed};
+use super::fixture::{Noon, PERIOD, QUESTION, RESERVE, codes, plan, request, rules, sealed};
 use crate::error::{Kind, Result};
 use crate::plan::PrivatePlan;
 use crate::policy::Approval;
@@ -39,6 +38,7 @@ fn release(root: &Path, plan: PrivatePlan, reserve: Budget, seed: u64) -> Result
         missing: publication::Missing::default(),
         places: publication::PlaceErrors::default(),
         synthetic: false,
+        records: String::new(),
         clock: &Noon,
         entropy: &mut SeededEntropy::new(seed),
         approval: Approval::None,
@@ -117,7 +117,7 @@ fn a_question_spends_the_reserve_and_nothing_else() {
     assert!(release(root.path(), question("one"), Budget::ZERO, 4).unwrap().existed());
     assert!(!ask(root.path(), "presence", &codes, 5));
     let ledger = ledger(root.path());
-    assert_eq!(ledger.history().spent_on(PERIOD, QUESTION), cost);
+    assert_eq!(ledger.history().spent_on_questions(PERIOD), cost);
     assert_eq!(ledger.history().charges().len(), 3, "a refusal charges nothing");
-    assert_eq!(ledger.history().spent_on("2026-11", QUESTION), Budget::ZERO);
+    assert_eq!(ledger.history().spent_on_questions("2026-11"), Budget::ZERO);
 }

@@ -6,7 +6,7 @@
 //! (6) Charge. (7) Draw. (8) Write and make durable. (9) Record the publication. (10) Make it visible.
 //! A process that dies before (6) has cost nothing; before (9) it leaves an abandoned charge and no
 //! release; after (9) the next command makes the release visible. Tested by run/crash.rs.
-//! Products and questions come the same way; a question is of no series, spends the reserve alone and leaves two files.
+//! Products and questions come the same way; a question belongs to no series, spends only the reserve and has no page.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -15,7 +15,7 @@ use jiff::{RoundMode, Timestamp, TimestampRound, Unit};
 use ledger::disk::Disk;
 use ledger::{BOTH, ChargeError, ChargeRequest, History, Ledger, Rules, State};
 use privacy::{Budget, Entropy, Meter, Overspent, Spending, Strata};
-use publication::{Manifest, Missing, Period, PlaceErrors, Publication, QUESTION, Sheet};
+use publication::{Manifest, Missing, Period, PlaceErrors, Publication, Sheet};
 
 use super::standing::Standing;
 use super::{Outcome, ledger_error, series};
@@ -51,6 +51,8 @@ pub(super) struct Desk<'desk> {
     pub places: PlaceErrors,
     /// Whether the people were simulated.
     pub synthetic: bool,
+    /// The version of the customer records.
+    pub records: String,
     pub clock: &'desk dyn Clock,
     pub entropy: &'desk mut dyn Entropy,
     /// Who approves releases.
@@ -92,7 +94,7 @@ impl Desk<'_> {
         yearly.map_or(Ok(()), |it| afford_year(history, &request, it))?;
         let (census, since) = self.census.take().unzip();
         let residents = since.map(|it| standing.residents(&plan, it)).transpose()?.flatten();
-        let name = format!("{}-{}", plan.product, plan.period);
+        let name = format!("{}-{}", plan.subject, plan.period);
         let draft = Draft::start(&*disk, &self.releases, &name, room(&plan))?;
         // To the minute, and before a row is read: how long a count takes depends on the rows.
         let now = minute(self.clock).to_string();
@@ -119,6 +121,9 @@ impl Desk<'_> {
         }
         manifest.note_missing(&sheet);
         manifest.synthetic = self.synthetic;
+        if let Some(question) = &mut manifest.question {
+            question.records.clone_from(&self.records);
+        }
         let path = self.releases.join(&id);
         let (publication, unweighted) = if let Some(page) = page {
             draft.write_data(&sheet, &released.plan.codes, &mut manifest)?;
@@ -182,14 +187,14 @@ impl Desk<'_> {
 /// `P11` then.
 fn check_approved(history: &History, request: &ChargeRequest) -> Result<()> {
     let is_known = |it: &ledger::Charged| {
-        it.charge.product == request.product && matches!(it.state, State::Published(_))
+        it.charge.subject == request.subject && matches!(it.state, State::Published(_))
     };
     let needed = if history.charges().iter().any(is_known) { 1 } else { BOTH };
     let found = history.decisions().approvals(&request.plan.to_string());
     if found >= needed {
         return Ok(());
     }
-    let (product, period) = (&request.product, &request.period);
+    let (product, period) = (&request.subject, &request.period);
     let what = format!("{found} of {needed} officers have approved this release of {product}");
     Err(Error::policy("P11", what).allowed("one for each release, two for the first of a product").remedy(format!(
         "`quorate release propose {product} --period {period}` shows its plan and id, `quorate release approve ID --by \
@@ -211,7 +216,7 @@ pub(super) fn caps_of_products(
     period: &str,
     (caps, reserve): (Budget, Budget),
 ) -> Budget {
-    let asked = history.spent_on(period, QUESTION);
+    let asked = history.spent_on_questions(period);
     let kept = reserve.checked_sub(asked).unwrap_or(Budget::ZERO);
     caps.checked_sub(kept).unwrap_or(Budget::ZERO)
 }
@@ -269,7 +274,7 @@ impl Purse<'_> {
     /// What all questions have cost, or those of one partner.
     fn spending(&self, partner: Option<&str>) -> Spending {
         let is_wanted = |it: &ledger::Charge| {
-            it.product == QUESTION && partner.is_none_or(|own| it.partner == own)
+            it.subject.is_question() && partner.is_none_or(|own| it.partner == own)
         };
         self.history.spending(self.period, is_wanted)
     }

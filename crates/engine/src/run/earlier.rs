@@ -19,7 +19,7 @@ impl<'run> Earlier<'run> {
     /// What the ledger has published of `product`.
     #[must_use]
     pub fn of(instance: &'run Instance, history: &History, product: &str) -> Self {
-        let own = history.charges().into_iter().filter(|it| it.charge.product == product);
+        let own = history.charges().into_iter().filter(|it| it.charge.subject == product);
         let published = own.filter_map(|it| match it.state {
             State::Published(published) => {
                 let period = it.charge.period.parse().ok()?;
@@ -128,7 +128,7 @@ mod tests {
             let request = ChargeRequest {
                 strata: None,
                 plan: PlanHash([at; 32]),
-                product: "web_audience".to_owned(),
+                subject: "web_audience".into(),
                 period: (*period).to_owned(),
                 snapshot: (*snapshot).to_owned(),
                 partner: "public".to_owned(),

@@ -27,12 +27,12 @@ pub enum Due {
     Plan(Box<PrivatePlan>),
 }
 
-/// What is due for `plan`; `answers` are those about its days, the oldest first.
+/// What is due for `plan` over the customer records of version `records`; `answers` are those about its days, the oldest first.
 ///
 /// # Errors
 /// A fault when an answer is not what was published.
 pub(super) fn due(
-    plan: &PrivatePlan,
+    (plan, records): (&PrivatePlan, &str),
     answers: &[(Arc<Manifest>, Folder)],
     standing: &Standing<'_>,
 ) -> Result<Due> {
@@ -45,9 +45,11 @@ pub(super) fn due(
     if let Some((_, folder)) = alike.clone().find(|it| has_the_numbers(&it.0, plan)) {
         return Ok(Due::Nothing(read(folder)?.into()));
     }
+    // A mean of counts over two customer records would be true of neither.
+    let is_current = |it: &Manifest| it.question.as_ref().is_some_and(|it| it.records == records);
     let further = match alike.next_back() {
         Some((_, folder)) => Some(extending(plan, read(folder)?)),
-        None => top_up::plan(plan, same, standing)?,
+        None => top_up::plan(plan, same.filter(|it| is_current(&it.0)), standing)?,
     };
     let Some(further) = further else { return Ok(Due::Plan(plan.clone().into())) };
     // One whose count stopped stays unanswered.

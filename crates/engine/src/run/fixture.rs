@@ -4,14 +4,17 @@ use std::sync::LazyLock;
 
 use ledger::{ChargeRequest, History, Limits, PlanHash, Rules};
 use privacy::{Budget, CellLimit, Floor};
+use publication::View;
 use publication::dimension::{Codes, Dimension};
-use publication::{QUESTION, View};
 use reference::{Geography, SiteList};
 
 use crate::clock::Clock;
 use crate::count::Sealed;
 use crate::error::Result;
 use crate::plan::{Family, Marginal, PrivatePlan};
+
+/// What tests write for a plan that is a question.
+pub const QUESTION: &str = "question";
 
 pub const PERIOD: &str = "2026-10";
 
@@ -50,7 +53,7 @@ pub fn plan(product: &str, codes: &Codes) -> PrivatePlan {
     };
     let codes = if product == QUESTION { &*FOR_QUESTIONS } else { codes }.clone();
     PrivatePlan {
-        product: product.to_owned(),
+        subject: product.into(),
         edition: std::num::NonZeroU32::MIN,
         period: PERIOD.parse().unwrap(),
         snapshot: "test".to_owned(),
@@ -98,7 +101,7 @@ pub fn request(plan: &PrivatePlan) -> ChargeRequest {
     ChargeRequest {
         strata: None,
         plan: PlanHash(plan.hash().unwrap()),
-        product: plan.product.clone(),
+        subject: plan.subject.clone(),
         period: PERIOD.to_owned(),
         snapshot: plan.snapshot.clone(),
         partner: "public".to_owned(),

@@ -62,7 +62,7 @@ pub fn give_up(run: &Run<'_>, release: &str, reason: &str) -> Result<()> {
         Error::input("I64", format!("there is no published release `{release}`"))
             .remedy("`quorate ledger list` shows them")
     })?;
-    let folder = run.instance.published_dir(&charge.product).join(release);
+    let folder = run.instance.published_dir(&charge.subject).join(release);
     match finish(&Machine, &folder, &published.manifest_hash) {
         Err(cause) if cause.code() == "F21" => {}
         found => {
@@ -84,7 +84,7 @@ pub fn give_up(run: &Run<'_>, release: &str, reason: &str) -> Result<()> {
 pub fn lost(instance: &Instance) -> Result<Vec<Error>> {
     let history = read_ledger(instance)?;
     let published = history.charges().into_iter().filter_map(|it| match it.state {
-        State::Published(own) => Some((instance.published_dir(&it.charge.product), own)),
+        State::Published(own) => Some((instance.published_dir(&it.charge.subject), own)),
         State::Abandoned => None,
     });
     let looked = published

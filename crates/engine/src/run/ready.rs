@@ -53,7 +53,7 @@ impl Run<'_> {
     pub fn check_published(&self, release: &str) -> Result<()> {
         let history = self.history()?;
         let found = history.charges().into_iter().find_map(|it| match it.state {
-            State::Published(own) if own.release == release => Some((it.charge.product, own)),
+            State::Published(own) if own.release == release => Some((it.charge.subject, own)),
             _ => None,
         });
         let (product, own) = found.ok_or_else(|| {
@@ -99,7 +99,7 @@ impl Run<'_> {
         }
         history.charges().into_iter().try_for_each(|it| match it.state {
             State::Published(own) => {
-                let folder = instance.published_dir(&it.charge.product).join(own.release);
+                let folder = instance.published_dir(&it.charge.subject).join(own.release);
                 self.look_at(&folder, &own.manifest_hash)
             }
             State::Abandoned => Ok(()),

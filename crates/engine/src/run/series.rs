@@ -43,7 +43,7 @@ fn changed(now: &BTreeMap<String, String>, earlier: &Manifest) -> Vec<Dimension>
 
 fn refusal(plan: &PrivatePlan, changed: &[Dimension], before: &Publication) -> Error {
     let lists: Vec<String> = changed.iter().map(|it| in_words(plan, *it, before)).collect();
-    let (product, id) = (&plan.product, &before.manifest.id);
+    let (product, id) = (&plan.subject, &before.manifest.id);
     let next = plan.edition.saturating_add(1);
     let what = format!(
         "the code lists of {product} changed since {id}, in the same year: {}",

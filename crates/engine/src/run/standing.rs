@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use ledger::disk::Disk;
 use ledger::{Charge, History, PlanHash, State};
-use publication::{Days, Period, Publication, QUESTION, about};
+use publication::{Days, Period, Publication, about};
 
 use crate::error::Result;
 use crate::plan::PrivatePlan;
@@ -57,10 +57,10 @@ impl Standing<'_> {
     /// # Errors
     /// A fault when it is not what was published.
     pub fn of_days(&self, plan: &PrivatePlan) -> Result<Option<Publication>> {
-        let (product, period) = (plan.product.clone(), plan.period.to_string());
+        let (product, period) = (plan.subject.clone(), plan.period.to_string());
         let days = about(&plan.snapshot).to_owned();
         let own = self.folders(move |it| {
-            it.product == product && it.period == period && about(&it.snapshot) == days
+            it.subject == product && it.period == period && about(&it.snapshot) == days
         });
         own.last().map(|(path, digest)| publish::read(self.disk, &path, &digest)).transpose()
     }
@@ -83,7 +83,7 @@ impl Standing<'_> {
     /// `P04` for a plan that has no digest.
     pub fn of_other_days(&self, plan: &PrivatePlan) -> Result<Option<Days>> {
         let period = plan.period.to_string();
-        let own = |it: &Charge| it.product == plan.product && it.period == period;
+        let own = |it: &Charge| it.subject == plan.subject && it.period == period;
         let charges = self.history.charges();
         let all = charges.iter().rev().map(|it| &it.charge).filter(|it| own(it));
         for charge in all.filter(|it| about(&it.snapshot) != about(&plan.snapshot)) {
@@ -99,7 +99,7 @@ impl Standing<'_> {
     pub fn about(&self, plan: &PrivatePlan) -> impl Iterator<Item = Folder> {
         let (own, period) = (plan.snapshot.clone(), plan.period.to_string());
         self.folders(move |it| {
-            it.product == QUESTION && it.period == period && about(&it.snapshot) == about(&own)
+            it.subject.is_question() && it.period == period && about(&it.snapshot) == about(&own)
         })
     }
 
@@ -110,7 +110,7 @@ impl Standing<'_> {
     pub fn residents(&self, plan: &PrivatePlan, since: Period) -> Result<Option<Publication>> {
         let periods = since.to_string()..=plan.period.to_string();
         let own =
-            self.folders(move |it| it.product == RESIDENTS && periods.contains(&it.period)).last();
+            self.folders(move |it| it.subject == RESIDENTS && periods.contains(&it.period)).last();
         own.map(|(path, digest)| publish::read(self.disk, &path, &digest)).transpose()
     }
 
@@ -118,8 +118,8 @@ impl Standing<'_> {
     pub fn of_year(&self, plan: &PrivatePlan) -> impl DoubleEndedIterator<Item = Folder> {
         let period = plan.period.to_string();
         let year = period.split('-').next().map(|it| format!("{it}-")).unwrap_or_default();
-        let product = plan.product.clone();
-        self.folders(move |it| it.product == product && it.period.starts_with(&year))
+        let product = plan.subject.clone();
+        self.folders(move |it| it.subject == product && it.period.starts_with(&year))
     }
 
     fn folders(&self, wanted: impl Fn(&Charge) -> bool) -> impl DoubleEndedIterator<Item = Folder> {

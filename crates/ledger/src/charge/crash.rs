@@ -39,7 +39,7 @@ fn request(payers: &[&str]) -> ChargeRequest {
     ChargeRequest {
         strata: strata(payers),
         plan: PlanHash([1; 32]),
-        product: "residents".to_owned(),
+        subject: "residents".into(),
         period: "2026-10".to_owned(),
         snapshot: "s".to_owned(),
         partner: "operator".to_owned(),

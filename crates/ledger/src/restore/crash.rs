@@ -50,7 +50,7 @@ impl World {
             let request = ChargeRequest {
                 strata: None,
                 plan: PlanHash([1; 32]),
-                product: "residents".to_owned(),
+                subject: "residents".into(),
                 period: "2026-10".to_owned(),
                 snapshot: "s".to_owned(),
                 partner: "operator".to_owned(),

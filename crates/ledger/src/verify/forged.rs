@@ -14,7 +14,7 @@ fn charge(place: u64, rho: &str) -> Record {
     Record::Charge(Charge {
         id: ChargeId::numbered(place),
         plan_hash: "00".to_owned(),
-        product: "residents".to_owned(),
+        subject: "residents".into(),
         period: "2026-10".to_owned(),
         snapshot: "s".to_owned(),
         partner: "operator".to_owned(),
@@ -54,7 +54,7 @@ fn lie(records: Vec<Record>, anchored: u64) -> Option<(u64, String)> {
     let mut head = genesis();
     for (place, record) in (0..).zip(records) {
         let at = "2026-11-01T00:00:00Z".to_owned();
-        let json = serde_json::to_vec(&Entry { place, at, record }).unwrap();
+        let json = serde_json::to_vec(&Entry { schema: None, place, at, record }).unwrap();
         head = digest(&head, &json);
         image.entries.extend(line(&head, &json));
         tree.push(&json);
@@ -98,7 +98,7 @@ fn an_entry_that_no_writer_could_have_made_is_refused() {
 fn an_entry_that_is_dated_before_the_one_before_it_is_told() {
     let (mut bytes, mut head) = (Vec::new(), genesis());
     for (place, at) in (0..).zip(["2026-11-02", "2026-11-01", "2026-11-03", "2026-11-02"]) {
-        let entry = Entry { place, at: at.to_owned(), record: charge(place, "0.01") };
+        let entry = Entry { schema: None, place, at: at.to_owned(), record: charge(place, "0.01") };
         let json = serde_json::to_vec(&entry).unwrap();
         head = digest(&head, &json);
         bytes.extend(line(&head, &json));
@@ -120,8 +120,18 @@ fn an_entry_in_another_spelling_is_refused() {
         let head = digest(&genesis(), json.as_bytes());
         super::entry(format!("{head} {json}").as_bytes(), 0, &genesis()).unwrap_err()
     };
-    let json =
-        serde_json::to_string(&Entry { place: 0, at: "a".to_owned(), record: charge(0, "0.02") });
+    let json = serde_json::to_string(&Entry {
+        schema: None,
+        place: 0,
+        at: "a".to_owned(),
+        record: charge(0, "0.02"),
+    });
     let spaced = json.unwrap().replacen("\"place\":0", "\"place\": 0", 1);
     assert!(spelled(&spaced).contains("as the ledger writes"));
+}
+
+#[test]
+fn an_entry_of_a_newer_layout_asks_for_an_upgrade() {
+    let refused = Entry::read(br#"{"schema":2,"place":0,"something":"new"}"#).unwrap_err();
+    assert!(refused.contains("schema 2") && refused.contains("upgrade"), "{refused}");
 }

@@ -50,7 +50,7 @@ pub fn request(plan: u8, cost: Budget) -> ChargeRequest {
     ChargeRequest {
         strata: None,
         plan: PlanHash([plan; 32]),
-        product: "residents".to_owned(),
+        subject: "residents".into(),
         period: "2026-10".to_owned(),
         snapshot: format!("snapshot-{plan}"),
         partner: "operator".to_owned(),

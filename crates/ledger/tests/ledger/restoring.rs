@@ -66,7 +66,7 @@ fn what_was_paid_after_the_copy_was_made_stays_paid_and_the_reason_is_recorded()
     assert_eq!((told.reason.as_str(), told.seen, told.closed), ("the disk broke", Some(6), None));
     assert_eq!(told.lost["2026-10"].cost(), Some(budget("0.01", "1e-12")));
     // It may have been for any product.
-    assert_eq!(place.history().spent_on("2026-10", "question"), budget("0.01", "1e-12"));
+    assert_eq!(place.history().spent_on_questions("2026-10"), budget("0.01", "1e-12"));
     verify(&place.dir, &place.anchor, &signer().verifier()).unwrap();
     // An auditor who kept a checkpoint of the lost entries is told why they are not there.
     let found = audit(&place.dir, &signer().verifier(), Some(&seen)).unwrap_err().to_string();
@@ -105,7 +105,7 @@ fn where_nobody_knows_what_was_paid_all_of_every_month_up_to_now_counts_as_paid(
         let mut later = request(8, budget("0.05", "1e-10"));
         later.period = "2026-12".to_owned();
         drop(ledger.charge(later, AT).unwrap());
-        assert_eq!(ledger.history().spent_on("2026-10", "question"), Budget::MAX, "{what}");
+        assert_eq!(ledger.history().spent_on_questions("2026-10"), Budget::MAX, "{what}");
         drop(ledger);
         assert_eq!(restoration(&place).closed.as_deref(), Some("2026-11"), "{what}");
         place.open();

@@ -8,11 +8,26 @@ use super::lean::Lean;
 use super::least_squares::Estimate;
 use super::{Figure, Measured, Standing, people, whole_people};
 
+/// A draw counts where the most precise one is 3 of its standard deviations above its threshold.
+const CLEAR: f64 = 3.0;
+
 /// The figure of a cell from those of its draws that passed their gates; `None` without any.
 ///
-/// Guarantee: the interval holds the people in 95 % of all cases in which exactly these gates open.
+/// A less precise draw is left out where the cell is near its threshold: it would widen the interval.
+/// Guarantee: the interval holds the people in 95 % of all cases in which exactly these gates open; where a draw is only just left out, this is measured.
 #[must_use]
 pub fn pool(draws: &[Measured]) -> Option<Figure> {
+    let variance = |it: &Measured| it.gate.variance.to_f64();
+    let best = draws.iter().min_by(|one, other| variance(one).total_cmp(&variance(other)))?;
+    let is_clear = |it: &&Measured| {
+        variance(it) <= variance(best)
+            || people(best.noisy) >= people(it.gate.threshold) + CLEAR * variance(it).sqrt()
+    };
+    mean(&draws.iter().filter(is_clear).copied().collect::<Vec<_>>())
+}
+
+/// The weighted mean of all of these draws.
+fn mean(draws: &[Measured]) -> Option<Figure> {
     let margin = |it: &Measured| it.noisy.saturating_sub(it.gate.threshold);
     let nearest = draws.iter().min_by_key(|it| margin(it))?;
     let precision = |it: &Measured| it.gate.variance.to_f64().recip();
@@ -71,7 +86,7 @@ mod tests {
     #[test]
     fn intervals_hold_around_both_thresholds() {
         for (at, gate) in steps().iter().enumerate() {
-            for sigmas in [-2.0, -1.0, 0.0, 1.0, 2.0, 50.0] {
+            for sigmas in [-2.0, -1.0, 0.0, 1.0, 2.0, 2.5, 3.0, 3.5, 50.0] {
                 let truth = whole_people(people(gate.threshold()) + sigmas * gate.sigma());
                 // An interval also holds what is printed, so it holds more near the lower threshold.
                 let most = if at == 1 && sigmas < 2.0 { 0.99 } else { 0.97 };
@@ -79,6 +94,15 @@ mod tests {
                 assert!((0.93..=most).contains(&held), "gate {at}, T + {sigmas} σ: {held}");
             }
         }
+    }
+
+    #[test]
+    fn a_first_draw_at_its_threshold_does_not_widen_the_interval() {
+        let [first, second] = steps();
+        let draws =
+            [&first, &second].map(|it| Measured { noisy: first.threshold() + 5, gate: it.into() });
+        let interval = pool(&draws).unwrap().interval;
+        assert!(people(interval.high - interval.low) < 4.0 * second.sigma(), "{interval:?}");
     }
 
     #[test]

@@ -42,7 +42,7 @@ fn published(plan: &PrivatePlan, people: [u32; 2]) -> Publication {
     let request = ChargeRequest {
         strata: None,
         plan: PlanHash(plan.hash().unwrap()),
-        product: plan.product.clone(),
+        subject: plan.subject.clone(),
         period: plan.period.to_string(),
         snapshot: plan.snapshot.clone(),
         partner: "public".to_owned(),
@@ -134,13 +134,15 @@ fn a_sum_of_few_is_null_and_of_millions_told() {
     let decision = planner.decide(sql).unwrap();
     let priced = &decision.questions[0].priced;
     let few = published(&priced.plan, [420, 0]);
-    let notes = hidden::beside((&few.manifest, &few.sheet), &priced.readings).notes.join("\n");
+    let notes =
+        hidden::beside((&few.manifest, &few.sheet), &priced.readings, None).notes.join("\n");
     assert!(
         notes.contains("sums of minutes are NULL") && notes.contains("(dominance rule)"),
         "{notes}"
     );
     assert!(notes.contains("sum below "), "{notes}");
     let many = published(&priced.plan, [6_000_000, 4_000_000]);
-    let notes = hidden::beside((&many.manifest, &many.sheet), &priced.readings).notes.join("\n");
+    let notes =
+        hidden::beside((&many.manifest, &many.sheet), &priced.readings, None).notes.join("\n");
     assert!(!notes.contains("NULL"), "{notes}");
 }

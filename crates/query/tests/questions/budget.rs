@@ -2,10 +2,12 @@
 
 use std::fs;
 
+use engine::vault::Vault;
 use engine::{Result, SystemClock};
 use ingest::{IngestOptions, ingest};
 use privacy::Budget;
 use publication::Publication;
+use publication::View;
 use query::Paid;
 
 use super::wire::rows;
@@ -136,6 +138,41 @@ fn a_statement_fits_if_it_fits_every_area() {
 fn after_a_new_customer_record_anybody_may_have_lived_in_the_dearest_area() {
     let operator = Operator::fresh().with_reserve("0.0005");
     ask(&operator, "", &people("area = 'AB'")).unwrap();
+    move_somebody(&operator);
+    let refused = ask(&operator, "", &people("area = 'M'")).unwrap_err();
+    assert!(
+        refused.code() == "L06" && refused.to_string().contains("People may have moved"),
+        "{refused}"
+    );
+    assert_eq!(ask(&operator, "", &people("area = 'AB'")).unwrap().1.charged, Budget::ZERO);
+}
+
+#[test]
+fn a_count_is_not_topped_up_across_a_new_customer_record() {
+    let operator = Operator::fresh().with_reserve("0.0045");
+    ask(&operator, "200", BY_AREA).unwrap();
+    move_somebody(&operator);
+    let (_, paid) = ask(&operator, "100", BY_AREA).unwrap();
+    assert_eq!(paid.charged.rho.to_string(), "0.00019208");
+    assert!(!paid.notes.concat().contains("topped up"), "{:?}", paid.notes);
+}
+
+#[test]
+fn days_that_are_not_loaded_cost_nothing_and_an_unaffordable_question_is_explained() {
+    let operator = Operator::fresh().with_reserve("0.0005");
+    let by_day = "SELECT day, COUNT(DISTINCT subscriber_id) FROM visit GROUP BY day";
+    let snapshot = Vault::open(&operator.instance).unwrap().snapshot("2026-10".parse().unwrap());
+    let days = u64::try_from(snapshot.unwrap().days(View::Visit).len()).unwrap();
+    let cost = at_desk(&operator, "200", |desk| desk.cost(&desk.decide(by_day).unwrap()).unwrap());
+    assert_eq!(cost.whole.rho.nano(), 48_020 * days);
+    at_desk(&operator, "50", |desk| {
+        assert!(desk.affords(&[desk.decide(by_day).unwrap()]).is_err());
+        desk.affords(&[desk.decide(&format!("EXPLAIN PRIVACY {by_day}")).unwrap()]).unwrap();
+    });
+}
+
+/// Loads a customer record in which one person has another home.
+fn move_somebody(operator: &Operator) {
     let record = operator.instance.root.with_file_name("customers.csv");
     let moved = "north-a-000001,north-a-000001-account,F,1975,M1 1AA,consumer,2020-01-01,,true,false,true,phone";
     fs::write(&record, format!("{CUSTOMERS}\n{moved}\n")).unwrap();
@@ -143,8 +180,6 @@ fn after_a_new_customer_record_anybody_may_have_lived_in_the_dearest_area() {
     let report =
         ingest(&operator.instance, &[record], &options, &SystemClock, &mut |_| ()).unwrap();
     assert_eq!(report.people.corrected, 1);
-    assert_eq!(ask(&operator, "", &people("area = 'M'")).unwrap_err().code(), "L06");
-    assert_eq!(ask(&operator, "", &people("area = 'AB'")).unwrap().1.charged, Budget::ZERO);
 }
 
 const BY_AREA: &str = "SELECT COUNT(DISTINCT subscriber_id) AS n, lo(COUNT(DISTINCT subscriber_id)), \

@@ -62,11 +62,11 @@ Put `EXPLAIN PRIVACY` in front of a question to see what would be measured, how 
 Nothing is charged, and nothing in the explanation depends on the records.
 
 Lower accuracy costs less. `SET quorate.within = '500'` (`--within 500`, header `Quorate-Within`) asks for intervals of ± 500 people,
-at a hundredth of the price of ± 50. The steps are 20, 50, 100, 200, 500, 1,000, 2,000 and 5,000, so that people with similar needs
+at a hundredth of the price of ± 50. An accuracy is rounded down to a step. The steps are 20, 50, 100, 200, 500, 1,000, 2,000 and 5,000, so that people with similar needs
 share answers. A more accurate stored answer also answers a less accurate question, free of charge.
 
 **Topping up.** If a count of people was answered with less accuracy, more accuracy costs only the difference. The program measures again and
-returns the weighted mean. Questions with sums, quantiles, grouping sets, or more than 32 sites, places and hours together pay the full price.
+returns the weighted mean. After a new customer record the question pays the full price, since it counts other homes and ages. Questions with sums, quantiles, grouping sets, or more than 32 sites, places and hours together pay the full price.
 
 **Areas.** A condition on the home (`area`, `district`, `sector`, `lad` or `region` of `subscriber`) confines the charge to the postcode areas that it
 touches. Each area has the whole budget: questions about Leeds leave that of Manchester as it was. A question about everybody needs budget in

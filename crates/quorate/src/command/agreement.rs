@@ -5,7 +5,7 @@ use std::path::Path;
 
 use clap::Subcommand;
 use engine::policy::Policy;
-use engine::run::{Checked, Subject, agreements};
+use engine::run::{Checked, Proposal, agreements};
 use engine::{Clock, Error, Instance, Result, SystemClock};
 use serde_json::{Value, json};
 
@@ -31,7 +31,7 @@ impl Agreement {
         let instance = Instance::open(folder)?;
         let policy = Policy::read(&instance)?;
         if let Self::Approve { partner, deciding } = self {
-            return deciding.approve((&instance, &policy), Subject::Agreement(&partner), output);
+            return deciding.approve((&instance, &policy), Proposal::Agreement(&partner), output);
         }
         let all = agreements(&instance, &policy)?;
         let today = instance.zone().to_datetime(SystemClock.now()).date();

@@ -8,7 +8,7 @@ use std::path::Path;
 use access::{Accounts, Happened, Officer};
 use clap::Args;
 use engine::policy::{Policy, figures, lines};
-use engine::run::{Run, Subject, of_access};
+use engine::run::{Proposal, Run, of_access};
 use engine::{Error, Instance, Result};
 use publication::Period;
 use serde_json::json;
@@ -96,7 +96,7 @@ impl Propose {
 impl Named {
     /// Approves it.
     pub fn approve(&self, instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
-        self.deciding.approve((instance, policy), Subject::Release(&self.id), output)
+        self.deciding.approve((instance, policy), Proposal::Release(&self.id), output)
     }
 
     /// Takes a published release back.
@@ -117,7 +117,7 @@ impl Deciding {
     pub fn approve(
         &self,
         (instance, policy): (&Instance, &Policy),
-        subject: Subject<'_>,
+        subject: Proposal<'_>,
         output: &Output,
     ) -> Result<()> {
         let accounts = accounts(instance)?;
@@ -148,7 +148,7 @@ impl Freeze {
 impl Thaw {
     pub fn run(self, folder: &Path, output: &Output) -> Result<()> {
         let instance = Instance::open(folder)?;
-        let subject = Subject::Thaw(self.partner.as_deref());
+        let subject = Proposal::Thaw(self.partner.as_deref());
         self.deciding.approve((&instance, &Policy::read(&instance)?), subject, output)
     }
 }

@@ -9,6 +9,7 @@ use clap::{Args, Subcommand};
 use engine::keys::checkpoint_signer;
 use engine::report::bound;
 use engine::run::{ledger_error, read_ledger, verify_ledger};
+use engine::vault::Vault;
 use engine::{Error, Instance, Result, policy};
 use error::io_error;
 use ledger::{Charged, Checkpoint, Entry, History, Record, State};
@@ -98,7 +99,7 @@ fn list(instance: &Instance, output: &Output) -> Result<()> {
             let _ = writeln!(
                 text,
                 "{:<8} {at:<20} {:<13} {:<8} {:>10} {:>9}  {state:<9}  {release}",
-                own.id, own.product, own.period, own.rho, own.delta
+                own.id, own.subject, own.period, own.rho, own.delta
             );
         }
         text
@@ -115,7 +116,7 @@ fn show(instance: &Instance, id: &str, output: &Output) -> Result<()> {
         let mut text = format!(
             "{}: {state}\n  at        {}\n  product   {}\n  period    {}\n  snapshot  {}\n  for       \
              {}\n  cost      rho {}, delta {}\n  paid by   {}\n  plan      {}\n",
-            own.id, charged.at, own.product, own.period, own.snapshot, own.partner, own.rho,
+            own.id, charged.at, own.subject, own.period, own.snapshot, own.partner, own.rho,
             own.delta, own.paid_by(), own.plan_hash
         );
         match &charged.state {
@@ -201,7 +202,8 @@ fn charge_entry(history: &History, id: &str) -> Result<u64> {
 
 fn budget(instance: &Instance, output: &Output) -> Result<()> {
     let history = read_ledger(instance)?;
-    let policy::Policy { caps, caps_year, .. } = policy::Policy::read(instance)?;
+    let policy::Policy { caps, caps_year, reserve, .. } = policy::Policy::read(instance)?;
+    let vault = Vault::open(instance).ok();
     let rows: Vec<Value> = history
         .periods()
         .iter()
@@ -209,13 +211,16 @@ fn budget(instance: &Instance, output: &Output) -> Result<()> {
             let meter = history.meter(period, caps, None);
             let (spent, left) = (meter.spent(), meter.left());
             let delta = policy::at(spent);
+            let homes = vault.as_ref().and_then(|it| it.manifest().periods.get(period)).map(|it| it.homes.clone());
+            let questions = reserve.saturating_sub(history.spent_on_questions(period)).least(left);
             json!({
                 "period": period,
+                "left_for_questions": { "rho": questions.rho.to_string(), "delta": questions.delta.to_string() },
                 "spent": { "rho": spent.rho.to_string(), "delta": spent.delta.to_string() },
                 "left": { "rho": left.rho.to_string(), "delta": left.delta.to_string() },
                 "epsilon": conversion::epsilon(spent, delta).ok(),
                 "epsilon_delta": delta,
-                "strata": strata(&history, period),
+                "strata": strata(&history, period, homes),
                 "left_of_twelve_months": caps_year.map(|it| history.year(period, [caps, it], None).left().rho.to_string()),
             })
         })
@@ -239,6 +244,11 @@ fn budget(instance: &Instance, output: &Output) -> Result<()> {
                 bound(row["epsilon"].as_f64().unwrap_or(f64::NAN)),
                 row["epsilon_delta"].as_f64().unwrap_or(f64::NAN),
             );
+            let _ = writeln!(
+                text,
+                "  left for questions about everybody: rho {}",
+                field("left_for_questions", "rho")
+            );
             if let Some(strata) = row["strata"].as_object() {
                 let own =
                     strata.iter().map(|it| format!("{} {}", it.0, it.1.as_str().unwrap_or("")));
@@ -257,9 +267,15 @@ fn budget(instance: &Instance, output: &Output) -> Result<()> {
 }
 
 /// The ρ that the residents of each area, and of all others, have spent at most; `None` where everybody paid every charge.
-fn strata(history: &History, period: &str) -> Option<BTreeMap<String, String>> {
+///
+/// `homes` is the version of the customer records that the vault has now.
+fn strata(
+    history: &History,
+    period: &str,
+    homes: Option<String>,
+) -> Option<BTreeMap<String, String>> {
     let charges = history.charges().into_iter().filter(|it| it.charge.period == period);
-    let homes = charges.filter_map(|it| it.charge.payers()).next_back()?.homes;
+    let homes = homes.unwrap_or(charges.filter_map(|it| it.charge.payers()).next_back()?.homes);
     let spending = history.spending(period, |_| true);
     let others = spending.most(Some(&Strata { homes: homes.clone(), codes: BTreeSet::new() }));
     let all = spending.by_stratum(&homes).chain([("elsewhere", others)]);

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use clap::Subcommand;
 use engine::policy::{self, MONTHS};
-use engine::run::{Subject, read_ledger};
+use engine::run::{Proposal, read_ledger};
 use engine::{Clock, Instance, Result, SystemClock};
 use publication::Period;
 use serde_json::json;
@@ -68,7 +68,7 @@ impl Policy {
             }),
             Self::Diff => diff(&instance, &policy, output),
             Self::Approve(deciding) => {
-                deciding.approve((&instance, &policy), Subject::Policy, output)
+                deciding.approve((&instance, &policy), Proposal::Policy, output)
             }
             Self::Explain => {
                 let text = policy::explain(&policy, now)?;

@@ -15,7 +15,7 @@ use engine::{Error, Instance, Result, product, publish};
 use formats::Licence;
 use ledger::State;
 use ledger::disk::Machine;
-use publication::{Manifest, Period, QUESTION, about};
+use publication::{Manifest, Period, about};
 use serde_json::json;
 
 use crate::command::decide::{Named, Propose};
@@ -121,7 +121,7 @@ impl ExportArguments {
         let charges = history.charges();
         let mut published = charges.iter().filter_map(|it| match &it.state {
             State::Published(own) => {
-                Some((own.release.as_str(), own.manifest_hash.as_str(), &it.charge.product))
+                Some((own.release.as_str(), own.manifest_hash.as_str(), &it.charge.subject))
             }
             State::Abandoned => None,
         });
@@ -161,9 +161,11 @@ impl ExportArguments {
 
 /// What a product is, or an answer.
 fn summary(product: &str) -> Result<&'static str> {
-    match product {
-        QUESTION => Ok("The answer to a question about a month of a mobile operator's customers."),
-        _ => Ok(product::named(product)?.summary),
+    match product.into() {
+        ledger::Subject::Question => {
+            Ok("The answer to a question about a month of a mobile operator's customers.")
+        }
+        ledger::Subject::Product(name) => Ok(product::named(&name)?.summary),
     }
 }
 
@@ -180,7 +182,7 @@ fn write_all(folder: &Path, files: &[formats::File]) -> std::io::Result<()> {
 fn list(instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
     let charges = read_ledger(instance)?.charges();
     let published = |product: &str| -> Vec<String> {
-        let own = charges.iter().filter(|it| it.charge.product == product);
+        let own = charges.iter().filter(|it| it.charge.subject == product);
         let releases = own.filter_map(|it| match &it.state {
             State::Published(it) => Some(it.release.clone()),
             State::Abandoned => None,
@@ -274,7 +276,7 @@ pub fn run(
 fn of_other_days(instance: &Instance, own: &Manifest) -> Result<Option<String>> {
     let charges = read_ledger(instance)?.charges();
     let same = charges.iter().rev().filter(|it| {
-        it.charge.product == own.product
+        it.charge.subject == own.subject
             && it.charge.period == own.period
             && about(&it.charge.snapshot) != about(&own.snapshot)
     });

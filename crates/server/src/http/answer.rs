@@ -286,6 +286,12 @@ impl Problem {
         Self { status: StatusCode::BAD_REQUEST, told }
     }
 
+    /// A header of ours that is unknown, or whose value is not UTF-8.
+    pub fn no_header(name: &str, known: &[&str]) -> Self {
+        let told = json!({ "what": format!("the header {name} is unknown, or its value is not UTF-8"), "allowed": known.join(", ") });
+        Self { status: StatusCode::BAD_REQUEST, told }
+    }
+
     /// A body that is not said to be JSON.
     pub fn no_json(kind: &str) -> Self {
         let told = json!({ "what": format!("the request has the type {:?}", kind.trim()),

@@ -61,17 +61,28 @@ pub struct Said<'request> {
     pub within: Option<&'request str>,
 }
 
+/// The headers that say how a statement is asked.
+const HEADERS: [&str; 5] =
+    ["quorate-database", "quorate-purpose", "quorate-within", "quorate-fresh", "quorate-intervals"];
+
 impl Caller {
     /// Who asks, of which database, what for and how.
     ///
     /// # Errors
-    /// A database that is not there, or a flag that is none.
+    /// An unknown database or header, or an invalid value.
     pub fn asker(
         &self,
         login: Login,
         Said { database, purpose, fresh, intervals, within }: Said<'_>,
     ) -> Result<Asker, Problem> {
-        let header = |name: &str| self.headers.get(name).and_then(|it| it.to_str().ok());
+        // A header that is passed over may change the price.
+        let ours = self.headers.iter().filter(|it| it.0.as_str().starts_with("quorate-"));
+        for (name, value) in ours {
+            if !HEADERS.contains(&name.as_str()) || str::from_utf8(value.as_bytes()).is_err() {
+                return Err(Problem::no_header(name.as_str(), &HEADERS));
+            }
+        }
+        let header = |name: &str| str::from_utf8(self.headers.get(name)?.as_bytes()).ok();
         let database = match database.or_else(|| header("quorate-database")).unwrap_or_default() {
             "" | "quorate" => Database::Released,
             "protected" => Database::Protected,

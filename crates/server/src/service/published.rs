@@ -45,7 +45,7 @@ impl Service {
             let published = history.charges().into_iter().filter_map(|it| match it.state {
                 State::Published(of) => Some(PublishedRelease {
                     id: of.release,
-                    product: it.charge.product,
+                    product: it.charge.subject.into(),
                     period: it.charge.period,
                 }),
                 State::Abandoned => None,

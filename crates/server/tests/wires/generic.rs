@@ -235,11 +235,20 @@ fn how_sure_numbers_are_to_be_is_said_on_every_wire() {
     let (status, told) = by_http("500");
     assert!(status == 200 && told.contains("people ± 500"), "{told}");
     let (status, told) = by_http("surely");
-    assert!(status == 400 && told.contains("I84"), "{status}: {told}");
+    assert!(status == 400 && told.contains("not a valid accuracy"), "{status}: {told}");
     let asked = json!({ "sql": sql, "database": "protected", "purpose": PURPOSE }).to_string();
     let head = format!("POST /v1/query HTTP/1.1\r\nQuorate-Within: 500\r\n{}", basic("analyst"));
     let told = String::from_utf8(request(serving.http, &head, asked.as_bytes()).body).unwrap();
     assert!(told.contains("people ± 500"), "{told}");
+    for (header, status, said) in [
+        ("Quorate-Within: ± 500", 200, "people ± 500"),
+        ("Quorate-Withn: 500", 400, "quorate-withn"),
+    ] {
+        let head = format!("POST /v1/query HTTP/1.1\r\n{header}\r\n{}", basic("analyst"));
+        let came = request(serving.http, &head, asked.as_bytes());
+        let told = String::from_utf8(came.body).unwrap();
+        assert!(came.status == status && told.contains(said), "{told}");
+    }
     // As an option of the connection.
     let options = format!("-c quorate.purpose={PURPOSE} -c quorate.within=500");
     let options = [("user", "analyst"), ("database", "protected"), ("options", options.as_str())];

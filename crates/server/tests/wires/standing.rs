@@ -112,7 +112,7 @@ fn everything(serving: &Serving) -> Vec<(String, Vec<u8>)> {
         let id = published
             .charges()
             .into_iter()
-            .find(|it| it.charge.product == "residents")
+            .find(|it| it.charge.subject == "residents")
             .unwrap()
             .charge
             .id;

@@ -45,6 +45,10 @@ const SENSITIVE: Columns = &[
 
 /// Places where nobody is to be counted.
 pub(super) fn sensitive(land: &Land, raw: &Path) -> Result<(), SimulateError> {
+    // A load refuses a file without rows.
+    if land.sensitive.is_empty() {
+        return Ok(());
+    }
     let kinds = ["clinic", "worship", "refuge", "prison", "military"];
     let mut columns: [Texts; 5] = std::array::from_fn(|_| Texts::default());
     for ((number, place), kind) in land.sensitive.iter().enumerate().zip(kinds.iter().cycle()) {

@@ -1,6 +1,6 @@
 //! Questions: filters, rows by anything, sums and bins, against a slow and obvious count, and against neighbours.
 
-use publication::{Filter, Measure, QUESTION};
+use publication::{Filter, Measure};
 
 use super::*;
 use crate::plan::{Quantiles, Sum};
@@ -25,7 +25,7 @@ fn question(
     measures: &[Measure],
 ) -> PrivatePlan {
     let mut plan = plan(view, rows, limit, by);
-    plan.product = QUESTION.to_owned();
+    plan.subject = ledger::Subject::Question;
     plan.codes = plan.codes.for_questions(plan.period);
     let sums = CAPS.iter().filter(|it| measures.contains(&it.0));
     let sums = sums.map(|&(measure, cap)| Sum {

@@ -46,7 +46,7 @@ fn plan() -> PrivatePlan {
     ];
     let rows = vec![Dimension::Site];
     PrivatePlan {
-        product: "web_audience".to_owned(),
+        subject: "web_audience".into(),
         edition: std::num::NonZeroU32::MIN,
         period: "2026-10".parse().unwrap(),
         snapshot: "test".to_owned(),

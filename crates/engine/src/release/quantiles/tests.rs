@@ -2,7 +2,7 @@
 
 use privacy::{Budget, Percent, SeededEntropy};
 use publication::dimension::Dimension;
-use publication::{Manifest, Measure, Publication, QUESTION, Sheet};
+use publication::{Manifest, Measure, Publication, Sheet};
 use tempfile::TempDir;
 
 use super::super::tests::{SITES, counts, plan, receipt};
@@ -128,7 +128,7 @@ fn a_plan_names_its_bins_and_pays_for_them_once_whatever_the_shares() {
 /// A question about minutes by day, of which two days have people.
 fn answered() -> Released {
     let mut plan = ranked();
-    plan.product = QUESTION.to_owned();
+    plan.subject = ledger::Subject::Question;
     plan.codes = plan.codes.for_questions(plan.period);
     let family = &mut plan.families[0];
     family.rows = vec![Dimension::Day];

@@ -76,7 +76,7 @@ fn plan(product: &str, coverage: &[&str], rho: &str, others: bool) -> PrivatePla
     let coverage: Vec<String> = coverage.iter().map(|&it| it.to_owned()).collect();
     let sites = SiteList::of((0..3).map(site).collect());
     PrivatePlan {
-        product: product.to_owned(),
+        subject: product.into(),
         edition: std::num::NonZeroU32::MIN,
         period: "2026-10".parse().unwrap(),
         snapshot: "test".to_owned(),

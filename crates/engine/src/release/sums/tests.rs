@@ -2,7 +2,7 @@
 
 use privacy::SeededEntropy;
 use publication::dimension::{Dimension, UNKNOWN};
-use publication::{Filter, Manifest, Measure, QUESTION, Sheet, View};
+use publication::{Filter, Manifest, Measure, Sheet, View};
 use tempfile::TempDir;
 
 use super::super::tests::{SITES, counts, plan, receipt};
@@ -103,7 +103,7 @@ fn a_plan_whose_sums_cannot_be_drawn_is_refused_before_it_is_charged() {
     };
     check(&twice, "summed twice");
     let endless = |plan: &mut PrivatePlan| {
-        plan.product = QUESTION.to_owned();
+        plan.subject = ledger::Subject::Question;
         let family = &mut plan.families[0];
         family.rows = vec![Dimension::Site, Dimension::Hour, Dimension::DayType];
         family.marginals[3].by = vec![Dimension::Sector, Dimension::AgeBand];
@@ -125,7 +125,7 @@ fn a_plan_names_its_sums_and_pays_for_them() {
 /// A question about minutes by age and day, of which two cells have people.
 fn answered() -> Released {
     let mut plan = plan();
-    plan.product = QUESTION.to_owned();
+    plan.subject = ledger::Subject::Question;
     plan.codes = plan.codes.for_questions(plan.period);
     let filter = Filter { dimension: Dimension::Sector, bins: vec![UNKNOWN.to_owned()] };
     plan.filters = vec![filter];

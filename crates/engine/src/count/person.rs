@@ -1,0 +1,35 @@
+//! The attributes of one person, as the count reads them.
+
+use publication::dimension::Dimension;
+use reference::Gender;
+
+/// What a person is, as the vault stores it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Person {
+    /// The person's own draw token: the first 32 bits of the pseudonym, nobody else's business.
+    pub token: u32,
+    /// Index of the gender, 255 when unknown.
+    pub gender: u8,
+    /// Index of the age band, 255 when unknown.
+    pub age_band: u8,
+    /// Index of the home sector, 65535 when none.
+    pub sector: u16,
+}
+
+impl Person {
+    /// Where the person stands in the code list of `gender_plus`: X by the coin that the token ends in.
+    pub(super) fn gender_plus(self) -> usize {
+        let coin = if self.gender == Gender::X.index() { self.token & 1 } else { 0 };
+        usize::from(self.gender) + usize::try_from(coin).unwrap_or_default()
+    }
+
+    /// The stored value of a dimension that partitions people.
+    pub(super) fn stored(self, dimension: Dimension) -> usize {
+        match dimension {
+            Dimension::Gender => usize::from(self.gender),
+            Dimension::GenderPlus => self.gender_plus(),
+            Dimension::AgeBand => usize::from(self.age_band),
+            _ => usize::from(self.sector),
+        }
+    }
+}
