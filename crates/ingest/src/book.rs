@@ -6,19 +6,19 @@ use std::sync::Arc;
 
 use jiff::civil::Date;
 
-use super::calendar::Calendar;
-use super::countries::Countries;
-use super::declare::dates;
-use super::mapping::{Mapping, together};
-use super::missed::Missed;
-use super::mixed::{check_codes, check_lengths};
-use super::quality::Quality;
-use super::quarantine::Quarantine;
-use super::report::{FileReport, IngestReport, RowCount, UnreadableValues};
-use super::rows::{NO_HOUR, is_json};
-use super::schema::Class;
-use super::source::SourceFile;
-use super::tally::{Reason, Tally, Unreadable, write_quarantine};
+use crate::calendar::Calendar;
+use crate::countries::Countries;
+use crate::declare::dates;
+use crate::mapping::{Mapping, together};
+use crate::missed::Missed;
+use crate::mixed::{check_codes, check_lengths};
+use crate::quality::Quality;
+use crate::quarantine::Quarantine;
+use crate::report::{FileReport, IngestReport, RowCount, UnreadableValues};
+use crate::rows::{NO_HOUR, is_json};
+use crate::schema::Class;
+use crate::source::SourceFile;
+use crate::tally::{Reason, Tally, Unreadable, write_quarantine};
 use engine::vault::manifest::Share;
 use error::{Error, Result};
 

@@ -9,9 +9,9 @@ use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan};
 use publication::Period;
 
-use super::key::FIRST_DAY;
-use super::register::{ALWAYS, Tenure};
-use super::tally::Reason;
+use crate::key::FIRST_DAY;
+use crate::register::{ALWAYS, Tenure};
+use crate::tally::Reason;
 use error::{Error, Result};
 
 const QUARTER_MS: i64 = 15 * 60 * 1_000;

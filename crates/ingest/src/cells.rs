@@ -15,12 +15,12 @@ use reference::Geography;
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
-use super::calendar::{Calendar, DaySet};
-use super::location::Locator;
-use super::register::ALWAYS;
-use super::rows::{Chunk, text_of, value_of, without_nought};
-use super::sphere::Point;
-use super::tally::{Reason, Tally};
+use crate::calendar::{Calendar, DaySet};
+use crate::location::Locator;
+use crate::register::ALWAYS;
+use crate::rows::{Chunk, text_of, value_of, without_nought};
+use crate::sphere::Point;
+use crate::tally::{Reason, Tally};
 use engine::vault::manifest::{Stored, damaged};
 use error::{Error, Result, io_error};
 

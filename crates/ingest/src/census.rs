@@ -2,9 +2,9 @@
 
 use reference::{AgeBand, Gender, Geography};
 
-use super::letters::as_name;
-use super::rows::{Chunk, text_of, value_of};
-use super::tally::{Reason, Tally};
+use crate::letters::as_name;
+use crate::rows::{Chunk, text_of, value_of};
+use crate::tally::{Reason, Tally};
 use engine::vault::population::{Group, Population};
 
 /// Takes the rows of a census table; rows of one group add up.

@@ -9,8 +9,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 
-use super::rows::column_names;
-use super::source::SourceFile;
+use crate::rows::column_names;
+use crate::source::SourceFile;
 use error::{Error, Result};
 
 /// What becomes of a column that was not there before.

@@ -6,8 +6,8 @@ use std::path::Path;
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 
-use super::rows::{Chunk, text_of, value_of};
-use super::tally::{Reason, Tally};
+use crate::rows::{Chunk, text_of, value_of};
+use crate::tally::{Reason, Tally};
 use engine::vault::batch::Batch;
 use engine::vault::facts;
 use engine::vault::manifest::Stored;

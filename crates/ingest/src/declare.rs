@@ -11,9 +11,9 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use publication::Period;
 
-use super::IngestOptions;
-use super::schema::Class;
-use super::source::SourceFile;
+use crate::IngestOptions;
+use crate::schema::Class;
+use crate::source::SourceFile;
 use error::{Error, Result};
 
 /// Days from one to another, both in, written `2026-10-01..2026-10-07` or `2026-10-01`.

@@ -16,7 +16,7 @@ use buoyant_kernel_engine::DefaultEngineBuilder;
 use object_store::path::Path as Key;
 use roaring::RoaringTreemap;
 
-use super::store::{Beside, Listed, Place};
+use crate::store::{Beside, Listed, Place};
 use error::{Error, Result};
 
 /// The folder of a table's log.

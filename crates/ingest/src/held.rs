@@ -11,11 +11,11 @@ use arrow::array::{UInt32Array, UInt64Array};
 use arrow::datatypes::DataType;
 use serde::Serialize;
 
-use super::calendar::{Calendar, DaySet};
-use super::cells::{COARSE, Cells};
-use super::key::{Key, day_of};
-use super::schema::Class;
-use super::sort::TakeRows;
+use crate::calendar::{Calendar, DaySet};
+use crate::cells::{COARSE, Cells};
+use crate::key::{Key, day_of};
+use crate::schema::Class;
+use crate::sort::TakeRows;
 use engine::vault::batch::Batch;
 use engine::vault::manifest::{PeriodRecord, Stored, TableRecord};
 use engine::vault::table::{self, TableWriter};

@@ -14,10 +14,10 @@ use std::sync::Arc;
 use arrow::array::{Array, StringArray};
 use jiff::tz::TimeZone;
 
-use super::mapping::Mapping;
-use super::rows::{Packing, sample};
-use super::source::SourceFile;
-use super::store::{Object, Stores};
+use crate::mapping::Mapping;
+use crate::rows::{Packing, sample};
+use crate::source::SourceFile;
+use crate::store::{Object, Stores};
 use draft::{Common, Draft};
 use error::{Error, Result};
 use profile::Profile;

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use publication::Period;
 
-use super::subscriber_id::{IdReader, SubscriberId};
+use crate::subscriber_id::{IdReader, SubscriberId};
 use engine::vault::manifest::Share;
 use error::{Error, Result};
 

@@ -13,10 +13,10 @@ use jiff::SignedDuration;
 use jiff::tz::TimeZone;
 use serde::Deserialize;
 
-use super::contract::ContractMode;
-use super::network::country_of;
-use super::schema::{Class, Kind};
-use super::store::Beside;
+use crate::contract::ContractMode;
+use crate::network::country_of;
+use crate::schema::{Class, Kind};
+use crate::store::Beside;
 use engine::vault::manifest::Basis;
 use error::choices;
 use error::{Error, Result, io_error};

@@ -7,9 +7,9 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::calendar::Calendar;
-use super::report::{MissedCell, MissedCells};
-use super::tally::Reason;
+use crate::calendar::Calendar;
+use crate::report::{MissedCell, MissedCells};
+use crate::tally::Reason;
 
 /// 10 people: a name that so many share is a place.
 const PEOPLE_MIN: usize = 10;

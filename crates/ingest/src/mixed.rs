@@ -3,12 +3,12 @@
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
-use super::calendar::Calendar;
-use super::declare::dates;
-use super::mapping::Mapping;
-use super::schema::Kind;
-use super::source::SourceFile;
-use super::tally::Tally;
+use crate::calendar::Calendar;
+use crate::declare::dates;
+use crate::mapping::Mapping;
+use crate::schema::Kind;
+use crate::source::SourceFile;
+use crate::tally::Tally;
 use error::{Error, Result};
 
 /// 20 visits tell how long they usually are.

@@ -9,9 +9,9 @@ use jiff::tz::TimeZone;
 use jiff::{Span, ToSpan};
 use publication::Period;
 
-use super::declare::dates;
-use super::mapping::Mapping;
-use super::source::Claimed;
+use crate::declare::dates;
+use crate::mapping::Mapping;
+use crate::source::Claimed;
 
 /// The months of a file of days; none where its name says none.
 #[derive(Default)]

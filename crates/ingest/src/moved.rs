@@ -6,8 +6,8 @@
 
 use std::collections::BTreeMap;
 
-use super::calendar::DaySet;
-use super::register::{Entry, Standing, Tenure};
+use crate::calendar::DaySet;
+use crate::register::{Entry, Standing, Tenure};
 
 /// What a batch says otherwise than those before it, of days that are loaded.
 #[derive(Default)]

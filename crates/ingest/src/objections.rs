@@ -8,9 +8,9 @@
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
 
-use super::declare::dates;
-use super::schema::Class;
-use super::source::SourceFile;
+use crate::declare::dates;
+use crate::schema::Class;
+use crate::source::SourceFile;
 use error::{Error, Result};
 
 /// How old the newest word about objections may be.

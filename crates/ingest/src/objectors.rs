@@ -10,8 +10,8 @@ use arrow::array::{FixedSizeBinaryArray, StringArray};
 use arrow::datatypes::DataType;
 use publication::Period;
 
-use super::pseudonym::Pseudonymiser;
-use super::subscriber_id::SubscriberId;
+use crate::pseudonym::Pseudonymiser;
+use crate::subscriber_id::SubscriberId;
 use engine::instance::Instance;
 use engine::keys::PseudonymKey;
 use engine::vault::Vault;

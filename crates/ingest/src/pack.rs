@@ -21,12 +21,12 @@ use datafusion::physical_plan::{
 };
 use tokio::sync::mpsc::UnboundedSender;
 
-use super::intake::{Intake, Packed};
-use super::mapping::Match;
-use super::rows::SourceRows;
-use super::site::SiteFinder;
-use super::source::SourceFile;
-use super::tally::Tally;
+use crate::intake::{Intake, Packed};
+use crate::mapping::Match;
+use crate::rows::SourceRows;
+use crate::site::SiteFinder;
+use crate::source::SourceFile;
+use crate::tally::Tally;
 
 /// 131,072 rows, 1.5 MB, are sorted at a time: sorting a batch is quicker than merging many.
 const BATCH_ROWS: usize = 1 << 17;
@@ -73,7 +73,7 @@ impl PackExec {
         news: UnboundedSender<News>,
         partitions: usize,
     ) -> Self {
-        let fields = super::held::COLUMNS.map(|(name, kind)| Field::new(name, kind, false));
+        let fields = crate::held::COLUMNS.map(|(name, kind)| Field::new(name, kind, false));
         let schema = Arc::new(Schema::new(fields.to_vec()));
         let properties = PlanProperties::new(
             EquivalenceProperties::new(Arc::clone(&schema)),

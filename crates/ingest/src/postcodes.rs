@@ -7,9 +7,9 @@ use std::sync::Arc;
 use reference::Geography;
 use serde::{Deserialize, Serialize};
 
-use super::letters::as_name;
-use super::rows::{Chunk, text_of};
-use super::tally::{Reason, Tally};
+use crate::letters::as_name;
+use crate::rows::{Chunk, text_of};
+use crate::tally::{Reason, Tally};
 use engine::vault::batch::Batch;
 use engine::vault::facts;
 use engine::vault::manifest::Stored;

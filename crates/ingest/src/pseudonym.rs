@@ -5,7 +5,7 @@
 //! keeps none. Destroying the key makes the period unlinkable.
 //! Source: BLAKE3 keyed hash (O'Connor et al. 2020, §2.3), cut to its first 128 bits.
 
-use super::subscriber_id::SubscriberId;
+use crate::subscriber_id::SubscriberId;
 use engine::keys::PseudonymKey;
 
 /// Makes pseudonyms of one period.

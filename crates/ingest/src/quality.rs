@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use super::countries::Countries;
-use super::schema::Class;
-use super::tally::{Reason, Tally};
+use crate::countries::Countries;
+use crate::schema::Class;
+use crate::tally::{Reason, Tally};
 
 /// 7 days: what a day is compared with.
 const DAYS_BEFORE: usize = 7;

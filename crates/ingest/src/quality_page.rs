@@ -1,6 +1,6 @@
 //! The quality report of a batch as a page: one file that loads nothing from anywhere.
 
-use super::report::{IngestReport, RowCount};
+use crate::report::{IngestReport, RowCount};
 use engine::report::html::Html;
 use engine::vault::manifest::Basis;
 

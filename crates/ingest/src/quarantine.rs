@@ -13,8 +13,8 @@ use std::path::{Path, PathBuf};
 use roaring::RoaringTreemap;
 use serde::{Deserialize, Serialize};
 
-use super::source::SourceFile;
-use super::tally::{Reason, Tally};
+use crate::source::SourceFile;
+use crate::tally::{Reason, Tally};
 use engine::instance::Instance;
 use engine::vault::Vault;
 use error::{Error, Result, io_error};

@@ -14,8 +14,8 @@ use arrow::array::{BooleanArray, FixedSizeBinaryArray, RecordBatch, UInt8Array, 
 use arrow::datatypes::DataType;
 use bytes::{Buf, BufMut};
 
-use super::key::PERSONS_MAX;
-use super::shelves::Row;
+use crate::key::PERSONS_MAX;
+use crate::shelves::Row;
 use engine::vault::manifest::Stored;
 use engine::vault::table::{self, TableWriter};
 use error::Result;

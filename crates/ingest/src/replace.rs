@@ -8,10 +8,10 @@ use std::collections::BTreeSet;
 
 use jiff::civil::Date;
 
-use super::declare::{Declaration, dates};
-use super::months::dates_of_files;
-use super::schema::Class;
-use super::source::SourceFile;
+use crate::declare::{Declaration, dates};
+use crate::months::dates_of_files;
+use crate::schema::Class;
+use crate::source::SourceFile;
 use engine::vault::manifest::{Days, PeriodRecord};
 use error::{Error, Result};
 

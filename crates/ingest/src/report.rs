@@ -8,10 +8,10 @@ use std::path::Path;
 
 use serde::Serialize;
 
-use super::quality::Quality;
-use super::quality_page;
-use super::schema::Class;
-use super::tally::Tally;
+use crate::quality::Quality;
+use crate::quality_page;
+use crate::schema::Class;
+use crate::tally::Tally;
 use engine::report::thousands;
 use engine::vault::manifest::{Basis, Share};
 use error::{Error, Result, io_error};

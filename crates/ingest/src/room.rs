@@ -5,7 +5,7 @@
 
 use std::path::Path;
 
-use super::source::SourceFile;
+use crate::source::SourceFile;
 use error::{Error, Result};
 
 /// A packed row with what stands beside it: eight bytes and four, and what the run's format adds.

@@ -17,11 +17,11 @@ use arrow::compute::{cast, take};
 use arrow::datatypes::DataType;
 use arrow::error::ArrowError;
 
-use super::declare::dates;
-use super::mapping::{Mapping, Piece};
-use super::schema::{Column, Kind};
-use super::source::SourceFile;
-use super::tally::Reason;
+use crate::declare::dates;
+use crate::mapping::{Mapping, Piece};
+use crate::schema::{Column, Kind};
+use crate::source::SourceFile;
+use crate::tally::Reason;
 use batch::Batch;
 use chunk::reason_of;
 use column::canonical_type;

@@ -9,11 +9,11 @@ use std::sync::Arc;
 use arrow::array::{ArrayRef, RecordBatch, UInt8Array, UInt16Array, UInt32Array};
 use arrow::datatypes::DataType;
 
-use super::calendar::Calendar;
-use super::cells::{COARSE, Stay};
-use super::key::Key;
-use super::sphere::Point;
-use super::stays::{Dropped, sift};
+use crate::calendar::Calendar;
+use crate::cells::{COARSE, Stay};
+use crate::key::Key;
+use crate::sphere::Point;
+use crate::stays::{Dropped, sift};
 use engine::vault::HIDDEN_SITE;
 use engine::vault::table::column;
 use error::Result;

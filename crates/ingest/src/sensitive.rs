@@ -9,11 +9,11 @@ use std::fmt::Write;
 use std::fs;
 use std::path::Path;
 
-use super::cells::Stay;
-use super::location::Locator;
-use super::rows::{Chunk, value_of};
-use super::sphere::Point;
-use super::tally::{Reason, Tally};
+use crate::cells::Stay;
+use crate::location::Locator;
+use crate::rows::{Chunk, value_of};
+use crate::sphere::Point;
+use crate::tally::{Reason, Tally};
 use engine::vault::manifest::{Stored, damaged};
 use error::{Error, Result, io_error};
 

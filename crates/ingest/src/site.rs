@@ -7,7 +7,7 @@
 use hashbrown::HashMap;
 use reference::SiteList;
 
-use super::tally::Reason;
+use crate::tally::Reason;
 use engine::vault::HIDDEN_SITE;
 
 /// 65,536 hosts: a few megabytes; beyond, the memory starts afresh.

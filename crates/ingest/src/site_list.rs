@@ -6,9 +6,9 @@ use std::path::Path;
 
 use reference::{Site, SiteList};
 
-use super::key::SITES_MAX;
-use super::mapping::{Mapping, Match, SitesFrom};
-use super::site::plain;
+use crate::key::SITES_MAX;
+use crate::mapping::{Mapping, Match, SitesFrom};
+use crate::site::plain;
 use engine::vault::manifest::Stored;
 use error::{Error, Result, io_error};
 

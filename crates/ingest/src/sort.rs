@@ -23,7 +23,7 @@ use datafusion::prelude::SessionConfig;
 use futures::StreamExt;
 use tokio::sync::mpsc::UnboundedReceiver;
 
-use super::pack::{News, PackExec};
+use crate::pack::{News, PackExec};
 use error::{Error, Result};
 
 /// Eight sorted batches, 0.8 MB, may wait to be taken.

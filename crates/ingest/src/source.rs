@@ -12,11 +12,11 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use roaring::RoaringTreemap;
 
-use super::declare::dates;
-use super::delta::{self, Tables};
-use super::mapping::{Mapping, Pattern};
-use super::rows::{LineMarks, Mark, Packing, is_plain_csv, is_wide};
-use super::store::{Beside, Listed, Object, Stores};
+use crate::declare::dates;
+use crate::delta::{self, Tables};
+use crate::mapping::{Mapping, Pattern};
+use crate::rows::{LineMarks, Mark, Packing, is_plain_csv, is_wide};
+use crate::store::{Beside, Listed, Object, Stores};
 use error::{Error, Result, io_error};
 
 /// A file to load.

@@ -5,7 +5,7 @@
 //! both the one before and the one after, at over 55 m/s, is a jump and dropped. Only the person's own
 //! rows decide. Source: inputs §5; Eurostat multimno, event semantic cleaning.
 
-use super::sphere::Point;
+use crate::sphere::Point;
 
 /// 10 km: what a device is never away from itself, and less is how radio works.
 const FAR_M: f64 = 10_000.0;

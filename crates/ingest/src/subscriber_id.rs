@@ -19,8 +19,8 @@ use std::borrow::Cow;
 
 use reference::Numbering;
 
-use super::letters::plain;
-use super::tally::Reason;
+use crate::letters::plain;
+use crate::tally::Reason;
 use engine::instance::Instance;
 use engine::vault::manifest::Manifest;
 use error::{Error, Result};

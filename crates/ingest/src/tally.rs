@@ -9,11 +9,11 @@ use std::path::Path;
 
 use roaring::RoaringTreemap;
 
-use super::calendar::DaySet;
-use super::missed::Missed;
-use super::report::Examples;
-use super::rows::{BEYOND, NO_HOUR, shape};
-use super::schema::{Class, Column, Kind};
+use crate::calendar::DaySet;
+use crate::missed::Missed;
+use crate::report::Examples;
+use crate::rows::{BEYOND, NO_HOUR, shape};
+use crate::schema::{Class, Column, Kind};
 use engine::vault::manifest::Share;
 use error::{Error, Result, io_error};
 

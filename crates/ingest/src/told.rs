@@ -8,9 +8,9 @@ use std::sync::Arc;
 use arrow::array::{ArrayRef, RecordBatch, UInt8Array, UInt16Array, UInt32Array};
 use bytes::{Buf, BufMut};
 
-use super::key::PERSONS_MAX;
-use super::people::Attributes;
-use super::shelves::{Row, Shelves};
+use crate::key::PERSONS_MAX;
+use crate::people::Attributes;
+use crate::shelves::{Row, Shelves};
 use engine::vault::Vault;
 use engine::vault::batch::Batch;
 use engine::vault::compact::rewrite;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::source::SourceFile;
+use crate::source::SourceFile;
 use error::{Error, Result};
 
 /// What names of later or earlier versions have more than the others.

@@ -11,10 +11,10 @@ use reference::{Geography, Level, Ring, Zone, ring};
 use wkt::Wkt;
 use wkt::types::{Coord, LineString, Polygon};
 
-use super::letters::as_name;
-use super::rows::{Chunk, text_of, value_of};
-use super::source::SourceFile;
-use super::tally::Tally;
+use crate::letters::as_name;
+use crate::rows::{Chunk, text_of, value_of};
+use crate::source::SourceFile;
+use crate::tally::Tally;
 use engine::vault::batch::Batch;
 use engine::vault::manifest::Stored;
 use engine::vault::zones::write;
