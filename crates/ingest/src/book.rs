@@ -8,17 +8,20 @@ use jiff::civil::Date;
 
 use crate::calendar::Calendar;
 use crate::countries::Countries;
-use crate::declare::dates;
+use crate::formats::is_json;
 use crate::mapping::{Mapping, together};
 use crate::missed::Missed;
 use crate::mixed::{check_codes, check_lengths};
+use crate::name_dates::dates;
 use crate::quality::Quality;
 use crate::quarantine::Quarantine;
+use crate::reason::Reason;
 use crate::report::{FileReport, IngestReport, RowCount, UnreadableValues};
-use crate::rows::{NO_HOUR, is_json};
 use crate::schema::Class;
 use crate::source::SourceFile;
-use crate::tally::{Reason, Tally, Unreadable, write_quarantine};
+use crate::tally::{Tally, write_quarantine};
+use crate::unreadable::NO_HOUR;
+use crate::unreadable::Unreadable;
 use engine::vault::manifest::Share;
 use error::{Error, Result};
 

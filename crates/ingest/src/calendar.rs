@@ -10,8 +10,8 @@ use jiff::{Timestamp, ToSpan};
 use publication::Period;
 
 use crate::key::FIRST_DAY;
+use crate::reason::Reason;
 use crate::register::{ALWAYS, Tenure};
-use crate::tally::Reason;
 use error::{Error, Result};
 
 const QUARTER_MS: i64 = 15 * 60 * 1_000;

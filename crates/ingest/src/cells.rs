@@ -17,10 +17,11 @@ use smallvec::SmallVec;
 
 use crate::calendar::{Calendar, DaySet};
 use crate::location::Locator;
+use crate::reason::Reason;
 use crate::register::ALWAYS;
 use crate::rows::{Chunk, text_of, value_of, without_nought};
 use crate::sphere::Point;
-use crate::tally::{Reason, Tally};
+use crate::tally::Tally;
 use engine::vault::manifest::{Stored, damaged};
 use error::{Error, Result, io_error};
 

@@ -3,8 +3,9 @@
 use reference::{AgeBand, Gender, Geography};
 
 use crate::letters::as_name;
+use crate::reason::Reason;
 use crate::rows::{Chunk, text_of, value_of};
-use crate::tally::{Reason, Tally};
+use crate::tally::Tally;
 use engine::vault::population::{Group, Population};
 
 /// Takes the rows of a census table; rows of one group add up.

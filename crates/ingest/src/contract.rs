@@ -1,32 +1,15 @@
-//! What a source may send beside what its mapping names: the columns that it came with first.
+//! Schema contracts: the first files of a mapping fix the columns that its later files may have.
 //!
-//! A new column may be a new kind of personal data, so by default it stops the batch until somebody has
-//! looked (`freeze`). A mapping may say otherwise: take it as known from now on (`evolve`), leave out rows
-//! that have a value there (`discard_row`), or never look at it (`discard_value`). Whatever it says, no
-//! column is read that the mapping does not name. Source: inputs §3.
+//! A new column may be a new kind of personal data, so by default it stops the batch (`freeze`). A mapping may instead
+//! accept the column from now on (`evolve`), drop the rows that have a value in it (`discard_row`), or ignore it
+//! (`discard_value`). A load never reads a column that the mapping does not name. Source: inputs §3.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::Deserialize;
-
+use crate::mapping::ContractMode;
 use crate::rows::column_names;
 use crate::source::SourceFile;
 use error::{Error, Result};
-
-/// What becomes of a column that was not there before.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum ContractMode {
-    /// The batch is refused.
-    #[default]
-    Freeze,
-    /// It belongs to the contract from now on.
-    Evolve,
-    /// Rows with a value there are dropped and counted.
-    DiscardRow,
-    /// It is passed over.
-    DiscardValue,
-}
 
 /// The columns that each mapping's files came with, by mapping.
 pub type Contracts = BTreeMap<String, BTreeSet<String>>;

@@ -6,8 +6,9 @@ use std::path::Path;
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 
+use crate::reason::Reason;
 use crate::rows::{Chunk, text_of, value_of};
-use crate::tally::{Reason, Tally};
+use crate::tally::Tally;
 use engine::vault::batch::Batch;
 use engine::vault::facts;
 use engine::vault::manifest::Stored;

@@ -15,18 +15,20 @@ use publication::Period;
 use reference::{AgeBand, Gender};
 use roaring::RoaringTreemap;
 
+use crate::attributes::Attributes;
 use crate::calendar::Calendar;
 use crate::key::FIRST_DAY;
 use crate::mapping::Mapping;
 use crate::objectors::Objectors;
-use crate::people::{Attributes, Changes, Target};
+use crate::people::{Changes, Target};
 use crate::postcodes::Postcodes;
 use crate::pseudonym::Pseudonymiser;
+use crate::reason::Reason;
 use crate::register::{ALWAYS, Register, Standing, Tenure};
 use crate::rows::{Chunk, flag_of, text_of, value_of};
 use crate::shelves::Shelves;
 use crate::subscriber_id::IdReader;
-use crate::tally::{Reason, Tally};
+use crate::tally::Tally;
 use error::Result;
 
 mod contracts;

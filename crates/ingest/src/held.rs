@@ -1,19 +1,18 @@
-//! Rows that are held back: of days that no batch has declared yet.
+//! Holds back the rows of days that no batch has declared yet.
 //!
-//! A file cut at midnight of another zone holds the first hour of the next day. Such rows wait in
-//! `vault/<period>/held-<table>-<n>.parquet`, packed and without identity, for the batch that declares
-//! their day. Which rows wait depends on the declared and the sealed days alone.
+//! A file that was cut at midnight of another time zone contains the first hour of the next day. These rows wait in
+//! `vault/<period>/held-<table>-<n>.parquet`, packed and without identifiers, until a batch declares their day.
+//! Only the declared and the sealed days determine which rows wait.
 
 use std::path::Path;
 use std::sync::Arc;
 
 use arrow::array::{UInt32Array, UInt64Array};
-use arrow::datatypes::DataType;
 use serde::Serialize;
 
 use crate::calendar::{Calendar, DaySet};
 use crate::cells::{COARSE, Cells};
-use crate::key::{Key, day_of};
+use crate::key::{COLUMNS, Key, day_of};
 use crate::schema::Class;
 use crate::sort::TakeRows;
 use engine::vault::batch::Batch;
@@ -21,10 +20,6 @@ use engine::vault::manifest::{PeriodRecord, Stored, TableRecord};
 use engine::vault::table::{self, TableWriter};
 use engine::vault::{HIDDEN_SITE, Vault};
 use error::Result;
-
-/// The columns of a sorted row.
-pub const COLUMNS: [(&str, DataType); 2] =
-    [("key", DataType::UInt64), ("beside", DataType::UInt32)];
 
 /// A row that waits for its day.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

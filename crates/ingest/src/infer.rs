@@ -14,8 +14,9 @@ use std::sync::Arc;
 use arrow::array::{Array, StringArray};
 use jiff::tz::TimeZone;
 
+use crate::formats::Packing;
 use crate::mapping::Mapping;
-use crate::rows::{Packing, sample};
+use crate::rows::sample;
 use crate::source::SourceFile;
 use crate::store::{Object, Stores};
 use draft::{Common, Draft};

@@ -16,6 +16,7 @@ use crate::key::{FIRST_DAY, Key, TAGS_MAX};
 use crate::missed::Event;
 use crate::network::country_of;
 use crate::pseudonym::Pseudonymiser;
+use crate::reason::Reason;
 use crate::register::{Register, Standing};
 use crate::rows::{Chunk, text_of, value_of, without_nought};
 use crate::schema::Class;
@@ -23,7 +24,7 @@ use crate::sensitive::Shut;
 use crate::site::SiteFinder;
 use crate::source::SourceFile;
 use crate::subscriber_id::IdReader;
-use crate::tally::{Reason, Tally};
+use crate::tally::Tally;
 use engine::vault::HIDDEN_SITE;
 
 const DAY_MS: i64 = 86_400_000;

@@ -4,7 +4,13 @@
 //! visit: `day:6 person:27 site:14 second:17`, with the seconds that it lasted beside it.
 //! Sorting the number sorts the table, so a sort touches one plain column.
 
+use arrow::datatypes::DataType;
+
 use engine::vault::HIDDEN_SITE;
+
+/// The columns of a sorted row.
+pub const COLUMNS: [(&str, DataType); 2] =
+    [("key", DataType::UInt64), ("beside", DataType::UInt32)];
 
 /// 2^27, 134 million: more people than most operators have subscribers in one country.
 pub const PERSONS_MAX: u32 = 1 << 27;
@@ -73,6 +79,12 @@ impl Key {
 #[must_use]
 pub fn day_of(key: u64) -> u8 {
     u8::try_from(bits(key, 58, 6)).unwrap_or_default()
+}
+
+/// The person of a packed row.
+#[must_use]
+pub fn person_of(key: u64) -> u32 {
+    Key::unpack(key).person
 }
 
 /// `width` bits of `key` above the lowest `from`; at most 32.

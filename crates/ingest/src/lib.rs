@@ -1,10 +1,11 @@
-//! The door: how a record enters, and where it loses its identity.
+//! The door: loads source files into the vault and removes their identifiers.
 //!
-//! (1) Lock, and sweep what a killed batch left. (2) Find the files, check each against its mapping.
-//! (3) Settle the period and its days; skip what is in already. (4) Objections, customers, places. (5) Events and
-//! web records: pseudonymised, reduced, sorted, sealed by day. (6) Commit. Nothing of a batch that
-//! fails stays behind. Mappings: docs/mapping.md.
+//! (1) Lock the vault and remove what a killed batch left. (2) Find the files and check each against its mapping.
+//! (3) Determine the period and its days; skip files that are already loaded. (4) Load objections, customers and places.
+//! (5) Pseudonymise, reduce and sort events and web records, and seal them by day. (6) Commit. A batch that fails
+//! leaves nothing behind. Mappings: docs/mapping.md.
 
+mod attributes;
 mod book;
 mod calendar;
 mod cells;
@@ -14,11 +15,13 @@ mod countries;
 mod customers;
 mod declare;
 mod delta;
+mod formats;
 mod held;
 mod infer;
 mod intake;
 mod key;
 mod letters;
+mod lines;
 mod listed;
 mod load;
 mod location;
@@ -27,9 +30,11 @@ mod missed;
 mod mixed;
 mod months;
 mod moved;
+mod name_dates;
 mod network;
 mod objections;
 mod objectors;
+mod options;
 mod pack;
 mod people;
 mod postcodes;
@@ -37,6 +42,7 @@ mod pseudonym;
 mod quality;
 mod quality_page;
 mod quarantine;
+mod reason;
 mod register;
 mod replace;
 mod report;
@@ -58,6 +64,7 @@ mod store;
 mod subscriber_id;
 mod tally;
 mod told;
+mod unreadable;
 mod versions;
 mod zones;
 
@@ -80,56 +87,17 @@ use months::Months;
 use source::{Claimed, SourceFile};
 use store::Stores;
 
-pub use declare::DayRange;
 pub use engine::vault::manifest::Share;
 pub use infer::{Proposal, infer};
 pub use key::SITES_MAX;
+pub use missed::{MissedCell, MissedCells};
+pub use options::{DayRange, IngestOptions, Progress, Purpose};
 pub use quality::{Day, Quality};
 pub use quarantine::{Quarantine, WaitingFile};
-pub use report::{
-    Examples, FileReport, IngestReport, MissedCell, MissedCells, PeopleCount, ReplacedDay,
-    RowCount, UnreadableValues,
-};
+pub use report::{FileReport, IngestReport, PeopleCount, ReplacedDay, RowCount, UnreadableValues};
 use schema::Class;
 pub use schema::accepted_values;
-
-/// What a caller decides about an ingest.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct IngestOptions {
-    /// The period; without it the month of the days, or of the dates in the names of files.
-    pub period: Option<Period>,
-    /// The days that events and web records are of; without it the dates in the names of their files,
-    /// else the whole period.
-    pub days: Option<DayRange>,
-    /// Days that are loaded and whose files were wrong: rows of them, and no others, are read and take the place of
-    /// those that are there.
-    pub replace: Option<DayRange>,
-    /// Whether anything is to be stored.
-    pub purpose: Purpose,
-}
-
-/// What an ingest is for.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Purpose {
-    /// To load: all of it or nothing.
-    #[default]
-    Load,
-    /// To tell what a load would do; nothing stays behind, not even a key.
-    Plan,
-}
-
-/// How far an ingest is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Progress<'stage> {
-    /// What is being done.
-    pub stage: &'stage str,
-    /// Rows read in this stage.
-    pub rows: u64,
-    /// Bytes of source files read in this stage, about.
-    pub bytes_done: u64,
-    /// Bytes to read in this stage.
-    pub bytes_total: u64,
-}
+pub use tally::Examples;
 
 /// Loads `sources` (folders with `_SUCCESS`, or single files) into the vault.
 ///
@@ -311,7 +279,7 @@ fn take_in(
     }
     report.seconds = clock.now().duration_since(started).as_secs_f64();
     match options.purpose {
-        Purpose::Load => report.write(&instance.reports_dir())?,
+        Purpose::Load => report.write(&instance.reports_dir(), &quality_page::render(&report))?,
         Purpose::Plan => report.files_loaded.clear(),
     }
     Ok(report)
@@ -418,11 +386,6 @@ fn replays(vault: &Vault, batch: &str) -> usize {
     names.filter(|it| it.split_once('.').is_some_and(|it| it.0 == batch)).count()
 }
 
-/// The person of a row that waits for its day.
-fn person_of_key(key: u64) -> u32 {
-    key::Key::unpack(key).person
-}
-
 /// A file is known by the mapping that claims it and by its bytes, never by its name.
 fn loaded_before(record: &PeriodRecord) -> BTreeSet<(String, String)> {
     record.loaded.iter().map(|it| (it.mapping.clone(), it.hash.clone())).collect()
@@ -440,9 +403,9 @@ fn check_repeated(already: &[SourceFile], new: &[SourceFile], record: &PeriodRec
     let of_days =
         |it: &&SourceFile| matches!(it.mapping.class, schema::Class::Events | schema::Class::Web);
     for file in already.iter().filter(of_days) {
-        let days = declare::dates(&file.label);
+        let days = name_dates::dates(&file.label);
         let same = others.iter().filter(|it| (it.0, it.1) == (&file.mapping.name, &file.hash));
-        let mut named = same.map(|it| (it.2, declare::dates(it.2)));
+        let mut named = same.map(|it| (it.2, name_dates::dates(it.2)));
         let is_other = |it: &(&String, Vec<_>)| !it.1.is_empty() && it.1 != days;
         if !days.is_empty()
             && let Some((name, _)) = named.next().filter(is_other)

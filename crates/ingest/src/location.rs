@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use reference::{Atlas, Geography, place_errors};
 
-use crate::tally::Reason;
+use crate::reason::Reason;
 
 /// Tells places of an operator's geography from mistakes.
 pub struct Locator<'land> {

@@ -13,7 +13,6 @@ use jiff::SignedDuration;
 use jiff::tz::TimeZone;
 use serde::Deserialize;
 
-use crate::contract::ContractMode;
 use crate::network::country_of;
 use crate::schema::{Class, Kind};
 use crate::store::Beside;
@@ -22,6 +21,7 @@ use error::choices;
 use error::{Error, Result, io_error};
 
 mod accounts;
+mod contract_mode;
 mod month_names;
 mod pattern;
 mod piece;
@@ -29,6 +29,7 @@ mod spelling;
 mod time_format;
 
 pub use accounts::Accounts;
+pub use contract_mode::ContractMode;
 pub use month_names::MonthNames;
 pub use pattern::Pattern;
 pub use piece::{Piece, together};

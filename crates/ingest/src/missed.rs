@@ -1,15 +1,16 @@
-//! Events that name a cell in vain: how many, on which days, and where the first of them stands.
+//! Counts the events whose cell has no location: how many, on which days, and the first row of each cell.
 //!
-//! The column of cells may hold anything when a mapping is wrong, somebody's number too. So a name is told when the
-//! topology has it, or when ten people were there and no subscriber is called so; else the first row says where to
-//! look. Of a batch that is refused, names that no topology has are never told.
+//! A wrong mapping can put anything into the cell column, including a phone number. The report therefore names a cell
+//! only if the topology lists it, or if ten people used it and no subscriber has that id. Otherwise it gives the first
+//! row. The report of a refused batch never names a cell that the topology does not list.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use serde::Serialize;
+
 use crate::calendar::Calendar;
-use crate::report::{MissedCell, MissedCells};
-use crate::tally::Reason;
+use crate::reason::Reason;
 
 /// 10 people: a name that so many share is a place.
 const PEOPLE_MIN: usize = 10;
@@ -22,6 +23,33 @@ const NAME_MAX: usize = 64;
 
 /// 20 cells are shown, those most missed.
 const SHOWN_MAX: usize = 20;
+
+/// Events without a place, by the cell that they name: as many as `unknown_cell`, `cell_not_valid`, `misplaced_cell`
+/// and `ambiguous_cell` count.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct MissedCells {
+    /// The cells most missed first.
+    pub cells: Vec<MissedCell>,
+    /// Events of further cells, and of none.
+    pub others: u64,
+}
+
+/// A cell without a place on the days of its events.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct MissedCell {
+    /// Its name; none where it might be somebody's number.
+    pub cell: Option<String>,
+    /// Why it has no place.
+    pub reason: &'static str,
+    /// Events that name it.
+    pub events: u64,
+    /// The first day on which one does, ISO date.
+    pub first_day: String,
+    /// The last.
+    pub last_day: String,
+    /// File and row of the first event.
+    pub first_row: String,
+}
 
 /// An event without a place.
 #[derive(Clone, Copy)]

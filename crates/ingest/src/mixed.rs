@@ -4,8 +4,8 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
 use crate::calendar::Calendar;
-use crate::declare::dates;
 use crate::mapping::Mapping;
+use crate::name_dates::dates;
 use crate::schema::Kind;
 use crate::source::SourceFile;
 use crate::tally::Tally;

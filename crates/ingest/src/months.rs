@@ -9,8 +9,8 @@ use jiff::tz::TimeZone;
 use jiff::{Span, ToSpan};
 use publication::Period;
 
-use crate::declare::dates;
 use crate::mapping::Mapping;
+use crate::name_dates::dates;
 use crate::source::Claimed;
 
 /// The months of a file of days; none where its name says none.

@@ -8,7 +8,7 @@
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::declare::dates;
+use crate::name_dates::dates;
 use crate::schema::Class;
 use crate::source::SourceFile;
 use error::{Error, Result};

@@ -22,6 +22,7 @@ use datafusion::physical_plan::{
 use tokio::sync::mpsc::UnboundedSender;
 
 use crate::intake::{Intake, Packed};
+use crate::key::COLUMNS;
 use crate::mapping::Match;
 use crate::rows::SourceRows;
 use crate::site::SiteFinder;
@@ -73,7 +74,7 @@ impl PackExec {
         news: UnboundedSender<News>,
         partitions: usize,
     ) -> Self {
-        let fields = crate::held::COLUMNS.map(|(name, kind)| Field::new(name, kind, false));
+        let fields = COLUMNS.map(|(name, kind)| Field::new(name, kind, false));
         let schema = Arc::new(Schema::new(fields.to_vec()));
         let properties = PlanProperties::new(
             EquivalenceProperties::new(Arc::clone(&schema)),

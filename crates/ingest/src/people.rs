@@ -1,16 +1,15 @@
-//! People as the vault knows them: numbers with a few attributes, and who stands behind which
-//! pseudonym.
+//! Maintains the people of a period: their ordinals, their attributes and the pseudonyms that refer to them.
 //!
-//! Every source of people (objections, customers, rows) ends as [`Changes`], whole or part by part; one
-//! function lets them in. Guarantee: a pseudonym that once had an ordinal never gets another one.
+//! Every source of people (objections, customers, rows) produces [`Changes`], whole or in parts, and one function
+//! applies them. Guarantee: a pseudonym that once had an ordinal never gets another one.
 
 use std::sync::Arc;
 
 use arrow::array::{UInt8Array, UInt16Array, UInt32Array};
 use arrow::datatypes::DataType;
 use publication::Period;
-use reference::Gender;
 
+use crate::attributes::Attributes;
 use crate::calendar::DaySet;
 use crate::key::PERSONS_MAX;
 use crate::moved::Moved;
@@ -22,23 +21,6 @@ use engine::vault::batch::Batch;
 use engine::vault::manifest::PeriodRecord;
 use engine::vault::table::TableWriter;
 use error::{Error, Result};
-
-/// What is known of a person; 255 and 65,535 stand for unknown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Attributes {
-    /// Position of the gender.
-    pub gender: u8,
-    /// Position of the age band.
-    pub age_band: u8,
-    /// Number of the home sector.
-    pub sector: u16,
-}
-
-impl Attributes {
-    /// Nothing is known: gender X, as of whoever does not state it, and no age band and home.
-    pub const UNKNOWN: Self =
-        Self { gender: Gender::X.index(), age_band: u8::MAX, sector: u16::MAX };
-}
 
 /// Where a pseudonym is to point.
 #[derive(Clone, Copy, Debug)]

@@ -8,8 +8,9 @@ use reference::Geography;
 use serde::{Deserialize, Serialize};
 
 use crate::letters::as_name;
+use crate::reason::Reason;
 use crate::rows::{Chunk, text_of};
-use crate::tally::{Reason, Tally};
+use crate::tally::Tally;
 use engine::vault::batch::Batch;
 use engine::vault::facts;
 use engine::vault::manifest::Stored;

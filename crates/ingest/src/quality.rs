@@ -7,8 +7,9 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use crate::countries::Countries;
+use crate::reason::Reason;
 use crate::schema::Class;
-use crate::tally::{Reason, Tally};
+use crate::tally::Tally;
 
 /// 7 days: what a day is compared with.
 const DAYS_BEFORE: usize = 7;

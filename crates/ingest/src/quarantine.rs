@@ -13,8 +13,9 @@ use std::path::{Path, PathBuf};
 use roaring::RoaringTreemap;
 use serde::{Deserialize, Serialize};
 
+use crate::reason::Reason;
 use crate::source::SourceFile;
-use crate::tally::{Reason, Tally};
+use crate::tally::Tally;
 use engine::instance::Instance;
 use engine::vault::Vault;
 use error::{Error, Result, io_error};

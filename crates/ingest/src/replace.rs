@@ -8,8 +8,9 @@ use std::collections::BTreeSet;
 
 use jiff::civil::Date;
 
-use crate::declare::{Declaration, dates};
+use crate::declare::Declaration;
 use crate::months::dates_of_files;
+use crate::name_dates::dates;
 use crate::schema::Class;
 use crate::source::SourceFile;
 use engine::vault::manifest::{Days, PeriodRecord};

@@ -1,4 +1,4 @@
-//! What a batch did: for the operator alone, who holds the raw files anyway.
+//! The report of a load. Only the operator sees it, who holds the raw files anyway.
 //!
 //! Its counts are exact and never leave the operator (interfaces §6).
 
@@ -8,10 +8,10 @@ use std::path::Path;
 
 use serde::Serialize;
 
+use crate::missed::MissedCells;
 use crate::quality::Quality;
-use crate::quality_page;
 use crate::schema::Class;
-use crate::tally::Tally;
+use crate::tally::{Examples, Tally};
 use engine::report::thousands;
 use engine::vault::manifest::{Basis, Share};
 use error::{Error, Result, io_error};
@@ -99,42 +99,6 @@ pub struct UnreadableValues {
     pub rows: Vec<u64>,
     /// How the most frequent ones look: 9 for a digit, a for a letter; words of codes as they are.
     pub looks_like: Vec<String>,
-}
-
-/// Where to look for the cause of one reason.
-#[derive(Clone, Debug, Serialize)]
-pub struct Examples {
-    /// The column that shows it, empty when it is no single one.
-    pub column: &'static str,
-    /// Row numbers, from 1.
-    pub rows: Vec<u64>,
-}
-
-/// Events without a place, by the cell that they name: as many as `unknown_cell`, `cell_not_valid`, `misplaced_cell`
-/// and `ambiguous_cell` count.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct MissedCells {
-    /// The cells most missed first.
-    pub cells: Vec<MissedCell>,
-    /// Events of further cells, and of none.
-    pub others: u64,
-}
-
-/// A cell without a place on the days of its events.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct MissedCell {
-    /// Its name; none where it might be somebody's number.
-    pub cell: Option<String>,
-    /// Why it has no place.
-    pub reason: &'static str,
-    /// Events that name it.
-    pub events: u64,
-    /// The first day on which one does, ISO date.
-    pub first_day: String,
-    /// The last.
-    pub last_day: String,
-    /// File and row of the first event.
-    pub first_row: String,
 }
 
 /// A day whose rows took the place of others.
@@ -245,14 +209,14 @@ impl IngestReport {
         self.rows.insert(class.name(), RowCount { sorted_out, ..RowCount::of(tally) });
     }
 
-    /// Writes `ingest-<name>.json` and the page of the same name into a folder.
+    /// Writes `ingest-<name>.json` and `page`, as `ingest-<name>.html`, into a folder.
     ///
     /// # Errors
     /// A fault when it cannot be written.
-    pub(super) fn write(&self, folder: &Path) -> Result<()> {
+    pub(super) fn write(&self, folder: &Path, page: &str) -> Result<()> {
         let text = serde_json::to_string_pretty(self)
             .map_err(|cause| Error::fault("F11", cause.to_string()))?;
-        for (kind, text) in [("json", text), ("html", quality_page::render(self))] {
+        for (kind, text) in [("json", text.as_str()), ("html", page)] {
             let path = folder.join(format!("ingest-{}.{kind}", self.name()));
             fs::create_dir_all(folder)
                 .and_then(|()| fs::write(&path, text))

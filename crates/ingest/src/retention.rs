@@ -13,7 +13,7 @@ use jiff::ToSpan;
 use jiff::civil::Date;
 use serde::Serialize;
 
-use crate::person_of_key;
+use crate::key::person_of;
 use engine::instance::Instance;
 use engine::keys::Today;
 use engine::keys::life::{self, Early};
@@ -102,7 +102,7 @@ pub fn purge(instance: &Instance, on: Today, mode: Mode) -> Result<Purged> {
         {
             let gone = read_persons(&vault.present(&suppressed)?)?;
             let mut compaction = Compaction::new(&vault, &batch, gone, name.clone());
-            compaction.run(&mut record, person_of_key)?;
+            compaction.run(&mut record, person_of)?;
             purged.rows.insert(period.to_string(), compaction.rows);
         }
         manifest.periods.insert(period.to_string(), record);

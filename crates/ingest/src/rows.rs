@@ -17,11 +17,12 @@ use arrow::compute::{cast, take};
 use arrow::datatypes::DataType;
 use arrow::error::ArrowError;
 
-use crate::declare::dates;
 use crate::mapping::{Mapping, Piece};
+use crate::name_dates::dates;
+use crate::reason::Reason;
 use crate::schema::{Column, Kind};
 use crate::source::SourceFile;
-use crate::tally::Reason;
+use crate::unreadable::shape;
 use batch::Batch;
 use chunk::reason_of;
 use column::canonical_type;
@@ -35,19 +36,14 @@ mod delimited;
 mod format;
 mod inspect;
 mod json;
-mod lines;
 mod nested;
 mod reading;
 mod spaced;
 mod text;
 
 pub use chunk::{Chunk, flag_of, text_of, value_of};
-pub use column::{BEYOND, NO_HOUR};
-pub use format::{begins_with_columns, is_json, is_plain_csv, parts};
+pub use format::{begins_with_columns, parts};
 pub use inspect::inspect;
-pub use lines::{LineMarks, Mark};
-pub use reading::shape;
-pub use text::{Packing, is_wide};
 
 /// 16,384 rows are read at a time: their columns stay in the cache from one step to the next.
 const CHUNK_ROWS: usize = 1 << 14;

@@ -11,9 +11,10 @@ use std::path::Path;
 
 use crate::cells::Stay;
 use crate::location::Locator;
+use crate::reason::Reason;
 use crate::rows::{Chunk, value_of};
 use crate::sphere::Point;
-use crate::tally::{Reason, Tally};
+use crate::tally::Tally;
 use engine::vault::manifest::{Stored, damaged};
 use error::{Error, Result, io_error};
 

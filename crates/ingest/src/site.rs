@@ -7,7 +7,7 @@
 use hashbrown::HashMap;
 use reference::SiteList;
 
-use crate::tally::Reason;
+use crate::reason::Reason;
 use engine::vault::HIDDEN_SITE;
 
 /// 65,536 hosts: a few megabytes; beyond, the memory starts afresh.

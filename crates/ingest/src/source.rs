@@ -12,10 +12,11 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use roaring::RoaringTreemap;
 
-use crate::declare::dates;
 use crate::delta::{self, Tables};
+use crate::formats::{Packing, is_plain_csv, is_wide};
+use crate::lines::{LineMarks, Mark};
 use crate::mapping::{Mapping, Pattern};
-use crate::rows::{LineMarks, Mark, Packing, is_plain_csv, is_wide};
+use crate::name_dates::dates;
 use crate::store::{Beside, Listed, Object, Stores};
 use error::{Error, Result, io_error};
 

@@ -20,7 +20,7 @@ use std::borrow::Cow;
 use reference::Numbering;
 
 use crate::letters::plain;
-use crate::tally::Reason;
+use crate::reason::Reason;
 use engine::instance::Instance;
 use engine::vault::manifest::Manifest;
 use error::{Error, Result};

@@ -8,8 +8,8 @@ use std::sync::Arc;
 use arrow::array::{ArrayRef, RecordBatch, UInt8Array, UInt16Array, UInt32Array};
 use bytes::{Buf, BufMut};
 
+use crate::attributes::Attributes;
 use crate::key::PERSONS_MAX;
-use crate::people::Attributes;
 use crate::shelves::{Row, Shelves};
 use engine::vault::Vault;
 use engine::vault::batch::Batch;

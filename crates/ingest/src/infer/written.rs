@@ -7,7 +7,7 @@ use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::Encoding;
 
 use super::words::{self, plain};
-use crate::rows::Packing;
+use crate::formats::Packing;
 use crate::store::Object;
 use error::{Result, io_error};
 

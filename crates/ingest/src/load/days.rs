@@ -8,12 +8,15 @@ use tokio::sync::mpsc::unbounded_channel;
 
 use super::Load;
 use crate::calendar::DaySet;
-use crate::declare::{dates, doubtful_days};
+use crate::declare::doubtful_days;
 use crate::held::{self, Held};
 use crate::intake::{Intake, SealedSet};
 use crate::mixed::{check_clock, doubtful_nights};
 use crate::months::dates_of_files;
+use crate::name_dates::dates;
+use crate::options::{Progress, Purpose};
 use crate::pack::{News, PackExec};
+use crate::reason::Reason;
 use crate::report::IngestReport;
 use crate::rows::parts as parts_of;
 use crate::schema::Class;
@@ -21,8 +24,7 @@ use crate::seal::{DayTable, DayWriter, PresenceSealer, PresenceTable, SealedDays
 use crate::seal::{VisitSealer, VisitTable};
 use crate::sort::{SortLimits, TakeRows, run};
 use crate::source::SourceFile;
-use crate::tally::{Reason, Tally};
-use crate::{Progress, Purpose};
+use crate::tally::Tally;
 use engine::vault::manifest::TableRecord;
 use engine::vault::table::row_count;
 use error::{Error, Result};

@@ -7,20 +7,22 @@ use jiff::civil::Date;
 use roaring::RoaringTreemap;
 
 use super::Load;
+use crate::attributes::Attributes;
 use crate::customers::{
     Customers, Exclusions, Folded, Joined, Limits, Refused, Sim, fold_contracts,
 };
 use crate::listed::Listed;
 use crate::network::country_of;
-use crate::people::{Attributes, Changes, Target};
+use crate::people::{Changes, Target};
 use crate::postcodes::Postcodes;
+use crate::reason::Reason;
 use crate::register::{ALWAYS, Standing};
 use crate::report::IngestReport;
 use crate::rows::{flag_of, text_of, value_of};
 use crate::schema::Class;
 use crate::shelves::{SHELVES, Shelves};
 use crate::source::SourceFile;
-use crate::tally::{Reason, Tally};
+use crate::tally::Tally;
 use engine::vault::table;
 use error::Result;
 

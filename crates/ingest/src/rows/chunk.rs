@@ -12,8 +12,9 @@ use roaring::RoaringTreemap;
 
 use super::column::Unreadable;
 use crate::mapping::Mapping;
+use crate::reason::Reason;
 use crate::schema::{Column, Kind};
-use crate::tally::{Reason, Tally};
+use crate::tally::Tally;
 
 /// Rows of one file in canonical columns.
 pub struct Chunk {

@@ -21,18 +21,13 @@ use jiff::{Timestamp, ToSpan};
 use super::reading::{Reading, Value, days_since_1970, is_of_calendar, shown_in};
 use crate::mapping::TimeFormat;
 use crate::schema::Kind;
+use crate::unreadable::{BEYOND, NO_HOUR};
 
 /// 256 bytes: the longest id, host or name; 16 MB for the outline of a place.
 const TEXT_MOST: usize = 256;
 const GEOMETRY_MOST: usize = 16_000_000;
 
 const DAY_MS: i64 = 86_400_000;
-
-/// How a date or time is told that lies where none can be meant.
-pub const BEYOND: &str = "a time beyond the calendar";
-
-/// How a time is told that no clock of the zone showed.
-pub const NO_HOUR: &str = "an hour that summer time left out";
 
 /// The first of January 2200, in days since 1970: later dates are looked at one by one.
 const FAR: i32 = 84_006;

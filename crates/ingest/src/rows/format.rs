@@ -18,12 +18,13 @@ use parquet::file::metadata::{ParquetMetaData, RowGroupMetaData};
 use super::column::can_hold;
 use super::delimited::{self, Delimited};
 use super::json::{self, JsonLines};
-use super::lines::Mark;
 use super::nested::{self, Way};
 use super::spaced::without_blanks;
 use super::text::plain;
 use super::{Batch, Batches, Meter, damaged};
+use crate::formats::format_by_name;
 use crate::letters::is_same;
+use crate::lines::Mark;
 use crate::mapping::{CsvOptions, Format, Mapping, Piece};
 use crate::schema::{Class, Column};
 use crate::source::{Extent, Part, SourceFile};
@@ -459,34 +460,4 @@ pub fn begins_with_columns(file: &SourceFile) -> bool {
         Some(Format::Jsonl) => false,
         _ => true,
     }
-}
-
-fn format_by_name(mapping: &Mapping, label: &str) -> Option<Format> {
-    if mapping.format.is_some() {
-        return mapping.format;
-    }
-    let name = label.to_ascii_lowercase();
-    let name = [".gz", ".zst"].iter().find_map(|it| name.strip_suffix(it)).unwrap_or(&name);
-    match name.rsplit_once('.')?.1 {
-        "parquet" => Some(Format::Parquet),
-        "csv" | "tsv" | "txt" => Some(Format::Csv),
-        "jsonl" | "ndjson" | "json" => Some(Format::Jsonl),
-        _ => None,
-    }
-}
-
-/// Whether a file is CSV whose rows can be found in its bytes, as it stands there.
-pub fn is_plain_csv(mapping: &Mapping, label: &str) -> bool {
-    let CsvOptions { quote, skip, footer, comment, .. } = mapping.csv;
-    let is_utf8 = mapping.encoding.is_none_or(|it| it == encoding_rs::UTF_8);
-    let is_plain = skip == 0 && footer == 0 && comment.is_none() && is_utf8;
-    format_by_name(mapping, label) == Some(Format::Csv)
-        && is_plain
-        && quote.is_none_or(|it| it == '"')
-}
-
-/// Whether a file is of JSON lines.
-#[must_use]
-pub fn is_json(mapping: &Mapping, label: &str) -> bool {
-    format_by_name(mapping, label) == Some(Format::Jsonl)
 }

@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use arrow::array::Array;
 
 use super::column::Unreadable;
-use super::reading::shape;
 use super::{Chunk, SourceRows, column_names, sample, value_of, without_nought};
 use crate::mapping::{Piece, TimeFormat, together};
 use crate::schema::{Class, Column, Kind};
 use crate::source::SourceFile;
+use crate::unreadable::shape;
 use error::{Error, Result};
 
 /// 1,024: enough to see that a whole column is of another kind.

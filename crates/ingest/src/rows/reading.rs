@@ -425,20 +425,6 @@ pub fn days_since_1970(date: Date) -> Option<i32> {
     date.since(Date::new(1970, 1, 1).ok()?).ok().map(|it| it.get_days())
 }
 
-/// How a value looks, without what it says: digits become 9, letters a and A.
-#[must_use]
-pub fn shape(text: &str) -> String {
-    let sign = |it: char| match it {
-        _ if it.is_numeric() => '9',
-        _ if it.is_uppercase() => 'A',
-        _ if it.is_alphabetic() => 'a',
-        _ if it.is_control() => ' ',
-        other => other,
-    };
-    let shape: String = text.trim().chars().take(24).map(sign).collect();
-    if text.trim().chars().count() > 24 { shape + "…" } else { shape }
-}
-
 #[cfg(test)]
 mod tests {
     use std::path::Path;
@@ -679,12 +665,5 @@ mod tests {
                 ("02/10/2026", "?"),
             ],
         );
-    }
-
-    #[test]
-    fn a_shape_shows_how_a_value_looks_and_not_what_it_says() {
-        assert_eq!(shape("30/09/2026"), "99/99/9999");
-        assert_eq!(shape(" 30-Sep-26 "), "99-Aaa-99");
-        assert_eq!(shape("ana.garcía@example.org and more"), "aaa.aaaaaa@aaaaaaa.aaa a…");
     }
 }

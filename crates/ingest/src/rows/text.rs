@@ -4,14 +4,13 @@
 
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 use std::ops::Range;
-use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use encoding_rs::Encoding;
 use encoding_rs_io::DecodeReaderBytesBuilder;
 use flate2::bufread::GzDecoder;
 
+use crate::formats::{Packing, unmarked};
 use crate::source::SourceFile;
 use crate::store::ObjectReader;
 use error::{Error, Result, io_error};
@@ -21,68 +20,6 @@ const WINDOW_LOG: std::ops::RangeInclusive<u32> = 27..=31;
 
 /// The marks of Unicode's encodings.
 const MARKS: [&[u8]; 3] = [b"\xef\xbb\xbf", b"\xff\xfe", b"\xfe\xff"];
-
-/// How a file is packed.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Packing {
-    /// Not at all.
-    #[default]
-    Plain,
-    /// gzip.
-    Gzip,
-    /// Zstandard.
-    Zstandard,
-    /// A spreadsheet, or packed as nothing here unpacks: no rows stand in it.
-    Archive,
-}
-
-impl Packing {
-    /// The packing of a file that begins with these bytes.
-    #[must_use]
-    pub fn of(first: &[u8]) -> Self {
-        match first {
-            [0x1f, 0x8b, ..] => Self::Gzip,
-            // A frame, or one that is to be skipped.
-            [0x28, 0xb5, 0x2f, 0xfd, ..] | [0x50..=0x5f, 0x2a, 0x4d, 0x18, ..] => Self::Zstandard,
-            // ZIP, old spreadsheets, xz, bzip2 and 7-Zip.
-            [b'P', b'K', 3, 4, ..]
-            | [0xd0, 0xcf, 0x11, 0xe0, ..]
-            | [0xfd, b'7', b'z', b'X', ..]
-            | [b'B', b'Z', b'h', b'1'..=b'9', 0x31, ..]
-            | [b'7', b'z', 0xbc, 0xaf, ..] => Self::Archive,
-            _ => Self::Plain,
-        }
-    }
-
-    /// Refuses an archive.
-    ///
-    /// # Errors
-    /// `I24` then.
-    pub fn check(self, path: &Path) -> Result<()> {
-        if self != Self::Archive {
-            return Ok(());
-        }
-        Err(Error::input("I24", "the file is a spreadsheet, or compressed in an unsupported way")
-            .at(path.display())
-            .allowed("CSV or JSON lines (plain, gzip or Zstandard), or Parquet")
-            .remedy("save the sheet as CSV in UTF-8, or unpack the file (ZIP, xz, bzip2, 7-Zip)"))
-    }
-}
-
-/// Whether a text begins with the mark of another encoding than UTF-8, or is seen to be in it.
-#[must_use]
-pub fn is_wide(first: &[u8]) -> bool {
-    first.starts_with(b"\xff\xfe") || first.starts_with(b"\xfe\xff") || unmarked(first).is_some()
-}
-
-/// UTF-16 without a mark: every other byte of its first letters is nought.
-fn unmarked(first: &[u8]) -> Option<&'static Encoding> {
-    match first {
-        [one, 0, other, 0, ..] if *one > 0 && *other > 0 => Some(encoding_rs::UTF_16LE),
-        [0, one, 0, other, ..] if *one > 0 && *other > 0 => Some(encoding_rs::UTF_16BE),
-        _ => None,
-    }
-}
 
 /// The plain bytes of a `range` of a file of text; `done` counts those of the file itself.
 ///

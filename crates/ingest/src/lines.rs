@@ -1,7 +1,7 @@
-//! Where rows begin in a file of plain CSV, noted while its bytes are digested, so that it is read in parts.
+//! Records where rows begin in a plain CSV file while the file is hashed, so that it can be read in parallel parts.
 //!
-//! A row ends with `\n`, `\r` or both, and an empty line is none, as for the CSV reader. A file with a
-//! quote has no marks: inside quotes a line may end that ends no row, and only reading from the start tells.
+//! As in the CSV reader, a row ends with `\n`, `\r` or both, and an empty line is not a row. A file that contains a
+//! quote gets no marks, because a quoted field may contain a line break.
 
 /// 1 MiB from mark to mark: parts of any file of some size, and a few bytes for each.
 const STEP_BYTES: u64 = 1 << 20;

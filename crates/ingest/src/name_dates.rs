@@ -1,0 +1,119 @@
+//! Finds the dates in the name of a file and in the names of its folders.
+
+use jiff::civil::Date;
+
+/// The dates in the name of a file and its folders: `2026-10-01`, `20261001`, `2026_10_01`, `2026/10/01`,
+/// `year=2026/month=10/day=1`; none is part of a longer number.
+#[must_use]
+pub fn dates(text: &str) -> Vec<Date> {
+    let lower = text.to_ascii_lowercase();
+    let cut = OF_EXPORTS.iter().filter_map(|it| text.get(..lower.find(it)?));
+    // A date behind such a word is that of the export, when the rows have one of their own.
+    let own = cut.map(dates_in).find(|it| !it.is_empty());
+    own.unwrap_or_else(|| dates_in(text))
+}
+
+/// What stands in names before the day on which a file was written.
+const OF_EXPORTS: [&str; 10] = [
+    "created",
+    "made",
+    "export",
+    "generated",
+    "written",
+    "delivered",
+    "run",
+    "erstellt",
+    "creado",
+    "genere",
+];
+
+/// The same, whatever words stand between.
+fn dates_in(text: &str) -> Vec<Date> {
+    let numbers = numbers(text);
+    let plain = numbers.iter().filter(|it| it.1.len() == 8).map(|it| {
+        let (year, rest) = it.1.split_at(4);
+        (year, &rest[..2], &rest[2..])
+    });
+    let parted = numbers.windows(3).filter_map(|it| {
+        let [(_, year), (before, month), (between, day)] = it else { return None };
+        let is_date = year.len() == 4 && month.len() <= 2 && day.len() <= 2 && before == between;
+        is_date.then_some((*year, *month, *day))
+    });
+    let date = |(year, month, day): (&str, &str, &str)| {
+        let year = year.parse().ok().filter(|it| YEARS.contains(it))?;
+        Date::new(year, month.parse().ok()?, day.parse().ok()?).ok()
+    };
+    let mut dates: Vec<Date> = plain.chain(parted).filter_map(date).collect();
+    // A span holds the days between as well.
+    if let ([first, last], true) = (&dates[..], text.contains(".."))
+        && first < last
+    {
+        dates = first.series(jiff::Span::new().days(1)).take_while(|it| it <= last).collect();
+    }
+    dates
+}
+
+/// Whether a name has a date whose year stands last, `05102026` or `05-10-2026`: of which nobody knows which is the month.
+pub fn has_date_backwards(text: &str) -> bool {
+    let is_year = |it: &str| it.parse().is_ok_and(|it: i16| YEARS.contains(&it));
+    let is_part = |it: &str| it.len() == 2 && it.parse().is_ok_and(|it: u8| (1..=31).contains(&it));
+    let numbers = numbers(text);
+    let plain =
+        |it: &str| it.len() == 8 && is_part(&it[..2]) && is_part(&it[2..4]) && is_year(&it[4..]);
+    numbers.iter().any(|it| plain(it.1))
+        || numbers.windows(3).any(|it| is_part(it[0].1) && is_part(it[1].1) && is_year(it[2].1))
+}
+
+/// Years that files are of.
+const YEARS: std::ops::RangeInclusive<i16> = 1990..=2100;
+
+/// The numbers in a name, each with the mark that parts it from the one before: none when something else stands there.
+fn numbers(text: &str) -> Vec<(Option<char>, &str)> {
+    let mut numbers = Vec::new();
+    let mut rest = text;
+    while let Some(start) = rest.find(|it: char| it.is_ascii_digit()) {
+        let (before, own) = rest.split_at(start);
+        let end = own.find(|it: char| !it.is_ascii_digit()).unwrap_or(own.len());
+        let (number, behind) = own.split_at(end);
+        // Folders may say what their numbers are.
+        let keys = ["month=", "day=", "m=", "d="];
+        let before = keys.iter().find_map(|it| before.strip_suffix(it)).unwrap_or(before);
+        let mut marks = before.chars();
+        let mark = marks.next().filter(|it| marks.next().is_none() && "-_./".contains(*it));
+        numbers.push((mark, number));
+        rest = behind;
+    }
+    numbers
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_tell_dates_and_nothing_else_does() {
+        let check = |name: &str, expected: &[&str]| {
+            let found: Vec<String> = dates(name).iter().map(Date::to_string).collect();
+            assert_eq!(found, expected, "{name}");
+        };
+        check("events/2026-10-01.csv", &["2026-10-01"]);
+        check("events/day=2026-10-01/part-00017.parquet", &["2026-10-01"]);
+        check("events_20261001_2026-10-02-7.csv", &["2026-10-01", "2026-10-02"]);
+        check("events/202610011.csv", &[]);
+        check("events/2026-13-01.csv", &[]);
+        check("2026/10/01.csv", &["2026-10-01"]);
+        check("events/year=2026/month=10/day=5/hour=13/part-0.parquet", &["2026-10-05"]);
+        check("events_2026_10_05_1130.csv", &["2026-10-05"]);
+        check("cdr.2026.10.05.gz", &["2026-10-05"]);
+        check("events/2026-10-05..2026-10-07.csv", &["2026-10-05", "2026-10-06", "2026-10-07"]);
+        check("events/05102026.csv", &[]);
+        check("node-2026-7/cells-10-05.csv", &[]);
+        check("1234-10-05.csv", &[]);
+        for name in ["events/05102026.csv", "cdr-05-10-2026.csv", "cdr_10_05_2026.csv"] {
+            assert!(has_date_backwards(name), "{name}");
+        }
+        for name in ["events/2026-10-05.csv", "part-00017.csv", "events_20261005_2.csv"] {
+            assert!(!has_date_backwards(name), "{name}");
+        }
+    }
+}
