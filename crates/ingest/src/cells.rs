@@ -16,6 +16,7 @@ use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
 use crate::calendar::{Calendar, DaySet};
+use crate::fields::cells;
 use crate::location::Locator;
 use crate::reason::Reason;
 use crate::register::ALWAYS;
@@ -258,7 +259,7 @@ impl<'door> NewCells<'door> {
 
     /// Takes the rows of a topology file by its number; cells without a first day stand since that of the file, if it has one.
     pub fn take(&mut self, chunk: &Chunk, tally: &mut Tally, (file, since): (usize, Option<i32>)) {
-        let name = |row: usize| text_of(chunk.text(0), row).map(without_nought);
+        let name = |row: usize| text_of(chunk.text(cells::CELL_ID), row).map(without_nought);
         let mut lose = |cell: &str| {
             let (first_day, last_day) = ALWAYS;
             let nowhere = Nowhere { first_day, last_day, is_ambiguous: false };
@@ -393,12 +394,13 @@ fn listed(
     since: Option<i32>,
     (calendar, locator): (&Calendar, &Locator<'_>),
 ) -> Result<Listed, Reason> {
-    let place = value_of(chunk.real(1), row).zip(value_of(chunk.real(2), row));
+    let place =
+        value_of(chunk.real(cells::LATITUDE), row).zip(value_of(chunk.real(cells::LONGITUDE), row));
     let district = locator.district(place)?;
     let (lat, lon) = place.ok_or(Reason::BadPlace)?;
     // The last day of the calendar is none.
-    let ends = value_of(chunk.day(4), row).filter(|it| *it < NO_END);
-    let dates = (value_of(chunk.day(3), row).or(since), ends);
+    let ends = value_of(chunk.day(cells::VALID_DATE_END), row).filter(|it| *it < NO_END);
+    let dates = (value_of(chunk.day(cells::VALID_DATE_START), row).or(since), ends);
     let (first_day, last_day) = calendar.tenure(dates)?;
     // A cell that did not stand in the period is known all the same.
     let stay = Stay { first_day, last_day, district, lat, lon };

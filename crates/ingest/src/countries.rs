@@ -6,6 +6,7 @@ use std::path::Path;
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 
+use crate::fields::countries;
 use crate::reason::Reason;
 use crate::rows::{Chunk, text_of, value_of};
 use crate::tally::Tally;
@@ -77,9 +78,9 @@ impl Countries {
 }
 
 fn country(chunk: &Chunk, row: usize) -> Option<Country> {
-    let mcc = value_of(chunk.integer(0), row).filter(|it| (200..800).contains(it))?;
-    let iso = text_of(chunk.text(1), row)?.to_ascii_uppercase();
-    let timezone = text_of(chunk.text(2), row).map(str::to_owned);
+    let mcc = value_of(chunk.integer(countries::MCC), row).filter(|it| (200..800).contains(it))?;
+    let iso = text_of(chunk.text(countries::ISO), row)?.to_ascii_uppercase();
+    let timezone = text_of(chunk.text(countries::TIMEZONE), row).map(str::to_owned);
     let timezone = timezone.filter(|it| !it.is_empty());
     let is_zone = timezone.as_ref().is_none_or(|it| TimeZone::get(it).is_ok());
     let is_code = iso.len() == 2 && iso.bytes().all(|it| it.is_ascii_uppercase());

@@ -17,6 +17,7 @@ use roaring::RoaringTreemap;
 
 use crate::attributes::Attributes;
 use crate::calendar::Calendar;
+use crate::fields::{FlagField, customers};
 use crate::key::FIRST_DAY;
 use crate::mapping::Mapping;
 use crate::objectors::Objectors;
@@ -105,13 +106,14 @@ impl Customers<'_> {
             refused.extend(sim.is_err().then_some(row));
             if let Some(sim) = tally.add(number, sim) {
                 if tally.phone_numbers.of < NUMBERS_LOOKED_AT
-                    && let Ok(id) = self.ids.read(text_of(chunk.text(0), row))
+                    && let Ok(id) =
+                        self.ids.read(text_of(chunk.text(customers::SUBSCRIBER_ID), row))
                     && let Some(is_own) = self.ids.is_of_country(&id)
                 {
                     tally.phone_numbers.of += 1;
                     tally.phone_numbers.part += u64::from(is_own);
                 }
-                let postcode = text_of(chunk.text(7), row);
+                let postcode = text_of(chunk.text(customers::POSTCODE), row);
                 if mapping.postcode_digits.is_none()
                     && let Some(digits) = postcode.and_then(|it| self.postcodes.length_of(it))
                 {
@@ -134,17 +136,19 @@ impl Customers<'_> {
     /// The number of a row whose user objects, there or on a list, and the account if the user holds it: an objection counts whatever
     /// else is wrong with the row.
     fn objecting(&self, chunk: &Chunk, row: usize, mapping: &Mapping) -> Vec<u128> {
-        let Ok(id) = self.ids.read(text_of(chunk.text(0), row)) else { return Vec::new() };
+        let Ok(id) = self.ids.read(text_of(chunk.text(customers::SUBSCRIBER_ID), row)) else {
+            return Vec::new();
+        };
         let subscriber = self.pseudonymiser.subscriber(&id);
-        let objects = flag_of(chunk.flag(5), row) == Some(true)
+        let objects = flag_of(chunk.flag(customers::OPT_OUT), row) == Some(true)
             || self.objectors.hold(&id)
             || self.register.find(subscriber).last().is_some_and(|it| it.1.objected());
         if !objects {
             return Vec::new();
         }
-        let is_holder = flag_of(chunk.flag(2), row) != Some(false);
-        let account =
-            text_of(chunk.text(1), row).filter(|it| is_holder && !mapping.accounts.is_none(it));
+        let is_holder = flag_of(chunk.flag(customers::USER_IS_HOLDER), row) != Some(false);
+        let account = text_of(chunk.text(customers::ACCOUNT_ID), row)
+            .filter(|it| is_holder && !mapping.accounts.is_none(it));
         let account = self.ids.account(account).ok().flatten();
         account.map(|it| self.pseudonymiser.account(&it)).into_iter().chain([subscriber]).collect()
     }
@@ -155,18 +159,20 @@ impl Customers<'_> {
         row: usize,
         mapping: &Mapping,
     ) -> std::result::Result<Sim, Reason> {
-        let id = self.ids.read(text_of(chunk.text(0), row))?;
+        let id = self.ids.read(text_of(chunk.text(customers::SUBSCRIBER_ID), row))?;
         let doubt = if id.is_round() { Doubt::Round } else { Doubt::None };
         let subscriber = self.pseudonymiser.subscriber(&id);
-        let account = text_of(chunk.text(1), row).filter(|it| !mapping.accounts.is_none(it));
+        let account = text_of(chunk.text(customers::ACCOUNT_ID), row)
+            .filter(|it| !mapping.accounts.is_none(it));
         let account = self.ids.account(account)?;
-        let flag = |column: usize| flag_of(chunk.flag(column), row);
-        let holder = flag(2).unwrap_or(true);
+        let flag = |field: FlagField| flag_of(chunk.flag(field), row);
+        let holder = flag(customers::USER_IS_HOLDER).unwrap_or(true);
         // Whoever objected with another number, or a former one, is the holder of the same account.
         let own = account.as_ref().filter(|_| holder);
         let objected =
             self.objectors.hold(&id) || own.is_some_and(|it| self.objectors.hold_account(it));
-        let year = value_of(chunk.integer(4), row).and_then(|it| u16::try_from(it).ok());
+        let year = value_of(chunk.integer(customers::BIRTH_YEAR), row)
+            .and_then(|it| u16::try_from(it).ok());
         let is_later = |it: &u16| i32::from(*it) > i32::from(self.period.first_day().year());
         let year = match year.filter(is_later) {
             // Nobody was born later: of 45 the century is the last one.
@@ -174,14 +180,21 @@ impl Customers<'_> {
             Some(_) => return Err(Reason::BornLater),
             None => year,
         };
-        let sector = text_of(chunk.text(7), row).and_then(|it| match mapping.postcode_digits {
-            Some(digits) => self.postcodes.sector_of_digits(it, digits),
-            None => self.postcodes.sector(it),
+        let sector = text_of(chunk.text(customers::POSTCODE), row).and_then(|it| {
+            match mapping.postcode_digits {
+                Some(digits) => self.postcodes.sector_of_digits(it, digits),
+                None => self.postcodes.sector(it),
+            }
         });
-        let gender = text_of(chunk.text(6), row).and_then(Gender::parse).unwrap_or(Gender::X);
-        let dates = (value_of(chunk.day(9), row), value_of(chunk.day(10), row));
+        let gender = text_of(chunk.text(customers::GENDER), row)
+            .and_then(Gender::parse)
+            .unwrap_or(Gender::X);
+        let dates = (
+            value_of(chunk.day(customers::START_DATE), row),
+            value_of(chunk.day(customers::END_DATE), row),
+        );
         let tenure = self.calendar.tenure(dates)?;
-        let role = match Role::parse(text_of(chunk.text(3), row)) {
+        let role = match Role::parse(text_of(chunk.text(customers::SIM_ROLE), row)) {
             Role::Phone | Role::Tablet if tenure.1 < FIRST_DAY => Role::Ended,
             role => role,
         };
@@ -196,8 +209,8 @@ impl Customers<'_> {
             tenure,
             // What is not said counts against loading: one person more, or somebody who objects.
             holder,
-            opt_out: objected || flag(5).unwrap_or(true),
-            consent: flag(8).unwrap_or(false),
+            opt_out: objected || flag(customers::OPT_OUT).unwrap_or(true),
+            consent: flag(customers::CONSENT_VAS).unwrap_or(false),
             doubt,
         })
     }

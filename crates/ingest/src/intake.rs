@@ -12,6 +12,7 @@ use roaring::RoaringBitmap;
 use crate::calendar::{Calendar, DaySet, Moment};
 use crate::cells::{COARSE, Cells, FirstStay};
 use crate::countries::Countries;
+use crate::fields::{events, web};
 use crate::key::{FIRST_DAY, Key, TAGS_MAX};
 use crate::missed::Event;
 use crate::network::country_of;
@@ -120,7 +121,7 @@ impl Intake {
         tally: &mut Tally,
         packed: &mut Packed,
     ) {
-        let (columns, before) = (Columns::of(chunk), packed.keys.len());
+        let (columns, before) = (Columns::of(chunk, file.mapping.class), packed.keys.len());
         let (mut marks, mut by_day, mut span) = (0, [0_u64; 64], (i64::MAX, i64::MIN));
         let rows: Vec<(usize, u64)> = chunk.numbered().collect();
         let all_known =
@@ -324,12 +325,16 @@ struct Columns<'chunk> {
 }
 
 impl<'chunk> Columns<'chunk> {
-    fn of(chunk: &'chunk Chunk) -> Self {
+    fn of(chunk: &'chunk Chunk, class: Class) -> Self {
+        let (id, time, name, number) = match class {
+            Class::Web => (web::SUBSCRIBER_ID, web::TIME, web::HOST, web::DURATION_S),
+            _ => (events::SUBSCRIBER_ID, events::TIME, events::CELL_ID, events::MCC),
+        };
         Self {
-            ids: chunk.text(0),
-            instants: chunk.integer(1),
-            names: chunk.text(2),
-            numbers: chunk.integer(3),
+            ids: chunk.text(id),
+            instants: chunk.integer(time),
+            names: chunk.text(name),
+            numbers: chunk.integer(number),
         }
     }
 }

@@ -15,6 +15,7 @@ mod countries;
 mod customers;
 mod declare;
 mod delta;
+mod fields;
 mod formats;
 mod held;
 mod infer;

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use reference::Geography;
 use serde::{Deserialize, Serialize};
 
+use crate::fields::postcodes;
 use crate::letters::as_name;
 use crate::reason::Reason;
 use crate::rows::{Chunk, text_of};
@@ -110,8 +111,10 @@ impl Postcodes {
     /// Takes the rows of a list; a postcode in two sectors is in neither, since nothing says which is right.
     pub fn take(&mut self, chunk: &Chunk, tally: &mut Tally) {
         for (row, number) in chunk.numbered() {
-            let found = text_of(chunk.text(0), row).map(compact).filter(|it| !it.is_empty());
-            let sector = text_of(chunk.text(1), row).map(as_name);
+            let found = text_of(chunk.text(postcodes::POSTCODE), row)
+                .map(compact)
+                .filter(|it| !it.is_empty());
+            let sector = text_of(chunk.text(postcodes::SECTOR), row).map(as_name);
             let sector = sector.and_then(|it| self.geography.sector_index(&it));
             let known = found.zip(sector).ok_or(Reason::UnknownZone);
             let list = self.list.get_or_insert_default();

@@ -1,4 +1,6 @@
-//! What the door reads of each class of source: canonical columns, what their values may be, which must be there.
+//! Defines the canonical columns of each input class: their names, their types and which of them are mandatory.
+//!
+//! Code reads a column through its constant in [`crate::fields`].
 
 use serde::{Deserialize, Serialize};
 

@@ -10,6 +10,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::cells::Stay;
+use crate::fields::sensitive_places;
 use crate::location::Locator;
 use crate::reason::Reason;
 use crate::rows::{Chunk, value_of};
@@ -56,8 +57,9 @@ impl SensitivePlaces {
     /// Takes the rows of a list.
     pub fn take(&mut self, chunk: &Chunk, locator: &Locator<'_>, tally: &mut Tally) {
         for (row, number) in chunk.numbered() {
-            let place = value_of(chunk.real(0), row).zip(value_of(chunk.real(1), row));
-            let radius = value_of(chunk.real(2), row).unwrap_or(RADIUS_M);
+            let place = value_of(chunk.real(sensitive_places::LATITUDE), row)
+                .zip(value_of(chunk.real(sensitive_places::LONGITUDE), row));
+            let radius = value_of(chunk.real(sensitive_places::RADIUS_M), row).unwrap_or(RADIUS_M);
             let place = locator.near(place).and_then(|(lat, lon)| {
                 RADII.contains(&radius).then_some((lat, lon, radius)).ok_or(Reason::BadRadius)
             });

@@ -11,6 +11,7 @@ use reference::{Geography, Level, Ring, Zone, ring};
 use wkt::Wkt;
 use wkt::types::{Coord, LineString, Polygon};
 
+use crate::fields::{TextField, zones};
 use crate::letters::as_name;
 use crate::rows::{Chunk, text_of, value_of};
 use crate::source::SourceFile;
@@ -72,15 +73,15 @@ pub fn take(
 /// The zones that a row with all its levels names, from its district to its country: a level that no column names is as
 /// the next finer one. None where rows name their parents.
 fn uppers(chunk: &Chunk, row: usize, sector: &Zone) -> Vec<Zone> {
-    let named = |column: usize| text_of(chunk.text(column), row).map(as_name);
+    let named = |field: TextField| text_of(chunk.text(field), row).map(as_name);
     let Some(country) =
-        named(11).filter(|_| sector.level == Level::Sector && sector.parent.is_none())
+        named(zones::COUNTRY).filter(|_| sector.level == Level::Sector && sector.parent.is_none())
     else {
         return Vec::new();
     };
-    let district = named(8).unwrap_or_else(|| sector.id.clone());
-    let area = named(9).unwrap_or_else(|| district.clone());
-    let region = named(10).unwrap_or_else(|| area.clone());
+    let district = named(zones::DISTRICT).unwrap_or_else(|| sector.id.clone());
+    let area = named(zones::AREA).unwrap_or_else(|| district.clone());
+    let region = named(zones::REGION).unwrap_or_else(|| area.clone());
     let lad = sector.lad.clone().map(|it| (Level::Lad, it, None));
     let levels = [
         (Level::District, district, Some(area.clone())),
@@ -101,13 +102,14 @@ fn uppers(chunk: &Chunk, row: usize, sector: &Zone) -> Vec<Zone> {
 }
 
 fn zone(chunk: &Chunk, row: usize) -> Result<Zone, (&'static str, &'static str)> {
-    let text = |column: usize| text_of(chunk.text(column), row).map(as_name);
-    let id = text(0).ok_or(("the id is empty", "a code, each once in its level"))?;
-    let level = text(1).and_then(|it| it.to_ascii_lowercase().parse::<Level>().ok());
+    let text = |field: TextField| text_of(chunk.text(field), row).map(as_name);
+    let id = text(zones::ID).ok_or(("the id is empty", "a code, each once in its level"))?;
+    let level = text(zones::LEVEL).and_then(|it| it.to_ascii_lowercase().parse::<Level>().ok());
     let level = level
         .ok_or(("the level is not known", "sector, district, area, region, country or lad"))?;
-    let point = value_of(chunk.real(6), row).zip(value_of(chunk.real(5), row));
-    let shape = text_of(chunk.text(7), row).map_or(Some(Shape::default()), shape).ok_or((
+    let point =
+        value_of(chunk.real(zones::LONGITUDE), row).zip(value_of(chunk.real(zones::LATITUDE), row));
+    let shape = text_of(chunk.text(zones::GEOMETRY), row).map_or(Some(Shape::default()), shape).ok_or((
         "the geometry cannot be read",
         "POINT, POLYGON or MULTIPOLYGON as well-known text of at most 1 MB, in degrees; an outline that crosses the meridian of 180° is split there",
     ))?;
@@ -120,10 +122,10 @@ fn zone(chunk: &Chunk, row: usize) -> Result<Zone, (&'static str, &'static str)>
     }
     Ok(Zone {
         id,
-        name: text(2).unwrap_or_default(),
+        name: text(zones::NAME).unwrap_or_default(),
         level,
-        parent: text(3),
-        lad: text(4),
+        parent: text(zones::PARENT),
+        lad: text(zones::LAD),
         point,
         outline: shape.outline,
     })

@@ -11,6 +11,7 @@ use crate::attributes::Attributes;
 use crate::customers::{
     Customers, Exclusions, Folded, Joined, Limits, Refused, Sim, fold_contracts,
 };
+use crate::fields::{events, opt_out, web};
 use crate::listed::Listed;
 use crate::network::country_of;
 use crate::people::{Changes, Target};
@@ -92,10 +93,10 @@ impl Load<'_> {
         let mut tally = self.read("objections", file, |load, chunk, tally| {
             for (row, number) in chunk.numbered() {
                 // A list may keep those who think otherwise now; who says nothing objects.
-                let id = if flag_of(chunk.flag(1), row) == Some(false) {
+                let id = if flag_of(chunk.flag(opt_out::OPT_OUT), row) == Some(false) {
                     Err(Reason::NoObjection)
                 } else {
-                    load.ids.read(text_of(chunk.text(0), row))
+                    load.ids.read(text_of(chunk.text(opt_out::SUBSCRIBER_ID), row))
                 };
                 if let Some(id) = tally.add(number, id) {
                     let pseudonym = load.pseudonymiser.subscriber(&id);
@@ -333,18 +334,19 @@ impl Load<'_> {
         let mut distinct = 0;
         for file in files.filter(|it| it.mapping.people_from_rows) {
             let of_events = file.mapping.class == Class::Events;
+            let id_field = if of_events { events::SUBSCRIBER_ID } else { web::SUBSCRIBER_ID };
             let home = &file.mapping.home_mcc;
             self.read("people", file, |load, chunk, _| {
                 let abroad = |row: usize| {
                     let mcc = of_events
-                        .then(|| value_of(chunk.integer(3), row))
+                        .then(|| value_of(chunk.integer(events::MCC), row))
                         .flatten()
                         .map(country_of);
                     mcc.is_some_and(|it| !home.contains(&it))
                 };
                 let rows = chunk.numbered().filter(|it| !abroad(it.0));
                 let ids = rows.filter_map(|(row, _)| {
-                    let id = load.ids.read(text_of(chunk.text(0), row)).ok()?;
+                    let id = load.ids.read(text_of(chunk.text(id_field), row)).ok()?;
                     (!load.objectors.hold(&id)).then(|| load.pseudonymiser.subscriber(&id))
                 });
                 for name in ids {

@@ -9,6 +9,7 @@ use jiff::civil::Date;
 
 use super::Load;
 use crate::countries::Countries;
+use crate::fields::holidays;
 use crate::postcodes::Postcodes;
 use crate::quality::Coverage;
 use crate::reason::Reason;
@@ -92,7 +93,7 @@ impl Load<'_> {
             let mut days = Vec::new();
             let tally = self.read("holidays", file, |_, chunk, tally| {
                 for (row, number) in chunk.numbered() {
-                    let day = value_of(chunk.day(0), row);
+                    let day = value_of(chunk.day(holidays::DATE), row);
                     let date =
                         day.and_then(|it| Date::new(1970, 1, 1).ok()?.checked_add(it.days()).ok());
                     days.extend(tally.add(number, date.ok_or(Reason::BadTime)));

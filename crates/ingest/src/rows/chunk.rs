@@ -11,6 +11,7 @@ use arrow::datatypes::{Date32Type, Float64Type, Int64Type};
 use roaring::RoaringTreemap;
 
 use super::column::Unreadable;
+use crate::fields::{DayField, FlagField, IntegerField, RealField, TextField};
 use crate::mapping::Mapping;
 use crate::reason::Reason;
 use crate::schema::{Column, Kind};
@@ -43,28 +44,28 @@ pub struct Chunk {
 
 impl Chunk {
     /// A column of texts.
-    pub fn text(&self, number: usize) -> &StringArray {
-        self.columns[number].as_string()
+    pub fn text(&self, field: TextField) -> &StringArray {
+        self.columns[field.position()].as_string()
     }
 
     /// A column of whole numbers or instants.
-    pub fn integer(&self, number: usize) -> &Int64Array {
-        self.columns[number].as_primitive::<Int64Type>()
+    pub fn integer(&self, field: IntegerField) -> &Int64Array {
+        self.columns[field.position()].as_primitive::<Int64Type>()
     }
 
     /// A column of numbers.
-    pub fn real(&self, number: usize) -> &Float64Array {
-        self.columns[number].as_primitive::<Float64Type>()
+    pub fn real(&self, field: RealField) -> &Float64Array {
+        self.columns[field.position()].as_primitive::<Float64Type>()
     }
 
     /// A column of flags.
-    pub fn flag(&self, number: usize) -> &BooleanArray {
-        self.columns[number].as_boolean()
+    pub fn flag(&self, field: FlagField) -> &BooleanArray {
+        self.columns[field.position()].as_boolean()
     }
 
     /// A column of days since 1970.
-    pub fn day(&self, number: usize) -> &Date32Array {
-        self.columns[number].as_primitive::<Date32Type>()
+    pub fn day(&self, field: DayField) -> &Date32Array {
+        self.columns[field.position()].as_primitive::<Date32Type>()
     }
 
     /// The rows to take, with their numbers in the file.

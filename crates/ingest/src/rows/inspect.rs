@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arrow::array::Array;
+use arrow::array::{Array, AsArray, Int64Array};
 
 use super::column::Unreadable;
-use super::{Chunk, SourceRows, column_names, sample, value_of, without_nought};
+use super::{SourceRows, column_names, sample, without_nought};
 use crate::mapping::{Piece, TimeFormat, together};
 use crate::schema::{Class, Column, Kind};
 use crate::source::SourceFile;
@@ -64,7 +64,7 @@ pub fn inspect(file: &SourceFile) -> Result<bool> {
         match column.kind {
             Kind::Time => check_seconds(file, column)?,
             Kind::Duration => {
-                check_unit(file, column, &chunk, number)?;
+                check_unit(file, column, chunk.columns[number].as_primitive())?;
                 check_parts(file, column)?;
             }
             _ => {}
@@ -237,9 +237,8 @@ fn check_births(file: &SourceFile) -> Result<()> {
 }
 
 /// Refuses durations most of which last longer than people stay: they are in milliseconds.
-fn check_unit(file: &SourceFile, column: &Column, chunk: &Chunk, number: usize) -> Result<()> {
-    let values = chunk.integer(number);
-    let mut lasted: Vec<i64> = (0..chunk.rows).filter_map(|it| value_of(values, it)).collect();
+fn check_unit(file: &SourceFile, column: &Column, values: &Int64Array) -> Result<()> {
+    let mut lasted: Vec<i64> = values.iter().flatten().collect();
     lasted.sort_unstable();
     let middle = lasted.get(lasted.len() / 2).copied().unwrap_or_default();
     let spelling = &file.mapping.spelling;
