@@ -1,8 +1,8 @@
-//! Where the cells stood, and on which days: from a topology file to places in postcode districts.
+//! Reads a topology file into deployments: where each cell was on which days, and in which postcode district.
 //!
-//! Kept per period as `vault/<period>/cells-<n>.csv` so that later batches need not bring it
-//! again; a later file overrules an earlier one cell by cell. A place keeps its number for the
-//! period. Nothing here is about people.
+//! The vault keeps them per period in `vault/<period>/cells-<n>.csv`, so later batches need not include the topology.
+//! A later file overrides an earlier one cell by cell. A deployment keeps its number for the period.
+//! This module holds no personal data.
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -32,12 +32,12 @@ const MAST_M: f64 = 100.0;
 /// 1 January 2100, in days since 1970: whatever ends later has no end.
 const NO_END: i32 = 47_482;
 
-/// Beside the number of a stay: the instant of the event was cut, so that nobody's speed follows from it.
+/// Beside the number of a deployment: the instant of the event was cut, so that nobody's speed follows from it.
 pub const COARSE: u32 = 1 << 31;
 
-/// One stay of a cell: the days, by number, both ends in, and the place.
+/// A deployment of a cell: its location during an inclusive range of day numbers.
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
-pub struct Stay {
+pub struct Deployment {
     first_day: u8,
     last_day: u8,
     /// Number of the district.
@@ -48,7 +48,7 @@ pub struct Stay {
     pub lon: f64,
 }
 
-impl Stay {
+impl Deployment {
     /// Where on the sphere.
     #[must_use]
     pub fn point(&self) -> Point {
@@ -65,9 +65,11 @@ impl Stay {
 /// Days on which a cell stands at places that are no one mast.
 fn days_at_two_places(listed: &[Listed]) -> DaySet {
     let (mut doubtful, mut stands) = (0, [None::<Point>; 64]);
-    for Listed { stay, .. } in listed {
-        let here = stay.point();
-        for (day, there) in (0_u8..).zip(&mut stands).filter(|it| stay.days() >> it.0 & 1 == 1) {
+    for Listed { deployment, .. } in listed {
+        let here = deployment.point();
+        for (day, there) in
+            (0_u8..).zip(&mut stands).filter(|it| deployment.days() >> it.0 & 1 == 1)
+        {
             let there = there.get_or_insert(here);
             if there.distance_m(here) > MAST_M {
                 doubtful |= 1 << day;
@@ -80,21 +82,21 @@ fn days_at_two_places(listed: &[Listed]) -> DaySet {
 /// The cells of a period.
 #[derive(Clone, Default)]
 pub struct Cells {
-    stays: Vec<Stay>,
-    /// The numbers of a cell's stays, and the days of the first: most events need no other memory than this entry.
+    deployments: Vec<Deployment>,
+    /// The numbers of a cell's deployments, and the days of the first: most events need no other memory than this entry.
     by_cell: HashMap<SmallVec<[u8; 24]>, (Range<u32>, DaySet)>,
     /// Cells that a topology has and that stand nowhere.
     nowhere: HashMap<Box<str>, Vec<Nowhere>>,
 }
 
-/// The first stay of a cell.
+/// The first deployment of a cell.
 #[derive(Clone, Copy, Default)]
-pub struct FirstStay {
+pub struct FirstDeployment {
     number: u32,
     days: DaySet,
 }
 
-impl FirstStay {
+impl FirstDeployment {
     /// Its number, if it holds on that day.
     #[must_use]
     pub fn on(self, day: u8) -> Option<u32> {
@@ -111,7 +113,7 @@ struct Nowhere {
     is_ambiguous: bool,
 }
 
-/// A stay as it is stored, or a cell that stands nowhere.
+/// A deployment as it is stored, or a cell that stands nowhere.
 #[derive(Serialize, Deserialize)]
 struct Kept {
     cell: String,
@@ -120,7 +122,7 @@ struct Kept {
     district: u16,
     latitude: f64,
     longitude: f64,
-    /// Absent for a stay.
+    /// Absent for a deployment.
     #[serde(default)]
     is_ambiguous: Option<bool>,
 }
@@ -141,43 +143,43 @@ impl Cells {
     /// Whether there is none.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.stays.is_empty()
+        self.deployments.is_empty()
     }
 
-    /// Every stay, by number.
+    /// Every deployment, by number.
     #[must_use]
-    pub fn stays(&self) -> &[Stay] {
-        &self.stays
+    pub fn deployments(&self) -> &[Deployment] {
+        &self.deployments
     }
 
     /// Masts, each once: latitude, longitude, the number of the district. Cells within about 100 m are of one.
     pub fn masts(&self) -> impl Iterator<Item = (f64, f64, u16)> {
         let stands = self.by_cell.values().filter_map(|(it, _)| {
             let (first, last) = (usize::try_from(it.start).ok()?, usize::try_from(it.end).ok()?);
-            self.stays.get(first..last)
+            self.deployments.get(first..last)
         });
         let thousandths = |degrees: f64| (1_000.0 * (degrees + 360.0)).round().to_bits();
-        let masts: BTreeMap<(u64, u64), &Stay> =
+        let masts: BTreeMap<(u64, u64), &Deployment> =
             stands.flatten().map(|it| ((thousandths(it.lat), thousandths(it.lon)), it)).collect();
         masts.into_values().map(|it| (it.lat, it.lon, it.district))
     }
 
-    /// The first stay of a cell, which most events are of; it has no days where the cell is unknown.
+    /// The first deployment of a cell, which most events are of; it has no days where the cell is unknown.
     #[must_use]
-    pub fn first_stay(&self, cell: &str) -> FirstStay {
+    pub fn first_deployment(&self, cell: &str) -> FirstDeployment {
         let found = self.by_cell.get(cell.as_bytes());
-        found.map(|it| FirstStay { number: it.0.start, days: it.1 }).unwrap_or_default()
+        found.map(|it| FirstDeployment { number: it.0.start, days: it.1 }).unwrap_or_default()
     }
 
-    /// The number of the stay of a cell on a day.
+    /// The number of the deployment of a cell on a day.
     ///
     /// # Errors
     /// The reason why there is none.
-    pub fn stay(&self, cell: &str, day: u8) -> Result<u32, Reason> {
+    pub fn deployment(&self, cell: &str, day: u8) -> Result<u32, Reason> {
         let (mut numbers, _) = self.by_cell.get(cell.as_bytes()).cloned().unwrap_or_default();
         let covers = |at: &u32| {
-            let stay = usize::try_from(*at).ok().and_then(|at| self.stays.get(at));
-            stay.is_some_and(|it| (it.first_day..=it.last_day).contains(&day))
+            let deployment = usize::try_from(*at).ok().and_then(|at| self.deployments.get(at));
+            deployment.is_some_and(|it| (it.first_day..=it.last_day).contains(&day))
         };
         numbers.find(covers).ok_or_else(|| {
             let nowhere = self.nowhere.get(cell);
@@ -198,24 +200,24 @@ impl Cells {
         let number = |at: usize| u32::try_from(at).unwrap_or(u32::MAX);
         for own in kept.chunk_by(|left, right| left.cell == right.cell) {
             let Some(cell) = own.first().map(|it| &*it.cell) else { continue };
-            let first = self.stays.len();
+            let first = self.deployments.len();
             let nowhere = own.iter().filter_map(|it| {
                 let (first_day, last_day) = (it.first_day, it.last_day);
                 it.is_ambiguous.map(|is_ambiguous| Nowhere { first_day, last_day, is_ambiguous })
             });
             let nowhere: Vec<Nowhere> = nowhere.collect();
-            let stays = own.iter().filter(|it| it.is_ambiguous.is_none());
-            self.stays.extend(stays.map(|it| Stay {
+            let deployments = own.iter().filter(|it| it.is_ambiguous.is_none());
+            self.deployments.extend(deployments.map(|it| Deployment {
                 first_day: it.first_day,
                 last_day: it.last_day,
                 district: it.district,
                 lat: it.latitude,
                 lon: it.longitude,
             }));
-            let stays = number(first)..number(self.stays.len());
+            let deployments = number(first)..number(self.deployments.len());
             // A place that cannot be says nothing against one that was there before.
-            if let Some(stay) = self.stays.get(first) {
-                self.by_cell.insert(cell.as_bytes().into(), (stays, stay.days()));
+            if let Some(deployment) = self.deployments.get(first) {
+                self.by_cell.insert(cell.as_bytes().into(), (deployments, deployment.days()));
             }
             if nowhere.is_empty() {
                 self.nowhere.remove(cell);
@@ -246,7 +248,7 @@ struct Listed {
     row: u64,
     /// Its first and last day, by days since 1970.
     dates: (Option<i32>, Option<i32>),
-    stay: Stay,
+    deployment: Deployment,
 }
 
 impl<'door> NewCells<'door> {
@@ -296,17 +298,17 @@ impl<'door> NewCells<'door> {
                 }
                 let ends = next.map(|it| it.saturating_sub(1));
                 if let Ok(days) = self.calendar.tenure((open.dates.0, ends)) {
-                    (open.stay.first_day, open.stay.last_day) = days;
+                    (open.deployment.first_day, open.deployment.last_day) = days;
                 }
             }
             let doubtful = days_at_two_places(listed);
             listed.retain(|it| {
-                let is_sure = it.stay.days() & doubtful == 0;
+                let is_sure = it.deployment.days() & doubtful == 0;
                 if !is_sure {
                     if let Some(tally) = tallies.get_mut(it.file) {
                         tally.withdraw(it.row, Reason::AmbiguousCell);
                     }
-                    let Stay { first_day, last_day, .. } = it.stay;
+                    let Deployment { first_day, last_day, .. } = it.deployment;
                     let nowhere = Nowhere { first_day, last_day, is_ambiguous: true };
                     self.nowhere.entry(cell.clone()).or_default().push(nowhere);
                 }
@@ -320,8 +322,8 @@ impl<'door> NewCells<'door> {
     #[must_use]
     pub fn doubts(&self) -> Vec<String> {
         let mut points = BTreeMap::<(u64, u64), usize>::new();
-        for stay in self.listed.values().flatten().map(|it| &it.stay) {
-            *points.entry((stay.lat.to_bits(), stay.lon.to_bits())).or_default() += 1;
+        for deployment in self.listed.values().flatten().map(|it| &it.deployment) {
+            *points.entry((deployment.lat.to_bits(), deployment.lon.to_bits())).or_default() += 1;
         }
         let all: usize = points.values().sum();
         let is_coarse = |degrees: f64| (degrees * 100.0 - (degrees * 100.0).round()).abs() < 1e-6;
@@ -351,10 +353,11 @@ impl<'door> NewCells<'door> {
     pub fn seal(self, file: String, path: &Path, known: &mut Cells) -> Result<Stored> {
         let mut kept: Vec<Kept> = Vec::new();
         for (cell, listed) in self.listed {
-            let mut stays: Vec<Stay> = listed.into_iter().map(|it| it.stay).collect();
-            stays.sort_by(|left, right| left.partial_cmp(right).unwrap_or(Ordering::Equal));
-            stays.dedup();
-            kept.extend(stays.into_iter().map(|it| Kept {
+            let mut deployments: Vec<Deployment> =
+                listed.into_iter().map(|it| it.deployment).collect();
+            deployments.sort_by(|left, right| left.partial_cmp(right).unwrap_or(Ordering::Equal));
+            deployments.dedup();
+            kept.extend(deployments.into_iter().map(|it| Kept {
                 cell: cell.clone(),
                 first_day: it.first_day,
                 last_day: it.last_day,
@@ -387,7 +390,7 @@ impl<'door> NewCells<'door> {
     }
 }
 
-/// The stay of a row; one without a day when it lies outside the period and the one before.
+/// The deployment of a row; one without a day when it lies outside the period and the one before.
 fn listed(
     chunk: &Chunk,
     row: usize,
@@ -403,8 +406,8 @@ fn listed(
     let dates = (value_of(chunk.day(cells::VALID_DATE_START), row).or(since), ends);
     let (first_day, last_day) = calendar.tenure(dates)?;
     // A cell that did not stand in the period is known all the same.
-    let stay = Stay { first_day, last_day, district, lat, lon };
-    Ok(Listed { file: 0, row: 0, dates, stay })
+    let deployment = Deployment { first_day, last_day, district, lat, lon };
+    Ok(Listed { file: 0, row: 0, dates, deployment })
 }
 
 fn fault(cause: impl std::fmt::Display) -> Error {

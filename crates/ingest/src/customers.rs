@@ -1,13 +1,13 @@
-//! From the customer record to people: who is one person, who is out and why.
+//! Derives people from the customer record: which SIMs are one person, and who is excluded.
 //!
-//! (1) Contracts of one SIM on the same days become one. (2) Machines, business SIMs and ended contracts are out.
-//! (3) SIMs of one account whose user is the holder are one person, with the attributes of the first phone; so are
-//! those of accounts that share a SIM. (4) Another user of the account is a person when a birth year is known.
-//! (5) Whoever objected, is under 18 or of unknown age is out, with all SIMs. (6) More SIMs than one person can have
-//! are of no person, whichever loads they came with, and so are holders of one account who were born in different years:
-//! joined they would be one person with everybody's movements, apart one person might be two. Their rows are refused.
-//! The record alone decides, never how people move.
-//! Memory: that of one shelf of 64; the others wait as [`Shelves`] say. Source: privacy model §1.
+//! (1) Contracts of one SIM on the same days are merged. (2) Machines, business SIMs and ended contracts are excluded.
+//! (3) The SIMs of an account that its holder uses are one person, with the attributes of the first phone. Accounts that
+//! share a SIM are merged. (4) Another user of the account is a person if a birth year is known. (5) A person who
+//! objected, is under 18 or has no known age is excluded with all SIMs. (6) Rows are refused if an account has more SIMs
+//! than one person can have, across all loads, or holders with different birth years. Merging them would give one person
+//! everybody's movements, and separating them might count one person twice.
+//! Only the record decides this; people's movements never do.
+//! Memory: one of 64 [`SpillPartitions`] at a time. Source: privacy model §1.
 
 use std::collections::BTreeMap;
 
@@ -25,9 +25,9 @@ use crate::people::{Changes, Target};
 use crate::postcodes::Postcodes;
 use crate::pseudonym::Pseudonymiser;
 use crate::reason::Reason;
-use crate::register::{ALWAYS, Register, Standing, Tenure};
+use crate::register::{ALWAYS, Register, Status, Tenure};
 use crate::rows::{Chunk, flag_of, text_of, value_of};
-use crate::shelves::Shelves;
+use crate::spill::SpillPartitions;
 use crate::subscriber_id::IdReader;
 use crate::tally::Tally;
 use error::Result;
@@ -98,7 +98,7 @@ impl Customers<'_> {
         chunk: &Chunk,
         (rows_before, mapping): (u64, &Mapping),
         tally: &mut Tally,
-        sims: &mut Shelves<Sim>,
+        sims: &mut SpillPartitions<Sim>,
     ) -> Result<Vec<u128>> {
         let mut refused: Vec<usize> = chunk.refused().collect();
         for (row, number) in chunk.numbered() {
@@ -257,9 +257,9 @@ impl Folding<'_> {
         for sim in sims {
             match sim.exclusion() {
                 Some(why) => {
-                    let standing = self.exclude(&[sim.subscriber], &[sim], why);
-                    has_objected |= sim.holder && standing.objected();
-                    if sim.holder && standing == Standing::EXCLUDED {
+                    let status = self.exclude(&[sim.subscriber], &[sim], why);
+                    has_objected |= sim.holder && status.objected();
+                    if sim.holder && status == Status::EXCLUDED {
                         beside.push((sim.subscriber, sim.tenure));
                     }
                 }
@@ -300,7 +300,7 @@ impl Folding<'_> {
     /// that was joined before and is not in this record counts as one.
     fn sims_of(&self, names: &[u128], sims: &[&Sim]) -> usize {
         let register = self.customers.register;
-        let own: Vec<Standing> =
+        let own: Vec<Status> =
             apart(names, sims).flat_map(|it| register.find(it)).map(|it| it.1).collect();
         let mut persons: Vec<u32> = own.iter().filter_map(|it| it.ordinal()).collect();
         persons.sort_unstable();
@@ -329,14 +329,14 @@ impl Folding<'_> {
             Reason::SeveralHolders
         };
         let known = self.known(names, sims);
-        self.people.changes.suppressed.extend(known.iter().filter_map(|it| it.ordinal()));
-        let crowded = Target::Known(Standing::crowded(count));
+        self.people.changes.excluded.extend(known.iter().filter_map(|it| it.ordinal()));
+        let crowded = Target::Known(Status::crowded(count));
         self.people.changes.targets.extend(apart(names, sims).map(|it| (it, ALWAYS, crowded)));
         for sim in sims {
             let known = self.known(&[], &[sim]);
             if sim.opt_out || known.iter().any(|it| it.objected()) {
                 self.exclude(&[sim.subscriber], &[sim], OBJECTED);
-            } else if known.contains(&Standing::GONE) {
+            } else if known.contains(&Status::GONE) {
                 self.exclude(&[sim.subscriber], &[sim], GONE);
             } else {
                 let rows = self.people.refused.entry(why).or_default();
@@ -355,7 +355,7 @@ impl Folding<'_> {
         let (Some(phone), Some(name)) = (phone, names.first()) else { return };
         let age_band = match self.customers.age_band(phone) {
             _ if objected => Err(OBJECTED),
-            _ if known.contains(&Standing::GONE) => Err(GONE),
+            _ if known.contains(&Status::GONE) => Err(GONE),
             band => band.map(AgeBand::index),
         };
         let age_band = match age_band {
@@ -375,56 +375,56 @@ impl Folding<'_> {
         let changes = &mut self.people.changes;
         let position = changes.fresh.len();
         let before = ordinals.first().copied();
-        changes.suppressed.extend(ordinals.iter().skip(1));
+        changes.excluded.extend(ordinals.iter().skip(1));
         let attributes = Attributes { gender: phone.gender, age_band, sector: phone.sector };
         match before {
             Some(ordinal) => changes.told.push((ordinal, attributes, is_moved)),
             None => changes.fresh.push((*name, attributes)),
         }
         let point = |consent| match before {
-            Some(ordinal) => Target::Known(Standing::person(ordinal, consent)),
+            Some(ordinal) => Target::Known(Status::person(ordinal, consent)),
             None => Target::Fresh { position, consent },
         };
         let of_sims = sims.iter().map(|it| (it.subscriber, it.tenure, point(it.consent)));
         changes.targets.extend(of_sims);
         changes.targets.extend(apart(names, sims).map(|it| (it, ALWAYS, point(false))));
         let near = match before {
-            Some(ordinal) => Target::Known(Standing::beside(ordinal)),
+            Some(ordinal) => Target::Known(Status::beside(ordinal)),
             None => Target::Beside { position },
         };
         changes.targets.extend(beside.iter().map(|it| (it.0, it.1, near)));
     }
 
-    /// Leaves SIMs out, and says how they stand then; a person who was loaded before is suppressed and stays out.
-    fn exclude(&mut self, names: &[u128], sims: &[&Sim], why: &'static str) -> Standing {
+    /// Leaves SIMs out, and returns their new status; a person who was loaded before is excluded and stays out.
+    fn exclude(&mut self, names: &[u128], sims: &[&Sim], why: &'static str) -> Status {
         *self.people.out.entry(why).or_default() += u64::try_from(sims.len()).unwrap_or_default();
         let known = self.known(names, sims);
         let changes = &mut self.people.changes;
         let ordinals = known.iter().filter_map(|it| it.ordinal());
-        let was_person = ordinals.clone().count() > 0 || known.contains(&Standing::GONE);
-        changes.suppressed.extend(ordinals);
-        let standing = if why == OBJECTED || known.iter().any(|it| it.objected()) {
-            Standing::OUT
+        let was_person = ordinals.clone().count() > 0 || known.contains(&Status::GONE);
+        changes.excluded.extend(ordinals);
+        let status = if why == OBJECTED || known.iter().any(|it| it.objected()) {
+            Status::OUT
         } else if was_person {
-            Standing::GONE
+            Status::GONE
         } else {
-            Standing::EXCLUDED
+            Status::EXCLUDED
         };
-        let target = Target::Known(standing);
+        let target = Target::Known(status);
         changes.targets.extend(sims.iter().map(|it| (it.subscriber, it.tenure, target)));
         changes.targets.extend(apart(names, sims).map(|it| (it, ALWAYS, target)));
-        standing
+        status
     }
 
     /// Everybody who stood behind a person's pseudonyms until now. A number whose contract began inside
     /// the period or the one before may have been somebody else's.
-    fn known(&self, names: &[u128], sims: &[&Sim]) -> Vec<Standing> {
+    fn known(&self, names: &[u128], sims: &[&Sim]) -> Vec<Status> {
         let register = self.customers.register;
         let of_names = apart(names, sims).flat_map(|it| register.find(it)).map(|it| it.1);
         let of_sims = sims.iter().flat_map(|sim| {
-            let standings = register.find(sim.subscriber).into_iter();
-            standings.filter(|it| {
-                let stays = it.1.objected() || it.1 == Standing::GONE;
+            let statuses = register.find(sim.subscriber).into_iter();
+            statuses.filter(|it| {
+                let stays = it.1.objected() || it.1 == Status::GONE;
                 let same = sim.tenure.0 == ALWAYS.0 || it.0 == sim.tenure || stays;
                 same && overlap(it.0, sim.tenure)
             })

@@ -44,9 +44,10 @@ pub fn rows_of(
     let mut cells = Cells::default();
     record.cells.iter().try_for_each(|it| cells.read(&vault.present(it)?))?;
     let (sites, land) = (vault.sites()?, vault.geography()?);
-    let district = |_: Key, stay: u32| {
-        let stay = usize::try_from(stay & !COARSE).ok().and_then(|it| cells.stays().get(it));
-        let district = stay.and_then(|it| land.districts.get(usize::from(it.district)));
+    let district = |_: Key, deployment: u32| {
+        let deployment =
+            usize::try_from(deployment & !COARSE).ok().and_then(|it| cells.deployments().get(it));
+        let district = deployment.and_then(|it| land.districts.get(usize::from(it.district)));
         district.map(|it| it.code.clone())
     };
     let site = |key: Key, _: u32| {

@@ -10,7 +10,7 @@ use reference::SiteList;
 use roaring::RoaringBitmap;
 
 use crate::calendar::{Calendar, DaySet, Moment};
-use crate::cells::{COARSE, Cells, FirstStay};
+use crate::cells::{COARSE, Cells, FirstDeployment};
 use crate::countries::Countries;
 use crate::fields::{events, web};
 use crate::key::{FIRST_DAY, Key, TAGS_MAX};
@@ -18,7 +18,7 @@ use crate::missed::Event;
 use crate::network::country_of;
 use crate::pseudonym::Pseudonymiser;
 use crate::reason::Reason;
-use crate::register::{Register, Standing};
+use crate::register::{Register, Status};
 use crate::rows::{Chunk, text_of, value_of, without_nought};
 use crate::schema::Class;
 use crate::sensitive::Shut;
@@ -43,7 +43,7 @@ pub struct Intake {
     /// Who stands behind them.
     pub register: Register,
     /// Persons whom every scan drops: nothing more of them is stored, whichever SIM it comes from.
-    pub suppressed: RoaringBitmap,
+    pub excluded: RoaringBitmap,
     /// Days and hours of the period.
     pub calendar: Arc<Calendar>,
     /// Places of cells.
@@ -98,7 +98,7 @@ impl SealedSet {
 pub struct Packed {
     /// The rows ([`Key`]).
     pub keys: Vec<u64>,
-    /// The number of the cell's stay, or the seconds that a hit lasted.
+    /// The number of the cell's deployment, or the seconds that a hit lasted.
     pub beside: Vec<u32>,
 }
 
@@ -188,14 +188,16 @@ impl Intake {
         let read: Vec<Result<u128, Reason>> = read.collect();
         // A row without an id is refused before anybody asks who it is.
         let pseudonyms: Vec<u128> = read.iter().map(|it| it.unwrap_or_default()).collect();
-        let mut standings = Vec::with_capacity(rows.len());
-        self.register.find_all(&pseudonyms, &mut standings);
-        let stay = |row: usize| {
+        let mut statuses = Vec::with_capacity(rows.len());
+        self.register.find_all(&pseudonyms, &mut statuses);
+        let deployment = |row: usize| {
             let cell = (class != Class::Web).then(|| text_of(columns.names, row)).flatten();
-            cell.map(|it| self.cells.first_stay(without_nought(it))).unwrap_or_default()
+            cell.map(|it| self.cells.first_deployment(without_nought(it))).unwrap_or_default()
         };
-        let known = read.into_iter().zip(standings).zip(rows.iter().map(|it| stay(it.0)));
-        known.map(|((pseudonym, standing), stay)| Known { pseudonym, standing, stay }).collect()
+        let known = read.into_iter().zip(statuses).zip(rows.iter().map(|it| deployment(it.0)));
+        known
+            .map(|((pseudonym, status), deployment)| Known { pseudonym, status, deployment })
+            .collect()
     }
 
     fn hit(
@@ -234,14 +236,14 @@ impl Intake {
         let day = admitted.moment.day;
         let later = || {
             let cell = text_of(columns.names, row).ok_or(Reason::UnknownCell)?;
-            self.cells.stay(without_nought(cell), day)
+            self.cells.deployment(without_nought(cell), day)
         };
-        let stay = known.stay.on(day).map_or_else(later, Ok)?;
-        let at = usize::try_from(stay).unwrap_or(usize::MAX);
-        if self.shut.stays.get(at).copied().unwrap_or_default() {
+        let deployment = known.deployment.on(day).map_or_else(later, Ok)?;
+        let at = usize::try_from(deployment).unwrap_or(usize::MAX);
+        if self.shut.deployments.get(at).copied().unwrap_or_default() {
             return Err(Reason::SensitivePlace);
         }
-        let beside = if file.mapping.is_coarse { stay | COARSE } else { stay };
+        let beside = if file.mapping.is_coarse { deployment | COARSE } else { deployment };
         Ok((admitted.key(admitted.device), beside))
     }
 
@@ -271,10 +273,10 @@ impl Intake {
         tally: &mut Tally,
     ) {
         let moment = value_of(columns.instants, at).and_then(|it| self.calendar.locate(it));
-        let Some((day, standing)) = moment.map(|it| it.day).zip(known.standing) else { return };
+        let Some((day, status)) = moment.map(|it| it.day).zip(known.status) else { return };
         let Ok(pseudonym) = known.pseudonym else { return };
-        let standing = self.register.on(day, pseudonym, standing);
-        let event = Event { reason, day, person: standing.ordinal().unwrap_or_default(), row };
+        let status = self.register.on(day, pseudonym, status);
+        let event = Event { reason, day, person: status.ordinal().unwrap_or_default(), row };
         tally.missed.add(text_of(columns.names, at), event, |name| {
             let id = self.ids.read(Some(name));
             id.is_ok_and(|it| !self.register.find(self.pseudonymiser.subscriber(&it)).is_empty())
@@ -290,21 +292,21 @@ impl Intake {
         file: &SourceFile,
         sealed: SealedSet,
     ) -> Result<Admitted, Reason> {
-        let Known { pseudonym, standing, .. } = known;
+        let Known { pseudonym, status, .. } = known;
         let pseudonym = pseudonym?;
         let instant = value_of(columns.instants, row).ok_or(Reason::BadTime)?;
         let moment = self.calendar.locate(instant).ok_or(SealedSet::beyond(file))?;
         sealed.admits(moment.day, file)?;
-        let standing = standing.ok_or(Reason::UnknownSubscriber)?;
-        let standing = self.register.on(moment.day, pseudonym, standing);
-        match standing {
-            Standing::BETWEEN => return Err(Reason::NoContract),
+        let status = status.ok_or(Reason::UnknownSubscriber)?;
+        let status = self.register.on(moment.day, pseudonym, status);
+        match status {
+            Status::BETWEEN => return Err(Reason::NoContract),
             it if it.crowd().is_some() => return Err(Reason::CrowdedSubscriber),
             _ => {}
         }
-        let person = standing.ordinal().filter(|it| !self.suppressed.contains(*it));
+        let person = status.ordinal().filter(|it| !self.excluded.contains(*it));
         let person = person.ok_or(Reason::ExcludedSubscriber)?;
-        if file.mapping.basis.is_consent() && !standing.consents() {
+        if file.mapping.basis.is_consent() && !status.consents() {
             return Err(Reason::NoConsent);
         }
         // Enough of the pseudonym to tell the devices of one person apart.
@@ -343,8 +345,8 @@ impl<'chunk> Columns<'chunk> {
 #[derive(Clone, Copy)]
 struct Known {
     pseudonym: Result<u128, Reason>,
-    standing: Option<Standing>,
-    stay: FirstStay,
+    status: Option<Status>,
+    deployment: FirstDeployment,
 }
 
 /// A person at a moment.

@@ -130,8 +130,8 @@ impl<'door> Load<'door> {
         record.objections_as_of = as_of;
         let tables = record.pseudonyms.iter().map(|it| vault.present(it));
         let register = Register::read(&tables.collect::<Result<Vec<_>>>()?)?;
-        let suppressed = record.suppressed.iter().map(|it| read_persons(&vault.present(it)?));
-        let suppressed = suppressed.collect::<Result<Vec<_>>>()?.concat();
+        let excluded = record.suppressed.iter().map(|it| read_persons(&vault.present(it)?));
+        let excluded = excluded.collect::<Result<Vec<_>>>()?.concat();
         let key = match purpose {
             Purpose::Load => PseudonymKey::of(instance, period),
             Purpose::Plan => PseudonymKey::or_passing(instance, period),
@@ -157,7 +157,7 @@ impl<'door> Load<'door> {
             pseudonymiser: Pseudonymiser::new(&key?),
             objectors: Objectors::read(vault, instance)?,
             listed: Listed::default(),
-            people: People::new(batch, period, (register, suppressed), loaded),
+            people: People::new(batch, period, (register, excluded), loaded),
             record,
             manifest,
             book: Book::default(),
@@ -199,7 +199,7 @@ impl<'door> Load<'door> {
         of(Class::Cells).zip(of_cells).for_each(|(file, tally)| self.book.add(file, tally));
         let has_events = of(Class::Events).next().is_some();
         let places = self.sensitive_places(of(Class::SensitivePlaces), has_events, report)?;
-        let shut = places.shut(cells.stays());
+        let shut = places.shut(cells.deployments());
         report.areas_left_out = self.codes_of(&shut.districts);
         self.check_ready(files, &cells, &report.sims_excluded)?;
         let intake = self.intake(cells, shut, sites, countries.clone())?;
@@ -223,8 +223,7 @@ impl<'door> Load<'door> {
         }
         report.people.new = self.record.persons - persons_before;
         report.people.total = self.record.persons;
-        report.people.suppressed =
-            u32::try_from(self.people.suppressed().len()).unwrap_or(u32::MAX);
+        report.people.excluded = u32::try_from(self.people.excluded().len()).unwrap_or(u32::MAX);
         report.files_loaded = files.iter().map(|it| it.label.clone()).collect();
         self.finish(files, &report.name())
     }
@@ -461,7 +460,7 @@ impl<'door> Load<'door> {
             ids: self.ids.clone(),
             pseudonymiser: self.pseudonymiser.clone(),
             register,
-            suppressed: self.people.suppressed().iter().collect(),
+            excluded: self.people.excluded().iter().collect(),
             calendar: Arc::clone(&self.calendar),
             cells,
             shut,

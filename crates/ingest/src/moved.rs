@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use crate::calendar::DaySet;
-use crate::register::{Entry, Standing, Tenure};
+use crate::register::{Entry, Status, Tenure};
 
 /// What a batch says otherwise than those before it, of days that are loaded.
 #[derive(Default)]
@@ -30,19 +30,19 @@ impl Moved {
     }
 
     /// Notes what is said `now` of one pseudonym, and what was said `before`.
-    pub fn note(&mut self, before: &[(Tenure, Standing)], now: &[Entry]) {
+    pub fn note(&mut self, before: &[(Tenure, Status)], now: &[Entry]) {
         if before.is_empty() || self.loaded == 0 {
             return;
         }
         let (mut left, mut came) = (None, 0);
         for day in (0..64_u8).filter(|it| self.loaded >> it & 1 == 1) {
             let on = |it: Tenure| (it.0..=it.1).contains(&day);
-            let was = before.iter().find(|it| on(it.0)).map_or(Standing::BETWEEN, |it| it.1);
-            let is = now.iter().find(|it| on(it.1)).map_or(Standing::BETWEEN, |it| it.2);
+            let was = before.iter().find(|it| on(it.0)).map_or(Status::BETWEEN, |it| it.1);
+            let is = now.iter().find(|it| on(it.1)).map_or(Status::BETWEEN, |it| it.2);
             match (was.ordinal(), is.ordinal()) {
                 (Some(was), Some(is)) if was == is => {}
                 // Whoever is left out as a whole is counted on no day.
-                (Some(was), other) if other.is_some() || is == Standing::BETWEEN => {
+                (Some(was), other) if other.is_some() || is == Status::BETWEEN => {
                     left.get_or_insert((was, 0)).1 |= 1 << day;
                 }
                 // Rows of numbers that crowd wait, and come in by a replay.
@@ -65,8 +65,8 @@ mod tests {
 
     #[test]
     fn a_number_moves_on_the_days_on_which_it_is_of_somebody_else() {
-        let [one, other] = [1, 2].map(|it| Standing::person(it, false));
-        let check = |before: &[(Tenure, Standing)], now: &[(Tenure, Standing)], expected| {
+        let [one, other] = [1, 2].map(|it| Status::person(it, false));
+        let check = |before: &[(Tenure, Status)], now: &[(Tenure, Status)], expected| {
             // The days 32 to 35 are loaded.
             let mut moved = Moved::new(0b1111 << 32);
             let now: Vec<Entry> = now.iter().map(|it| (7, it.0, it.1)).collect();
@@ -78,8 +78,8 @@ mod tests {
         check(&[(ALWAYS, one)], &[(ALWAYS, one)], (vec![], 0, 0));
         check(&[(ALWAYS, one)], &[((0, 33), one), ((34, 62), other)], (vec![(1, 0b1100)], 0, 0));
         check(&[(ALWAYS, one)], &[((0, 34), one)], (vec![(1, 0b1000)], 0, 0));
-        check(&[(ALWAYS, one)], &[(ALWAYS, Standing::OUT)], (vec![], 0, 0));
-        check(&[(ALWAYS, Standing::EXCLUDED)], &[((33, 62), one)], (vec![], 0b1110, 1));
+        check(&[(ALWAYS, one)], &[(ALWAYS, Status::OUT)], (vec![], 0, 0));
+        check(&[(ALWAYS, Status::EXCLUDED)], &[((33, 62), one)], (vec![], 0b1110, 1));
         check(&[], &[(ALWAYS, one)], (vec![], 0, 0));
     }
 }

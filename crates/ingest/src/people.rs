@@ -14,8 +14,8 @@ use crate::calendar::DaySet;
 use crate::key::PERSONS_MAX;
 use crate::moved::Moved;
 use crate::pseudonym::token;
-use crate::register::{self, Entry, Register, Standing, Tenure};
-use crate::shelves::{SHELVES, Shelves};
+use crate::register::{self, Entry, Register, Status, Tenure};
+use crate::spill::{PARTITIONS, SpillPartitions};
 use crate::told::{Told, Word};
 use engine::vault::batch::Batch;
 use engine::vault::manifest::PeriodRecord;
@@ -26,7 +26,7 @@ use error::{Error, Result};
 #[derive(Clone, Copy, Debug)]
 pub enum Target {
     /// At what is known already.
-    Known(Standing),
+    Known(Status),
     /// At the fresh person with this position.
     Fresh {
         /// Position in [`Changes::fresh`].
@@ -34,7 +34,7 @@ pub enum Target {
         /// Whether the person consented.
         consent: bool,
     },
-    /// Beside the fresh person with this position, see [`Standing::beside`].
+    /// Beside the fresh person with this position, see [`Status::beside`].
     Beside {
         /// Position in [`Changes::fresh`].
         position: usize,
@@ -51,7 +51,7 @@ pub struct Changes {
     /// What is said of persons who are loaded already.
     pub told: Vec<Word>,
     /// Persons whom every later scan drops.
-    pub suppressed: Vec<u32>,
+    pub excluded: Vec<u32>,
 }
 
 /// The people of one period while a batch changes them.
@@ -60,8 +60,8 @@ pub struct People<'batch> {
     period: Period,
     /// Who stands behind each pseudonym.
     pub register: Register,
-    suppressed: Vec<u32>,
-    suppressed_before: usize,
+    excluded: Vec<u32>,
+    excluded_before: usize,
     /// What is said otherwise now of days that are loaded.
     pub moved: Moved,
 }
@@ -75,8 +75,8 @@ impl<'batch> People<'batch> {
         (register, out): (Register, Vec<u32>),
         loaded: DaySet,
     ) -> Self {
-        let (suppressed_before, moved) = (out.len(), Moved::new(loaded));
-        Self { batch, period, register, suppressed: out, suppressed_before, moved }
+        let (excluded_before, moved) = (out.len(), Moved::new(loaded));
+        Self { batch, period, register, excluded: out, excluded_before, moved }
     }
 
     /// Applies changes that memory holds.
@@ -97,9 +97,9 @@ impl<'batch> People<'batch> {
             file: format!("{}/people-{}.parquet", self.period, record.people.len()),
             writer: None,
             next: record.persons,
-            entries: Shelves::new(&self.batch.spill_dir(), "entries", memory),
+            entries: SpillPartitions::new(&self.batch.spill_dir(), "entries", memory),
             told: Told::new(&self.batch.spill_dir(), memory / 4),
-            suppressed: Vec::new(),
+            excluded: Vec::new(),
         }
     }
 
@@ -113,16 +113,16 @@ impl<'batch> People<'batch> {
         arrivals: Arrivals<'batch>,
         record: &mut PeriodRecord,
     ) -> Result<Told> {
-        let Arrivals { writer, next, mut entries, told, suppressed, .. } = arrivals;
-        self.suppressed.extend(suppressed);
+        let Arrivals { writer, next, mut entries, told, excluded, .. } = arrivals;
+        self.excluded.extend(excluded);
         if let Some(writer) = writer {
             record.people.push(writer.finish()?);
             record.persons = next;
         }
         let mut growing = std::mem::take(&mut self.register).growing();
         let mut table: Option<register::Run> = None;
-        for shelf in 0..SHELVES {
-            let run = settled(entries.take(shelf)?, growing.before(), &mut self.moved);
+        for partition in 0..PARTITIONS {
+            let run = settled(entries.take(partition)?, growing.before(), &mut self.moved);
             if run.is_empty() {
                 continue;
             }
@@ -142,27 +142,27 @@ impl<'batch> People<'batch> {
         Ok(told)
     }
 
-    /// Writes the suppression list when it grew, and hands the register on.
+    /// Writes the exclusion list when it grew, and hands the register on.
     ///
     /// # Errors
     /// A fault when it cannot be written.
     pub fn seal(&mut self, record: &mut PeriodRecord) -> Result<Register> {
-        self.suppressed.sort_unstable();
-        self.suppressed.dedup();
-        if self.suppressed.len() > self.suppressed_before {
+        self.excluded.sort_unstable();
+        self.excluded.dedup();
+        if self.excluded.len() > self.excluded_before {
             let file = format!("{}/suppressed-{}.parquet", self.period, record.batches.len());
             let columns = [("person", DataType::UInt32)];
             let mut writer = TableWriter::create(&file, self.batch.path(&file)?, &columns)?;
-            writer.write(vec![Arc::new(UInt32Array::from(self.suppressed.clone()))])?;
+            writer.write(vec![Arc::new(UInt32Array::from(self.excluded.clone()))])?;
             record.suppressed = Some(writer.finish()?);
         }
         Ok(std::mem::take(&mut self.register))
     }
 
-    /// Who is suppressed.
+    /// Who is excluded.
     #[must_use]
-    pub fn suppressed(&self) -> &[u32] {
-        &self.suppressed
+    pub fn excluded(&self) -> &[u32] {
+        &self.excluded
     }
 }
 
@@ -172,9 +172,9 @@ pub struct Arrivals<'batch> {
     file: String,
     writer: Option<TableWriter>,
     next: u32,
-    entries: Shelves<Entry>,
+    entries: SpillPartitions<Entry>,
     told: Told,
-    suppressed: Vec<u32>,
+    excluded: Vec<u32>,
 }
 
 impl Arrivals<'_> {
@@ -183,8 +183,8 @@ impl Arrivals<'_> {
     /// # Errors
     /// `I46` when there are too many people, a fault when the disk takes no more.
     pub fn add(&mut self, changes: Changes) -> Result<()> {
-        let Changes { fresh, targets, told, suppressed } = changes;
-        self.suppressed.extend(suppressed);
+        let Changes { fresh, targets, told, excluded } = changes;
+        self.excluded.extend(excluded);
         told.into_iter().try_for_each(|it| self.told.add(it))?;
         let ordinals = ordinals(&fresh, self.next)?;
         if !fresh.is_empty() {
@@ -200,12 +200,12 @@ impl Arrivals<'_> {
         }
         for (pseudonym, tenure, target) in targets {
             let ordinal = |at: usize| ordinals.get(at).copied().unwrap_or_default();
-            let standing = match target {
-                Target::Known(standing) => standing,
-                Target::Fresh { position, consent } => Standing::person(ordinal(position), consent),
-                Target::Beside { position } => Standing::beside(ordinal(position)),
+            let status = match target {
+                Target::Known(status) => status,
+                Target::Fresh { position, consent } => Status::person(ordinal(position), consent),
+                Target::Beside { position } => Status::beside(ordinal(position)),
             };
-            self.entries.put(pseudonym, (pseudonym, tenure, standing))?;
+            self.entries.put(pseudonym, (pseudonym, tenure, status))?;
         }
         Ok(())
     }
@@ -243,8 +243,8 @@ fn settled(mut run: Vec<Entry>, before: &Register, moved: &mut Moved) -> Vec<Ent
 
 /// The ordinals of fresh persons: by ascending pseudonym, so that they tell nothing of the file.
 fn ordinals(fresh: &[(u128, Attributes)], first: u32) -> Result<Vec<u32>> {
-    let room = usize::try_from(PERSONS_MAX - first).unwrap_or_default();
-    if fresh.len() > room {
+    let capacity = usize::try_from(PERSONS_MAX - first).unwrap_or_default();
+    if fresh.len() > capacity {
         return Err(Error::input("I46", "there are more people than a vault can hold")
             .allowed(format!("{PERSONS_MAX} in a period")));
     }

@@ -57,7 +57,7 @@ fn headline(page: Html, report: &IngestReport) -> Html {
     let figures = [
         ("People loaded now", Some(report.people.new.to_string())),
         ("People in all, without those left out", Some(report.people.counted().to_string())),
-        ("People left out since they objected", Some(report.people.suppressed.to_string())),
+        ("People left out since they objected", Some(report.people.excluded.to_string())),
         (
             "On lists of objections, known",
             report.objections_known.map(|it| format!("{} of {}", it.part, it.of)),

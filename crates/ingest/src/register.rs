@@ -1,8 +1,8 @@
-//! Who stands behind a pseudonym: sorted pseudonyms with a number beside each.
+//! Maps each pseudonym to its status, in two parallel sorted arrays.
 //!
-//! No hash set of people: 20 bytes an entry and half a byte of index. Pseudonyms are uniform, so
-//! the first bits lead to a run of about eight entries. A number that changed hands stands for one
-//! person on some days and for another on others: its tenures are kept apart, and are few.
+//! An entry takes 20 bytes and half a byte of index. Pseudonyms are uniform, so their leading bits select a run of
+//! about eight entries. A number that changed hands refers to different people on different days. Such numbers are
+//! few, and a separate map holds their tenures.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hint::black_box;
@@ -15,28 +15,28 @@ use arrow::datatypes::DataType;
 use bytes::{Buf, BufMut};
 
 use crate::key::PERSONS_MAX;
-use crate::shelves::Row;
+use crate::spill::Row;
 use engine::vault::manifest::Stored;
 use engine::vault::table::{self, TableWriter};
 use error::Result;
 
-/// What the door knows of a pseudonym: a person, with or without consent, or nobody to load.
+/// The status of a pseudonym: a person, with or without consent, or the reason why its rows are not loaded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Standing(u32);
+pub struct Status(u32);
 
 const CONSENT: u32 = 1 << 31;
 
 /// Beside a person: a machine or an ended contract of the same holder, whose rows are nobody's.
 const BESIDE: u32 = 1 << 30;
-const _: () = assert!(PERSONS_MAX < BESIDE && CONSENT | PERSONS_MAX < Standing::LEAST.0);
+const _: () = assert!(PERSONS_MAX < BESIDE && CONSENT | PERSONS_MAX < Status::LEAST.0);
 
-/// The days on which a standing holds, by number, both ends in; none when the first is after the last.
+/// The days on which a status holds, by number, both ends in; none when the first is after the last.
 pub type Tenure = (u8, u8);
 
 /// Every day.
 pub const ALWAYS: Tenure = (0, u8::MAX);
 
-impl Standing {
+impl Status {
     /// Known, and out: a child, a machine, an ended contract.
     pub const EXCLUDED: Self = Self(u32::MAX - 1);
     /// Objected; stays so for the period.
@@ -109,14 +109,14 @@ impl Standing {
 #[derive(Default)]
 pub struct Register {
     pseudonyms: Vec<u128>,
-    standings: Vec<Standing>,
+    statuses: Vec<Status>,
     starts: Vec<u32>,
     bits: u32,
-    by_day: BTreeMap<u128, Vec<(Tenure, Standing)>>,
+    by_day: BTreeMap<u128, Vec<(Tenure, Status)>>,
 }
 
 /// What a source says of a pseudonym: who stands there, and when.
-pub type Entry = (u128, Tenure, Standing);
+pub type Entry = (u128, Tenure, Status);
 
 impl Register {
     /// Reads the register from its tables, oldest first.
@@ -147,15 +147,15 @@ impl Register {
 
     /// The pseudonyms of those who objected before any record had them.
     pub fn foretold(&self) -> impl Iterator<Item = u128> {
-        let all = self.pseudonyms.iter().zip(&self.standings);
-        all.filter(|it| *it.1 == Standing::FORETOLD).map(|it| *it.0)
+        let all = self.pseudonyms.iter().zip(&self.statuses);
+        all.filter(|it| *it.1 == Status::FORETOLD).map(|it| *it.0)
     }
 
     /// The pseudonyms that lead to any of `persons`.
     pub fn leading_to(&self, persons: &BTreeSet<u32>) -> Vec<u128> {
         let by_day = self.by_day.iter().flat_map(|it| it.1.iter().map(|own| (*it.0, own.1)));
-        let all = self.pseudonyms.iter().copied().zip(self.standings.iter().copied());
-        let own = |it: &(u128, Standing)| it.1.holder().is_some_and(|it| persons.contains(&it));
+        let all = self.pseudonyms.iter().copied().zip(self.statuses.iter().copied());
+        let own = |it: &(u128, Status)| it.1.holder().is_some_and(|it| persons.contains(&it));
         all.chain(by_day).filter(own).map(|it| it.0).collect()
     }
 
@@ -164,7 +164,7 @@ impl Register {
     pub fn names_of(&self, persons: u32) -> Vec<u16> {
         let mut names = vec![0_u16; usize::try_from(persons).unwrap_or_default()];
         let by_day = self.by_day.values().flatten().map(|it| &it.1);
-        for person in self.standings.iter().chain(by_day).filter_map(|it| it.ordinal()) {
+        for person in self.statuses.iter().chain(by_day).filter_map(|it| it.ordinal()) {
             let own = usize::try_from(person).ok().and_then(|it| names.get_mut(it));
             if let Some(own) = own {
                 *own = own.saturating_add(1);
@@ -180,23 +180,23 @@ impl Register {
         u64::try_from(entries).unwrap_or(u64::MAX)
     }
 
-    /// The standing of a pseudonym on a day, the obvious way; `None` when nobody ever heard of it.
+    /// The status of a pseudonym on a day, the obvious way; `None` when nobody ever heard of it.
     #[cfg(test)]
-    fn find_on(&self, pseudonym: u128, day: u8) -> Option<Standing> {
+    fn find_on(&self, pseudonym: u128, day: u8) -> Option<Status> {
         Some(self.on(day, pseudonym, self.whole(pseudonym)?))
     }
 
     /// What stands behind each of many pseudonyms, for [`Self::on`]; `None` where nobody ever heard of it.
     ///
     /// Step by step for all of them, so that what memory takes to answer is waited for once and not for each.
-    pub fn find_all(&self, pseudonyms: &[u128], found: &mut Vec<Option<Standing>>) {
+    pub fn find_all(&self, pseudonyms: &[u128], found: &mut Vec<Option<Status>>) {
         let runs: Vec<_> = pseudonyms.iter().map(|it| self.run(*it).unwrap_or_default()).collect();
         // A loop without a branch has many reads on their way at once; those below find them in the cache.
         let read = |at: usize| self.pseudonyms.get(at).copied().unwrap_or_default();
         black_box(runs.iter().fold(0, |all, run| {
-            let standing = self.standings.get(run.start).map_or(0, |it| it.0);
+            let status = self.statuses.get(run.start).map_or(0, |it| it.0);
             let edges = read(run.start) ^ read(run.end.wrapping_sub(1));
-            all ^ edges ^ read(run.start.midpoint(run.end)) ^ u128::from(standing)
+            all ^ edges ^ read(run.start.midpoint(run.end)) ^ u128::from(status)
         }));
         let smaller = |(run, sought): (&Range<usize>, &u128)| {
             // Counting has no branch to guess, and a run is short.
@@ -207,39 +207,39 @@ impl Register {
         found.clear();
         found.extend(at.into_iter().zip(pseudonyms).map(|(at, sought)| {
             self.pseudonyms.get(at).filter(|it| *it == sought)?;
-            self.standings.get(at).copied()
+            self.statuses.get(at).copied()
         }));
     }
 
-    /// The standing on a day of a pseudonym with `standing` behind it.
+    /// The status on a day of a pseudonym with `status` behind it.
     #[must_use]
-    pub fn on(&self, day: u8, pseudonym: u128, standing: Standing) -> Standing {
-        if standing != Standing::BY_DAY {
-            return standing;
+    pub fn on(&self, day: u8, pseudonym: u128, status: Status) -> Status {
+        if status != Status::BY_DAY {
+            return status;
         }
         let tenures = self.tenures(pseudonym);
         let then = tenures.iter().find(|it| (it.0.0..=it.0.1).contains(&day));
-        then.map_or(Standing::BETWEEN, |it| it.1)
+        then.map_or(Status::BETWEEN, |it| it.1)
     }
 
     /// Everybody who ever stands behind a pseudonym, with the days.
     #[must_use]
-    pub fn find(&self, pseudonym: u128) -> Vec<(Tenure, Standing)> {
+    pub fn find(&self, pseudonym: u128) -> Vec<(Tenure, Status)> {
         match self.whole(pseudonym) {
-            Some(Standing::BY_DAY) => self.tenures(pseudonym).to_vec(),
-            Some(standing) => vec![(ALWAYS, standing)],
+            Some(Status::BY_DAY) => self.tenures(pseudonym).to_vec(),
+            Some(status) => vec![(ALWAYS, status)],
             None => Vec::new(),
         }
     }
 
-    fn tenures(&self, pseudonym: u128) -> &[(Tenure, Standing)] {
+    fn tenures(&self, pseudonym: u128) -> &[(Tenure, Status)] {
         self.by_day.get(&pseudonym).map_or(&[], Vec::as_slice)
     }
 
-    fn whole(&self, pseudonym: u128) -> Option<Standing> {
+    fn whole(&self, pseudonym: u128) -> Option<Status> {
         let run = self.run(pseudonym)?;
         let at = self.pseudonyms.get(run.clone())?.binary_search(&pseudonym).ok()?;
-        self.standings.get(run.start + at).copied()
+        self.statuses.get(run.start + at).copied()
     }
 
     /// Where all pseudonyms lie that begin as this one does.
@@ -264,9 +264,9 @@ impl Register {
         Growing { before: self, at: 0, grown }
     }
 
-    fn push(&mut self, pseudonym: u128, standing: Standing) {
+    fn push(&mut self, pseudonym: u128, status: Status) {
         self.pseudonyms.push(pseudonym);
-        self.standings.push(standing);
+        self.statuses.push(status);
     }
 
     /// Notes where each run of equal first bits starts.
@@ -310,13 +310,13 @@ impl Growing {
         let more = usize::try_from(entries).unwrap_or_default();
         let all = self.before.pseudonyms.len().saturating_add(more);
         self.grown.pseudonyms.reserve_exact(all);
-        self.grown.standings.reserve_exact(all);
+        self.grown.statuses.reserve_exact(all);
     }
 
     /// Adds `run`, sorted by pseudonym, and behind those before it; it overrules what was said before.
     pub fn add(&mut self, run: &[Entry]) {
         self.grown.pseudonyms.reserve(run.len());
-        self.grown.standings.reserve(run.len());
+        self.grown.statuses.reserve(run.len());
         for own in run.chunk_by(|left, right| left.0 == right.0) {
             let Some(&(pseudonym, ..)) = own.first() else { continue };
             self.take_over(|it| it <= pseudonym, |it| it < pseudonym);
@@ -340,11 +340,11 @@ impl Growing {
     /// Says what all entries of one pseudonym say.
     fn say(&mut self, own: &[Entry]) {
         match own {
-            [(pseudonym, ALWAYS, standing)] => self.grown.push(*pseudonym, *standing),
+            [(pseudonym, ALWAYS, status)] => self.grown.push(*pseudonym, *status),
             [(pseudonym, ..), ..] => {
                 let by_day = own.iter().map(|it| (it.1, it.2)).collect();
                 self.grown.by_day.insert(*pseudonym, by_day);
-                self.grown.push(*pseudonym, Standing::BY_DAY);
+                self.grown.push(*pseudonym, Status::BY_DAY);
             }
             [] => {}
         }
@@ -365,9 +365,9 @@ impl Growing {
     fn take_over(&mut self, while_: impl Fn(u128) -> bool, keep: impl Fn(u128) -> bool) {
         while let Some(&pseudonym) = self.before.pseudonyms.get(self.at).filter(|it| while_(**it)) {
             if keep(pseudonym)
-                && let Some(standing) = self.before.standings.get(self.at)
+                && let Some(status) = self.before.statuses.get(self.at)
             {
-                self.grown.push(pseudonym, *standing);
+                self.grown.push(pseudonym, *status);
             }
             self.at += 1;
         }
@@ -427,11 +427,11 @@ impl Row for Entry {
     }
 
     fn read(mut bytes: &[u8]) -> Self {
-        (bytes.get_u128(), (bytes.get_u8(), bytes.get_u8()), Standing(bytes.get_u32()))
+        (bytes.get_u128(), (bytes.get_u8(), bytes.get_u8()), Status(bytes.get_u32()))
     }
 }
 
-/// The columns of a register table; a person above all persons is a standing without a person.
+/// The columns of a register table; a person above all persons is a status without a person.
 const COLUMNS: [(&str, DataType); 5] = [
     ("pseudonym", DataType::FixedSizeBinary(16)),
     ("person", DataType::UInt32),
@@ -448,12 +448,12 @@ fn rows(batch: &RecordBatch, path: &Path, run: &mut Vec<Entry>) -> Result<()> {
         (table::column(batch, 3, path)?, table::column(batch, 4, path)?);
     for (row, person) in persons.values().iter().enumerate() {
         let bytes: [u8; 16] = pseudonyms.value(row).try_into().unwrap_or_default();
-        let standing = if *person < PERSONS_MAX {
-            Standing::person(*person, consents.value(row))
+        let status = if *person < PERSONS_MAX {
+            Status::person(*person, consents.value(row))
         } else {
-            Standing(*person)
+            Status(*person)
         };
-        run.push((u128::from_be_bytes(bytes), (from.value(row), to.value(row)), standing));
+        run.push((u128::from_be_bytes(bytes), (from.value(row), to.value(row)), status));
     }
     Ok(())
 }
@@ -467,15 +467,15 @@ mod tests {
         let spread = |at: u128| at.wrapping_mul(0x9E37_79B9_7F4A_7C15_F39C_C060_5CED_C835);
         for count in [0_u32, 1, 7, 8, 9, 1_000] {
             let mut run: Vec<_> = (0..count)
-                .map(|at| (spread(u128::from(at) + 1), ALWAYS, Standing::person(at, at % 2 == 0)))
+                .map(|at| (spread(u128::from(at) + 1), ALWAYS, Status::person(at, at % 2 == 0)))
                 .collect();
             run.sort_unstable_by_key(|it| it.0);
             let (first, second) = run.split_at(run.len() / 3);
             let mut register = Register::default();
             register.merge(second);
             register.merge(first);
-            for (pseudonym, _, standing) in &run {
-                assert_eq!(register.find_on(*pseudonym, 40), Some(*standing), "{count}");
+            for (pseudonym, _, status) in &run {
+                assert_eq!(register.find_on(*pseudonym, 40), Some(*status), "{count}");
             }
             assert_eq!(register.find_on(spread(5_000), 40), None, "{count}");
             let sought: Vec<u128> = (0..2_000).map(spread).collect();
@@ -490,10 +490,10 @@ mod tests {
     fn tables_read_one_after_the_other_say_what_was_merged() {
         let folder = tempfile::TempDir::new().unwrap();
         // Many entries to a pseudonym, so that parts end between them; more than one part to a table.
-        let table = |file: &str, from: u128, step: usize, standing: Standing| {
+        let table = |file: &str, from: u128, step: usize, status: Status| {
             let entries = (from..from + 90_000).step_by(step).flat_map(|it| {
                 let by_day: &[Tenure] = if it % 3 == 0 { &[(0, 9), (10, 20)] } else { &[ALWAYS] };
-                by_day.iter().map(move |tenure| (it, *tenure, standing))
+                by_day.iter().map(move |tenure| (it, *tenure, status))
             });
             let entries: Vec<Entry> = entries.collect();
             let path = folder.path().join(file);
@@ -503,9 +503,9 @@ mod tests {
             (path, entries)
         };
         let tables = [
-            table("old", 0, 1, Standing::person(1, true)),
-            table("newer", 30_000, 2, Standing::person(2, false)),
-            table("newest", 45_000, 5, Standing::OUT),
+            table("old", 0, 1, Status::person(1, true)),
+            table("newer", 30_000, 2, Status::person(2, false)),
+            table("newest", 45_000, 5, Status::OUT),
         ];
         let mut merged = Register::default();
         for (_, entries) in &tables {
@@ -522,26 +522,26 @@ mod tests {
     fn a_later_word_overrules_all_earlier_ones() {
         let mut register = Register::default();
         register.merge(&[
-            (3, ALWAYS, Standing::person(0, true)),
-            (9, (0, 40), Standing::EXCLUDED),
-            (9, (45, 62), Standing::person(7, false)),
+            (3, ALWAYS, Status::person(0, true)),
+            (9, (0, 40), Status::EXCLUDED),
+            (9, (45, 62), Status::person(7, false)),
         ]);
         let on = |register: &Register, day| register.find_on(9, day);
-        assert_eq!(on(&register, 40), Some(Standing::EXCLUDED));
-        assert_eq!(on(&register, 41), Some(Standing::BETWEEN));
-        assert_eq!(on(&register, 45), Some(Standing::person(7, false)));
-        register.merge(&[(3, ALWAYS, Standing::OUT), (9, ALWAYS, Standing::OUT)]);
+        assert_eq!(on(&register, 40), Some(Status::EXCLUDED));
+        assert_eq!(on(&register, 41), Some(Status::BETWEEN));
+        assert_eq!(on(&register, 45), Some(Status::person(7, false)));
+        register.merge(&[(3, ALWAYS, Status::OUT), (9, ALWAYS, Status::OUT)]);
         assert_eq!(
             (register.find_on(3, 40), on(&register, 41)),
-            (Some(Standing::OUT), Some(Standing::OUT))
+            (Some(Status::OUT), Some(Status::OUT))
         );
-        assert!(Standing::OUT.ordinal().is_none() && Standing::BETWEEN.ordinal().is_none());
-        let crowded = Standing::crowded(12);
+        assert!(Status::OUT.ordinal().is_none() && Status::BETWEEN.ordinal().is_none());
+        let crowded = Status::crowded(12);
         assert_eq!(
-            (crowded.crowd(), crowded.ordinal(), Standing::FORETOLD.crowd()),
+            (crowded.crowd(), crowded.ordinal(), Status::FORETOLD.crowd()),
             (Some(12), None, None)
         );
-        assert_eq!(Standing::crowded(usize::MAX).crowd(), Some(65_535));
-        assert_eq!((Standing::GONE.crowd(), Standing::GONE.objected()), (None, false));
+        assert_eq!(Status::crowded(usize::MAX).crowd(), Some(65_535));
+        assert_eq!((Status::GONE.crowd(), Status::GONE.objected()), (None, false));
     }
 }

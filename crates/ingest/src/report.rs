@@ -119,8 +119,9 @@ pub struct PeopleCount {
     pub new: u32,
     /// Loaded so far.
     pub total: u32,
-    /// Suppressed so far, because they objected after they were loaded.
-    pub suppressed: u32,
+    /// Excluded so far, because they objected after they were loaded.
+    #[serde(rename = "suppressed")]
+    pub excluded: u32,
     /// Loaded before, with another gender, age or home now.
     pub corrected: u32,
 }
@@ -129,7 +130,7 @@ impl PeopleCount {
     /// People who are counted: loaded so far, without those who objected since.
     #[must_use]
     pub const fn counted(&self) -> u32 {
-        self.total.saturating_sub(self.suppressed)
+        self.total.saturating_sub(self.excluded)
     }
 }
 

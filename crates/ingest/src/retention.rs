@@ -97,10 +97,10 @@ pub fn purge(instance: &Instance, on: Today, mode: Mode) -> Result<Purged> {
                 }
             }
         }
-        if let Some(suppressed) =
+        if let Some(excluded) =
             record.suppressed.clone().filter(|it| record.compacted.as_ref() != Some(it))
         {
-            let gone = read_persons(&vault.present(&suppressed)?)?;
+            let gone = read_persons(&vault.present(&excluded)?)?;
             let mut compaction = Compaction::new(&vault, &batch, gone, name.clone());
             compaction.run(&mut record, person_of)?;
             purged.rows.insert(period.to_string(), compaction.rows);

@@ -16,7 +16,7 @@ use crate::held::{self, WaitingRow};
 use crate::objectors::Objectors;
 use crate::people::{Changes, People, Target};
 use crate::pseudonym::Pseudonymiser;
-use crate::register::{ALWAYS, Register, Standing};
+use crate::register::{ALWAYS, Register, Status};
 use crate::subscriber_id::{IdReader, SubscriberId};
 use engine::clock::Clock;
 use engine::instance::Instance;
@@ -150,20 +150,20 @@ pub fn leave_out(
         };
         let (mut changes, mut persons) = (Changes::default(), BTreeSet::new());
         for (id, held) in ids.iter().zip(&mut held) {
-            let (pseudonym, standings) = month.find(id);
-            let known = standings.iter().any(|it| *it != Standing::FORETOLD);
+            let (pseudonym, statuses) = month.find(id);
+            let known = statuses.iter().any(|it| *it != Status::FORETOLD);
             *held |= known;
-            let standing = if known { Standing::OUT } else { Standing::FORETOLD };
-            changes.targets.push((pseudonym, ALWAYS, Target::Known(standing)));
-            persons.extend(standings.iter().filter_map(|it| it.holder()));
+            let status = if known { Status::OUT } else { Status::FORETOLD };
+            changes.targets.push((pseudonym, ALWAYS, Target::Known(status)));
+            persons.extend(statuses.iter().filter_map(|it| it.holder()));
         }
-        changes.suppressed.extend(&persons);
+        changes.excluded.extend(&persons);
         if !persons.is_empty() {
             objectors.add_beside(period, month.register.leading_to(&persons))?;
         }
-        let Month { mut record, register, suppressed, .. } = month;
+        let Month { mut record, register, excluded, .. } = month;
         let before = record.suppressed.clone();
-        let mut people = People::new(&batch, period, (register, suppressed), 0);
+        let mut people = People::new(&batch, period, (register, excluded), 0);
         people.apply(changes, &mut record)?;
         people.seal(&mut record)?;
         record.batches.push(name.clone());
@@ -269,18 +269,18 @@ pub fn export(instance: &Instance, text: &str) -> Result<Vec<SubjectCopy>> {
     for period in vault.periods()? {
         let Some(month) = Month::of(instance, &vault, period)? else { continue };
         for (id, copy) in ids.iter().zip(&mut all) {
-            let (_, standings) = month.find(id);
+            let (_, statuses) = month.find(id);
             if let Some(objected) = month.objected(id) {
                 copy.objected = objected || objectors.hold(id);
             }
-            copy.held |= standings.iter().any(|it| *it != Standing::FORETOLD);
-            let mut ordinals: Vec<u32> = standings.iter().filter_map(|it| it.ordinal()).collect();
+            copy.held |= statuses.iter().any(|it| *it != Status::FORETOLD);
+            let mut ordinals: Vec<u32> = statuses.iter().filter_map(|it| it.ordinal()).collect();
             ordinals.sort_unstable();
             ordinals.dedup();
             if ordinals.len() > 1 {
                 copy.note = Some(SEVERAL);
             }
-            if standings.contains(&Standing::OUT) || standings.contains(&Standing::GONE) {
+            if statuses.contains(&Status::OUT) || statuses.contains(&Status::GONE) {
                 copy.note = Some(UNLINKED);
             }
             if !ordinals.is_empty() {
@@ -322,7 +322,7 @@ struct Month {
     pseudonymiser: Pseudonymiser,
     record: PeriodRecord,
     register: Register,
-    suppressed: Vec<u32>,
+    excluded: Vec<u32>,
 }
 
 impl Month {
@@ -335,13 +335,13 @@ impl Month {
         let record = vault.record(period);
         let tables = record.pseudonyms.iter().map(|it| vault.present(it));
         let register = Register::read(&tables.collect::<Result<Vec<_>>>()?)?;
-        let suppressed = record.suppressed.iter().map(|it| read_persons(&vault.present(it)?));
-        let suppressed = suppressed.collect::<Result<Vec<_>>>()?.concat();
-        Ok(Some(Self { pseudonymiser: Pseudonymiser::new(&key), record, register, suppressed }))
+        let excluded = record.suppressed.iter().map(|it| read_persons(&vault.present(it)?));
+        let excluded = excluded.collect::<Result<Vec<_>>>()?.concat();
+        Ok(Some(Self { pseudonymiser: Pseudonymiser::new(&key), record, register, excluded }))
     }
 
     /// The pseudonym of a subscriber, and who stands behind it.
-    fn find(&self, id: &SubscriberId<'_>) -> (u128, Vec<Standing>) {
+    fn find(&self, id: &SubscriberId<'_>) -> (u128, Vec<Status>) {
         let pseudonym = self.pseudonymiser.subscriber(id);
         (pseudonym, self.register.find(pseudonym).into_iter().map(|it| it.1).collect())
     }
@@ -352,13 +352,13 @@ impl Month {
     }
 
     fn state(&self, id: &SubscriberId<'_>) -> SubjectState {
-        let (_, standings) = self.find(id);
-        let counted = |it: &Standing| it.ordinal().is_some_and(|it| !self.suppressed.contains(&it));
-        if standings.iter().any(counted) {
+        let (_, statuses) = self.find(id);
+        let counted = |it: &Status| it.ordinal().is_some_and(|it| !self.excluded.contains(&it));
+        if statuses.iter().any(counted) {
             SubjectState::Counted
-        } else if standings.iter().any(|it| *it == Standing::OUT || it.ordinal().is_some()) {
+        } else if statuses.iter().any(|it| *it == Status::OUT || it.ordinal().is_some()) {
             SubjectState::LeftOut
-        } else if standings.iter().all(|it| *it == Standing::FORETOLD) {
+        } else if statuses.iter().all(|it| *it == Status::FORETOLD) {
             SubjectState::Unknown
         } else {
             SubjectState::Excluded

@@ -49,7 +49,7 @@ pub use inspect::inspect;
 const CHUNK_ROWS: usize = 1 << 14;
 
 /// How far a reader is.
-enum Meter {
+enum ReadProgress {
     /// Bytes of the file that were read.
     Bytes(Arc<AtomicU64>),
     /// All rows of the file.
@@ -65,7 +65,7 @@ pub struct SourceRows<'file> {
     /// Positions of columns that are off the contract.
     off: Vec<usize>,
     batches: Batches,
-    meter: Meter,
+    progress: ReadProgress,
     first_row: u64,
     next_row: u64,
 }
@@ -142,10 +142,10 @@ impl<'file> SourceRows<'file> {
             }
         }
         off.iter_mut().for_each(settle);
-        let (batches, meter) =
+        let (batches, progress) =
             guarded(&file.path, || format::batches(file, stored, wanted, chunk_rows))?;
         let first_row = file.part.as_ref().map_or(1, |it| it.first_row);
-        Ok(Self { file, places, off, batches, meter, first_row, next_row: first_row })
+        Ok(Self { file, places, off, batches, progress, first_row, next_row: first_row })
     }
 
     /// The next chunk; `None` at the end.
@@ -243,9 +243,9 @@ impl<'file> SourceRows<'file> {
     /// How many bytes of the file are behind, about.
     pub fn bytes_done(&self) -> u64 {
         let bytes = self.file.bytes;
-        match &self.meter {
-            Meter::Bytes(done) => done.load(Ordering::Relaxed).min(bytes),
-            Meter::RowsOf(all) => {
+        match &self.progress {
+            ReadProgress::Bytes(done) => done.load(Ordering::Relaxed).min(bytes),
+            ReadProgress::RowsOf(all) => {
                 bytes.saturating_mul(self.next_row - self.first_row) / (*all).max(1)
             }
         }

@@ -10,10 +10,10 @@ use arrow::array::{ArrayRef, RecordBatch, UInt8Array, UInt16Array, UInt32Array};
 use arrow::datatypes::DataType;
 
 use crate::calendar::Calendar;
-use crate::cells::{COARSE, Stay};
+use crate::cells::{COARSE, Deployment};
+use crate::cleaning::{Dropped, sift};
 use crate::key::Key;
 use crate::sphere::Point;
-use crate::stays::{Dropped, sift};
 use engine::vault::HIDDEN_SITE;
 use engine::vault::table::column;
 use error::Result;
@@ -113,10 +113,10 @@ impl DayTable for VisitTable {
 pub struct PresenceSealer<'batch> {
     writer: DayWriter<'batch, PresenceTable>,
     calendar: &'batch Calendar,
-    /// By the number of the stay; apart from the rest of it, so that they fit the cache.
+    /// By the number of the deployment; apart from the rest of it, so that they fit the cache.
     districts: Vec<u16>,
     points: Vec<Point>,
-    /// The device and day whose events come, and those that came: second and number of the stay.
+    /// The device and day whose events come, and those that came: second and number of the deployment.
     device: Option<Key>,
     events: Vec<(u32, u32)>,
     /// Where that person was on that day: district and hour.
@@ -131,13 +131,13 @@ impl<'batch> PresenceSealer<'batch> {
     pub fn new(
         writer: DayWriter<'batch, PresenceTable>,
         calendar: &'batch Calendar,
-        stays: &[Stay],
+        deployments: &[Deployment],
     ) -> Self {
         Self {
             writer,
             calendar,
-            districts: stays.iter().map(|it| it.district).collect(),
-            points: stays.iter().map(Stay::point).collect(),
+            districts: deployments.iter().map(|it| it.district).collect(),
+            points: deployments.iter().map(Deployment::point).collect(),
             device: None,
             events: Vec::new(),
             hours: Vec::new(),
@@ -145,15 +145,16 @@ impl<'batch> PresenceSealer<'batch> {
         }
     }
 
-    /// Takes sorted events with the number of the stay of each one's cell.
+    /// Takes sorted events with the number of the deployment of each one's cell.
     ///
     /// # Errors
     /// A fault when the disk takes no more.
-    pub fn take(&mut self, keys: &[u64], stays: &[u32]) -> Result<()> {
+    pub fn take(&mut self, keys: &[u64], deployments: &[u32]) -> Result<()> {
         // Reads without a branch wait for memory together; `sift` finds the points in the cache.
-        let points = stays.iter().filter_map(|it| self.points.get(usize::try_from(*it).ok()?));
+        let points =
+            deployments.iter().filter_map(|it| self.points.get(usize::try_from(*it).ok()?));
         points.for_each(|it| _ = black_box(*it));
-        for (key, stay) in keys.iter().zip(stays) {
+        for (key, deployment) in keys.iter().zip(deployments) {
             let event = Key::unpack(*key);
             let device = Key { second: 0, ..event };
             if self.device != Some(device) {
@@ -163,7 +164,7 @@ impl<'batch> PresenceSealer<'batch> {
                 }
                 self.device = Some(device);
             }
-            self.events.push((event.second, *stay));
+            self.events.push((event.second, *deployment));
         }
         Ok(())
     }
@@ -188,9 +189,10 @@ impl<'batch> PresenceSealer<'batch> {
     fn end_device(&mut self) {
         let Some(Key { day, .. }) = self.device else { return };
         sift(&mut self.events, &self.points, &mut self.dropped);
-        for (second, stay) in self.events.drain(..) {
-            let stay = usize::try_from(stay & !COARSE).ok().and_then(|it| self.districts.get(it));
-            self.hours.extend(stay.map(|it| (*it, self.calendar.hour(day, second))));
+        for (second, deployment) in self.events.drain(..) {
+            let deployment =
+                usize::try_from(deployment & !COARSE).ok().and_then(|it| self.districts.get(it));
+            self.hours.extend(deployment.map(|it| (*it, self.calendar.hour(day, second))));
         }
     }
 

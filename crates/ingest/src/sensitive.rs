@@ -9,7 +9,7 @@ use std::fmt::Write;
 use std::fs;
 use std::path::Path;
 
-use crate::cells::Stay;
+use crate::cells::Deployment;
 use crate::fields::sensitive_places;
 use crate::location::Locator;
 use crate::reason::Reason;
@@ -34,8 +34,8 @@ pub struct SensitivePlaces {
 /// What the sensitive places shut.
 #[derive(Clone, Debug, Default)]
 pub struct Shut {
-    /// For each stay of a cell, whether it sees nobody.
-    pub stays: Vec<bool>,
+    /// For each deployment of a cell, whether it sees nobody.
+    pub deployments: Vec<bool>,
     /// Districts that are left out whole.
     pub districts: BTreeSet<u16>,
 }
@@ -83,30 +83,31 @@ impl SensitivePlaces {
         Ok(Stored { file, hash: blake3::hash(text.as_bytes()).to_hex().to_string() })
     }
 
-    /// Which of `stays` see nobody.
+    /// Which of `deployments` see nobody.
     #[must_use]
-    pub fn shut(&self, stays: &[Stay]) -> Shut {
+    pub fn shut(&self, deployments: &[Deployment]) -> Shut {
         let places: Vec<_> =
             self.places.iter().map(|it| (it.0, Point::new(it.0, it.1), it.2)).collect();
-        let near = |stay: &Stay| {
-            let here = stay.point();
+        let near = |deployment: &Deployment| {
+            let here = deployment.point();
             // A degree of latitude is 111 km anywhere: most places are ruled out without a root.
             places.iter().any(|(lat, there, radius)| {
-                (lat - stay.lat).abs() * 111_000.0 <= radius + 1_000.0
+                (lat - deployment.lat).abs() * 111_000.0 <= radius + 1_000.0
                     && here.distance_m(*there) <= *radius
             })
         };
-        let mut shut = Shut { stays: stays.iter().map(near).collect(), ..Shut::default() };
+        let mut shut =
+            Shut { deployments: deployments.iter().map(near).collect(), ..Shut::default() };
         let mut districts = BTreeMap::<u16, (usize, usize)>::new();
-        for (stay, shut) in stays.iter().zip(&shut.stays) {
-            let counts = districts.entry(stay.district).or_default();
+        for (deployment, shut) in deployments.iter().zip(&shut.deployments) {
+            let counts = districts.entry(deployment.district).or_default();
             counts.0 += usize::from(*shut);
             counts.1 += 1;
         }
         shut.districts =
             districts.into_iter().filter(|it| 2 * it.1.0 > it.1.1).map(|it| it.0).collect();
-        for (stay, is_shut) in stays.iter().zip(&mut shut.stays) {
-            *is_shut |= shut.districts.contains(&stay.district);
+        for (deployment, is_shut) in deployments.iter().zip(&mut shut.deployments) {
+            *is_shut |= shut.districts.contains(&deployment.district);
         }
         shut
     }

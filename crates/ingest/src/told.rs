@@ -1,7 +1,7 @@
-//! Corrections: what a customer record says now of people who are loaded already.
+//! Applies corrections: what a new customer record says about people who are already loaded.
 //!
-//! Whoever is another gender, age or home than stored is written anew, from the next snapshot on; what was released
-//! stands. Memory: one shelf of 64, and 8 bytes for each person who changed.
+//! A person whose gender, age or home differs from the stored one is rewritten, with effect from the next snapshot.
+//! Earlier releases do not change. Memory: one of 64 spill partitions, and 8 bytes for each person who changed.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use bytes::{Buf, BufMut};
 
 use crate::attributes::Attributes;
 use crate::key::PERSONS_MAX;
-use crate::shelves::{Row, Shelves};
+use crate::spill::{Row, SpillPartitions};
 use engine::vault::Vault;
 use engine::vault::batch::Batch;
 use engine::vault::compact::rewrite;
@@ -32,8 +32,8 @@ pub struct Corrected {
 
 /// What is said of people by their ordinals.
 pub struct Told {
-    words: Shelves<Word>,
-    /// The shelf that is being read, and its words, ascending.
+    words: SpillPartitions<Word>,
+    /// The partition that is being read, and its words, ascending.
     open: Option<(usize, Vec<Word>)>,
 }
 
@@ -41,7 +41,7 @@ impl Told {
     /// Nothing is said yet; holds at most `memory` bytes, the rest goes below `folder`.
     #[must_use]
     pub fn new(folder: &std::path::Path, memory: u64) -> Self {
-        Self { words: Shelves::new(folder, "told", memory), open: None }
+        Self { words: SpillPartitions::new(folder, "told", memory), open: None }
     }
 
     /// Notes what is said of a person.
@@ -108,11 +108,11 @@ impl Told {
 
     /// What is said of a person; persons are asked for in order. The last word counts.
     fn of(&mut self, person: u32) -> Result<Option<Word>> {
-        let shelf = Shelves::<Word>::of(place(person));
-        if self.open.as_ref().is_none_or(|it| it.0 != shelf) {
-            let mut words = self.words.take(shelf)?;
+        let partition = SpillPartitions::<Word>::of(place(person));
+        if self.open.as_ref().is_none_or(|it| it.0 != partition) {
+            let mut words = self.words.take(partition)?;
             words.sort_by_key(|it| it.0);
-            self.open = Some((shelf, words));
+            self.open = Some((partition, words));
         }
         let words = self.open.as_ref().map_or(&[][..], |it| &it.1);
         let last = words.partition_point(|it| it.0 <= person).checked_sub(1);
@@ -120,7 +120,7 @@ impl Told {
     }
 }
 
-/// Ordinals in order over all shelves.
+/// Ordinals in order over all partitions.
 fn place(person: u32) -> u128 {
     u128::from(person) << (u128::BITS - PERSONS_MAX.ilog2())
 }

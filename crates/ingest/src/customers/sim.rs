@@ -3,7 +3,7 @@
 use bytes::{Buf, BufMut};
 
 use crate::register::Tenure;
-use crate::shelves::Row;
+use crate::spill::Row;
 
 /// What a SIM is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

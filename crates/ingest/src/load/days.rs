@@ -49,11 +49,12 @@ impl Load<'_> {
         let record = std::mem::take(&mut self.record.presence);
         let declared = self.declared(files, Class::Events, intake.presence)?;
         let writer = self.writer::<PresenceTable>(intake, declared, &record)?;
-        let mut sealer = PresenceSealer::new(writer, &intake.calendar, intake.cells.stays());
+        let mut sealer = PresenceSealer::new(writer, &intake.calendar, intake.cells.deployments());
         let taken = declared | intake.presence.days;
         let table = Table { class: Class::Events, name: PresenceTable::NAME, taken, record };
-        let mut record =
-            self.sort(table, files, intake, report, &mut |keys, stays| sealer.take(keys, stays))?;
+        let mut record = self.sort(table, files, intake, report, &mut |keys, deployments| {
+            sealer.take(keys, deployments)
+        })?;
         sealer.finish()?;
         for (reason, rows) in [
             (Reason::Duplicate, sealer.dropped.duplicates),

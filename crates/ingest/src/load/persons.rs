@@ -17,12 +17,12 @@ use crate::network::country_of;
 use crate::people::{Changes, Target};
 use crate::postcodes::Postcodes;
 use crate::reason::Reason;
-use crate::register::{ALWAYS, Standing};
+use crate::register::{ALWAYS, Status};
 use crate::report::IngestReport;
 use crate::rows::{flag_of, text_of, value_of};
 use crate::schema::Class;
-use crate::shelves::{SHELVES, Shelves};
 use crate::source::SourceFile;
+use crate::spill::{PARTITIONS, SpillPartitions};
 use crate::tally::Tally;
 use engine::vault::table;
 use error::Result;
@@ -40,7 +40,7 @@ fn too_young(out: &Exclusions, of: u64) -> Option<String> {
 }
 
 impl Load<'_> {
-    /// Whoever objects is never loaded from now on, and suppressed when loaded already.
+    /// Whoever objects is never loaded from now on, and excluded when loaded already.
     pub(super) fn objections<'file>(
         &mut self,
         files: impl Iterator<Item = &'file SourceFile>,
@@ -59,16 +59,16 @@ impl Load<'_> {
             let mut first = BTreeSet::new();
             for id in ids {
                 let known = self.people.register.find(id);
-                let is_known = known.iter().any(|it| it.1 != Standing::FORETOLD);
+                let is_known = known.iter().any(|it| it.1 != Status::FORETOLD);
                 if !known.iter().any(|it| it.1.objected()) {
                     first.insert(id);
                 }
                 if is_list {
                     self.listed.add(id, is_known);
                 }
-                changes.suppressed.extend(known.iter().filter_map(|it| it.1.holder()));
-                let standing = if is_known { Standing::OUT } else { Standing::FORETOLD };
-                changes.targets.push((id, ALWAYS, Target::Known(standing)));
+                changes.excluded.extend(known.iter().filter_map(|it| it.1.holder()));
+                let status = if is_known { Status::OUT } else { Status::FORETOLD };
+                changes.targets.push((id, ALWAYS, Target::Known(status)));
             }
             self.record.objected += u64::try_from(first.len()).unwrap_or_default();
             self.people.apply(changes, &mut self.record)?;
@@ -106,7 +106,7 @@ impl Load<'_> {
                             for other in id.variants() {
                                 let other = load.pseudonymiser.subscriber(&other);
                                 let known = load.people.register.find(other);
-                                let is_known = known.iter().any(|it| it.1 != Standing::FORETOLD);
+                                let is_known = known.iter().any(|it| it.1 != Status::FORETOLD);
                                 load.listed.may_be(other, pseudonym, is_known);
                             }
                         }
@@ -131,7 +131,7 @@ impl Load<'_> {
         Ok((ids, tally))
     }
 
-    /// The customer record: shelved by subscriber, so that nobody is there twice, then by account, so that the
+    /// The customer record: partitioned by subscriber, so that nobody is there twice, then by account, so that the
     /// SIMs of a person are together.
     pub(super) fn customers<'file>(
         &mut self,
@@ -139,10 +139,10 @@ impl Load<'_> {
         postcodes: &Postcodes,
         report: &mut IngestReport,
     ) -> Result<()> {
-        // At most two sets of shelves are filled at a time, and a smaller one.
+        // At most two sets of partitions are filled at a time, and a smaller one.
         let memory = self.instance.config.memory / 8;
         let spill = self.batch.spill_dir();
-        let mut by_subscriber = Shelves::new(&spill, "subscribers", memory);
+        let mut by_subscriber = SpillPartitions::new(&spill, "subscribers", memory);
         let (mut read, mut rows_before, mut objecting) = (Vec::new(), 0, Vec::new());
         // The newest row about somebody counts.
         let mut files: Vec<&SourceFile> = files.collect();
@@ -162,11 +162,11 @@ impl Load<'_> {
         self.leave_out(objecting)?;
         let sims_max = usize::from(first.mapping.accounts.max_sims);
         let (mut by_account, mut joined) =
-            (Shelves::new(&spill, "accounts", memory), Joined::default());
-        for shelf in 0..SHELVES {
+            (SpillPartitions::new(&spill, "accounts", memory), Joined::default());
+        for partition in 0..PARTITIONS {
             let days = &*self.calendar;
             let (sims, folded) =
-                fold_contracts(by_subscriber.take(shelf)?, (sims_max, days), &mut joined);
+                fold_contracts(by_subscriber.take(partition)?, (sims_max, days), &mut joined);
             let Folded { duplicates, superseded, two_accounts } = folded;
             self.book.take_back(Class::Customers, Reason::Duplicate, duplicates);
             self.book.take_back(Class::Customers, Reason::Superseded, superseded);
@@ -181,13 +181,13 @@ impl Load<'_> {
         let people_before = self.record.people.len();
         let mut arrivals = self.people.arrivals(&self.record, memory);
         let (mut out, mut refused) = (Exclusions::new(), Refused::new());
-        for shelf in 0..SHELVES {
+        for partition in 0..PARTITIONS {
             let mut sims = Vec::new();
-            for sim in by_account.take(shelf)? {
-                // The account that names a person is the greatest: on this shelf, or on one that comes yet.
+            for sim in by_account.take(partition)? {
+                // The account that names a person is the greatest: in this partition, or in a later one.
                 let name = if sim.holder { joined.name(sim.account) } else { sim.account };
                 let sim = Sim { account: name, ..sim };
-                if Shelves::<Sim>::of(name) == shelf {
+                if SpillPartitions::<Sim>::of(name) == partition {
                     sims.push(sim);
                 } else {
                     by_account.put(name, sim)?;
@@ -230,9 +230,8 @@ impl Load<'_> {
                      nothing says. Nobody is counted with them this month; map start_date, and each holder counts on their own days",
                     corrected.replaced.len()
                 ));
-                let suppressed = corrected.replaced;
-                self.people
-                    .apply(Changes { suppressed, ..Changes::default() }, &mut self.record)?;
+                let excluded = corrected.replaced;
+                self.people.apply(Changes { excluded, ..Changes::default() }, &mut self.record)?;
             }
         }
         report.sims_excluded = out;
@@ -248,8 +247,8 @@ impl Load<'_> {
         for name in names {
             self.listed.meet(name);
             let known = self.people.register.find(name);
-            changes.suppressed.extend(known.iter().filter_map(|it| it.1.holder()));
-            changes.targets.push((name, ALWAYS, Target::Known(Standing::OUT)));
+            changes.excluded.extend(known.iter().filter_map(|it| it.1.holder()));
+            changes.targets.push((name, ALWAYS, Target::Known(Status::OUT)));
         }
         self.people.apply(changes, &mut self.record)
     }
@@ -260,7 +259,7 @@ impl Load<'_> {
     /// `F10` when a table of a day is damaged.
     pub(super) fn moved(&self) -> Result<Vec<String>> {
         let mut left = self.people.moved.left.clone();
-        for person in self.people.suppressed() {
+        for person in self.people.excluded() {
             left.remove(person);
         }
         let wanted = left.values().fold(0, |all, days| all | days);
@@ -352,7 +351,7 @@ impl Load<'_> {
                 for name in ids {
                     match load.people.register.find(name).first() {
                         None => names.push(name),
-                        Some((_, Standing::FORETOLD)) => objected.push(name),
+                        Some((_, Status::FORETOLD)) => objected.push(name),
                         Some(_) => {}
                     }
                 }
@@ -379,7 +378,7 @@ impl Load<'_> {
         };
         for name in objected {
             self.listed.meet(name);
-            changes.targets.push((name, ALWAYS, Target::Known(Standing::OUT)));
+            changes.targets.push((name, ALWAYS, Target::Known(Status::OUT)));
         }
         self.people.apply(changes, &mut self.record)
     }

@@ -21,7 +21,7 @@ use super::json::{self, JsonLines};
 use super::nested::{self, Way};
 use super::spaced::without_blanks;
 use super::text::plain;
-use super::{Batch, Batches, Meter, damaged};
+use super::{Batch, Batches, ReadProgress, damaged};
 use crate::formats::format_by_name;
 use crate::letters::is_same;
 use crate::lines::Mark;
@@ -346,7 +346,7 @@ pub fn batches(
     stored: StoredColumns,
     columns: Vec<usize>,
     chunk_rows: usize,
-) -> Result<(Batches, Meter)> {
+) -> Result<(Batches, ReadProgress)> {
     let broken = |cause: String| damaged(&file.path, &cause);
     let done = Arc::new(AtomicU64::new(0));
     let extent = file.part.as_ref().map(|it| it.extent.clone());
@@ -373,14 +373,14 @@ pub fn batches(
                 _ => reader,
             };
             let reader = reader.build().map_err(|cause| broken(cause.to_string()))?;
-            let meter = Meter::RowsOf(u64::try_from(rows).unwrap_or_default());
+            let progress = ReadProgress::RowsOf(u64::try_from(rows).unwrap_or_default());
             if is_flat {
-                return Ok((Box::new(reader.map(|it| it.map(Batch::from))), meter));
+                return Ok((Box::new(reader.map(|it| it.map(Batch::from))), progress));
             }
             let schema = stored.schema.project(&columns).map(Arc::new);
             let schema = schema.map_err(|cause| broken(cause.to_string()))?;
             let pick = move |it: RecordBatch| nested::pick(&it, &ways, &schema).map(Batch::from);
-            Ok((Box::new(reader.map(move |it| it.and_then(&pick))), meter))
+            Ok((Box::new(reader.map(move |it| it.and_then(&pick))), progress))
         }
         Stored::Csv => {
             let CsvOptions { header, skip, .. } = file.mapping.csv;
@@ -397,26 +397,26 @@ pub fn batches(
             let text = fields(file, range, &done)?;
             let mut rows = Delimited::new(text, &file.mapping.csv, extent.clone());
             if !begins {
-                return Ok((Box::new(rows), Meter::Bytes(done)));
+                return Ok((Box::new(rows), ReadProgress::Bytes(done)));
             }
             let passed = rows.skip_lines(skip).map_err(|cause| broken(cause.to_string()))?;
             if header {
                 rows.skip_row().map_err(|cause| broken(cause.to_string()))?;
-                return Ok((Box::new(rows), Meter::Bytes(done)));
+                return Ok((Box::new(rows), ReadProgress::Bytes(done)));
             }
             let options = CsvOptions { footer: 0, ..file.mapping.csv };
             // A title may be written in any way; what is no row is nobody's.
             let passed =
                 Delimited::new(Cursor::new(passed), &options, extent).map_while(Result::ok);
             let passed = passed.map(|it| Ok(Batch { passed: Some("skip"), ..it }));
-            Ok((Box::new(passed.chain(rows)), Meter::Bytes(done)))
+            Ok((Box::new(passed.chain(rows)), ReadProgress::Bytes(done)))
         }
         Stored::Jsonl => {
             let wanted =
                 stored.schema.project(&columns).map_err(|cause| broken(cause.to_string()))?;
             let text = plain(file, range, &done)?;
             let rows = JsonLines::new(text, Arc::new(wanted), chunk_rows, row_most(file));
-            Ok((Box::new(rows), Meter::Bytes(done)))
+            Ok((Box::new(rows), ReadProgress::Bytes(done)))
         }
     }
 }

@@ -126,7 +126,7 @@ fn two_persons_who_turn_out_to_be_one_are_one_from_then_on() {
     world.write("customers.csv", CUSTOMERS, &joined);
     world.write("events/2026-10-06.csv", EVENTS, &[on(6, "test-000001"), on(6, "test-000002")]);
     let report = world.ingest().unwrap();
-    assert_eq!((report.people.total, report.people.suppressed), (2, 1));
+    assert_eq!((report.people.total, report.people.excluded), (2, 1));
     let snapshot = world.snapshot();
     let seen = world.presence();
     let counted = |day: &str| {

@@ -1,5 +1,5 @@
 //! Row locality (privacy model §1): without any one person, every other person's rows are the same
-//! bit for bit, in every registered view; and a suppressed person is as good as one who never was.
+//! bit for bit, in every registered view; and an excluded person is as good as one who never was.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -167,7 +167,7 @@ fn without_people_who_share_a_number_or_an_account_all_others_rows_are_the_same(
 }
 
 #[test]
-fn a_suppressed_person_is_as_good_as_one_who_never_was() {
+fn an_excluded_person_is_as_good_as_one_who_never_was() {
     let mut rng = Rng::with_seed(12);
     let people: Vec<Person> = (0..PEOPLE).map(|it| person(it, &mut rng)).collect();
     for without in [0, 5, 11, 17] {

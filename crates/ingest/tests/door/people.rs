@@ -138,7 +138,7 @@ fn whoever_objects_among_too_many_sims_is_out_all_the_same() {
     let rows = ids.iter().map(|id| Row { id, opt_out: id == "test-000001", ..PHONE }.text());
     world.write("customers.csv", CUSTOMERS, &rows.collect::<Vec<_>>());
     let report = world.ingest().unwrap();
-    assert_eq!((report.sims_excluded["opt_out"], report.people.suppressed), (1, 1));
+    assert_eq!((report.sims_excluded["opt_out"], report.people.excluded), (1, 1));
 }
 
 #[test]
@@ -160,7 +160,7 @@ fn a_crowd_that_comes_load_by_load_is_a_crowd() {
     assert_eq!(load(1..7, 2).people.new, 2);
     let report = load(7..13, 3);
     assert_eq!(report.rows["customers"].quarantined["crowded_account"], 6);
-    assert_eq!((report.people.new, report.people.suppressed), (0, 1));
+    assert_eq!((report.people.new, report.people.excluded), (0, 1));
     assert_eq!(report.rows["events"].quarantined["crowded_subscriber"], 1);
     assert_eq!(report.rows["events"].kept, 1);
     // One more is of the same crowd.
@@ -298,7 +298,7 @@ fn loading_customers_again_keeps_every_ordinal() {
 }
 
 #[test]
-fn whoever_objects_later_is_suppressed_at_once() {
+fn whoever_objects_later_is_excluded_at_once() {
     let world = World::with_one_of_each();
     world.write("customers.csv", CUSTOMERS, &[adult("test-000001"), adult("test-000002")]);
     world.write(
@@ -318,7 +318,7 @@ fn whoever_objects_later_is_suppressed_at_once() {
     let next = [event("test-000001", "2026-10-03T12:00:00Z", "north-1")];
     world.write("events/2026-10-03.csv", EVENTS, &next);
     let report = world.ingest().unwrap();
-    assert_eq!(report.people.suppressed, 1);
+    assert_eq!(report.people.excluded, 1);
     assert_eq!(report.rows["events"].dropped["excluded_subscriber"], 1);
     let after = world.snapshot();
     assert_eq!(after.suppressed, [person]);

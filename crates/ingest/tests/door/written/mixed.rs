@@ -140,7 +140,7 @@ fn a_number_with_another_account_and_holder_is_somebody_elses_since_an_unknown_d
         world.write("customers.csv", CUSTOMERS, &rows.collect::<Vec<_>>());
         let report = world.ingest_as("2026-10", None).unwrap();
         let told = report.warnings.iter().filter(|it| it.contains("another account")).count();
-        (report.people.corrected, report.people.suppressed, told)
+        (report.people.corrected, report.people.excluded, told)
     };
     let moved = |it: String| it.replace("-account", "-other");
     assert_eq!(load_with(&|it| it.replace(",1980,", ",1960,")), (1, 0, 0), "corrected");

@@ -1,9 +1,9 @@
-//! From the events of one person and day to where that person was, hour by hour.
+//! Removes duplicate and implausible events of one device and day.
 //!
-//! Device by device, in order of time: (1) equal events are one; (2) events of one second over 10 km
-//! apart are dropped, since one of them is wrong and none says which; (3) an event over 10 km from
-//! both the one before and the one after, at over 55 m/s, is a jump and dropped. Only the person's own
-//! rows decide. Source: inputs §5; Eurostat multimno, event semantic cleaning.
+//! In order of time: (1) Equal events become one. (2) Events of the same second that are over 10 km apart are dropped,
+//! because one of them is wrong and nothing tells which. (3) An event is dropped as a jump if it is over 10 km from both
+//! its neighbours and implies over 55 m/s. Only the person's own rows decide.
+//! Source: inputs §5; Eurostat multimno, event semantic cleaning.
 
 use crate::sphere::Point;
 

@@ -1,7 +1,7 @@
-//! Whether the disk has room for a load, asked before a row is read.
+//! Checks that the disk has enough space for a load, before any row is read.
 //!
-//! A load writes its sorted days, and runs of rows where memory does not hold them. How much is guessed from
-//! the sizes of the files: a guess that is too low fails later, whole and with nothing lost.
+//! A load writes its sorted days, and spills the rows that do not fit in memory. The check estimates both from the
+//! file sizes. If the estimate is too low, the load fails later as a whole and loses nothing.
 
 use std::path::Path;
 

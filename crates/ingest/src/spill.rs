@@ -1,9 +1,8 @@
-//! Rows of people put apart by the first bits of a pseudonym, with bounded memory.
+//! Partitions rows by the leading bits of a pseudonym, and spills them to disk to bound memory.
 //!
-//! Pseudonyms are uniform, so shelves are about equal and each is sorted in memory by itself; one after
-//! another they are in order. What memory does not hold waits in a file for each shelf inside the staging
-//! folder of the vault, which gets the same protection as raw data. Which rows stand on a shelf, and in which
-//! order, does not depend on the memory.
+//! Pseudonyms are uniform, so the partitions are about equal in size. The caller sorts each in memory; in sequence
+//! they are fully ordered. Rows that exceed the memory limit go to one file per partition in the vault's staging folder,
+//! which is protected like raw data. Guarantee: the rows of a partition and their order do not depend on the limit.
 
 use std::fs::{self, File};
 use std::io::Write;
@@ -11,10 +10,10 @@ use std::path::{Path, PathBuf};
 
 use error::{Result, io_error};
 
-/// 64 shelves: one of twenty-seven million SIMs takes 20 MB.
-pub const SHELVES: usize = 1 << SHELF_BITS;
+/// 64 partitions: one of twenty-seven million SIMs takes 20 MB.
+pub const PARTITIONS: usize = 1 << PARTITION_BITS;
 
-const SHELF_BITS: u32 = 6;
+const PARTITION_BITS: u32 = 6;
 
 /// A row of fixed size.
 pub trait Row: Sized {
@@ -29,56 +28,56 @@ pub trait Row: Sized {
 }
 
 /// Rows by the first bits of a pseudonym.
-pub struct Shelves<R> {
+pub struct SpillPartitions<R> {
     folder: PathBuf,
     rows_held_max: usize,
     rows_held: usize,
-    all: Vec<Shelf<R>>,
+    all: Vec<Partition<R>>,
 }
 
-struct Shelf<R> {
+struct Partition<R> {
     rows: Vec<R>,
     file: Option<(PathBuf, File)>,
 }
 
-impl<R: Row> Shelves<R> {
-    /// Empty shelves that hold at most `memory` bytes; the rest goes to files named `name` below `folder`.
+impl<R: Row> SpillPartitions<R> {
+    /// Empty partitions that hold at most `memory` bytes; the rest goes to files named `name` below `folder`.
     #[must_use]
     pub fn new(folder: &Path, name: &str, memory: u64) -> Self {
         // A list that grows has room for up to twice its rows.
         let row = 2 * size_of::<R>().max(1);
         let rows_held_max = usize::try_from(memory).unwrap_or(usize::MAX) / row;
-        let all = (0..SHELVES).map(|_| Shelf { rows: Vec::new(), file: None }).collect();
+        let all = (0..PARTITIONS).map(|_| Partition { rows: Vec::new(), file: None }).collect();
         Self { folder: folder.join(name), rows_held_max, rows_held: 0, all }
     }
 
-    /// The number of the shelf of `pseudonym`.
+    /// The number of the partition of `pseudonym`.
     #[must_use]
     pub fn of(pseudonym: u128) -> usize {
-        usize::try_from(pseudonym >> (u128::BITS - SHELF_BITS)).unwrap_or_default()
+        usize::try_from(pseudonym >> (u128::BITS - PARTITION_BITS)).unwrap_or_default()
     }
 
-    /// Puts a row on the shelf of `pseudonym`.
+    /// Puts a row in the partition of `pseudonym`.
     ///
     /// # Errors
     /// A fault when the disk takes no more.
     pub fn put(&mut self, pseudonym: u128, row: R) -> Result<()> {
-        if let Some(shelf) = self.all.get_mut(Self::of(pseudonym)) {
-            shelf.rows.push(row);
+        if let Some(partition) = self.all.get_mut(Self::of(pseudonym)) {
+            partition.rows.push(row);
         }
         self.rows_held += 1;
         if self.rows_held > self.rows_held_max { self.spill() } else { Ok(()) }
     }
 
-    /// Takes all rows off a shelf, in the order in which they came.
+    /// Takes all rows out of a partition, in the order in which they came.
     ///
     /// # Errors
     /// A fault when its file cannot be read.
-    pub fn take(&mut self, shelf: usize) -> Result<Vec<R>> {
-        let Some(shelf) = self.all.get_mut(shelf) else { return Ok(Vec::new()) };
-        let held = std::mem::take(&mut shelf.rows);
+    pub fn take(&mut self, partition: usize) -> Result<Vec<R>> {
+        let Some(partition) = self.all.get_mut(partition) else { return Ok(Vec::new()) };
+        let held = std::mem::take(&mut partition.rows);
         self.rows_held -= held.len();
-        let Some((path, _)) = shelf.file.take() else { return Ok(held) };
+        let Some((path, _)) = partition.file.take() else { return Ok(held) };
         let bytes = fs::read(&path).map_err(|cause| io_error("read", &path, &cause))?;
         fs::remove_file(&path).map_err(|cause| io_error("remove", &path, &cause))?;
         let mut rows = Vec::with_capacity(bytes.len() / R::BYTES + held.len());
@@ -89,15 +88,15 @@ impl<R: Row> Shelves<R> {
 
     fn spill(&mut self) -> Result<()> {
         let mut bytes = Vec::new();
-        for (number, shelf) in self.all.iter_mut().enumerate() {
-            let (path, file) = match &mut shelf.file {
+        for (number, partition) in self.all.iter_mut().enumerate() {
+            let (path, file) = match &mut partition.file {
                 Some(open) => open,
                 none => none.insert(create(&self.folder, number)?),
             };
             bytes.clear();
-            shelf.rows.iter().for_each(|row| row.write(&mut bytes));
+            partition.rows.iter().for_each(|row| row.write(&mut bytes));
             file.write_all(&bytes).map_err(|cause| io_error("write", path, &cause))?;
-            shelf.rows.clear();
+            partition.rows.clear();
         }
         self.rows_held = 0;
         Ok(())
@@ -128,16 +127,16 @@ mod tests {
     }
 
     #[test]
-    fn shelves_are_the_same_whatever_memory_holds() {
+    fn partitions_are_the_same_whatever_memory_holds() {
         let folder = tempfile::tempdir().unwrap();
         let taken = |name: &str, memory: u64| {
-            let mut shelves = Shelves::<u64>::new(folder.path(), name, memory);
+            let mut partitions = SpillPartitions::<u64>::new(folder.path(), name, memory);
             let mut seeded = fastrand::Rng::with_seed(7);
             for number in 0..5_000 {
-                shelves.put(seeded.u128(..), number).unwrap();
+                partitions.put(seeded.u128(..), number).unwrap();
             }
             let spilled = folder.path().join(name).exists();
-            let rows = (0..SHELVES).map(|it| shelves.take(it).unwrap()).collect::<Vec<_>>();
+            let rows = (0..PARTITIONS).map(|it| partitions.take(it).unwrap()).collect::<Vec<_>>();
             (rows, spilled)
         };
         let (whole, spilled) = taken("whole", 1 << 20);
@@ -147,7 +146,7 @@ mod tests {
             let (rows, spilled) = taken(&memory.to_string(), memory);
             assert!(spilled && rows == whole, "{memory}");
             let left = fs::read_dir(folder.path().join(memory.to_string())).unwrap().count();
-            assert_eq!(left, 0, "files of taken shelves are gone");
+            assert_eq!(left, 0, "files of taken partitions are gone");
         }
     }
 }
