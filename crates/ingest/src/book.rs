@@ -423,7 +423,7 @@ fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
     let malformed = tally.count(Reason::MalformedRow);
     if malformed > 0 {
         let why = if is_json(&file.mapping, label) {
-            "they are not one object each, or have a mapped key twice, in other capitals, or below a value that is no object"
+            "they are not one object each, or have a mapped key twice, in other capitals, or below a value that is not an object"
         } else {
             "their fields differ from those of the first line"
         };

@@ -49,7 +49,7 @@ pub fn infer(paths: &[PathBuf], home: &TimeZone) -> Result<Vec<Proposal>> {
     let mut drafts = Vec::<Draft>::new();
     for path in paths {
         let object = stores.open(path)?.file()?.ok_or_else(|| {
-            Error::input("I20", "this is no file")
+            Error::input("I20", "the path is not a file")
                 .at(path.display())
                 .allowed("files, one by one: FOLDER/*.csv")
         })?;
@@ -114,7 +114,7 @@ fn read(
     Ok(columns.into_iter().map(profile).collect())
 }
 
-/// Whether the last row is none, such as a sum: half of what all others have is not there.
+/// Whether the last row is not data, such as a sum: half of what all others have is not there.
 fn has_footer(columns: &[(String, StringArray)], rows: usize) -> bool {
     let Some(last) = rows.checked_sub(1).filter(|it| *it >= 2) else { return false };
     let full = columns.iter().filter(|it| it.1.slice(0, last).null_count() == 0);

@@ -87,11 +87,11 @@ impl Written {
         self.keys.push((key.to_owned(), why.to_owned()));
     }
 
-    /// Notes that the last row is none.
+    /// Notes that the last row is not data.
     pub fn add_footer(&mut self) {
         match self.keys.iter_mut().find(|it| it.0.starts_with("csv = {")) {
             Some((key, _)) => *key = key.replace(" }", ", footer = 1 }"),
-            None => self.say("csv = { footer = 1 }", "the last row is none"),
+            None => self.say("csv = { footer = 1 }", "the last row is not data"),
         }
     }
 
