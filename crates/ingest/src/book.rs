@@ -130,7 +130,9 @@ impl Book {
                     .allowed("a column with postcodes, or a mapping without `postcode`")
                     .remedy("map another column, or remove `postcode` from the mapping of these files; nothing of this batch was loaded"));
             }
-            if let Some((what, remedy)) = other_postcodes(tally, mapping, mapping.bad_share_max) {
+            if let Some(Problem { what, remedy }) =
+                other_postcodes(tally, mapping, mapping.bad_share_max)
+            {
                 return Err(Error::input("I41", what)
                     .at(mapping.path.display())
                     .allowed(format!("max_bad_share = {} of another length", mapping.bad_share_max))
@@ -161,7 +163,7 @@ impl Book {
 
     /// Why no row of a class came to anything, with `others` left out for what they say, and where to look; `None`
     /// when the batch has no file of it.
-    pub fn all_out(&self, class: Class, others: &BTreeMap<&str, u64>) -> Option<(String, String)> {
+    pub fn all_out(&self, class: Class, others: &BTreeMap<&str, u64>) -> Option<AllOut> {
         let mut own = self.files.iter().filter(|it| it.0.mapping.class == class).peekable();
         let mapping = Arc::clone(&own.peek()?.0.mapping);
         let mut all = Tally::default();
@@ -174,7 +176,7 @@ impl Book {
             [] => format!("the source of class `{name}` has {read} rows"),
             _ => format!("all {read} rows of class `{name}` were excluded: {}", reasons.join(", ")),
         };
-        Some((why, self.first_place(&mapping)))
+        Some(AllOut { why, place: self.first_place(&mapping) })
     }
 
     /// The first wrong row under a mapping.
@@ -287,9 +289,23 @@ const HOURS_TO_TWELVE: u32 = 0b1_1111_1111_1110;
 /// 20 phone numbers tell whether they are of another country.
 const PHONE_NUMBERS: u64 = 20;
 
+/// Why no row of a class was loaded.
+pub struct AllOut {
+    /// The counts by reason, as a sentence.
+    pub why: String,
+    /// The mapping, and the first wrong row.
+    pub place: String,
+}
+
+/// What is wrong with a file, and how to correct it.
+struct Problem {
+    what: String,
+    remedy: String,
+}
+
 /// What is said, and what helps, where more than the share `most` of postcodes has another length than the others: zones are
 /// numbers that postcodes begin with, so these are taken for those of another zone.
-fn other_postcodes(tally: &Tally, mapping: &Mapping, most: f64) -> Option<(String, String)> {
+fn other_postcodes(tally: &Tally, mapping: &Mapping, most: f64) -> Option<Problem> {
     let (usual, _) = tally.postcode_lengths.iter().max_by_key(|it| it.1)?;
     let of: u64 = tally.postcode_lengths.values().sum();
     let others = tally.postcode_lengths.iter().filter(|it| it.0 != usual);
@@ -308,7 +324,7 @@ fn other_postcodes(tally: &Tally, mapping: &Mapping, most: f64) -> Option<(Strin
              and longer ones lie in no zone",
             mapping.name
         );
-        (what, remedy)
+        Problem { what, remedy }
     })
 }
 
@@ -456,7 +472,7 @@ fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
             tally.homes_unknown
         ));
     }
-    if let Some((what, remedy)) = other_postcodes(tally, &file.mapping, 0.0) {
+    if let Some(Problem { what, remedy }) = other_postcodes(tally, &file.mapping, 0.0) {
         all.push(format!("{label}: {what}; {remedy}"));
     }
     let unsaid = tally.nulls().get("opt_out").copied().unwrap_or_default();

@@ -85,7 +85,7 @@ use engine::vault::manifest::PeriodRecord;
 use error::{Error, Result};
 use load::{Load, Setting};
 use months::Months;
-use source::{Claimed, SourceFile};
+use source::{Claimed, FileId, SourceFile};
 use store::Stores;
 
 pub use engine::vault::manifest::Share;
@@ -220,8 +220,8 @@ fn take_in(
         _ => files,
     };
     let (files, empty) = with_rows(files)?;
-    let known = |it: &SourceFile| (it.mapping.name.clone(), it.bytes_hash().to_owned());
-    let replayed: Vec<(String, String)> = files.iter().map(known).collect();
+    let known = |it: &SourceFile| FileId::new(&it.mapping.name, it.bytes_hash());
+    let replayed: Vec<FileId> = files.iter().map(known).collect();
     let declaration = Declaration::of(&files, options)?;
     let period = declaration.period;
     let record = vault.record(period);
@@ -303,11 +303,11 @@ fn choose(
         // Days are read anew from whatever files they are in.
         let of_days = mappings.iter().filter(|it| it.class.is_of_days());
         let of_days: BTreeSet<&str> = of_days.map(|it| it.name.as_str()).collect();
-        seen.retain(|it| !of_days.contains(it.0.as_str()));
+        seen.retain(|it| !of_days.contains(it.mapping.as_str()));
     }
     // Rows that still wait are read as often as they are asked for.
     let is_new = |file: &SourceFile| {
-        seen.insert((file.mapping.name.clone(), file.hash.clone())) || file.only.is_some()
+        seen.insert(FileId::new(&file.mapping.name, &file.hash)) || file.only.is_some()
     };
     let (mut new, mut already): (Vec<_>, Vec<_>) = files.into_iter().partition(is_new);
     check_repeated(&already, &new, &record)?;
@@ -316,7 +316,7 @@ fn choose(
     let before = loaded_before(&vault.record(period.before()?));
     // Rows that wait have never got in.
     for file in new.iter_mut().filter(|it| it.only.is_none()) {
-        file.in_period_before = before.contains(&(file.mapping.name.clone(), file.hash.clone()));
+        file.in_period_before = before.contains(&FileId::new(&file.mapping.name, &file.hash));
         file.is_of_other_month = Months::of(&file.mapping, &file.label).is_beside(period);
     }
     let is_done = |it: &SourceFile| {
@@ -387,9 +387,9 @@ fn replays(vault: &Vault, batch: &str) -> usize {
     names.filter(|it| it.split_once('.').is_some_and(|it| it.0 == batch)).count()
 }
 
-/// A file is known by the mapping that claims it and by its bytes, never by its name.
-fn loaded_before(record: &PeriodRecord) -> BTreeSet<(String, String)> {
-    record.loaded.iter().map(|it| (it.mapping.clone(), it.hash.clone())).collect()
+/// The files that a period has loaded.
+fn loaded_before(record: &PeriodRecord) -> BTreeSet<FileId> {
+    record.loaded.iter().map(|it| FileId::new(&it.mapping, &it.hash)).collect()
 }
 
 /// Refuses a file that names days, and has the bytes of a file of other days: its export stood still, and the rows of its

@@ -11,7 +11,7 @@ use jiff::civil::Date;
 use publication::Period;
 use reference::{Geography, SiteList};
 
-use crate::book::Book;
+use crate::book::{AllOut, Book};
 use crate::calendar::Calendar;
 use crate::cells::{Cells, NewCells};
 use crate::contract::Contracts;
@@ -408,7 +408,7 @@ impl<'door> Load<'door> {
                 if class == Class::Cells { "topology of cells" } else { "customer record" };
             // A source that is there and lets nobody in is not missing: it says why.
             Err(match self.book.all_out(class, out) {
-                Some((why, place)) => {
+                Some(AllOut { why, place }) => {
                     Error::input(code, format!("{what}: {why}")).at(place).remedy(
                         "correct the file or its mapping; docs/mapping.md explains each reason",
                     )

@@ -14,7 +14,7 @@ use roaring::RoaringTreemap;
 use serde::{Deserialize, Serialize};
 
 use crate::reason::Reason;
-use crate::source::SourceFile;
+use crate::source::{FileId, SourceFile};
 use crate::tally::Tally;
 use engine::instance::Instance;
 use engine::vault::Vault;
@@ -125,14 +125,14 @@ impl Quarantine {
     ///
     /// # Errors
     /// A fault when an index cannot be written.
-    pub fn forget(self, instance: &Instance, replayed: &[(String, String)]) -> Result<()> {
+    pub(crate) fn forget(self, instance: &Instance, replayed: &[FileId]) -> Result<()> {
         let mut folders: Vec<&str> = self.files.iter().map(|it| it.folder.as_str()).collect();
         folders.sort_unstable();
         folders.dedup();
         for name in folders {
             let folder = instance.quarantine_dir().join(name);
             let Some(mut own) = Self::read_folder(instance, name)? else { continue };
-            own.files.retain(|it| !replayed.iter().any(|(mapping, hash)| it.is(mapping, hash)));
+            own.files.retain(|it| !replayed.iter().any(|id| it.is(&id.mapping, &id.hash)));
             if own.files.is_empty() {
                 fs::remove_dir_all(&folder).map_err(|cause| io_error("remove", &folder, &cause))?;
             } else {
@@ -146,14 +146,14 @@ impl Quarantine {
     ///
     /// # Errors
     /// A fault when an index cannot be read or written.
-    pub fn forget_hours(instance: &Instance, read: &[(String, String)]) -> Result<()> {
+    pub(crate) fn forget_hours(instance: &Instance, read: &[FileId]) -> Result<()> {
         let waits = |it: &&WaitingFile| {
             it.rows.keys().all(|it| it == Reason::OutsidePeriod.name())
-                && read.iter().any(|(mapping, hash)| it.is(mapping, hash))
+                && read.iter().any(|id| it.is(&id.mapping, &id.hash))
         };
         for batch in if read.is_empty() { Vec::new() } else { Self::list(instance)? } {
             let own = batch.files.iter().filter(waits);
-            let own: Vec<_> = own.map(|it| (it.mapping.clone(), it.hash.clone())).collect();
+            let own: Vec<_> = own.map(|it| FileId::new(&it.mapping, &it.hash)).collect();
             if !own.is_empty() {
                 batch.forget(instance, &own)?;
             }

@@ -106,6 +106,23 @@ impl SourceFile {
     }
 }
 
+/// Identifies a file by the mapping that claims it and by its content, never by its name.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct FileId {
+    /// The name of the mapping.
+    pub mapping: String,
+    /// The digest of the content.
+    pub hash: String,
+}
+
+impl FileId {
+    /// The id of the file with this digest under the mapping of this name.
+    #[must_use]
+    pub fn new(mapping: &str, hash: &str) -> Self {
+        Self { mapping: mapping.to_owned(), hash: hash.to_owned() }
+    }
+}
+
 /// A file and the mapping that claims it.
 pub type Claimed = (Listed, Arc<Mapping>);
 

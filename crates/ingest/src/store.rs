@@ -117,7 +117,7 @@ impl Stores {
     /// `I20` when there is no such path, `I25` when an address is none.
     pub fn open(&self, name: &Path) -> Result<Place> {
         let (store, key): (Arc<dyn ObjectStore>, Key) =
-            if let Some((bucket, prefix)) = s3_address(name) {
+            if let Some(S3Address { bucket, prefix }) = s3_address(name) {
                 (Arc::new(s3(name, bucket)?), Key::from(prefix))
             } else {
                 let whole = std::fs::canonicalize(name).map_err(|cause| match cause.kind() {
@@ -183,7 +183,7 @@ impl Place {
     pub fn url(&self, below: &str) -> String {
         let key = below.split('/').filter(|it| !it.is_empty()).fold(self.key.clone(), Key::join);
         match s3_address(&self.name) {
-            Some((bucket, _)) => format!("{S3}{bucket}/{key}/"),
+            Some(S3Address { bucket, .. }) => format!("{S3}{bucket}/{key}/"),
             None => format!("file:///{key}/"),
         }
     }
@@ -320,10 +320,16 @@ impl ChunkReader for Windows {
     }
 }
 
-/// Bucket and prefix of an address.
-fn s3_address(name: &Path) -> Option<(&str, &str)> {
+/// The parts of an `s3://` address.
+struct S3Address<'name> {
+    bucket: &'name str,
+    prefix: &'name str,
+}
+
+fn s3_address(name: &Path) -> Option<S3Address<'_>> {
     let address = name.to_str()?.strip_prefix(S3)?;
-    Some(address.split_once('/').unwrap_or((address, "")))
+    let (bucket, prefix) = address.split_once('/').unwrap_or((address, ""));
+    Some(S3Address { bucket, prefix })
 }
 
 fn s3(name: &Path, bucket: &str) -> Result<impl ObjectStore + use<>> {

@@ -38,7 +38,7 @@ pub fn take(
     let mut known: BTreeMap<(Level, String), Option<String>> =
         coarser.map(|it| ((it.level, it.id.clone()), it.parent.clone())).collect();
     for (row, number) in chunk.numbered() {
-        let zone = zone(chunk, row).map_err(|(what, allowed)| {
+        let zone = zone(chunk, row).map_err(|InvalidZone { what, allowed }| {
             Error::input("I58", format!("row {number} is not a valid zone: {what}"))
                 .at(file.path.display())
                 .allowed(allowed)
@@ -101,24 +101,35 @@ fn uppers(chunk: &Chunk, row: usize, sector: &Zone) -> Vec<Zone> {
     levels.into_iter().chain(lad).map(zone).collect()
 }
 
-fn zone(chunk: &Chunk, row: usize) -> Result<Zone, (&'static str, &'static str)> {
+/// What is wrong with a row of zones, and what is allowed instead.
+struct InvalidZone {
+    what: &'static str,
+    allowed: &'static str,
+}
+
+fn zone(chunk: &Chunk, row: usize) -> Result<Zone, InvalidZone> {
     let text = |field: TextField| text_of(chunk.text(field), row).map(as_name);
-    let id = text(zones::ID).ok_or(("the id is empty", "a code, each once in its level"))?;
+    let id = text(zones::ID).ok_or(InvalidZone {
+        what: "the id is empty",
+        allowed: "a code, each once in its level",
+    })?;
     let level = text(zones::LEVEL).and_then(|it| it.to_ascii_lowercase().parse::<Level>().ok());
-    let level = level
-        .ok_or(("the level is not known", "sector, district, area, region, country or lad"))?;
+    let level = level.ok_or(InvalidZone {
+        what: "the level is not known",
+        allowed: "sector, district, area, region, country or lad",
+    })?;
     let point =
         value_of(chunk.real(zones::LONGITUDE), row).zip(value_of(chunk.real(zones::LATITUDE), row));
-    let shape = text_of(chunk.text(zones::GEOMETRY), row).map_or(Some(Shape::default()), shape).ok_or((
-        "the geometry cannot be read",
-        "POINT, POLYGON or MULTIPOLYGON as well-known text of at most 1 MB, in degrees; an outline that crosses the meridian of 180° is split there",
-    ))?;
+    let shape = text_of(chunk.text(zones::GEOMETRY), row).map_or(Some(Shape::default()), shape).ok_or(InvalidZone {
+        what: "the geometry cannot be read",
+        allowed: "POINT, POLYGON or MULTIPOLYGON as well-known text of at most 1 MB, in degrees; an outline that crosses the meridian of 180° is split there",
+    })?;
     let point = point.or(shape.point);
     if point == Some((0.0, 0.0)) {
-        return Err((
-            "its point is latitude 0 and longitude 0, which an empty value becomes",
-            "the middle of where people are, in degrees, or no point beside a geometry",
-        ));
+        return Err(InvalidZone {
+            what: "its point is latitude 0 and longitude 0, which an empty value becomes",
+            allowed: "the middle of where people are, in degrees, or no point beside a geometry",
+        });
     }
     Ok(Zone {
         id,

@@ -446,7 +446,7 @@ impl Draft {
             } else if class == Class::OptOut && name == "opt_out" {
                 self.objections(column, lines);
             } else if column.mandatory {
-                let (constant, question) = missing(name);
+                let Placeholder { constant, question } = missing(name);
                 let or = if name == "opt_out" { self.or_objections() } else { String::new() };
                 lines.open.push(format!("{question}{or}"));
                 lines.constants.push(format!("# {name} = {constant}   # {question}"));
@@ -715,9 +715,15 @@ fn quoted(text: &str) -> String {
     toml::Value::from(text).to_string()
 }
 
+/// The constant that a draft proposes for a missing column, and the question that it asks.
+struct Placeholder {
+    constant: &'static str,
+    question: &'static str,
+}
+
 /// What may stand for a column that no file has, and what to ask.
-fn missing(column: &str) -> (&'static str, &'static str) {
-    match column {
+fn missing(column: &str) -> Placeholder {
+    let (constant, question) = match column {
         "account_id" => (
             "\"\"",
             "which column joins the SIMs of one customer (map subscriber_id again if none does)",
@@ -746,7 +752,8 @@ fn missing(column: &str) -> (&'static str, &'static str) {
         "time" => ("\"…\"", "which column says when"),
         "subscriber_id" => ("\"…\"", "which column is the subscriber"),
         _ => ("\"…\"", "which column this is"),
-    }
+    };
+    Placeholder { constant, question }
 }
 
 /// Why rows of a class may be used, as new instances have it.
