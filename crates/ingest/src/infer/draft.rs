@@ -1,4 +1,4 @@
-//! From the columns of a file to the text of a mapping.
+//! Drafts the text of a mapping from the columns of a file.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -7,15 +7,17 @@ use jiff::tz::TimeZone;
 
 use super::Proposal;
 use super::profile::Profile;
-use super::words::{self, CELL_PARTS, Language, plain};
+use super::words::{self, Language, plain};
 use super::written::Written;
-use crate::mapping::{DurationUnit, Mapping};
+use crate::mapping::Mapping;
 use crate::schema::{Class, Column, Kind};
 
 mod documented;
 pub mod doubts;
 mod objections;
 mod parted;
+mod recognition;
+mod values;
 
 /// Files that are alike, and what their columns hold.
 pub struct Draft {
@@ -30,7 +32,7 @@ pub struct Draft {
     common_ids: BTreeSet<String>,
 }
 
-/// The parts of a cell's id that all files with cells have, by position in [`CELL_PARTS`].
+/// The parts of a cell's id that all files with cells have, by position in [`words::CELL_PARTS`].
 pub fn common_cell_parts(drafts: &[Draft]) -> BTreeSet<usize> {
     let with_cells =
         drafts.iter().filter(|it| matches!(it.class, Some(Class::Events | Class::Cells)));
@@ -112,198 +114,6 @@ impl Draft {
         self.written == *written
             && names(&self.columns) == names(columns)
             && own == Some(pattern(path))
-    }
-
-    /// The column that fits and is called as columns of a kind are, in any language: exactly, else as a part of its name.
-    fn called(&self, of: &str, fits: impl Fn(&Profile) -> bool) -> Option<&Profile> {
-        let exact = self.named(of, &fits, |own, name| own == name);
-        // `hucre_no` is the number of a cell.
-        let is_numbered = |own: &str, name: &str| {
-            of == "cell_id"
-                && own
-                    .strip_prefix(name)
-                    .is_some_and(|it| ["id", "no", "nr", "num", "code"].contains(&it))
-        };
-        let others = [self.named(of, &fits, in_part(of)), self.named(of, &fits, is_numbered)];
-        exact.into_iter().chain(others.concat()).next()
-    }
-
-    /// The columns that fit and whose names are names of a kind, the likeliest first.
-    fn named(
-        &self,
-        of: &str,
-        fits: impl Fn(&Profile) -> bool,
-        is: impl Fn(&str, &str) -> bool,
-    ) -> Vec<&Profile> {
-        let (mut all, own) = (Vec::<&Profile>::new(), plain(of));
-        let mut names = vec![own.as_str()];
-        self.languages.iter().flat_map(|it| it.names(of)).for_each(|it| names.push(it));
-        for name in names {
-            let is_new = |it: &&Profile| {
-                is(&plain(&it.name), name)
-                    && (it.values.is_empty() || fits(it))
-                    && (of != "subscriber_id" || !self.is_of_other_party(it))
-                    && (of != "end_date" || !words::is_of_commitment(&it.name))
-                    && !all.iter().any(|known| known.name == it.name)
-            };
-            let mut own: Vec<&Profile> = self.columns.iter().filter(is_new).collect();
-            own.sort_by_key(|it| words::distance(&it.name));
-            all.extend(own);
-        }
-        all
-    }
-
-    /// Whether a column is of whom the subscriber called: `callee`, or `numero_b` beside `numero_a`.
-    fn is_of_other_party(&self, column: &Profile) -> bool {
-        if words::OTHER_PARTY.iter().any(|it| plain(&column.name).contains(it)) {
-            return true;
-        }
-        let words = |name: &str| -> Vec<String> {
-            name.split(|it: char| !it.is_alphanumeric()).map(str::to_lowercase).collect()
-        };
-        let own = words(&column.name);
-        let caller: Vec<String> =
-            own.iter().map(|it| if it == "b" { "a".to_owned() } else { it.clone() }).collect();
-        own != caller && self.columns.iter().any(|it| words(&it.name) == caller)
-    }
-
-    /// The column of the file that a canonical one seems to be.
-    fn find(&self, column: &Column) -> Option<&Profile> {
-        let fits = |it: &Profile| Self::fits(column, it);
-        let called = match column.name {
-            "subscriber_id" => self.common_id(),
-            "account_id" => self.coarsest_account(column),
-            _ => None,
-        };
-        let called = called.or_else(|| self.called(column.name, fits));
-        if called.is_some() {
-            return called;
-        }
-        if column.kind == Kind::Time
-            && let Some(found) = self.called("date", |it| it.instants().is_some())
-        {
-            return Some(found);
-        }
-        // Without a name that is known, one column alone may have such values.
-        let mut own = self.columns.iter().filter(|it| match column.name {
-            "subscriber_id" => it.all(is_subscriber) && !self.is_of_other_party(it),
-            // Phone numbers may be as many seconds since 1970.
-            "time" => {
-                it.instants().is_some()
-                    && !words::names("subscriber_id").any(|name| name == plain(&it.name))
-            }
-            "host" => it.all(is_host),
-            _ => false,
-        });
-        own.next().filter(|_| own.next().is_none())
-    }
-
-    fn fits(column: &Column, it: &Profile) -> bool {
-        match column.kind {
-            Kind::Time => it.instants().is_some(),
-            Kind::Day => it.dates().is_some() || it.instants().is_some(),
-            Kind::BirthYear => {
-                it.dates().is_some() || it.all(|it| it.len() == 4 && it.parse::<u16>().is_ok())
-            }
-            Kind::Real => {
-                let most = if column.name == "latitude" { 90.0 } else { 180.0 };
-                it.decimal().is_some() && it.numbers().all(|it| it.abs() <= most)
-            }
-            Kind::Flag => (1..=4).contains(&it.words().len()),
-            Kind::Code(_) => !it.words().is_empty(),
-            Kind::Text if column.name == "host" => it.all(is_host),
-            // Numbers of cells are shorter.
-            Kind::Text if column.name == "subscriber_id" => {
-                it.all(|it| it.chars().filter(|it| it.is_alphanumeric()).count() >= 7)
-            }
-            // Kinds of contract come again and again; a file of firms alone has its accounts by name.
-            Kind::Text if column.name == "account_id" => {
-                it.has_ids() && 4 * it.different() >= it.values.len()
-            }
-            _ => true,
-        }
-    }
-
-    /// The columns of date and time of day, where an instant has two, and the pattern of both.
-    fn two_part_time(&self) -> Option<(&Profile, &Profile, String)> {
-        let date = self.called("date", |it| it.dates().is_some())?;
-        let is_hour = |it: &Profile| it.name != date.name && it.hours().is_some();
-        let hour = self.called("hour", is_hour).filter(|it| is_hour(it));
-        let hour = hour.or_else(|| self.called("time", is_hour).filter(|it| is_hour(it)))?;
-        let pattern = format!("{} {}", date.dates()?.0, hour.hours()?);
-        Some((date, hour, pattern))
-    }
-
-    /// The columns of the parts of a cell's id, the coarsest first; none when one column has all of it.
-    fn cell_parts(&self) -> Vec<(usize, &Profile)> {
-        let part = |(at, names): (usize, &&[&str])| {
-            let found = self.columns.iter().find(|it| names.contains(&plain(&it.name).as_str()));
-            found.map(|it| (at, it))
-        };
-        let mut parts: Vec<_> = CELL_PARTS.iter().enumerate().filter_map(part).collect();
-        // A number of 16 bits beside a location area is used again in the next one, whatever it is called.
-        if parts.last().is_some_and(|it| it.0 == 3 && it.1.all(|it| it.parse::<u32>().is_ok())) {
-            let is_short = |it: &Profile| it.all(|it| it.parse::<u16>().is_ok());
-            parts.extend(self.called("cell_id", is_short).map(|it| (4, it)));
-        }
-        let has = |at: usize| parts.iter().any(|it| it.0 == at);
-        if has(3) && has(4) { parts } else { Vec::new() }
-    }
-
-    fn classify(&self) -> Option<Class> {
-        let has =
-            |class: Class, name: &str| class.column(name).is_some_and(|it| self.find(it).is_some());
-        let is_placed = has(Class::Cells, "latitude") && has(Class::Cells, "longitude");
-        let has_cell = has(Class::Cells, "cell_id") || !self.cell_parts().is_empty();
-        let has_id = has(Class::OptOut, "subscriber_id");
-        let has_time = has(Class::Events, "time") || self.two_part_time().is_some();
-        let of_people = [
-            "birth_year",
-            "gender",
-            "account_id",
-            "postcode",
-            "start_date",
-            "sim_role",
-            "user_is_holder",
-        ];
-        let of_people = of_people.iter().filter(|it| has(Class::Customers, it)).count();
-        if let Some(class) = self.documented() {
-            Some(class)
-        } else if is_placed && has_cell {
-            Some(Class::Cells)
-        } else if is_placed && has(Class::Customers, "postcode") {
-            Some(Class::Zones)
-        } else if has_id && has_time && has(Class::Web, "host") {
-            Some(Class::Web)
-        } else if has_id && has_time && has_cell {
-            Some(Class::Events)
-        } else if has_id && of_people >= 2 {
-            Some(Class::Customers)
-        } else if has_id && self.columns.len() <= 3 {
-            Some(Class::OptOut)
-        } else if has_cell && !has_id && !has_time {
-            // Its places are written in a way that is asked for.
-            Some(Class::Cells)
-        } else {
-            self.classify_by_values()
-        }
-    }
-
-    /// What files in other languages seem to be: what is not found by name is asked for.
-    fn classify_by_values(&self) -> Option<Class> {
-        let any = |is: &dyn Fn(&Profile) -> bool| self.columns.iter().any(is);
-        if !any(&|it| it.all(is_subscriber)) {
-            return None;
-        }
-        let is_birth =
-            |it: &Profile| it.dates().is_some() && it.values.iter().any(|it| it.contains("19"));
-        if any(&|it| it.instants().is_some()) || self.two_part_time().is_some() {
-            Some(if any(&|it| it.all(is_host)) { Class::Web } else { Class::Events })
-        } else if any(&is_birth) {
-            Some(Class::Customers)
-        } else {
-            None
-        }
     }
 
     /// The proposal; `common` is what all files show together.
@@ -477,10 +287,10 @@ impl Draft {
                     lines.keys.push(key.to_owned());
                 }
             }
-            Kind::Duration => duration(found, lines),
+            Kind::Duration => values::duration(found, lines),
             Kind::Flag | Kind::Code(_) => {
                 let names: Vec<String> = self.columns.iter().map(|it| plain(&it.name)).collect();
-                words(column, found, &names, lines);
+                values::words(column, found, &names, lines);
             }
             _ => {}
         }
@@ -579,56 +389,8 @@ impl Draft {
     }
 }
 
-/// The unit of durations, as the column is called, or a question.
-fn duration(found: &Profile, lines: &mut Lines) {
-    let parts = |it: &str| {
-        let (first, last) = it.split_once(':')?;
-        last.parse::<u8>().ok().filter(|it| *it < 60).and(first.parse::<u32>().ok())
-    };
-    if found.all(|it| parts(it).is_some()) {
-        // 90:00 are no hours.
-        if found.values.iter().filter_map(|it| parts(it)).any(|it| it > 24) {
-            lines
-                .keys
-                .push("duration = \"mm:ss\"   # some have over 24 before the colon".to_owned());
-            return;
-        }
-        let question =
-            format!("whether {} has minutes and seconds, or hours and minutes", found.name);
-        lines.keys.push(format!("# duration = \"mm:ss\"   # or \"hh:mm\": {question}"));
-        lines.open.push(question);
-        return;
-    }
-    let unit = DurationUnit::of_name(&found.name);
-    let has_numbers = found.values.iter().any(|it| it.parse::<f64>().is_ok());
-    if unit.is_none() && has_numbers {
-        let question = format!(
-            "whether {} counts seconds or milliseconds: half of its values are over {}",
-            found.name,
-            found.median()
-        );
-        lines.keys.push(format!("# duration = \"milliseconds\"   # {question}"));
-        lines.open.push(question);
-    }
-    lines.keys.extend(unit.map(|it| format!("duration = \"{}\"   # by its name", it.name())));
-}
-
 /// What is proposed where instants name no zone.
 const ZONE: &str = "zone = \"local\"   # the instants name none; \"local\" is that of quorate.toml; say \"UTC\" if they are of UTC";
-
-/// Whether a column's own name has one of a kind in it; short ones are in too many others.
-fn in_part(of: &str) -> impl Fn(&str, &str) -> bool {
-    let least = if of == "subscriber_id" { 5 } else { 6 };
-    move |own, name| own.contains(name) && name.chars().count() >= least
-}
-
-/// Whether a value may be the id of a subscriber: a number of some length, or a hash.
-fn is_subscriber(value: &str) -> bool {
-    let digits = value.trim_start_matches('+');
-    let is_number =
-        (9..=15).contains(&digits.len()) && digits.bytes().all(|it| it.is_ascii_digit());
-    is_number || (value.len() >= 16 && value.bytes().all(|it| it.is_ascii_hexdigit()))
-}
 
 /// What is asked where a date can be read in two ways.
 fn ask_for_order(column: &str) -> String {
@@ -639,75 +401,6 @@ fn ask_for_order(column: &str) -> String {
 fn to_confirm(key: &str) -> String {
     let key = key.split("   #").next().unwrap_or(key);
     format!("# {key}   # remove the first # to confirm; swap %d and %m if the month is first")
-}
-
-/// Whether a value may be the name of a host.
-fn is_host(value: &str) -> bool {
-    value.contains('.') && value.chars().any(char::is_alphabetic) && !value.contains(' ')
-}
-
-/// The words of a column that are not known without being said, in a file whose columns have these `names`.
-fn words(column: &Column, found: &Profile, names: &[String], lines: &mut Lines) {
-    let words = found.words();
-    let texts: Vec<&str> = words.iter().map(|it| it.0).collect();
-    let meanings = words::meanings(column, &texts, &words::spoken(names));
-    let mut own: Vec<(&str, Vec<String>)> = Vec::new();
-    // Single letters count no more once there are words of one's own.
-    let mut letters: Vec<(&str, String)> = Vec::new();
-    for ((word, count), meanings) in words.iter().zip(meanings) {
-        let mut meanings = meanings.into_iter();
-        let meaning = meanings.next().filter(|_| meanings.next().is_none());
-        match meaning {
-            Some(meaning) if is_built_in(column, word, meaning) => {
-                letters.extend((word.len() == 1).then(|| (meaning, format!("{word:?}"))));
-            }
-            Some(meaning) => match own.iter_mut().find(|it| it.0 == meaning) {
-                Some(all) => all.1.push(format!("{word:?}")),
-                None => own.push((meaning, vec![format!("{word:?}")])),
-            },
-            None if *count >= 3 => {
-                lines.open.push(format!("what {word:?} means in {} ({count} rows)", found.name));
-            }
-            None => lines.open.push(format!("what some rare words mean in {}", found.name)),
-        }
-    }
-    let is_marked_alone = column.kind == Kind::Flag
-        && found.values.len() < found.rows
-        && own.iter().map(|it| it.0).chain(letters.iter().map(|it| it.0)).all(|it| it == "true");
-    if is_marked_alone && !words.is_empty() {
-        // Who is not marked is the other: else nothing said counts against loading.
-        own.push(("false", vec!["\"\"".to_owned()]));
-    }
-    if !own.is_empty() {
-        for (meaning, letter) in letters {
-            match own.iter_mut().find(|it| it.0 == meaning) {
-                Some(all) => all.1.push(letter),
-                None => own.push((meaning, vec![letter])),
-            }
-        }
-        let own: Vec<String> = own
-            .into_iter()
-            .map(|(meaning, words)| format!("{meaning} = [{}]", words.join(", ")))
-            .collect();
-        lines.values.push(format!("{} = {{ {} }}", column.name, own.join(", ")));
-    }
-}
-
-/// Whether a word is read so without being said.
-fn is_built_in(column: &Column, word: &str, meaning: &str) -> bool {
-    if let Kind::Code(codes) = column.kind {
-        return codes.iter().any(|it| {
-            it.name == meaning
-                && (it.name.eq_ignore_ascii_case(word)
-                    || it.words.iter().any(|it| it.eq_ignore_ascii_case(word)))
-        });
-    }
-    let known = if meaning == "true" {
-        ["true", "t", "yes", "y", "1"]
-    } else {
-        ["false", "f", "no", "n", "0"]
-    };
-    known.iter().any(|it| it.eq_ignore_ascii_case(word))
 }
 
 /// A text as TOML has it: with its letters as they are, whatever language they are of.

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::{Draft, Lines, in_part};
+use super::recognition::in_part;
+use super::{Draft, Lines};
 use crate::infer::profile::Profile;
 use crate::infer::words::{self, plain};
 use crate::schema::{Class, Column, Kind};
