@@ -1,13 +1,13 @@
-//! From the customer record to people: who is one person, who is out and why.
+//! Derives people from the customer record: which SIMs are one person, and who is excluded.
 //!
-//! (1) Contracts of one SIM on the same days become one. (2) Machines, business SIMs and ended contracts are out.
-//! (3) SIMs of one account whose user is the holder are one person, with the attributes of the first phone; so are
-//! those of accounts that share a SIM. (4) Another user of the account is a person when a birth year is known.
-//! (5) Whoever objected, is under 18 or of unknown age is out, with all SIMs. (6) More SIMs than one person can have
-//! are of no person, whichever loads they came with, and so are holders of one account who were born in different years:
-//! joined they would be one person with everybody's movements, apart one person might be two. Their rows are refused.
-//! The record alone decides, never how people move.
-//! Memory: that of one shelf of 64; the others wait as [`Shelves`] say. Source: privacy model §1.
+//! (1) Contracts of one SIM on the same days are merged. (2) Machines, business SIMs and ended contracts are excluded.
+//! (3) The SIMs of an account that its holder uses are one person, with the attributes of the first phone. Accounts that
+//! share a SIM are merged. (4) Another user of the account is a person if a birth year is known. (5) A person who
+//! objected, is under 18 or has no known age is excluded with all SIMs. (6) Rows are refused if an account has more SIMs
+//! than one person can have, across all loads, or holders with different birth years. Merging them would give one person
+//! everybody's movements, and separating them might count one person twice.
+//! Only the record decides this; people's movements never do.
+//! Memory: one of 64 [`SpillPartitions`] at a time. Source: privacy model §1.
 
 use std::collections::BTreeMap;
 
@@ -15,18 +15,21 @@ use publication::Period;
 use reference::{AgeBand, Gender};
 use roaring::RoaringTreemap;
 
-use super::calendar::Calendar;
-use super::key::FIRST_DAY;
-use super::mapping::Mapping;
-use super::objectors::Objectors;
-use super::people::{Attributes, Changes, Target};
-use super::postcodes::Postcodes;
-use super::pseudonym::Pseudonymiser;
-use super::register::{ALWAYS, Register, Standing, Tenure};
-use super::rows::{Chunk, flag_of, text_of, value_of};
-use super::shelves::Shelves;
-use super::subscriber_id::IdReader;
-use super::tally::{Reason, Tally};
+use crate::attributes::Attributes;
+use crate::calendar::Calendar;
+use crate::fields::{FlagField, customers};
+use crate::key::FIRST_DAY;
+use crate::mapping::Mapping;
+use crate::objectors::Objectors;
+use crate::people::{Changes, Target};
+use crate::postcodes::Postcodes;
+use crate::pseudonym::Pseudonymiser;
+use crate::reason::Reason;
+use crate::register::{ALWAYS, Register, Status, Tenure};
+use crate::rows::{Chunk, flag_of, text_of, value_of};
+use crate::spill::SpillPartitions;
+use crate::subscriber_id::IdReader;
+use crate::tally::Tally;
 use error::Result;
 
 mod contracts;
@@ -95,7 +98,7 @@ impl Customers<'_> {
         chunk: &Chunk,
         (rows_before, mapping): (u64, &Mapping),
         tally: &mut Tally,
-        sims: &mut Shelves<Sim>,
+        sims: &mut SpillPartitions<Sim>,
     ) -> Result<Vec<u128>> {
         let mut refused: Vec<usize> = chunk.refused().collect();
         for (row, number) in chunk.numbered() {
@@ -103,13 +106,14 @@ impl Customers<'_> {
             refused.extend(sim.is_err().then_some(row));
             if let Some(sim) = tally.add(number, sim) {
                 if tally.phone_numbers.of < NUMBERS_LOOKED_AT
-                    && let Ok(id) = self.ids.read(text_of(chunk.text(0), row))
+                    && let Ok(id) =
+                        self.ids.read(text_of(chunk.text(customers::SUBSCRIBER_ID), row))
                     && let Some(is_own) = self.ids.is_of_country(&id)
                 {
                     tally.phone_numbers.of += 1;
                     tally.phone_numbers.part += u64::from(is_own);
                 }
-                let postcode = text_of(chunk.text(7), row);
+                let postcode = text_of(chunk.text(customers::POSTCODE), row);
                 if mapping.postcode_digits.is_none()
                     && let Some(digits) = postcode.and_then(|it| self.postcodes.length_of(it))
                 {
@@ -132,17 +136,19 @@ impl Customers<'_> {
     /// The number of a row whose user objects, there or on a list, and the account if the user holds it: an objection counts whatever
     /// else is wrong with the row.
     fn objecting(&self, chunk: &Chunk, row: usize, mapping: &Mapping) -> Vec<u128> {
-        let Ok(id) = self.ids.read(text_of(chunk.text(0), row)) else { return Vec::new() };
+        let Ok(id) = self.ids.read(text_of(chunk.text(customers::SUBSCRIBER_ID), row)) else {
+            return Vec::new();
+        };
         let subscriber = self.pseudonymiser.subscriber(&id);
-        let objects = flag_of(chunk.flag(5), row) == Some(true)
+        let objects = flag_of(chunk.flag(customers::OPT_OUT), row) == Some(true)
             || self.objectors.hold(&id)
             || self.register.find(subscriber).last().is_some_and(|it| it.1.objected());
         if !objects {
             return Vec::new();
         }
-        let is_holder = flag_of(chunk.flag(2), row) != Some(false);
-        let account =
-            text_of(chunk.text(1), row).filter(|it| is_holder && !mapping.accounts.is_none(it));
+        let is_holder = flag_of(chunk.flag(customers::USER_IS_HOLDER), row) != Some(false);
+        let account = text_of(chunk.text(customers::ACCOUNT_ID), row)
+            .filter(|it| is_holder && !mapping.accounts.is_none(it));
         let account = self.ids.account(account).ok().flatten();
         account.map(|it| self.pseudonymiser.account(&it)).into_iter().chain([subscriber]).collect()
     }
@@ -153,18 +159,20 @@ impl Customers<'_> {
         row: usize,
         mapping: &Mapping,
     ) -> std::result::Result<Sim, Reason> {
-        let id = self.ids.read(text_of(chunk.text(0), row))?;
+        let id = self.ids.read(text_of(chunk.text(customers::SUBSCRIBER_ID), row))?;
         let doubt = if id.is_round() { Doubt::Round } else { Doubt::None };
         let subscriber = self.pseudonymiser.subscriber(&id);
-        let account = text_of(chunk.text(1), row).filter(|it| !mapping.accounts.is_none(it));
+        let account = text_of(chunk.text(customers::ACCOUNT_ID), row)
+            .filter(|it| !mapping.accounts.is_none(it));
         let account = self.ids.account(account)?;
-        let flag = |column: usize| flag_of(chunk.flag(column), row);
-        let holder = flag(2).unwrap_or(true);
+        let flag = |field: FlagField| flag_of(chunk.flag(field), row);
+        let holder = flag(customers::USER_IS_HOLDER).unwrap_or(true);
         // Whoever objected with another number, or a former one, is the holder of the same account.
         let own = account.as_ref().filter(|_| holder);
         let objected =
             self.objectors.hold(&id) || own.is_some_and(|it| self.objectors.hold_account(it));
-        let year = value_of(chunk.integer(4), row).and_then(|it| u16::try_from(it).ok());
+        let year = value_of(chunk.integer(customers::BIRTH_YEAR), row)
+            .and_then(|it| u16::try_from(it).ok());
         let is_later = |it: &u16| i32::from(*it) > i32::from(self.period.first_day().year());
         let year = match year.filter(is_later) {
             // Nobody was born later: of 45 the century is the last one.
@@ -172,14 +180,21 @@ impl Customers<'_> {
             Some(_) => return Err(Reason::BornLater),
             None => year,
         };
-        let sector = text_of(chunk.text(7), row).and_then(|it| match mapping.postcode_digits {
-            Some(digits) => self.postcodes.sector_of_digits(it, digits),
-            None => self.postcodes.sector(it),
+        let sector = text_of(chunk.text(customers::POSTCODE), row).and_then(|it| {
+            match mapping.postcode_digits {
+                Some(digits) => self.postcodes.sector_of_digits(it, digits),
+                None => self.postcodes.sector(it),
+            }
         });
-        let gender = text_of(chunk.text(6), row).and_then(Gender::parse).unwrap_or(Gender::X);
-        let dates = (value_of(chunk.day(9), row), value_of(chunk.day(10), row));
+        let gender = text_of(chunk.text(customers::GENDER), row)
+            .and_then(Gender::parse)
+            .unwrap_or(Gender::X);
+        let dates = (
+            value_of(chunk.day(customers::START_DATE), row),
+            value_of(chunk.day(customers::END_DATE), row),
+        );
         let tenure = self.calendar.tenure(dates)?;
-        let role = match Role::parse(text_of(chunk.text(3), row)) {
+        let role = match Role::parse(text_of(chunk.text(customers::SIM_ROLE), row)) {
             Role::Phone | Role::Tablet if tenure.1 < FIRST_DAY => Role::Ended,
             role => role,
         };
@@ -194,8 +209,8 @@ impl Customers<'_> {
             tenure,
             // What is not said counts against loading: one person more, or somebody who objects.
             holder,
-            opt_out: objected || flag(5).unwrap_or(true),
-            consent: flag(8).unwrap_or(false),
+            opt_out: objected || flag(customers::OPT_OUT).unwrap_or(true),
+            consent: flag(customers::CONSENT_VAS).unwrap_or(false),
             doubt,
         })
     }
@@ -242,9 +257,9 @@ impl Folding<'_> {
         for sim in sims {
             match sim.exclusion() {
                 Some(why) => {
-                    let standing = self.exclude(&[sim.subscriber], &[sim], why);
-                    has_objected |= sim.holder && standing.objected();
-                    if sim.holder && standing == Standing::EXCLUDED {
+                    let status = self.exclude(&[sim.subscriber], &[sim], why);
+                    has_objected |= sim.holder && status.objected();
+                    if sim.holder && status == Status::EXCLUDED {
                         beside.push((sim.subscriber, sim.tenure));
                     }
                 }
@@ -285,7 +300,7 @@ impl Folding<'_> {
     /// that was joined before and is not in this record counts as one.
     fn sims_of(&self, names: &[u128], sims: &[&Sim]) -> usize {
         let register = self.customers.register;
-        let own: Vec<Standing> =
+        let own: Vec<Status> =
             apart(names, sims).flat_map(|it| register.find(it)).map(|it| it.1).collect();
         let mut persons: Vec<u32> = own.iter().filter_map(|it| it.ordinal()).collect();
         persons.sort_unstable();
@@ -314,14 +329,14 @@ impl Folding<'_> {
             Reason::SeveralHolders
         };
         let known = self.known(names, sims);
-        self.people.changes.suppressed.extend(known.iter().filter_map(|it| it.ordinal()));
-        let crowded = Target::Known(Standing::crowded(count));
+        self.people.changes.excluded.extend(known.iter().filter_map(|it| it.ordinal()));
+        let crowded = Target::Known(Status::crowded(count));
         self.people.changes.targets.extend(apart(names, sims).map(|it| (it, ALWAYS, crowded)));
         for sim in sims {
             let known = self.known(&[], &[sim]);
             if sim.opt_out || known.iter().any(|it| it.objected()) {
                 self.exclude(&[sim.subscriber], &[sim], OBJECTED);
-            } else if known.contains(&Standing::GONE) {
+            } else if known.contains(&Status::GONE) {
                 self.exclude(&[sim.subscriber], &[sim], GONE);
             } else {
                 let rows = self.people.refused.entry(why).or_default();
@@ -340,7 +355,7 @@ impl Folding<'_> {
         let (Some(phone), Some(name)) = (phone, names.first()) else { return };
         let age_band = match self.customers.age_band(phone) {
             _ if objected => Err(OBJECTED),
-            _ if known.contains(&Standing::GONE) => Err(GONE),
+            _ if known.contains(&Status::GONE) => Err(GONE),
             band => band.map(AgeBand::index),
         };
         let age_band = match age_band {
@@ -360,56 +375,56 @@ impl Folding<'_> {
         let changes = &mut self.people.changes;
         let position = changes.fresh.len();
         let before = ordinals.first().copied();
-        changes.suppressed.extend(ordinals.iter().skip(1));
+        changes.excluded.extend(ordinals.iter().skip(1));
         let attributes = Attributes { gender: phone.gender, age_band, sector: phone.sector };
         match before {
             Some(ordinal) => changes.told.push((ordinal, attributes, is_moved)),
             None => changes.fresh.push((*name, attributes)),
         }
         let point = |consent| match before {
-            Some(ordinal) => Target::Known(Standing::person(ordinal, consent)),
+            Some(ordinal) => Target::Known(Status::person(ordinal, consent)),
             None => Target::Fresh { position, consent },
         };
         let of_sims = sims.iter().map(|it| (it.subscriber, it.tenure, point(it.consent)));
         changes.targets.extend(of_sims);
         changes.targets.extend(apart(names, sims).map(|it| (it, ALWAYS, point(false))));
         let near = match before {
-            Some(ordinal) => Target::Known(Standing::beside(ordinal)),
+            Some(ordinal) => Target::Known(Status::beside(ordinal)),
             None => Target::Beside { position },
         };
         changes.targets.extend(beside.iter().map(|it| (it.0, it.1, near)));
     }
 
-    /// Leaves SIMs out, and says how they stand then; a person who was loaded before is suppressed and stays out.
-    fn exclude(&mut self, names: &[u128], sims: &[&Sim], why: &'static str) -> Standing {
+    /// Leaves SIMs out, and returns their new status; a person who was loaded before is excluded and stays out.
+    fn exclude(&mut self, names: &[u128], sims: &[&Sim], why: &'static str) -> Status {
         *self.people.out.entry(why).or_default() += u64::try_from(sims.len()).unwrap_or_default();
         let known = self.known(names, sims);
         let changes = &mut self.people.changes;
         let ordinals = known.iter().filter_map(|it| it.ordinal());
-        let was_person = ordinals.clone().count() > 0 || known.contains(&Standing::GONE);
-        changes.suppressed.extend(ordinals);
-        let standing = if why == OBJECTED || known.iter().any(|it| it.objected()) {
-            Standing::OUT
+        let was_person = ordinals.clone().count() > 0 || known.contains(&Status::GONE);
+        changes.excluded.extend(ordinals);
+        let status = if why == OBJECTED || known.iter().any(|it| it.objected()) {
+            Status::OUT
         } else if was_person {
-            Standing::GONE
+            Status::GONE
         } else {
-            Standing::EXCLUDED
+            Status::EXCLUDED
         };
-        let target = Target::Known(standing);
+        let target = Target::Known(status);
         changes.targets.extend(sims.iter().map(|it| (it.subscriber, it.tenure, target)));
         changes.targets.extend(apart(names, sims).map(|it| (it, ALWAYS, target)));
-        standing
+        status
     }
 
     /// Everybody who stood behind a person's pseudonyms until now. A number whose contract began inside
     /// the period or the one before may have been somebody else's.
-    fn known(&self, names: &[u128], sims: &[&Sim]) -> Vec<Standing> {
+    fn known(&self, names: &[u128], sims: &[&Sim]) -> Vec<Status> {
         let register = self.customers.register;
         let of_names = apart(names, sims).flat_map(|it| register.find(it)).map(|it| it.1);
         let of_sims = sims.iter().flat_map(|sim| {
-            let standings = register.find(sim.subscriber).into_iter();
-            standings.filter(|it| {
-                let stays = it.1.objected() || it.1 == Standing::GONE;
+            let statuses = register.find(sim.subscriber).into_iter();
+            statuses.filter(|it| {
+                let stays = it.1.objected() || it.1 == Status::GONE;
                 let same = sim.tenure.0 == ALWAYS.0 || it.0 == sim.tenure || stays;
                 same && overlap(it.0, sim.tenure)
             })

@@ -1,30 +1,25 @@
-//! Rows that are held back: of days that no batch has declared yet.
+//! Holds back the rows of days that no batch has declared yet.
 //!
-//! A file cut at midnight of another zone holds the first hour of the next day. Such rows wait in
-//! `vault/<period>/held-<table>-<n>.parquet`, packed and without identity, for the batch that declares
-//! their day. Which rows wait depends on the declared and the sealed days alone.
+//! A file that was cut at midnight of another time zone contains the first hour of the next day. These rows wait in
+//! `vault/<period>/held-<table>-<n>.parquet`, packed and without identifiers, until a batch declares their day.
+//! Only the declared and the sealed days determine which rows wait.
 
 use std::path::Path;
 use std::sync::Arc;
 
 use arrow::array::{UInt32Array, UInt64Array};
-use arrow::datatypes::DataType;
 use serde::Serialize;
 
-use super::calendar::{Calendar, DaySet};
-use super::cells::{COARSE, Cells};
-use super::key::{Key, day_of};
-use super::schema::Class;
-use super::sort::TakeRows;
+use crate::calendar::{Calendar, DaySet};
+use crate::cells::{COARSE, Cells};
+use crate::key::{COLUMNS, Key, day_of};
+use crate::schema::Class;
+use crate::sort::TakeRows;
 use engine::vault::batch::Batch;
 use engine::vault::manifest::{PeriodRecord, Stored, TableRecord};
 use engine::vault::table::{self, TableWriter};
 use engine::vault::{HIDDEN_SITE, Vault};
 use error::Result;
-
-/// The columns of a sorted row.
-pub const COLUMNS: [(&str, DataType); 2] =
-    [("key", DataType::UInt64), ("beside", DataType::UInt32)];
 
 /// A row that waits for its day.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -49,9 +44,10 @@ pub fn rows_of(
     let mut cells = Cells::default();
     record.cells.iter().try_for_each(|it| cells.read(&vault.present(it)?))?;
     let (sites, land) = (vault.sites()?, vault.geography()?);
-    let district = |_: Key, stay: u32| {
-        let stay = usize::try_from(stay & !COARSE).ok().and_then(|it| cells.stays().get(it));
-        let district = stay.and_then(|it| land.districts.get(usize::from(it.district)));
+    let district = |_: Key, deployment: u32| {
+        let deployment =
+            usize::try_from(deployment & !COARSE).ok().and_then(|it| cells.deployments().get(it));
+        let district = deployment.and_then(|it| land.districts.get(usize::from(it.district)));
         district.map(|it| it.code.clone())
     };
     let site = |key: Key, _: u32| {

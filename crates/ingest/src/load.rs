@@ -11,29 +11,30 @@ use jiff::civil::Date;
 use publication::Period;
 use reference::{Geography, SiteList};
 
-use super::book::Book;
-use super::calendar::Calendar;
-use super::cells::{Cells, NewCells};
-use super::contract::Contracts;
-use super::countries::Countries;
-use super::customers::Exclusions;
-use super::declare::{Declaration, dates};
-use super::intake::{Intake, SealedSet};
-use super::listed::Listed;
-use super::location::Locator;
-use super::objectors::Objectors;
-use super::people::People;
-use super::pseudonym::Pseudonymiser;
-use super::register::Register;
-use super::report::IngestReport;
-use super::rows::{Chunk, SourceRows};
-use super::schema::Class;
-use super::sensitive::{SensitivePlaces, Shut};
-use super::site_list;
-use super::source::SourceFile;
-use super::subscriber_id::IdReader;
-use super::tally::Tally;
-use super::{Progress, Purpose};
+use crate::book::{AllOut, Book};
+use crate::calendar::Calendar;
+use crate::cells::{Cells, NewCells};
+use crate::contract::Contracts;
+use crate::countries::Countries;
+use crate::customers::Exclusions;
+use crate::declare::Declaration;
+use crate::intake::{Intake, SealedSet};
+use crate::listed::Listed;
+use crate::location::Locator;
+use crate::name_dates::dates;
+use crate::objectors::Objectors;
+use crate::options::{Progress, Purpose};
+use crate::people::People;
+use crate::pseudonym::Pseudonymiser;
+use crate::register::Register;
+use crate::report::IngestReport;
+use crate::rows::{Chunk, SourceRows};
+use crate::schema::Class;
+use crate::sensitive::{SensitivePlaces, Shut};
+use crate::site_list;
+use crate::source::SourceFile;
+use crate::subscriber_id::IdReader;
+use crate::tally::Tally;
 use engine::instance::Instance;
 use engine::keys::{PseudonymKey, random_name};
 use engine::vault::Vault;
@@ -129,8 +130,8 @@ impl<'door> Load<'door> {
         record.objections_as_of = as_of;
         let tables = record.pseudonyms.iter().map(|it| vault.present(it));
         let register = Register::read(&tables.collect::<Result<Vec<_>>>()?)?;
-        let suppressed = record.suppressed.iter().map(|it| read_persons(&vault.present(it)?));
-        let suppressed = suppressed.collect::<Result<Vec<_>>>()?.concat();
+        let excluded = record.suppressed.iter().map(|it| read_persons(&vault.present(it)?));
+        let excluded = excluded.collect::<Result<Vec<_>>>()?.concat();
         let key = match purpose {
             Purpose::Load => PseudonymKey::of(instance, period),
             Purpose::Plan => PseudonymKey::or_passing(instance, period),
@@ -156,7 +157,7 @@ impl<'door> Load<'door> {
             pseudonymiser: Pseudonymiser::new(&key?),
             objectors: Objectors::read(vault, instance)?,
             listed: Listed::default(),
-            people: People::new(batch, period, (register, suppressed), loaded),
+            people: People::new(batch, period, (register, excluded), loaded),
             record,
             manifest,
             book: Book::default(),
@@ -198,7 +199,7 @@ impl<'door> Load<'door> {
         of(Class::Cells).zip(of_cells).for_each(|(file, tally)| self.book.add(file, tally));
         let has_events = of(Class::Events).next().is_some();
         let places = self.sensitive_places(of(Class::SensitivePlaces), has_events, report)?;
-        let shut = places.shut(cells.stays());
+        let shut = places.shut(cells.deployments());
         report.areas_left_out = self.codes_of(&shut.districts);
         self.check_ready(files, &cells, &report.sims_excluded)?;
         let intake = self.intake(cells, shut, sites, countries.clone())?;
@@ -222,8 +223,7 @@ impl<'door> Load<'door> {
         }
         report.people.new = self.record.persons - persons_before;
         report.people.total = self.record.persons;
-        report.people.suppressed =
-            u32::try_from(self.people.suppressed().len()).unwrap_or(u32::MAX);
+        report.people.excluded = u32::try_from(self.people.excluded().len()).unwrap_or(u32::MAX);
         report.files_loaded = files.iter().map(|it| it.label.clone()).collect();
         self.finish(files, &report.name())
     }
@@ -408,7 +408,7 @@ impl<'door> Load<'door> {
                 if class == Class::Cells { "topology of cells" } else { "customer record" };
             // A source that is there and lets nobody in is not missing: it says why.
             Err(match self.book.all_out(class, out) {
-                Some((why, place)) => {
+                Some(AllOut { why, place }) => {
                     Error::input(code, format!("{what}: {why}")).at(place).remedy(
                         "correct the file or its mapping; docs/mapping.md explains each reason",
                     )
@@ -460,7 +460,7 @@ impl<'door> Load<'door> {
             ids: self.ids.clone(),
             pseudonymiser: self.pseudonymiser.clone(),
             register,
-            suppressed: self.people.suppressed().iter().collect(),
+            excluded: self.people.excluded().iter().collect(),
             calendar: Arc::clone(&self.calendar),
             cells,
             shut,

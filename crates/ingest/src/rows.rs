@@ -17,11 +17,12 @@ use arrow::compute::{cast, take};
 use arrow::datatypes::DataType;
 use arrow::error::ArrowError;
 
-use super::declare::dates;
-use super::mapping::{Mapping, Piece};
-use super::schema::{Column, Kind};
-use super::source::SourceFile;
-use super::tally::Reason;
+use crate::mapping::{Mapping, Piece};
+use crate::name_dates::dates;
+use crate::reason::Reason;
+use crate::schema::{Column, Kind};
+use crate::source::SourceFile;
+use crate::unreadable::shape;
 use batch::Batch;
 use chunk::reason_of;
 use column::canonical_type;
@@ -35,25 +36,20 @@ mod delimited;
 mod format;
 mod inspect;
 mod json;
-mod lines;
 mod nested;
 mod reading;
 mod spaced;
 mod text;
 
 pub use chunk::{Chunk, flag_of, text_of, value_of};
-pub use column::{BEYOND, NO_HOUR};
-pub use format::{begins_with_columns, is_json, is_plain_csv, parts};
+pub use format::{begins_with_columns, parts};
 pub use inspect::inspect;
-pub use lines::{LineMarks, Mark};
-pub use reading::shape;
-pub use text::{Packing, is_wide};
 
 /// 16,384 rows are read at a time: their columns stay in the cache from one step to the next.
 const CHUNK_ROWS: usize = 1 << 14;
 
 /// How far a reader is.
-enum Meter {
+enum ReadProgress {
     /// Bytes of the file that were read.
     Bytes(Arc<AtomicU64>),
     /// All rows of the file.
@@ -69,7 +65,7 @@ pub struct SourceRows<'file> {
     /// Positions of columns that are off the contract.
     off: Vec<usize>,
     batches: Batches,
-    meter: Meter,
+    progress: ReadProgress,
     first_row: u64,
     next_row: u64,
 }
@@ -146,10 +142,10 @@ impl<'file> SourceRows<'file> {
             }
         }
         off.iter_mut().for_each(settle);
-        let (batches, meter) =
+        let (batches, progress) =
             guarded(&file.path, || format::batches(file, stored, wanted, chunk_rows))?;
         let first_row = file.part.as_ref().map_or(1, |it| it.first_row);
-        Ok(Self { file, places, off, batches, meter, first_row, next_row: first_row })
+        Ok(Self { file, places, off, batches, progress, first_row, next_row: first_row })
     }
 
     /// The next chunk; `None` at the end.
@@ -247,9 +243,9 @@ impl<'file> SourceRows<'file> {
     /// How many bytes of the file are behind, about.
     pub fn bytes_done(&self) -> u64 {
         let bytes = self.file.bytes;
-        match &self.meter {
-            Meter::Bytes(done) => done.load(Ordering::Relaxed).min(bytes),
-            Meter::RowsOf(all) => {
+        match &self.progress {
+            ReadProgress::Bytes(done) => done.load(Ordering::Relaxed).min(bytes),
+            ReadProgress::RowsOf(all) => {
                 bytes.saturating_mul(self.next_row - self.first_row) / (*all).max(1)
             }
         }

@@ -12,11 +12,12 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use roaring::RoaringTreemap;
 
-use super::declare::dates;
-use super::delta::{self, Tables};
-use super::mapping::{Mapping, Pattern};
-use super::rows::{LineMarks, Mark, Packing, is_plain_csv, is_wide};
-use super::store::{Beside, Listed, Object, Stores};
+use crate::delta::{self, Tables};
+use crate::formats::{Packing, is_plain_csv, is_wide};
+use crate::lines::{LineMarks, Mark};
+use crate::mapping::{Mapping, Pattern};
+use crate::name_dates::dates;
+use crate::store::{Beside, Listed, Object, Stores};
 use error::{Error, Result, io_error};
 
 /// A file to load.
@@ -102,6 +103,23 @@ impl SourceFile {
     #[must_use]
     pub fn bytes_hash(&self) -> &str {
         self.hash.split_once(' ').map_or(&self.hash, |it| it.0)
+    }
+}
+
+/// Identifies a file by the mapping that claims it and by its content, never by its name.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct FileId {
+    /// The name of the mapping.
+    pub mapping: String,
+    /// The digest of the content.
+    pub hash: String,
+}
+
+impl FileId {
+    /// The id of the file with this digest under the mapping of this name.
+    #[must_use]
+    pub fn new(mapping: &str, hash: &str) -> Self {
+        Self { mapping: mapping.to_owned(), hash: hash.to_owned() }
     }
 }
 

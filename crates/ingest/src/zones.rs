@@ -11,10 +11,11 @@ use reference::{Geography, Level, Ring, Zone, ring};
 use wkt::Wkt;
 use wkt::types::{Coord, LineString, Polygon};
 
-use super::letters::as_name;
-use super::rows::{Chunk, text_of, value_of};
-use super::source::SourceFile;
-use super::tally::Tally;
+use crate::fields::{TextField, zones};
+use crate::letters::as_name;
+use crate::rows::{Chunk, text_of, value_of};
+use crate::source::SourceFile;
+use crate::tally::Tally;
 use engine::vault::batch::Batch;
 use engine::vault::manifest::Stored;
 use engine::vault::zones::write;
@@ -37,7 +38,7 @@ pub fn take(
     let mut known: BTreeMap<(Level, String), Option<String>> =
         coarser.map(|it| ((it.level, it.id.clone()), it.parent.clone())).collect();
     for (row, number) in chunk.numbered() {
-        let zone = zone(chunk, row).map_err(|(what, allowed)| {
+        let zone = zone(chunk, row).map_err(|InvalidZone { what, allowed }| {
             Error::input("I58", format!("row {number} is not a valid zone: {what}"))
                 .at(file.path.display())
                 .allowed(allowed)
@@ -72,15 +73,15 @@ pub fn take(
 /// The zones that a row with all its levels names, from its district to its country: a level that no column names is as
 /// the next finer one. None where rows name their parents.
 fn uppers(chunk: &Chunk, row: usize, sector: &Zone) -> Vec<Zone> {
-    let named = |column: usize| text_of(chunk.text(column), row).map(as_name);
+    let named = |field: TextField| text_of(chunk.text(field), row).map(as_name);
     let Some(country) =
-        named(11).filter(|_| sector.level == Level::Sector && sector.parent.is_none())
+        named(zones::COUNTRY).filter(|_| sector.level == Level::Sector && sector.parent.is_none())
     else {
         return Vec::new();
     };
-    let district = named(8).unwrap_or_else(|| sector.id.clone());
-    let area = named(9).unwrap_or_else(|| district.clone());
-    let region = named(10).unwrap_or_else(|| area.clone());
+    let district = named(zones::DISTRICT).unwrap_or_else(|| sector.id.clone());
+    let area = named(zones::AREA).unwrap_or_else(|| district.clone());
+    let region = named(zones::REGION).unwrap_or_else(|| area.clone());
     let lad = sector.lad.clone().map(|it| (Level::Lad, it, None));
     let levels = [
         (Level::District, district, Some(area.clone())),
@@ -100,30 +101,42 @@ fn uppers(chunk: &Chunk, row: usize, sector: &Zone) -> Vec<Zone> {
     levels.into_iter().chain(lad).map(zone).collect()
 }
 
-fn zone(chunk: &Chunk, row: usize) -> Result<Zone, (&'static str, &'static str)> {
-    let text = |column: usize| text_of(chunk.text(column), row).map(as_name);
-    let id = text(0).ok_or(("the id is empty", "a code, each once in its level"))?;
-    let level = text(1).and_then(|it| it.to_ascii_lowercase().parse::<Level>().ok());
-    let level = level
-        .ok_or(("the level is not known", "sector, district, area, region, country or lad"))?;
-    let point = value_of(chunk.real(6), row).zip(value_of(chunk.real(5), row));
-    let shape = text_of(chunk.text(7), row).map_or(Some(Shape::default()), shape).ok_or((
-        "the geometry cannot be read",
-        "POINT, POLYGON or MULTIPOLYGON as well-known text of at most 1 MB, in degrees; an outline that crosses the meridian of 180° is split there",
-    ))?;
+/// What is wrong with a row of zones, and what is allowed instead.
+struct InvalidZone {
+    what: &'static str,
+    allowed: &'static str,
+}
+
+fn zone(chunk: &Chunk, row: usize) -> Result<Zone, InvalidZone> {
+    let text = |field: TextField| text_of(chunk.text(field), row).map(as_name);
+    let id = text(zones::ID).ok_or(InvalidZone {
+        what: "the id is empty",
+        allowed: "a code, each once in its level",
+    })?;
+    let level = text(zones::LEVEL).and_then(|it| it.to_ascii_lowercase().parse::<Level>().ok());
+    let level = level.ok_or(InvalidZone {
+        what: "the level is not known",
+        allowed: "sector, district, area, region, country or lad",
+    })?;
+    let point =
+        value_of(chunk.real(zones::LONGITUDE), row).zip(value_of(chunk.real(zones::LATITUDE), row));
+    let shape = text_of(chunk.text(zones::GEOMETRY), row).map_or(Some(Shape::default()), shape).ok_or(InvalidZone {
+        what: "the geometry cannot be read",
+        allowed: "POINT, POLYGON or MULTIPOLYGON as well-known text of at most 1 MB, in degrees; an outline that crosses the meridian of 180° is split there",
+    })?;
     let point = point.or(shape.point);
     if point == Some((0.0, 0.0)) {
-        return Err((
-            "its point is latitude 0 and longitude 0, which an empty value becomes",
-            "the middle of where people are, in degrees, or no point beside a geometry",
-        ));
+        return Err(InvalidZone {
+            what: "its point is latitude 0 and longitude 0, which an empty value becomes",
+            allowed: "the middle of where people are, in degrees, or no point beside a geometry",
+        });
     }
     Ok(Zone {
         id,
-        name: text(2).unwrap_or_default(),
+        name: text(zones::NAME).unwrap_or_default(),
         level,
-        parent: text(3),
-        lad: text(4),
+        parent: text(zones::PARENT),
+        lad: text(zones::LAD),
         point,
         outline: shape.outline,
     })

@@ -7,20 +7,23 @@ use jiff::civil::Date;
 use roaring::RoaringTreemap;
 
 use super::Load;
+use crate::attributes::Attributes;
 use crate::customers::{
     Customers, Exclusions, Folded, Joined, Limits, Refused, Sim, fold_contracts,
 };
+use crate::fields::{events, opt_out, web};
 use crate::listed::Listed;
 use crate::network::country_of;
-use crate::people::{Attributes, Changes, Target};
+use crate::people::{Changes, Target};
 use crate::postcodes::Postcodes;
-use crate::register::{ALWAYS, Standing};
+use crate::reason::Reason;
+use crate::register::{ALWAYS, Status};
 use crate::report::IngestReport;
 use crate::rows::{flag_of, text_of, value_of};
 use crate::schema::Class;
-use crate::shelves::{SHELVES, Shelves};
 use crate::source::SourceFile;
-use crate::tally::{Reason, Tally};
+use crate::spill::{PARTITIONS, SpillPartitions};
+use crate::tally::Tally;
 use engine::vault::table;
 use error::Result;
 
@@ -37,7 +40,7 @@ fn too_young(out: &Exclusions, of: u64) -> Option<String> {
 }
 
 impl Load<'_> {
-    /// Whoever objects is never loaded from now on, and suppressed when loaded already.
+    /// Whoever objects is never loaded from now on, and excluded when loaded already.
     pub(super) fn objections<'file>(
         &mut self,
         files: impl Iterator<Item = &'file SourceFile>,
@@ -56,16 +59,16 @@ impl Load<'_> {
             let mut first = BTreeSet::new();
             for id in ids {
                 let known = self.people.register.find(id);
-                let is_known = known.iter().any(|it| it.1 != Standing::FORETOLD);
+                let is_known = known.iter().any(|it| it.1 != Status::FORETOLD);
                 if !known.iter().any(|it| it.1.objected()) {
                     first.insert(id);
                 }
                 if is_list {
                     self.listed.add(id, is_known);
                 }
-                changes.suppressed.extend(known.iter().filter_map(|it| it.1.holder()));
-                let standing = if is_known { Standing::OUT } else { Standing::FORETOLD };
-                changes.targets.push((id, ALWAYS, Target::Known(standing)));
+                changes.excluded.extend(known.iter().filter_map(|it| it.1.holder()));
+                let status = if is_known { Status::OUT } else { Status::FORETOLD };
+                changes.targets.push((id, ALWAYS, Target::Known(status)));
             }
             self.record.objected += u64::try_from(first.len()).unwrap_or_default();
             self.people.apply(changes, &mut self.record)?;
@@ -90,10 +93,10 @@ impl Load<'_> {
         let mut tally = self.read("objections", file, |load, chunk, tally| {
             for (row, number) in chunk.numbered() {
                 // A list may keep those who think otherwise now; who says nothing objects.
-                let id = if flag_of(chunk.flag(1), row) == Some(false) {
+                let id = if flag_of(chunk.flag(opt_out::OPT_OUT), row) == Some(false) {
                     Err(Reason::NoObjection)
                 } else {
-                    load.ids.read(text_of(chunk.text(0), row))
+                    load.ids.read(text_of(chunk.text(opt_out::SUBSCRIBER_ID), row))
                 };
                 if let Some(id) = tally.add(number, id) {
                     let pseudonym = load.pseudonymiser.subscriber(&id);
@@ -103,7 +106,7 @@ impl Load<'_> {
                             for other in id.variants() {
                                 let other = load.pseudonymiser.subscriber(&other);
                                 let known = load.people.register.find(other);
-                                let is_known = known.iter().any(|it| it.1 != Standing::FORETOLD);
+                                let is_known = known.iter().any(|it| it.1 != Status::FORETOLD);
                                 load.listed.may_be(other, pseudonym, is_known);
                             }
                         }
@@ -128,7 +131,7 @@ impl Load<'_> {
         Ok((ids, tally))
     }
 
-    /// The customer record: shelved by subscriber, so that nobody is there twice, then by account, so that the
+    /// The customer record: partitioned by subscriber, so that nobody is there twice, then by account, so that the
     /// SIMs of a person are together.
     pub(super) fn customers<'file>(
         &mut self,
@@ -136,10 +139,10 @@ impl Load<'_> {
         postcodes: &Postcodes,
         report: &mut IngestReport,
     ) -> Result<()> {
-        // At most two sets of shelves are filled at a time, and a smaller one.
+        // At most two sets of partitions are filled at a time, and a smaller one.
         let memory = self.instance.config.memory / 8;
         let spill = self.batch.spill_dir();
-        let mut by_subscriber = Shelves::new(&spill, "subscribers", memory);
+        let mut by_subscriber = SpillPartitions::new(&spill, "subscribers", memory);
         let (mut read, mut rows_before, mut objecting) = (Vec::new(), 0, Vec::new());
         // The newest row about somebody counts.
         let mut files: Vec<&SourceFile> = files.collect();
@@ -159,11 +162,11 @@ impl Load<'_> {
         self.leave_out(objecting)?;
         let sims_max = usize::from(first.mapping.accounts.max_sims);
         let (mut by_account, mut joined) =
-            (Shelves::new(&spill, "accounts", memory), Joined::default());
-        for shelf in 0..SHELVES {
+            (SpillPartitions::new(&spill, "accounts", memory), Joined::default());
+        for partition in 0..PARTITIONS {
             let days = &*self.calendar;
             let (sims, folded) =
-                fold_contracts(by_subscriber.take(shelf)?, (sims_max, days), &mut joined);
+                fold_contracts(by_subscriber.take(partition)?, (sims_max, days), &mut joined);
             let Folded { duplicates, superseded, two_accounts } = folded;
             self.book.take_back(Class::Customers, Reason::Duplicate, duplicates);
             self.book.take_back(Class::Customers, Reason::Superseded, superseded);
@@ -178,13 +181,13 @@ impl Load<'_> {
         let people_before = self.record.people.len();
         let mut arrivals = self.people.arrivals(&self.record, memory);
         let (mut out, mut refused) = (Exclusions::new(), Refused::new());
-        for shelf in 0..SHELVES {
+        for partition in 0..PARTITIONS {
             let mut sims = Vec::new();
-            for sim in by_account.take(shelf)? {
-                // The account that names a person is the greatest: on this shelf, or on one that comes yet.
+            for sim in by_account.take(partition)? {
+                // The account that names a person is the greatest: in this partition, or in a later one.
                 let name = if sim.holder { joined.name(sim.account) } else { sim.account };
                 let sim = Sim { account: name, ..sim };
-                if Shelves::<Sim>::of(name) == shelf {
+                if SpillPartitions::<Sim>::of(name) == partition {
                     sims.push(sim);
                 } else {
                     by_account.put(name, sim)?;
@@ -227,9 +230,8 @@ impl Load<'_> {
                      nothing says. Nobody is counted with them this month; map start_date, and each holder counts on their own days",
                     corrected.replaced.len()
                 ));
-                let suppressed = corrected.replaced;
-                self.people
-                    .apply(Changes { suppressed, ..Changes::default() }, &mut self.record)?;
+                let excluded = corrected.replaced;
+                self.people.apply(Changes { excluded, ..Changes::default() }, &mut self.record)?;
             }
         }
         report.sims_excluded = out;
@@ -245,8 +247,8 @@ impl Load<'_> {
         for name in names {
             self.listed.meet(name);
             let known = self.people.register.find(name);
-            changes.suppressed.extend(known.iter().filter_map(|it| it.1.holder()));
-            changes.targets.push((name, ALWAYS, Target::Known(Standing::OUT)));
+            changes.excluded.extend(known.iter().filter_map(|it| it.1.holder()));
+            changes.targets.push((name, ALWAYS, Target::Known(Status::OUT)));
         }
         self.people.apply(changes, &mut self.record)
     }
@@ -257,7 +259,7 @@ impl Load<'_> {
     /// `F10` when a table of a day is damaged.
     pub(super) fn moved(&self) -> Result<Vec<String>> {
         let mut left = self.people.moved.left.clone();
-        for person in self.people.suppressed() {
+        for person in self.people.excluded() {
             left.remove(person);
         }
         let wanted = left.values().fold(0, |all, days| all | days);
@@ -331,24 +333,25 @@ impl Load<'_> {
         let mut distinct = 0;
         for file in files.filter(|it| it.mapping.people_from_rows) {
             let of_events = file.mapping.class == Class::Events;
+            let id_field = if of_events { events::SUBSCRIBER_ID } else { web::SUBSCRIBER_ID };
             let home = &file.mapping.home_mcc;
             self.read("people", file, |load, chunk, _| {
                 let abroad = |row: usize| {
                     let mcc = of_events
-                        .then(|| value_of(chunk.integer(3), row))
+                        .then(|| value_of(chunk.integer(events::MCC), row))
                         .flatten()
                         .map(country_of);
                     mcc.is_some_and(|it| !home.contains(&it))
                 };
                 let rows = chunk.numbered().filter(|it| !abroad(it.0));
                 let ids = rows.filter_map(|(row, _)| {
-                    let id = load.ids.read(text_of(chunk.text(0), row)).ok()?;
+                    let id = load.ids.read(text_of(chunk.text(id_field), row)).ok()?;
                     (!load.objectors.hold(&id)).then(|| load.pseudonymiser.subscriber(&id))
                 });
                 for name in ids {
                     match load.people.register.find(name).first() {
                         None => names.push(name),
-                        Some((_, Standing::FORETOLD)) => objected.push(name),
+                        Some((_, Status::FORETOLD)) => objected.push(name),
                         Some(_) => {}
                     }
                 }
@@ -375,7 +378,7 @@ impl Load<'_> {
         };
         for name in objected {
             self.listed.meet(name);
-            changes.targets.push((name, ALWAYS, Target::Known(Standing::OUT)));
+            changes.targets.push((name, ALWAYS, Target::Known(Status::OUT)));
         }
         self.people.apply(changes, &mut self.record)
     }

@@ -1,11 +1,11 @@
-//! Whether the disk has room for a load, asked before a row is read.
+//! Checks that the disk has enough space for a load, before any row is read.
 //!
-//! A load writes its sorted days, and runs of rows where memory does not hold them. How much is guessed from
-//! the sizes of the files: a guess that is too low fails later, whole and with nothing lost.
+//! A load writes its sorted days, and spills the rows that do not fit in memory. The check estimates both from the
+//! file sizes. If the estimate is too low, the load fails later as a whole and loses nothing.
 
 use std::path::Path;
 
-use super::source::SourceFile;
+use crate::source::SourceFile;
 use error::{Error, Result};
 
 /// A packed row with what stands beside it: eight bytes and four, and what the run's format adds.
@@ -28,7 +28,7 @@ pub fn check(files: &[SourceFile], memory: u64, folder: &Path, free: u64) -> Res
     );
     Err(Error::fault("F14", what)
         .at(folder.display())
-        .allowed("room for the sealed days, and for rows that memory does not hold while they are sorted")
+        .allowed("disk space for the sealed days, and for rows that memory does not hold while they are sorted")
         .remedy("free disk space, raise `memory`, or load fewer days at once; nothing was read or stored"))
 }
 
