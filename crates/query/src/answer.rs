@@ -15,14 +15,12 @@ use privacy::{Floor, Percent};
 use publication::dimension::Dimension;
 use publication::{ALL, Estimate, Measure, Row, Sheet, View, Word};
 
-use super::Asking;
+use super::aggregate::Answered;
+use super::asking::Asking;
 use super::bins::{Value, value};
-use super::cube::Readings;
-use super::price::Reading;
+use super::price::{Reading, Readings};
 use super::question::{Asked, Output};
-use super::relation::Attribute;
-use super::rule::aggregate::Answered;
-use super::view;
+use super::view::{self, Attribute};
 use crate::error::{Error, Result};
 
 /// A value of a column.

@@ -9,8 +9,7 @@ use publication::dimension::{Codes, Dimension, UNKNOWN};
 use reference::{Geography, Level, SiteList};
 
 use super::places::{Placed, places};
-use super::relation::{Attribute, Source};
-use super::view::Meaning;
+use super::view::{Attribute, ColumnSpec, Meaning, Source};
 
 /// A value of a column of bins.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -105,6 +104,34 @@ impl Lists {
                 let all = labels.zip(self.facts(attribute).iter().map(text)).collect();
                 Bins { dimension: attribute.key(), all }
             }
+        }
+    }
+
+    /// Describes a column in the operator's words for places, with one of its bins as an example.
+    #[must_use]
+    pub fn describe(&self, column: &ColumnSpec) -> String {
+        let Meaning::Bin(dimension) = column.meaning else { return column.summary.to_owned() };
+        let known = |it: &(String, Value)| it.1 != Value::Unknown;
+        let level = match dimension {
+            Dimension::Sector => Level::Sector,
+            Dimension::District | Dimension::PresentIn => Level::District,
+            Dimension::Area => Level::Area,
+            Dimension::Region => Level::Region,
+            Dimension::Lad => Level::Lad,
+            Dimension::Day => {
+                let first = self.held.last().map(|it| Value::Day(it.first_day()));
+                let example = first.map(|it| format!(", e.g. {it}")).unwrap_or_default();
+                return format!("{}{example}", column.summary);
+            }
+            _ => return column.summary.to_owned(),
+        };
+        let word = self.words.get(&level).copied().unwrap_or_else(|| level.name());
+        match self.bins(dimension).all.into_iter().find(known) {
+            Some((_, example)) if dimension.is_home() => {
+                format!("{word} {}, e.g. {example}; NULL if unknown", column.summary)
+            }
+            Some((_, example)) => format!("{word} {}, e.g. {example}", column.summary),
+            None => format!("{word} {}; your list of zones has none", column.summary),
         }
     }
 

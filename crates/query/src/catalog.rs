@@ -17,8 +17,8 @@ use serde::{Deserialize, Serialize};
 
 use super::bins::Lists;
 use super::fixed::Fixed;
+use super::refusal::carry;
 use super::released::{Released, product_of, summary};
-use super::split::carry;
 use super::tables::{ListTable, PublicList, View};
 use super::view::{self, ViewSpec};
 
@@ -313,7 +313,7 @@ fn of_view(spec: &ViewSpec, lists: &Lists) -> Described {
         name: spec.name.to_owned(),
         summary: spec.summary.to_owned(),
         columns: Arc::new(Schema::new(fields.collect::<Vec<_>>())),
-        comments: shown().map(|it| it.told(lists)).collect(),
+        comments: shown().map(|it| lists.describe(it)).collect(),
     }
 }
 

@@ -19,14 +19,11 @@ use publication::{
 };
 
 use super::answer::groups;
-use super::price::{Priced, Reading};
+use super::price::{Priced, Reading, Readings};
 use crate::error::Result;
 
 /// The most cells that are added up to one.
 const SUMMANDS_MAX: usize = 4;
-
-/// Where the answer of each grouping set stands.
-pub type Readings = BTreeMap<Vec<Dimension>, Reading>;
 
 /// What is needed of a cube beside the tables of the question itself.
 struct Wanted<'ask> {

@@ -20,12 +20,13 @@ use publication::{Period, Publication};
 
 use super::answer;
 use super::catalog::{Database, Free};
-use super::cube::{self, Readings};
+use super::cube;
 use super::explain::{self, Menu};
 use super::functions::{self, Told};
 use super::hidden::{Beside, beside};
-use super::planner::{Decision, Planned, Planner};
-use super::price::Priced;
+use super::planned::Planned;
+use super::planner::{Decision, Planner};
+use super::price::{Priced, Readings};
 use super::released::{Released, product_of};
 use super::shelf::{Ground, Shelf};
 use super::work::Work;
@@ -330,8 +331,9 @@ impl<'run> Desk<'run> {
     /// `L…` when the reserve does not allow it: nothing was charged then; a fault.
     pub fn pay(&self, decision: &Decision) -> Result<Paying> {
         if decision.explain {
-            let told = explain::answer(&decision.questions, &|it| self.offers(it));
-            return told.map(Paying::Told);
+            let rows = explain::rows(&decision.questions, &|it| self.offers(it))?;
+            let schema = rows.schema();
+            return Ok(Paying::Told(Answer { schema, rows: vec![rows], paid: Vec::new() }));
         }
         let asking = self.planner.asking(&decision.sql);
         let (mut paid, mut answers, mut anew) = (Vec::new(), Vec::new(), Anew::new());

@@ -9,9 +9,8 @@ use engine::plan::PrivatePlan;
 use engine::policy::{Within, questions};
 use privacy::{AmountClass, Budget, OutOfRange, Strata};
 
-use super::desk::Answer;
 use super::forecast::Forecast;
-use super::planner::Planned;
+use super::planned::Planned;
 use super::view;
 use crate::error::{Error, Result};
 
@@ -67,16 +66,15 @@ fn thousands(number: u64) -> String {
     engine::report::thousands(i64::try_from(number).unwrap_or(i64::MAX))
 }
 
-/// The explanation as an answer of one column.
+/// The explanation as rows of one column.
 ///
 /// # Errors
 /// As [`text`].
-pub fn answer(questions: &[Planned], offers: &Offers<'_>) -> Result<Answer> {
+pub fn rows(questions: &[Planned], offers: &Offers<'_>) -> Result<RecordBatch> {
     let text = text(questions, offers)?;
     let lines: ArrayRef = Arc::new(text.lines().map(Some).collect::<StringArray>());
     let wrong = |cause: arrow::error::ArrowError| Error::fault("F03", cause.to_string());
-    let rows = RecordBatch::try_new(columns(), vec![lines]).map_err(wrong)?;
-    Ok(Answer { schema: rows.schema(), rows: vec![rows], paid: Vec::new() })
+    RecordBatch::try_new(columns(), vec![lines]).map_err(wrong)
 }
 
 /// The one column of an answer that explains.

@@ -1,6 +1,6 @@
-//! Tables whose rows stay as they are: released ones, public lists, and what the catalog says of them.
+//! Tables whose rows never change: released tables, public lists and the catalog's descriptions of them.
 //!
-//! Each is known by a digest of its rows, so that a process that was given it once needs it no more.
+//! A digest of the rows identifies each table, so the server sends it to a worker process only once.
 
 use std::io::Cursor;
 use std::sync::{Arc, OnceLock};
@@ -13,11 +13,10 @@ use arrow::ipc::writer::StreamWriter;
 use async_trait::async_trait;
 use datafusion::catalog::Session;
 use datafusion::common::Result;
+use datafusion::datasource::memory::MemorySourceConfig;
 use datafusion::datasource::{TableProvider, TableType};
 use datafusion::logical_expr::Expr;
 use datafusion::physical_plan::ExecutionPlan;
-
-use super::tables::{ListTable, in_memory};
 
 /// A table of fixed rows.
 #[derive(Clone, Debug)]
@@ -44,13 +43,6 @@ impl Fixed {
         let mut batches = StreamReader::try_new(Cursor::new(bytes), None)?;
         let none = RecordBatch::new_empty(batches.schema());
         Ok(Self::new(batches.next().transpose()?.unwrap_or(none)))
-    }
-
-    /// The fixed table behind a name of the catalog, if it is one.
-    #[must_use]
-    pub fn of(table: &Arc<dyn TableProvider>) -> Option<Self> {
-        let list = || table.downcast_ref::<ListTable>().map(ListTable::rows);
-        table.downcast_ref::<Self>().or_else(list).cloned()
     }
 
     /// Its rows.
@@ -101,6 +93,19 @@ impl TableProvider for Fixed {
     ) -> Result<Arc<dyn ExecutionPlan>> {
         in_memory(&self.0.batch, projection)
     }
+}
+
+/// The rows of a batch, as a plan reads them.
+///
+/// # Errors
+/// None that is known.
+pub fn in_memory(
+    batch: &RecordBatch,
+    projection: Option<&Vec<usize>>,
+) -> Result<Arc<dyn ExecutionPlan>> {
+    let parts = [vec![batch.clone()]];
+    let exec = MemorySourceConfig::try_new_exec(&parts, batch.schema(), projection.cloned())?;
+    Ok(exec)
 }
 
 #[cfg(test)]

@@ -21,9 +21,8 @@ use datafusion::sql::parser::Statement;
 use datafusion::sql::sqlparser::ast::{self, Visit, Visitor};
 use serde::{Deserialize, Serialize};
 
-use super::refusal::refuse;
+use super::refusal::{carry, refuse, uncarry};
 use super::rule::unknown;
-use super::split::{carry, uncarry};
 use crate::error::{Error, Result};
 
 const COST: &str = "dp_cost";

@@ -9,8 +9,7 @@ use publication::dimension::Dimension;
 use publication::{Manifest, Measure, PlaceErrors, Row, Sheet, SumRecord};
 
 use super::answer::groups;
-use super::cube::Readings;
-use super::price::Reading;
+use super::price::{Reading, Readings};
 use super::question::Question;
 
 /// A tenth of a percent of people's cells: less that clipping takes is no news beside any noise.

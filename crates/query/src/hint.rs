@@ -1,7 +1,8 @@
-//! What to do about a refusal, made from the statement that was refused: never a sentence about another one.
+//! Writes the remedy of a refusal. Each remedy refers to the refused statement, never to a generic example.
 //!
-//! Reads the statement and public lists alone.
+//! Hints read only the statement and public lists.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 
 use datafusion::sql::sqlparser::ast::{TableFactor, Visit, Visitor};
@@ -14,7 +15,6 @@ use reference::Level;
 
 use super::bins::{Bins, Lists, Value};
 use super::places::Placed;
-use super::question::Question;
 use super::tables::PublicList;
 use super::view::{self, Meaning, column};
 use crate::error::{nearest, nearest_first};
@@ -143,8 +143,8 @@ impl Visitor for Named {
 
 /// What is told of a question whose conditions hold for nobody, as `site = 'a' AND site = 'b'` does.
 #[must_use]
-pub fn nobody(question: &Question) -> String {
-    let empty = question.filters.iter().find(|it| it.1.is_empty()).map(|it| *it.0);
+pub fn nobody(filters: &BTreeMap<Dimension, BTreeSet<String>>) -> String {
+    let empty = filters.iter().find(|it| it.1.is_empty()).map(|it| *it.0);
     let advice = match empty {
         Some(Dimension::Hour) => ". Hours across midnight are hour >= 22 OR hour <= 5".to_owned(),
         Some(Dimension::Gender) => ". An unknown gender is 'X', and never NULL".to_owned(),

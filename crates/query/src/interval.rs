@@ -15,9 +15,8 @@ use datafusion::logical_expr::{
 };
 
 use super::functions::{HI, LO};
-use super::refusal::refuse;
+use super::refusal::{carry, refuse};
 use super::rule::aggregate;
-use super::split::carry;
 use super::tables::is_slot;
 
 /// What ends the name of a lower edge.

@@ -5,8 +5,10 @@
 //! and ledger alone. A question and a product meet in `PrivatePlan`: there is no second door.
 //! Source: privacy model §8, §9.
 
+mod aggregate;
 pub mod allowed;
 mod answer;
+mod asking;
 mod bins;
 mod canonical;
 mod catalog;
@@ -25,7 +27,10 @@ mod lists;
 mod numbers;
 mod parameters;
 mod places;
+mod planned;
 mod planner;
+mod planning;
+mod predicate;
 mod price;
 mod question;
 mod refusal;
@@ -52,7 +57,6 @@ use ::error;
 
 pub use catalog::{Database, Described, Free, PROTECTED, RELEASED, may_be_table, sql_type};
 pub use desk::{Answer, Cost, Desk, Paid, Paying};
-use engine::policy::Within;
 pub use fixed::Fixed;
 pub use functions::Values;
 pub use heading::{Names, headed, heading, name_all, names};
@@ -67,25 +71,3 @@ pub use size::{check_length, check_text};
 pub use spelling::{elements, spell};
 pub use statement::read;
 pub use work::{Named, Taking, Work};
-
-use bins::{Bins, Lists};
-use relation::Source;
-
-use publication::Period;
-
-/// What a statement is read against: its words, the public lists, and the month it asks about.
-pub struct Asking<'ask> {
-    sql: &'ask str,
-    lists: &'ask Lists,
-    period: Option<Period>,
-    /// How sure numbers are to be; as the policy says when absent.
-    within: Option<Within>,
-    /// Whether conditions on parameters hold for whatever they will be: columns are described, and nothing is asked.
-    is_open: bool,
-}
-
-impl Asking<'_> {
-    fn bins(&self, source: Source) -> Bins {
-        self.lists.of(source)
-    }
-}

@@ -1,37 +1,31 @@
-//! The planner: decides what a statement is, from its words, the schema and the policy.
+//! Decides a statement from its text, the schema and the policy.
 //!
-//! Takes SQL; gives what is free and what is asked, priced, or one refusal. It looks at the unoptimised plan: what an
-//! optimiser makes of it comes later and sees slots alone.
+//! Takes SQL. Returns the free part and the priced questions, or one refusal. The planner inspects the unoptimised
+//! plan; the optimiser runs later and sees slots in place of the questions.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
 use arrow::array::RecordBatch;
 use arrow::datatypes::{DataType, SchemaRef};
-use datafusion::catalog::{CatalogProvider, CatalogProviderList, MemoryCatalogProviderList};
+use datafusion::common::DataFusionError;
 use datafusion::common::tree_node::TreeNodeRecursion;
-use datafusion::common::{DataFusionError, SchemaError};
 use datafusion::datasource::TableProvider;
-use datafusion::execution::FunctionRegistry;
-use datafusion::execution::disk_manager::{DiskManagerBuilder, DiskManagerMode};
-use datafusion::execution::runtime_env::RuntimeEnvBuilder;
 use datafusion::execution::session_state::SessionState;
 use datafusion::logical_expr::LogicalPlan;
-use datafusion::prelude::SessionConfig;
 use datafusion::sql::parser::Statement;
 use engine::plan::{Family, Marginal, PrivatePlan};
 use engine::policy::{Expected, Policy, Within, prior};
 use engine::run::Places;
 use engine::vault::population::Population;
 use publication::dimension::Dimension;
-use publication::{Period, Publication, View};
+use publication::{Period, View};
 
+use super::asking::Asking;
 use super::bins::Lists;
 use super::canonical::canonical;
 use super::catalog::{self, Database, Described, Free, RELEASED, catalog};
-use super::cube::Readings;
 use super::explain::{self, Menu, Offer};
-use super::fixed::Fixed;
 use super::forecast::{Forecast, Public};
 use super::functions::Values;
 use super::heading::{Names, headed};
@@ -39,21 +33,21 @@ use super::hidden::about;
 use super::interval::{NO_INTERVALS, has_intervals, with_intervals};
 use super::numbers::as_postgresql;
 use super::parameters::parameter_types;
+use super::planned::Planned;
+use super::planning::{planned, runtime, session_state};
 use super::price::{Priced, price};
-use super::question::{Asked, Question, of};
-use super::refusal::refuse;
+use super::question::{Question, check_loaded, of};
+use super::refusal::{refuse, uncarry};
 use super::released::{Released, product_of};
 use super::rule::{period, unknown};
 use super::shelf::Ground;
-use super::split::{slot, split, uncarry};
-use super::statement::{Parsed, is_person, of_first_table, parse};
+use super::split::{slot, split};
+use super::statement::{Parsed, parse};
+use super::tables::fixed_rows;
 use super::unlike::computes;
 use super::work::{Named, Work};
-use super::{Asking, allowed, functions, hint};
+use super::{functions, hint};
 use crate::error::{Error, Result};
-
-/// 512 MiB: what is computed for one statement may hold.
-const MEMORY: usize = 512 << 20;
 
 /// Decides statements over one database.
 pub struct Planner<'run> {
@@ -87,20 +81,6 @@ pub struct Decision {
     pub computes: bool,
 }
 
-/// A question of a statement.
-pub(super) struct Planned {
-    pub asked: Asked,
-    pub priced: Priced,
-    /// The columns that its answer has in what is free.
-    pub columns: SchemaRef,
-    /// What was priced: the question with its conditions in their canonical form.
-    canonical: Question,
-    /// What is told beside its answer, whatever that is.
-    pub about: Vec<String>,
-    /// Its answer, when it was found to stand: it stands from then on.
-    pub stands: OnceLock<(Publication, Readings)>,
-}
-
 impl<'run> Planner<'run> {
     /// A planner over `database`, for the months of `ground`.
     ///
@@ -113,7 +93,8 @@ impl<'run> Planner<'run> {
         period: Option<Period>,
     ) -> Result<Self> {
         let known = catalog(database, &ground.lists, released);
-        let state = known.and_then(|it| session(database, it)).map_err(|cause| uncarry(&cause))?;
+        let state =
+            known.and_then(|it| session_state(database, it)).map_err(|cause| uncarry(&cause))?;
         let (ground, released) = (Arc::clone(ground), Arc::clone(released));
         let intervals = true;
         Ok(Self {
@@ -152,7 +133,7 @@ impl<'run> Planner<'run> {
             let month = asked.question.period;
             let snapshot = self.ground.snapshots.get(&month);
             let snapshot = snapshot.ok_or_else(|| period::not_held(month, &asking.lists.held))?;
-            period::check_loaded(&asked.question, snapshot)?;
+            check_loaded(&asked.question, snapshot)?;
             let canonical = canonical(&asked.question, &asking.lists.codes);
             asked.question.nothing = canonical.nothing;
             asked.question.constants.clone_from(&canonical.constants);
@@ -183,7 +164,7 @@ impl<'run> Planner<'run> {
         // Questions of the same groups are told the same, once.
         notes.dedup();
         let mut all = questions.iter().map(|it| &it.asked.question);
-        notes.extend(all.find(|it| it.nothing).map(hint::nobody));
+        notes.extend(all.find(|it| it.nothing).map(|it| hint::nobody(&it.filters)));
         notes.extend(lacks_intervals.then(|| NO_INTERVALS.to_owned()));
         let names = called;
         Ok(Decision { sql, free, names, questions, tables, products, notes, explain, computes })
@@ -292,7 +273,7 @@ impl<'run> Planner<'run> {
             let found = self.runtime.block_on(schema.table(reference.table())).map_err(wrong)?;
             let schema = reference.schema().unwrap_or(self.database.default_schema()).to_owned();
             let name = reference.table().to_owned();
-            let rows = found.as_ref().and_then(Fixed::of);
+            let rows = found.as_ref().and_then(fixed_rows);
             tables.extend(rows.map(|rows| Named { schema, name, rows }));
         }
         Ok(tables)
@@ -415,55 +396,6 @@ impl<'run> Planner<'run> {
     }
 }
 
-/// The unoptimised plan of a statement, in its own words, over tables of these names.
-///
-/// # Errors
-/// `Q02` for what is not known; what a table says that cannot be read.
-pub(super) async fn planned(
-    state: &SessionState,
-    statement: Statement,
-    (sql, tables): (&str, &[String]),
-) -> Result<LogicalPlan> {
-    let wrong = |cause: DataFusionError| match uncarry(&cause) {
-        own if own.code() != "F03" => own,
-        _ => unknown::not_understood(&cause, sql, tables),
-    };
-    for reference in state.resolve_table_references(&statement).map_err(wrong)? {
-        let known = state.schema_for_ref(reference.clone());
-        if !known.is_ok_and(|it| it.table_exist(reference.table())) {
-            return Err(unknown::no_table(&reference.to_string(), sql, tables));
-        }
-    }
-    let named = statement.clone();
-    match state.statement_to_plan(statement).await {
-        Err(cause) => match ambiguous(&cause).and_then(|it| of_first_table(&named, it)) {
-            Some(again) => state.statement_to_plan(again).await.map_err(wrong),
-            None => Err(wrong(cause)),
-        },
-        planned => planned.map_err(wrong),
-    }
-}
-
-/// Where a statement is planned, and what is free of it computed: on the thread that asks.
-///
-/// # Errors
-/// A fault when the system gives none.
-pub(super) fn runtime() -> Result<tokio::runtime::Runtime> {
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build();
-    runtime.map_err(|cause| Error::fault("F06", cause.to_string()))
-}
-
-/// The column of which it does not matter which table it is of: the person, and the site that two tables are joined by.
-fn ambiguous(cause: &DataFusionError) -> Option<&str> {
-    let DataFusionError::SchemaError(cause, _) = cause.find_root() else { return None };
-    match cause.as_ref() {
-        SchemaError::AmbiguousReference { field } => {
-            Some(field.name.as_str()).filter(|it| is_person(it) || *it == "site")
-        }
-        _ => None,
-    }
-}
-
 impl Decision {
     /// Whether people are asked anything.
     #[must_use]
@@ -528,37 +460,4 @@ impl Decision {
             headed(self.free.schema().as_arrow(), &self.names)
         }
     }
-}
-
-/// A session over the tables of a database, with the functions that may be called.
-///
-/// # Errors
-/// DataFusion's, when it cannot be set up.
-pub(super) fn session(
-    database: Database,
-    tables: Arc<dyn CatalogProvider>,
-) -> datafusion::common::Result<SessionState> {
-    let mut config = SessionConfig::new()
-        .with_create_default_catalog_and_schema(false)
-        .with_default_catalog_and_schema(database.name(), database.default_schema())
-        .with_information_schema(false)
-        .with_target_partitions(1);
-    config.options_mut().sql_parser.dialect = datafusion::config::Dialect::PostgreSQL;
-    let catalogs = MemoryCatalogProviderList::new();
-    catalogs.register_catalog(database.name().to_owned(), tables);
-    // Nothing of a statement goes to disk: what does not fit is refused at once.
-    let disk = DiskManagerBuilder::default().with_mode(DiskManagerMode::Disabled);
-    let limited = RuntimeEnvBuilder::new()
-        .with_memory_limit(MEMORY, 1.0)
-        .with_disk_manager_builder(disk)
-        .build_arc()?;
-    let mut state = allowed::session()
-        .with_config(config)
-        .with_runtime_env(limited)
-        .with_catalog_list(Arc::new(catalogs))
-        .build();
-    for function in functions::known() {
-        state.register_udf(Arc::new(function))?;
-    }
-    Ok(state)
 }

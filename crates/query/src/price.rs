@@ -20,7 +20,7 @@ use publication::{Days, Filter, Measure, QUESTION};
 
 use reference::Geography;
 
-use super::Asking;
+use super::asking::Asking;
 use super::question::Question;
 use super::rule::{cells, grouping};
 use super::view;
@@ -74,6 +74,9 @@ pub struct Reading {
     /// The bins of its dimensions that were asked for; all where a dimension is not named.
     pub only: BTreeMap<Dimension, BTreeSet<String>>,
 }
+
+/// Where the answer of each grouping set stands.
+pub type Readings = BTreeMap<Vec<Dimension>, Reading>;
 
 /// Nobody is supposed to have more cells, whatever the dimensions.
 const CELLS_PER_PERSON_MAX: u32 = 64;

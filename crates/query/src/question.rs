@@ -8,15 +8,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use datafusion::logical_expr::expr::GroupingSet;
 use datafusion::logical_expr::{Aggregate, Expr};
+use engine::vault::Snapshot;
+use jiff::civil::Date;
 use publication::dimension::{self, Dimension};
 use publication::{Measure, Period, View};
 
-use super::Asking;
-use super::relation::{Attribute, Relation, Source, computed, read};
-use super::rule::aggregate::{self, Answered};
+use super::aggregate::{self, Answered};
+use super::asking::Asking;
+use super::relation::{Relation, computed, read};
 use super::rule::{grouping, identity, keys_alone, period};
-use super::view::{self, Meaning};
-use crate::error::Result;
+use super::view::{self, Attribute, Meaning, Source};
+use crate::error::{Error, Result};
 
 /// What is asked.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -247,4 +249,24 @@ fn month(
         filters.remove(&Dimension::Day);
     }
     Ok((month, filters))
+}
+
+/// Refuses a question about days of which none is sealed: it would cost everybody and say nothing.
+///
+/// # Errors
+/// `Q16` then, with the days that are.
+pub fn check_loaded(question: &Question, snapshot: &Snapshot) -> Result<()> {
+    let loaded = snapshot.days(question.view);
+    let asked = question.filters.get(&Dimension::Day);
+    let is_asked = |it: &Date| asked.is_none_or(|all| all.contains(&it.to_string()));
+    if question.view == View::Subscriber || question.nothing || loaded.iter().any(is_asked) {
+        return Ok(());
+    }
+    let (view, period) = (view::of(question.view).name, question.period);
+    let about = snapshot.about(question.view, None);
+    let days = about.split_once(' ').map(|it| it.1.replace(' ', ", "));
+    let what = format!("none of the requested days is loaded for `{view}`");
+    Err(Error::policy("Q16", what)
+        .allowed(days.map_or_else(|| "none yet".to_owned(), |it| format!("days {it} of {period}")))
+        .remedy("ask about loaded days; nothing was charged"))
 }

@@ -1,12 +1,31 @@
-//! A refusal of a question: its rule, the place in the statement, and a way out.
+//! Builds refusals. A refusal names its rule, marks the place in the statement and suggests a remedy.
+//!
+//! [`carry`] and [`uncarry`] pass a refusal through DataFusion unchanged.
 
+use datafusion::common::DataFusionError;
 use datafusion::sql::sqlparser::dialect::PostgreSqlDialect;
 use datafusion::sql::sqlparser::tokenizer::{Token, Tokenizer};
 
-use super::rule::Rule;
 use crate::error::Error;
 
-/// A refusal by `rule`; `found` is what stands in the statement.
+/// One rule.
+#[derive(Debug)]
+pub struct Rule {
+    /// Its stable code, e.g. `Q04`.
+    pub code: &'static str,
+    /// What it asks for, in a sentence.
+    pub title: &'static str,
+    /// What would leak without it.
+    pub why: &'static str,
+    /// A statement that it refuses.
+    pub refused: &'static str,
+    /// What to write instead of that statement.
+    pub instead: &'static str,
+    /// What to do about any other, in words.
+    pub way: &'static str,
+}
+
+/// A refusal by `rule`; `found` describes the offending part of the statement.
 #[must_use]
 pub fn refuse(rule: &Rule, found: impl Into<String>) -> Error {
     Error::policy(rule.code, found).remedy(rule.way)
@@ -67,6 +86,22 @@ fn excerpt(sql: &str, needle: &str) -> Option<String> {
     let margin = " ".repeat(number.len());
     let under = " ".repeat(from.checked_sub(1)?) + &"^".repeat(to.saturating_sub(from).max(1));
     Some(format!(" {number} | {text}\n {margin} | {under}"))
+}
+
+/// Carries our error through the planner.
+pub fn carry(error: Error) -> DataFusionError {
+    DataFusionError::External(Box::new(error))
+}
+
+/// The error that was carried, or the planner's own as a fault.
+#[must_use]
+pub fn uncarry(cause: &DataFusionError) -> Error {
+    if let DataFusionError::External(inner) = cause.find_root()
+        && let Some(error) = inner.downcast_ref::<Error>()
+    {
+        return error.clone();
+    }
+    Error::fault("F03", format!("the plan cannot be rewritten: {}", cause.strip_backtrace()))
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
-//! What a statement reads below an aggregate: one view, who is in it, and what confines it.
+//! Reads the input of an aggregate: one view, and the filters on its people and rows.
 //!
-//! An allow-list over the unoptimised plan: scans, names, filters and two kinds of join; every other node is
-//! refused by its rule. Source: privacy model §9.
+//! An allow-list accepts scans, aliases, filters and two kinds of join in the unoptimised plan. A rule refuses
+//! every other node. Source: privacy model §9.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,49 +10,14 @@ use datafusion::logical_expr::{BinaryExpr, Expr, Join, LogicalPlan, Operator, Pr
 use publication::View;
 use publication::dimension::Dimension;
 
-use super::Asking;
+use super::asking::Asking;
 use super::parameters::has_parameter;
-use super::rule::predicate::{Chosen, choose, conjuncts, needle};
+use super::predicate::{Chosen, choose, conjuncts, needle};
 use super::rule::{computation, identity, join, rows, set_operation, subquery};
 use super::statement::is_person;
 use super::tables::{PublicList, View as Table, public_list, view};
-use super::view::{self, Meaning};
+use super::view::{self, Meaning, Source};
 use crate::error::{Error, Result};
-
-/// Where a column of rows comes from.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Source {
-    /// A column of a view.
-    Column(Meaning),
-    /// A column of a public list, which follows from its key.
-    Attribute(Attribute),
-}
-
-/// A fact of a place or a site that a public list has.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Attribute {
-    /// How fine a place is.
-    Level,
-    /// The name of a place.
-    Name,
-    /// What a place lies in.
-    Parent,
-    /// The region in which most of a place's sectors lie.
-    Region,
-    /// The category of a site.
-    Category,
-}
-
-impl Attribute {
-    /// What it is a fact of.
-    #[must_use]
-    pub const fn key(self) -> Dimension {
-        match self {
-            Self::Level | Self::Name | Self::Parent | Self::Region => Dimension::PresentIn,
-            Self::Category => Dimension::Site,
-        }
-    }
-}
 
 /// Rows of one view, maybe with the attributes of their people beside them.
 #[derive(Clone, Debug)]
@@ -136,7 +101,7 @@ fn side(plan: &LogicalPlan, asking: &Asking<'_>) -> Result<Side> {
             let mut relation = read(&filter.input, asking)?;
             let is_known = |it: &&Expr| !(asking.is_open && has_parameter(it));
             for condition in conjuncts(&filter.predicate).into_iter().filter(is_known) {
-                let chosen = choose(condition, &relation, asking)?;
+                let chosen = choose(condition, &|column| relation.source(column), asking)?;
                 let all = match &chosen {
                     Chosen::Bins(dimension, _) => asking.lists.bins(*dimension).all.len(),
                     Chosen::All(_) => 0,

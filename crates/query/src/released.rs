@@ -4,6 +4,8 @@
 //! `place_error` and `status`, as in `data.csv`; a measure of a cell that is not published is NULL and its status `[c]`. Behind `period`,
 //! `_all` has `release`, its id, and `superseded`, whether a later one of the month took its place.
 
+mod cache;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -22,8 +24,9 @@ use publication::{
     Sheet, Word,
 };
 
+use self::cache::Of;
+pub use self::cache::Tables;
 use super::fixed::Fixed;
-use super::shelf::{Of, Tables};
 use crate::error::{Error, Result};
 
 /// What ends the name of the table that has superseded releases too.
@@ -50,7 +53,7 @@ pub struct Released {
 
 /// A release as the ledger has it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Listed {
+pub struct Listed {
     pub folder: PathBuf,
     /// The digest of its manifest.
     pub digest: String,

@@ -20,22 +20,7 @@ pub mod statement;
 pub mod subquery;
 pub mod unknown;
 
-/// One rule.
-#[derive(Debug)]
-pub struct Rule {
-    /// Its stable code, e.g. `Q04`.
-    pub code: &'static str,
-    /// What it asks for, in a sentence.
-    pub title: &'static str,
-    /// What would leak without it.
-    pub why: &'static str,
-    /// A statement that it refuses.
-    pub refused: &'static str,
-    /// What to write instead of that statement.
-    pub instead: &'static str,
-    /// What to do about any other, in words.
-    pub way: &'static str,
-}
+pub use super::refusal::Rule;
 
 /// Every rule, by code.
 pub const ALL: [&Rule; 15] = [

@@ -9,19 +9,20 @@ use std::sync::Arc;
 
 use arrow::datatypes::{Field, Schema};
 use datafusion::common::tree_node::{Transformed, TreeNode, TreeNodeRecursion};
-use datafusion::common::{Column, DFSchemaRef, DataFusionError, ScalarValue};
+use datafusion::common::{Column, DFSchemaRef, ScalarValue};
 use datafusion::datasource::provider_as_source;
 use datafusion::logical_expr::expr::{Exists, InSubquery, SetComparison};
 use datafusion::logical_expr::{
     Aggregate, BinaryExpr, EmptyRelation, Expr, LogicalPlan, LogicalPlanBuilder, Operator, Subquery,
 };
 
+use super::aggregate::Answered as Number;
 use super::answer::edges;
 use super::interval::{HIGH, LOW};
 use super::numbers::mark_of_sum;
+use super::predicate::conjuncts;
 use super::question::{Asked, Output};
-use super::rule::aggregate::Answered as Number;
-use super::rule::predicate::conjuncts;
+use super::refusal::{carry, uncarry};
 use super::rule::{keys_alone, rows, subquery};
 use super::statement;
 use super::tables::{Slot, view};
@@ -218,20 +219,4 @@ fn reaches_rows(plan: &LogicalPlan) -> Option<&'static str> {
 fn has_person(expression: &Expr) -> bool {
     let columns = expression.column_refs();
     columns.iter().any(|it| statement::is_person(&it.name))
-}
-
-/// Carries our error through the planner.
-pub fn carry(error: Error) -> DataFusionError {
-    DataFusionError::External(Box::new(error))
-}
-
-/// The error that was carried, or the planner's own as a fault.
-#[must_use]
-pub fn uncarry(cause: &DataFusionError) -> Error {
-    if let DataFusionError::External(inner) = cause.find_root()
-        && let Some(error) = inner.downcast_ref::<Error>()
-    {
-        return error.clone();
-    }
-    Error::fault("F03", format!("the plan cannot be rewritten: {}", cause.strip_backtrace()))
 }

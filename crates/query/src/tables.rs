@@ -1,4 +1,4 @@
-//! What stands in the catalog: views that are never scanned, public lists, and slots for answers.
+//! The table providers of the catalog: views that are never scanned, public lists, and slots for answers.
 
 use std::fmt;
 use std::sync::Arc;
@@ -8,17 +8,15 @@ use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
 use async_trait::async_trait;
 use datafusion::catalog::Session;
 use datafusion::common::{DataFusionError, Result};
-use datafusion::datasource::memory::MemorySourceConfig;
 use datafusion::datasource::{TableProvider, TableType, source_as_provider};
 use datafusion::logical_expr::{Expr, TableSource};
 use datafusion::physical_plan::ExecutionPlan;
 use publication::dimension::Dimension;
 
 use super::bins::Lists;
-use super::fixed::Fixed;
+use super::fixed::{Fixed, in_memory};
 use super::places::Placed;
-use super::relation::{Attribute, Source};
-use super::view::{self, Meaning};
+use super::view::{self, Attribute, Meaning, Source};
 
 /// A view of people in the catalog: names and types, and no way to its rows.
 #[derive(Clone, Copy, Debug)]
@@ -161,6 +159,13 @@ impl ListTable {
     }
 }
 
+/// The rows of a table of the catalog, if they are fixed.
+#[must_use]
+pub fn fixed_rows(table: &Arc<dyn TableProvider>) -> Option<Fixed> {
+    let list = || table.downcast_ref::<ListTable>().map(ListTable::rows);
+    table.downcast_ref::<Fixed>().or_else(list).cloned()
+}
+
 /// The public list behind a scan, if it is one.
 #[must_use]
 pub fn public_list(source: &Arc<dyn TableSource>) -> Option<PublicList> {
@@ -235,19 +240,6 @@ impl TableProvider for Slot {
             || DataFusionError::Internal("an answer is read before it is there".to_owned());
         in_memory(self.answer.as_ref().ok_or_else(unpaid)?, projection)
     }
-}
-
-/// The rows of a batch, as a plan reads them.
-///
-/// # Errors
-/// None that is known.
-pub fn in_memory(
-    batch: &RecordBatch,
-    projection: Option<&Vec<usize>>,
-) -> Result<Arc<dyn ExecutionPlan>> {
-    let parts = [vec![batch.clone()]];
-    let exec = MemorySourceConfig::try_new_exec(&parts, batch.schema(), projection.cloned())?;
-    Ok(exec)
 }
 
 /// Whether a scan is of a [`Slot`].

@@ -1,16 +1,13 @@
-//! The views that questions are asked of: their columns, bins and units.
+//! Defines the views that questions read: their columns, bins and units.
 //!
-//! A view is rows of people as the vault holds them; no statement ever reads a row of it, only what the
-//! release makes of many (privacy model §9). Names and columns: interfaces §4.
+//! A view contains rows of people as the vault stores them. A statement never reads one of these rows; it reads
+//! only released aggregates (privacy model §9). Names and columns: interfaces §4.
 
 use std::sync::Arc;
 
 use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
 use publication::dimension::Dimension;
 use publication::{Measure, View};
-use reference::Level;
-
-use super::bins::{Lists, Value};
 
 /// A view as it stands in the catalog.
 #[derive(Debug)]
@@ -65,38 +62,8 @@ pub struct ColumnSpec {
     pub name: &'static str,
     /// What it may be used for.
     pub meaning: Meaning,
-    /// Bins or unit, for catalogs; of places and days [`ColumnSpec::told`] says more.
+    /// Bins or unit, for catalogs; the catalog adds an example for places and days.
     pub summary: &'static str,
-}
-
-impl ColumnSpec {
-    /// What it is, in the operator's own words for places, with one of its own bins.
-    #[must_use]
-    pub fn told(&self, lists: &Lists) -> String {
-        let Meaning::Bin(dimension) = self.meaning else { return self.summary.to_owned() };
-        let known = |it: &(String, Value)| it.1 != Value::Unknown;
-        let level = match dimension {
-            Dimension::Sector => Level::Sector,
-            Dimension::District | Dimension::PresentIn => Level::District,
-            Dimension::Area => Level::Area,
-            Dimension::Region => Level::Region,
-            Dimension::Lad => Level::Lad,
-            Dimension::Day => {
-                let first = lists.held.last().map(|it| Value::Day(it.first_day()));
-                let example = first.map(|it| format!(", e.g. {it}")).unwrap_or_default();
-                return format!("{}{example}", self.summary);
-            }
-            _ => return self.summary.to_owned(),
-        };
-        let word = lists.words.get(&level).copied().unwrap_or_else(|| level.name());
-        match lists.bins(dimension).all.into_iter().find(known) {
-            Some((_, example)) if dimension.is_home() => {
-                format!("{word} {}, e.g. {example}; NULL if unknown", self.summary)
-            }
-            Some((_, example)) => format!("{word} {}, e.g. {example}", self.summary),
-            None => format!("{word} {}; your list of zones has none", self.summary),
-        }
-    }
 }
 
 /// What a column of a view is.
@@ -108,6 +75,41 @@ pub enum Meaning {
     Bin(Dimension),
     /// An amount that is summed with a cap.
     Amount(Measure),
+}
+
+/// Where a column of rows comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Source {
+    /// A column of a view.
+    Column(Meaning),
+    /// A column of a public list, which follows from its key.
+    Attribute(Attribute),
+}
+
+/// A fact of a place or a site that a public list has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Attribute {
+    /// How fine a place is.
+    Level,
+    /// The name of a place.
+    Name,
+    /// What a place lies in.
+    Parent,
+    /// The region in which most of a place's sectors lie.
+    Region,
+    /// The category of a site.
+    Category,
+}
+
+impl Attribute {
+    /// What it is a fact of.
+    #[must_use]
+    pub const fn key(self) -> Dimension {
+        match self {
+            Self::Level | Self::Name | Self::Parent | Self::Region => Dimension::PresentIn,
+            Self::Category => Dimension::Site,
+        }
+    }
 }
 
 const fn unit() -> ColumnSpec {

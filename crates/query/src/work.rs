@@ -1,8 +1,8 @@
-//! What is free of a statement, with all that it reads: it needs neither vault nor ledger nor key.
+//! Computes the free part of a statement. It needs no vault, ledger or key, so another process can run it.
 //!
-//! So it can be computed in another process, which is given the statement and plans it anew: the same words over the
-//! same tables come to the same plan, with the answers where its questions stand. DataFusion's own form of a plan for
-//! the way (`datafusion-proto`) has none for EXISTS, IN and correlated subqueries before they are optimised.
+//! That process receives the SQL text and plans it again: the same text over the same tables gives the same plan, and
+//! the answers replace the questions. We cannot send the plan itself, because `datafusion-proto` does not serialise
+//! EXISTS, IN and correlated subqueries before optimisation.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -24,9 +24,10 @@ use super::functions::{self, Values};
 use super::heading::{Names, headed};
 use super::interval::with_intervals;
 use super::numbers::as_postgresql;
-use super::planner::{planned, runtime, session};
+use super::planning::{planned, runtime, session_state};
+use super::refusal::uncarry;
 use super::rule::unknown;
-use super::split::{split, uncarry};
+use super::split::split;
 use super::statement::parse;
 use super::tables::{Slot, View};
 use super::view;
@@ -154,7 +155,7 @@ impl Work {
     }
 
     fn session(&self) -> Result<SessionState> {
-        let state = self.catalog().and_then(|it| session(self.database, it));
+        let state = self.catalog().and_then(|it| session_state(self.database, it));
         state.map_err(|cause| uncarry(&cause))
     }
 

@@ -1,15 +1,11 @@
 //! Q13: a question is about one month.
 
-use engine::vault::Snapshot;
 use jiff::civil::Date;
-use publication::dimension::Dimension;
-use publication::{Period, View};
+use publication::Period;
 
 use super::Rule;
-use crate::error::{Error, Result};
-use crate::question::Question;
+use crate::error::Error;
 use crate::refusal::refuse;
-use crate::view;
 
 /// See the head of this file.
 pub const RULE: Rule = Rule {
@@ -47,26 +43,6 @@ pub fn outside(edge: &str, held: &[Period]) -> Error {
 #[must_use]
 pub fn not_held(period: Period, held: &[Period]) -> Error {
     refuse(&RULE, format!("no data are loaded for {period}")).allowed(months(held))
-}
-
-/// Refuses a question about days of which none is sealed: it would cost everybody and say nothing.
-///
-/// # Errors
-/// `Q16` then, with the days that are.
-pub fn check_loaded(question: &Question, snapshot: &Snapshot) -> Result<()> {
-    let loaded = snapshot.days(question.view);
-    let asked = question.filters.get(&Dimension::Day);
-    let is_asked = |it: &Date| asked.is_none_or(|all| all.contains(&it.to_string()));
-    if question.view == View::Subscriber || question.nothing || loaded.iter().any(is_asked) {
-        return Ok(());
-    }
-    let (view, period) = (view::of(question.view).name, question.period);
-    let about = snapshot.about(question.view, None);
-    let days = about.split_once(' ').map(|it| it.1.replace(' ', ", "));
-    let what = format!("none of the requested days is loaded for `{view}`");
-    Err(Error::policy("Q16", what)
-        .allowed(days.map_or_else(|| "none yet".to_owned(), |it| format!("days {it} of {period}")))
-        .remedy("ask about loaded days; nothing was charged"))
 }
 
 /// A vault without any month.

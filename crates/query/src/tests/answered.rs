@@ -11,7 +11,7 @@ use privacy::{AmountClass, SeededEntropy};
 use publication::dimension::Dimension;
 use publication::{Publication, Sheet};
 
-use super::super::planner::Planned;
+use super::super::planned::Planned;
 use super::super::{answer, cube, hidden};
 use super::*;
 

@@ -4,9 +4,9 @@ use arrow::datatypes::DataType;
 use privacy::{Budget, Percent};
 use publication::Measure;
 
+use super::super::aggregate::Answered;
 use super::super::explain::{self, Menu};
 use super::super::question::Output;
-use super::super::rule::aggregate::Answered;
 use super::*;
 
 const CELLS: &str = "FROM visit GROUP BY category";

@@ -1,0 +1,107 @@
+//! Sets up DataFusion and turns a parsed statement into an unoptimised plan.
+//!
+//! The planner and the worker processes both use this module, so they derive the same plan from the same statement.
+
+use std::sync::Arc;
+
+use datafusion::catalog::{CatalogProvider, CatalogProviderList, MemoryCatalogProviderList};
+use datafusion::common::{DataFusionError, SchemaError};
+use datafusion::execution::FunctionRegistry;
+use datafusion::execution::disk_manager::{DiskManagerBuilder, DiskManagerMode};
+use datafusion::execution::runtime_env::RuntimeEnvBuilder;
+use datafusion::execution::session_state::SessionState;
+use datafusion::logical_expr::LogicalPlan;
+use datafusion::prelude::SessionConfig;
+use datafusion::sql::parser::Statement;
+
+use super::catalog::Database;
+use super::refusal::uncarry;
+use super::rule::unknown;
+use super::statement::{is_person, of_first_table};
+use super::{allowed, functions};
+use crate::error::{Error, Result};
+
+/// 512 MiB: what is computed for one statement may hold.
+const MEMORY: usize = 512 << 20;
+
+/// DataFusion's state over the tables of a database, with the functions that may be called.
+///
+/// # Errors
+/// DataFusion's, when it cannot be set up.
+pub fn session_state(
+    database: Database,
+    tables: Arc<dyn CatalogProvider>,
+) -> datafusion::common::Result<SessionState> {
+    let mut config = SessionConfig::new()
+        .with_create_default_catalog_and_schema(false)
+        .with_default_catalog_and_schema(database.name(), database.default_schema())
+        .with_information_schema(false)
+        .with_target_partitions(1);
+    config.options_mut().sql_parser.dialect = datafusion::config::Dialect::PostgreSQL;
+    let catalogs = MemoryCatalogProviderList::new();
+    catalogs.register_catalog(database.name().to_owned(), tables);
+    // Nothing of a statement goes to disk: what does not fit is refused at once.
+    let disk = DiskManagerBuilder::default().with_mode(DiskManagerMode::Disabled);
+    let limited = RuntimeEnvBuilder::new()
+        .with_memory_limit(MEMORY, 1.0)
+        .with_disk_manager_builder(disk)
+        .build_arc()?;
+    let mut state = allowed::session()
+        .with_config(config)
+        .with_runtime_env(limited)
+        .with_catalog_list(Arc::new(catalogs))
+        .build();
+    for function in functions::known() {
+        state.register_udf(Arc::new(function))?;
+    }
+    Ok(state)
+}
+
+/// The unoptimised plan of a statement, in its own words, over tables of these names.
+///
+/// # Errors
+/// `Q02` for what is not known; what a table says that cannot be read.
+pub async fn planned(
+    state: &SessionState,
+    statement: Statement,
+    (sql, tables): (&str, &[String]),
+) -> Result<LogicalPlan> {
+    let wrong = |cause: DataFusionError| match uncarry(&cause) {
+        own if own.code() != "F03" => own,
+        _ => unknown::not_understood(&cause, sql, tables),
+    };
+    for reference in state.resolve_table_references(&statement).map_err(wrong)? {
+        let known = state.schema_for_ref(reference.clone());
+        if !known.is_ok_and(|it| it.table_exist(reference.table())) {
+            return Err(unknown::no_table(&reference.to_string(), sql, tables));
+        }
+    }
+    let named = statement.clone();
+    match state.statement_to_plan(statement).await {
+        Err(cause) => match ambiguous(&cause).and_then(|it| of_first_table(&named, it)) {
+            Some(again) => state.statement_to_plan(again).await.map_err(wrong),
+            None => Err(wrong(cause)),
+        },
+        planned => planned.map_err(wrong),
+    }
+}
+
+/// Where a statement is planned, and what is free of it computed: on the thread that asks.
+///
+/// # Errors
+/// A fault when the system gives none.
+pub fn runtime() -> Result<tokio::runtime::Runtime> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build();
+    runtime.map_err(|cause| Error::fault("F06", cause.to_string()))
+}
+
+/// The column of which it does not matter which table it is of: the person, and the site that two tables are joined by.
+fn ambiguous(cause: &DataFusionError) -> Option<&str> {
+    let DataFusionError::SchemaError(cause, _) = cause.find_root() else { return None };
+    match cause.as_ref() {
+        SchemaError::AmbiguousReference { field } => {
+            Some(field.name.as_str()).filter(|it| is_person(it) || *it == "site")
+        }
+        _ => None,
+    }
+}
