@@ -54,7 +54,7 @@ use crate::literal::{numbered, written_into};
 use crate::numeric::{rows_with_doubles, with_doubles};
 use crate::postgres::client::{self, Wrong};
 use crate::postgres::wrong;
-use crate::rows::Answer;
+use crate::service::rows::Answer;
 use crate::service::{Asker, Login, Service};
 use crate::{body, web};
 

@@ -5,7 +5,6 @@
 //! prepared statements, portals and cursors until they are closed. Connections have their places ([`places`]), wrong
 //! logins their pauses ([`guesses`]), all of it the files that it opens ([`files`]).
 
-pub mod files;
 pub mod guesses;
 pub mod places;
 pub mod process;

@@ -6,14 +6,12 @@
 
 use std::sync::atomic::AtomicU64;
 
-use engine::{Kind, Result};
+use engine::{Error, Kind};
 use prometheus_client::encoding::text::encode;
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::registry::Registry;
-
-use crate::service::Told;
 
 /// A share from 0 to 1.
 type Ratio = Gauge<f64, AtomicU64>;
@@ -71,15 +69,15 @@ impl Default for Metrics {
 }
 
 impl Metrics {
-    /// Counts a statement.
-    pub fn asked(&self, told: &Result<Told>) {
-        let outcome = match told {
-            Ok(told) if told.charged => "charged",
-            Ok(_) => "free",
+    /// Counts a statement by whether it was charged, or by its error.
+    pub fn asked(&self, charged: Result<bool, &Error>) {
+        let outcome = match charged {
+            Ok(true) => "charged",
+            Ok(false) => "free",
             Err(cause) if cause.kind() == Kind::Fault => "failed",
             Err(_) => "refused",
         };
-        self.count(outcome, told.as_ref().err().map_or("", |it| it.code()));
+        self.count(outcome, charged.err().map_or("", Error::code));
     }
 
     /// Counts a statement that the PostgreSQL of a user answered, or refused.

@@ -19,9 +19,9 @@ use query::{Database, Described, Fixed, Free, PROTECTED, RELEASED, Released, sql
 use tokio::sync::{OnceCell, Semaphore, SemaphorePermit};
 use tokio_postgres::{Client, Config, NoTls};
 
+use crate::agreed::Agreed;
 use crate::keeper::{OWNER, READY, Share, children};
 use crate::mirror::{Schema, State, Table, copy, literal, quoted};
-use crate::service::Agreed;
 use crate::workers::Launch;
 
 /// The oldest that has all that it is told at its start.

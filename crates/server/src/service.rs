@@ -10,6 +10,7 @@ mod answer;
 mod health;
 mod login;
 mod published;
+pub mod rows;
 mod ticks;
 
 use std::collections::BTreeMap;
@@ -26,7 +27,7 @@ use query::{Answer, Database, Decision, Described, Desk, Free, Paying, Shelf, ch
 use tokio::sync::Semaphore;
 
 pub use self::answer::Told;
-pub use self::login::{Agreed, Login, Reader, Refused};
+pub use self::login::{Login, Reader, Refused};
 pub use self::published::PublishedRelease;
 pub use self::ticks::pace;
 use crate::catalog::{FRESH, INTERVALS, SETTINGS, Shown, Surroundings, WITHIN};
@@ -34,7 +35,6 @@ use crate::limits::{Limits, Reading};
 use crate::metrics::Metrics;
 use crate::postmasters::{Postmasters, Programs};
 use crate::route::is_of_catalog;
-use crate::rows;
 use crate::workers::{Launch, Look, Said, Task, Workers};
 
 /// Passwords that are checked at a time.
@@ -262,7 +262,7 @@ impl Service {
     ) -> Result<rows::Answer> {
         let reader = self.reader(asker);
         let told = self.told(asker, around, sql).await;
-        self.metrics.asked(&told);
+        self.metrics.asked(told.as_ref().map(|it| it.charged));
         told.map(|it| rows::Answer::new(it, reader))
     }
 

@@ -21,8 +21,8 @@ use crate::guarded::taken;
 use crate::numeric::is_numeric;
 use crate::postgres::client::Wrong;
 use crate::postgres::wrong;
-use crate::rows::Answer;
 use crate::service::Refused;
+use crate::service::rows::Answer;
 
 /// In what an answer is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -16,7 +16,7 @@ use query::for_sheets;
 use super::answer::{Column, Format};
 use crate::numeric::{Digits, rows_with_doubles, with_doubles};
 use crate::postgres::questions::texts;
-use crate::rows::{Answer, Rows};
+use crate::service::rows::{Answer, Rows};
 
 /// The bytes of an answer, in parts.
 pub struct Written {

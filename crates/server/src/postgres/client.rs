@@ -38,7 +38,7 @@ use crate::catalog::{FRESH, INTERVALS, WITHIN};
 use crate::numeric::{exactly, marked};
 use crate::postmasters::role;
 use crate::route::is_of_people;
-use crate::rows::Answer;
+use crate::service::rows::Answer;
 use crate::service::{Asker, Service, Told};
 
 /// Rows that are put together at a time.

@@ -32,8 +32,8 @@ use super::statement::{Command, command, split};
 use super::{copy, wrong};
 use crate::catalog::signed as signed_type;
 use crate::literal::written_into;
-use crate::rows::Rows;
 use crate::service::Service;
+use crate::service::rows::Rows;
 
 /// Answers the queries of every connection.
 pub struct Handler {

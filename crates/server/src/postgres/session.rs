@@ -15,7 +15,7 @@ use super::wrong;
 use crate::catalog::{FRESH, INTERVALS, SETTINGS, Surroundings, WITHIN, flag};
 use crate::limits::Held;
 use crate::limits::places::Visitor;
-use crate::rows::Rows;
+use crate::service::rows::Rows;
 use crate::service::{Asker, Login, Reader, Service};
 
 /// 1,000 bytes: what a setting may be.

@@ -6,13 +6,14 @@
 use std::sync::PoisonError;
 use std::time::Duration;
 
-use access::{Act, Agreement, Scope, User};
+use access::{Act, Scope, User};
 use engine::run::of_access;
 use engine::{Error, Result};
 use query::Database;
 use tokio::time::Instant;
 
 use super::{Asker, Service, stopped, told_of_trail};
+use crate::agreed::Agreed;
 use crate::basic::name_and_password;
 use crate::limits::places::{TooMany, Visitor};
 
@@ -214,9 +215,6 @@ pub struct Reader {
     asker: Asker,
     agreed: Agreed,
 }
-
-/// What the partner of a user agreed to, and whether that holds today; none where nothing was.
-pub type Agreed = Option<(Agreement, bool)>;
 
 impl Reader {
     /// Under what it reads.

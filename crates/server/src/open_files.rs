@@ -1,9 +1,9 @@
-//! Open files: a connection is one, and so is whatever a statement reads.
+//! Raises and checks the limit on open files. Each connection needs one, and so does each file that a statement reads.
 
 use engine::{Error, Result};
 use nix::sys::resource::{RLIM_INFINITY, Resource, getrlimit, setrlimit};
 
-use super::{STATEMENTS_OF_ONE, places};
+use crate::limits::{STATEMENTS_OF_ONE, places};
 use crate::postmasters;
 
 /// Wires that are answered.

@@ -1,4 +1,4 @@
-//! The rows of an answer, as a client takes them: part by part, as long as they are its own to read.
+//! Hands the rows of an answer to a client in parts, and checks before each part that the client may still read them.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -7,8 +7,8 @@ use arrow::array::RecordBatch;
 use arrow::datatypes::SchemaRef;
 use engine::Result;
 
+use super::{Reader, Told};
 use crate::limits::Held;
-use crate::service::{Reader, Told};
 
 /// Rows that are written at a time.
 const PART: usize = 8_192;
