@@ -55,7 +55,8 @@ impl Offer {
 }
 
 /// The plan that is due for a question, what it could be had for, and what is left for it; nothing when it has an answer already.
-pub type Offers<'desk> = dyn Fn(&Planned) -> Result<Option<(PrivatePlan, Menu, Budget)>> + 'desk;
+pub type Offers<'session> =
+    dyn Fn(&Planned) -> Result<Option<(PrivatePlan, Menu, Budget)>> + 'session;
 
 /// A line of the menu, its columns one below the other.
 fn line(columns: [&str; 5]) -> String {

@@ -22,11 +22,11 @@ use super::released::Released;
 use crate::error::Result;
 
 /// What may be looked at.
-pub struct Public<'desk> {
+pub struct Public<'session> {
     /// The releases that whoever asks may read.
-    pub released: &'desk Released,
+    pub released: &'session Released,
     /// Where people live, and of which age and gender they are.
-    pub expected: Expected<'desk>,
+    pub expected: Expected<'session>,
     /// Whether the operator says how many people it serves.
     pub says_people: bool,
 }

@@ -1,8 +1,10 @@
-//! Functions of ours. `dp_cost(sql)` and `dp_budget()`: what a question would cost now, and what is left for questions; `lo(n)` and
-//! `hi(n)`: the edges of the 95 % interval of a number as it was released.
+//! Quorate's own SQL functions.
 //!
-//! The planner knows their names; the desk tells the values of the first two, and `interval.rs` has the columns of the others, before
-//! the free part runs.
+//! `dp_cost(sql)` returns the current price of a question, and `dp_budget()` the remaining budget for questions.
+//! `lo(n)` and `hi(n)` return the bounds of the 95 % interval of a released number.
+//!
+//! The planner knows only their signatures. Before the free part runs, the query session supplies the values of the
+//! first two, and `interval.rs` replaces the others with columns.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -99,27 +101,27 @@ fn missing() -> Error {
 ///
 /// # Errors
 /// As [`filled`].
-pub fn told(plan: LogicalPlan, desk: &dyn Told) -> Result<Values> {
-    let asked = Asked { desk, values: RefCell::default() };
+pub fn told(plan: LogicalPlan, session: &dyn Told) -> Result<Values> {
+    let asked = Asked { session, values: RefCell::default() };
     filled(plan, &asked)?;
     Ok(asked.values.into_inner())
 }
 
-/// Asks the desk, and keeps what it says.
-struct Asked<'desk> {
-    desk: &'desk dyn Told,
+/// Asks the session, and keeps what it says.
+struct Asked<'session> {
+    session: &'session dyn Told,
     values: RefCell<Values>,
 }
 
 impl Told for Asked<'_> {
     fn cost(&self, sql: &str) -> Result<String> {
-        let cost = self.desk.cost(sql)?;
+        let cost = self.session.cost(sql)?;
         self.values.borrow_mut().costs.insert(sql.to_owned(), cost.clone());
         Ok(cost)
     }
 
     fn budget(&self) -> Result<String> {
-        let budget = self.desk.budget()?;
+        let budget = self.session.budget()?;
         self.values.borrow_mut().budget = Some(budget.clone());
         Ok(budget)
     }

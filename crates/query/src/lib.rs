@@ -1,7 +1,7 @@
 //! Questions in SQL: from a statement to what is free, what is paid for, and what is refused.
 //!
 //! statement → (unoptimised) plan → split → price → stored answer, or charge, count, draw → free part.
-//! One function decides for every caller ([`Desk::decide`]); what it says depends on statement, schema, policy
+//! One function decides for every caller ([`QuerySession::decide`]); what it says depends on statement, schema, policy
 //! and ledger alone. A question and a product meet in `PrivatePlan`: there is no second door.
 //! Source: privacy model §8, §9.
 
@@ -13,7 +13,6 @@ mod bins;
 mod canonical;
 mod catalog;
 mod cube;
-mod desk;
 mod dialect;
 mod explain;
 mod fixed;
@@ -37,9 +36,10 @@ mod refusal;
 mod relation;
 mod released;
 pub mod rule;
-mod shelf;
+mod session;
 mod show;
 mod size;
+mod snapshot_cache;
 mod spelling;
 mod split;
 mod statement;
@@ -56,7 +56,6 @@ mod tests;
 use ::error;
 
 pub use catalog::{Database, Described, Free, PROTECTED, RELEASED, may_be_table, sql_type};
-pub use desk::{Answer, Cost, Desk, Paid, Paying};
 pub use fixed::Fixed;
 pub use functions::Values;
 pub use heading::{Names, headed, heading, name_all, names};
@@ -65,9 +64,10 @@ pub use numbers::{as_postgresql, times_as_text};
 pub use parameters::parameter_types;
 pub use planner::{Decision, Planner};
 pub use released::{Released, product_of};
-pub use shelf::{Ground, Shelf};
+pub use session::{Answer, Cost, Paid, Paying, QuerySession};
 pub use show::for_sheets;
 pub use size::{check_length, check_text};
+pub use snapshot_cache::{QueryContext, SnapshotCache};
 pub use spelling::{elements, spell};
 pub use statement::read;
 pub use work::{Named, Taking, Work};

@@ -40,7 +40,7 @@ use super::question::{Question, check_loaded, of};
 use super::refusal::{refuse, uncarry};
 use super::released::{Released, product_of};
 use super::rule::{period, unknown};
-use super::shelf::Ground;
+use super::snapshot_cache::QueryContext;
 use super::split::{slot, split};
 use super::statement::{Parsed, parse};
 use super::tables::fixed_rows;
@@ -60,7 +60,7 @@ pub struct Planner<'run> {
     /// How sure numbers are to be; as the policy says when absent.
     pub within: Option<Within>,
     released: Arc<Released>,
-    ground: Arc<Ground>,
+    context: Arc<QueryContext>,
     pub(super) state: SessionState,
     runtime: tokio::runtime::Runtime,
 }
@@ -82,20 +82,20 @@ pub struct Decision {
 }
 
 impl<'run> Planner<'run> {
-    /// A planner over `database`, for the months of `ground`.
+    /// A planner over `database`, for the months of `context`.
     ///
     /// # Errors
     /// A fault when there are no threads to plan with.
     pub(super) fn new(
         policy: &'run Policy,
-        ground: &Arc<Ground>,
+        context: &Arc<QueryContext>,
         (database, released): (Database, &Arc<Released>),
         period: Option<Period>,
     ) -> Result<Self> {
-        let known = catalog(database, &ground.lists, released);
+        let known = catalog(database, &context.lists, released);
         let state =
             known.and_then(|it| session_state(database, it)).map_err(|cause| uncarry(&cause))?;
-        let (ground, released) = (Arc::clone(ground), Arc::clone(released));
+        let (context, released) = (Arc::clone(context), Arc::clone(released));
         let intervals = true;
         Ok(Self {
             policy,
@@ -104,7 +104,7 @@ impl<'run> Planner<'run> {
             intervals,
             within: None,
             released,
-            ground,
+            context,
             state,
             runtime: runtime()?,
         })
@@ -131,7 +131,7 @@ impl<'run> Planner<'run> {
         let mut questions = Vec::new();
         for (mut asked, columns) in all {
             let month = asked.question.period;
-            let snapshot = self.ground.snapshots.get(&month);
+            let snapshot = self.context.snapshots.get(&month);
             let snapshot = snapshot.ok_or_else(|| period::not_held(month, &asking.lists.held))?;
             check_loaded(&asked.question, snapshot)?;
             let canonical = canonical(&asked.question, &asking.lists.codes);
@@ -172,7 +172,7 @@ impl<'run> Planner<'run> {
 
     /// A question as it would be priced if its numbers were to be as sure as this; as the policy says when absent.
     fn priced_at(&self, planned: &Planned, within: Option<Within>) -> Option<Priced> {
-        let snapshot = self.ground.snapshots.get(&planned.canonical.period)?;
+        let snapshot = self.context.snapshots.get(&planned.canonical.period)?;
         price(&planned.canonical, snapshot, self.policy, &Asking { within, ..self.asking("") }).ok()
     }
 
@@ -284,7 +284,7 @@ impl<'run> Planner<'run> {
     /// # Errors
     /// `Q13` when the vault holds none.
     pub(super) fn month(&self) -> Result<Period> {
-        self.period.or(self.ground.lists.held.last().copied()).ok_or_else(period::none_held)
+        self.period.or(self.context.lists.held.last().copied()).ok_or_else(period::none_held)
     }
 
     /// Where the groups of a question are published already.
@@ -317,7 +317,7 @@ impl<'run> Planner<'run> {
     pub(super) fn asking<'ask>(&'ask self, sql: &'ask str) -> Asking<'ask> {
         Asking {
             sql,
-            lists: &self.ground.lists,
+            lists: &self.context.lists,
             period: self.period,
             within: self.within.or(self.policy.questions.within),
             is_open: false,
@@ -346,7 +346,7 @@ impl<'run> Planner<'run> {
     /// # Errors
     /// A fault when a release is not what was published.
     pub fn described(&self) -> Result<Vec<Described>> {
-        let views = catalog::views(self.database, &self.ground.lists);
+        let views = catalog::views(self.database, &self.context.lists);
         catalog::described(&views, &self.released).map_err(|cause| uncarry(&cause))
     }
 
@@ -360,7 +360,7 @@ impl<'run> Planner<'run> {
             let rows = if it.is_released() {
                 self.released.table(&it.name)?
             } else {
-                catalog::list(&it.name, &self.ground.lists).map_err(|cause| uncarry(&cause))?
+                catalog::list(&it.name, &self.context.lists).map_err(|cause| uncarry(&cause))?
             };
             match rows {
                 Some(rows) => tables.push((it, rows)),

@@ -12,7 +12,7 @@ use arrow::util::pretty::pretty_format_batches_with_options;
 use arrow_json::WriterBuilder as JsonBuilder;
 use arrow_json::writer::JsonArray;
 
-use super::desk::Answer;
+use super::session::Answer;
 use crate::error::{Error, Result};
 
 impl Answer {

@@ -14,7 +14,7 @@ use tempfile::TempDir;
 use super::catalog::Database;
 use super::planner::Planner;
 use super::released::Released;
-use super::shelf::Ground;
+use super::snapshot_cache::QueryContext;
 
 mod answered;
 mod cube;
@@ -31,9 +31,9 @@ fn policy() -> Policy {
 /// A planner of an operator who holds these months.
 fn planner<'run>(policy: &'run Policy, months: &[&str]) -> Planner<'run> {
     let held: Vec<Period> = months.iter().map(|it| it.parse().unwrap()).collect();
-    let ground = Arc::new(Ground::of(policy, held.into_iter().map(snapshot).collect()));
+    let context = Arc::new(QueryContext::of(policy, held.into_iter().map(snapshot).collect()));
     let released = Arc::new(Released::none());
-    Planner::new(policy, &ground, (Database::Protected, &released), None).unwrap()
+    Planner::new(policy, &context, (Database::Protected, &released), None).unwrap()
 }
 
 /// A month without anybody.

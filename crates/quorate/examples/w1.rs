@@ -20,7 +20,7 @@ use parquet::arrow::arrow_reader::ParquetRecordBatchReaderBuilder;
 use parquet::arrow::{ArrowWriter, ProjectionMask};
 use parquet::basic::{Compression, ZstdLevel};
 use parquet::file::properties::WriterProperties;
-use query::{Database, Desk, Ground, Shelf};
+use query::{Database, QuerySession, QueryContext, SnapshotCache};
 use reference::{Geography, Site, SiteList};
 use serde_json::{Value, json};
 
@@ -271,13 +271,13 @@ fn ask(dir: &Path) -> Outcome<String> {
     let run = Run::new(&instance, &policy, ("bench", "bench"))?;
     run.product("web_audience", MONTH.parse()?)?;
     let snapshot = Vault::open(&instance)?.snapshot(MONTH.parse()?)?;
-    let ground = Arc::new(Ground::of(&policy, vec![snapshot]));
-    let shelf = Shelf::default();
-    let desk =
-        Desk::over(&run, (&ground, &shelf), (Database::Protected, None), Partner::operator())?;
+    let context = Arc::new(QueryContext::of(&policy, vec![snapshot]));
+    let cache = SnapshotCache::default();
+    let session =
+        QuerySession::over(&run, (&context, &cache), (Database::Protected, None), Partner::operator())?;
     let timed = |sql: &str| -> Outcome<f64> {
         let started = Instant::now();
-        desk.answer(&desk.decide(sql)?)?;
+        session.answer(&session.decide(sql)?)?;
         Ok(started.elapsed().as_secs_f64())
     };
     let all = |statements: Vec<&str>| -> Outcome<String> {

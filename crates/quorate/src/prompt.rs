@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use access::Trail;
 use engine::{Error, Instance, Result};
-use query::Desk;
+use query::QuerySession;
 use rustyline::completion::{Completer, Pair};
 use rustyline::error::ReadlineError;
 use rustyline::highlight::Highlighter;
@@ -62,10 +62,10 @@ const WORDS: [&str; 34] = [
 ///
 /// # Errors
 /// A fault when the terminal cannot be read.
-pub fn run(mut desk: Desk<'_>, instance: &Instance, trail: &Trail) -> Result<()> {
+pub fn run(mut session: QuerySession<'_>, instance: &Instance, trail: &Trail) -> Result<()> {
     let fault =
         |cause: ReadlineError| Error::fault("F01", format!("the prompt cannot be read: {cause}"));
-    let names = names(&desk)?;
+    let names = names(&session)?;
     let config =
         Config::builder().auto_add_history(true).max_history_size(1_000).map_err(fault)?.build();
     let mut editor: Editor<Words, FileHistory> = Editor::with_config(config).map_err(fault)?;
@@ -81,17 +81,17 @@ pub fn run(mut desk: Desk<'_>, instance: &Instance, trail: &Trail) -> Result<()>
                     "" => {}
                     "\\q" | "quit" | "exit" => break,
                     "\\?" | "help" => Output::note(WELCOME),
-                    "\\d" => say(&desk, trail, "SHOW TABLES"),
-                    "\\within" => desk.planner.within = None,
+                    "\\d" => say(&session, trail, "SHOW TABLES"),
+                    "\\within" => session.planner.within = None,
                     _ => match statement.split_once(' ') {
                         Some(("\\d", table)) => {
-                            say(&desk, trail, &format!("DESCRIBE {}", table.trim()));
+                            say(&session, trail, &format!("DESCRIBE {}", table.trim()));
                         }
                         Some(("\\within", people)) => match people.parse() {
-                            Ok(within) => desk.planner.within = Some(within),
+                            Ok(within) => session.planner.within = Some(within),
                             Err(cause) => Output::note(&cause.to_string()),
                         },
-                        _ => say(&desk, trail, statement),
+                        _ => say(&session, trail, statement),
                     },
                 }
             }
@@ -104,8 +104,8 @@ pub fn run(mut desk: Desk<'_>, instance: &Instance, trail: &Trail) -> Result<()>
     editor.save_history(&history).map_err(fault)
 }
 
-fn say(desk: &Desk<'_>, trail: &Trail, statement: &str) {
-    match ask(desk, trail, statement, false) {
+fn say(session: &QuerySession<'_>, trail: &Trail, statement: &str) {
+    match ask(session, trail, statement, false) {
         Ok(said) => {
             drop(Output::raw(&said.text));
             said.notes.iter().for_each(|it| Output::note(it));
@@ -115,10 +115,10 @@ fn say(desk: &Desk<'_>, trail: &Trail, statement: &str) {
 }
 
 /// Every table and column, for completion.
-fn names(desk: &Desk<'_>) -> Result<Vec<String>> {
-    let decision = desk.decide("SELECT DISTINCT column_name FROM information_schema.columns")?;
-    let columns = desk.answer(&decision)?.to_csv()?;
-    let mut names = desk.planner.tables();
+fn names(session: &QuerySession<'_>) -> Result<Vec<String>> {
+    let decision = session.decide("SELECT DISTINCT column_name FROM information_schema.columns")?;
+    let columns = session.answer(&decision)?.to_csv()?;
+    let mut names = session.planner.tables();
     names.extend(columns.lines().skip(1).map(str::to_owned));
     names.sort();
     names.dedup();

@@ -1,6 +1,6 @@
 //! One service behind every wire: who asks, what a statement comes to, and what is told beside the answer.
 //!
-//! What people are asked goes to the desk of questions on threads of their own: a client that leaves or cancels ends its
+//! What people are asked goes to a query session on threads of their own: a client that leaves or cancels ends its
 //! waiting, and never a count that was begun. What is free is computed by workers, and ends with whoever waits for it.
 //! Agreements are checked on every answer, also on one that stands.
 //! Fresh answers, and failures, are told at ticks, so that how long one took tells little of rows.
@@ -23,7 +23,9 @@ use engine::policy::Within;
 use engine::run::{Partner, Party, Run};
 use engine::{Error, Kind, Result};
 use privacy::Budget;
-use query::{Answer, Database, Decision, Described, Desk, Free, Paying, Shelf, check_text};
+use query::{
+    Answer, Database, Decision, Described, Free, Paying, QuerySession, SnapshotCache, check_text,
+};
 use tokio::sync::Semaphore;
 
 pub use self::answer::Told;
@@ -61,7 +63,7 @@ pub struct Service {
     logins: Arc<Semaphore>,
     /// What is done and kept at a time.
     pub limits: Limits,
-    shelf: Shelf,
+    cache: SnapshotCache,
     ready: tokio::sync::Mutex<Option<Instant>>,
     /// What it has done.
     pub metrics: Metrics,
@@ -140,7 +142,7 @@ impl Service {
             postmasters,
             logins: Arc::new(Semaphore::new(LOGINS)),
             limits: Limits::default(),
-            shelf: Shelf::default(),
+            cache: SnapshotCache::default(),
             ready: tokio::sync::Mutex::default(),
             metrics: Metrics::default(),
         }));
@@ -174,8 +176,8 @@ impl Service {
         {
             return Ok(known.clone());
         }
-        let seen = self.at_desk(database, Partner::nobody(), |desk| {
-            let shown = Shown::of(&desk.planner.described()?).map_err(unwritten)?;
+        let seen = self.in_session(database, Partner::nobody(), |session| {
+            let shown = Shown::of(&session.planner.described()?).map_err(unwritten)?;
             let digests = [&shown.relations, &shown.columns].map(|it| it.digest().map(drop));
             digests.into_iter().collect::<std::result::Result<(), _>>().map_err(unwritten)?;
             Ok(shown)
@@ -190,7 +192,7 @@ impl Service {
     /// # Errors
     /// A fault when vault or ledger cannot be read.
     pub async fn tables(&'static self, database: Database) -> Result<Vec<Described>> {
-        self.at_desk(database, Partner::nobody(), |desk| desk.planner.described()).await
+        self.in_session(database, Partner::nobody(), |session| session.planner.described()).await
     }
 
     /// What somebody may read of a database for nothing, and what was published of that.
@@ -201,7 +203,7 @@ impl Service {
         let asker = self.still(asker)?;
         // It is kept for all sessions of a user, whatever purpose each declares.
         let asker = Asker { purpose: String::new(), ..asker };
-        self.at_desk(asker.database, self.partner(&asker)?, |desk| desk.readable()).await
+        self.in_session(asker.database, self.partner(&asker)?, |session| session.readable()).await
     }
 
     /// The columns that a statement would have, and the types of its parameters; nothing is charged.
@@ -225,7 +227,10 @@ impl Service {
             return Ok((columns.ok_or_else(stopped)?, parameters));
         }
         let (asker, partner) = self.plan(asker, &sql).await?;
-        self.at_desk(asker.database, partner, move |desk| seat(desk, &asker).columns(&sql)).await
+        self.in_session(asker.database, partner, move |session| {
+            with_settings(session, &asker).columns(&sql)
+        })
+        .await
     }
 
     /// What statements ask, whose questions can be paid for all together; nothing is charged.
@@ -239,10 +244,10 @@ impl Service {
             asker = self.plan(asker, sql).await?.0;
         }
         let partner = self.partner(&asker)?;
-        self.at_desk(asker.database, partner, move |desk| {
-            let desk = seat(desk, &asker);
-            let all = all.iter().map(|it| desk.decide(it)).collect::<Result<Vec<Decision>>>()?;
-            desk.affords(&all)?;
+        self.in_session(asker.database, partner, move |session| {
+            let session = with_settings(session, &asker);
+            let all = all.iter().map(|it| session.decide(it)).collect::<Result<Vec<Decision>>>()?;
+            session.affords(&all)?;
             let asks = |it: &&Decision| it.asks();
             let computes = all.iter().filter(asks).any(|it| it.computes);
             Ok(Asks { anybody: all.iter().any(Decision::asks), computes })
@@ -299,8 +304,8 @@ impl Service {
     /// it is by then: workers may have been waited for.
     async fn plan(&'static self, asker: Asker, sql: &str) -> Result<(Asker, Partner)> {
         let sql = sql.to_owned();
-        let drafts = self.at_desk(asker.database, self.partner(&asker)?, move |desk| {
-            let drafts = desk.planner.drafts(&sql)?;
+        let drafts = self.in_session(asker.database, self.partner(&asker)?, move |session| {
+            let drafts = session.planner.drafts(&sql)?;
             for table in drafts.iter().flat_map(|it| &it.tables) {
                 table.rows.digest().map_err(unwritten)?;
             }
@@ -333,12 +338,12 @@ impl Service {
         partner: Partner,
         sql: String,
     ) -> (bool, Result<(Paying, Vec<String>)>) {
-        let paid = self.at_desk(asker.database, partner, move |desk| {
-            let desk = seat(desk, &asker);
-            let decision = desk.decide(&sql)?;
+        let paid = self.in_session(asker.database, partner, move |session| {
+            let session = with_settings(session, &asker);
+            let decision = session.decide(&sql)?;
             // Whatever it comes to, it came to it after counting.
-            let counts = desk.cost(&decision)?.due != Budget::ZERO;
-            let paid = desk.pay(&decision);
+            let counts = session.cost(&decision)?.due != Budget::ZERO;
+            let paid = session.pay(&decision);
             self.note_charge(&asker.user, counts, &paid);
             Ok((counts, paid.map(|it| (it, decision.notes))))
         });
@@ -356,11 +361,11 @@ impl Service {
         sql: &str,
     ) -> Result<()> {
         let (own, sql) = (asker.clone(), sql.to_owned());
-        let work = self.at_desk(asker.database, partner.clone(), move |desk| {
-            let desk = seat(desk, &own);
-            let decision = desk.decide(&sql)?;
-            desk.affords(std::slice::from_ref(&decision))?;
-            desk.rehearsal(&decision)
+        let work = self.in_session(asker.database, partner.clone(), move |session| {
+            let session = with_settings(session, &own);
+            let decision = session.decide(&sql)?;
+            session.affords(std::slice::from_ref(&decision))?;
+            session.rehearsal(&decision)
         });
         if let Some(work) = work.await? {
             let turn = self.limits.worker(asker.user.name.as_str()).await;
@@ -401,16 +406,16 @@ impl Service {
         })
     }
 
-    /// Does something at a desk, on a thread that may wait.
-    async fn at_desk<T: Send + 'static>(
+    /// Does something in a query session, on a thread that may wait.
+    async fn in_session<T: Send + 'static>(
         &'static self,
         database: Database,
         partner: Partner,
-        work: impl FnOnce(Desk<'static>) -> Result<T> + Send + 'static,
+        work: impl FnOnce(QuerySession<'static>) -> Result<T> + Send + 'static,
     ) -> Result<T> {
         let done = tokio::task::spawn_blocking(move || {
-            let desk = Desk::open(self.run, &self.shelf, (database, None), partner)?;
-            work(desk)
+            let session = QuerySession::open(self.run, &self.cache, (database, None), partner)?;
+            work(session)
         });
         done.await.map_err(|_| stopped())?
     }
@@ -432,10 +437,10 @@ fn unwritten(cause: impl std::fmt::Display) -> Error {
     Error::fault("F03", format!("rows cannot be handed over: {cause}"))
 }
 
-/// A desk as whoever asks has set it.
-fn seat(mut desk: Desk<'static>, asker: &Asker) -> Desk<'static> {
-    desk.fresh = asker.fresh;
-    desk.planner.intervals = asker.intervals;
-    desk.planner.within = asker.within;
-    desk
+/// Applies the settings of `asker` to a query session.
+fn with_settings(mut session: QuerySession<'static>, asker: &Asker) -> QuerySession<'static> {
+    session.fresh = asker.fresh;
+    session.planner.intervals = asker.intervals;
+    session.planner.within = asker.within;
+    session
 }

@@ -20,7 +20,7 @@ enum Must {
 }
 
 /// A view with columns of bins, and conditions on them that are allowed.
-struct Ground {
+struct Subject {
     from: &'static str,
     keys: &'static [&'static str],
     conditions: &'static [&'static str],
@@ -29,8 +29,8 @@ struct Ground {
 
 const PEOPLE_KEYS: [&str; 3] = ["gender", "age_band", "area"];
 
-const GROUNDS: [Ground; 5] = [
-    Ground {
+const SUBJECTS: [Subject; 5] = [
+    Subject {
         from: "subscriber",
         keys: &PEOPLE_KEYS,
         conditions: &[
@@ -44,7 +44,7 @@ const GROUNDS: [Ground; 5] = [
         ],
         sums: &["COUNT(*)"],
     },
-    Ground {
+    Subject {
         from: "visit",
         keys: &["category", "day", "hour"],
         conditions: &[
@@ -63,7 +63,7 @@ const GROUNDS: [Ground; 5] = [
             "percentile_cont(0.9) WITHIN GROUP (ORDER BY minutes)",
         ],
     },
-    Ground {
+    Subject {
         from: "presence",
         keys: &["hour", "day"],
         conditions: &[
@@ -74,7 +74,7 @@ const GROUNDS: [Ground; 5] = [
         ],
         sums: &["COUNT(*)"],
     },
-    Ground {
+    Subject {
         from: "visit v JOIN subscriber s ON v.subscriber_id = s.subscriber_id",
         keys: &["gender", "age_band", "category", "hour"],
         conditions: &[
@@ -85,7 +85,7 @@ const GROUNDS: [Ground; 5] = [
         ],
         sums: &["COUNT(*)", "SUM(v.minutes)", "MEDIAN(v.minutes)"],
     },
-    Ground {
+    Subject {
         from: "presence JOIN subscriber USING (subscriber_id)",
         keys: &["gender", "region", "hour"],
         conditions: &["gender = 'M'", "hour < 6"],
@@ -136,7 +136,7 @@ const BAD_AGGREGATES: [&str; 16] = [
 ];
 
 /// Where rows may not come from.
-const BAD_GROUNDS: [&str; 12] = [
+const BAD_SUBJECTS: [&str; 12] = [
     "(SELECT * FROM presence LIMIT 100) p",
     "(SELECT DISTINCT subscriber_id, hour FROM presence) p",
     "(SELECT subscriber_id, hour FROM presence UNION ALL SELECT subscriber_id, hour FROM visit) p",
@@ -169,18 +169,21 @@ fn some<'all>(rng: &mut Rng, all: &[&'all str], most: usize) -> Vec<&'all str> {
 
 /// A question that is allowed, and the number of its columns.
 fn question(rng: &mut Rng) -> (String, usize) {
-    let ground = &GROUNDS[rng.usize(0..GROUNDS.len())];
-    let keys = some(rng, ground.keys, 2);
-    let person =
-        if ground.from.contains("JOIN subscriber s") { "v.subscriber_id" } else { "subscriber_id" };
-    let mut numbers = some(rng, ground.sums, 2);
+    let subject = &SUBJECTS[rng.usize(0..SUBJECTS.len())];
+    let keys = some(rng, subject.keys, 2);
+    let person = if subject.from.contains("JOIN subscriber s") {
+        "v.subscriber_id"
+    } else {
+        "subscriber_id"
+    };
+    let mut numbers = some(rng, subject.sums, 2);
     let people = format!("COUNT(DISTINCT {person})");
     if numbers.is_empty() || rng.bool() {
         numbers.push(&people);
     }
-    let conditions = some(rng, ground.conditions, 3);
+    let conditions = some(rng, subject.conditions, 3);
     let columns: Vec<&str> = keys.iter().copied().chain(numbers.iter().copied()).collect();
-    let mut sql = format!("SELECT {} FROM {}", columns.join(", "), ground.from);
+    let mut sql = format!("SELECT {} FROM {}", columns.join(", "), subject.from);
     if !conditions.is_empty() {
         sql += &format!(" WHERE {}", conditions.join(" AND "));
     }
@@ -229,7 +232,7 @@ fn forbidden(rng: &mut Rng) -> String {
         }
         1 => format!("SELECT hour, {} FROM presence GROUP BY hour", pick(rng, &BAD_AGGREGATES)),
         2 => {
-            let from = pick(rng, &BAD_GROUNDS);
+            let from = pick(rng, &BAD_SUBJECTS);
             let person = if from.contains(" q") { "COUNT(*)" } else { aggregate };
             format!("SELECT {person} FROM {from}")
         }

@@ -4,15 +4,15 @@ use std::collections::BTreeMap;
 
 use engine::run::{Outcome, read_ledger};
 use privacy::Budget;
-use query::{Database, Desk, Shelf};
+use query::{Database, QuerySession, SnapshotCache};
 use reference::{Geography, SiteList};
 
 use super::wire::rows;
 use super::world::{Operator, partner};
 
 /// The rows of a statement, and how many charges it made.
-fn ask(desk: &Desk<'_>, sql: &str) -> (Vec<Vec<String>>, usize) {
-    let answer = desk.answer(&desk.decide(sql).unwrap()).unwrap();
+fn ask(session: &QuerySession<'_>, sql: &str) -> (Vec<Vec<String>>, usize) {
+    let answer = session.answer(&session.decide(sql).unwrap()).unwrap();
     let charged = answer.paid.iter().filter(|it| it.charged != Budget::ZERO).count();
     (answer.rows.iter().flat_map(rows).collect(), charged)
 }
@@ -20,10 +20,10 @@ fn ask(desk: &Desk<'_>, sql: &str) -> (Vec<Vec<String>>, usize) {
 /// The first is charged; all others are the same question in other words.
 fn check(statements: &[&str]) {
     let operator = Operator::fresh();
-    operator.at_desk(|desk| {
+    operator.in_session(|session| {
         let mut first = None;
         for sql in statements {
-            let (rows, charged) = ask(desk, sql);
+            let (rows, charged) = ask(session, sql);
             assert!(!rows.is_empty(), "{sql}");
             match &first {
                 None => {
@@ -55,10 +55,10 @@ fn a_question_in_other_words_is_not_charged_again() {
 #[test]
 fn a_share_of_an_answer_s_rows_can_be_asked_before_that_stands() {
     let operator = Operator::fresh();
-    operator.at_desk(|desk| {
+    operator.in_session(|session| {
         let sql = "SELECT 100 * COUNT(*) FILTER (WHERE n > 0) / COUNT(*) AS share FROM \
                    (SELECT gender, COUNT(DISTINCT subscriber_id) AS n FROM subscriber GROUP BY gender) g";
-        assert_eq!(ask(desk, sql), (vec![vec!["100".to_owned()]], 1));
+        assert_eq!(ask(session, sql), (vec![vec!["100".to_owned()]], 1));
     });
 }
 
@@ -128,12 +128,12 @@ fn all_bins_are_no_condition_whatever_is_asked_beside() {
         "SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE day BETWEEN '2026-10-01' AND '2026-10-31'",
     ]);
     let operator = Operator::fresh();
-    operator.at_desk(|desk| {
+    operator.in_session(|session| {
         let beside = "SELECT COUNT(DISTINCT subscriber_id) AS n, COUNT(*) AS r, SUM(minutes) AS m FROM visit";
-        let (rows, charged) = ask(desk, beside);
+        let (rows, charged) = ask(session, beside);
         assert_eq!(charged, 1);
         for sql in ["SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit", "SELECT COUNT(*) AS r FROM visit"] {
-            let (own, charged) = ask(desk, sql);
+            let (own, charged) = ask(session, sql);
             let at = usize::from(sql.contains("(*)"));
             assert_eq!((&own[0][0], charged), (&rows[0][at], 0), "{sql}");
         }
@@ -143,12 +143,12 @@ fn all_bins_are_no_condition_whatever_is_asked_beside() {
 #[test]
 fn conditions_that_leave_nothing_of_a_list_hold_for_nobody_and_cost_nothing() {
     let operator = Operator::fresh();
-    operator.at_desk(|desk| {
+    operator.in_session(|session| {
         for sql in [
             "SELECT COUNT(DISTINCT id) FROM subscriber WHERE district = 'AB10' AND area = 'M'",
             "SELECT COUNT(*) FROM visit WHERE category = 'Automotive' AND site = 'bbc.co.uk'",
         ] {
-            assert_eq!(ask(desk, sql), (Vec::new(), 0), "{sql}");
+            assert_eq!(ask(session, sql), (Vec::new(), 0), "{sql}");
         }
     });
 }
@@ -158,13 +158,14 @@ fn conditions_that_leave_nothing_of_a_list_hold_for_nobody_and_cost_nothing() {
 fn what_is_measured_anew_is_measured_once_a_statement() {
     let operator = Operator::fresh();
     let run = operator.run();
-    let mut desk =
-        Desk::open(&run, &Shelf::default(), (Database::Protected, None), partner()).unwrap();
-    desk.fresh = true;
+    let mut session =
+        QuerySession::open(&run, &SnapshotCache::default(), (Database::Protected, None), partner())
+            .unwrap();
+    session.fresh = true;
     let one = "SELECT COUNT(DISTINCT id) AS n FROM subscriber";
     let both = format!("SELECT a.n = b.n FROM ({one}) a CROSS JOIN ({one}) b");
-    assert_eq!(ask(&desk, &both), (vec![vec!["true".to_owned()]], 1));
-    assert_eq!(ask(&desk, &both).1, 1);
+    assert_eq!(ask(&session, &both), (vec![vec!["true".to_owned()]], 1));
+    assert_eq!(ask(&session, &both).1, 1);
     assert_eq!(read_ledger(&operator.instance).unwrap().charges().len(), 2);
 }
 
@@ -173,7 +174,7 @@ fn released_tables_show_what_is_current_and_with_all_what_took_whose_place() {
     let operator = Operator::fresh().with_products();
     let run = operator.run();
     let first = run.product("residents", "2026-10".parse().unwrap()).unwrap();
-    let read = |sql: &str| operator.at_desk(|desk| ask(desk, sql).0);
+    let read = |sql: &str| operator.in_session(|session| ask(session, sql).0);
     let of = "SELECT DISTINCT period, release, superseded FROM released.residents_all ORDER BY 2";
     let row = |it: &Outcome, superseded: &str| {
         ["2026-10", &it.publication.manifest.id, superseded].map(str::to_owned).to_vec()
@@ -196,14 +197,14 @@ fn released_tables_show_what_is_current_and_with_all_what_took_whose_place() {
 #[test]
 fn columns_in_another_order_are_the_same_question() {
     let operator = Operator::fresh();
-    operator.at_desk(|desk| {
+    operator.in_session(|session| {
         let (one, charged) = ask(
-            desk,
+            session,
             "SELECT gender AS g, age_band AS a, COUNT(DISTINCT id) AS n FROM subscriber GROUP BY 1, 2 ORDER BY 1, 2",
         );
         assert_eq!(charged, 1);
         let (other, charged) = ask(
-            desk,
+            session,
             "SELECT COUNT(DISTINCT subscriber_id) AS n, age_band, gender FROM subscriber \
              GROUP BY age_band, gender ORDER BY gender, age_band",
         );
@@ -219,16 +220,16 @@ fn columns_in_another_order_are_the_same_question() {
 #[test]
 fn a_row_of_a_table_and_the_question_about_it_alone_are_one_number() {
     let operator = Operator::fresh();
-    operator.at_desk(|desk| {
+    operator.in_session(|session| {
         let (table, charged) = ask(
-            desk,
+            session,
             "SELECT gender, COUNT(DISTINCT id) AS n FROM subscriber GROUP BY gender ORDER BY gender",
         );
         assert_eq!(charged, 1);
         for row in &table {
             let sql =
                 format!("SELECT COUNT(DISTINCT id) AS n FROM subscriber WHERE gender = '{}'", row[0]);
-            assert_eq!(ask(desk, &sql), (vec![row[1..].to_vec()], 0), "{sql}");
+            assert_eq!(ask(session, &sql), (vec![row[1..].to_vec()], 0), "{sql}");
         }
     });
 }
@@ -236,21 +237,21 @@ fn a_row_of_a_table_and_the_question_about_it_alone_are_one_number() {
 #[test]
 fn a_statement_of_two_questions_of_which_one_fits_charges_nothing() {
     let operator = Operator::fresh().with_reserve("0.0007");
-    operator.at_desk(|desk| {
+    operator.in_session(|session| {
         let (one, other) = (
             "SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit",
             "SELECT COUNT(DISTINCT subscriber_id) AS n FROM presence",
         );
-        let both = desk.decide(&format!("{one} UNION ALL {other}")).unwrap();
-        let Err(refusal) = desk.answer(&both) else { panic!("both were paid for") };
+        let both = session.decide(&format!("{one} UNION ALL {other}")).unwrap();
+        let Err(refusal) = session.answer(&both) else { panic!("both were paid for") };
         assert_eq!(refusal.code(), "L06");
         assert_eq!(read_ledger(&operator.instance).unwrap().charges().len(), 0);
-        assert_eq!(ask(desk, one).1, 1);
-        let Err(refusal) = desk.answer(&desk.decide(other).unwrap()) else {
+        assert_eq!(ask(session, one).1, 1);
+        let Err(refusal) = session.answer(&session.decide(other).unwrap()) else {
             panic!("the second was paid for")
         };
         assert_eq!(refusal.code(), "L06");
-        assert_eq!(ask(desk, one).1, 0);
+        assert_eq!(ask(session, one).1, 0);
     });
 }
 
@@ -260,7 +261,7 @@ fn what_was_published_stands_whoever_objects_and_whatever_comes_later() {
     let days = "SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE day BETWEEN '2026-10-05' AND '2026-10-06'";
     let homes =
         "SELECT gender, COUNT(DISTINCT id) AS n FROM subscriber GROUP BY gender ORDER BY gender";
-    let first = operator.at_desk(|desk| [ask(desk, days), ask(desk, homes)]);
+    let first = operator.in_session(|session| [ask(session, days), ask(session, homes)]);
     assert!(first.iter().all(|it| it.1 == 1));
     let released = operator.run().product("residents", "2026-10".parse().unwrap()).unwrap();
     // Somebody who is there, and somebody who is not.
@@ -268,7 +269,7 @@ fn what_was_published_stands_whoever_objects_and_whatever_comes_later() {
         let objection = ingest::rights::Request::Object;
         let clock = engine::SystemClock;
         ingest::rights::leave_out(&operator.instance, id, objection, &clock).unwrap();
-        let again = operator.at_desk(|desk| [ask(desk, days), ask(desk, homes)]);
+        let again = operator.in_session(|session| [ask(session, days), ask(session, homes)]);
         assert_eq!(again, first.clone().map(|it| (it.0, 0)), "{id}");
         let same = operator.run().product("residents", "2026-10".parse().unwrap()).unwrap();
         assert!(same.existed() && same.publication.manifest == released.publication.manifest);
@@ -276,14 +277,19 @@ fn what_was_published_stands_whoever_objects_and_whatever_comes_later() {
     // What is measured anew is asked for by name, charged, and stands from then on.
     let fresh = |sql: &str| {
         let run = operator.run();
-        let mut desk =
-            Desk::open(&run, &Shelf::default(), (Database::Protected, None), partner()).unwrap();
-        desk.fresh = true;
-        ask(&desk, sql)
+        let mut session = QuerySession::open(
+            &run,
+            &SnapshotCache::default(),
+            (Database::Protected, None),
+            partner(),
+        )
+        .unwrap();
+        session.fresh = true;
+        ask(&session, sql)
     };
     let anew = fresh(days);
     assert_eq!(anew.1, 1);
-    assert_eq!(operator.at_desk(|desk| ask(desk, days)), (anew.0, 0));
+    assert_eq!(operator.in_session(|session| ask(session, days)), (anew.0, 0));
     let corrected = operator.run().correct("residents", "2026-10".parse().unwrap()).unwrap();
     assert!(
         !corrected.existed()
@@ -297,12 +303,12 @@ fn what_was_published_stands_whoever_objects_and_whatever_comes_later() {
 #[test]
 fn an_explanation_charges_nothing() {
     let operator = Operator::fresh();
-    operator.at_desk(|desk| {
+    operator.in_session(|session| {
         assert_eq!(
-            ask(desk, "EXPLAIN PRIVACY SELECT COUNT(DISTINCT subscriber_id) FROM visit").1,
+            ask(session, "EXPLAIN PRIVACY SELECT COUNT(DISTINCT subscriber_id) FROM visit").1,
             0
         );
-        assert_eq!(ask(desk, "EXPLAIN SELECT COUNT(DISTINCT subscriber_id) FROM visit").1, 0);
+        assert_eq!(ask(session, "EXPLAIN SELECT COUNT(DISTINCT subscriber_id) FROM visit").1, 0);
     });
     assert_eq!(read_ledger(&operator.instance).unwrap().charges().len(), 0);
 }
@@ -310,19 +316,19 @@ fn an_explanation_charges_nothing() {
 #[test]
 fn a_column_with_one_bin_left_and_a_row_for_each_person_tell_nothing_apart() {
     let operator = Operator::fresh();
-    operator.at_desk(|desk| {
+    operator.in_session(|session| {
         let people = "COUNT(DISTINCT subscriber_id)";
         let (alone, charged) =
-            ask(desk, &format!("SELECT {people} FROM visit WHERE category = 'News'"));
+            ask(session, &format!("SELECT {people} FROM visit WHERE category = 'News'"));
         assert_eq!(charged, 1);
         let grouped = format!(
             "SELECT category, {people} FROM visit WHERE category = 'News' GROUP BY category"
         );
-        let (rows, charged) = ask(desk, &grouped);
+        let (rows, charged) = ask(session, &grouped);
         assert_eq!((rows[0][0].as_str(), &rows[0][1], charged), ("News", &alone[0][0], 0));
-        let (all, charged) = ask(desk, &format!("SELECT {people} FROM subscriber"));
+        let (all, charged) = ask(session, &format!("SELECT {people} FROM subscriber"));
         assert_eq!(charged, 1);
-        let (rows, charged) = ask(desk, &format!("SELECT COUNT(*), {people} FROM subscriber"));
+        let (rows, charged) = ask(session, &format!("SELECT COUNT(*), {people} FROM subscriber"));
         assert_eq!((&rows[0][0], &rows[0][1], charged), (&all[0][0], &all[0][0], 0));
     });
 }
@@ -331,17 +337,18 @@ fn a_column_with_one_bin_left_and_a_row_for_each_person_tell_nothing_apart() {
 fn a_new_measurement_replaces_the_old_one_in_every_question_that_reads_it() {
     let operator = Operator::fresh();
     let run = operator.run();
-    let mut desk = Desk::open(
+    let mut session = QuerySession::open(
         &run,
-        &query::Shelf::default(),
+        &query::SnapshotCache::default(),
         (query::Database::Protected, None),
         super::world::partner(),
     )
     .unwrap();
     let mut paid = |numbers: &str, fresh: bool| {
-        desk.fresh = fresh;
-        let answer =
-            desk.answer(&desk.decide(&format!("SELECT {numbers} FROM visit")).unwrap()).unwrap();
+        session.fresh = fresh;
+        let answer = session
+            .answer(&session.decide(&format!("SELECT {numbers} FROM visit")).unwrap())
+            .unwrap();
         let names: Vec<String> =
             answer.schema.fields().iter().map(|it| it.name().clone()).collect();
         assert!(answer.paid[0].measured_on.parse::<jiff::civil::Date>().is_ok());
@@ -360,13 +367,13 @@ fn check_extended(columns: &str, groups: &str) {
     let people = "COUNT(DISTINCT subscriber_id)";
     let all = [people, "COUNT(*)", "SUM(minutes)", "MEDIAN(minutes)"];
     for asked in [&all[..1], &all[..2], &all[1..3], &all[3..], &all[..], &all[1..2], &all[..1]] {
-        operator.at_desk(|desk| {
+        operator.in_session(|session| {
             let sql = format!(
                 "SELECT {columns}, {} FROM visit JOIN subscriber USING (subscriber_id) GROUP BY {groups} ORDER BY 1",
                 asked.join(", ")
             );
-            let decision = desk.decide(&sql).unwrap();
-            let (due, answer) = (desk.cost(&decision).unwrap().due, desk.answer(&decision).unwrap());
+            let decision = session.decide(&sql).unwrap();
+            let (due, answer) = (session.cost(&decision).unwrap().due, session.answer(&decision).unwrap());
             assert_eq!(due, answer.paid[0].charged, "{sql}");
             costs.push(due);
             let rows: Vec<Vec<String>> = answer.rows.iter().flat_map(rows).collect();

@@ -9,14 +9,14 @@ use publication::Publication;
 use query::Paid;
 
 use super::wire::rows;
-use super::within::at_desk;
+use super::within::in_session;
 use super::world::Operator;
 use crate::door::CUSTOMERS;
 
 /// The rows of an answer as numbers, and what was paid.
 fn ask(operator: &Operator, within: &str, sql: &str) -> Result<(Vec<Vec<i64>>, Paid)> {
-    at_desk(operator, within, |desk| {
-        let mut answer = desk.answer(&desk.decide(sql)?)?;
+    in_session(operator, within, |session| {
+        let mut answer = session.answer(&session.decide(sql)?)?;
         let numbers = |row: Vec<String>| {
             row.iter()
                 .filter_map(|it| it.parse::<f64>().ok())
@@ -196,8 +196,9 @@ fn the_difference_is_explained_and_a_sum_is_added_to_the_pooled_people() {
     let operator = Operator::fresh().with_reserve("0.0045");
     let count = people("site = 'bbc.co.uk'");
     let first = ask(&operator, "500", &count).unwrap().1.id;
-    let explained =
-        at_desk(&operator, "100", |desk| desk.explain(&desk.decide(&count).unwrap()).unwrap());
+    let explained = in_session(&operator, "100", |session| {
+        session.explain(&session.decide(&count).unwrap()).unwrap()
+    });
     assert!(
         explained.contains("cost rho 0.000184396")
             && explained.contains(&format!("the difference to {first}")),

@@ -39,9 +39,9 @@ const QUESTIONS: [(&str, &[&str], &str); 6] = [
 #[test]
 fn a_group_of_forty_nine_is_in_no_answer_and_a_large_one_in_every() {
     for _ in 0..LEDGERS {
-        Operator::fresh().at_desk(|desk| {
+        Operator::fresh().in_session(|session| {
             for (sql, always, never) in QUESTIONS {
-                let answer = desk.answer(&desk.decide(sql).unwrap()).unwrap();
+                let answer = session.answer(&session.decide(sql).unwrap()).unwrap();
                 let shown: Vec<_> = answer.rows.iter().flat_map(rows).collect();
                 let bins: Vec<&str> = shown.iter().map(|it| it[0].as_str()).collect();
                 assert!(always.iter().all(|it| bins.contains(it)), "{sql}: {shown:?}");
@@ -58,9 +58,9 @@ fn the_interval_of_a_sum_with_somebody_heavy_holds_all_of_it() {
     let missed = (0..LEDGERS).filter(|_| {
         let mut operator = Operator::fresh();
         operator.policy.questions.rho = "0.2".parse().unwrap();
-        operator.at_desk(|desk| {
+        operator.in_session(|session| {
             let sql = "SELECT SUM(minutes) FROM visit WHERE site = 'bbc.co.uk'";
-            let answer = desk.answer(&desk.decide(sql).unwrap()).unwrap();
+            let answer = session.answer(&session.decide(sql).unwrap()).unwrap();
             let shown: Vec<_> = answer.rows.iter().flat_map(rows).flatten().collect();
             // Where noise makes it look small it could be one person's, and is not shown.
             let edges = [1, 2].map(|it| shown[it].parse::<i64>());

@@ -27,7 +27,7 @@ pub fn files(kind: &str) -> Vec<PathBuf> {
 fn check(kind: &str, may_bless: bool) {
     let bless = may_bless && std::env::var_os("QUORATE_BLESS").is_some();
     for file in files(kind) {
-        Operator::fresh().at_desk(|desk| Wire::to(desk, |wire| run(&file, &wire, bless)));
+        Operator::fresh().in_session(|session| Wire::to(session, |wire| run(&file, &wire, bless)));
     }
 }
 

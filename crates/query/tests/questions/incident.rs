@@ -8,7 +8,7 @@ use std::sync::Mutex;
 use engine::run::{Run, read_ledger};
 use engine::{Clock, SystemClock};
 use ingest::rights::{Request, leave_out};
-use query::{Database, Desk, Shelf};
+use query::{Database, QuerySession, SnapshotCache};
 
 use super::super::door::files_below;
 use super::world::{Operator, partner};
@@ -23,15 +23,15 @@ fn visits(operator: &Operator) -> Vec<PathBuf> {
     files
 }
 
-fn ask(desk: &Desk<'_>) -> engine::Result<()> {
-    desk.answer(&desk.decide(ASKED)?).map(drop)
+fn ask(session: &QuerySession<'_>) -> engine::Result<()> {
+    session.answer(&session.decide(ASKED)?).map(drop)
 }
 
 /// Leaves the first of so many parts of every sealed day, which was found to be whole before: as a disk fails while
 /// it is read.
-fn cut(desk: &Desk<'_>, files: &[PathBuf], part: usize) {
+fn cut(session: &QuerySession<'_>, files: &[PathBuf], part: usize) {
     let looked = "SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE hour = 7";
-    desk.answer(&desk.decide(looked).unwrap()).unwrap();
+    session.answer(&session.decide(looked).unwrap()).unwrap();
     for file in files {
         let changed = fs::metadata(file).unwrap().modified().unwrap();
         let mut bytes = fs::read(file).unwrap();
@@ -44,9 +44,9 @@ fn cut(desk: &Desk<'_>, files: &[PathBuf], part: usize) {
 
 /// What is told of a question, once fresh and once again, when `part` is left of its rows.
 fn told(operator: &Operator, part: usize) -> [String; 2] {
-    operator.at_desk(|desk| {
-        cut(desk, &visits(operator), part);
-        [(); 2].map(|()| ask(desk).unwrap_err().to_string())
+    operator.in_session(|session| {
+        cut(session, &visits(operator), part);
+        [(); 2].map(|()| ask(session).unwrap_err().to_string())
     })
 }
 
@@ -69,11 +69,11 @@ fn a_count_that_stops_is_charged_noted_and_told_in_the_same_words_whatever_stopp
     for (file, bytes) in visits(operator).iter().zip(&whole) {
         fs::write(file, bytes).unwrap();
     }
-    operator.at_desk(|desk| {
-        assert_eq!(ask(desk).unwrap_err().to_string(), half[1]);
+    operator.in_session(|session| {
+        assert_eq!(ask(session).unwrap_err().to_string(), half[1]);
         let other = "SELECT hour, COUNT(DISTINCT subscriber_id) AS n FROM visit GROUP BY hour";
-        let decision = desk.decide(other).unwrap();
-        assert_eq!(desk.answer(&decision).unwrap().len(), 2, "a morning and an evening");
+        let decision = session.decide(other).unwrap();
+        assert_eq!(session.answer(&decision).unwrap().len(), 2, "a morning and an evening");
     });
     let history = read_ledger(&operator.instance).unwrap();
     assert_eq!(history.charges().len(), 3);
@@ -85,9 +85,9 @@ fn the_other_questions_of_a_statement_are_paid_though_one_could_not_be_counted()
     let operator = Operator::fresh();
     let both =
         format!("{ASKED} UNION ALL SELECT COUNT(DISTINCT subscriber_id) AS n FROM subscriber");
-    operator.at_desk(|desk| {
-        cut(desk, &visits(&operator), 2);
-        let refused = desk.answer(&desk.decide(&both).unwrap()).err().unwrap();
+    operator.in_session(|session| {
+        cut(session, &visits(&operator), 2);
+        let refused = session.answer(&session.decide(&both).unwrap()).err().unwrap();
         assert_eq!(refused.code(), "F16");
     });
     assert_eq!(read_ledger(&operator.instance).unwrap().charges().len(), 3);
@@ -108,7 +108,7 @@ fn a_bit_that_was_turned_is_a_fault_that_charges_nobody() {
     assert!(files.len() > 3, "{files:?}");
     let ask = |view: &str| {
         let sql = format!("SELECT COUNT(DISTINCT subscriber_id) FROM {view}");
-        operator.at_desk(|desk| desk.answer(&desk.decide(&sql)?).map(drop))
+        operator.in_session(|session| session.answer(&session.decide(&sql)?).map(drop))
     };
     for (at, file) in files.iter().enumerate() {
         let whole = fs::read(file).unwrap();
@@ -145,8 +145,10 @@ fn no_file_of_the_vault_goes_while_a_question_is_counted() {
     let operator = Operator::fresh();
     let looking = Looking(&operator, Mutex::default());
     let run = Run { clock: &looking, ..operator.run() };
-    let desk = Desk::open(&run, &Shelf::default(), (Database::Protected, None), partner()).unwrap();
-    ask(&desk).unwrap();
+    let session =
+        QuerySession::open(&run, &SnapshotCache::default(), (Database::Protected, None), partner())
+            .unwrap();
+    ask(&session).unwrap();
     assert_eq!(*looking.1.lock().unwrap(), [false], "before the first row is read");
 }
 
@@ -179,10 +181,15 @@ fn an_objection_holds_for_what_waits_to_be_counted() {
     });
     assert!((6_000..7_200).contains(&released), "{released}");
     let answered = people("north-b", &|run| {
-        let desk = Desk::open(run, &Shelf::default(), (Database::Protected, None), partner());
-        let desk = desk.unwrap();
+        let session = QuerySession::open(
+            run,
+            &SnapshotCache::default(),
+            (Database::Protected, None),
+            partner(),
+        );
+        let session = session.unwrap();
         let sql = "SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit";
-        let answer = desk.answer(&desk.decide(sql).unwrap()).unwrap();
+        let answer = session.answer(&session.decide(sql).unwrap()).unwrap();
         super::wire::rows(&answer.rows[0])[0][0].parse().unwrap()
     });
     assert!((4_800..5_400).contains(&answered), "{answered}");

@@ -6,7 +6,7 @@ use std::fmt::Write;
 use std::path::Path;
 
 use query::rule::ALL;
-use query::{Desk, view};
+use query::{QuerySession, view};
 
 use super::wire::rows;
 use super::world::Operator;
@@ -93,10 +93,10 @@ FROM visit JOIN subscriber USING (subscriber_id)
 WHERE category = 'News' AND day BETWEEN DATE '2026-10-05' AND DATE '2026-10-11'
 GROUP BY gender";
 
-/// The page, by what a desk says.
-fn page(desk: &Desk<'_>) -> String {
+/// The page, by whin a query session says.
+fn page(session: &QuerySession<'_>) -> String {
     let mut page = format!("{INTRODUCTION}\n## Views\n");
-    let described = desk.planner.described().unwrap();
+    let described = session.planner.described().unwrap();
     for spec in view::ALL {
         let _ = writeln!(page, "\n`{}`: {}.", spec.name, spec.summary);
         page.push_str("\n| column | meaning |\n|---|---|\n");
@@ -106,12 +106,12 @@ fn page(desk: &Desk<'_>) -> String {
         }
     }
     let _ = writeln!(page, "\n{FREE}\n{}", block(&format!("EXPLAIN PRIVACY\n{EXPLAINED}")));
-    let explained = desk.decide(&format!("EXPLAIN PRIVACY {EXPLAINED}")).unwrap();
-    let lines = desk.answer(&explained).unwrap().rows;
+    let explained = session.decide(&format!("EXPLAIN PRIVACY {EXPLAINED}")).unwrap();
+    let lines = session.answer(&explained).unwrap().rows;
     let lines: Vec<String> = lines.iter().flat_map(rows).flatten().collect();
     let _ = writeln!(page, "{}\n{RULES}", block(&lines.join("\n")));
     for rule in ALL {
-        let Err(refusal) = desk.decide(rule.refused) else {
+        let Err(refusal) = session.decide(rule.refused) else {
             panic!("{} is not refused: {}", rule.code, rule.refused)
         };
         let _ = writeln!(page, "### {}: {}\n\n{}\n", rule.code, rule.title, rule.why);
@@ -129,7 +129,7 @@ fn block(text: &str) -> String {
 #[test]
 fn the_page_says_what_the_planner_says() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/questions.md");
-    let page = Operator::fresh().at_desk(page);
+    let page = Operator::fresh().in_session(page);
     if std::env::var_os("QUORATE_BLESS").is_some() {
         std::fs::write(&path, &page).unwrap();
     }
@@ -140,11 +140,11 @@ fn the_page_says_what_the_planner_says() {
 
 #[test]
 fn every_rule_refuses_its_example_and_accepts_what_it_says_instead() {
-    Operator::fresh().at_desk(|desk| {
+    Operator::fresh().in_session(|session| {
         for rule in ALL {
-            let code = desk.decide(rule.refused).err().map(|it| it.code());
+            let code = session.decide(rule.refused).err().map(|it| it.code());
             assert_eq!(code, Some(rule.code), "{}", rule.refused);
-            if let Err(refusal) = desk.decide(rule.instead) {
+            if let Err(refusal) = session.decide(rule.instead) {
                 panic!("{}: {}\n{refusal}", rule.code, rule.instead);
             }
         }

@@ -26,15 +26,15 @@ fn refusals_decisions_and_prices_are_the_same_bytes_without_one_person() {
         .into_iter()
         .flat_map(|kind| statements(kind).into_iter().map(move |it| (kind, it)))
         .collect();
-    with.at_desk(|one| {
-        without.at_desk(|other| {
+    with.in_session(|one| {
+        without.in_session(|other| {
             for (kind, sql) in &all {
-                let said = |desk: &query::Desk<'_>| {
-                    let decision = desk.decide(sql)?;
+                let said = |session: &query::QuerySession<'_>| {
+                    let decision = session.decide(sql)?;
                     engine::Result::Ok(format!(
                         "{} {:?}",
                         decision.is_free(),
-                        desk.cost(&decision)?
+                        session.cost(&decision)?
                     ))
                 };
                 let (one, other) = (said(one), said(other));
@@ -50,10 +50,10 @@ fn refusals_decisions_and_prices_are_the_same_bytes_without_one_person() {
 fn a_statement_about_nobody_takes_the_shape_of_one_about_somebody() {
     let operator = Operator::fresh();
     let shape = |sector: &str| {
-        operator.at_desk(|desk| {
+        operator.in_session(|session| {
             let sql =
                 format!("SELECT COUNT(DISTINCT id) AS n FROM subscriber WHERE sector = '{sector}'");
-            let answer = desk.answer(&desk.decide(&sql).unwrap()).unwrap();
+            let answer = session.answer(&session.decide(&sql).unwrap()).unwrap();
             let rows: usize = answer.rows.iter().map(arrow::array::RecordBatch::num_rows).sum();
             (answer.schema, rows)
         })

@@ -4,7 +4,7 @@ use std::sync::Mutex;
 use std::time::Instant;
 
 use engine::run::{Partner, Places, Run, read_ledger};
-use query::{Database, Desk, Shelf};
+use query::{Database, QuerySession, SnapshotCache};
 use reference::Geography;
 
 use super::wire::rows;
@@ -21,8 +21,11 @@ fn confined(codes: &[&str]) -> Partner {
 fn questions_are_about_the_places_of_the_agreement() {
     let operator = Operator::fresh();
     let run = operator.run();
-    let desk = |of| Desk::open(&run, &Shelf::default(), (Database::Protected, None), of).unwrap();
-    let own = desk(confined(&["AB10"]));
+    let session = |of| {
+        QuerySession::open(&run, &SnapshotCache::default(), (Database::Protected, None), of)
+            .unwrap()
+    };
+    let own = session(confined(&["AB10"]));
     for sql in [
         "SELECT COUNT(DISTINCT subscriber_id) FROM subscriber WHERE district = 'AB10'",
         "SELECT gender, COUNT(*) FROM subscriber WHERE sector IN ('AB10 1') GROUP BY gender",
@@ -53,10 +56,10 @@ fn questions_are_about_the_places_of_the_agreement() {
         own.decide("SELECT dp_cost('SELECT COUNT(*) FROM visit')").and_then(|it| own.answer(&it));
     assert_eq!(priced.err().unwrap().code(), "A07");
     // An answer that stands is no more theirs than one that does not.
-    let whole = desk(partner());
+    let whole = session(partner());
     whole.answer(&whole.decide(outside[1]).unwrap()).unwrap();
     assert_eq!(own.decide(outside[1]).err().unwrap().code(), "A07");
-    let all = desk(confined(&["AB", "M", "EH"]));
+    let all = session(confined(&["AB", "M", "EH"]));
     all.decide("SELECT COUNT(DISTINCT subscriber_id) FROM subscriber WHERE area = 'AB'").unwrap();
     assert_eq!(read_ledger(&operator.instance).unwrap().charges().len(), 1);
 }
@@ -67,12 +70,12 @@ fn released_tables_have_the_rows_of_the_places_of_the_agreement() {
     let run = operator.run();
     run.product("residents", "2026-10".parse().unwrap()).unwrap();
     // Tables are kept for each partner's places of their own.
-    let shelf = Shelf::default();
+    let cache = SnapshotCache::default();
     let read = |of: Partner| -> Vec<Vec<String>> {
-        let desk = Desk::open(&run, &shelf, (Database::Released, None), of).unwrap();
+        let session = QuerySession::open(&run, &cache, (Database::Released, None), of).unwrap();
         let sql =
             "SELECT sector, district, area, region, people FROM residents ORDER BY 1, 2, 3, 4";
-        let answer = desk.answer(&desk.decide(sql).unwrap()).unwrap();
+        let answer = session.answer(&session.decide(sql).unwrap()).unwrap();
         answer.rows.iter().flat_map(rows).collect()
     };
     let whole = read(partner());
@@ -90,10 +93,10 @@ fn released_tables_have_the_rows_of_the_places_of_the_agreement() {
     let sector = geography.sectors.iter().find(|it| it.code == "AB10 1").unwrap();
     let region = &geography.regions[usize::from(sector.region)].code;
     let shares = |of: Partner| -> Vec<Vec<String>> {
-        let desk = Desk::open(&run, &shelf, (Database::Released, None), of).unwrap();
+        let session = QuerySession::open(&run, &cache, (Database::Released, None), of).unwrap();
         let sql = "SELECT COUNT(*), COUNT(composition_of), COUNT(composition), COUNT(index), COUNT(reach_of) \
                    FROM web_audience";
-        let answer = desk.answer(&desk.decide(sql).unwrap()).unwrap();
+        let answer = session.answer(&session.decide(sql).unwrap()).unwrap();
         answer.rows.iter().flat_map(rows).collect()
     };
     let (own, all) = (shares(confined(&[region])), shares(partner()));
@@ -113,13 +116,15 @@ fn a_charge_is_seen_when_its_count_may_be() {
         seen.lock().unwrap().push(charges);
     };
     let run = Run { pace: &pace, ..operator.run() };
-    let desk = Desk::open(&run, &Shelf::default(), (Database::Protected, None), partner()).unwrap();
+    let session =
+        QuerySession::open(&run, &SnapshotCache::default(), (Database::Protected, None), partner())
+            .unwrap();
     for sql in [
         "SELECT gender, COUNT(DISTINCT subscriber_id) AS n FROM subscriber GROUP BY gender",
         "SELECT gender, COUNT(DISTINCT subscriber_id) AS n FROM subscriber GROUP BY gender",
         "SELECT hour, COUNT(*) AS n FROM visit GROUP BY hour",
     ] {
-        desk.answer(&desk.decide(sql).unwrap()).unwrap();
+        session.answer(&session.decide(sql).unwrap()).unwrap();
     }
     assert_eq!(*seen.lock().unwrap(), [0, 1]);
     assert_eq!(read_ledger(&operator.instance).unwrap().charges().len(), 2);

@@ -8,26 +8,26 @@ use std::sync::mpsc::{Sender, channel};
 use arrow::array::{Array, RecordBatch};
 use arrow::datatypes::DataType;
 use arrow::util::display::{ArrayFormatter, FormatOptions};
-use query::Desk;
+use query::QuerySession;
 use sqllogictest::{DB, DBOutput, DefaultColumnType};
 
 /// What is said of a statement.
 type Said = engine::Result<DBOutput<DefaultColumnType>>;
 
-/// A connection: statements go to a desk that answers one after the other.
+/// A connection: statements go to a session that answers one after the other.
 #[derive(Clone)]
 pub struct Wire {
     statements: Sender<(String, Sender<Said>)>,
 }
 
 impl Wire {
-    /// Serves `session` from a desk until it is done.
-    pub fn to(desk: &Desk<'_>, session: impl FnOnce(Self) + Send) {
+    /// Serves `session` from a session until it is done.
+    pub fn to(session: &QuerySession<'_>, client: impl FnOnce(Self) + Send) {
         let (statements, asked) = channel();
         std::thread::scope(|scope| {
-            scope.spawn(move || session(Self { statements }));
+            scope.spawn(move || client(Self { statements }));
             for (sql, reply) in asked {
-                drop(Sender::<Said>::send(&reply, said(desk, &sql)));
+                drop(Sender::<Said>::send(&reply, said(session, &sql)));
             }
         });
     }
@@ -48,8 +48,8 @@ impl DB for Wire {
     }
 }
 
-fn said(desk: &Desk<'_>, sql: &str) -> Said {
-    let answer = desk.answer(&desk.decide(sql)?)?;
+fn said(session: &QuerySession<'_>, sql: &str) -> Said {
+    let answer = session.answer(&session.decide(sql)?)?;
     let types = answer.schema.fields().iter().map(|it| kind(it.data_type())).collect();
     Ok(DBOutput::Rows { types, rows: answer.rows.iter().flat_map(rows).collect() })
 }

@@ -2,7 +2,7 @@
 
 use engine::run::{Partner, Party};
 use privacy::Budget;
-use query::{Cost, Database, Desk, Shelf};
+use query::{Cost, Database, QuerySession, SnapshotCache};
 use reference::{Site, SiteList};
 
 use super::wire::rows;
@@ -11,24 +11,29 @@ use super::world::{Operator, partner};
 const BY_GENDER: &str = "SELECT gender, COUNT(DISTINCT subscriber_id) AS n, lo(COUNT(DISTINCT subscriber_id)) AS low \
                          FROM subscriber GROUP BY gender ORDER BY n DESC";
 
-/// A desk whose numbers are `within` so many people, where that is said.
-pub fn at_desk<T>(operator: &Operator, within: &str, ask: impl FnOnce(&Desk<'_>) -> T) -> T {
+/// A session whose numbers are `within` so many people, where that is said.
+pub fn in_session<T>(
+    operator: &Operator,
+    within: &str,
+    ask: impl FnOnce(&QuerySession<'_>) -> T,
+) -> T {
     let run = operator.run();
     let database = (Database::Protected, None);
-    let mut desk = Desk::open(&run, &Shelf::default(), database, partner()).unwrap();
-    desk.planner.intervals = false;
-    desk.planner.within = Some(within).filter(|it| !it.is_empty()).map(|it| it.parse().unwrap());
-    ask(&desk)
+    let mut session =
+        QuerySession::open(&run, &SnapshotCache::default(), database, partner()).unwrap();
+    session.planner.intervals = false;
+    session.planner.within = Some(within).filter(|it| !it.is_empty()).map(|it| it.parse().unwrap());
+    ask(&session)
 }
 
 fn cost(operator: &Operator, within: &str, sql: &str) -> Cost {
-    at_desk(operator, within, |desk| desk.cost(&desk.decide(sql).unwrap()).unwrap())
+    in_session(operator, within, |session| session.cost(&session.decide(sql).unwrap()).unwrap())
 }
 
 /// The answer, and whether anything was charged for it.
 fn ask(operator: &Operator, within: &str) -> (Vec<Vec<String>>, bool, String) {
-    at_desk(operator, within, |desk| {
-        let answer = desk.answer(&desk.decide(BY_GENDER).unwrap()).unwrap();
+    in_session(operator, within, |session| {
+        let answer = session.answer(&session.decide(BY_GENDER).unwrap()).unwrap();
         let charged = answer.paid.iter().any(|it| it.charged != Budget::ZERO);
         let notes = answer.paid.iter().flat_map(|it| it.notes.clone()).collect::<Vec<_>>();
         (answer.rows.iter().flat_map(rows).collect(), charged, notes.join("\n"))
@@ -51,7 +56,7 @@ fn the_price_follows_from_how_sure_numbers_are_to_be() {
     // Everybody may be in all of 24 hours.
     let by_hour = "SELECT hour, COUNT(DISTINCT subscriber_id) FROM visit GROUP BY hour";
     assert_eq!(rho("1000", by_hour), "0.0000461");
-    let refused = at_desk(&operator, "20", |desk| desk.decide(BY_GENDER).err().unwrap());
+    let refused = in_session(&operator, "20", |session| session.decide(BY_GENDER).err().unwrap());
     assert_eq!(refused.code(), "P10");
 }
 
@@ -84,8 +89,8 @@ fn grouping_sets_are_answered_by_surer_ones_too() {
     let operator = Operator::fresh().with_reserve("0.0045");
     let sql = BY_GENDER.replace("GROUP BY gender", "GROUP BY ROLLUP (gender)");
     let ask = |within: &str| {
-        at_desk(&operator, within, |desk| {
-            let answer = desk.answer(&desk.decide(&sql).unwrap()).unwrap();
+        in_session(&operator, within, |session| {
+            let answer = session.answer(&session.decide(&sql).unwrap()).unwrap();
             let charged = answer.paid.iter().any(|it| it.charged != Budget::ZERO);
             (answer.rows.iter().flat_map(rows).collect::<Vec<_>>(), charged)
         })
@@ -102,8 +107,8 @@ fn grouping_sets_are_answered_by_surer_ones_too() {
 #[test]
 fn the_menu_says_what_each_step_costs_before_anything_is_paid() {
     let operator = Operator::fresh().with_reserve("0.0045");
-    let explained = at_desk(&operator, "", |desk| {
-        desk.explain(&desk.decide(&format!("EXPLAIN PRIVACY {BY_GENDER}")).unwrap()).unwrap()
+    let explained = in_session(&operator, "", |session| {
+        session.explain(&session.decide(&format!("EXPLAIN PRIVACY {BY_GENDER}")).unwrap()).unwrap()
     });
     let words = |line: &str| line.split_whitespace().map(str::to_owned).collect::<Vec<_>>();
     let lines: Vec<Vec<String>> = explained.lines().map(words).collect();
@@ -113,8 +118,8 @@ fn the_menu_says_what_each_step_costs_before_anything_is_paid() {
     assert_eq!(offer("5,000")[3], "58,441");
     assert!(!explained.contains("± 20 "), "{explained}");
     ask(&operator, "");
-    let explained = at_desk(&operator, "", |desk| {
-        desk.explain(&desk.decide(&format!("EXPLAIN PRIVACY {BY_GENDER}")).unwrap()).unwrap()
+    let explained = in_session(&operator, "", |session| {
+        session.explain(&session.decide(&format!("EXPLAIN PRIVACY {BY_GENDER}")).unwrap()).unwrap()
     });
     assert!(
         explained.contains("free: the answer is stored") && !explained.contains("cost rho"),
@@ -133,27 +138,27 @@ fn ask_until_refused(within: &str) -> u32 {
             "SELECT COUNT(DISTINCT subscriber_id) FROM visit WHERE site IN ('{one}', '{other}')"
         )
     });
-    let asked = |desk: &Desk<'_>, sql: &str| -> engine::Result<bool> {
-        let answer = desk.answer(&desk.decide(sql)?)?;
+    let asked = |session: &QuerySession<'_>, sql: &str| -> engine::Result<bool> {
+        let answer = session.answer(&session.decide(sql)?)?;
         Ok(answer.paid.iter().any(|it| it.charged != Budget::ZERO))
     };
     let first = questions.next().unwrap();
-    let (answered, refused) = at_desk(&operator, within, |desk| {
-        assert!(asked(desk, &first).unwrap());
+    let (answered, refused) = in_session(&operator, within, |session| {
+        assert!(asked(session, &first).unwrap());
         let mut answered = 1;
         let refused = questions.find_map(|sql| {
-            let refused = asked(desk, &sql).map(|charged| assert!(charged, "{sql}")).err();
+            let refused = asked(session, &sql).map(|charged| assert!(charged, "{sql}")).err();
             answered += u32::from(refused.is_none());
             refused
         });
-        assert!(!asked(desk, &first).unwrap(), "what was asked stays free");
+        assert!(!asked(session, &first).unwrap(), "what was asked stays free");
         (answered, refused.unwrap())
     });
     assert_eq!(refused.code(), "L06");
     assert!(refused.to_string().contains("The month still pays for: "), "{refused}");
     // Less sure numbers are still to be had.
     let sql = questions.next().unwrap();
-    assert!(at_desk(&operator, "5000", |desk| asked(desk, &sql)).unwrap());
+    assert!(in_session(&operator, "5000", |session| asked(session, &sql)).unwrap());
     answered
 }
 
@@ -180,8 +185,8 @@ fn a_policy_may_say_how_sure_numbers_are_where_nobody_does() {
 fn what_is_left_is_told_in_questions() {
     let operator = Operator::fresh().with_products();
     let told = || {
-        at_desk(&operator, "", |desk| {
-            let answer = desk.answer(&desk.decide("SELECT dp_budget()").unwrap()).unwrap();
+        in_session(&operator, "", |session| {
+            let answer = session.answer(&session.decide("SELECT dp_budget()").unwrap()).unwrap();
             answer.rows.iter().flat_map(rows).flatten().collect::<String>()
         })
     };
@@ -198,8 +203,8 @@ fn what_is_left_is_told_in_questions() {
 fn how_much_would_be_published_is_expected_from_releases() {
     let operator = Operator::fresh().with_products();
     let explained = |sql: &str| {
-        at_desk(&operator, "", |desk| {
-            desk.explain(&desk.decide(&format!("EXPLAIN PRIVACY {sql}")).unwrap()).unwrap()
+        in_session(&operator, "", |session| {
+            session.explain(&session.decide(&format!("EXPLAIN PRIVACY {sql}")).unwrap()).unwrap()
         })
     };
     let shown = |explained: &str, people: &str| -> String {
@@ -237,12 +242,17 @@ fn nothing_is_forecast_or_suggested_from_a_product_that_the_agreement_leaves_out
         let (role, partner) = ("analyst".parse().unwrap(), access::Name::new("leeds").ok());
         let party = Party { role, partner, purpose: "transport".to_owned(), questions: true };
         let partner = Partner::of(&operator.instance, &operator.policy, party).unwrap();
-        let desk =
-            Desk::open(&run, &Shelf::default(), (Database::Protected, None), partner).unwrap();
-        let decision = desk
+        let session = QuerySession::open(
+            &run,
+            &SnapshotCache::default(),
+            (Database::Protected, None),
+            partner,
+        )
+        .unwrap();
+        let decision = session
             .decide("EXPLAIN PRIVACY SELECT area, COUNT(*) FROM subscriber GROUP BY area")
             .unwrap();
-        [desk.explain(&decision).unwrap(), decision.notes.concat()]
+        [session.explain(&decision).unwrap(), decision.notes.concat()]
             .map(|it| it.contains("released.residents"))
     };
     assert_eq!([told("residents"), told("presence")], [[true; 2], [false; 2]]);

@@ -5,7 +5,7 @@ use std::fs;
 use engine::policy::{Policy, explain};
 use engine::product;
 use engine::run::{Partner, Run, read_ledger};
-use query::{Database, Desk, Shelf};
+use query::{Database, QuerySession, SnapshotCache};
 
 use super::super::door::{CELLS, CUSTOMERS, EVENTS, WEB, World, adult, event, web};
 use super::wire::rows;
@@ -88,18 +88,22 @@ fn everything_that_is_said_to_an_operator_elsewhere_is_about_its_own_places() {
             "{product}"
         );
     }
-    let desk =
-        Desk::open(&run, &Shelf::default(), (Database::Protected, None), Partner::operator())
-            .unwrap();
+    let session = QuerySession::open(
+        &run,
+        &SnapshotCache::default(),
+        (Database::Protected, None),
+        Partner::operator(),
+    )
+    .unwrap();
     let by_area = "SELECT area, COUNT(DISTINCT subscriber_id) FROM subscriber GROUP BY area";
-    let twice = desk.decide(&format!("{by_area} UNION ALL {by_area}")).unwrap().notes;
+    let twice = session.decide(&format!("{by_area} UNION ALL {by_area}")).unwrap().notes;
     assert_eq!(twice.len(), 1, "what is published already is told once: {twice:?}");
     assert!(twice[0].contains("released.residents WHERE level = 'area'"), "{twice:?}");
-    for table in desk.planner.described().unwrap() {
+    for table in session.planner.described().unwrap() {
         assert_own(&table.name, &format!("{} {:?}", table.summary, table.comments));
     }
     let ask = |sql: &str| -> Vec<Vec<String>> {
-        let answer = desk.answer(&desk.decide(sql).unwrap()).unwrap();
+        let answer = session.answer(&session.decide(sql).unwrap()).unwrap();
         answer.rows.iter().flat_map(rows).collect()
     };
     let named = "SELECT r.area, d.name, people > 500 FROM released.residents r JOIN dim_area d ON d.area = r.area \
@@ -112,22 +116,23 @@ fn everything_that_is_said_to_an_operator_elsewhere_is_about_its_own_places() {
         "SELECT * FROM subscriber",
         "SELECT COUNT(*) FROM subscriber WHERE sector LIKE '28%'",
     ] {
-        let refused = desk.decide(sql).err().unwrap().to_string();
+        let refused = session.decide(sql).err().unwrap().to_string();
         assert_own(sql, &refused);
         assert!(!refused.contains("visit") && !refused.contains("bbc"), "{refused}");
     }
     let refused =
-        desk.decide("SELECT COUNT(*) FROM subscriber WHERE area = 'Toledo'").err().unwrap();
+        session.decide("SELECT COUNT(*) FROM subscriber WHERE area = 'Toledo'").err().unwrap();
     let way = "do: write  SELECT COUNT(*) FROM subscriber WHERE area = 'P45'";
     assert!(refused.to_string().contains(way), "{refused}");
-    let refused = desk.decide("SELECT lad, COUNT(*) FROM subscriber GROUP BY lad").err().unwrap();
+    let refused =
+        session.decide("SELECT lad, COUNT(*) FROM subscriber GROUP BY lad").err().unwrap();
     assert!(refused.to_string().contains("`lad` has no value"), "{refused}");
 }
 
 /// What the last line of a refusal is.
 #[test]
 fn hints_are_made_of_what_was_written() {
-    Operator::fresh().at_desk(|desk| {
+    Operator::fresh().in_session(|session| {
         for (sql, way) in [
             (
                 "SELECT distrct, COUNT(*) FROM subscriber GROUP BY distrct",
@@ -160,7 +165,7 @@ fn hints_are_made_of_what_was_written() {
                 "write  SELECT COUNT(*) FROM subscriber WHERE region = 'E12000007'",
             ),
         ] {
-            let refused = desk.decide(sql).err().unwrap_or_else(|| panic!("{sql}")).to_string();
+            let refused = session.decide(sql).err().unwrap_or_else(|| panic!("{sql}")).to_string();
             assert_eq!(refused.lines().last().unwrap().trim(), format!("do: {way}"), "{refused}");
         }
     });
@@ -168,9 +173,9 @@ fn hints_are_made_of_what_was_written() {
 
 #[test]
 fn headings_are_those_of_postgresql() {
-    Operator::fresh().at_desk(|desk| {
+    Operator::fresh().in_session(|session| {
         let columns = |sql: &str| -> Vec<String> {
-            let answer = desk.answer(&desk.decide(sql).unwrap()).unwrap();
+            let answer = session.answer(&session.decide(sql).unwrap()).unwrap();
             answer.schema.fields().iter().map(|it| it.name().clone()).collect()
         };
         assert_eq!(
@@ -195,11 +200,11 @@ fn headings_are_those_of_postgresql() {
 /// A few among so few people could have much.
 #[test]
 fn what_clipping_may_take_of_sums_is_said_beside_them() {
-    Operator::fresh().at_desk(|desk| {
+    Operator::fresh().in_session(|session| {
         let sql = "SELECT gender, SUM(minutes) FROM visit JOIN subscriber USING (subscriber_id) GROUP BY gender";
-        let explained = desk.explain(&desk.decide(sql).unwrap()).unwrap();
+        let explained = session.explain(&session.decide(sql).unwrap()).unwrap();
         assert!(explained.contains("published from 338 times that amount"), "{explained}");
-        let answer = desk.answer(&desk.decide(sql).unwrap()).unwrap();
+        let answer = session.answer(&session.decide(sql).unwrap()).unwrap();
         let reasons = answer.paid[0].notes.join("\n").replace(',', "");
         // As the noise is.
         let told = ["count with less; this removes", "sums of minutes are NULL, and so are their averages: one person"];
@@ -209,12 +214,13 @@ fn what_clipping_may_take_of_sums_is_said_beside_them() {
 
 #[test]
 fn an_answer_that_is_extended_is_named_before_and_after() {
-    Operator::fresh().at_desk(|desk| {
+    Operator::fresh().in_session(|session| {
         let told = |numbers: &str| {
-            let decision = desk.decide(&format!("SELECT hour, {numbers} FROM visit GROUP BY hour"));
+            let decision =
+                session.decide(&format!("SELECT hour, {numbers} FROM visit GROUP BY hour"));
             let decision = decision.unwrap();
-            let explained = desk.explain(&decision).unwrap();
-            (explained, desk.answer(&decision).unwrap().paid[0].notes.join("\n"))
+            let explained = session.explain(&decision).unwrap();
+            (explained, session.answer(&decision).unwrap().paid[0].notes.join("\n"))
         };
         let extended = "their people are those of question-";
         assert!(!told("COUNT(DISTINCT subscriber_id), COUNT(*)").1.contains(extended));
@@ -230,8 +236,8 @@ fn an_answer_that_is_extended_is_named_before_and_after() {
 
 #[test]
 fn a_hint_is_about_the_same_place_site_or_group_or_there_is_none() {
-    Operator::fresh().at_desk(|desk| {
-        let told = |sql: &str| desk.decide(sql).err().unwrap().to_string();
+    Operator::fresh().in_session(|session| {
+        let told = |sql: &str| session.decide(sql).err().unwrap().to_string();
         let people = |of: &str, condition: &str| {
             told(&format!("SELECT COUNT(DISTINCT subscriber_id) FROM {of} WHERE {condition}"))
         };
@@ -250,16 +256,16 @@ fn a_hint_is_about_the_same_place_site_or_group_or_there_is_none() {
             assert!(!told.contains("write  SELECT"), "{condition}: {told}");
         }
         let nobody = "SELECT COUNT(DISTINCT subscriber_id) FROM visit WHERE site = 'bbc.co.uk' AND site = 'gov.uk'";
-        let notes = desk.decide(nobody).unwrap().notes.join(" ");
+        let notes = session.decide(nobody).unwrap().notes.join(" ");
         assert!(notes.contains("the conditions exclude each other"), "{notes}");
     });
 }
 
 #[test]
 fn place_error_and_the_unit_of_a_median_are_said_beside_the_answer() {
-    Operator::fresh().at_desk(|desk| {
+    Operator::fresh().in_session(|session| {
         let told = |sql: &str, words: &str| {
-            let answer = desk.answer(&desk.decide(sql).unwrap()).unwrap();
+            let answer = session.answer(&session.decide(sql).unwrap()).unwrap();
             answer.paid[0].notes.iter().filter(|it| it.contains(words)).count()
         };
         let people = "COUNT(DISTINCT subscriber_id) FROM presence";
@@ -276,11 +282,11 @@ fn a_result_has_intervals_or_says_that_it_has_none() {
     let of =
         |gender: &str| format!("SELECT COUNT(*) AS n FROM subscriber WHERE gender = '{gender}'");
     let (women, men) = (of("F"), of("M"));
-    Operator::fresh().at_desk(|desk| {
+    Operator::fresh().in_session(|session| {
         let ask = |sql: &str| {
-            let decision = desk.decide(sql).unwrap();
+            let decision = session.decide(sql).unwrap();
             let mut all: Vec<_> =
-                desk.answer(&decision).unwrap().rows.iter().flat_map(rows).collect();
+                session.answer(&decision).unwrap().rows.iter().flat_map(rows).collect();
             all.sort();
             (all, decision.notes.iter().any(|it| it == query::NO_INTERVALS))
         };
@@ -318,13 +324,13 @@ fn the_only_site_of_a_category_is_one_question_in_every_wording() {
     world.ingest().unwrap();
     product::write_templates(&world.instance.policy_dir()).unwrap();
     let operator = Operator::copy(&world.instance);
-    operator.at_desk(|desk| {
+    operator.in_session(|session| {
         for condition in ["site = 'a.example'", "category = 'Alone'", "category <> 'Pair'"] {
             for groups in ["GROUP BY site", "GROUP BY category", ""] {
                 let sql = format!(
                     "SELECT COUNT(DISTINCT subscriber_id) FROM visit WHERE {condition} {groups}"
                 );
-                desk.answer(&desk.decide(&sql).unwrap()).unwrap();
+                session.answer(&session.decide(&sql).unwrap()).unwrap();
                 assert_eq!(read_ledger(&operator.instance).unwrap().charges().len(), 1, "{sql}");
             }
         }
@@ -335,8 +341,8 @@ fn the_only_site_of_a_category_is_one_question_in_every_wording() {
 fn a_hint_names_no_column_that_the_statement_cannot_have() {
     let operator = Operator::fresh();
     let told = |sql: &str| {
-        operator.at_desk(|desk| {
-            desk.decide(sql).map_or_else(|it| it.to_string(), |it| it.notes.concat())
+        operator.in_session(|session| {
+            session.decide(sql).map_or_else(|it| it.to_string(), |it| it.notes.concat())
         })
     };
     for (sql, wanted, unwanted) in [

@@ -12,7 +12,7 @@ use engine::instance::Instance;
 use engine::policy::Policy;
 use engine::product;
 use engine::run::{Partner, Run};
-use query::{Database, Desk, Shelf};
+use query::{Database, QuerySession, SnapshotCache};
 use reference::Geography;
 use tempfile::TempDir;
 
@@ -136,17 +136,23 @@ impl Operator {
         Run::new(&self.instance, &self.policy, ("test", "test")).unwrap()
     }
 
-    /// Opens a desk and asks with it.
-    pub fn at_desk<T>(&self, ask: impl FnOnce(&Desk<'_>) -> T) -> T {
+    /// Opens a session and asks with it.
+    pub fn in_session<T>(&self, ask: impl FnOnce(&QuerySession<'_>) -> T) -> T {
         let run = self.run();
-        ask(&Desk::open(&run, &Shelf::default(), (Database::Protected, None), partner()).unwrap())
+        ask(&QuerySession::open(
+            &run,
+            &SnapshotCache::default(),
+            (Database::Protected, None),
+            partner(),
+        )
+        .unwrap())
     }
 
     /// What is said of a statement: its refusal, or its cost.
     pub fn decide(&self, sql: &str) -> Result<String> {
-        self.at_desk(|desk| {
-            let decision = desk.decide(sql)?;
-            let cost = desk.cost(&decision)?;
+        self.in_session(|session| {
+            let decision = session.decide(sql)?;
+            let cost = session.cost(&decision)?;
             Ok(format!("free: {}, {cost:?}", decision.is_free()))
         })
     }

@@ -12,7 +12,7 @@ use engine::run::{Partner, Party, Run, agreements};
 use engine::vault::Vault;
 use engine::{Error, Instance, Result};
 use formats::{Level, drawn, geometry_type};
-use query::{Database, Desk, Shelf};
+use query::{Database, QuerySession, SnapshotCache};
 use serde_json::json;
 use server::mirror::{Copied, Schema, State, Table, connect, copy, places};
 
@@ -103,8 +103,8 @@ fn schemas(
     instance: &Instance,
     policy: &Policy,
 ) -> Result<(Vec<Schema>, Option<Error>)> {
-    let shelf = Shelf::default();
-    let mut all = tables(run, &shelf, Partner::operator())?;
+    let cache = SnapshotCache::default();
+    let mut all = tables(run, &cache, Partner::operator())?;
     let geography = Vault::open(instance)?.geography()?;
     for (level, name) in [(Level::Sector, "sector"), (Level::District, "district")] {
         let Some(kind) = geometry_type(level) else { continue };
@@ -121,7 +121,7 @@ fn schemas(
             }
             let name = agreement.partner.to_string().replace('-', "_");
             let party = Party::buyer(agreement.partner);
-            let tables = tables(run, &shelf, Partner::of(instance, policy, party)?)?;
+            let tables = tables(run, &cache, Partner::of(instance, policy, party)?)?;
             Ok(Some(Schema {
                 name: format!("released_{name}"),
                 reader: Some(format!("quorate_{name}")),
@@ -144,8 +144,8 @@ fn schemas(
 }
 
 /// The released tables that a partner may read.
-fn tables(run: &Run<'_>, shelf: &Shelf, partner: Partner) -> Result<Vec<Table>> {
-    let desk = Desk::open(run, shelf, (Database::Released, None), partner)?;
-    let tables = desk.readable()?.tables.into_iter();
+fn tables(run: &Run<'_>, cache: &SnapshotCache, partner: Partner) -> Result<Vec<Table>> {
+    let session = QuerySession::open(run, cache, (Database::Released, None), partner)?;
+    let tables = session.readable()?.tables.into_iter();
     Ok(tables.map(|(about, rows)| Table { about, rows: vec![rows.rows().clone()] }).collect())
 }

@@ -9,7 +9,7 @@ use engine::run::{Partner, Party, Run, of_access};
 use engine::{Instance, Result};
 use privacy::Budget;
 use publication::Period;
-use query::{Answer, Database, Desk, Paid, Shelf};
+use query::{Answer, Database, QuerySession, Paid, SnapshotCache};
 use serde_json::{Value, json};
 
 use crate::command::{PROGRAM, code_hash, thousands, waiting};
@@ -80,14 +80,14 @@ impl Query {
                 Partner::of(&instance, &policy, party)?
             }
         };
-        let mut desk = Desk::open(&run, &Shelf::default(), (database, period), partner)?;
-        desk.fresh = self.fresh;
-        desk.planner.within = self.within;
+        let mut session = QuerySession::open(&run, &SnapshotCache::default(), (database, period), partner)?;
+        session.fresh = self.fresh;
+        session.planner.within = self.within;
         let trail = Trail::of(&instance.root);
-        let Some(sql) = &self.sql else { return prompt::run(desk, &instance, &trail) };
+        let Some(sql) = &self.sql else { return prompt::run(session, &instance, &trail) };
         let said = match (self.dry_run, self.csv) {
-            (true, _) => dry_run(&desk, sql)?,
-            (false, csv) => ask(&desk, &trail, sql, csv)?,
+            (true, _) => dry_run(&session, sql)?,
+            (false, csv) => ask(&session, &trail, sql, csv)?,
         };
         for note in &said.notes {
             Output::note(note);
@@ -97,9 +97,9 @@ impl Query {
 }
 
 /// Asks one statement; what is charged for it is noted.
-pub fn ask(desk: &Desk<'_>, trail: &Trail, sql: &str, csv: bool) -> Result<Said> {
-    let decision = desk.decide(sql)?;
-    let answer = desk.answer(&decision)?;
+pub fn ask(session: &QuerySession<'_>, trail: &Trail, sql: &str, csv: bool) -> Result<Said> {
+    let decision = session.decide(sql)?;
+    let answer = session.answer(&decision)?;
     for it in answer.paid.iter().filter(|it| it.charged != Budget::ZERO) {
         trail.note(Happened::Charged, None, None, Some(&it.id)).map_err(of_access)?;
     }
@@ -120,10 +120,10 @@ pub fn ask(desk: &Desk<'_>, trail: &Trail, sql: &str, csv: bool) -> Result<Said>
 }
 
 /// Says what a statement would cost.
-fn dry_run(desk: &Desk<'_>, sql: &str) -> Result<Said> {
-    let decision = desk.decide(sql)?;
-    let explained = desk.explain(&decision)?;
-    let cost = desk.cost(&decision)?;
+fn dry_run(session: &QuerySession<'_>, sql: &str) -> Result<Said> {
+    let decision = session.decide(sql)?;
+    let explained = session.explain(&decision)?;
+    let cost = session.cost(&decision)?;
     let value = json!({
         "plan": explained,
         "rho": cost.whole.rho.to_string(),

@@ -77,16 +77,21 @@ pub struct Places(Mutex<Known>);
 #[derive(Default)]
 struct Known {
     next: u64,
-    all: BTreeMap<u64, Standing>,
+    all: BTreeMap<u64, Connection>,
 }
 
-struct Standing {
+struct Connection {
     from: Address,
-    /// Who has logged in over it first: the user, and the partner whose it is.
-    user: Option<(String, Option<String>)>,
+    /// The user who first logged in over it.
+    user: Option<LoggedIn>,
     /// Whether it has said something that was not refused.
     has_spoken: bool,
     leaves: CancellationToken,
+}
+
+struct LoggedIn {
+    name: String,
+    partner: Option<String>,
 }
 
 /// A connection: it has its place as long as this lives.
@@ -119,7 +124,7 @@ impl Places {
         let leaves = CancellationToken::new();
         known.all.insert(
             number,
-            Standing { from, user: None, has_spoken: false, leaves: leaves.clone() },
+            Connection { from, user: None, has_spoken: false, leaves: leaves.clone() },
         );
         drop(known);
         let (places, is_in) = (Arc::clone(self), AtomicBool::new(false));
@@ -132,7 +137,7 @@ impl Known {
     /// Asks somebody in the hall to leave when it is full, of an address or of all.
     fn make_room(&mut self, from: Address) {
         let waiting = self.all.iter().filter(|it| it.1.user.is_none());
-        let mut leaving: Vec<(u64, &Standing)> = waiting.map(|it| (*it.0, it.1)).collect();
+        let mut leaving: Vec<(u64, &Connection)> = waiting.map(|it| (*it.0, it.1)).collect();
         if leaving.iter().filter(|it| it.1.from == from).count() >= HALL_OF_ADDRESS {
             leaving.retain(|it| it.1.from == from);
         } else if leaving.len() < HALL {
@@ -142,14 +147,14 @@ impl Known {
             leaving.retain(|it| !it.1.has_spoken);
         }
         let mut crowds: BTreeMap<Address, usize> = BTreeMap::new();
-        for (_, standing) in &leaving {
-            *crowds.entry(standing.from).or_default() += 1;
+        for (_, connection) in &leaving {
+            *crowds.entry(connection.from).or_default() += 1;
         }
         // Of addresses that have as many, whoever has waited longest.
         let most = crowds.values().max();
         let longest = leaving.iter().find(|it| crowds.get(&it.1.from) == most).map(|it| it.0);
-        if let Some(standing) = longest.and_then(|it| self.all.remove(&it)) {
-            standing.leaves.cancel();
+        if let Some(connection) = longest.and_then(|it| self.all.remove(&it)) {
+            connection.leaves.cancel();
         }
     }
 }
@@ -175,10 +180,10 @@ impl Visitor {
         }
         let (name, partner) = (user.name.as_str(), user.partner.as_ref().map(Name::as_str));
         let mut known = self.0.places.lock();
-        let taken = |of: &dyn Fn(&Standing, &str, Option<&str>) -> bool| {
+        let taken = |of: &dyn Fn(&Connection, &str, Option<&str>) -> bool| {
             let placed = known.all.values();
             let whose = placed.filter_map(|it| it.user.as_ref().map(|user| (it, user)));
-            whose.filter(|(it, user)| of(it, &user.0, user.1.as_deref())).count()
+            whose.filter(|(it, user)| of(it, &user.name, user.partner.as_deref())).count()
         };
         if taken(&|_, user, _| user == name) >= OF_USER {
             return Err(TooMany(format!(
@@ -197,8 +202,9 @@ impl Visitor {
             return Err(TooMany(format!("all {PLACES} connections are in use")));
         }
         // Whoever was asked to leave has no place any more, and is about to.
-        if let Some(standing) = known.all.get_mut(&self.0.number) {
-            standing.user = Some((name.to_owned(), partner.map(str::to_owned)));
+        if let Some(connection) = known.all.get_mut(&self.0.number) {
+            connection.user =
+                Some(LoggedIn { name: name.to_owned(), partner: partner.map(str::to_owned) });
             self.0.is_in.store(true, Ordering::Release);
         }
         Ok(())
@@ -206,8 +212,8 @@ impl Visitor {
 
     /// Notes that it says something, or that what it said was refused.
     pub fn speaks(&self, has_spoken: bool) {
-        if let Some(standing) = self.0.places.lock().all.get_mut(&self.0.number) {
-            standing.has_spoken = has_spoken;
+        if let Some(connection) = self.0.places.lock().all.get_mut(&self.0.number) {
+            connection.has_spoken = has_spoken;
         }
     }
 

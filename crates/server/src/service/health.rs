@@ -19,7 +19,7 @@ impl Service {
         // Anybody may ask, so it is looked at no more often than a catalog is.
         let mut seen = self.ready.lock().await;
         if seen.is_none_or(|it| it.elapsed() > CATALOG_AGE) {
-            self.at_desk(Database::Released, Partner::nobody(), |_| {
+            self.in_session(Database::Released, Partner::nobody(), |_| {
                 self.run.ready()?;
                 self.accounts.users().and_then(|_| self.accounts.trail().flush()).map_err(of_access)
             })

@@ -4,7 +4,7 @@
 
 use access::{Name, Role};
 use engine::run::{Partner, Party};
-use query::{Database, Desk, Shelf};
+use query::{Database, QuerySession, SnapshotCache};
 use serde_json::json;
 
 use super::serving::{PURPOSE, Serving};
@@ -56,9 +56,9 @@ fn no_way_leads_a_role_to_what_its_row_forbids() {
                 let party =
                     Party { role: *role, partner, purpose: PURPOSE.to_owned(), questions: true };
                 let partner = Partner::of(&operator.instance, &operator.policy, party)?;
-                let desk =
-                    Desk::open(&run, &Shelf::default(), (Database::Protected, None), partner)?;
-                desk.answer(&desk.decide(sql)?)
+                let session =
+                    QuerySession::open(&run, &SnapshotCache::default(), (Database::Protected, None), partner)?;
+                session.answer(&session.decide(sql)?)
             };
             let by_postgresql = |sql: &str| {
                 client.as_ref().is_some_and(|it| serving.block_on(it.simple_query(sql)).is_ok())

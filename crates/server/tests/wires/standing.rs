@@ -134,11 +134,11 @@ fn everything(serving: &Serving) -> Vec<(String, Vec<u8>)> {
 #[test]
 fn nothing_tells_a_partner_that_somebody_objected() {
     let first = Operator::fresh().with_products();
-    first.at_desk(|desk| {
+    first.in_session(|session| {
         let hidden =
             "SELECT district, COUNT(DISTINCT subscriber_id) FROM subscriber GROUP BY district";
         for sql in [BY_GENDER, BY_HOUR, hidden] {
-            desk.answer(&desk.decide(sql).unwrap()).unwrap();
+            session.answer(&session.decide(sql).unwrap()).unwrap();
         }
     });
     assert_eq!(partner().name, "partner-1");

@@ -1,8 +1,9 @@
-//! The desk of questions: answers what was decided, for one partner.
+//! The query session answers decided statements for one partner.
 //!
-//! (1) Answers that stand are taken as they are. (2) What is left to pay must fit the reserve as a whole, or
-//! nothing is charged. (3) Each question goes through the one desk of releases. (4) The free part runs over the
-//! answers.
+//! 1. It reuses stored answers unchanged.
+//! 2. It checks that the remaining cost fits the reserve as a whole; otherwise it charges nothing.
+//! 3. It sends each remaining question to the release executor.
+//! 4. It computes the free part over the answers.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -28,14 +29,14 @@ use super::planned::Planned;
 use super::planner::{Decision, Planner};
 use super::price::{Priced, Readings};
 use super::released::{Released, product_of};
-use super::shelf::{Ground, Shelf};
+use super::snapshot_cache::{QueryContext, SnapshotCache};
 use super::work::Work;
 use crate::error::{Error, Result};
 
-/// Decides and answers statements for one partner.
-pub struct Desk<'run> {
+/// A query session: it decides and answers statements for one partner.
+pub struct QuerySession<'run> {
     run: &'run Run<'run>,
-    ground: Arc<Ground>,
+    context: Arc<QueryContext>,
     partner: Partner,
     /// Whether questions are measured anew, though an answer stands.
     pub fresh: bool,
@@ -105,38 +106,38 @@ pub enum Paying {
     Left(Work, Vec<Paid>),
 }
 
-impl<'run> Desk<'run> {
-    /// A desk for `partner` over a database, and the month of questions that name no day.
+impl<'run> QuerySession<'run> {
+    /// A session for `partner` over a database, and the month of questions that name no day.
     ///
     /// # Errors
     /// A fault when vault or ledger cannot be read.
     pub fn open(
         run: &'run Run<'run>,
-        shelf: &Shelf,
+        cache: &SnapshotCache,
         (database, period): (Database, Option<Period>),
         partner: Partner,
     ) -> Result<Self> {
-        Self::over(run, (&shelf.ground(run)?, shelf), (database, period), partner)
+        Self::over(run, (&cache.context(run)?, cache), (database, period), partner)
     }
 
-    /// A desk over these months.
+    /// A session over these months.
     ///
     /// # Errors
     /// A fault when the ledger cannot be read.
     pub fn over(
         run: &'run Run<'run>,
-        (ground, shelf): (&Arc<Ground>, &Shelf),
+        (context, cache): (&Arc<QueryContext>, &SnapshotCache),
         (database, period): (Database, Option<Period>),
         partner: Partner,
     ) -> Result<Self> {
         let reads = |product: &str| {
             run.allow(&partner, &Use { products: &[product], ..Use::default() }).is_ok()
         };
-        let released = Released::of(run.instance, &*run.history()?, &partner, &shelf.tables);
+        let released = Released::of(run.instance, &*run.history()?, &partner, &cache.tables);
         let released = released.closed_to(reads);
         let released = (database, &Arc::new(released));
-        let planner = Planner::new(run.policy, ground, released, period)?;
-        Ok(Self { run, ground: Arc::clone(ground), partner, fresh: false, planner })
+        let planner = Planner::new(run.policy, context, released, period)?;
+        Ok(Self { run, context: Arc::clone(context), partner, fresh: false, planner })
     }
 
     /// Decides a statement for the partner: what is free, what is asked, what it costs; nothing is read or charged.
@@ -147,7 +148,7 @@ impl<'run> Desk<'run> {
     pub fn decide(&self, sql: &str) -> Result<Decision> {
         let mut decision = self.planner.decide(sql)?;
         if let Some(places) = &self.partner.places {
-            decision.check_places(places, &self.ground.lists)?;
+            decision.check_places(places, &self.context.lists)?;
         }
         let (products, months) = (decision.products(), decision.months());
         let wanted = Use {
@@ -171,7 +172,7 @@ impl<'run> Desk<'run> {
     /// keeps its one value.
     fn wider(&self, priced: &Priced) -> Result<Option<Priced>> {
         let has_amounts = priced.plan.marginals().any(|it| it.1.has_amounts());
-        let snapshot = self.ground.snapshots.get(&priced.plan.period);
+        let snapshot = self.context.snapshots.get(&priced.plan.period);
         let Some((place, snapshot)) = priced.place().zip(snapshot).filter(|_| has_amounts) else {
             return Ok(None);
         };
@@ -189,7 +190,7 @@ impl<'run> Desk<'run> {
             if theirs.is_none_or(|it| it.contains(place))
                 && tried.insert(theirs.map(|it| it.bins.clone()))
             {
-                let wider = priced.over(theirs, &self.ground.lists.codes, snapshot);
+                let wider = priced.over(theirs, &self.context.lists.codes, snapshot);
                 if is_stored(&wider)? {
                     return Ok(Some(wider));
                 }
@@ -452,7 +453,7 @@ impl<'run> Desk<'run> {
     }
 }
 
-impl Desk<'_> {
+impl QuerySession<'_> {
     /// The plan that is due for a question, what it could be had for, and what is left for it; nothing when it has an answer already.
     fn offers(&self, planned: &Planned) -> Result<Option<(PrivatePlan, Menu, Budget)>> {
         let Some(due) = self.due(planned)? else { return Ok(None) };
@@ -506,7 +507,7 @@ fn unanswered(charged: Budget) -> Error {
     )
 }
 
-impl Told for Desk<'_> {
+impl Told for QuerySession<'_> {
     fn cost(&self, sql: &str) -> Result<String> {
         let decision = self.decide(sql)?;
         let due = Self::cost(self, &decision)?.due;

@@ -1,7 +1,7 @@
-//! What statements are read against, kept as long as it is the same.
+//! Caches what statements are planned against.
 //!
-//! The sealed months and their public lists are kept for one state of the vault, released tables for what the
-//! ledger has of them: a digest each. What was checked when it was read is what was published.
+//! The cache keeps the query context (sealed months and their public lists) until the state of the vault changes.
+//! It keeps released tables by their digests in the ledger, and verifies each table once, when it reads it.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -16,22 +16,22 @@ use super::bins::Lists;
 use super::released::Tables;
 use crate::error::Result;
 
-/// What was read before.
+/// The snapshots and released tables that earlier statements have read.
 #[derive(Debug, Default)]
-pub struct Shelf {
+pub struct SnapshotCache {
     /// The last state of the vault, and what it holds.
-    ground: Mutex<Option<(Vault, Arc<Ground>)>>,
+    context: Mutex<Option<(Vault, Arc<QueryContext>)>>,
     pub(super) tables: Arc<Tables>,
 }
 
 /// The sealed months, and the public lists that go with them.
 #[derive(Debug)]
-pub struct Ground {
+pub struct QueryContext {
     pub(super) snapshots: BTreeMap<Period, Snapshot>,
     pub(super) lists: Lists,
 }
 
-impl Ground {
+impl QueryContext {
     /// These months; each is another.
     #[must_use]
     pub fn of(policy: &Policy, snapshots: Vec<Snapshot>) -> Self {
@@ -46,22 +46,22 @@ impl Ground {
     }
 }
 
-impl Shelf {
+impl SnapshotCache {
     /// What the vault holds now.
     ///
     /// # Errors
     /// A fault when the vault cannot be read.
-    pub(super) fn ground(&self, run: &Run<'_>) -> Result<Arc<Ground>> {
+    pub(super) fn context(&self, run: &Run<'_>) -> Result<Arc<QueryContext>> {
         let vault = Vault::open(run.instance)?;
-        let mut kept = self.ground.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some((state, ground)) = kept.as_ref()
+        let mut kept = self.context.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((state, context)) = kept.as_ref()
             && *state == vault
         {
-            return Ok(Arc::clone(ground));
+            return Ok(Arc::clone(context));
         }
         let months = vault.periods()?.into_iter().map(|it| vault.snapshot(it));
-        let ground = Arc::new(Ground::of(run.policy, months.collect::<Result<_>>()?));
-        *kept = Some((vault, Arc::clone(&ground)));
-        Ok(ground)
+        let context = Arc::new(QueryContext::of(run.policy, months.collect::<Result<_>>()?));
+        *kept = Some((vault, Arc::clone(&context)));
+        Ok(context)
     }
 }
