@@ -96,7 +96,7 @@ fn called_elsewhere<'name>(wrong: &str, known: &[&'name str]) -> Option<&'name s
 #[must_use]
 pub fn one_of_several(sql: &str, column: &str) -> String {
     let mut places = Vec::new();
-    for (table, called) in tables_of(sql) {
+    for TableUse { table, called } in tables_of(sql) {
         let own = view::named(&table).and_then(|it| it.columns.iter().find(|it| it.name == column));
         let is_listed =
             PublicList::ALL.iter().any(|it| it.name() == table && it.source(column).is_some());
@@ -115,7 +115,7 @@ pub fn one_of_several(sql: &str, column: &str) -> String {
 }
 
 /// The tables that a statement names, and what it calls them.
-fn tables_of(sql: &str) -> Vec<(String, String)> {
+fn tables_of(sql: &str) -> Vec<TableUse> {
     let mut named = Named::default();
     for statement in Parser::parse_sql(&PostgreSqlDialect {}, sql).unwrap_or_default() {
         // Nothing in the walk breaks off.
@@ -126,7 +126,14 @@ fn tables_of(sql: &str) -> Vec<(String, String)> {
 
 /// Tables with their aliases.
 #[derive(Default)]
-struct Named(Vec<(String, String)>);
+struct Named(Vec<TableUse>);
+
+/// A table in FROM.
+struct TableUse {
+    table: String,
+    /// Its alias, or its name if it has none.
+    called: String,
+}
 
 impl Visitor for Named {
     type Break = ();
@@ -135,7 +142,7 @@ impl Visitor for Named {
         if let TableFactor::Table { name, alias, .. } = table {
             let name = name.to_string().to_lowercase();
             let called = alias.as_ref().map_or_else(|| name.clone(), |it| it.name.to_string());
-            self.0.push((name, called));
+            self.0.push(TableUse { table: name, called });
         }
         ControlFlow::Continue(())
     }

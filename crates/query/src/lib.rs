@@ -68,6 +68,6 @@ pub use session::{Answer, Cost, Paid, Paying, QuerySession};
 pub use show::for_sheets;
 pub use size::{check_length, check_text};
 pub use snapshot_cache::{QueryContext, SnapshotCache};
-pub use spelling::{elements, spell};
+pub use spelling::{Unsupported, elements, spell};
 pub use statement::read;
 pub use work::{Named, Taking, Work};

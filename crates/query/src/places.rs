@@ -43,7 +43,7 @@ pub fn places(geography: &Geography, codes: &Codes) -> Vec<Placed> {
         let parents = within(geography, level, parent(level));
         let regions = within(geography, level, (level != Level::Country).then_some(Level::Region));
         let named = named(geography, level);
-        for ((code, name), (parent, region)) in
+        for (Named { code, name }, (parent, region)) in
             named.into_iter().zip(parents.into_iter().zip(regions))
         {
             let is_listed = listed.as_ref().is_none_or(|it| it.contains(&code));
@@ -66,16 +66,18 @@ const fn parent(level: Level) -> Option<Level> {
     }
 }
 
+struct Named {
+    code: String,
+    name: String,
+}
+
 /// Code and name of each place of a level, in its order.
-fn named(geography: &Geography, level: Level) -> Vec<(String, String)> {
-    let places = |all: &[Place]| all.iter().map(|it| (it.code.clone(), it.name.clone())).collect();
+fn named(geography: &Geography, level: Level) -> Vec<Named> {
+    let named = |code: &str, name: &str| Named { code: code.to_owned(), name: name.to_owned() };
+    let places = |all: &[Place]| all.iter().map(|it| named(&it.code, &it.name)).collect();
     match level {
-        Level::Sector => {
-            geography.sectors.iter().map(|it| (it.code.clone(), it.code.clone())).collect()
-        }
-        Level::District => {
-            geography.districts.iter().map(|it| (it.code.clone(), it.name.clone())).collect()
-        }
+        Level::Sector => geography.sectors.iter().map(|it| named(&it.code, &it.code)).collect(),
+        Level::District => geography.districts.iter().map(|it| named(&it.code, &it.name)).collect(),
         Level::Area => places(&geography.areas),
         Level::Region => places(&geography.regions),
         Level::Country => places(&geography.countries),

@@ -13,9 +13,18 @@ use datafusion::sql::sqlparser::ast::{
     visit_expressions,
 };
 
+/// A construct that the planner does not support.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Unsupported {
+    /// The construct.
+    pub what: &'static str,
+    /// What to write instead.
+    pub instead: &'static str,
+}
+
 /// Puts a statement as the planner reads it; what of it cannot be put so, and what to write instead.
 #[must_use]
-pub fn spell(statement: &mut Statement) -> Option<[&'static str; 2]> {
+pub fn spell(statement: &mut Statement) -> Option<Unsupported> {
     match statement.visit(&mut Spelled) {
         ControlFlow::Break(wrong) => Some(wrong),
         ControlFlow::Continue(()) => None,
@@ -25,30 +34,33 @@ pub fn spell(statement: &mut Statement) -> Option<[&'static str; 2]> {
 struct Spelled;
 
 impl VisitorMut for Spelled {
-    type Break = [&'static str; 2];
+    type Break = Unsupported;
 
     fn pre_visit_query(&mut self, query: &mut Query) -> ControlFlow<Self::Break> {
         if matches!(query.body.as_ref(), SetExpr::Select(select) if select.into.is_some()) {
-            return ControlFlow::Break(["SELECT with INTO", "CREATE TEMP TABLE name AS SELECT"]);
+            return ControlFlow::Break(Unsupported {
+                what: "SELECT with INTO",
+                instead: "CREATE TEMP TABLE name AS SELECT",
+            });
         }
         if has_all(&query.body) {
-            return ControlFlow::Break([
-                "EXCEPT ALL and INTERSECT ALL",
-                "EXCEPT and INTERSECT, or count the rows of each",
-            ]);
+            return ControlFlow::Break(Unsupported {
+                what: "EXCEPT ALL and INTERSECT ALL",
+                instead: "EXCEPT and INTERSECT, or count the rows of each",
+            });
         }
         if computes_of_alias(query) {
-            return ControlFlow::Break([
-                "ORDER BY with a name of the SELECT list within an expression",
-                "the name alone, or the expression itself",
-            ]);
+            return ControlFlow::Break(Unsupported {
+                what: "ORDER BY with a name of the SELECT list within an expression",
+                instead: "the name alone, or the expression itself",
+            });
         }
         // Its columns are those of one side here, and of either in PostgreSQL.
         if joins(&query.body).any(|it| is_outer_by_name(&it.join_operator)) {
-            return ControlFlow::Break([
-                "RIGHT and FULL JOIN with USING",
-                "ON a.x = b.x, and coalesce(a.x, b.x) for the column",
-            ]);
+            return ControlFlow::Break(Unsupported {
+                what: "RIGHT and FULL JOIN with USING",
+                instead: "ON a.x = b.x, and coalesce(a.x, b.x) for the column",
+            });
         }
         if let Some(Fetch { with_ties: false, percent: false, quantity }) = &mut query.fetch {
             let most = quantity.take().unwrap_or_else(|| *number("1"));
@@ -70,15 +82,18 @@ impl VisitorMut for Spelled {
     fn post_visit_expr(&mut self, expression: &mut Expr) -> ControlFlow<Self::Break> {
         match expression {
             Expr::SimilarTo { .. } => {
-                return ControlFlow::Break(["SIMILAR TO", "LIKE, or ~ with a regular expression"]);
+                return ControlFlow::Break(Unsupported {
+                    what: "SIMILAR TO",
+                    instead: "LIKE, or ~ with a regular expression",
+                });
             }
             Expr::AtTimeZone { time_zone, .. }
                 if !text(time_zone).is_some_and(|it| it.eq_ignore_ascii_case("utc")) =>
             {
-                return ControlFlow::Break([
-                    "AT TIME ZONE with a zone other than UTC",
-                    "an interval",
-                ]);
+                return ControlFlow::Break(Unsupported {
+                    what: "AT TIME ZONE with a zone other than UTC",
+                    instead: "an interval",
+                });
             }
             Expr::AnyOp { compare_op: op, right, .. }
                 if *op != BinaryOperator::Eq && may_have_null(right) =>
@@ -86,10 +101,10 @@ impl VisitorMut for Spelled {
                 return ControlFlow::Break(WITH_NULL);
             }
             _ if orders_rows(expression) => {
-                return ControlFlow::Break([
-                    "row values with <, >, NOT IN or IS NULL",
-                    "a < 1 OR a = 1 AND b < 2",
-                ]);
+                return ControlFlow::Break(Unsupported {
+                    what: "row values with <, >, NOT IN or IS NULL",
+                    instead: "a < 1 OR a = 1 AND b < 2",
+                });
             }
             Expr::UnaryOp { op: UnaryOperator::Minus, expr: power } if is_power(power) => {
                 let mut power = std::mem::replace(power.as_mut(), Expr::value(Value::Null));
@@ -101,7 +116,10 @@ impl VisitorMut for Spelled {
             } => {
                 name_type(expr, data_type);
                 if is_padded(data_type) {
-                    return ControlFlow::Break(["char(n)", "varchar(n)"]);
+                    return ControlFlow::Break(Unsupported {
+                        what: "char(n)",
+                        instead: "varchar(n)",
+                    });
                 }
                 if matches!(data_type, DataType::Float(ExactNumberInfo::None)) {
                     *data_type = DataType::DoublePrecision;
@@ -173,10 +191,13 @@ impl VisitorMut for Spelled {
 }
 
 /// The engine passes over NULL in the array.
-const WITH_NULL: [&str; 2] =
-    ["ANY with <, > or <> of an array that may contain NULL", "comparisons joined by OR"];
+const WITH_NULL: Unsupported = Unsupported {
+    what: "ANY with <, > or <> of an array that may contain NULL",
+    instead: "comparisons joined by OR",
+};
 
-const NESTED: [&str; 2] = ["a text that is not a one-dimensional array", "ARRAY['a', 'b']"];
+const NESTED: Unsupported =
+    Unsupported { what: "a text that is not a one-dimensional array", instead: "ARRAY['a', 'b']" };
 
 /// Whether an array is computed, or written with a NULL.
 fn may_have_null(array: &Expr) -> bool {

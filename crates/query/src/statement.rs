@@ -16,7 +16,7 @@ use super::refusal::refuse;
 use super::rule::size::too_much;
 use super::rule::statement::{Kind, kind, not_one};
 use super::rule::{set_operation, unknown};
-use super::spelling::spell;
+use super::spelling::{Unsupported, spell};
 use super::{rule, size};
 use crate::error::Result;
 
@@ -47,7 +47,7 @@ pub fn read(sql: &str) -> Result<Vec<Ast>> {
     let mut statements = statements.map_err(|cause| not_sql(&cause))?;
     statements.iter().try_for_each(size::check)?;
     for statement in &mut statements {
-        if let Some([what, instead]) = spell(statement) {
+        if let Some(Unsupported { what, instead }) = spell(statement) {
             let error = refuse(&rule::statement::RULE, format!("not supported: {what}"));
             return Err(error.allowed(instead).remedy(format!("write {instead}")));
         }

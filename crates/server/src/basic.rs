@@ -9,11 +9,17 @@ const LENIENT: GeneralPurpose = GeneralPurpose::new(
     GeneralPurposeConfig::new().with_decode_padding_mode(DecodePaddingMode::Indifferent),
 );
 
-/// The name and the password of what stands after `Basic`; none when it is neither.
-pub fn name_and_password(text: &str) -> Option<(String, String)> {
+/// A user name and a password. It has no `Debug`, so that no log can contain it.
+pub struct Credentials {
+    pub name: String,
+    pub password: String,
+}
+
+/// Decodes the text after `Basic`; `None` if it is malformed.
+pub fn credentials(text: &str) -> Option<Credentials> {
     let decoded = String::from_utf8(LENIENT.decode(text.trim()).ok()?).ok()?;
     let (name, password) = decoded.split_once(':')?;
-    Some((name.to_owned(), password.to_owned()))
+    Some(Credentials { name: name.to_owned(), password: password.to_owned() })
 }
 
 #[cfg(test)]
@@ -22,6 +28,7 @@ mod tests {
 
     #[test]
     fn padding_may_be_left_out() {
+        let name_and_password = |text: &str| credentials(text).map(|it| (it.name, it.password));
         let known = Some(("ada".to_owned(), "a:b".to_owned()));
         assert_eq!(name_and_password("YWRhOmE6Yg=="), known);
         assert_eq!(name_and_password(" YWRhOmE6Yg"), known);

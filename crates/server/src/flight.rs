@@ -280,7 +280,8 @@ impl FlightSqlService for Answers {
         let answers: Pin<Box<dyn Stream<Item = _> + Send>> = Box::pin(stream::iter([Ok(answer)]));
         let mut response = Response::new(answers);
         let bearer = format!("Bearer {token}").parse();
-        let bearer = bearer.map_err(|_| Status::internal("a token is no header"))?;
+        let bearer =
+            bearer.map_err(|_| Status::internal("invalid token: it cannot be sent as a header"))?;
         response.metadata_mut().insert("authorization", bearer);
         Ok(response)
     }

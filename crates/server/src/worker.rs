@@ -44,7 +44,7 @@ const STACK: usize = 64 << 20;
 /// A fault when it was not started by a server.
 pub fn run() -> Result<()> {
     let wrong = |cause: std::io::Error| {
-        Error::fault("F17", format!("this is no place for a worker: {cause}"))
+        Error::fault("F17", format!("invalid environment for a worker: {cause}"))
             .remedy("`quorate serve` starts its workers itself")
     };
     limit().map_err(wrong)?;
@@ -136,7 +136,7 @@ fn answer(
 
 /// The work that was described, with the tables that are here.
 fn work(free: &Free, tables: &BTreeMap<String, Fixed>, answers: &[Fixed]) -> Result<Work> {
-    let named = free.tables.iter().map(|(schema, name, digest)| {
+    let named = free.tables.iter().map(|message::TableDigest { schema, name, digest }| {
         let rows = tables.get(digest).cloned().ok_or_else(message::unknown_table)?;
         Ok(Named { schema: schema.clone(), name: name.clone(), rows })
     });

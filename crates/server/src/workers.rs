@@ -29,7 +29,7 @@ use self::together::{Part, Together};
 use crate::catalog::{Shown, Surroundings};
 use crate::limits::{Turn, WORKERS};
 use crate::worker::message::{
-    Around, Asked, Free, Head, Kind, LONGEST, OfCatalog, read_error, read_types,
+    Around, Asked, Free, Head, Kind, LONGEST, OfCatalog, TableDigest, read_error, read_types,
 };
 
 /// Workers that wait for statements, so that few statements wait for a worker to start.
@@ -431,7 +431,7 @@ fn free(work: &Work) -> Result<(Free, Vec<Fixed>), ArrowError> {
     for it in &work.tables {
         let digest = it.rows.digest()?.to_owned();
         tables.insert(digest.clone(), it.rows.clone());
-        named.push((it.schema.clone(), it.name.clone(), digest));
+        named.push(TableDigest { schema: it.schema.clone(), name: it.name.clone(), digest });
     }
     let free = Free {
         sql: work.sql.clone(),

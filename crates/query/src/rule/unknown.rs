@@ -44,7 +44,7 @@ pub fn not_understood(cause: &DataFusionError, sql: &str, tables: &[String]) -> 
     if let Some(refusal) = no_function(&text) {
         return refusal;
     }
-    if let Some((what, way)) = no_value(&text) {
+    if let Some(NoValue { what, way }) = no_value(&text) {
         return refuse(&RULE, format!("a value cannot be computed: {what}")).remedy(way);
     }
     let text = text.lines().next().unwrap_or_default();
@@ -55,8 +55,14 @@ pub fn not_understood(cause: &DataFusionError, sql: &str, tables: &[String]) -> 
         .allowed(format!("tables: {}", tables.join(", ")))
 }
 
-/// What no value comes of, and what to write instead.
-fn no_value(said: &str) -> Option<(String, &'static str)> {
+/// Why a value cannot be computed, and what to write instead.
+struct NoValue {
+    what: String,
+    way: &'static str,
+}
+
+/// Recognises a failed computation in the message of DataFusion.
+fn no_value(said: &str) -> Option<NoValue> {
     let lower = said.to_lowercase();
     let known = [
         ("divide by zero", "division by zero", "divide by NULLIF(…, 0)"),
@@ -73,10 +79,14 @@ fn no_value(said: &str) -> Option<(String, &'static str)> {
     let Some((_, what, way)) = known.into_iter().find(|it| lower.contains(it.0)) else {
         // What a function says of what it was given.
         let said = said.lines().next()?.rsplit_once("Execution error: ")?.1;
-        return Some((format!("invalid argument: {said}"), "check the arguments of the function"));
+        return Some(NoValue {
+            what: format!("invalid argument: {said}"),
+            way: "check the arguments of the function",
+        });
     };
     let detail = said.lines().next().unwrap_or_default();
-    Some((if what == "invalid input" { format!("{what}: {detail}") } else { what.to_owned() }, way))
+    let what = if what == "invalid input" { format!("{what}: {detail}") } else { what.to_owned() };
+    Some(NoValue { what, way })
 }
 
 /// The refusal of a function that is not allowed, if that is what the planner says.

@@ -33,7 +33,7 @@ pub fn rewrite(sql: &str, around: &dyn Surroundings) -> Result<(String, Names)> 
     let [statement] = statements.as_mut_slice() else {
         return Err(said(ParserError::ParserError("one statement at a time".to_owned())));
     };
-    if let Some([what, instead]) = spell(statement) {
+    if let Some(query::Unsupported { what, instead }) = spell(statement) {
         let what = format!("{what}: write {instead}");
         return Err(DataFusionError::NotImplemented(what));
     }

@@ -101,9 +101,9 @@ fn columns(schema: ipc::Schema<'_>) -> Checked<Schema> {
     }
     let columns = fields.iter().enumerate().map(|(at, field)| {
         let kind = kind(&field, true).ok_or_else(|| {
-            let what = format!("value {} is of a type that is no value of a statement", at + 1);
+            let what = format!("invalid type of value {}", at + 1);
             wrong(format!(
-                "{what}: texts, whole numbers, decimals, days, flags, lists of these are"
+                "{what}: allowed are texts, whole numbers, decimals, days, flags and lists of these"
             ))
         })?;
         Ok(Field::new(at.to_string(), kind, true))

@@ -13,7 +13,7 @@ const END_POINT: &str = "p=tls-server-end-point";
 /// # Errors
 /// What is wrong with it.
 pub fn check(is_offered: bool, mechanism: &str, first: &[u8]) -> Result<(), &'static str> {
-    let first = std::str::from_utf8(first).map_err(|_| "this is no text")?;
+    let first = std::str::from_utf8(first).map_err(|_| "invalid SCRAM message: it is not UTF-8")?;
     let mut parts = first.split(',');
     let (flag, identity, name) = (parts.next(), parts.next(), parts.next());
     let is_bound = match mechanism {

@@ -73,7 +73,7 @@ impl From<io::Error> for Wrong {
 
 impl From<ArrowError> for Wrong {
     fn from(cause: ArrowError) -> Self {
-        let what = format!("a value of the answer is none of its type here: {cause}");
+        let what = format!("invalid value for its column type in the answer: {cause}");
         Self::Ours(Error::policy("Q01", what).remedy("cast it to text: value::text"))
     }
 }

@@ -266,7 +266,7 @@ async fn answer(
             Ok(Some(Ok(message))) => message,
             Ok(Some(Err(cause))) => return unreadable(cause),
             Err(_) => {
-                return End::Last(wrong::fatal("08P01", "this is no message: it is cut short"));
+                return End::Last(wrong::fatal("08P01", "invalid message: it is truncated"));
             }
         };
         if matches!(message, Message::Terminate(_)) {
@@ -366,6 +366,6 @@ const fn is_in(state: PgWireConnectionState) -> bool {
 fn unreadable(cause: PgWireError) -> End {
     match cause {
         PgWireError::IoError(cause) if cause.kind() != io::ErrorKind::QuotaExceeded => End::Left,
-        cause => End::Last(wrong::fatal("08P01", format!("this is no message: {cause}"))),
+        cause => End::Last(wrong::fatal("08P01", format!("invalid message: {cause}"))),
     }
 }

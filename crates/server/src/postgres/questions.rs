@@ -677,7 +677,7 @@ fn read<M: Message>(message: &Bytes) -> PgWireResult<M> {
     // One that is shorter than what it says it holds is read past its end: that stops the reader.
     let decode = || M::decode(&mut BytesMut::from(&message[..]), &context);
     let read = std::panic::catch_unwind(AssertUnwindSafe(decode)).unwrap_or(Ok(None))?;
-    read.ok_or_else(|| wrong::fatal("08P01", "this is no message: it is cut short"))
+    read.ok_or_else(|| wrong::fatal("08P01", "invalid message: it is truncated"))
 }
 
 /// Whether a statement calls a function of this server's, as `dp_budget()`.

@@ -14,7 +14,7 @@ use tokio::time::Instant;
 
 use super::{Asker, Service, stopped, told_of_trail};
 use crate::agreed::Agreed;
-use crate::basic::name_and_password;
+use crate::basic::{Credentials, credentials};
 use crate::limits::places::{TooMany, Visitor};
 
 /// 1 s: what a refused password is told after.
@@ -82,7 +82,7 @@ impl Service {
         }
         let (scheme, rest) = header.split_once(' ').unwrap_or((header, ""));
         if scheme.eq_ignore_ascii_case("basic")
-            && let Some((name, password)) = name_and_password(rest)
+            && let Some(Credentials { name, password }) = credentials(rest)
         {
             return self.by_password(from, name, password).await;
         }

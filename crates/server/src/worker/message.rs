@@ -65,12 +65,23 @@ pub struct Free {
     pub database: Database,
     /// Whether numbers have their intervals beside them without being asked for.
     pub intervals: bool,
-    /// The tables that it names: schema, name and digest.
-    pub tables: Vec<(String, String, String)>,
+    /// The tables that it names.
+    pub tables: Vec<TableDigest>,
     /// The names of all tables.
     pub names: Vec<String>,
     /// What the ledger says to it.
     pub told: Values,
+}
+
+/// A table of a statement, identified by the digest of its rows.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct TableDigest {
+    /// Its schema.
+    pub schema: String,
+    /// Its name.
+    pub name: String,
+    /// The digest of its rows.
+    pub digest: String,
 }
 
 /// A statement about the catalog.
