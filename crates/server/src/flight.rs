@@ -35,7 +35,7 @@ use arrow_flight::{
 use axum::middleware::from_fn_with_state;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use engine::{Error, Kind};
+use engine::Error;
 use futures::{Stream, TryStreamExt, stream};
 use prost::Message;
 use prost::bytes::Bytes;
@@ -56,7 +56,7 @@ use crate::postgres::client::{self, Wrong};
 use crate::postgres::wrong;
 use crate::service::rows::Answer;
 use crate::service::{Asker, Login, Service};
-use crate::{body, web};
+use crate::{body, statuses, web};
 
 type Got = Response<<Answers as FlightService>::DoGetStream>;
 type Answered<T> = std::result::Result<T, Status>;
@@ -210,13 +210,7 @@ fn ipc(schema: &Schema) -> Answered<Bytes> {
 
 /// An error of the product on this wire: its own words in the message, its code in the header `code`.
 fn status(cause: &Error) -> Status {
-    let mut status = match (cause.kind(), cause.code()) {
-        (Kind::Policy, "Q01") => Status::unimplemented(told(cause)),
-        (Kind::Policy, "Q02" | "Q15") | (Kind::Input, _) => Status::invalid_argument(told(cause)),
-        (Kind::Policy, _) => Status::permission_denied(told(cause)),
-        (Kind::Budget, _) | (_, "F15") => Status::resource_exhausted(told(cause)),
-        (Kind::Fault | Kind::Check, _) => Status::internal(told(cause)),
-    };
+    let mut status = Status::new(statuses::of_error(cause).grpc, told(cause));
     if let Ok(code) = cause.code().parse() {
         status.metadata_mut().insert("code", code);
     }
@@ -241,15 +235,7 @@ fn refused(cause: &Wrong) -> Status {
             text += &format!("\n{label}{own}");
         }
     }
-    let mut status = match said.code.as_str() {
-        wrong::FEATURE_NOT_SUPPORTED => Status::unimplemented(text),
-        "42501" => Status::permission_denied(text),
-        "53400" | wrong::INSUFFICIENT_RESOURCES | wrong::QUERY_CANCELED | wrong::ENDED => {
-            Status::resource_exhausted(text)
-        }
-        code if code.starts_with("XX") || code.starts_with("08") => Status::internal(text),
-        _ => Status::invalid_argument(text),
-    };
+    let mut status = Status::new(statuses::of_sqlstate(&said.code).grpc, text);
     if let Ok(code) = code.parse() {
         status.metadata_mut().insert("code", code);
     }

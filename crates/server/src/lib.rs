@@ -25,6 +25,7 @@ pub mod postgres;
 mod postmasters;
 mod route;
 mod service;
+mod statuses;
 mod web;
 pub mod worker;
 mod workers;

@@ -9,7 +9,7 @@ use axum::Json;
 use axum::body::Body;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use engine::{Error, Kind};
+use engine::Error;
 use futures::stream;
 use query::{Described, sql_type};
 use serde_json::{Value, json};
@@ -23,6 +23,7 @@ use crate::postgres::client::Wrong;
 use crate::postgres::wrong;
 use crate::service::Refused;
 use crate::service::rows::Answer;
+use crate::statuses;
 
 /// In what an answer is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -345,13 +346,7 @@ impl From<Unread> for Problem {
 
 impl From<Error> for Problem {
     fn from(cause: Error) -> Self {
-        let status = match (cause.kind(), cause.code()) {
-            (Kind::Policy, "Q01" | "Q02" | "Q15") | (Kind::Input, _) => StatusCode::BAD_REQUEST,
-            (Kind::Policy, _) => StatusCode::FORBIDDEN,
-            (Kind::Budget, _) => StatusCode::TOO_MANY_REQUESTS,
-            (_, "F15") => StatusCode::PAYLOAD_TOO_LARGE,
-            (Kind::Fault | Kind::Check, _) => StatusCode::INTERNAL_SERVER_ERROR,
-        };
+        let status = statuses::of_error(&cause).http;
         let told = if cause.is_for_clients() {
             cause.to_json()["error"].clone()
         } else {
@@ -368,18 +363,7 @@ impl From<Wrong> for Problem {
             Wrong::Ours(cause) => return cause.into(),
             Wrong::Said(said) => said,
         };
-        let status = match said.code.as_str() {
-            "42501" => StatusCode::FORBIDDEN,
-            "53400" => StatusCode::TOO_MANY_REQUESTS,
-            wrong::INSUFFICIENT_RESOURCES | wrong::QUERY_CANCELED | wrong::ENDED => {
-                StatusCode::PAYLOAD_TOO_LARGE
-            }
-            code if code.starts_with("XX") || code.starts_with("08") => {
-                StatusCode::INTERNAL_SERVER_ERROR
-            }
-            _ => StatusCode::BAD_REQUEST,
-        };
-        Self { status, told: wrong::parts(&said) }
+        Self { status: statuses::of_sqlstate(&said.code).http, told: wrong::parts(&said) }
     }
 }
 

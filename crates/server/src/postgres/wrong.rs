@@ -1,93 +1,21 @@
-//! Errors as PostgreSQL clients read them: SQLSTATE, what, detail and hint.
+//! Formats errors for PostgreSQL clients: SQLSTATE, message, detail and hint.
 //!
-//! Source: interfaces §7, PostgreSQL 16, appendix A.
+//! `statuses.rs` chooses the SQLSTATE. Source: interfaces §7.
 
-use engine::{Error, Kind};
+use engine::Error;
 use pgwire::error::{ErrorInfo, PgWireError};
 use serde_json::{Value, json};
 
 use super::statement::Wrong;
-use crate::catalog::NO_SQL;
-
-/// Refused by the policy or by a rule of questions.
-const INSUFFICIENT_PRIVILEGE: &str = "42501";
-/// The budget is spent.
-const CONFIGURATION_LIMIT_EXCEEDED: &str = "53400";
-/// Known, and not done here.
-pub const FEATURE_NOT_SUPPORTED: &str = "0A000";
-/// It takes more than one may.
-pub const INSUFFICIENT_RESOURCES: &str = "53000";
-const SYNTAX_ERROR: &str = "42601";
-/// There is no such table.
-pub const UNDEFINED_TABLE: &str = "42P01";
-const UNDEFINED_COLUMN: &str = "42703";
-const AMBIGUOUS_COLUMN: &str = "42702";
-const UNDEFINED_FUNCTION: &str = "42883";
-const DATATYPE_MISMATCH: &str = "42804";
-const GROUPING_ERROR: &str = "42803";
-const INVALID_COLUMN_REFERENCE: &str = "42P10";
-const STATEMENT_TOO_COMPLEX: &str = "54001";
-const INTERNAL_ERROR: &str = "XX000";
-const DIVISION_BY_ZERO: &str = "22012";
-const NUMERIC_VALUE_OUT_OF_RANGE: &str = "22003";
-const INVALID_ARGUMENT_FOR_LOG: &str = "2201E";
-const INVALID_ARGUMENT_FOR_POWER: &str = "2201F";
-const INVALID_TEXT_REPRESENTATION: &str = "22P02";
-/// What was given is none.
-pub const INVALID_PARAMETER_VALUE: &str = "22023";
-/// The time for a statement is over, or somebody cancelled it.
-pub const QUERY_CANCELED: &str = "57014";
-/// The session is over.
-pub const ENDED: &str = "57P01";
-/// There is no such cursor.
-pub const INVALID_CURSOR_NAME: &str = "34000";
-
-/// Whether an error says this of a value, in either case.
-fn says(cause: &Error, what: &str) -> bool {
-    let told = cause.to_json();
-    told["error"]["what"].as_str().is_some_and(|it| it.to_lowercase().contains(what))
-}
-
-/// What of a statement is not known, by how it is said.
-fn unknown(cause: &Error) -> &'static str {
-    let known = [
-        ("division by zero", DIVISION_BY_ZERO),
-        ("divide by zero", DIVISION_BY_ZERO),
-        ("logarithm", INVALID_ARGUMENT_FOR_LOG),
-        ("square root", INVALID_ARGUMENT_FOR_POWER),
-        ("invalid argument", INVALID_PARAMETER_VALUE),
-        ("out of range", NUMERIC_VALUE_OUT_OF_RANGE),
-        ("overflow", NUMERIC_VALUE_OUT_OF_RANGE),
-        ("invalid input", INVALID_TEXT_REPRESENTATION),
-        ("cannot cast", INVALID_TEXT_REPRESENTATION),
-        ("cast error", INVALID_TEXT_REPRESENTATION),
-        ("must be in group by", GROUPING_ERROR),
-        ("column with position", INVALID_COLUMN_REFERENCE),
-        ("no table", UNDEFINED_TABLE),
-        ("table '", UNDEFINED_TABLE),
-        ("no column", UNDEFINED_COLUMN),
-        ("no field", UNDEFINED_COLUMN),
-        ("several tables", AMBIGUOUS_COLUMN),
-        ("no function", UNDEFINED_FUNCTION),
-        ("no operator", UNDEFINED_FUNCTION),
-        ("cannot be matched", DATATYPE_MISMATCH),
-    ];
-    known.into_iter().find(|it| says(cause, it.0)).map_or(SYNTAX_ERROR, |it| it.1)
-}
+use crate::statuses::{self, SYNTAX_ERROR};
+pub use crate::statuses::{
+    FEATURE_NOT_SUPPORTED, INSUFFICIENT_RESOURCES, INVALID_CURSOR_NAME, INVALID_PARAMETER_VALUE,
+    QUERY_CANCELED, UNDEFINED_TABLE,
+};
 
 /// An error of the product on this wire.
 pub fn of_ours(cause: &Error) -> PgWireError {
-    let state = match (cause.kind(), cause.code()) {
-        (Kind::Budget, _) => CONFIGURATION_LIMIT_EXCEEDED,
-        (Kind::Policy, "Q01") => FEATURE_NOT_SUPPORTED,
-        (Kind::Policy, "Q02") if cause.to_string().contains(NO_SQL) => SYNTAX_ERROR,
-        (Kind::Policy, "Q02") => unknown(cause),
-        (Kind::Policy, "Q15") => STATEMENT_TOO_COMPLEX,
-        (_, "F15") => INSUFFICIENT_RESOURCES,
-        (Kind::Policy, _) => INSUFFICIENT_PRIVILEGE,
-        (Kind::Input, _) => INVALID_PARAMETER_VALUE,
-        (Kind::Fault | Kind::Check, _) => INTERNAL_ERROR,
-    };
+    let state = statuses::of_error(cause).sqlstate;
     if !cause.is_for_clients() {
         return error(
             state,

@@ -1,0 +1,158 @@
+//! Maps each error to its SQLSTATE, HTTP status and gRPC status.
+//!
+//! All three protocols read this one table. Source: interfaces §7; PostgreSQL 16, appendix A.
+
+use axum::http::StatusCode;
+use engine::{Error, Kind};
+use tonic::Code;
+
+use crate::catalog::NO_SQL;
+
+/// How the three protocols report one class of errors.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Statuses {
+    /// For PostgreSQL's protocol.
+    pub sqlstate: &'static str,
+    /// For HTTP.
+    pub http: StatusCode,
+    /// For Flight SQL.
+    pub grpc: Code,
+}
+
+const fn row(sqlstate: &'static str, http: StatusCode, grpc: Code) -> Statuses {
+    Statuses { sqlstate, http, grpc }
+}
+
+const UNSUPPORTED: Statuses =
+    row(FEATURE_NOT_SUPPORTED, StatusCode::BAD_REQUEST, Code::Unimplemented);
+const INVALID: Statuses =
+    row(INVALID_PARAMETER_VALUE, StatusCode::BAD_REQUEST, Code::InvalidArgument);
+const FORBIDDEN: Statuses =
+    row(INSUFFICIENT_PRIVILEGE, StatusCode::FORBIDDEN, Code::PermissionDenied);
+const BUDGET_SPENT: Statuses =
+    row(CONFIGURATION_LIMIT_EXCEEDED, StatusCode::TOO_MANY_REQUESTS, Code::ResourceExhausted);
+const TOO_LARGE: Statuses =
+    row(INSUFFICIENT_RESOURCES, StatusCode::PAYLOAD_TOO_LARGE, Code::ResourceExhausted);
+const INTERNAL: Statuses = row(INTERNAL_ERROR, StatusCode::INTERNAL_SERVER_ERROR, Code::Internal);
+
+/// The statuses of one of Quorate's errors.
+pub fn of_error(cause: &Error) -> Statuses {
+    match (cause.kind(), cause.code()) {
+        (Kind::Budget, _) => BUDGET_SPENT,
+        (Kind::Policy, "Q01") => UNSUPPORTED,
+        (Kind::Policy, "Q02") => Statuses { sqlstate: of_q02(cause), ..INVALID },
+        (Kind::Policy, "Q15") => Statuses { sqlstate: STATEMENT_TOO_COMPLEX, ..INVALID },
+        (_, "F15") => TOO_LARGE,
+        (Kind::Policy, _) => FORBIDDEN,
+        (Kind::Input, _) => INVALID,
+        (Kind::Fault | Kind::Check, _) => INTERNAL,
+    }
+}
+
+/// The class of an error that a user's PostgreSQL reported. The error keeps its own SQLSTATE.
+pub fn of_sqlstate(sqlstate: &str) -> Statuses {
+    match sqlstate {
+        FEATURE_NOT_SUPPORTED => UNSUPPORTED,
+        INSUFFICIENT_PRIVILEGE => FORBIDDEN,
+        CONFIGURATION_LIMIT_EXCEEDED => BUDGET_SPENT,
+        INSUFFICIENT_RESOURCES | QUERY_CANCELED | ENDED => TOO_LARGE,
+        // Internal errors and connection exceptions.
+        other if other.starts_with("XX") || other.starts_with("08") => INTERNAL,
+        _ => INVALID,
+    }
+}
+
+/// Refused by the policy or by a rule of questions.
+const INSUFFICIENT_PRIVILEGE: &str = "42501";
+/// The budget is spent.
+const CONFIGURATION_LIMIT_EXCEEDED: &str = "53400";
+/// Known, and not done here.
+pub const FEATURE_NOT_SUPPORTED: &str = "0A000";
+/// It takes more than one may.
+pub const INSUFFICIENT_RESOURCES: &str = "53000";
+/// The text is not valid SQL.
+pub const SYNTAX_ERROR: &str = "42601";
+/// There is no such table.
+pub const UNDEFINED_TABLE: &str = "42P01";
+const UNDEFINED_COLUMN: &str = "42703";
+const AMBIGUOUS_COLUMN: &str = "42702";
+const UNDEFINED_FUNCTION: &str = "42883";
+const DATATYPE_MISMATCH: &str = "42804";
+const GROUPING_ERROR: &str = "42803";
+const INVALID_COLUMN_REFERENCE: &str = "42P10";
+const STATEMENT_TOO_COMPLEX: &str = "54001";
+const INTERNAL_ERROR: &str = "XX000";
+const DIVISION_BY_ZERO: &str = "22012";
+const NUMERIC_VALUE_OUT_OF_RANGE: &str = "22003";
+const INVALID_ARGUMENT_FOR_LOG: &str = "2201E";
+const INVALID_ARGUMENT_FOR_POWER: &str = "2201F";
+const INVALID_TEXT_REPRESENTATION: &str = "22P02";
+/// A setting or an argument is invalid.
+pub const INVALID_PARAMETER_VALUE: &str = "22023";
+/// The time for a statement is over, or somebody cancelled it.
+pub const QUERY_CANCELED: &str = "57014";
+/// The session is over.
+const ENDED: &str = "57P01";
+/// There is no such cursor.
+pub const INVALID_CURSOR_NAME: &str = "34000";
+
+/// Whether the message of an error contains `what`, ignoring case.
+fn says(cause: &Error, what: &str) -> bool {
+    let told = cause.to_json();
+    told["error"]["what"].as_str().is_some_and(|it| it.to_lowercase().contains(what))
+}
+
+/// The SQLSTATE of `Q02`, chosen by its message: DataFusion reports most of these causes only as text.
+fn of_q02(cause: &Error) -> &'static str {
+    if cause.to_string().contains(NO_SQL) {
+        return SYNTAX_ERROR;
+    }
+    let known = [
+        ("division by zero", DIVISION_BY_ZERO),
+        ("divide by zero", DIVISION_BY_ZERO),
+        ("logarithm", INVALID_ARGUMENT_FOR_LOG),
+        ("square root", INVALID_ARGUMENT_FOR_POWER),
+        ("invalid argument", INVALID_PARAMETER_VALUE),
+        ("out of range", NUMERIC_VALUE_OUT_OF_RANGE),
+        ("overflow", NUMERIC_VALUE_OUT_OF_RANGE),
+        ("invalid input", INVALID_TEXT_REPRESENTATION),
+        ("cannot cast", INVALID_TEXT_REPRESENTATION),
+        ("cast error", INVALID_TEXT_REPRESENTATION),
+        ("must be in group by", GROUPING_ERROR),
+        ("column with position", INVALID_COLUMN_REFERENCE),
+        ("no table", UNDEFINED_TABLE),
+        ("table '", UNDEFINED_TABLE),
+        ("no column", UNDEFINED_COLUMN),
+        ("no field", UNDEFINED_COLUMN),
+        ("several tables", AMBIGUOUS_COLUMN),
+        ("no function", UNDEFINED_FUNCTION),
+        ("no operator", UNDEFINED_FUNCTION),
+        ("cannot be matched", DATATYPE_MISMATCH),
+    ];
+    known.into_iter().find(|it| says(cause, it.0)).map_or(SYNTAX_ERROR, |it| it.1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_error_has_the_same_statuses_directly_and_through_postgresql() {
+        for (cause, sqlstate, http, grpc) in [
+            (Error::policy("Q01", ""), "0A000", 400, Code::Unimplemented),
+            (Error::policy("Q02", NO_SQL), "42601", 400, Code::InvalidArgument),
+            (Error::policy("Q02", "there is no table `x`"), "42P01", 400, Code::InvalidArgument),
+            (Error::policy("Q15", ""), "54001", 400, Code::InvalidArgument),
+            (Error::policy("Q03", ""), "42501", 403, Code::PermissionDenied),
+            (Error::input("I68", ""), "22023", 400, Code::InvalidArgument),
+            (Error::budget("L06", ""), "53400", 429, Code::ResourceExhausted),
+            (Error::fault("F15", ""), "53000", 413, Code::ResourceExhausted),
+            (Error::fault("F03", ""), "XX000", 500, Code::Internal),
+        ] {
+            assert_eq!(of_error(&cause).sqlstate, sqlstate, "{cause}");
+            for found in [of_error(&cause), of_sqlstate(sqlstate)] {
+                assert_eq!((found.http.as_u16(), found.grpc), (http, grpc), "{cause}");
+            }
+        }
+    }
+}
