@@ -1,8 +1,8 @@
-//! Questions in SQL: from a statement to what is free, what is paid for, and what is refused.
+//! Turns a SQL statement into a free part and paid questions, or refuses it.
 //!
 //! statement → (unoptimised) plan → split → price → stored answer, or charge, count, draw → free part.
-//! One function decides for every caller ([`QuerySession::decide`]); what it says depends on statement, schema, policy
-//! and ledger alone. A question and a product meet in `PrivatePlan`: there is no second door.
+//! One function decides for every caller ([`QuerySession::decide_parsed`]). Its result depends only on the statement,
+//! the schema, the policy and the ledger. Questions and products both become a `PrivatePlan`; there is no other way to a release.
 //! Source: privacy model §8, §9.
 
 mod aggregate;
@@ -69,5 +69,5 @@ pub use show::for_sheets;
 pub use size::{check_length, check_text};
 pub use snapshot_cache::{QueryContext, SnapshotCache};
 pub use spelling::{Unsupported, elements, spell};
-pub use statement::read;
+pub use statement::{Parsed, parse, read};
 pub use work::{Named, Taking, Work};

@@ -34,7 +34,7 @@ use super::interval::{NO_INTERVALS, has_intervals, with_intervals};
 use super::numbers::as_postgresql;
 use super::parameters::parameter_types;
 use super::planned::Planned;
-use super::planning::{planned, runtime, session_state};
+use super::planning::{planned, session_state, shared_runtime};
 use super::price::{Priced, price};
 use super::question::{Question, check_loaded, of};
 use super::refusal::{refuse, uncarry};
@@ -62,7 +62,7 @@ pub struct Planner<'run> {
     released: Arc<Released>,
     context: Arc<QueryContext>,
     pub(super) state: SessionState,
-    runtime: tokio::runtime::Runtime,
+    runtime: &'static tokio::runtime::Runtime,
 }
 
 /// What a statement comes to: nothing was charged or read yet.
@@ -106,7 +106,7 @@ impl<'run> Planner<'run> {
             released,
             context,
             state,
-            runtime: runtime()?,
+            runtime: shared_runtime()?,
         })
     }
 
@@ -114,12 +114,12 @@ impl<'run> Planner<'run> {
     ///
     /// # Errors
     /// `Q…` naming the rule, the place and a way out.
-    pub(super) fn decide(&self, sql: &str) -> Result<Decision> {
-        let Parsed { query, names: called, explain } = parse(sql)?;
+    pub(super) fn decide_parsed(&self, parsed: &Parsed) -> Result<Decision> {
+        let (sql, explain) = (parsed.sql.as_str(), parsed.explain);
         let asking = self.asking(sql);
-        let tables = self.tables_of(&query)?;
+        let tables = self.tables_of(&parsed.query)?;
         let names = self.tables();
-        let plan = planned(&self.state, query, (sql, &names));
+        let plan = planned(&self.state, parsed.query.clone(), (sql, &names));
         let plan = self.runtime.block_on(plan)?;
         let mut all = Vec::new();
         let free = split(plan, sql, &mut |aggregate| {
@@ -166,8 +166,14 @@ impl<'run> Planner<'run> {
         let mut all = questions.iter().map(|it| &it.asked.question);
         notes.extend(all.find(|it| it.nothing).map(|it| hint::nobody(&it.filters)));
         notes.extend(lacks_intervals.then(|| NO_INTERVALS.to_owned()));
-        let names = called;
+        let names = parsed.names.clone();
         Ok(Decision { sql, free, names, questions, tables, products, notes, explain, computes })
+    }
+
+    /// Parses and decides a statement.
+    #[cfg(test)]
+    pub(super) fn decide(&self, sql: &str) -> Result<Decision> {
+        self.decide_parsed(&parse(sql)?)
     }
 
     /// A question as it would be priced if its numbers were to be as sure as this; as the policy says when absent.
@@ -214,37 +220,39 @@ impl<'run> Planner<'run> {
     ///
     /// # Errors
     /// `Q…` for what is refused with any values.
-    pub(super) fn outline(&self, sql: &str) -> Result<(SchemaRef, Vec<Option<DataType>>)> {
-        let Parsed { query, names: called, explain } = parse(sql)?;
+    pub(super) fn outline(&self, parsed: &Parsed) -> Result<(SchemaRef, Vec<Option<DataType>>)> {
+        let (sql, explain) = (parsed.sql.as_str(), parsed.explain);
         let asking = Asking { is_open: true, ..self.asking(sql) };
         let names = self.tables();
-        let plan = self.runtime.block_on(planned(&self.state, query, (sql, &names)))?;
+        let plan =
+            self.runtime.block_on(planned(&self.state, parsed.query.clone(), (sql, &names)))?;
         let wrong = |cause: DataFusionError| unknown::not_understood(&cause, sql, &names);
         let parameters = parameter_types(&plan).map_err(wrong)?;
         let free =
             split(plan, sql, &mut |aggregate| Ok(slot(aggregate, &of(aggregate, &asking)?)))?;
         let free = with_intervals(free, self.intervals).map_err(|cause| uncarry(&cause))?;
         let free = as_postgresql(free).map_err(wrong)?;
-        let columns =
-            if explain { explain::columns() } else { headed(free.schema().as_arrow(), &called) };
+        let columns = if explain {
+            explain::columns()
+        } else {
+            headed(free.schema().as_arrow(), &parsed.names)
+        };
         Ok((columns, parameters))
     }
 
     /// A statement with the tables that it names, before anything of it is planned; behind it those whose cost it asks.
     ///
     /// # Errors
-    /// `Q01`, `Q02`, `Q08` and `Q15` for what is no statement that may be asked.
-    pub fn drafts(&self, sql: &str) -> Result<Vec<Work>> {
-        let parsed = parse(sql)?;
+    /// `Q02` for an invalid table name; a fault when a released table cannot be read.
+    pub fn drafts(&self, parsed: &Parsed) -> Result<Vec<Work>> {
+        let draft = |it: &Parsed| {
+            let tables = self.tables_of(&it.query)?;
+            Ok(self.work((it.sql.clone(), tables), Vec::new(), Values::default()))
+        };
         // What cannot be read is refused when its cost is asked.
         let within = functions::costed(&parsed.query).into_iter();
-        let within = within.filter_map(|sql| Some((parse(&sql).ok()?.query, sql)));
-        let all = std::iter::once((parsed.query, sql.to_owned())).chain(within);
-        let draft = |(statement, sql): (Statement, String)| {
-            let tables = self.tables_of(&statement)?;
-            Ok(self.work((sql, tables), Vec::new(), Values::default()))
-        };
-        all.map(draft).collect()
+        let within = within.filter_map(|sql| parse(&sql).ok());
+        std::iter::once(draft(parsed)).chain(within.map(|it| draft(&it))).collect()
     }
 
     /// What is free of a statement, as it is computed.

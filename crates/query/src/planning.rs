@@ -2,7 +2,7 @@
 //!
 //! The planner and the worker processes both use this module, so they derive the same plan from the same statement.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use datafusion::catalog::{CatalogProvider, CatalogProviderList, MemoryCatalogProviderList};
 use datafusion::common::{DataFusionError, SchemaError};
@@ -86,7 +86,21 @@ pub async fn planned(
     }
 }
 
-/// Where a statement is planned, and what is free of it computed: on the thread that asks.
+/// The runtime that all planners of this process share. Planning spawns no task: each caller polls its own future on
+/// its own thread.
+///
+/// # Errors
+/// As [`runtime`].
+pub fn shared_runtime() -> Result<&'static tokio::runtime::Runtime> {
+    static SHARED: OnceLock<tokio::runtime::Runtime> = OnceLock::new();
+    if let Some(shared) = SHARED.get() {
+        return Ok(shared);
+    }
+    let new = runtime()?;
+    Ok(SHARED.get_or_init(|| new))
+}
+
+/// A runtime on the calling thread. Each computation has its own, so that its tasks end with it.
 ///
 /// # Errors
 /// A fault when the system gives none.

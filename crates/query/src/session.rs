@@ -30,6 +30,7 @@ use super::planner::{Decision, Planner};
 use super::price::{Priced, Readings};
 use super::released::{Released, product_of};
 use super::snapshot_cache::{QueryContext, SnapshotCache};
+use super::statement::{Parsed, parse};
 use super::work::Work;
 use crate::error::{Error, Result};
 
@@ -146,7 +147,15 @@ impl<'run> QuerySession<'run> {
     /// `Q…` naming the rule, the place and a way out; `A07` a question about places that are not the partner's; `A…` as
     /// [`Run::allow`].
     pub fn decide(&self, sql: &str) -> Result<Decision> {
-        let mut decision = self.planner.decide(sql)?;
+        self.decide_parsed(&parse(sql)?)
+    }
+
+    /// Decides a statement that is already parsed.
+    ///
+    /// # Errors
+    /// As [`Self::decide`].
+    pub fn decide_parsed(&self, parsed: &Parsed) -> Result<Decision> {
+        let mut decision = self.planner.decide_parsed(parsed)?;
         if let Some(places) = &self.partner.places {
             decision.check_places(places, &self.context.lists)?;
         }
@@ -217,14 +226,14 @@ impl<'run> QuerySession<'run> {
     ///
     /// # Errors
     /// As [`Self::decide`]; for one with parameters, `Q…` for what is refused with any values.
-    pub fn columns(&self, sql: &str) -> Result<(SchemaRef, Vec<Option<DataType>>)> {
-        if sql.contains('$') {
-            let outline = self.planner.outline(sql)?;
+    pub fn columns(&self, parsed: &Parsed) -> Result<(SchemaRef, Vec<Option<DataType>>)> {
+        if parsed.sql.contains('$') {
+            let outline = self.planner.outline(parsed)?;
             if !outline.1.is_empty() {
                 return Ok(outline);
             }
         }
-        Ok((self.decide(sql)?.columns(), Vec::new()))
+        Ok((self.decide_parsed(parsed)?.columns(), Vec::new()))
     }
 
     /// What a decided statement costs, and what of it is still to be paid.

@@ -1,4 +1,4 @@
-//! Reads the text of a statement: one of them, of a kind that may be asked.
+//! Parses the text of a statement, checks its size, and accepts only a single statement that reads.
 
 use std::ops::ControlFlow;
 
@@ -20,20 +20,22 @@ use super::spelling::{Unsupported, spell};
 use super::{rule, size};
 use crate::error::Result;
 
-/// A statement that may be asked.
+/// A statement that may be asked. Only [`parse`] builds one, so it has passed the limits on size and depth.
 pub struct Parsed {
+    /// Its text, in which refusals mark their place.
+    pub(super) sql: String,
     /// What is planned.
-    pub query: Statement,
+    pub(super) query: Statement,
     /// What its columns are called where it does not say.
-    pub names: Names,
+    pub(super) names: Names,
     /// Whether the plan and the cost are wanted, and not the answer.
-    pub explain: bool,
+    pub(super) explain: bool,
 }
 
 /// Reads the statements of a text, each of a size that can be planned.
 ///
 /// # Errors
-/// `Q02` for text that is no SQL; `Q15` for too much of it.
+/// `Q02` for text that is not SQL; `Q15` for too much of it.
 pub fn read(sql: &str) -> Result<Vec<Ast>> {
     size::check_text(sql)?;
     let dialect = Postgres::new();
@@ -58,7 +60,7 @@ pub fn read(sql: &str) -> Result<Vec<Ast>> {
 /// Reads one statement.
 ///
 /// # Errors
-/// `Q01` for several, none or one of another kind; `Q02` for text that is no SQL; `Q08` for sampling; `Q15` for too
+/// `Q01` for several, none or one of another kind; `Q02` for text that is not SQL; `Q08` for sampling; `Q15` for too
 /// much of it.
 pub fn parse(sql: &str) -> Result<Parsed> {
     let (text, mut explain) = match without_explain_privacy(sql) {
@@ -77,7 +79,7 @@ pub fn parse(sql: &str) -> Result<Parsed> {
         Kind::Tables => {
             let columns = "table_schema, table_name, comment";
             let query = about(format!("SELECT {columns} FROM information_schema.tables"))?;
-            return Ok(Parsed { query, names: None, explain });
+            return Ok(Parsed { sql: sql.to_owned(), query, names: None, explain });
         }
         Kind::Columns(table) => {
             let plain = table.replace(['\'', '"'], "");
@@ -93,7 +95,7 @@ pub fn parse(sql: &str) -> Result<Parsed> {
                 "SELECT column_name, data_type, comment FROM {columns} \
                  WHERE table_schema = {schema} AND table_name = '{name}' ORDER BY ordinal_position"
             ))?;
-            return Ok(Parsed { query, names: None, explain });
+            return Ok(Parsed { sql: sql.to_owned(), query, names: None, explain });
         }
     };
     if query.visit(&mut Samples).is_break() {
@@ -105,7 +107,7 @@ pub fn parse(sql: &str) -> Result<Parsed> {
     }
     let names = names(&query);
     name_all(&mut query);
-    Ok(Parsed { query: Statement::Statement(Box::new(query)), names, explain })
+    Ok(Parsed { sql: sql.to_owned(), query: Statement::Statement(Box::new(query)), names, explain })
 }
 
 /// The statement behind `EXPLAIN PRIVACY`, if that is how the text begins.

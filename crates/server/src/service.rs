@@ -24,7 +24,8 @@ use engine::run::{Partner, Party, Run};
 use engine::{Error, Kind, Result};
 use privacy::Budget;
 use query::{
-    Answer, Database, Decision, Described, Free, Paying, QuerySession, SnapshotCache, check_text,
+    Answer, Database, Decision, Described, Free, Parsed, Paying, QuerySession, SnapshotCache,
+    check_text, parse,
 };
 use tokio::sync::Semaphore;
 
@@ -88,6 +89,14 @@ pub struct Asker {
     pub intervals: bool,
     /// How sure numbers are to be; as the policy says when absent.
     pub within: Option<Within>,
+}
+
+/// A statement that a worker has planned without failing, so the server may plan it too.
+struct Checked {
+    /// Who asks, as the accounts say after the wait for the worker.
+    asker: Asker,
+    partner: Partner,
+    parsed: Arc<Parsed>,
 }
 
 /// What statements ask.
@@ -226,9 +235,9 @@ impl Service {
                 self.workers.ask(turn, &task, &mut |_| Ok(())).await?;
             return Ok((columns.ok_or_else(stopped)?, parameters));
         }
-        let (asker, partner) = self.plan(asker, &sql).await?;
+        let Checked { asker, partner, parsed } = self.plan(asker, &sql).await?;
         self.in_session(asker.database, partner, move |session| {
-            with_settings(session, &asker).columns(&sql)
+            with_settings(session, &asker).columns(&parsed)
         })
         .await
     }
@@ -240,13 +249,19 @@ impl Service {
     pub async fn asks(&'static self, asker: &Asker, all: Vec<String>) -> Result<Asks> {
         let _turn = self.limits.turn(asker.user.name.as_str()).await;
         let mut asker = self.still(asker)?;
+        let mut parsed = Vec::new();
         for sql in &all {
-            asker = self.plan(asker, sql).await?.0;
+            let checked = self.plan(asker, sql).await?;
+            asker = checked.asker;
+            parsed.push(checked.parsed);
         }
         let partner = self.partner(&asker)?;
         self.in_session(asker.database, partner, move |session| {
             let session = with_settings(session, &asker);
-            let all = all.iter().map(|it| session.decide(it)).collect::<Result<Vec<Decision>>>()?;
+            let all = parsed
+                .iter()
+                .map(|it| session.decide_parsed(it))
+                .collect::<Result<Vec<Decision>>>()?;
             session.affords(&all)?;
             let asks = |it: &&Decision| it.asks();
             let computes = all.iter().filter(asks).any(|it| it.computes);
@@ -302,17 +317,18 @@ impl Service {
 
     /// Has a statement planned where it can harm nobody, before it is planned here; then says who asks and for whom, as
     /// it is by then: workers may have been waited for.
-    async fn plan(&'static self, asker: Asker, sql: &str) -> Result<(Asker, Partner)> {
+    async fn plan(&'static self, asker: Asker, sql: &str) -> Result<Checked> {
         let sql = sql.to_owned();
         let drafts = self.in_session(asker.database, self.partner(&asker)?, move |session| {
-            let drafts = session.planner.drafts(&sql)?;
+            let parsed = Arc::new(parse(&sql)?);
+            let drafts = session.planner.drafts(&parsed)?;
             for table in drafts.iter().flat_map(|it| &it.tables) {
                 table.rows.digest().map_err(unwritten)?;
             }
-            Ok(drafts)
+            Ok((parsed, drafts))
         });
         let text = self.limits.text(asker.user.name.as_str()).await;
-        let drafts = drafts.await?;
+        let (parsed, drafts) = drafts.await?;
         drop(text);
         for draft in drafts {
             let turn = self.limits.worker(asker.user.name.as_str()).await;
@@ -324,7 +340,7 @@ impl Service {
         }
         let asker = self.still(&asker)?;
         let partner = self.partner(&asker)?;
-        Ok((asker, partner))
+        Ok(Checked { asker, partner, parsed })
     }
 
     fn today(&self) -> jiff::civil::Date {
@@ -336,11 +352,11 @@ impl Service {
         &'static self,
         asker: Asker,
         partner: Partner,
-        sql: String,
+        parsed: Arc<Parsed>,
     ) -> (bool, Result<(Paying, Vec<String>)>) {
         let paid = self.in_session(asker.database, partner, move |session| {
             let session = with_settings(session, &asker);
-            let decision = session.decide(&sql)?;
+            let decision = session.decide_parsed(&parsed)?;
             // Whatever it comes to, it came to it after counting.
             let counts = session.cost(&decision)?.due != Budget::ZERO;
             let paid = session.pay(&decision);
@@ -358,12 +374,12 @@ impl Service {
         &'static self,
         asker: &Asker,
         partner: &Partner,
-        sql: &str,
+        parsed: &Arc<Parsed>,
     ) -> Result<()> {
-        let (own, sql) = (asker.clone(), sql.to_owned());
+        let (own, parsed) = (asker.clone(), Arc::clone(parsed));
         let work = self.in_session(asker.database, partner.clone(), move |session| {
             let session = with_settings(session, &own);
-            let decision = session.decide(&sql)?;
+            let decision = session.decide_parsed(&parsed)?;
             session.affords(std::slice::from_ref(&decision))?;
             session.rehearsal(&decision)
         });

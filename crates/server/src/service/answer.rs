@@ -9,7 +9,7 @@ use engine::{Kind, Result};
 use privacy::Budget;
 use query::{Answer, Paid, Paying};
 
-use super::{Asker, Service, stopped};
+use super::{Asker, Checked, Service, stopped};
 use crate::limits::{Held, Turn};
 use crate::workers::Task;
 
@@ -36,9 +36,9 @@ impl Service {
         turn: Turn,
     ) -> Result<Told> {
         let begun = Instant::now();
-        let (asker, partner) = self.plan(asker, &sql).await?;
+        let Checked { asker, partner, parsed } = self.plan(asker, &sql).await?;
         // Whoever leaves before the count begins has asked nothing.
-        if let Err(cause) = self.rehearsed(&asker, &partner, &sql).await {
+        if let Err(cause) = self.rehearsed(&asker, &partner, &parsed).await {
             if cause.kind() == Kind::Fault {
                 self.paced(begun).await;
             }
@@ -51,7 +51,7 @@ impl Service {
         // It goes on when nobody waits for it any more, and gives its turn back at a tick: whoever cancels neither has
         // more than his turns at work nor sees when a count ended.
         let paying = tokio::spawn(async move {
-            let (at_ticks, paid) = self.pay(asker, partner, sql).await;
+            let (at_ticks, paid) = self.pay(asker, partner, parsed).await;
             if at_ticks {
                 tokio::spawn(async move {
                     self.paced(begun).await;
