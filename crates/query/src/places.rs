@@ -105,7 +105,7 @@ fn within(geography: &Geography, level: Level, other: Option<Level>) -> Vec<Opti
     }
     let names = named(geography, other);
     let most = |own: BTreeMap<usize, u32>| own.into_iter().rev().max_by_key(|it| it.1);
-    counts.into_iter().map(|own| names.get(most(own)?.0).map(|it| it.0.clone())).collect()
+    counts.into_iter().map(|own| names.get(most(own)?.0).map(|it| it.code.clone())).collect()
 }
 
 #[cfg(test)]

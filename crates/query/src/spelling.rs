@@ -82,18 +82,12 @@ impl VisitorMut for Spelled {
     fn post_visit_expr(&mut self, expression: &mut Expr) -> ControlFlow<Self::Break> {
         match expression {
             Expr::SimilarTo { .. } => {
-                return ControlFlow::Break(Unsupported {
-                    what: "SIMILAR TO",
-                    instead: "LIKE, or ~ with a regular expression",
-                });
+                return ControlFlow::Break(SIMILAR_TO);
             }
             Expr::AtTimeZone { time_zone, .. }
                 if !text(time_zone).is_some_and(|it| it.eq_ignore_ascii_case("utc")) =>
             {
-                return ControlFlow::Break(Unsupported {
-                    what: "AT TIME ZONE with a zone other than UTC",
-                    instead: "an interval",
-                });
+                return ControlFlow::Break(OTHER_ZONE);
             }
             Expr::AnyOp { compare_op: op, right, .. }
                 if *op != BinaryOperator::Eq && may_have_null(right) =>
@@ -101,10 +95,7 @@ impl VisitorMut for Spelled {
                 return ControlFlow::Break(WITH_NULL);
             }
             _ if orders_rows(expression) => {
-                return ControlFlow::Break(Unsupported {
-                    what: "row values with <, >, NOT IN or IS NULL",
-                    instead: "a < 1 OR a = 1 AND b < 2",
-                });
+                return ControlFlow::Break(ROW_VALUES);
             }
             Expr::UnaryOp { op: UnaryOperator::Minus, expr: power } if is_power(power) => {
                 let mut power = std::mem::replace(power.as_mut(), Expr::value(Value::Null));
@@ -116,10 +107,7 @@ impl VisitorMut for Spelled {
             } => {
                 name_type(expr, data_type);
                 if is_padded(data_type) {
-                    return ControlFlow::Break(Unsupported {
-                        what: "char(n)",
-                        instead: "varchar(n)",
-                    });
+                    return ControlFlow::Break(PADDED_TEXT);
                 }
                 if matches!(data_type, DataType::Float(ExactNumberInfo::None)) {
                     *data_type = DataType::DoublePrecision;
@@ -189,6 +177,19 @@ impl VisitorMut for Spelled {
         ControlFlow::Continue(())
     }
 }
+
+const SIMILAR_TO: Unsupported =
+    Unsupported { what: "SIMILAR TO", instead: "LIKE, or ~ with a regular expression" };
+
+const OTHER_ZONE: Unsupported =
+    Unsupported { what: "AT TIME ZONE with a zone other than UTC", instead: "an interval" };
+
+const ROW_VALUES: Unsupported = Unsupported {
+    what: "row values with <, >, NOT IN or IS NULL",
+    instead: "a < 1 OR a = 1 AND b < 2",
+};
+
+const PADDED_TEXT: Unsupported = Unsupported { what: "char(n)", instead: "varchar(n)" };
 
 /// The engine passes over NULL in the array.
 const WITH_NULL: Unsupported = Unsupported {

@@ -20,7 +20,7 @@ use parquet::arrow::arrow_reader::ParquetRecordBatchReaderBuilder;
 use parquet::arrow::{ArrowWriter, ProjectionMask};
 use parquet::basic::{Compression, ZstdLevel};
 use parquet::file::properties::WriterProperties;
-use query::{Database, QuerySession, QueryContext, SnapshotCache};
+use query::{Database, QueryContext, QuerySession, SnapshotCache};
 use reference::{Geography, Site, SiteList};
 use serde_json::{Value, json};
 
@@ -273,8 +273,12 @@ fn ask(dir: &Path) -> Outcome<String> {
     let snapshot = Vault::open(&instance)?.snapshot(MONTH.parse()?)?;
     let context = Arc::new(QueryContext::of(&policy, vec![snapshot]));
     let cache = SnapshotCache::default();
-    let session =
-        QuerySession::over(&run, (&context, &cache), (Database::Protected, None), Partner::operator())?;
+    let session = QuerySession::over(
+        &run,
+        (&context, &cache),
+        (Database::Protected, None),
+        Partner::operator(),
+    )?;
     let timed = |sql: &str| -> Outcome<f64> {
         let started = Instant::now();
         session.answer(&session.decide(sql)?)?;

@@ -1,9 +1,9 @@
-//! One service behind every wire: who asks, what a statement comes to, and what is told beside the answer.
+//! One service answers statements for all protocols: it identifies the caller, decides the statement and adds notices.
 //!
-//! What people are asked goes to a query session on threads of their own: a client that leaves or cancels ends its
-//! waiting, and never a count that was begun. What is free is computed by workers, and ends with whoever waits for it.
-//! Agreements are checked on every answer, also on one that stands.
-//! Fresh answers, and failures, are told at ticks, so that how long one took tells little of rows.
+//! Query sessions answer questions on their own threads. A client that leaves or cancels stops waiting, but never
+//! stops a count that has begun. Workers compute the free part, and stop when nobody waits for it.
+//! The service checks the agreement for every answer, including stored ones.
+//! It delays fresh answers and failures to the next tick, so that the response time reveals little about the rows.
 //! Source: privacy model §12 (timing); interfaces §9; governance §1.
 
 mod answer;

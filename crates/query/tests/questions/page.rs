@@ -93,7 +93,7 @@ FROM visit JOIN subscriber USING (subscriber_id)
 WHERE category = 'News' AND day BETWEEN DATE '2026-10-05' AND DATE '2026-10-11'
 GROUP BY gender";
 
-/// The page, by whin a query session says.
+/// The page, from what a query session says.
 fn page(session: &QuerySession<'_>) -> String {
     let mut page = format!("{INTRODUCTION}\n## Views\n");
     let described = session.planner.described().unwrap();

@@ -21,7 +21,7 @@ pub struct Wire {
 }
 
 impl Wire {
-    /// Serves `session` from a session until it is done.
+    /// Serves `client` from a query session until it is done.
     pub fn to(session: &QuerySession<'_>, client: impl FnOnce(Self) + Send) {
         let (statements, asked) = channel();
         std::thread::scope(|scope| {

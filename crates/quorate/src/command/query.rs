@@ -9,7 +9,7 @@ use engine::run::{Partner, Party, Run, of_access};
 use engine::{Instance, Result};
 use privacy::Budget;
 use publication::Period;
-use query::{Answer, Database, QuerySession, Paid, SnapshotCache};
+use query::{Answer, Database, Paid, QuerySession, SnapshotCache};
 use serde_json::{Value, json};
 
 use crate::command::{PROGRAM, code_hash, thousands, waiting};
@@ -80,7 +80,8 @@ impl Query {
                 Partner::of(&instance, &policy, party)?
             }
         };
-        let mut session = QuerySession::open(&run, &SnapshotCache::default(), (database, period), partner)?;
+        let mut session =
+            QuerySession::open(&run, &SnapshotCache::default(), (database, period), partner)?;
         session.fresh = self.fresh;
         session.planner.within = self.within;
         let trail = Trail::of(&instance.root);

@@ -225,7 +225,7 @@ impl Visitor {
     /// Who has logged in over it first.
     pub fn user(&self) -> Option<String> {
         let known = self.0.places.lock();
-        known.all.get(&self.0.number).and_then(|it| it.user.as_ref().map(|it| it.0.clone()))
+        known.all.get(&self.0.number).and_then(|it| it.user.as_ref().map(|it| it.name.clone()))
     }
 
     /// Waits until no other password that came over it is looked at: many at once would keep others waiting.

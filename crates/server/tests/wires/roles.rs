@@ -56,8 +56,12 @@ fn no_way_leads_a_role_to_what_its_row_forbids() {
                 let party =
                     Party { role: *role, partner, purpose: PURPOSE.to_owned(), questions: true };
                 let partner = Partner::of(&operator.instance, &operator.policy, party)?;
-                let session =
-                    QuerySession::open(&run, &SnapshotCache::default(), (Database::Protected, None), partner)?;
+                let session = QuerySession::open(
+                    &run,
+                    &SnapshotCache::default(),
+                    (Database::Protected, None),
+                    partner,
+                )?;
                 session.answer(&session.decide(sql)?)
             };
             let by_postgresql = |sql: &str| {
