@@ -1,17 +1,18 @@
-//! Questions in SQL: from a statement to what is free, what is paid for, and what is refused.
+//! Turns a SQL statement into a free part and paid questions, or refuses it.
 //!
 //! statement → (unoptimised) plan → split → price → stored answer, or charge, count, draw → free part.
-//! One function decides for every caller ([`Desk::decide`]); what it says depends on statement, schema, policy
-//! and ledger alone. A question and a product meet in `PrivatePlan`: there is no second door.
+//! One function decides for every caller ([`QuerySession::decide_parsed`]). Its result depends only on the statement,
+//! the schema, the policy and the ledger. Questions and products both become a `PrivatePlan`; there is no other way to a release.
 //! Source: privacy model §8, §9.
 
+mod aggregate;
 pub mod allowed;
 mod answer;
+mod asking;
 mod bins;
 mod canonical;
 mod catalog;
 mod cube;
-mod desk;
 mod dialect;
 mod explain;
 mod fixed;
@@ -25,16 +26,20 @@ mod lists;
 mod numbers;
 mod parameters;
 mod places;
+mod planned;
 mod planner;
+mod planning;
+mod predicate;
 mod price;
 mod question;
 mod refusal;
 mod relation;
 mod released;
 pub mod rule;
-mod shelf;
+mod session;
 mod show;
 mod size;
+mod snapshot_cache;
 mod spelling;
 mod split;
 mod statement;
@@ -51,8 +56,6 @@ mod tests;
 use ::error;
 
 pub use catalog::{Database, Described, Free, PROTECTED, RELEASED, may_be_table, sql_type};
-pub use desk::{Answer, Cost, Desk, Paid, Paying};
-use engine::policy::Within;
 pub use fixed::Fixed;
 pub use functions::Values;
 pub use heading::{Names, headed, heading, name_all, names};
@@ -61,31 +64,10 @@ pub use numbers::{as_postgresql, times_as_text};
 pub use parameters::parameter_types;
 pub use planner::{Decision, Planner};
 pub use released::{Released, product_of};
-pub use shelf::{Ground, Shelf};
+pub use session::{Answer, Cost, Paid, Paying, QuerySession};
 pub use show::for_sheets;
 pub use size::{check_length, check_text};
-pub use spelling::{elements, spell};
-pub use statement::read;
+pub use snapshot_cache::{QueryContext, SnapshotCache};
+pub use spelling::{Unsupported, elements, spell};
+pub use statement::{Parsed, parse, read};
 pub use work::{Named, Taking, Work};
-
-use bins::{Bins, Lists};
-use relation::Source;
-
-use publication::Period;
-
-/// What a statement is read against: its words, the public lists, and the month it asks about.
-pub struct Asking<'ask> {
-    sql: &'ask str,
-    lists: &'ask Lists,
-    period: Option<Period>,
-    /// How sure numbers are to be; as the policy says when absent.
-    within: Option<Within>,
-    /// Whether conditions on parameters hold for whatever they will be: columns are described, and nothing is asked.
-    is_open: bool,
-}
-
-impl Asking<'_> {
-    fn bins(&self, source: Source) -> Bins {
-        self.lists.of(source)
-    }
-}

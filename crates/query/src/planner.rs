@@ -1,37 +1,31 @@
-//! The planner: decides what a statement is, from its words, the schema and the policy.
+//! Decides a statement from its text, the schema and the policy.
 //!
-//! Takes SQL; gives what is free and what is asked, priced, or one refusal. It looks at the unoptimised plan: what an
-//! optimiser makes of it comes later and sees slots alone.
+//! Takes SQL. Returns the free part and the priced questions, or one refusal. The planner inspects the unoptimised
+//! plan; the optimiser runs later and sees slots in place of the questions.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
 use arrow::array::RecordBatch;
 use arrow::datatypes::{DataType, SchemaRef};
-use datafusion::catalog::{CatalogProvider, CatalogProviderList, MemoryCatalogProviderList};
+use datafusion::common::DataFusionError;
 use datafusion::common::tree_node::TreeNodeRecursion;
-use datafusion::common::{DataFusionError, SchemaError};
 use datafusion::datasource::TableProvider;
-use datafusion::execution::FunctionRegistry;
-use datafusion::execution::disk_manager::{DiskManagerBuilder, DiskManagerMode};
-use datafusion::execution::runtime_env::RuntimeEnvBuilder;
 use datafusion::execution::session_state::SessionState;
 use datafusion::logical_expr::LogicalPlan;
-use datafusion::prelude::SessionConfig;
 use datafusion::sql::parser::Statement;
 use engine::plan::{Family, Marginal, PrivatePlan};
 use engine::policy::{Expected, Policy, Within, prior};
 use engine::run::Places;
 use engine::vault::population::Population;
 use publication::dimension::Dimension;
-use publication::{Period, Publication, View};
+use publication::{Period, View};
 
+use super::asking::Asking;
 use super::bins::Lists;
 use super::canonical::canonical;
 use super::catalog::{self, Database, Described, Free, RELEASED, catalog};
-use super::cube::Readings;
 use super::explain::{self, Menu, Offer};
-use super::fixed::Fixed;
 use super::forecast::{Forecast, Public};
 use super::functions::Values;
 use super::heading::{Names, headed};
@@ -39,21 +33,21 @@ use super::hidden::about;
 use super::interval::{NO_INTERVALS, has_intervals, with_intervals};
 use super::numbers::as_postgresql;
 use super::parameters::parameter_types;
+use super::planned::Planned;
+use super::planning::{planned, session_state, shared_runtime};
 use super::price::{Priced, price};
-use super::question::{Asked, Question, of};
-use super::refusal::refuse;
+use super::question::{Question, check_loaded, of};
+use super::refusal::{refuse, uncarry};
 use super::released::{Released, product_of};
 use super::rule::{period, unknown};
-use super::shelf::Ground;
-use super::split::{slot, split, uncarry};
-use super::statement::{Parsed, is_person, of_first_table, parse};
+use super::snapshot_cache::QueryContext;
+use super::split::{slot, split};
+use super::statement::{Parsed, parse};
+use super::tables::fixed_rows;
 use super::unlike::computes;
 use super::work::{Named, Work};
-use super::{Asking, allowed, functions, hint};
+use super::{functions, hint};
 use crate::error::{Error, Result};
-
-/// 512 MiB: what is computed for one statement may hold.
-const MEMORY: usize = 512 << 20;
 
 /// Decides statements over one database.
 pub struct Planner<'run> {
@@ -66,9 +60,9 @@ pub struct Planner<'run> {
     /// How sure numbers are to be; as the policy says when absent.
     pub within: Option<Within>,
     released: Arc<Released>,
-    ground: Arc<Ground>,
+    context: Arc<QueryContext>,
     pub(super) state: SessionState,
-    runtime: tokio::runtime::Runtime,
+    runtime: &'static tokio::runtime::Runtime,
 }
 
 /// What a statement comes to: nothing was charged or read yet.
@@ -87,34 +81,21 @@ pub struct Decision {
     pub computes: bool,
 }
 
-/// A question of a statement.
-pub(super) struct Planned {
-    pub asked: Asked,
-    pub priced: Priced,
-    /// The columns that its answer has in what is free.
-    pub columns: SchemaRef,
-    /// What was priced: the question with its conditions in their canonical form.
-    canonical: Question,
-    /// What is told beside its answer, whatever that is.
-    pub about: Vec<String>,
-    /// Its answer, when it was found to stand: it stands from then on.
-    pub stands: OnceLock<(Publication, Readings)>,
-}
-
 impl<'run> Planner<'run> {
-    /// A planner over `database`, for the months of `ground`.
+    /// A planner over `database`, for the months of `context`.
     ///
     /// # Errors
     /// A fault when there are no threads to plan with.
     pub(super) fn new(
         policy: &'run Policy,
-        ground: &Arc<Ground>,
+        context: &Arc<QueryContext>,
         (database, released): (Database, &Arc<Released>),
         period: Option<Period>,
     ) -> Result<Self> {
-        let known = catalog(database, &ground.lists, released);
-        let state = known.and_then(|it| session(database, it)).map_err(|cause| uncarry(&cause))?;
-        let (ground, released) = (Arc::clone(ground), Arc::clone(released));
+        let known = catalog(database, &context.lists, released);
+        let state =
+            known.and_then(|it| session_state(database, it)).map_err(|cause| uncarry(&cause))?;
+        let (context, released) = (Arc::clone(context), Arc::clone(released));
         let intervals = true;
         Ok(Self {
             policy,
@@ -123,9 +104,9 @@ impl<'run> Planner<'run> {
             intervals,
             within: None,
             released,
-            ground,
+            context,
             state,
-            runtime: runtime()?,
+            runtime: shared_runtime()?,
         })
     }
 
@@ -133,12 +114,12 @@ impl<'run> Planner<'run> {
     ///
     /// # Errors
     /// `Q…` naming the rule, the place and a way out.
-    pub(super) fn decide(&self, sql: &str) -> Result<Decision> {
-        let Parsed { query, names: called, explain } = parse(sql)?;
+    pub(super) fn decide_parsed(&self, parsed: &Parsed) -> Result<Decision> {
+        let (sql, explain) = (parsed.sql.as_str(), parsed.explain);
         let asking = self.asking(sql);
-        let tables = self.tables_of(&query)?;
+        let tables = self.tables_of(&parsed.query)?;
         let names = self.tables();
-        let plan = planned(&self.state, query, (sql, &names));
+        let plan = planned(&self.state, parsed.query.clone(), (sql, &names));
         let plan = self.runtime.block_on(plan)?;
         let mut all = Vec::new();
         let free = split(plan, sql, &mut |aggregate| {
@@ -150,9 +131,9 @@ impl<'run> Planner<'run> {
         let mut questions = Vec::new();
         for (mut asked, columns) in all {
             let month = asked.question.period;
-            let snapshot = self.ground.snapshots.get(&month);
+            let snapshot = self.context.snapshots.get(&month);
             let snapshot = snapshot.ok_or_else(|| period::not_held(month, &asking.lists.held))?;
-            period::check_loaded(&asked.question, snapshot)?;
+            check_loaded(&asked.question, snapshot)?;
             let canonical = canonical(&asked.question, &asking.lists.codes);
             asked.question.nothing = canonical.nothing;
             asked.question.constants.clone_from(&canonical.constants);
@@ -183,15 +164,21 @@ impl<'run> Planner<'run> {
         // Questions of the same groups are told the same, once.
         notes.dedup();
         let mut all = questions.iter().map(|it| &it.asked.question);
-        notes.extend(all.find(|it| it.nothing).map(hint::nobody));
+        notes.extend(all.find(|it| it.nothing).map(|it| hint::nobody(&it.filters)));
         notes.extend(lacks_intervals.then(|| NO_INTERVALS.to_owned()));
-        let names = called;
+        let names = parsed.names.clone();
         Ok(Decision { sql, free, names, questions, tables, products, notes, explain, computes })
+    }
+
+    /// Parses and decides a statement.
+    #[cfg(test)]
+    pub(super) fn decide(&self, sql: &str) -> Result<Decision> {
+        self.decide_parsed(&parse(sql)?)
     }
 
     /// A question as it would be priced if its numbers were to be as sure as this; as the policy says when absent.
     fn priced_at(&self, planned: &Planned, within: Option<Within>) -> Option<Priced> {
-        let snapshot = self.ground.snapshots.get(&planned.canonical.period)?;
+        let snapshot = self.context.snapshots.get(&planned.canonical.period)?;
         price(&planned.canonical, snapshot, self.policy, &Asking { within, ..self.asking("") }).ok()
     }
 
@@ -233,37 +220,39 @@ impl<'run> Planner<'run> {
     ///
     /// # Errors
     /// `Q…` for what is refused with any values.
-    pub(super) fn outline(&self, sql: &str) -> Result<(SchemaRef, Vec<Option<DataType>>)> {
-        let Parsed { query, names: called, explain } = parse(sql)?;
+    pub(super) fn outline(&self, parsed: &Parsed) -> Result<(SchemaRef, Vec<Option<DataType>>)> {
+        let (sql, explain) = (parsed.sql.as_str(), parsed.explain);
         let asking = Asking { is_open: true, ..self.asking(sql) };
         let names = self.tables();
-        let plan = self.runtime.block_on(planned(&self.state, query, (sql, &names)))?;
+        let plan =
+            self.runtime.block_on(planned(&self.state, parsed.query.clone(), (sql, &names)))?;
         let wrong = |cause: DataFusionError| unknown::not_understood(&cause, sql, &names);
         let parameters = parameter_types(&plan).map_err(wrong)?;
         let free =
             split(plan, sql, &mut |aggregate| Ok(slot(aggregate, &of(aggregate, &asking)?)))?;
         let free = with_intervals(free, self.intervals).map_err(|cause| uncarry(&cause))?;
         let free = as_postgresql(free).map_err(wrong)?;
-        let columns =
-            if explain { explain::columns() } else { headed(free.schema().as_arrow(), &called) };
+        let columns = if explain {
+            explain::columns()
+        } else {
+            headed(free.schema().as_arrow(), &parsed.names)
+        };
         Ok((columns, parameters))
     }
 
     /// A statement with the tables that it names, before anything of it is planned; behind it those whose cost it asks.
     ///
     /// # Errors
-    /// `Q01`, `Q02`, `Q08` and `Q15` for what is no statement that may be asked.
-    pub fn drafts(&self, sql: &str) -> Result<Vec<Work>> {
-        let parsed = parse(sql)?;
+    /// `Q02` for an invalid table name; a fault when a released table cannot be read.
+    pub fn drafts(&self, parsed: &Parsed) -> Result<Vec<Work>> {
+        let draft = |it: &Parsed| {
+            let tables = self.tables_of(&it.query)?;
+            Ok(self.work((it.sql.clone(), tables), Vec::new(), Values::default()))
+        };
         // What cannot be read is refused when its cost is asked.
         let within = functions::costed(&parsed.query).into_iter();
-        let within = within.filter_map(|sql| Some((parse(&sql).ok()?.query, sql)));
-        let all = std::iter::once((parsed.query, sql.to_owned())).chain(within);
-        let draft = |(statement, sql): (Statement, String)| {
-            let tables = self.tables_of(&statement)?;
-            Ok(self.work((sql, tables), Vec::new(), Values::default()))
-        };
-        all.map(draft).collect()
+        let within = within.filter_map(|sql| parse(&sql).ok());
+        std::iter::once(draft(parsed)).chain(within.map(|it| draft(&it))).collect()
     }
 
     /// What is free of a statement, as it is computed.
@@ -292,7 +281,7 @@ impl<'run> Planner<'run> {
             let found = self.runtime.block_on(schema.table(reference.table())).map_err(wrong)?;
             let schema = reference.schema().unwrap_or(self.database.default_schema()).to_owned();
             let name = reference.table().to_owned();
-            let rows = found.as_ref().and_then(Fixed::of);
+            let rows = found.as_ref().and_then(fixed_rows);
             tables.extend(rows.map(|rows| Named { schema, name, rows }));
         }
         Ok(tables)
@@ -303,7 +292,7 @@ impl<'run> Planner<'run> {
     /// # Errors
     /// `Q13` when the vault holds none.
     pub(super) fn month(&self) -> Result<Period> {
-        self.period.or(self.ground.lists.held.last().copied()).ok_or_else(period::none_held)
+        self.period.or(self.context.lists.held.last().copied()).ok_or_else(period::none_held)
     }
 
     /// Where the groups of a question are published already.
@@ -337,7 +326,7 @@ impl<'run> Planner<'run> {
     pub(super) fn asking<'ask>(&'ask self, sql: &'ask str) -> Asking<'ask> {
         Asking {
             sql,
-            lists: &self.ground.lists,
+            lists: &self.context.lists,
             period: self.period,
             within: self.within.or(self.policy.questions.within),
             is_open: false,
@@ -366,7 +355,7 @@ impl<'run> Planner<'run> {
     /// # Errors
     /// A fault when a release is not what was published.
     pub fn described(&self) -> Result<Vec<Described>> {
-        let views = catalog::views(self.database, &self.ground.lists);
+        let views = catalog::views(self.database, &self.context.lists);
         catalog::described(&views, &self.released).map_err(|cause| uncarry(&cause))
     }
 
@@ -380,7 +369,7 @@ impl<'run> Planner<'run> {
             let rows = if it.is_released() {
                 self.released.table(&it.name)?
             } else {
-                catalog::list(&it.name, &self.ground.lists).map_err(|cause| uncarry(&cause))?
+                catalog::list(&it.name, &self.context.lists).map_err(|cause| uncarry(&cause))?
             };
             match rows {
                 Some(rows) => tables.push((it, rows)),
@@ -413,55 +402,6 @@ impl<'run> Planner<'run> {
             .collect();
         names.sort();
         names
-    }
-}
-
-/// The unoptimised plan of a statement, in its own words, over tables of these names.
-///
-/// # Errors
-/// `Q02` for what is not known; what a table says that cannot be read.
-pub(super) async fn planned(
-    state: &SessionState,
-    statement: Statement,
-    (sql, tables): (&str, &[String]),
-) -> Result<LogicalPlan> {
-    let wrong = |cause: DataFusionError| match uncarry(&cause) {
-        own if own.code() != "F03" => own,
-        _ => unknown::not_understood(&cause, sql, tables),
-    };
-    for reference in state.resolve_table_references(&statement).map_err(wrong)? {
-        let known = state.schema_for_ref(reference.clone());
-        if !known.is_ok_and(|it| it.table_exist(reference.table())) {
-            return Err(unknown::no_table(&reference.to_string(), sql, tables));
-        }
-    }
-    let named = statement.clone();
-    match state.statement_to_plan(statement).await {
-        Err(cause) => match ambiguous(&cause).and_then(|it| of_first_table(&named, it)) {
-            Some(again) => state.statement_to_plan(again).await.map_err(wrong),
-            None => Err(wrong(cause)),
-        },
-        planned => planned.map_err(wrong),
-    }
-}
-
-/// Where a statement is planned, and what is free of it computed: on the thread that asks.
-///
-/// # Errors
-/// A fault when the system gives none.
-pub(super) fn runtime() -> Result<tokio::runtime::Runtime> {
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build();
-    runtime.map_err(|cause| Error::fault("F06", cause.to_string()))
-}
-
-/// The column of which it does not matter which table it is of: the person, and the site that two tables are joined by.
-fn ambiguous(cause: &DataFusionError) -> Option<&str> {
-    let DataFusionError::SchemaError(cause, _) = cause.find_root() else { return None };
-    match cause.as_ref() {
-        SchemaError::AmbiguousReference { field } => {
-            Some(field.name.as_str()).filter(|it| is_person(it) || *it == "site")
-        }
-        _ => None,
     }
 }
 
@@ -529,37 +469,4 @@ impl Decision {
             headed(self.free.schema().as_arrow(), &self.names)
         }
     }
-}
-
-/// A session over the tables of a database, with the functions that may be called.
-///
-/// # Errors
-/// DataFusion's, when it cannot be set up.
-pub(super) fn session(
-    database: Database,
-    tables: Arc<dyn CatalogProvider>,
-) -> datafusion::common::Result<SessionState> {
-    let mut config = SessionConfig::new()
-        .with_create_default_catalog_and_schema(false)
-        .with_default_catalog_and_schema(database.name(), database.default_schema())
-        .with_information_schema(false)
-        .with_target_partitions(1);
-    config.options_mut().sql_parser.dialect = datafusion::config::Dialect::PostgreSQL;
-    let catalogs = MemoryCatalogProviderList::new();
-    catalogs.register_catalog(database.name().to_owned(), tables);
-    // Nothing of a statement goes to disk: what does not fit is refused at once.
-    let disk = DiskManagerBuilder::default().with_mode(DiskManagerMode::Disabled);
-    let limited = RuntimeEnvBuilder::new()
-        .with_memory_limit(MEMORY, 1.0)
-        .with_disk_manager_builder(disk)
-        .build_arc()?;
-    let mut state = allowed::session()
-        .with_config(config)
-        .with_runtime_env(limited)
-        .with_catalog_list(Arc::new(catalogs))
-        .build();
-    for function in functions::known() {
-        state.register_udf(Arc::new(function))?;
-    }
-    Ok(state)
 }

@@ -6,14 +6,15 @@
 use std::sync::PoisonError;
 use std::time::Duration;
 
-use access::{Act, Agreement, Scope, User};
+use access::{Act, Scope, User};
 use engine::run::of_access;
 use engine::{Error, Result};
 use query::Database;
 use tokio::time::Instant;
 
 use super::{Asker, Service, stopped, told_of_trail};
-use crate::basic::name_and_password;
+use crate::agreed::Agreed;
+use crate::basic::{Credentials, credentials};
 use crate::limits::places::{TooMany, Visitor};
 
 /// 1 s: what a refused password is told after.
@@ -81,7 +82,7 @@ impl Service {
         }
         let (scheme, rest) = header.split_once(' ').unwrap_or((header, ""));
         if scheme.eq_ignore_ascii_case("basic")
-            && let Some((name, password)) = name_and_password(rest)
+            && let Some(Credentials { name, password }) = credentials(rest)
         {
             return self.by_password(from, name, password).await;
         }
@@ -214,9 +215,6 @@ pub struct Reader {
     asker: Asker,
     agreed: Agreed,
 }
-
-/// What the partner of a user agreed to, and whether that holds today; none where nothing was.
-pub type Agreed = Option<(Agreement, bool)>;
 
 impl Reader {
     /// Under what it reads.

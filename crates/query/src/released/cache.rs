@@ -1,43 +1,19 @@
-//! What statements are read against, kept as long as it is the same.
-//!
-//! The sealed months and their public lists are kept for one state of the vault, released tables for what the
-//! ledger has of them: a digest each. What was checked when it was read is what was published.
+//! Caches released tables by the digests of their releases, and evicts the least recently used.
 
-use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Mutex, PoisonError};
 
-use engine::policy::Policy;
-use engine::run::{Places, Run};
-use engine::vault::{Snapshot, Vault};
-use publication::Period;
-use reference::SiteList;
+use engine::run::Places;
 
-use super::bins::Lists;
-use super::fixed::Fixed;
-use super::released::Listed;
+use super::Listed;
 use crate::error::Result;
+use crate::fixed::Fixed;
 
 /// 1 GB: released tables that are kept beside the newest.
 const TABLES_MOST: usize = 1_000_000_000;
 
-/// What was read before.
-#[derive(Debug, Default)]
-pub struct Shelf {
-    /// The last state of the vault, and what it holds.
-    ground: Mutex<Option<(Vault, Arc<Ground>)>>,
-    pub(super) tables: Arc<Tables>,
-}
-
-/// The sealed months, and the public lists that go with them.
-#[derive(Debug)]
-pub struct Ground {
-    pub(super) snapshots: BTreeMap<Period, Snapshot>,
-    pub(super) lists: Lists,
-}
-
 /// Released tables, the newest first.
 #[derive(Debug, Default)]
-pub(super) struct Tables(Mutex<Vec<Kept>>);
+pub struct Tables(Mutex<Vec<Kept>>);
 
 #[derive(Debug)]
 struct Kept {
@@ -47,42 +23,7 @@ struct Kept {
 }
 
 /// What a table is made of: releases, cut to these places, and to coarse tables where that is so.
-pub(super) type Of = (Vec<Listed>, Option<Places>, bool);
-
-impl Ground {
-    /// These months; each is another.
-    #[must_use]
-    pub fn of(policy: &Policy, snapshots: Vec<Snapshot>) -> Self {
-        let snapshots: BTreeMap<Period, Snapshot> =
-            snapshots.into_iter().map(|it| (it.period, it)).collect();
-        let held = snapshots.keys().copied().collect();
-        let lists = match snapshots.values().next_back() {
-            Some(it) => Lists::new(&it.geography, &it.sites, &policy.coverage, held),
-            None => Lists::new(&policy.geography, SiteList::built_in(), &policy.coverage, held),
-        };
-        Self { snapshots, lists }
-    }
-}
-
-impl Shelf {
-    /// What the vault holds now.
-    ///
-    /// # Errors
-    /// A fault when the vault cannot be read.
-    pub(super) fn ground(&self, run: &Run<'_>) -> Result<Arc<Ground>> {
-        let vault = Vault::open(run.instance)?;
-        let mut kept = self.ground.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some((state, ground)) = kept.as_ref()
-            && *state == vault
-        {
-            return Ok(Arc::clone(ground));
-        }
-        let months = vault.periods()?.into_iter().map(|it| vault.snapshot(it));
-        let ground = Arc::new(Ground::of(run.policy, months.collect::<Result<_>>()?));
-        *kept = Some((vault, Arc::clone(&ground)));
-        Ok(ground)
-    }
-}
+pub type Of = (Vec<Listed>, Option<Places>, bool);
 
 impl Tables {
     /// The table of these folders, made if it is not there.
@@ -118,6 +59,8 @@ impl Tables {
 
 #[cfg(test)]
 mod tests {
+    use std::sync::Arc;
+
     use arrow::array::RecordBatch;
     use arrow::datatypes::Schema;
 
