@@ -69,7 +69,7 @@ fn every_proof_has_been_read_since_its_code_changed() {
     assert!(stale.is_empty(), "proofs behind their code:{stale}");
     let names = digests.keys().filter_map(|path| path.file_stem()?.to_str());
     let all = "accounting strata binned_quantile bounding cells_per_person clamped_sum clip clipped_sum consistency conversion derived meter normal proportion quorum \
-               rescaling residual soft_quorum gaussian tail charge tally release within";
+               rescaling residual weighted_quorum gaussian tail charge tally release within";
     let all: std::collections::BTreeSet<&str> = all.split(' ').collect();
     assert_eq!(names.collect::<std::collections::BTreeSet<_>>(), all);
 }

@@ -164,7 +164,7 @@ impl Trail {
         let mut lines = String::new();
         for event in events {
             let line = serde_json::to_string(event);
-            lines += &line.map_err(|it| AccessError::fault("F03", it.to_string()))?;
+            lines += &line.map_err(|it| AccessError::fault("F20", it.to_string()))?;
             lines.push('\n');
         }
         let path = self.folder.join((self.now)().strftime("%Y-%m.jsonl").to_string());

@@ -159,8 +159,8 @@ fn physical_plan(
         .iter()
         .map(|(_, path)| scan::scan(&[path.as_ref()], &columns, &ranges))
         .collect::<Result<_>>()?;
-    let suppressed = snapshot.suppressed.as_slice().into();
-    let settings = Settings { spec, kinds, view: plan.view, ranges, suppressed, key };
+    let excluded = snapshot.excluded.as_slice().into();
+    let settings = Settings { spec, kinds, view: plan.view, ranges, excluded, key };
     Ok(Some(Arc::new(BoundAndCountExec::new(people, rows, settings))))
 }
 

@@ -106,7 +106,7 @@ pub(crate) fn give_up_checkpoint(instance: &Instance) -> Result<()> {
 pub fn checkpoint_signer(instance: &Instance) -> Result<CheckpointSigner> {
     let seed = marked(instance, CHECKPOINT)?;
     CheckpointSigner::new(&instance.config.name, &seed)
-        .map_err(|cause| Error::fault("F03", cause.to_string()))
+        .map_err(|cause| Error::fault("F19", cause.to_string()))
 }
 
 /// A key that people are known by, or that signs the ledger: the same for ever, or one person would be two.
@@ -121,7 +121,7 @@ fn marked(instance: &Instance, name: &str) -> Result<[u8; 32]> {
         } else {
             "that people are stored under"
         };
-        Error::fault("F03", format!("the key {of} {what}"))
+        Error::fault("F19", format!("the key {of} {what}"))
             .at(path.display())
             .allowed("the key with which the data were loaded")
             .remedy(
@@ -159,7 +159,7 @@ fn marked(instance: &Instance, name: &str) -> Result<[u8; 32]> {
 /// Looks whether the keys that people are stored under are there.
 ///
 /// # Errors
-/// `F03` for one that is not, or is another one.
+/// `F19` for one that is not, or is another one.
 pub fn check(instance: &Instance) -> Result<()> {
     let folder = instance.key_marks_dir();
     let listed = match fs::read_dir(&folder) {
@@ -234,10 +234,10 @@ pub fn random_name() -> Result<String> {
 
 /// 256 bits from the operating system.
 fn fresh() -> Result<[u8; 32]> {
-    let mut entropy = SystemEntropy::new().map_err(|it| Error::fault("F03", it.to_string()))?;
+    let mut entropy = SystemEntropy::new().map_err(|it| Error::fault("F07", it.to_string()))?;
     let mut bytes = [0; 32];
     for word in bytes.chunks_exact_mut(8) {
-        let drawn = entropy.next_u64().map_err(|it| Error::fault("F03", it.to_string()))?;
+        let drawn = entropy.next_u64().map_err(|it| Error::fault("F07", it.to_string()))?;
         word.copy_from_slice(&drawn.to_le_bytes());
     }
     Ok(bytes)
@@ -252,7 +252,7 @@ fn read(path: &Path) -> Result<[u8; 32]> {
     let mut file = File::open(path).map_err(|cause| io_error("read a key", path, &cause))?;
     let length = file.metadata().map_err(|cause| io_error("read a key", path, &cause))?.len();
     if length != 32 {
-        return Err(Error::fault("F03", "the key file is damaged")
+        return Err(Error::fault("F19", "the key file is damaged")
             .at(path.display())
             .allowed("32 bytes")
             .remedy(

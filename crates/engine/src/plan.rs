@@ -23,7 +23,7 @@ use std::sync::Arc;
 use ledger::Subject;
 use privacy::{
     AmountClass, BinnedQuantile, Budget, CellLimit, CellsPerPerson, ClampedSum, ClippedSum, Floor,
-    MechanismError, NormClass, Proportion, Quorum, RelativeWeight, Rho, SoftSum,
+    MechanismError, NormClass, Proportion, Quorum, RelativeWeight, Rho, WeightedSum,
 };
 use publication::dimension::{CodeList, Codes, Dimension};
 use publication::{Filter, Period, Publication, View, measured};
@@ -176,7 +176,7 @@ impl PrivatePlan {
     /// # Errors
     /// [`Error`] `P05` when its numbers allow no mechanism.
     pub fn mechanism(&self, family: &Family, marginal: &Marginal) -> Result<Mechanism> {
-        let limit = marginal.cells_per_person(family);
+        let limit = marginal.contribution_bound(family);
         Mechanism::new(self.floor, limit, marginal.gate_cost(), marginal.weights.as_ref())
             .map_err(|cause| self.no_mechanism(&marginal.name, &cause))
     }
@@ -337,7 +337,7 @@ impl PrivatePlan {
             let lightest = marginal.weights.iter().flat_map(|it| it.cells.iter()).min();
             let lightest = lightest.copied().unwrap_or(RelativeWeight::FULL);
             for limit in clipped.map(NormClass::edge) {
-                let drawn = SoftSum::new(cap, sum.rho).variance(lightest.within(limit));
+                let drawn = WeightedSum::new(cap, sum.rho).variance(lightest.within(limit));
                 drawn.map_err(|cause| self.no_mechanism(&marginal.name, &cause.into()))?;
             }
         }

@@ -36,7 +36,7 @@ pub use calendar::{Every, MONTHS, Schedule, month_name};
 pub use changes::{Approval, Files};
 pub use explain::{at, explain, times};
 pub use fit::Fitted;
-pub use forecast::{Expected, Forecast, Ground, chance};
+pub use forecast::{Expected, Forecast, ForecastBasis, chance};
 pub use lines::{Line, figures, lines};
 pub use questions::{QuestionPolicy, questions};
 pub use within::Within;
@@ -267,7 +267,7 @@ impl Policy {
             for family in &own.families {
                 let tables = family.marginals.iter();
                 let tables =
-                    tables.map(|it| (&it.name, it.cells_per_person(family), it.gate_cost()));
+                    tables.map(|it| (&it.name, it.contribution_bound(family), it.gate_cost()));
                 let others = family.remainders.iter();
                 let others = others.map(|it| (&it.name, family.cells_of_remainder(it), it.cost()));
                 let wrong = |name: &str, cause: &privacy::MechanismError| {

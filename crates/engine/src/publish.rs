@@ -22,4 +22,4 @@ pub use folder::{Draft, read, read_manifest, recover};
 pub use manifest::manifest;
 pub use page::{Account, overview};
 pub use sheet::sheet;
-pub(crate) use weights::{Ground, weighted};
+pub(crate) use weights::{WeightBasis, weighted};

@@ -4,15 +4,15 @@
 //! receipt opens its one plan once; a draw under the threshold is destroyed and feeds nothing
 //! (ARCHITECTURE.md, invariant 2). How many cells people have is drawn first: L follows from it. Proof: release.md. Source: privacy model §3, §6, §8.
 
-mod across;
-mod doubled;
+mod non_nested;
+mod near_duplicate;
 mod figures;
-mod grid;
+mod cell_index;
 mod quality;
 mod quantiles;
 mod rescale;
-mod settle;
-mod sparse;
+mod suppress;
+mod sparse_table;
 mod sums;
 mod top_up;
 
@@ -42,7 +42,7 @@ pub struct Released {
     /// What is told of each family as a whole, where the plan measures it.
     pub quality: Vec<Option<Quality>>,
     /// How many cells passed their gate and were withdrawn, remainders included.
-    pub withdrawn: usize,
+    pub suppressed: usize,
     /// The draws of all measurements, where the plan tops up an answer.
     pub draws: Option<Draws>,
     /// The charge that paid.
@@ -142,9 +142,9 @@ pub fn release(
         tables.push(table);
         gates.push(if marginal.has_amounts() { opened } else { Gates::new() });
     }
-    let (mut others, mut withdrawn) = (Vec::new(), 0);
+    let (mut others, mut suppressed) = (Vec::new(), 0);
     if plan.extends.is_none() {
-        (others, withdrawn) = settle::tables(&plan, &mut tables, &counts, entropy)?;
+        (others, suppressed) = suppress::tables(&plan, &mut tables, &counts, entropy)?;
         rescale::draw(&plan, &mut tables, &counts, &quality, entropy)?;
         rescale::remainders(&plan, &tables, &mut others, &quality);
         figures::add(&plan, &mut tables, &mut others)?;
@@ -152,7 +152,7 @@ pub fn release(
     sums::draw(&plan, &mut tables, &gates, &counts, entropy)?;
     quantiles::draw(&plan, &mut tables, &gates, &counts, entropy)?;
     let draws = plan.tops_up.as_ref().zip(tables.first_mut()).map(|it| top_up::add(it.1, it.0));
-    Ok(Released { plan, tables, others, quality, withdrawn, draws, charge, unanswered: false })
+    Ok(Released { plan, tables, others, quality, suppressed, draws, charge, unanswered: false })
 }
 
 /// Opens `plan` with its receipt and draws nothing: what is released is that it could not be counted.
@@ -168,7 +168,7 @@ pub fn unanswered(plan: PrivatePlan, receipt: Receipt) -> Result<Released> {
         tables,
         others,
         quality,
-        withdrawn: 0,
+        suppressed: 0,
         draws: None,
         charge,
         unanswered: true,

@@ -8,7 +8,7 @@ mod agreements;
 mod answers;
 mod approval;
 mod calendar;
-mod desk;
+mod executor;
 mod earlier;
 mod extension;
 mod gate;
@@ -19,15 +19,15 @@ mod partner;
 mod ready;
 mod rules;
 mod series;
-mod standing;
+mod published;
 mod top_up;
 
 #[cfg(test)]
-mod beside;
+mod weights_tests;
 #[cfg(test)]
 mod crash;
 #[cfg(test)]
-mod crowd;
+mod concurrency_tests;
 #[cfg(test)]
 mod fixture;
 
@@ -36,7 +36,7 @@ pub use agreements::{Checked, agreements};
 pub use answers::Answers;
 pub use approval::{Approved, Proposal, check_open};
 pub use calendar::due_products;
-pub use desk::Cost;
+pub use executor::Cost;
 pub use earlier::Earlier;
 pub use extension::Due;
 pub use gate::{Party, Who, of_access};
@@ -54,8 +54,8 @@ use privacy::{BoundingKey, Budget, Strata, SystemEntropy};
 use publication::dimension::Dimension;
 use publication::{Days, Manifest, Period, Publication};
 
-use self::desk::{Desk, Page, Purse};
-use self::standing::{Folder, RESIDENTS, Standing};
+use self::executor::{Executor, Page, Purse};
+use self::published::{Folder, RESIDENTS, PublishedIndex};
 use crate::clock::{Clock, SystemClock};
 use crate::count::bound_and_count;
 use crate::error::{Error, Result};
@@ -114,7 +114,7 @@ pub struct Outcome {
 
 impl Outcome {
     /// A release that existed before.
-    const fn standing(publication: Publication) -> Self {
+    const fn stored(publication: Publication) -> Self {
         Self { publication, charged: None, unweighted: None }
     }
 
@@ -175,10 +175,10 @@ impl<'run> Run<'run> {
         let snapshot = &vault.snapshot(period)?;
         let plan = self.planned(ledger.history(), snapshot, (product, fresh))?;
         let (releases, history) = (self.instance.releases_dir(), ledger.history());
-        let standing = Standing { disk: &Machine, releases: &releases, history };
+        let index = PublishedIndex { disk: &Machine, releases: &releases, history };
         // Also where the policy is another by now: a second measurement is made by name alone.
-        if let (false, Some(publication)) = (fresh, standing.of_days(&plan)?) {
-            return Ok(Outcome::standing(publication));
+        if let (false, Some(publication)) = (fresh, index.of_days(&plan)?) {
+            return Ok(Outcome::stored(publication));
         }
         calendar::check(history, self.policy, (self.policy.product(product)?, period))?;
         let since = self.policy.product(RESIDENTS).map_or(period, |it| it.schedule.since(period));
@@ -214,11 +214,11 @@ impl<'run> Run<'run> {
         let earlier = earlier.weighing(snapshot.period, &about, self.policy.weights_every)?;
         let plan = self.policy.plan(product, snapshot, earlier.as_ref())?;
         let releases = self.instance.releases_dir();
-        let standing = Standing { disk: &Machine, releases: &releases, history };
-        if fresh || standing.newest(&plan)?.is_none() {
+        let index = PublishedIndex { disk: &Machine, releases: &releases, history };
+        if fresh || index.newest(&plan)?.is_none() {
             grounded::check(self.instance, self.policy.product(product)?, (&plan, snapshot))?;
         }
-        standing.current(&plan, fresh)
+        index.current(&plan, fresh)
     }
 
     /// Answers a question of `partner` out of the reserve; what was asked before is returned as it is, at no cost. One
@@ -242,7 +242,7 @@ impl<'run> Run<'run> {
         self.allow(partner, &Use { question: true, periods: &[&month], ..Use::default() })?;
         // Also where the ledger cannot be read now: the writer's lock tells for sure.
         if let (false, Ok(Some(publication))) = (fresh, self.answered(plan)) {
-            return Ok(Outcome::standing(publication));
+            return Ok(Outcome::stored(publication));
         }
         let ledger = self.open_ledger()?;
         // Whoever objected while it waited is not counted; a day that came meanwhile makes it another question.
@@ -258,16 +258,16 @@ impl<'run> Run<'run> {
             .remedy("ask it again; nothing was charged"));
         }
         let releases = self.instance.answers_dir();
-        let standing = Standing { disk: &Machine, releases: &releases, history: ledger.history() };
+        let index = PublishedIndex { disk: &Machine, releases: &releases, history: ledger.history() };
         let plan = if fresh {
-            standing.current(plan, fresh)?
+            index.current(plan, fresh)?
         } else {
             // Under the writer's lock, so that two questions at once do not both measure the same sum.
-            let answers = self.answers_in(&standing, plan)?;
-            match extension::due((plan, &snapshot.homes), &answers, &standing)? {
+            let answers = self.answers_in(&index, plan)?;
+            match extension::due((plan, &snapshot.homes), &answers, &index)? {
                 Due::Plan(plan) => *plan,
                 Due::Nothing(publication) => {
-                    return Ok(Outcome::standing(*publication));
+                    return Ok(Outcome::stored(*publication));
                 }
             }
         };
@@ -282,8 +282,8 @@ impl<'run> Run<'run> {
     pub fn answered(&self, plan: &PrivatePlan) -> Result<Option<Publication>> {
         let history = self.history()?;
         let folder = self.instance.answers_dir();
-        let standing = Standing { disk: &Machine, releases: &folder, history: &history };
-        standing.newest(plan)
+        let index = PublishedIndex { disk: &Machine, releases: &folder, history: &history };
+        index.newest(plan)
     }
 
     /// The days that the same question was last answered for, where other ones were loaded then.
@@ -292,7 +292,7 @@ impl<'run> Run<'run> {
     /// As [`ledger_error`].
     pub fn answered_for(&self, plan: &PrivatePlan) -> Result<Option<Days>> {
         let (history, folder) = (self.history()?, self.instance.answers_dir());
-        Standing { disk: &Machine, releases: &folder, history: &history }.of_other_days(plan)
+        PublishedIndex { disk: &Machine, releases: &folder, history: &history }.of_other_days(plan)
     }
 
     /// The answers about the days of a plan that stand, the oldest first: their facts, and where they are. One whose folder
@@ -302,7 +302,7 @@ impl<'run> Run<'run> {
     /// A fault when one is not what was published, or as [`ledger_error`].
     pub fn answers(&self, plan: &PrivatePlan) -> Result<Vec<(Arc<Manifest>, Folder)>> {
         let (history, folder) = (self.history()?, self.instance.answers_dir());
-        self.answers_in(&Standing { disk: &Machine, releases: &folder, history: &history }, plan)
+        self.answers_in(&PublishedIndex { disk: &Machine, releases: &folder, history: &history }, plan)
     }
 
     /// What remains to be paid for a question over this version of the customer records, given the stored answers; waits for nobody and charges nothing.
@@ -311,16 +311,16 @@ impl<'run> Run<'run> {
     /// As [`Self::answers`].
     pub fn due(&self, plan: &PrivatePlan, records: &str) -> Result<Due> {
         let (history, folder) = (self.history()?, self.instance.answers_dir());
-        let standing = Standing { disk: &Machine, releases: &folder, history: &history };
-        extension::due((plan, records), &self.answers_in(&standing, plan)?, &standing)
+        let index = PublishedIndex { disk: &Machine, releases: &folder, history: &history };
+        extension::due((plan, records), &self.answers_in(&index, plan)?, &index)
     }
 
     fn answers_in(
         &self,
-        standing: &Standing<'_>,
+        index: &PublishedIndex<'_>,
         plan: &PrivatePlan,
     ) -> Result<Vec<(Arc<Manifest>, Folder)>> {
-        let read = standing.about(plan).map(|it| Ok((self.known.manifest(&it)?, it)));
+        let read = index.about(plan).map(|it| Ok((self.known.manifest(&it)?, it)));
         read.filter(|it: &Result<_>| it.as_ref().err().is_none_or(|it| it.code() != "F21"))
             .collect()
     }
@@ -428,7 +428,7 @@ impl<'run> Run<'run> {
         let key = BoundingKey::from_bytes(secret.for_plan(&hash));
         let mut entropy =
             SystemEntropy::new().map_err(|cause| Error::fault("F07", cause.to_string()))?;
-        let mut desk = Desk {
+        let mut executor = Executor {
             disk: Arc::new(Machine),
             ledger,
             releases: self.instance.published_dir(&plan.subject),
@@ -468,7 +468,7 @@ impl<'run> Run<'run> {
             (self.pace)(begun);
             text
         };
-        desk.release(plan, request, count, asked.page.and(Some(&page)))
+        executor.release(plan, request, count, asked.page.and(Some(&page)))
     }
 
     /// The ledger, for writing, and what a killed command left finished; waits until no other command holds it.
@@ -516,9 +516,9 @@ impl<'run> Run<'run> {
 #[must_use]
 pub fn left_for_products(history: &History, period: Period, policy: &Policy) -> Budget {
     let period = period.to_string();
-    let caps = desk::caps_of_products(history, &period, (policy.caps, policy.reserve));
+    let caps = executor::caps_of_products(history, &period, (policy.caps, policy.reserve));
     let year = policy.caps_year.map(|it| history.year(&period, [policy.caps, it], None).left());
-    history.meter(&period, caps, None).left().least(year.unwrap_or(Budget::MAX))
+    history.accountant(&period, caps, None).left().least(year.unwrap_or(Budget::MAX))
 }
 
 /// Says whether a plan would be refused because its code lists are not those of its series.
@@ -527,8 +527,8 @@ pub fn left_for_products(history: &History, period: Period, policy: &Policy) -> 
 /// `P09` then; a fault when an earlier release is not what was published.
 pub fn check_series(instance: &Instance, history: &History, plan: &PrivatePlan) -> Result<()> {
     let releases = instance.releases_dir();
-    let standing = Standing { disk: &Machine, releases: &releases, history };
-    series::check(plan, &standing)
+    let index = PublishedIndex { disk: &Machine, releases: &releases, history };
+    series::check(plan, &index)
 }
 
 /// The release that stands of the days of a plan: releasing it again charges nothing.
@@ -541,8 +541,8 @@ pub fn stands(
     plan: &PrivatePlan,
 ) -> Result<Option<String>> {
     let releases = instance.releases_dir();
-    let standing = Standing { disk: &Machine, releases: &releases, history };
-    Ok(standing.of_days(plan)?.map(|it| it.manifest.id))
+    let index = PublishedIndex { disk: &Machine, releases: &releases, history };
+    Ok(index.of_days(plan)?.map(|it| it.manifest.id))
 }
 
 /// Says whether a release of a product would be refused because nothing of it was loaded.

@@ -65,7 +65,7 @@ pub struct Snapshot {
     /// Sealed days of presence, ascending.
     pub presence: Vec<(Date, PathBuf)>,
     /// People who objected after they were loaded, ascending: every scan drops them.
-    pub suppressed: Vec<u32>,
+    pub excluded: Vec<u32>,
     /// All persons are below it.
     pub persons: u32,
     /// The frozen list that site numbers point into.
@@ -189,7 +189,7 @@ impl Vault {
         })?;
         let geography = self.geography()?;
         self.manifest.check_geography(geography.hash())?;
-        let suppressed = match &record.suppressed {
+        let excluded = match &record.excluded {
             Some(stored) => table::read_persons(&self.whole(stored)?)?,
             None => Vec::new(),
         };
@@ -200,7 +200,7 @@ impl Vault {
             people: record.people.iter().map(|it| self.present(it)).collect::<Result<_>>()?,
             visit: self.days(&record.visit)?,
             presence: self.days(&record.presence)?,
-            suppressed,
+            excluded,
             persons: record.persons,
             sites: self.sites()?,
             geography,

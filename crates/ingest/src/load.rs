@@ -130,7 +130,7 @@ impl<'door> Load<'door> {
         record.objections_as_of = as_of;
         let tables = record.pseudonyms.iter().map(|it| vault.present(it));
         let register = Register::read(&tables.collect::<Result<Vec<_>>>()?)?;
-        let excluded = record.suppressed.iter().map(|it| read_persons(&vault.present(it)?));
+        let excluded = record.excluded.iter().map(|it| read_persons(&vault.present(it)?));
         let excluded = excluded.collect::<Result<Vec<_>>>()?.concat();
         let key = match purpose {
             Purpose::Load => PseudonymKey::of(instance, period),

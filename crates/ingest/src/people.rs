@@ -154,7 +154,7 @@ impl<'batch> People<'batch> {
             let columns = [("person", DataType::UInt32)];
             let mut writer = TableWriter::create(&file, self.batch.path(&file)?, &columns)?;
             writer.write(vec![Arc::new(UInt32Array::from(self.excluded.clone()))])?;
-            record.suppressed = Some(writer.finish()?);
+            record.excluded = Some(writer.finish()?);
         }
         Ok(std::mem::take(&mut self.register))
     }

@@ -98,7 +98,7 @@ pub fn purge(instance: &Instance, on: Today, mode: Mode) -> Result<Purged> {
             }
         }
         if let Some(excluded) =
-            record.suppressed.clone().filter(|it| record.compacted.as_ref() != Some(it))
+            record.excluded.clone().filter(|it| record.compacted.as_ref() != Some(it))
         {
             let gone = read_persons(&vault.present(&excluded)?)?;
             let mut compaction = Compaction::new(&vault, &batch, gone, name.clone());

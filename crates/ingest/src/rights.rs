@@ -162,12 +162,12 @@ pub fn leave_out(
             objectors.add_beside(period, month.register.leading_to(&persons))?;
         }
         let Month { mut record, register, excluded, .. } = month;
-        let before = record.suppressed.clone();
+        let before = record.excluded.clone();
         let mut people = People::new(&batch, period, (register, excluded), 0);
         people.apply(changes, &mut record)?;
         people.seal(&mut record)?;
         record.batches.push(name.clone());
-        if record.suppressed != before {
+        if record.excluded != before {
             record.snapshot = random_name()?;
         }
         manifest.periods.insert(period.to_string(), record);
@@ -335,7 +335,7 @@ impl Month {
         let record = vault.record(period);
         let tables = record.pseudonyms.iter().map(|it| vault.present(it));
         let register = Register::read(&tables.collect::<Result<Vec<_>>>()?)?;
-        let excluded = record.suppressed.iter().map(|it| read_persons(&vault.present(it)?));
+        let excluded = record.excluded.iter().map(|it| read_persons(&vault.present(it)?));
         let excluded = excluded.collect::<Result<Vec<_>>>()?.concat();
         Ok(Some(Self { pseudonymiser: Pseudonymiser::new(&key), record, register, excluded }))
     }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use privacy::{Budget, Meter, Spending, Strata};
+use privacy::{Budget, Accountant, Spending, Strata};
 use serde::{Deserialize, Serialize};
 
 use crate::decisions::Decisions;
@@ -53,11 +53,11 @@ impl Sums {
 
 impl Books {
     /// The meter of the people of `strata` in `period` under `caps`, whatever the snapshot; caps once in force are never raised.
-    pub fn meter(&self, period: &str, caps: Budget, strata: Option<&Strata>) -> Meter {
+    pub fn accountant(&self, period: &str, caps: Budget, strata: Option<&Strata>) -> Accountant {
         let known =
-            self.periods.get(period).map(|it| Meter::new(it.caps, it.spending.most(strata)));
-        let meter = known.map_or(Meter::new(caps, Budget::ZERO), |it| it.under(caps));
-        if self.is_closed(period) { Meter::new(meter.caps(), meter.caps()) } else { meter }
+            self.periods.get(period).map(|it| Accountant::new(it.caps, it.spending.most(strata)));
+        let accountant = known.map_or(Accountant::new(caps, Budget::ZERO), |it| it.under(caps));
+        if self.is_closed(period) { Accountant::new(accountant.caps(), accountant.caps()) } else { accountant }
     }
 
     /// The meter of the dearest twelve consecutive months that contain `period`; a closed month counts with its own caps, or else `monthly`.
@@ -66,7 +66,7 @@ impl Books {
         period: &str,
         [monthly, yearly]: [Budget; 2],
         strata: Option<&Strata>,
-    ) -> Meter {
+    ) -> Accountant {
         let spent = |month: &String| {
             let own = self.periods.get(month);
             let known =
@@ -81,7 +81,7 @@ impl Books {
         let sum = |all: &[Budget]| all.iter().copied().fold(Budget::ZERO, Budget::saturating_add);
         let dearest =
             months.windows(months.len().min(YEAR)).map(sum).fold(Budget::ZERO, Budget::greatest);
-        Meter::new(yearly, dearest)
+        Accountant::new(yearly, dearest)
     }
 
     /// What the people of a period have paid; `None` when it was not charged.
@@ -125,8 +125,8 @@ impl Books {
     /// What may not be forgotten of the first `size` entries.
     pub fn sums(&self, size: u64) -> Sums {
         let paid = self.periods.iter().map(|(period, it)| {
-            let meter = Meter::new(it.caps, it.spending.most(None));
-            (period.clone(), Paid::of(&meter, it.confined.clone()))
+            let accountant = Accountant::new(it.caps, it.spending.most(None));
+            (period.clone(), Paid::of(&accountant, it.confined.clone()))
         });
         let next = size.saturating_add(self.ahead);
         Sums { next, closed: self.closed.clone(), paid: paid.collect() }
@@ -144,11 +144,11 @@ impl Books {
                 if strata.as_ref().is_some_and(|it| it.codes.is_empty()) {
                     return Err(format!("nobody pays for charge {}", charge.id));
                 }
-                let mut meter = self.meter(&charge.period, caps, strata.as_ref());
-                if meter.caps() != caps {
+                let mut accountant = self.accountant(&charge.period, caps, strata.as_ref());
+                if accountant.caps() != caps {
                     return Err(format!("the caps of {} were raised", charge.period));
                 }
-                meter.charge(cost).map_err(|over| over.to_string())?;
+                accountant.charge(cost).map_err(|over| over.to_string())?;
                 if let Some(yearly) = self.decisions.caps_of_year() {
                     let mut year = self.year(&charge.period, [caps, yearly], strata.as_ref());
                     year.charge(cost).map_err(|over| format!("in twelve months {over}"))?;

@@ -158,10 +158,10 @@ impl Ledger {
     /// [`ChargeError`] when a cap does not allow it, or the disk failed; there is no receipt then.
     pub fn charge(&mut self, request: ChargeRequest, at: &str) -> Result<Receipt, ChargeError> {
         let strata = request.strata.filter(|it| !it.codes.is_empty());
-        let mut meter = self.history.meter(&request.period, request.caps, strata.as_ref());
-        meter.charge(request.cost)?;
+        let mut accountant = self.history.accountant(&request.period, request.caps, strata.as_ref());
+        accountant.charge(request.cost)?;
         if let Some(yearly) = self.history.decisions().caps_of_year() {
-            let caps = [meter.caps(), yearly];
+            let caps = [accountant.caps(), yearly];
             self.history.year(&request.period, caps, strata.as_ref()).charge(request.cost)?;
         }
         let id = self.history.next_charge();
@@ -174,8 +174,8 @@ impl Ledger {
             partner: request.partner,
             rho: request.cost.rho.to_string(),
             delta: request.cost.delta.to_string(),
-            cap_rho: meter.caps().rho.to_string(),
-            cap_delta: meter.caps().delta.to_string(),
+            cap_rho: accountant.caps().rho.to_string(),
+            cap_delta: accountant.caps().delta.to_string(),
             strata: strata.map(|Strata { homes, codes }| Confined { homes, codes }),
         });
         self.append(record, at)?;

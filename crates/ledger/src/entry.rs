@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use privacy::{Budget, Meter, Strata};
+use privacy::{Budget, Accountant, Strata};
 use serde::{Deserialize, Serialize};
 
 use crate::decisions::{Rules, Step, Withdrawal};
@@ -231,8 +231,8 @@ pub struct Paid {
 }
 
 impl Paid {
-    pub(crate) fn of(meter: &Meter, confined: Option<ChargeId>) -> Self {
-        let (spent, caps) = (meter.spent(), meter.caps());
+    pub(crate) fn of(accountant: &Accountant, confined: Option<ChargeId>) -> Self {
+        let (spent, caps) = (accountant.spent(), accountant.caps());
         Self {
             rho: spent.rho.to_string(),
             delta: spent.delta.to_string(),

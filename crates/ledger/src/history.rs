@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use privacy::{Budget, Meter, Spending, Strata};
+use privacy::{Budget, Accountant, Spending, Strata};
 
 use crate::anchor::{Anchor, Head};
 use crate::books::Books;
@@ -142,7 +142,7 @@ impl History {
     /// The most that any person has paid for `period`, whatever the snapshot.
     #[must_use]
     pub fn spent(&self, period: &str) -> Budget {
-        self.meter(period, Budget::MAX, None).spent()
+        self.accountant(period, Budget::MAX, None).spent()
     }
 
     /// The most that any person has paid for the questions of `period`, as [`Self::spending`] has it.
@@ -177,13 +177,13 @@ impl History {
 
     /// The meter of the people of `strata`, or of all, in `period`: the lowest of `caps` and of those of its charges hold.
     #[must_use]
-    pub fn meter(&self, period: &str, caps: Budget, strata: Option<&Strata>) -> Meter {
-        self.books.meter(period, caps, strata)
+    pub fn accountant(&self, period: &str, caps: Budget, strata: Option<&Strata>) -> Accountant {
+        self.books.accountant(period, caps, strata)
     }
 
     /// The same of the dearest twelve consecutive months that contain `period`, under the caps of a month and of a year.
     #[must_use]
-    pub fn year(&self, period: &str, caps: [Budget; 2], strata: Option<&Strata>) -> Meter {
+    pub fn year(&self, period: &str, caps: [Budget; 2], strata: Option<&Strata>) -> Accountant {
         self.books.year(period, caps, strata)
     }
 

@@ -15,7 +15,7 @@
 
 use std::time::Instant;
 
-use privacy::residual::{CellId, RelationId, settle};
+use privacy::residual::{CellId, RelationId, suppress};
 
 #[path = "../tests/residual/world.rs"]
 mod world;
@@ -56,15 +56,15 @@ fn measure(cut: &Cut, districts: usize, sigma: f64) {
     let shown = world.gate(sigma, &mut rng);
     let others = world.measure(&shown, sigma, &mut rng);
     let start = Instant::now();
-    let settled = settle(&lattice, &shown, &others, &[]).expect("answers of this lattice");
+    let suppression = suppress(&lattice, &shown, &others, &[]).expect("answers of this lattice");
     let took = start.elapsed();
     let before = shown.iter().filter(|it| it.is_some()).count();
-    let after = before - settled.withdrawn.len();
+    let after = before - suppression.suppressed.len();
     let passed = others.iter().filter(|it| it.noisy.is_some()).count();
     let people = |cells: &dyn Fn(usize) -> bool| -> u64 {
         (0..world.cells).filter(|&it| cells(it)).map(|it| world.truth[it]).sum()
     };
-    let gone = |cell: usize| settled.withdrawn.binary_search(&CellId(cell)).is_ok();
+    let gone = |cell: usize| suppression.suppressed.binary_search(&CellId(cell)).is_ok();
     let kept = people(&|it| shown[it].is_some() && !gone(it)) as f64;
     println!(
         "{:22} σ {sigma:2}: {} cells, {} relations; published {:.1} % then {:.1} % (by people \
@@ -76,9 +76,9 @@ fn measure(cut: &Cut, districts: usize, sigma: f64) {
         100.0 * after as f64 / world.cells as f64,
         100.0 * kept / people(&|it| shown[it].is_some()) as f64,
         others.len(),
-        settled.others_withdrawn.len(),
+        suppression.others_suppressed.len(),
     );
-    assert!(settled.others_withdrawn.iter().all(|it| it < &RelationId(lattice.relations())));
+    assert!(suppression.others_suppressed.iter().all(|it| it < &RelationId(lattice.relations())));
 }
 
 /// Districts of 3 to 6 sectors, areas of about 20 districts, regions of about 10 areas.

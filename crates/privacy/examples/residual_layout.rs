@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 use std::time::Instant;
 
 use privacy::residual::{
-    CellId, Lattice, Other, Part, Relation, parts_to_withdraw, remainders, settle,
+    CellId, Lattice, Other, Part, Relation, parts_to_suppress, remainders, suppress,
 };
 use privacy::{CellLimit, Floor, Variance};
 
@@ -219,7 +219,7 @@ fn measure(name: &str, finest: &Finest, tables: &[Table], limit: u32) {
     let pairs = grid.relations.iter().filter(|it| it.children.len() > 1).flat_map(|it| {
         it.children.iter().filter_map(|&child| Some((part(it.parent)?, part(child)?)))
     });
-    let must_go = parts_to_withdraw(pairs, Floor::QUORUM);
+    let must_go = parts_to_suppress(pairs, Floor::QUORUM);
     let others = remainders(&lattice, &shown).expect("answers").into_iter();
     let others: Vec<Other> = others
         .filter_map(|remainder| {
@@ -230,19 +230,19 @@ fn measure(name: &str, finest: &Finest, tables: &[Table], limit: u32) {
         })
         .collect();
     let start = Instant::now();
-    let settled = settle(&lattice, &shown, &others, &must_go).expect("answers of this lattice");
+    let suppression = suppress(&lattice, &shown, &others, &must_go).expect("answers of this lattice");
     println!(
         "{name}: {} cells, {} nearly their whole; OTHERs {}, passed {}, withdrawn {}; {:.1?}",
         grid.truth.len(),
         must_go.len(),
         others.len(),
         others.iter().filter(|it| it.noisy.is_some()).count(),
-        settled.others_withdrawn.len(),
+        suppression.others_suppressed.len(),
         start.elapsed()
     );
     for (table, (by, cost, _)) in tables.iter().enumerate() {
         let own = grid.starts[table]..grid.starts[table + 1];
-        let stays = |it: &usize| settled.withdrawn.binary_search(&CellId(*it)).is_err();
+        let stays = |it: &usize| suppression.suppressed.binary_search(&CellId(*it)).is_err();
         let before = own.clone().filter(|&it| shown[it].is_some()).count();
         let after = own.clone().filter(|it| shown[*it].is_some() && stays(it)).count();
         let share = |count: usize| 100.0 * count as f64 / own.len() as f64;

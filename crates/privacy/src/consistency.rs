@@ -24,7 +24,7 @@ pub use pool::pool;
 use std::cmp::Ordering;
 
 use crate::clip::LATTICE_BITS;
-use crate::mechanism::{Quorum, SoftGate};
+use crate::mechanism::{Quorum, WeightedGate};
 use crate::noise::Variance;
 use crate::residual::{CellId, Lattice};
 use crate::unit::Floor;
@@ -53,9 +53,9 @@ impl From<&Quorum> for Gate {
     }
 }
 
-impl From<&SoftGate> for Gate {
+impl From<&WeightedGate> for Gate {
     /// In whole people, to which what is shown is cut down.
-    fn from(gate: &SoftGate) -> Self {
+    fn from(gate: &WeightedGate) -> Self {
         let threshold = gate.threshold() >> LATTICE_BITS;
         Self { variance: gate.variance_in_people(), threshold, floor: gate.floor() }
     }
@@ -72,10 +72,10 @@ pub struct Measured {
 
 impl Measured {
     /// Whether being shown at all says that the noise was high: under T + 2σ (privacy model §6).
-    fn standing(&self) -> Standing {
+    fn reliability(&self) -> Reliability {
         let distance = people(self.noisy - self.gate.threshold);
         let far = distance * distance >= 4.0 * self.gate.variance.to_f64();
-        if far { Standing::Reliable } else { Standing::NearThreshold }
+        if far { Reliability::Reliable } else { Reliability::NearThreshold }
     }
 }
 
@@ -160,7 +160,7 @@ impl Stretch {
 
 /// Whether a number may be read as it stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum Reliability {
     /// Measured at T + 2σ or above.
     Reliable,
     /// Measured below T + 2σ: on average too high, and to be read with its interval.
@@ -180,7 +180,7 @@ pub struct Figure {
     /// and always holds `people`.
     pub interval: Interval,
     /// Whether it was measured near its threshold.
-    pub standing: Standing,
+    pub reliability: Reliability,
     /// The part of the interval's width, 0 to 1, that is for what clipping took and not for noise.
     pub bias: f64,
 }
@@ -284,7 +284,7 @@ pub fn reconcile_stretched(
             estimate: estimate.value,
             variance: estimate.variance,
             interval: interval.with(people[cell]),
-            standing: measured.standing(),
+            reliability: measured.reliability(),
             bias,
         })
     };

@@ -1,7 +1,7 @@
 //! The privacy kernel: integers in, integers out; no files, clock or network.
 //!
 //! Read in this order: `unit` (what things cost), `noise` (exact draws and their tails),
-//! `bounding` (what one person can change), `mechanism` (what may be said), `meter`, `strata`,
+//! `bounding` (what one person can change), `mechanism` (what may be said), `accountant`, `strata`,
 //! `conversion` and `accounting` (what it added up to), `residual` (what subtraction gives), `consistency` (how released
 //! numbers are made to add up, and how sure they are). Each claim has its proof in the `.md` beside the
 //! code.
@@ -13,7 +13,7 @@ pub mod consistency;
 pub mod conversion;
 pub mod derived;
 pub mod mechanism;
-pub mod meter;
+pub mod accountant;
 pub mod noise;
 pub mod residual;
 pub mod strata;
@@ -25,9 +25,9 @@ pub use mechanism::{
     AmountBound, AmountClass, BinnedQuantile, CellsPerPerson, ClampedSum, ClippedSum, Clipping,
     Histogram, HistogramBin, MechanismError, NoisyParts, NoisySum, OpenGate, PartSums, Percent,
     Proportion, QuantileBins, Quorum, RescaledCell, Rescaling, SUM_BITS, ShareLost, Shown,
-    ShownBefore, ShownClipped, SoftGate, SoftQuorum, SoftSum, SoftSumError, Spread, SumFigure,
+    ShownBefore, ShownClipped, WeightedGate, WeightedQuorum, WeightedSum, WeightedSumError, Spread, SumFigure,
 };
-pub use meter::{Meter, Overspent};
+pub use accountant::{Accountant, Overspent};
 #[cfg(any(test, feature = "seeded-entropy"))]
 pub use noise::SeededEntropy;
 pub use noise::{DiscreteGaussian, Entropy, EntropyFailed, SystemEntropy, Variance};

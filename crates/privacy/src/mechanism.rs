@@ -11,7 +11,7 @@ mod open_gate;
 mod proportion;
 mod quorum;
 mod rescaling;
-mod soft_quorum;
+mod weighted_quorum;
 
 pub use binned_quantile::{BinnedQuantile, Histogram, Percent, QuantileBins};
 pub use cells_per_person::{CellsPerPerson, Clipping, HistogramBin, Spread};
@@ -21,4 +21,4 @@ pub use open_gate::{OpenGate, ShownBefore};
 pub use proportion::{NoisyParts, PartSums, Proportion, ShareLost};
 pub use quorum::{MechanismError, Quorum, Shown};
 pub use rescaling::{RescaledCell, Rescaling};
-pub use soft_quorum::{SUM_BITS, ShownClipped, SoftGate, SoftQuorum, SoftSum, SoftSumError};
+pub use weighted_quorum::{SUM_BITS, ShownClipped, WeightedGate, WeightedQuorum, WeightedSum, WeightedSumError};

@@ -2,7 +2,7 @@
 //! withdrawn so that it gives nothing of fewer than a quorum.
 //!
 //! (1) [`remainders`] names the relations whose hidden parts are measured together as OTHER.
-//! (2) [`settle`] takes the gates' results, OTHERs included, and withdraws released cells until
+//! (2) [`suppress`] takes the gates' results, OTHERs included, and withdraws released cells until
 //! every cell that is not published has a certificate. (3) Only then the first byte leaves.
 //! Guarantee: who knows the true value of everything published and all relations finds for every
 //! other cell an interval at least k wide that contains a value of k or more; cells that follow from
@@ -21,7 +21,7 @@ mod pattern;
 mod pool;
 mod swap;
 
-pub use guard::{Part, parts_to_withdraw};
+pub use guard::{Part, parts_to_suppress};
 pub use lattice::{CellId, Lattice, LatticeError, Relation, RelationId};
 
 use certificate::Effort;
@@ -62,11 +62,11 @@ pub enum Rest {
 
 /// What stays and what goes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Settled {
+pub struct Suppression {
     /// Released cells that must not be published in any table, ascending.
-    pub withdrawn: Vec<CellId>,
+    pub suppressed: Vec<CellId>,
     /// Relations whose OTHER passed and must not be published, ascending.
-    pub others_withdrawn: Vec<RelationId>,
+    pub others_suppressed: Vec<RelationId>,
     /// What may be said of each relation's rest, in the order of the relations.
     pub rests: Vec<Rest>,
 }
@@ -97,19 +97,19 @@ fn remainder(pattern: &Pattern, relation: usize) -> Option<Remainder> {
 }
 
 /// What must be withdrawn, given the gates' results, the measured remainders, and the released cells
-/// that must go in any case ([`parts_to_withdraw`]).
+/// that must go in any case ([`parts_to_suppress`]).
 ///
 /// Deterministic; withdraws nothing when nothing is hidden and nothing must go. An OTHER that is left
 /// out counts as one that did not pass.
 ///
 /// # Errors
 /// [`LatticeError`] when the answers do not fit the lattice.
-pub fn settle(
+pub fn suppress(
     lattice: &Lattice,
     shown: &[Option<u64>],
     others: &[Other],
     must_go: &[CellId],
-) -> Result<Settled, LatticeError> {
+) -> Result<Suppression, LatticeError> {
     check_answers(lattice, shown)?;
     let from_the_start = must_go
         .iter()
@@ -121,12 +121,12 @@ pub fn settle(
         .collect::<Result<Vec<_>, _>>()?;
     let (inner, answers, passed) = with_others(lattice, shown, others)?;
     let mut pattern = Pattern::new(inner, answers, lattice.cells());
-    fixpoint::settle(&mut pattern, &from_the_start, EFFORT);
-    let withdrawn = (0..lattice.cells()).filter(|&it| pattern.withdrawn[it]).map(CellId).collect();
-    let gone = passed.iter().filter(|it| pattern.withdrawn[it.1]);
-    let others_withdrawn = gone.map(|it| it.0).collect();
+    fixpoint::suppress(&mut pattern, &from_the_start, EFFORT);
+    let suppressed = (0..lattice.cells()).filter(|&it| pattern.suppressed[it]).map(CellId).collect();
+    let gone = passed.iter().filter(|it| pattern.suppressed[it.1]);
+    let others_suppressed = gone.map(|it| it.0).collect();
     let rests = (0..lattice.relations()).map(|it| rest(lattice, &pattern, &passed, it)).collect();
-    Ok(Settled { withdrawn, others_withdrawn, rests })
+    Ok(Suppression { suppressed, others_suppressed, rests })
 }
 
 /// Enough for blocks of a few dozen hidden cells; measured in `examples/residual_cost.rs`.

@@ -5,7 +5,7 @@
 use privacy::noise::{DiscreteGaussian, Variance};
 use privacy::{
     CellLimit, CellWeight, CellsPerPerson, ClippedCount, Floor, NormClass, Quorum, RelativeWeight,
-    RescaledCell, SeededEntropy, SoftQuorum, Spread,
+    RescaledCell, SeededEntropy, WeightedQuorum, Spread,
 };
 
 /// How many cells people have, and how many people those are.
@@ -141,7 +141,7 @@ fn factors_by_group_and_size_hold_in_a_mixed_world_and_one_factor_for_all_does_n
 #[test]
 fn a_factor_before_the_gate_breaks_its_delta() {
     let (one, rho, delta) = (CellLimit::ONE, "0.005".parse().unwrap(), "1e-2".parse().unwrap());
-    let gate = SoftQuorum::new(Floor::QUORUM, one, rho, delta).unwrap();
+    let gate = WeightedQuorum::new(Floor::QUORUM, one, rho, delta).unwrap();
     let gate = gate.gate(CellWeight::full(one)).unwrap();
     let published = |percent: u64| {
         let count = ClippedCount::of_counters(50, (50 << 20) * percent / 100);

@@ -7,7 +7,7 @@ use std::num::NonZeroU64;
 use privacy::noise::{NormalQuantile, Variance, tail_probability};
 use privacy::{
     CellLimit, CellWeight, ClippedCount, Delta, Floor, NormClass, RelativeWeight, Scale,
-    SeededEntropy, SoftQuorum,
+    SeededEntropy, WeightedQuorum,
 };
 use proptest::prelude::*;
 
@@ -92,7 +92,7 @@ fn the_lattices_threshold_is_valid_against_exact_sums() {
 fn thresholds_of_the_privacy_model() {
     // K = 128, δ = 1e-12: T 204 at σ 20, 358 at σ 40.
     for (cells, rho, people) in [(16_u32, "0.02", 204), (64, "0.02", 358)] {
-        let quorum = SoftQuorum::new(
+        let quorum = WeightedQuorum::new(
             Floor::QUORUM,
             limit(128),
             rho.parse().unwrap(),
@@ -106,7 +106,7 @@ fn thresholds_of_the_privacy_model() {
 #[test]
 fn forty_nine_clipped_people_are_silent_whatever_their_weight_and_shown_cells_hold_the_floor() {
     let quorum =
-        SoftQuorum::new(Floor::QUORUM, limit(2), "0.5".parse().unwrap(), "0.5".parse().unwrap());
+        WeightedQuorum::new(Floor::QUORUM, limit(2), "0.5".parse().unwrap(), "0.5".parse().unwrap());
     let gate = quorum.unwrap().gate(CellWeight::full(CellLimit::ONE)).unwrap();
     let count = |people: u32| {
         let mut count = ClippedCount::default();
@@ -128,7 +128,7 @@ fn forty_nine_clipped_people_are_silent_whatever_their_weight_and_shown_cells_ho
 #[test]
 fn people_are_counted_for_the_floor_and_not_how_much_of_them() {
     // Two hundred people of 0.22 each: the floor is passed, the sum is below it.
-    let quorum = SoftQuorum::new(
+    let quorum = WeightedQuorum::new(
         Floor::QUORUM,
         CellLimit::ONE,
         "0.0005".parse().unwrap(),

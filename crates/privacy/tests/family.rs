@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use privacy::clip::Member;
 use privacy::{
     BoundingKey, CellLimit, CellWeight, ClipFamily, ClippedCount, Floor, Scale, SeededEntropy,
-    SoftQuorum, derived,
+    WeightedQuorum, derived,
 };
 use proptest::prelude::*;
 
@@ -138,7 +138,7 @@ fn one_cell_a_person_is_never_clipped_nor_dropped() {
     assert_eq!((counts[0][&0].people(), counts[0][&0].units()), (80, 80 << 20));
     // K = L = 1 on the lattice is the quorum mechanism but for a threshold within a person of it.
     let (rho, delta) = ("0.005".parse().unwrap(), "1e-12".parse().unwrap());
-    let soft = SoftQuorum::new(Floor::QUORUM, CellLimit::ONE, rho, delta).unwrap();
+    let soft = WeightedQuorum::new(Floor::QUORUM, CellLimit::ONE, rho, delta).unwrap();
     let soft = soft.gate(CellWeight::full(CellLimit::ONE)).unwrap();
     assert_eq!(soft.threshold().div_ceil(1 << 20), 121);
 }
@@ -146,7 +146,7 @@ fn one_cell_a_person_is_never_clipped_nor_dropped() {
 /// How many of `trials` pairs of draws let the share of `part` in `group` be printed.
 fn printed(group: ClippedCount, part: ClippedCount, trials: u32) -> u32 {
     let (rho, delta) = ("0.01".parse().unwrap(), "1e-12".parse().unwrap());
-    let mechanism = SoftQuorum::new(Floor::QUORUM, limit(128), rho, delta).unwrap();
+    let mechanism = WeightedQuorum::new(Floor::QUORUM, limit(128), rho, delta).unwrap();
     let gate = mechanism.gate(CellWeight::full(limit(32))).unwrap();
     let margin = derived::margin(gate.variance(), gate.variance());
     let mut entropy = SeededEntropy::new(8412);

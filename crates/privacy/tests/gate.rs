@@ -5,7 +5,7 @@
 use privacy::clip::LATTICE_BITS;
 use privacy::{
     Budget, CellLimit, CellWeight, ClampedSum, ClippedCount, Entropy, Floor, Quorum, SeededEntropy,
-    SoftQuorum,
+    WeightedQuorum,
 };
 
 fn quorum(cells: u32, rho: &str, delta: &str) -> Quorum {
@@ -109,7 +109,7 @@ fn a_sum_carries_the_noise_of_its_cap() {
 fn an_empty_cell_uses_as_much_randomness_as_a_full_one() {
     let whole = quorum(1, "0.005", "1e-12");
     let Budget { rho, delta } = whole.cost();
-    let clipped = SoftQuorum::new(Floor::QUORUM, CellLimit::ONE, rho, delta).unwrap();
+    let clipped = WeightedQuorum::new(Floor::QUORUM, CellLimit::ONE, rho, delta).unwrap();
     let clipped = clipped.gate(CellWeight::full(CellLimit::ONE)).unwrap();
     let next_after = |people: u64| {
         let mut entropy = SeededEntropy::new(3);

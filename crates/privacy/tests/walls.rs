@@ -73,7 +73,7 @@ fn no_budget_passes_through_a_floating_point_number() {
     let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let of_budgets = [
         "privacy/src/unit.rs",
-        "privacy/src/meter.rs",
+        "privacy/src/accountant.rs",
         "ledger/src/books.rs",
         "ledger/src/charge.rs",
         "ledger/src/entry.rs",

@@ -24,7 +24,7 @@ pub struct QualityRecord {
     pub bounding_loss: Option<Share>,
     /// By how much printed numbers are above what was drawn, for what bounding takes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub dilution: Option<Dilution>,
+    pub dilution: Option<RescalingFactor>,
     /// Of the people who have every attribute that the tables are by, the share with any cell.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub coverage: Option<Share>,
@@ -61,7 +61,7 @@ pub struct CellsBin {
 /// The rescaling factors of the published cells, by which their noisy numbers are multiplied.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Dilution {
+pub struct RescalingFactor {
     /// The mean factor: 1 or more.
     pub factor: f64,
     /// The mean standard error of a cell's factor.

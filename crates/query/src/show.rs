@@ -62,7 +62,7 @@ impl Answer {
             .try_for_each(|it| writer.write(&for_sheets(it)?))
             .map_err(|cause| unprintable(&cause))?;
         drop(writer);
-        String::from_utf8(out).map_err(|cause| Error::fault("F03", cause.to_string()))
+        String::from_utf8(out).map_err(|cause| Error::fault("F20", cause.to_string()))
     }
 
     /// A JSON array of one object a row, unknown values included.
@@ -77,7 +77,7 @@ impl Answer {
         written.map_err(|cause| unprintable(&cause))?;
         let bytes = writer.into_inner();
         let bytes = if bytes.is_empty() { b"[]".to_vec() } else { bytes };
-        serde_json::from_slice(&bytes).map_err(|cause| Error::fault("F03", cause.to_string()))
+        serde_json::from_slice(&bytes).map_err(|cause| Error::fault("F20", cause.to_string()))
     }
 }
 
@@ -107,5 +107,5 @@ pub fn for_sheets(rows: &RecordBatch) -> Result<RecordBatch, ArrowError> {
 }
 
 fn unprintable(cause: &ArrowError) -> Error {
-    Error::fault("F03", format!("the answer cannot be shown: {cause}"))
+    Error::fault("F20", format!("the answer cannot be shown: {cause}"))
 }

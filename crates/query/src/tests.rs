@@ -45,7 +45,7 @@ fn snapshot(period: Period) -> Snapshot {
         people: Vec::new(),
         visit: period.days().map(|it| (it, PathBuf::new())).collect(),
         presence: period.days().map(|it| (it, PathBuf::new())).collect(),
-        suppressed: Vec::new(),
+        excluded: Vec::new(),
         persons: 0,
         sites: SiteList::built_in().clone(),
         geography: Arc::clone(Geography::built_in()),

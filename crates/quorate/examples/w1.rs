@@ -57,7 +57,7 @@ product = "web_audience"
 purpose = "bench"
 [[family]]
 rows = ["site"]
-cells_per_person = 32
+contribution_bound = 32
 delta = "1e-12"
 tables = [{ name = "NAME", by = [BY], rho = "0.01" }]
 "#;

@@ -92,7 +92,7 @@ pub fn prepare(demo: &Demo) -> Result<Shown> {
 fn check_folder(demo: &Demo) -> Result<()> {
     let path = demo.dir.join("demo.json");
     let asked = Made { subscribers: demo.subscribers, days: demo.days, seed: demo.seed };
-    let text = serde_json::to_string(&asked).map_err(|it| Error::fault("F03", it.to_string()))?;
+    let text = serde_json::to_string(&asked).map_err(|it| Error::fault("F20", it.to_string()))?;
     match fs::read_to_string(&path) {
         Ok(found) if serde_json::from_str(&found).is_ok_and(|found: Made| found == asked) => Ok(()),
         Ok(found) => Err(Error::input("I62", "this folder contains a demo of another size")
@@ -127,7 +127,7 @@ fn operator_files(world: &World, folder: &Path) -> Result<simulator::Summary> {
     Output::note("simulating an operator and its subscribers");
     let summary = simulate::simulate(world, folder)?;
     let text =
-        serde_json::to_vec_pretty(&summary).map_err(|it| Error::fault("F03", it.to_string()))?;
+        serde_json::to_vec_pretty(&summary).map_err(|it| Error::fault("F20", it.to_string()))?;
     fs::write(&noted, text).map_err(|cause| io_error("write", &noted, &cause))?;
     Ok(summary)
 }
@@ -166,7 +166,7 @@ fn first_report(instance: &Instance, report: IngestReport) -> Result<serde_json:
     if let Ok(Ok(first)) = fs::read(&path).map(|bytes| serde_json::from_slice(&bytes)) {
         return Ok(first);
     }
-    let value = serde_json::to_value(report).map_err(|it| Error::fault("F03", it.to_string()))?;
+    let value = serde_json::to_value(report).map_err(|it| Error::fault("F20", it.to_string()))?;
     fs::write(&path, value.to_string()).map_err(|cause| io_error("write", &path, &cause))?;
     Ok(value)
 }

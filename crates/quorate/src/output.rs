@@ -18,7 +18,7 @@ impl Output {
     /// Says a result: `text` to people, `value` to machines.
     pub fn result(&self, value: &impl Serialize, text: impl FnOnce() -> String) -> Result<()> {
         let said = if self.json {
-            serde_json::to_string_pretty(value).map_err(|it| Error::fault("F03", it.to_string()))?
+            serde_json::to_string_pretty(value).map_err(|it| Error::fault("F20", it.to_string()))?
         } else {
             text()
         };

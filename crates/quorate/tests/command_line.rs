@@ -447,7 +447,7 @@ fn a_policy_that_does_not_hold_is_refused_with_its_rule() {
     with(policy, "coverage = []", "coverage = [\"QQ\"]", "P06");
     with("data/policy/residents.toml", "rho = \"0.0075\"", "rho = 0.0075", "P06");
     with("data/policy/residents.toml", "\"0.0005\" }", "\"0\" }", "P05");
-    with("data/policy/presence.toml", "cells_per_person = 64", "cells_per_person = 0", "P03");
+    with("data/policy/presence.toml", "contribution_bound = 64", "contribution_bound = 0", "P03");
     with("data/policy/presence.toml", "clip_cells = 16", "clip_cells = 129", "P03");
     with("data/policy/presence.toml", "quality_rho", "# quality_rho", "P03");
     with("data/policy/web_audience.toml", "by = [\"gender_plus\"]", "by = [\"hour\"]", "P03");

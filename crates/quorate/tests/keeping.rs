@@ -285,7 +285,7 @@ fn a_changed_manifest_and_a_lost_key_are_faults_and_no_other_numbers() {
     fs::write(&manifest, text).unwrap();
     let (key, anchor) = (world.keys().join("checkpoint.key"), world.keys().join("anchor"));
     fs::remove_file(&key).unwrap();
-    let told = world.refused(&["ledger", "list"], 1, "F03");
+    let told = world.refused(&["ledger", "list"], 1, "F19");
     assert!(told.contains("that signs the ledger"), "{told}");
     assert!(!key.exists(), "nothing signs in its place");
     // Whoever has lost it for good goes on with another, and with no budget.

@@ -52,7 +52,7 @@ pub struct Settings {
     /// The people of each partition.
     pub ranges: Vec<Range<u32>>,
     /// People who objected or were erased, ascending: never counted.
-    pub suppressed: Arc<[u32]>,
+    pub excluded: Arc<[u32]>,
     /// The key of the ranks by which cells are kept.
     pub key: BoundingKey,
 }
@@ -110,7 +110,7 @@ async fn count(
             let ends = rest.iter().take_while(|&&row| row >> ROW_BITS <= u64::from(offset)).count();
             let (own, others) = rest.split_at(ends);
             rest = others;
-            if settings.suppressed.binary_search(&(block.start() + offset)).is_ok() {
+            if settings.excluded.binary_search(&(block.start() + offset)).is_ok() {
                 continue;
             }
             if settings.view == View::Subscriber {

@@ -124,7 +124,7 @@ fn snapshot(folder: &Path, people: &[Someone]) -> Snapshot {
         people: vec![path],
         visit: days("visit"),
         presence: days("presence"),
-        suppressed: Vec::new(),
+        excluded: Vec::new(),
         persons: u32::try_from(people.len()).unwrap(),
         sites: sites(),
         geography: Arc::clone(Geography::built_in()),
@@ -302,7 +302,7 @@ proptest! {
                     prop_assert_eq!(*with, without + 1);
                     cells += 1;
                 }
-                prop_assert!(cells <= marginal.cells_per_person(family).cells());
+                prop_assert!(cells <= marginal.contribution_bound(family).cells());
             }
         }
     }
@@ -371,7 +371,7 @@ fn who_objected_is_in_no_count() {
     let people = crowd(500);
     let folder = TempDir::new().unwrap();
     let mut snapshot = snapshot(folder.path(), &people);
-    snapshot.suppressed = vec![3, 77, 499];
+    snapshot.excluded = vec![3, 77, 499];
     let plan = plan(View::Subscriber, &[], 1, &[&[]]);
     let key = BoundingKey::from_bytes(KEY);
     let counts = super::bound_and_count(&plan, &snapshot, key, (2, None)).unwrap().into_people();

@@ -169,7 +169,7 @@ impl Family {
     /// Every refinement with no table in between; the others follow from these.
     #[must_use]
     pub fn refinements(&self) -> Vec<Refinement> {
-        let all = || self.marginals.iter().enumerate().filter(|it| !self.is_across(it.1));
+        let all = || self.marginals.iter().enumerate().filter(|it| !self.is_non_nested(it.1));
         let pairs = all().flat_map(|whole| all().map(move |parts| (whole, parts)));
         let direct = pairs.filter(|((_, whole), (_, parts))| {
             let between = |it: &Marginal| self.is_sum(whole, it) && self.is_sum(it, parts);
@@ -179,9 +179,9 @@ impl Family {
     }
 
     /// Whether a table is by places that cut those of another table. It stands beside the lattice: what is
-    /// published of it follows from what the lattice publishes (`release/across.rs`).
+    /// published of it follows from what the lattice publishes (`release/non_nested.rs`).
     #[must_use]
-    pub fn is_across(&self, table: &Marginal) -> bool {
+    pub fn is_non_nested(&self, table: &Marginal) -> bool {
         let cut: &[Dimension] = match table.by.iter().find(|it| it.is_home()) {
             Some(Dimension::Lad) => &[Dimension::District, Dimension::Area, Dimension::Region],
             Some(Dimension::Region) => &[Dimension::District, Dimension::Area],
@@ -309,7 +309,7 @@ impl Family {
     #[must_use]
     pub fn cells_of_remainder(&self, remainder: &Remainder) -> CellLimit {
         let whole = self.marginals.get(remainder.refinement.whole);
-        whole.map_or(self.limit, |it| it.cells_per_person(self))
+        whole.map_or(self.limit, |it| it.contribution_bound(self))
     }
 }
 
@@ -470,14 +470,14 @@ impl Marginal {
 
     /// The most cells of this table that one person changes: L of privacy model §2, K where people are clipped.
     #[must_use]
-    pub const fn cells_per_person(&self, family: &Family) -> CellLimit {
+    pub const fn contribution_bound(&self, family: &Family) -> CellLimit {
         if self.rows { family.limit } else { CellLimit::ONE }
     }
 
     /// How many full cells share the norm of a person: what the noise of a cell is for.
     #[must_use]
     pub fn cells_of_norm(&self, family: &Family) -> CellLimit {
-        self.weights.as_ref().map_or_else(|| self.cells_per_person(family), |it| it.limit)
+        self.weights.as_ref().map_or_else(|| self.contribution_bound(family), |it| it.limit)
     }
 }
 

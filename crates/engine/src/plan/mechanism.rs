@@ -9,7 +9,7 @@ use std::sync::Arc;
 use privacy::consistency::Gate;
 use privacy::{
     Budget, CellLimit, CellWeight, ClippedCount, Entropy, EntropyFailed, Floor, MechanismError,
-    OpenGate, Quorum, RelativeWeight, Shown, ShownBefore, ShownClipped, SoftGate, SoftQuorum,
+    OpenGate, Quorum, RelativeWeight, Shown, ShownBefore, ShownClipped, WeightedGate, WeightedQuorum,
 };
 
 use super::Weights;
@@ -28,9 +28,9 @@ pub enum Mechanism {
 pub struct Clipped {
     kept: CellLimit,
     weights: Weights,
-    gates: Arc<BTreeMap<CellWeight, SoftGate>>,
+    gates: Arc<BTreeMap<CellWeight, WeightedGate>>,
     /// The gate of a full weight, which has the least noise.
-    ordinary: SoftGate,
+    ordinary: WeightedGate,
 }
 
 /// A cell whose gate has opened.
@@ -80,7 +80,7 @@ impl Mechanism {
         let Some(weights) = weights else {
             return Quorum::new(floor, limit, cost.rho, cost.delta).map(Self::Whole);
         };
-        let quorum = SoftQuorum::new(floor, limit, cost.rho, cost.delta)?;
+        let quorum = WeightedQuorum::new(floor, limit, cost.rho, cost.delta)?;
         let full = RelativeWeight::FULL.within(weights.limit);
         let mut gates = BTreeMap::from([(full, quorum.gate(full)?)]);
         for &weight in weights.cells.iter() {
@@ -193,7 +193,7 @@ impl Mechanism {
 }
 
 impl Clipped {
-    fn gate(&self, cell: u64) -> &SoftGate {
+    fn gate(&self, cell: u64) -> &WeightedGate {
         self.gates.get(&self.weights.of(cell)).unwrap_or(&self.ordinary)
     }
 }

@@ -1,6 +1,6 @@
 //! Which tables may stand in one plan: those whose cells are tied by no sum that the lattice does not have.
 //!
-//! The lattice of `release/settle.rs` knows that a cell is the sum of cells of a finer table. That is
+//! The lattice of `release/suppress.rs` knows that a cell is the sum of cells of a finer table. That is
 //! everything there is to know if the finest tables can be put in a row in which each shares with those
 //! before it exactly the groups of one other table of the plan: then any counts of the tables that fit each
 //! other are counts of people. Else groups would follow from sums that nobody looked at. Proof: ../release.md.
@@ -70,7 +70,7 @@ pub fn untied(families: &[Family]) -> Option<Untied> {
             family.marginals.iter().partition(|it| family.is_on_rows(it));
         let (clipped, whole) = people.into_iter().partition(|it| it.weights.is_some());
         [rows, clipped, whole].iter().find_map(|tables| {
-            let across = |it: &&&Marginal| family.is_across(it);
+            let across = |it: &&&Marginal| family.is_non_nested(it);
             let lattice: Vec<_> = tables.iter().copied().filter(|it| !across(&it)).collect();
             let beside = || tables.iter().copied().filter(|it| across(&it));
             beside().find_map(|it| not_of_sectors(it, tables)).or_else(|| among(&lattice))

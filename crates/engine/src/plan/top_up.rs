@@ -79,5 +79,5 @@ impl Draws {
 }
 
 fn wrong(cause: impl std::fmt::Display) -> Error {
-    Error::fault("F03", format!("{DRAWS}: {cause}"))
+    Error::fault("F20", format!("{DRAWS}: {cause}"))
 }

@@ -82,7 +82,8 @@ pub(super) struct ProductFile {
 #[serde(deny_unknown_fields)]
 struct FamilyPart {
     rows: Vec<Dimension>,
-    cells_per_person: u32,
+    #[serde(alias = "cells_per_person")]
+    contribution_bound: u32,
     /// What L is supposed to be from the second release on.
     clip_cells: Option<u32>,
     /// For what is told of the family as a whole: what bounding took, whom the tables cover.
@@ -269,7 +270,7 @@ impl ProductFile {
             }
             let on_rows = table.rows && !family.rows.is_empty();
             // A limit that is none is told of when the family is looked at.
-            let limit = CellLimit::new(family.cells_per_person).ok().filter(|_| on_rows);
+            let limit = CellLimit::new(family.contribution_bound).ok().filter(|_| on_rows);
             Ok((table.weight.unwrap_or(1), limit.unwrap_or(CellLimit::ONE)))
         });
         Ok(allot(whole, &weighted.collect::<Result<Vec<_>>>()?))
@@ -332,11 +333,11 @@ impl FamilyPart {
             return Err(wrong(format!("{} has no rows by {}", product.name, names(&self.rows)))
                 .allowed(allowed.join(" or ")));
         }
-        let limit = CellLimit::new(self.cells_per_person)
+        let limit = CellLimit::new(self.contribution_bound)
             .map_err(|cause| wrong(cause.to_string()).allowed(cause.allowed))?;
         if self.rows.is_empty() && limit != CellLimit::ONE {
             return Err(wrong("a person has one home, gender and age band".to_owned())
-                .allowed("cells_per_person = 1 where rows = []"));
+                .allowed("contribution_bound = 1 where rows = []"));
         }
         let (delta, quality) = (self.delta, self.quality());
         let others: Vec<Option<Rho>> = self.tables.iter().map(|it| it.other_rho).collect();
@@ -392,7 +393,7 @@ mod tests {
     fn check(above: &str, tables: &str, expected: Result<&[u64], &str>) {
         let text = format!(
             "product = \"residents\"\npurpose = \"p\"\n{above}\n[[family]]\nrows = []\n\
-             cells_per_person = 1\ndelta = \"1e-12\"\ntables = [{tables}]"
+             contribution_bound = 1\ndelta = \"1e-12\"\ntables = [{tables}]"
         );
         let path = Path::new("residents.toml");
         let policy = ProductFile::parse(path, &text).and_then(|it| it.check(path, "residents"));

@@ -15,7 +15,7 @@ use crate::vault::population::Population;
 
 /// What a forecast stands on.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Ground {
+pub enum ForecastBasis {
     /// The same table of an earlier release, by id. Cells that it hid count as hidden.
     Release(String),
     /// People as a census spreads them, each place alike.
@@ -28,7 +28,7 @@ pub struct Forecast {
     /// The share of the code list, 0 to 1.
     pub shown: f64,
     /// What it stands on.
-    pub ground: Ground,
+    pub basis: ForecastBasis,
 }
 
 /// People by place and by group, as far as that is public.
@@ -140,7 +140,7 @@ pub fn by_release(name: &str, mechanism: &Mechanism, earlier: &Publication) -> O
     let shown = (0..).zip(rows).map(|(cell, row)| {
         row.people.map_or(0.0, |it| chance(&mechanism.gate(cell), float(it.value)))
     });
-    Some(Forecast { shown: mean(shown)?, ground: Ground::Release(earlier.manifest.id.clone()) })
+    Some(Forecast { shown: mean(shown)?, basis: ForecastBasis::Release(earlier.manifest.id.clone()) })
 }
 
 /// The forecast by a census; `None` for tables whose cells no census tells of.
@@ -160,7 +160,7 @@ pub fn by_census(
         Some(chance(&mechanism.gate(cell), people))
     };
     let cells = (0..plan.cells(family, marginal)).map(chance_of).collect::<Option<Vec<_>>>()?;
-    Some(Forecast { shown: mean(cells.into_iter())?, ground: Ground::Population })
+    Some(Forecast { shown: mean(cells.into_iter())?, basis: ForecastBasis::Population })
 }
 
 /// The probability that a cell of so many people is published.

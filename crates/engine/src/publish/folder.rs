@@ -30,13 +30,13 @@ impl<'disk> Draft<'disk> {
     ///
     /// # Errors
     /// A fault when the folder cannot be written, or has no room.
-    pub fn start(disk: &'disk dyn Disk, releases: &Path, name: &str, room: usize) -> Result<Self> {
+    pub fn start(disk: &'disk dyn Disk, releases: &Path, name: &str, disk_space: usize) -> Result<Self> {
         let path = releases.join(format!("{DRAFT}{name}"));
         durable_folder(disk, releases)
             .and_then(|()| disk.create_folder(&path))
             .map_err(|cause| io_error("create", &path, &cause))?;
         let draft = Self { disk, releases: releases.to_owned(), path };
-        draft.put("manifest.json", &vec![0; room]).inspect_err(|_| draft.clear())?;
+        draft.put("manifest.json", &vec![0; disk_space]).inspect_err(|_| draft.clear())?;
         Ok(draft)
     }
 
@@ -58,13 +58,13 @@ impl<'disk> Draft<'disk> {
     /// A fault when one cannot be written.
     pub fn write_data(&self, sheet: &Sheet, codes: &Codes, manifest: &mut Manifest) -> Result<()> {
         let metadata = serde_json::to_vec_pretty(&csvw::metadata(sheet, manifest))
-            .map_err(|cause| Error::fault("F03", cause.to_string()))?;
+            .map_err(|cause| Error::fault("F20", cause.to_string()))?;
         // Side by side: of a long code list each takes seconds.
         let (table, columns) = std::thread::scope(|scope| {
             let columns = scope.spawn(|| parquet::bytes(sheet));
             (sheet.to_csv(), columns.join())
         });
-        let stopped = |_| Error::fault("F03", "data.parquet: its writer stopped");
+        let stopped = |_| Error::fault("F20", "data.parquet: its writer stopped");
         self.write("data.csv", &table?, manifest)?;
         self.write("data.csv-metadata.json", &metadata, manifest)?;
         self.write("data.parquet", &columns.map_err(stopped)??, manifest)?;
@@ -95,7 +95,7 @@ impl<'disk> Draft<'disk> {
     /// A fault when it cannot be written.
     pub fn seal(&self, manifest: &Manifest) -> Result<String> {
         let bytes = serde_json::to_vec_pretty(manifest)
-            .map_err(|cause| Error::fault("F03", cause.to_string()))?;
+            .map_err(|cause| Error::fault("F20", cause.to_string()))?;
         self.put("manifest.json", &bytes)?;
         self.date(&manifest.created)?;
         for folder in [&self.path, &self.releases] {

@@ -94,7 +94,7 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
         epsilon: (epsilon * 1e4).ceil() / 1e4,
         epsilon_delta,
         cells_released: marginals.iter().map(|it| it.cells_released).sum(),
-        cells_withdrawn: count(released.withdrawn),
+        cells_withdrawn: count(released.suppressed),
         cells_in_code_list: marginals.iter().map(|it| it.cells_in_code_list).sum(),
         marginals,
         quality: quality::records(released),

@@ -19,7 +19,7 @@ const ROW_GROUP_ROWS: usize = 65_536;
 
 /// The sheet as Parquet; a hidden measure is null and its status says `[c]`.
 pub(super) fn bytes(sheet: &Sheet) -> Result<Vec<u8>> {
-    let failed = |cause: &dyn std::fmt::Display| Error::fault("F03", cause.to_string());
+    let failed = |cause: &dyn std::fmt::Display| Error::fault("F20", cause.to_string());
     let batch =
         RecordBatch::try_from_iter_with_nullable(columns(sheet)).map_err(|it| failed(&it))?;
     let properties = WriterProperties::builder()

@@ -2,7 +2,7 @@
 
 use privacy::consistency::Stretch;
 use privacy::{HistogramBin, NoisyParts, ShareLost};
-use publication::{CellsBin, Dilution, QualityRecord, Share};
+use publication::{CellsBin, RescalingFactor, QualityRecord, Share};
 
 use crate::plan::Family;
 use crate::release::{Quality, Released};
@@ -51,12 +51,12 @@ fn bin_of(bin: &HistogramBin) -> CellsBin {
 }
 
 /// The factors of the published cells in short; none without any.
-fn dilution_of(factors: &[Stretch]) -> Option<Dilution> {
+fn dilution_of(factors: &[Stretch]) -> Option<RescalingFactor> {
     let cells = f64::from(u32::try_from(factors.len()).ok()?);
     let mean = |of: fn(&Stretch) -> f64| rounded(factors.iter().map(of).sum::<f64>() / cells);
     let each = || factors.iter().map(|it| rounded(it.factor));
     let range = Some([each().reduce(f64::min)?, each().reduce(f64::max)?]);
-    Some(Dilution { factor: mean(|it| it.factor), error: mean(|it| it.error), range })
+    Some(RescalingFactor { factor: mean(|it| it.factor), error: mean(|it| it.error), range })
 }
 
 /// To the hundred-thousandth.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use privacy::Percent;
-use privacy::consistency::{Figure, Standing};
+use privacy::consistency::{Figure, Reliability};
 use publication::dimension::{self, Dimension};
 use publication::{
     ALL, Estimate, Measure, Missing, OTHER, PERCENTS, PlaceErrors, Row, Shares, Sheet, View, Word,
@@ -175,7 +175,7 @@ fn estimate(table: &Table, cell: u64) -> Option<Estimate> {
         value: whole(figure.people)?,
         lo: whole(figure.interval.low)?,
         hi: whole(figure.interval.high)?,
-        near_threshold: figure.standing == Standing::NearThreshold,
+        near_threshold: figure.reliability == Reliability::NearThreshold,
     })
 }
 

@@ -32,7 +32,7 @@ const W_MAX: u32 = 100;
 
 /// What weights stand on.
 #[derive(Clone, Copy)]
-pub(crate) struct Ground<'release> {
+pub(crate) struct WeightBasis<'release> {
     /// A published residents release of the same period.
     pub residents: &'release Publication,
     /// Adults by place, gender and age band.
@@ -74,7 +74,7 @@ struct Total {
 pub(crate) fn weighted(
     plan: &PrivatePlan,
     sheet: &Sheet,
-    ground: Ground<'_>,
+    basis: WeightBasis<'_>,
 ) -> Result<Option<(Vec<u8>, WeightsRecord)>> {
     let mut rows = BTreeMap::<&str, Vec<&Row>>::new();
     for row in &sheet.rows {
@@ -82,7 +82,7 @@ pub(crate) fn weighted(
     }
     let firsts = rows.values().filter_map(|it| it.first());
     let kinds = firsts.flat_map(|it| factors::kinds(&told(sheet, it)));
-    let Ground { residents, census } = ground;
+    let WeightBasis { residents, census } = basis;
     let classes = factors::of(&plan.codes, &residents.sheet, census, kinds);
     let levels = rows.into_iter().map(|(name, it)| (name, weigh(plan, sheet, it, &classes)));
     let levels: BTreeMap<&str, Level<'_>> = levels.collect();
@@ -91,7 +91,7 @@ pub(crate) fn weighted(
     }
     let mut totals: BTreeMap<&str, _> =
         levels.keys().map(|it| (*it, totals(plan, sheet, &levels, it).into_iter())).collect();
-    let fault = |cause: csv::Error| Error::fault("F03", cause.to_string());
+    let fault = |cause: csv::Error| Error::fault("F20", cause.to_string());
     let mut out = csv::Writer::from_writer(Vec::new());
     let keys = sheet.keys.iter().map(|it| it.name());
     let measures = ["people_weighted", "people_weighted_lo", "people_weighted_hi"];
@@ -105,7 +105,7 @@ pub(crate) fn weighted(
         out.write_record(fields.chain(measured(row, (total, sheet.is_missing(row)), floor)))
             .map_err(fault)?;
     }
-    let bytes = out.into_inner().map_err(|cause| Error::fault("F03", cause.to_string()))?;
+    let bytes = out.into_inner().map_err(|cause| Error::fault("F20", cause.to_string()))?;
     let record = WeightsRecord {
         residents_release: residents.manifest.id.clone(),
         population_hash: census.hash.clone(),

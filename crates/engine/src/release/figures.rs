@@ -9,7 +9,7 @@ use privacy::consistency::{Figure, Measured, Stretch, reconcile_stretched};
 use privacy::residual::{Lattice, Relation};
 
 use super::Table;
-use super::grid::Grid;
+use super::cell_index::CellIndex;
 use crate::error::{Error, Result};
 use crate::plan::PrivatePlan;
 
@@ -18,12 +18,12 @@ use crate::plan::PrivatePlan;
 /// # Errors
 /// A fault when the numbers are no release of the plan's tables.
 pub(super) fn add(plan: &PrivatePlan, tables: &mut [Table], others: &mut [Table]) -> Result<()> {
-    let grid = Grid::new(plan);
-    let sums = grid.sums_in_families().0;
+    let cell_index = CellIndex::new(plan);
+    let sums = cell_index.sums_in_families().0;
     let relations: Vec<Relation> = sums.into_iter().map(|it| it.relation).collect();
-    let (mut measured, mut factors) = (vec![None; grid.cells()], BTreeMap::new());
+    let (mut measured, mut factors) = (vec![None; cell_index.cells()], BTreeMap::new());
     for (at, table) in tables.iter().enumerate() {
-        let cells = || table.cells.iter().map(|it| grid.cell(at, it.0).0);
+        let cells = || table.cells.iter().map(|it| cell_index.cell(at, it.0).0);
         for (cell, number) in cells().zip(numbers(table)) {
             if let Some(slot) = measured.get_mut(cell) {
                 *slot = Some(number);
@@ -34,10 +34,10 @@ pub(super) fn add(plan: &PrivatePlan, tables: &mut [Table], others: &mut [Table]
     let figures =
         solve(&relations, &measured, |it| factors.get(&it).map_or(Stretch::NONE, |it| **it))?;
     for (at, table) in tables.iter_mut().enumerate() {
-        let of = |cell: &(u64, u64)| figures.get(grid.cell(at, cell.0).0).copied().flatten();
+        let of = |cell: &(u64, u64)| figures.get(cell_index.cell(at, cell.0).0).copied().flatten();
         table.figures = table.cells.iter().filter_map(of).collect();
     }
-    cut_at_bases(plan, &grid, tables);
+    cut_at_bases(plan, &cell_index, tables);
     // A remainder is measured for itself, and printed for itself.
     for table in others {
         let measured: Vec<_> = numbers(table).map(Some).collect();
@@ -53,7 +53,7 @@ fn numbers(table: &Table) -> impl Iterator<Item = Measured> + '_ {
 
 /// Cuts what is printed of clipped people at the people, counted whole, of the group that holds the cell:
 /// what is put back on average is too much for a cell of light users (privacy model §2).
-fn cut_at_bases(plan: &PrivatePlan, grid: &Grid<'_>, tables: &mut [Table]) {
+fn cut_at_bases(plan: &PrivatePlan, cell_index: &CellIndex<'_>, tables: &mut [Table]) {
     let all: Vec<_> = plan.marginals().collect();
     for (at, (family, own)) in all.iter().enumerate() {
         if own.weights.is_none() || !family.is_on_rows(own) {
@@ -66,7 +66,7 @@ fn cut_at_bases(plan: &PrivatePlan, grid: &Grid<'_>, tables: &mut [Table]) {
                 && it.by == own.by
         });
         let Some(base) = base else { continue };
-        let lies_in = grid.lies_in(base, at);
+        let lies_in = cell_index.lies_in(base, at);
         let most = |cell: u64, tables: &[Table]| {
             let group = usize::try_from(cell).ok().and_then(|it| lies_in.get(it))?;
             tables.get(base)?.figure(*group).copied()

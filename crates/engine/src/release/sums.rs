@@ -8,7 +8,7 @@
 use std::collections::BTreeMap;
 
 use privacy::derived::{least_of_many, sum_is_of_many};
-use privacy::{AmountBound, ClippedSum, Entropy, NoisySum, SUM_BITS, SoftSum, SoftSumError};
+use privacy::{AmountBound, ClippedSum, Entropy, NoisySum, SUM_BITS, WeightedSum, WeightedSumError};
 use publication::Measure;
 
 use super::{Table, no_randomness};
@@ -94,7 +94,7 @@ impl Of<'_> {
                 }
                 Opened::Clipped(gate) => {
                     let (own, weight) =
-                        (SoftSum::new(cap, rho), self.table.mechanism.weight(*cell));
+                        (WeightedSum::new(cap, rho), self.table.mechanism.weight(*cell));
                     let variance = own.variance(weight).map_err(|it| not_drawn(it.into()))?;
                     let noisy = own.release(gate, weight, exact.into(), entropy);
                     (noisy.map_err(not_drawn)? >> SUM_BITS, variance, SUM_BITS)
@@ -145,10 +145,10 @@ impl Of<'_> {
 }
 
 /// Why nothing was said of clipped people whose gate had opened.
-pub(super) fn not_drawn(cause: SoftSumError) -> Error {
+pub(super) fn not_drawn(cause: WeightedSumError) -> Error {
     match cause {
-        SoftSumError::Entropy(cause) => no_randomness(cause),
-        SoftSumError::Noise(cause) => {
+        WeightedSumError::Entropy(cause) => no_randomness(cause),
+        WeightedSumError::Noise(cause) => {
             Error::fault("F03", format!("a plan that was not checked: {cause}"))
         }
     }

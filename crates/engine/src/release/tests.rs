@@ -119,7 +119,7 @@ pub(super) const SITES: [(u32, u32); 3] = [(4_000, 0), (2_000, 2_000), (2_000, 6
 #[test]
 fn a_group_that_is_all_of_its_site_is_not_counted_beside_it() {
     let released = released(&plan(), &SITES, 3);
-    assert!(released.tables[2].people(0).is_some() && released.withdrawn > 0);
+    assert!(released.tables[2].people(0).is_some() && released.suppressed > 0);
     let sheet = publish::sheet(&released);
     let by_gender: Vec<_> = sheet
         .level("site_gender_plus", &[Dimension::Site, Dimension::GenderPlus])
@@ -183,9 +183,9 @@ fn a_withdrawn_cell_leaves_no_trace() {
     let hidden = sheet.level("site_gender_plus", &[]).next().unwrap().1;
     assert_eq!((hidden.people, hidden.shares), (None, publication::Shares::default()));
     assert_eq!(manifest.marginals[3].cells_released, 4);
-    let withdrawn = drawn.iter().map(|it| it.cells.len()).sum::<usize>()
+    let suppressed = drawn.iter().map(|it| it.cells.len()).sum::<usize>()
         - released.tables.iter().map(|it| it.cells.len()).sum::<usize>();
-    assert_eq!(manifest.cells_withdrawn, u64::try_from(withdrawn).unwrap());
+    assert_eq!(manifest.cells_withdrawn, u64::try_from(suppressed).unwrap());
 }
 
 /// The plan clipped at L = 8 of 128 sites until it is measured, its bases drawn whole and clipped.

@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use ledger::disk::Machine;
 use publication::Manifest;
 
-use super::standing::Folder;
+use super::published::Folder;
 use crate::error::Result;
 use crate::publish;
 

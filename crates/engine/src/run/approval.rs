@@ -8,7 +8,7 @@ use ledger::disk::{Disk, Machine};
 use ledger::{Done, History, PlanHash, Record, State, Step, Withdrawal};
 use publication::Period;
 
-use super::desk::minute;
+use super::executor::minute;
 use super::loss::checked;
 use super::rules::operator;
 use super::{Run, ledger_error, of_access};

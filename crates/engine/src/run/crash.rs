@@ -15,7 +15,7 @@ use privacy::{Entropy, EntropyFailed, SeededEntropy};
 use publication::Publication;
 use publication::dimension::Codes;
 
-use super::desk::{Desk, Page};
+use super::executor::{Executor, Page};
 use super::fixture::{Noon, PERIOD, QUESTION, RESERVE, codes, plan, request, rules, sealed};
 use crate::policy::Approval;
 
@@ -110,7 +110,7 @@ impl<'codes> World<'codes> {
         };
         let request = request(&plan);
         let folder = FOLDERS[usize::from(product == QUESTION)];
-        let mut desk = Desk {
+        let mut executor = Executor {
             disk: Arc::new(self.disk.clone()),
             ledger,
             releases: PathBuf::from(folder),
@@ -131,7 +131,7 @@ impl<'codes> World<'codes> {
         let page = (product != QUESTION).then_some(page);
         // In every other world the count of the question stops.
         let stops = product == QUESTION && self.seed % 2 == 1;
-        drop(desk.release(plan, request, |_| Ok((!stops).then(sealed)), page));
+        drop(executor.release(plan, request, |_| Ok((!stops).then(sealed)), page));
     }
 
     /// What stands in the folders.

@@ -12,7 +12,7 @@ use privacy::{CellLimit, Rho};
 use publication::dimension::Dimension;
 use publication::{Filter, Manifest, MarginalRecord, Publication};
 
-use super::standing::{Folder, Standing};
+use super::published::{Folder, PublishedIndex};
 use super::top_up;
 use crate::error::Result;
 use crate::plan::{Family, Marginal, PrivatePlan};
@@ -34,10 +34,10 @@ pub enum Due {
 pub(super) fn due(
     (plan, records): (&PrivatePlan, &str),
     answers: &[(Arc<Manifest>, Folder)],
-    standing: &Standing<'_>,
+    index: &PublishedIndex<'_>,
 ) -> Result<Due> {
-    let read = |(path, digest): &Folder| publish::read(standing.disk, path, digest);
-    if let Some(own) = standing.newest(plan)? {
+    let read = |(path, digest): &Folder| publish::read(index.disk, path, digest);
+    if let Some(own) = index.newest(plan)? {
         return Ok(Due::Nothing(own.into()));
     }
     let same = answers.iter().filter(|it| has_the_groups(&it.0, plan));
@@ -49,11 +49,11 @@ pub(super) fn due(
     let is_current = |it: &Manifest| it.question.as_ref().is_some_and(|it| it.records == records);
     let further = match alike.next_back() {
         Some((_, folder)) => Some(extending(plan, read(folder)?)),
-        None => top_up::plan(plan, same.filter(|it| is_current(&it.0)), standing)?,
+        None => top_up::plan(plan, same.filter(|it| is_current(&it.0)), index)?,
     };
     let Some(further) = further else { return Ok(Due::Plan(plan.clone().into())) };
     // One whose count stopped stays unanswered.
-    let stopped = standing.answer(&PlanHash(further.hash()?))?;
+    let stopped = index.answer(&PlanHash(further.hash()?))?;
     Ok(stopped.map_or_else(|| Due::Plan(further.into()), |it| Due::Nothing(it.into())))
 }
 

@@ -8,7 +8,7 @@ use ledger::disk::{Disk, Machine};
 use ledger::{History, Ledger, Record, Restoration, Restored, State};
 use publication::Period;
 
-use super::desk::minute;
+use super::executor::minute;
 use super::{Run, ledger_error, read_ledger};
 use crate::clock::Clock;
 use crate::error::{Error, Result};

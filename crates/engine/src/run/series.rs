@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use publication::dimension::Dimension;
 use publication::{ALL, Manifest, OTHER, Publication, Word};
 
-use super::standing::Standing;
+use super::published::PublishedIndex;
 use crate::error::{Error, Result};
 use crate::plan::PrivatePlan;
 use crate::publish;
@@ -20,12 +20,12 @@ use crate::publish;
 /// # Errors
 /// [`Error`] `P09` naming the lists, how many values of each went and came, and since which release; a fault
 /// when an earlier release is not what was published.
-pub(super) fn check(plan: &PrivatePlan, standing: &Standing<'_>) -> Result<()> {
+pub(super) fn check(plan: &PrivatePlan, index: &PublishedIndex<'_>) -> Result<()> {
     let now = plan.codes_hash();
-    for (path, digest) in standing.of_year(plan).rev() {
-        let manifest = publish::read_manifest(standing.disk, &path, &digest)?;
+    for (path, digest) in index.of_year(plan).rev() {
+        let manifest = publish::read_manifest(index.disk, &path, &digest)?;
         if manifest.edition == plan.edition && !changed(&now, &manifest).is_empty() {
-            let before = publish::read(standing.disk, &path, &digest)?;
+            let before = publish::read(index.disk, &path, &digest)?;
             return Err(refusal(plan, &changed(&now, &manifest), &before));
         }
     }

@@ -9,7 +9,7 @@ use privacy::consistency::{Gate, Measured};
 use privacy::{Budget, CellLimit, Delta, Floor, Variance};
 use publication::{Manifest, Publication};
 
-use super::standing::{Folder, Standing};
+use super::published::{Folder, PublishedIndex};
 use crate::error::{Error, Result, io_error};
 use crate::plan::{DRAWS, Draws, PrivatePlan, TopUp};
 use crate::publish;
@@ -24,14 +24,14 @@ const LEAST_PART: u64 = 4;
 pub(super) fn plan<'all>(
     plan: &PrivatePlan,
     answers: impl Iterator<Item = &'all (Arc<Manifest>, Folder)>,
-    standing: &Standing<'_>,
+    index: &PublishedIndex<'_>,
 ) -> Result<Option<PrivatePlan>> {
     let mut tables = plan.marginals();
     let (Some((family, table)), None) = (tables.next(), tables.next()) else { return Ok(None) };
     if table.weights.is_some() || table.has_amounts() {
         return Ok(None);
     }
-    let (limit, wanted) = (table.cells_per_person(family), table.rho.nano());
+    let (limit, wanted) = (table.contribution_bound(family), table.rho.nano());
     let usable = answers.filter(|it| it.0.extends.is_none()).filter_map(|(manifest, folder)| {
         let record = manifest.marginals.first().filter(|it| it.l0 == limit.cells())?;
         let paid = Budget { rho: record.rho.parse().ok()?, delta: record.delta.parse().ok()? };
@@ -41,8 +41,8 @@ pub(super) fn plan<'all>(
     let Some((paid, threshold, rho, (path, digest))) = usable.max_by_key(|it| it.0.rho) else {
         return Ok(None);
     };
-    let answer = publish::read(standing.disk, path, digest)?;
-    let draws = draws(&answer, (plan.floor, limit), (paid, threshold), standing)?;
+    let answer = publish::read(index.disk, path, digest)?;
+    let draws = draws(&answer, (plan.floor, limit), (paid, threshold), index)?;
     // δ falls with ρ, as in every price.
     let atto = u128::from(table.delta.atto()) * u128::from(rho.nano()) / u128::from(wanted.max(1));
     let delta = u64::try_from(atto).ok().and_then(|it| Delta::from_atto(it.max(1)).ok());
@@ -59,11 +59,11 @@ fn draws(
     answer: &Publication,
     (floor, limit): (Floor, CellLimit),
     (paid, threshold): (Budget, u64),
-    standing: &Standing<'_>,
+    index: &PublishedIndex<'_>,
 ) -> Result<Draws> {
     if answer.manifest.tops_up.is_some() {
         let path = answer.path.join(DRAWS);
-        let bytes = standing.disk.read(&path).map_err(|cause| io_error("read", &path, &cause))?;
+        let bytes = index.disk.read(&path).map_err(|cause| io_error("read", &path, &cause))?;
         return Draws::from_csv(&bytes, floor);
     }
     let variance = Variance::of_people(limit, paid.rho);

@@ -55,7 +55,7 @@ impl<'vault> Compaction<'vault> {
         for table in [&mut record.visit, &mut record.presence] {
             self.table(table, person_of_key)?;
         }
-        record.compacted.clone_from(&record.suppressed);
+        record.compacted.clone_from(&record.excluded);
         Ok(())
     }
 

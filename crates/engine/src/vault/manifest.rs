@@ -148,7 +148,8 @@ pub struct PeriodRecord {
     /// Pseudonyms and what stands behind them; a later file overrules an earlier one.
     pub pseudonyms: Vec<Stored>,
     /// People who objected after they were loaded.
-    pub suppressed: Option<Stored>,
+    #[serde(rename = "suppressed")]
+    pub excluded: Option<Stored>,
     /// The list of those whose rows are gone already.
     #[serde(default)]
     pub compacted: Option<Stored>,
@@ -306,7 +307,7 @@ impl Manifest {
             let lists = record.people.iter().chain(&record.pseudonyms).chain(&record.cells);
             let tables = record.visit.files().chain(record.presence.files());
             let lists = lists.chain(&record.sensitive).chain(&record.places);
-            lists.chain(tables).chain(&record.suppressed)
+            lists.chain(tables).chain(&record.excluded)
         });
         periods
             .chain(&self.sites)

@@ -130,7 +130,7 @@ fn two_persons_who_turn_out_to_be_one_are_one_from_then_on() {
     let snapshot = world.snapshot();
     let seen = world.presence();
     let counted = |day: &str| {
-        let own = seen.iter().filter(|it| it.0 == day && !snapshot.suppressed.contains(&it.1));
+        let own = seen.iter().filter(|it| it.0 == day && !snapshot.excluded.contains(&it.1));
         own.map(|it| it.1).collect::<Vec<_>>()
     };
     assert_eq!(counted("2026-10-05").len(), 1, "never two people again");

@@ -87,13 +87,13 @@ fn a_folder_without_its_keys_takes_nobody_a_second_time() {
         world.ingest().unwrap_err()
     };
     let told = again(&world).to_string();
-    assert!(told.contains("F03") && told.contains("keys_dir"), "{told}");
+    assert!(told.contains("F19") && told.contains("keys_dir"), "{told}");
     assert!(engine::keys::check(&world.instance).is_err());
     // A key that another instance left there is none either.
     let other = World::with_one_of_each();
     other.ingest().unwrap();
     world.instance.config.keys_dir.clone_from(&other.instance.config.keys_dir);
-    assert_eq!(again(&world).code(), "F03");
+    assert_eq!(again(&world).code(), "F19");
     world.instance.config.keys_dir = keys;
     engine::keys::check(&world.instance).unwrap();
     assert_eq!(world.ingest().unwrap().people.total, report.people.total + 1);

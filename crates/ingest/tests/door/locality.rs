@@ -92,7 +92,7 @@ fn views(world: &World) -> BTreeMap<u32, BTreeSet<String>> {
     }
     let mut views = BTreeMap::<u32, BTreeSet<String>>::new();
     let mut add = |person: u32, row: String| {
-        if !snapshot.suppressed.contains(&person) {
+        if !snapshot.excluded.contains(&person) {
             views.entry(tokens[&person]).or_default().insert(row);
         }
     };

@@ -308,7 +308,7 @@ fn whoever_objects_later_is_excluded_at_once() {
     );
     world.ingest().unwrap();
     let before = world.snapshot();
-    assert!(before.suppressed.is_empty());
+    assert!(before.excluded.is_empty());
     let person = world.presence()[0].1;
 
     let mapping = "class = \"opt_out\"\nfiles = [\"objections.csv\"]\nlawful_basis = \
@@ -321,7 +321,7 @@ fn whoever_objects_later_is_excluded_at_once() {
     assert_eq!(report.people.excluded, 1);
     assert_eq!(report.rows["events"].dropped["excluded_subscriber"], 1);
     let after = world.snapshot();
-    assert_eq!(after.suppressed, [person]);
+    assert_eq!(after.excluded, [person]);
     assert_ne!(after.id, before.id);
 
     // The customer record says otherwise: the person stays out for the period.

@@ -23,7 +23,7 @@ fn world() -> World {
 
 /// Persons whom a scan counts, by day.
 fn counted(world: &World) -> Vec<String> {
-    let gone = world.snapshot().suppressed;
+    let gone = world.snapshot().excluded;
     let rows = world.presence().into_iter().filter(|it| !gone.contains(&it.1));
     rows.map(|it| it.0).collect()
 }
@@ -104,7 +104,7 @@ fn a_purge_takes_the_rows_of_an_erased_person_and_nobody_elses() {
     assert!(stored.contains("\"45-54\"") && stored.contains("\"hour\":13"), "{stored}");
     rights::leave_out(&world.instance, ONE, Request::Erase, &SystemClock).unwrap();
     let before = world.snapshot();
-    let [person] = before.suppressed[..] else { panic!("{:?}", before.suppressed) };
+    let [person] = before.excluded[..] else { panic!("{:?}", before.excluded) };
     let purge = |mode| retention::purge(&world.instance, TODAY, mode).unwrap();
     let files = world.vault_files();
     assert_eq!(purge(Mode::DryRun).rows["2026-10"], 1);
@@ -116,7 +116,7 @@ fn a_purge_takes_the_rows_of_an_erased_person_and_nobody_elses() {
     let blank = (person, 255, 255, 65_535);
     assert!(world.people().contains(&blank) && world.people().len() == 2);
     let after = world.snapshot();
-    assert_eq!((after.id, after.suppressed), (before.id, before.suppressed), "the same scan");
+    assert_eq!((after.id, after.excluded), (before.id, before.excluded), "the same scan");
     let copy = rights::export(&world.instance, ONE).unwrap().remove(0);
     assert!(copy.objected && copy.periods.is_empty());
     // What was there before is nowhere: neither the old tables nor anything that names them.

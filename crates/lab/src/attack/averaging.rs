@@ -7,7 +7,7 @@
 //! Source: Denning 1980, §4 (averaging of repeated random answers).
 
 use fastrand::Rng;
-use privacy::{Budget, Meter};
+use privacy::{Budget, Accountant};
 
 use super::Attack;
 use crate::curve::Curve;
@@ -56,9 +56,9 @@ fn metered(lab: &mut Lab<'_>, rounds: usize) -> Result<Curve, LabError> {
     let (cost, month) = (of("0.0005")?, of("0.05")?);
     let noise = Noise::new(1, "0.0005")?;
     coins(1, rounds, |_, inside| {
-        let mut meter = Meter::new(month, Budget::ZERO);
+        let mut accountant = Accountant::new(month, Budget::ZERO);
         let mut answers = Vec::new();
-        while meter.charge(cost).is_ok() {
+        while accountant.charge(cost).is_ok() {
             answers.extend(lab.noisy(noise, &[OTHERS + u32::from(inside)])?);
         }
         Ok(answers.iter().sum::<f64>() / real(answers.len()) - f64::from(OTHERS) - 0.5)

@@ -7,7 +7,7 @@
 //! Source: Cox 1980, §2; Fischetti & Salazar 2001, §2 (the attacker's two programs).
 
 use fastrand::Rng;
-use privacy::residual::{CellId, Lattice, Other, Relation, remainders, settle};
+use privacy::residual::{CellId, Lattice, Other, Relation, remainders, suppress};
 
 use super::Attack;
 use crate::game::{Game, Measure, Wanted};
@@ -110,11 +110,11 @@ impl Published {
             let noisy = lab.shown(noise, &[hidden])?.pop().flatten();
             others.push(Other { remainder, noisy });
         }
-        let settled = settle(&lattice, &shown, &others, &[])?;
+        let suppression = suppress(&lattice, &shown, &others, &[])?;
         let mut cells: Vec<bool> = shown.iter().map(Option::is_some).collect();
-        settled.withdrawn.iter().for_each(|it| cells[it.0] = false);
+        suppression.withdrawn.iter().for_each(|it| cells[it.0] = false);
         let stays = |it: &&Other| {
-            it.noisy.is_some() && !settled.others_withdrawn.contains(&it.remainder.relation)
+            it.noisy.is_some() && !suppression.others_suppressed.contains(&it.remainder.relation)
         };
         let parts = |it: &Other| it.remainder.hidden.iter().map(|it| it.0).collect();
         let sums = others.iter().filter(stays).map(parts).collect();

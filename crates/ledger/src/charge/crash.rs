@@ -96,8 +96,8 @@ impl Witness {
         let written = history.charges();
         // Nobody asks about the residents of ZE alone.
         for code in ["LS", "YO", "ZE"] {
-            let meter = history.meter("2026-10", rho("1"), strata(&[code]).as_ref());
-            let charges = usize::try_from(meter.spent().rho.nano() / cost).unwrap();
+            let accountant = history.accountant("2026-10", rho("1"), strata(&[code]).as_ref());
+            let charges = usize::try_from(accountant.spent().rho.nano() / cost).unwrap();
             let draws = self.payers.iter().filter(|it| it.is_empty() || it.contains(&code)).count();
             if !(draws..=draws + 2 * self.lives).contains(&charges) {
                 return Some(format!("{code}: {draws} draws, {charges} charges"));

@@ -50,7 +50,7 @@ fn caps_of_a_period_fall_and_never_rise() {
     assert!(ledger.charge(under("0.05", "0.006"), AT).is_err());
     let _last = ledger.charge(under("0.05", "0.005"), AT).unwrap();
     drop(ledger);
-    let left = place.history().meter("2026-10", budget("0.05", "1e-10"), None).left();
+    let left = place.history().accountant("2026-10", budget("0.05", "1e-10"), None).left();
     assert_eq!(left.rho, privacy::Rho::ZERO, "the lowest cap holds after a restart");
 }
 
@@ -160,7 +160,7 @@ fn a_crowd_of_adaptive_askers_never_passes_a_cap_and_every_refusal_is_true() {
         let mut ledger = ledger.lock().unwrap();
         let period = periods[chance.usize(0..2)];
         let caps = budget("0.05", "1e-10");
-        let left = privacy::Meter::new(caps, ledger.history().spent(period)).left();
+        let left = privacy::Accountant::new(caps, ledger.history().spent(period)).left();
         let rho = part(chance, left.rho.nano());
         let delta = part(chance, left.delta.atto());
         let cost = Budget {

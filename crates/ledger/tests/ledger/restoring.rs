@@ -190,8 +190,8 @@ fn a_stratum_gets_nothing_back_that_it_paid_after_the_copy_was_made() {
         copy(kept.path(), &place.dir);
         let ledger = go_on(&place, WHY).unwrap();
         let manchester = within(("one", &["M"]), "0").strata;
-        let meter = ledger.history().meter("2026-10", Budget::MAX, manchester.as_ref());
-        assert_eq!(meter.spent().rho.to_string(), spent);
+        let accountant = ledger.history().accountant("2026-10", Budget::MAX, manchester.as_ref());
+        assert_eq!(accountant.spent().rho.to_string(), spent);
     }
 }
 

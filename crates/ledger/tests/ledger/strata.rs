@@ -26,7 +26,7 @@ fn a_stratum_spends_its_own_caps_and_leaves_those_of_others() {
     assert_eq!(history.spent("2026-10"), budget("0.05", "0"));
     let untouched = within(("one", &["AB"]), "0").strata;
     assert_eq!(
-        history.meter("2026-10", Budget::MAX, untouched.as_ref()).spent(),
+        history.accountant("2026-10", Budget::MAX, untouched.as_ref()).spent(),
         budget("0.02", "0")
     );
     let payers: Vec<String> = history.charges().iter().map(|it| it.charge.paid_by()).collect();

@@ -5,7 +5,7 @@ use std::num::NonZeroU64;
 
 use privacy::{
     BoundingKey, Budget, CellLimit, CellsPerPerson, ClippedCount, Delta, Floor, NormClass, Quorum,
-    RelativeWeight, Rho, SeededEntropy, SoftQuorum, keep,
+    RelativeWeight, Rho, SeededEntropy, WeightedQuorum, keep,
 };
 
 use super::pairs::Pairs;
@@ -139,7 +139,7 @@ fn measured(
     let sigma = (0.5 / cells_rho.to_string().parse::<f64>()?).sqrt();
     let limit = spread.limit(TAKEN_MOST, sigma, pairs.truth.len() as f64);
     let stretch = spread.clipping(limit).stretch();
-    let mechanism = SoftQuorum::new(Floor::QUORUM, kept, cells_rho, cells_delta)?;
+    let mechanism = WeightedQuorum::new(Floor::QUORUM, kept, cells_rho, cells_delta)?;
     let (mut said, mut left) = (Vec::with_capacity(weights.len()), 0.0);
     for (cell, weight) in weights.iter().enumerate() {
         let of_classes = || NormClass::all(kept).zip(counts.iter().map(|it| it[cell]));

@@ -6,7 +6,7 @@
 use super::interval::Seen;
 use super::lean::Lean;
 use super::least_squares::Estimate;
-use super::{Figure, Measured, Standing, people, whole_people};
+use super::{Figure, Measured, Reliability, people, whole_people};
 
 /// A draw counts where the most precise one is 3 of its standard deviations above its threshold.
 const CLEAR: f64 = 3.0;
@@ -43,7 +43,7 @@ fn mean(draws: &[Measured]) -> Option<Figure> {
         estimate: value,
         variance,
         interval: interval.with(printed),
-        standing: if is_far { Standing::Reliable } else { Standing::NearThreshold },
+        reliability: if is_far { Reliability::Reliable } else { Reliability::NearThreshold },
         bias: 0.0,
     })
 }
@@ -139,7 +139,7 @@ mod tests {
             let draw = Measured { noisy: gate.threshold() + above, gate: (&gate).into() };
             let [before, now] =
                 [reconcile(&lattice, &[Some(draw)]).unwrap().cells[0], pool(&[draw])]
-                    .map(|it| it.map(|it| (it.people, it.interval, it.standing)));
+                    .map(|it| it.map(|it| (it.people, it.interval, it.reliability)));
             assert_eq!(before, now);
         }
     }

@@ -8,7 +8,7 @@
 //! Source: privacy model §3 (quantiles).
 
 use super::open_gate::OpenGate;
-use super::soft_quorum::SoftSumError;
+use super::weighted_quorum::WeightedSumError;
 use crate::clip::{CellWeight, LATTICE_BITS};
 use crate::derived::margin_of_sum;
 use crate::noise::{DiscreteGaussian, Entropy, EntropyFailed, Variance};
@@ -123,14 +123,14 @@ impl BinnedQuantile {
     /// The same for clipped people of a cell of `weight`: `units` are those of each bin, in 2^−20 people.
     ///
     /// # Errors
-    /// [`SoftSumError`] when the noise is too wide, or when there is no randomness; nothing was said then.
+    /// [`WeightedSumError`] when the noise is too wide, or when there is no randomness; nothing was said then.
     pub fn draw_clipped(
         &self,
         _gate: &dyn OpenGate,
         weight: CellWeight,
         units: &[u64],
         entropy: &mut dyn Entropy,
-    ) -> Result<Histogram, SoftSumError> {
+    ) -> Result<Histogram, WeightedSumError> {
         let noise = Variance::of_clipped(1, weight, self.rho, LATTICE_BITS)?;
         Ok(self.drawn((DiscreteGaussian::new(noise), LATTICE_BITS), units, entropy)?)
     }

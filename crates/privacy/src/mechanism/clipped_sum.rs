@@ -12,7 +12,7 @@ use num_integer::Roots;
 
 use super::cells_per_person::{Z95, display, share_of_a_cell};
 use super::open_gate::OpenGate;
-use super::soft_quorum::SoftSumError;
+use super::weighted_quorum::WeightedSumError;
 use crate::consistency::of_sum;
 use crate::derived::least_of_many;
 use crate::noise::{DiscreteGaussian, Entropy, EntropyFailed, Variance};
@@ -211,14 +211,14 @@ impl ClippedSum {
     /// Draws the sum of a cell whose gate has opened; `sums` are those of the people of each class in it.
     ///
     /// # Errors
-    /// [`SoftSumError`] when there is no randomness; nothing was said then.
+    /// [`WeightedSumError`] when there is no randomness; nothing was said then.
     pub fn release(
         &self,
         _gate: &dyn OpenGate,
         bound: AmountBound,
         sums: impl Iterator<Item = u64>,
         entropy: &mut dyn Entropy,
-    ) -> Result<NoisySum, SoftSumError> {
+    ) -> Result<NoisySum, WeightedSumError> {
         let variance = self.variance(bound.class)?;
         let clipped = AmountClass::all()
             .zip(sums)

@@ -4,9 +4,9 @@
 //! either direction. It must not pass Σδ + δ_ρ(ε) of what the release is said to cost; the controls
 //! must pass it.
 
-use super::{Quorum, SoftQuorum};
+use super::{Quorum, WeightedQuorum};
 use crate::clip::{CellWeight, Scale};
-use crate::meter::Meter;
+use crate::accountant::Accountant;
 use crate::noise::{Variance, least_excess};
 use crate::strata::{Spending, Strata};
 use crate::unit::{Budget, CellLimit, Delta, Floor, Rho};
@@ -203,7 +203,7 @@ struct Soft {
 fn soft(weights: [CellWeight; 2]) -> Soft {
     let cost = budget("0.08", "1e-4");
     let kept = CellLimit::new(2).unwrap();
-    let mechanism = SoftQuorum::on_lattice(BITS, Floor::QUORUM, kept, cost).unwrap();
+    let mechanism = WeightedQuorum::on_lattice(BITS, Floor::QUORUM, kept, cost).unwrap();
     let gates = weights.map(|weight| {
         let gate = mechanism.gate(weight).unwrap();
         let threshold = i64::try_from(gate.threshold()).unwrap();
@@ -315,7 +315,7 @@ fn excess_by_strata(charged: [(&str, &str); 4], reads: [bool; 4]) -> f64 {
     let mut spending = Spending::default();
     let admitted = charged.into_iter().zip(reads).filter_map(|((homes, code), reads)| {
         let strata = Strata { homes: homes.to_owned(), codes: [code.to_owned()].into() };
-        Meter::new(caps, spending.most(Some(&strata))).charge(cost).ok()?;
+        Accountant::new(caps, spending.most(Some(&strata))).charge(cost).ok()?;
         spending.add(cost, Some(&strata));
         Some(gate.outcomes(whole(70 + i64::from(reads)), whole(70)))
     });

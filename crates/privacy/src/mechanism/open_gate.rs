@@ -3,7 +3,7 @@
 //! Proof: clipped_sum.md. Source: privacy model §3 (sums), §8 (extended answers).
 
 use super::quorum::Shown;
-use super::soft_quorum::ShownClipped;
+use super::weighted_quorum::ShownClipped;
 use crate::unit::Floor;
 
 /// A cell that passed its gate, whether its people count whole or clipped: the right to say something about it.

@@ -12,7 +12,7 @@ use super::hub::Hubs;
 use super::pattern::Pattern;
 
 /// Withdraws until every open cell has a certificate.
-pub(super) fn settle(pattern: &mut Pattern, from_the_start: &[usize], effort: Effort) {
+pub(super) fn suppress(pattern: &mut Pattern, from_the_start: &[usize], effort: Effort) {
     let mut at_work = Work {
         safe: vec![false; pattern.shown.len()],
         queue: Vec::new(),
@@ -20,7 +20,7 @@ pub(super) fn settle(pattern: &mut Pattern, from_the_start: &[usize], effort: Ef
         effort,
     };
     for &cell in from_the_start {
-        if !pattern.withdrawn[cell] {
+        if !pattern.suppressed[cell] {
             pattern.withdraw(cell);
         }
     }

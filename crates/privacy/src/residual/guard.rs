@@ -24,7 +24,7 @@ pub struct Part {
 /// Each pair is (whole, part), both released and of one clip family. A part that is the only part of
 /// its whole is not derived from it and must not be given.
 #[must_use]
-pub fn parts_to_withdraw(
+pub fn parts_to_suppress(
     pairs: impl IntoIterator<Item = (Part, Part)>,
     floor: Floor,
 ) -> Vec<CellId> {

@@ -13,7 +13,7 @@ pub(super) struct Pattern {
     pub(super) lattice: Lattice,
     /// The noisy people of cells that passed their gate, withdrawn or not.
     pub(super) shown: Vec<Option<u64>>,
-    pub(super) withdrawn: Vec<bool>,
+    pub(super) suppressed: Vec<bool>,
     pub(super) columns: Columns,
     /// Cells below this are the caller's, those from here on are OTHERs.
     cells: usize,
@@ -33,11 +33,11 @@ impl Pattern {
             .map(|relation| lattice.members(relation).filter(|&it| !fixed[it]).count())
             .collect();
         let columns = Columns::new(&lattice, &shown);
-        let (certain, withdrawn) = (fixed.clone(), vec![false; shown.len()]);
+        let (certain, suppressed) = (fixed.clone(), vec![false; shown.len()]);
         let mut it = Self {
             lattice,
             shown,
-            withdrawn,
+            suppressed,
             columns,
             cells,
             fixed,
@@ -74,7 +74,7 @@ impl Pattern {
     }
 
     pub(super) fn is_published(&self, cell: usize) -> bool {
-        self.shown[cell].is_some() && !self.withdrawn[cell]
+        self.shown[cell].is_some() && !self.suppressed[cell]
     }
 
     /// How many cells of the relation are open, certain and no OTHER.
@@ -85,7 +85,7 @@ impl Pattern {
     /// Withdraws a published cell; returns all cells that became open, itself first, or the open parts
     /// of an OTHER.
     pub(super) fn withdraw(&mut self, cell: usize) -> Vec<usize> {
-        self.withdrawn[cell] = true;
+        self.suppressed[cell] = true;
         if self.is_other(cell) {
             return self.take_out(cell);
         }
@@ -139,7 +139,7 @@ impl Pattern {
 
     fn fix_what_follows(&mut self, mut maybe: Vec<usize>) {
         while let Some(cell) = maybe.pop() {
-            if !self.fixed[cell] && !self.withdrawn[cell] && self.follows(cell) {
+            if !self.fixed[cell] && !self.suppressed[cell] && self.follows(cell) {
                 self.set_fixed(cell, true);
                 let next = neighbours(&self.lattice, cell);
                 maybe.extend(next.into_iter().filter(|&it| !self.fixed[it]));

@@ -12,7 +12,7 @@ mod intervals;
 mod tree;
 
 use privacy::consistency::{
-    ConsistencyError, Fit, Gate, Measured, Reconciled, Standing, Stretch, Unseen, reconcile,
+    ConsistencyError, Fit, Gate, Measured, Reconciled, Reliability, Stretch, Unseen, reconcile,
     reconcile_stretched,
 };
 use privacy::residual::{CellId, Lattice, Relation};
@@ -132,8 +132,8 @@ fn a_whole_and_two_parts_by_hand() {
     let found = reconcile(&lattice(3, &[&[0, 1, 2]]), &[330, 165, 135].map(shown)).unwrap();
     assert_eq!((people(&found), found.fits), (vec![320, 175, 145], vec![Fit::AddsUp]));
     assert!(found.cells.iter().flatten().all(|it| close(it.variance, 200.0 / 3.0)));
-    let standings: Vec<Standing> = found.cells.iter().flatten().map(|it| it.standing).collect();
-    assert_eq!(standings, [Standing::Reliable, Standing::Reliable, Standing::NearThreshold]);
+    let standings: Vec<Reliability> = found.cells.iter().flatten().map(|it| it.reliability).collect();
+    assert_eq!(standings, [Reliability::Reliable, Reliability::Reliable, Reliability::NearThreshold]);
 }
 
 #[test]

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use microlp::{ComparisonOp, OptimizationDirection, Problem, SolveOutcome};
-use privacy::residual::{Other, Settled};
+use privacy::residual::{Other, Suppression};
 
 use crate::world::World;
 
@@ -23,13 +23,13 @@ pub struct Published {
 }
 
 impl Published {
-    pub fn of(world: &World, shown: &[Option<u64>], others: &[Other], settled: &Settled) -> Self {
+    pub fn of(world: &World, shown: &[Option<u64>], others: &[Other], suppression: &Suppression) -> Self {
         let mut cells: Vec<bool> = shown.iter().map(Option::is_some).collect();
-        for cell in &settled.withdrawn {
+        for cell in &suppression.suppressed {
             cells[cell.0] = false;
         }
         let stays = |it: &&Other| {
-            it.noisy.is_some() && !settled.others_withdrawn.contains(&it.remainder.relation)
+            it.noisy.is_some() && !suppression.others_suppressed.contains(&it.remainder.relation)
         };
         let parts = |it: &Other| it.remainder.hidden.iter().map(|it| it.0).collect();
         assert_eq!(cells.len(), world.cells);

@@ -15,8 +15,8 @@ mod attacker;
 mod world;
 
 use privacy::residual::{
-    CellId, Lattice, LatticeError, Other, Part, Relation, RelationId, Remainder, Rest, Settled,
-    parts_to_withdraw, remainders, settle,
+    CellId, Lattice, LatticeError, Other, Part, Relation, RelationId, Remainder, Rest, Suppression,
+    parts_to_suppress, remainders, suppress,
 };
 use privacy::{Floor, Variance};
 
@@ -107,8 +107,8 @@ fn people(rng: &mut fastrand::Rng) -> u64 {
     }
 }
 
-fn settled(world: &World, shown: &[Option<u64>], others: &[Other]) -> Settled {
-    settle(&world.lattice(), shown, others, &[]).unwrap()
+fn suppression(world: &World, shown: &[Option<u64>], others: &[Other]) -> Suppression {
+    suppress(&world.lattice(), shown, others, &[]).unwrap()
 }
 
 /// A world with its gates' results; OTHERs pass by theirs.
@@ -132,10 +132,10 @@ fn withstands(make: fn(&mut fastrand::Rng) -> World, worlds: u64) {
                 other.noisy = None;
             }
         }
-        let settled = settled(&world, &shown, &others);
-        let published = Published::of(&world, &shown, &others, &settled);
+        let suppression = suppression(&world, &shown, &others);
+        let published = Published::of(&world, &shown, &others, &suppression);
         let broken = published.attack(&world, &shown);
-        assert!(broken.is_empty(), "seed {seed}: {broken:?} {settled:?}");
+        assert!(broken.is_empty(), "seed {seed}: {broken:?} {suppression:?}");
     }
 }
 
@@ -182,10 +182,10 @@ fn nothing_is_solved_for_where_counts_are_tightest() {
                     Other { noisy: gate(people), remainder }
                 })
                 .collect();
-            let settled = settled(&world, &shown, &others);
-            let published = Published::of(&world, &shown, &others, &settled);
+            let suppression = suppression(&world, &shown, &others);
+            let published = Published::of(&world, &shown, &others, &suppression);
             let broken = published.attack(&world, &shown);
-            assert!(broken.is_empty(), "seed {seed}: {broken:?} {settled:?}");
+            assert!(broken.is_empty(), "seed {seed}: {broken:?} {suppression:?}");
         }
     }
 }
@@ -206,25 +206,25 @@ fn tight_country(rng: &mut fastrand::Rng) -> World {
 }
 
 /// Only what the gate hides is hidden.
-fn naive() -> Settled {
-    Settled { withdrawn: Vec::new(), others_withdrawn: Vec::new(), rests: Vec::new() }
+fn naive() -> Suppression {
+    Suppression { suppressed: Vec::new(), others_suppressed: Vec::new(), rests: Vec::new() }
 }
 
 /// Each relation once: where a failed OTHER would be solved for, its smallest released part goes.
-fn single_pass(world: &World, shown: &[Option<u64>], others: &[Other]) -> Settled {
-    let mut withdrawn: Vec<CellId> = Vec::new();
+fn single_pass(world: &World, shown: &[Option<u64>], others: &[Other]) -> Suppression {
+    let mut suppressed: Vec<CellId> = Vec::new();
     for other in others.iter().filter(|it| it.noisy.is_none()) {
         let relation = &world.relations[other.remainder.relation.0];
         let released = relation.children.iter().filter(|it| shown[it.0].is_some());
-        withdrawn.extend(released.min_by_key(|it| shown[it.0]));
+        suppressed.extend(released.min_by_key(|it| shown[it.0]));
     }
-    Settled { withdrawn, ..naive() }
+    Suppression { suppressed, ..naive() }
 }
 
 /// How many of the worlds the attacker breaks.
 fn breaks(
     make: fn(&mut fastrand::Rng) -> World,
-    rule: impl Fn(&World, &[Option<u64>], &[Other]) -> Settled,
+    rule: impl Fn(&World, &[Option<u64>], &[Other]) -> Suppression,
 ) -> usize {
     (0..worlds())
         .filter(|&seed| {
@@ -268,7 +268,7 @@ fn check(
     lattice: &Lattice,
     shown: &[Option<u64>],
     others: &[Option<u64>],
-    withdrawn: &[usize],
+    suppressed: &[usize],
     rests: &[Rest],
 ) {
     let remainders = remainders(lattice, shown).unwrap();
@@ -278,9 +278,9 @@ fn check(
         .zip(others)
         .map(|(remainder, &noisy)| Other { remainder, noisy })
         .collect();
-    let settled = settle(lattice, shown, &others, &[]).unwrap();
-    let withdrawn: Vec<CellId> = withdrawn.iter().map(|&it| CellId(it)).collect();
-    assert_eq!((settled.withdrawn, settled.rests), (withdrawn, rests.to_vec()));
+    let suppression = suppress(lattice, shown, &others, &[]).unwrap();
+    let suppressed: Vec<CellId> = suppressed.iter().map(|&it| CellId(it)).collect();
+    assert_eq!((suppression.suppressed, suppression.rests), (suppressed, rests.to_vec()));
 }
 
 #[test]
@@ -306,8 +306,8 @@ fn a_lonely_part_is_its_whole() {
     let lonely = lattice(2, &[(1, &[0])]);
     check(&lonely, &[None, Some(200)], &[], &[], &[Rest::OnlyWhole]);
     check(&lonely, &[Some(200), None], &[], &[], &[Rest::NoWhole]);
-    let settled = settle(&lonely, &[Some(200), Some(210)], &[], &[CellId(0)]).unwrap();
-    assert_eq!(settled.withdrawn, [CellId(0), CellId(1)]);
+    let suppression = suppress(&lonely, &[Some(200), Some(210)], &[], &[CellId(0)]).unwrap();
+    assert_eq!(suppression.suppressed, [CellId(0), CellId(1)]);
 }
 
 #[test]
@@ -315,11 +315,11 @@ fn a_whole_that_must_go_takes_a_part_with_it() {
     // 6 = 4 + 5, 4 = 0 + 1, 5 = 2 + 3: hiding 4 alone would be undone from 0 and 1.
     let tree = lattice(7, &[(6, &[4, 5]), (4, &[0, 1]), (5, &[2, 3])]);
     let shown = [200, 300, 400, 500, 500, 900, 1_400].map(Some);
-    let settled = settle(&tree, &shown, &[], &[CellId(4)]).unwrap();
+    let suppression = suppress(&tree, &shown, &[], &[CellId(4)]).unwrap();
     for cell in [0, 1, 2, 3].map(CellId).chunks(2) {
-        assert!(cell.iter().any(|it| settled.withdrawn.contains(it)), "{settled:?}");
+        assert!(cell.iter().any(|it| suppression.suppressed.contains(it)), "{suppression:?}");
     }
-    assert!(settled.withdrawn.contains(&CellId(5)) && !settled.withdrawn.contains(&CellId(6)));
+    assert!(suppression.suppressed.contains(&CellId(5)) && !suppression.suppressed.contains(&CellId(6)));
 }
 
 #[test]
@@ -330,12 +330,12 @@ fn the_single_pass_solves_for_a_corner() {
     let world = World::new(&partitions, |at| if at == [0, 0] { 3 } else { rng.u64(400..900) });
     let mut shown: Vec<Option<u64>> = world.truth.iter().map(|&it| Some(it)).collect();
     shown[0] = None;
-    let one = Settled { withdrawn: vec![CellId(1)], ..naive() };
+    let one = Suppression { suppressed: vec![CellId(1)], ..naive() };
     let broken = Published::of(&world, &shown, &[], &one).attack(&world, &shown);
     assert!(broken.iter().any(|it| it.cell == 0), "{broken:?}");
-    let settled = settled(&world, &shown, &[]);
-    assert!(Published::of(&world, &shown, &[], &settled).attack(&world, &shown).is_empty());
-    assert_eq!(settled.withdrawn.len(), 3, "the smallest rectangle around it: {settled:?}");
+    let suppression = suppression(&world, &shown, &[]);
+    assert!(Published::of(&world, &shown, &[], &suppression).attack(&world, &shown).is_empty());
+    assert_eq!(suppression.suppressed.len(), 3, "the smallest rectangle around it: {suppression:?}");
 }
 
 #[test]
@@ -344,9 +344,9 @@ fn nothing_hidden_nothing_withdrawn() {
         let world = make(&mut fastrand::Rng::with_seed(3));
         let shown = vec![Some(1_000); world.cells];
         assert_eq!(remainders(&world.lattice(), &shown), Ok(Vec::new()));
-        let settled = settled(&world, &shown, &[]);
-        assert!(settled.withdrawn.is_empty());
-        assert!(settled.rests.iter().all(|&it| it == Rest::Nothing));
+        let suppression = suppression(&world, &shown, &[]);
+        assert!(suppression.suppressed.is_empty());
+        assert!(suppression.rests.iter().all(|&it| it == Rest::Nothing));
     }
 }
 
@@ -356,13 +356,13 @@ fn the_same_released_numbers_settle_the_same_way() {
         let (world, shown, others) = drawn(three_levels, seed);
         let mut backwards = others.clone();
         backwards.reverse();
-        let settled = settled(&world, &shown, &others);
-        let must_go = settled.withdrawn.clone();
-        let again = settle(&world.lattice(), &shown, &backwards, &[]).unwrap();
-        assert_eq!(again, settled);
+        let suppression = suppression(&world, &shown, &others);
+        let must_go = suppression.suppressed.clone();
+        let again = suppress(&world.lattice(), &shown, &backwards, &[]).unwrap();
+        assert_eq!(again, suppression);
         // Only what was withdrawn once may go again.
-        let further = settle(&world.lattice(), &shown, &others, &must_go).unwrap();
-        assert!(must_go.iter().all(|it| further.withdrawn.contains(it)));
+        let further = suppress(&world.lattice(), &shown, &others, &must_go).unwrap();
+        assert!(must_go.iter().all(|it| further.suppressed.contains(it)));
     }
 }
 
@@ -377,14 +377,14 @@ fn answers_that_do_not_fit_are_refused() {
         },
         noisy: Some(200),
     };
-    let settle =
-        |others: &[Other], must_go: &[CellId]| settle(&tree, &shown, others, must_go).err();
-    assert_eq!(settle(&[other(0, &[1])], &[]), Some(LatticeError::Remainder(0)));
-    assert_eq!(settle(&[other(1, &[1, 2])], &[]), Some(LatticeError::UnknownRelation(1, 1)));
+    let suppress =
+        |others: &[Other], must_go: &[CellId]| suppress(&tree, &shown, others, must_go).err();
+    assert_eq!(suppress(&[other(0, &[1])], &[]), Some(LatticeError::Remainder(0)));
+    assert_eq!(suppress(&[other(1, &[1, 2])], &[]), Some(LatticeError::UnknownRelation(1, 1)));
     let twice = [other(0, &[1, 2]), other(0, &[1, 2])];
-    assert_eq!(settle(&twice, &[]), Some(LatticeError::Remainder(0)));
-    assert_eq!(settle(&[], &[CellId(1)]), Some(LatticeError::Hidden(1)));
-    assert_eq!(settle(&[], &[CellId(9)]), Some(LatticeError::UnknownCell(9, 4)));
+    assert_eq!(suppress(&twice, &[]), Some(LatticeError::Remainder(0)));
+    assert_eq!(suppress(&[], &[CellId(1)]), Some(LatticeError::Hidden(1)));
+    assert_eq!(suppress(&[], &[CellId(9)]), Some(LatticeError::UnknownCell(9, 4)));
     assert_eq!(remainders(&tree, &[None]).err(), Some(LatticeError::Answers(1, 4)));
     let build = |relations: &[(usize, &[usize])]| {
         let relations: Vec<Relation> = relations
@@ -414,8 +414,8 @@ fn parts_that_are_nearly_their_whole_go() {
         (part(9, 1_000), part(2, 1_100)),
         (part(8, 1_000), part(0, 900)),
     ];
-    assert_eq!(parts_to_withdraw(pairs, Floor::QUORUM), [CellId(0), CellId(2)]);
-    assert_eq!(parts_to_withdraw([], Floor::QUORUM), []);
+    assert_eq!(parts_to_suppress(pairs, Floor::QUORUM), [CellId(0), CellId(2)]);
+    assert_eq!(parts_to_suppress([], Floor::QUORUM), []);
 }
 
 #[test]
@@ -430,10 +430,10 @@ fn nothing_is_solved_for_when_nearly_whole_parts_went_first() {
                 let whole = part(relation.parent);
                 relation.children.iter().filter_map(move |&it| Some((whole?, part(it)?)))
             });
-        let must_go = parts_to_withdraw(pairs, Floor::QUORUM);
-        let settled = settle(&world.lattice(), &shown, &others, &must_go).unwrap();
-        let published = Published::of(&world, &shown, &others, &settled);
+        let must_go = parts_to_suppress(pairs, Floor::QUORUM);
+        let suppression = suppress(&world.lattice(), &shown, &others, &must_go).unwrap();
+        let published = Published::of(&world, &shown, &others, &suppression);
         let broken = published.attack(&world, &shown);
-        assert!(broken.is_empty(), "seed {seed}: {broken:?} {settled:?}");
+        assert!(broken.is_empty(), "seed {seed}: {broken:?} {suppression:?}");
     }
 }

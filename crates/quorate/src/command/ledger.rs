@@ -208,8 +208,8 @@ fn budget(instance: &Instance, output: &Output) -> Result<()> {
         .periods()
         .iter()
         .map(|period| {
-            let meter = history.meter(period, caps, None);
-            let (spent, left) = (meter.spent(), meter.left());
+            let accountant = history.accountant(period, caps, None);
+            let (spent, left) = (accountant.spent(), accountant.left());
             let delta = policy::at(spent);
             let homes = vault.as_ref().and_then(|it| it.manifest().periods.get(period)).map(|it| it.homes.clone());
             let questions = reserve.saturating_sub(history.spent_on_questions(period)).least(left);

@@ -109,7 +109,7 @@ fn schemas(
     for (level, name) in [(Level::Sector, "sector"), (Level::District, "district")] {
         let Some(kind) = geometry_type(level) else { continue };
         let table = places(name, kind, &drawn(&geography, level));
-        all.push(table.map_err(|cause| Error::fault("F03", cause.to_string()))?);
+        all.push(table.map_err(|cause| Error::fault("F20", cause.to_string()))?);
     }
     let mut schemas = vec![Schema { name: "released".to_owned(), reader: None, tables: all }];
     let today = instance.zone().to_datetime(jiff::Timestamp::now()).date();

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use clap::Args;
 use engine::plan::PrivatePlan;
-use engine::policy::{self, Expected, Forecast, Ground, Line, Policy, ProductPolicy};
+use engine::policy::{self, Expected, Forecast, ForecastBasis, Line, Policy, ProductPolicy};
 use engine::run::{
     Earlier, check_grounded, check_series, due_products, left_for_products, read_ledger, stands,
 };
@@ -207,9 +207,9 @@ fn refused(checked: Result<()>) -> Result<Option<String>> {
 fn grounds(parts: &[Part]) -> String {
     let lines = || parts.iter().flat_map(|it| &it.lines);
     let mut releases: Vec<&str> = lines()
-        .filter_map(|it| match &it.forecast.as_ref()?.ground {
-            Ground::Release(id) => Some(id.as_str()),
-            Ground::Population => None,
+        .filter_map(|it| match &it.forecast.as_ref()?.basis {
+            ForecastBasis::Release(id) => Some(id.as_str()),
+            ForecastBasis::Population => None,
         })
         .collect();
     releases.dedup();
@@ -221,7 +221,7 @@ fn grounds(parts: &[Part]) -> String {
             releases.join(", ")
         );
     }
-    if lines().any(|it| it.forecast.as_ref().is_some_and(|it| it.ground == Ground::Population)) {
+    if lines().any(|it| it.forecast.as_ref().is_some_and(|it| it.basis == ForecastBasis::Population)) {
         text.push_str(
             "Expected to be published: estimated from `people` in the policy and the census.\n",
         );
@@ -240,9 +240,9 @@ fn amount(budget: Budget) -> Value {
 }
 
 fn product(part: &Part) -> Value {
-    let ground = |it: &Forecast| match &it.ground {
-        Ground::Release(id) => id.clone(),
-        Ground::Population => "population".to_owned(),
+    let basis = |it: &Forecast| match &it.basis {
+        ForecastBasis::Release(id) => id.clone(),
+        ForecastBasis::Population => "population".to_owned(),
     };
     let line = |it: &Line| {
         json!({
@@ -254,7 +254,7 @@ fn product(part: &Part) -> Value {
             "half_width": it.half_width(),
             "threshold": it.threshold(),
             "will_show": it.forecast.as_ref().map(|it| it.shown),
-            "by": it.forecast.as_ref().map(ground),
+            "by": it.forecast.as_ref().map(basis),
         })
     };
     json!({

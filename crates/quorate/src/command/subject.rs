@@ -103,7 +103,7 @@ fn describe_receipt(done: &SubjectReceipt) -> String {
 /// Prints JSON, also without `--json`.
 fn as_json(value: &impl Serialize, output: &Output) -> Result<()> {
     let text = serde_json::to_string_pretty(value)
-        .map_err(|cause| Error::fault("F03", cause.to_string()))?;
+        .map_err(|cause| Error::fault("F20", cause.to_string()))?;
     output.result(value, || text)
 }
 

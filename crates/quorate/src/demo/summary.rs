@@ -5,7 +5,7 @@ use std::path::Path;
 
 use engine::policy::{self, Policy};
 use engine::report::{TruthRow, bound};
-use privacy::{Budget, Meter, conversion};
+use privacy::{Budget, Accountant, conversion};
 use publication::{Manifest, Publication};
 use serde::Serialize;
 use serde_json::Value;
@@ -66,7 +66,7 @@ impl Cost {
 
 impl Summary {
     pub fn new(parts: &Parts<'_>) -> Self {
-        let left = Meter::new(parts.policy.caps, parts.spent).left();
+        let left = Accountant::new(parts.policy.caps, parts.spent).left();
         Self {
             simulated: parts.simulated.clone(),
             days: parts.world.days,

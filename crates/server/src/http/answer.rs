@@ -71,7 +71,7 @@ impl Format {
 }
 
 fn failed(cause: &ArrowError) -> Error {
-    Error::fault("F03", cause.to_string())
+    Error::fault("F20", cause.to_string())
 }
 
 /// The rows of an answer in JSON.

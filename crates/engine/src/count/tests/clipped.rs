@@ -228,7 +228,7 @@ proptest! {
                 cells += one.people() - other.people();
                 norm += u128::from(one.units() - other.units()).pow(2) * u128::from(weight.square());
             }
-            prop_assert!(cells <= marginal.cells_per_person(&plan.families[0]).cells().into());
+            prop_assert!(cells <= marginal.contribution_bound(&plan.families[0]).cells().into());
             prop_assert!(norm <= 1 << 64, "a sum of (a f)² above one");
         }
     }

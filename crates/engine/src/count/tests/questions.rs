@@ -272,7 +272,7 @@ proptest! {
                         prop_assert_eq!(all(&left.collect::<Vec<u64>>()), fewer);
                     }
                 }
-                prop_assert!(cells <= marginal.cells_per_person(family).cells().into());
+                prop_assert!(cells <= marginal.contribution_bound(family).cells().into());
             }
         }
     }

@@ -140,7 +140,7 @@ fn lines(rows: Vec<Row>, residents: &Publication, census: &Census) -> Vec<String
         missing: Missing::default(),
         places: publication::PlaceErrors::default(),
     };
-    let (bytes, record) = weighted(&plan(), &sheet, Ground { residents, census }).unwrap().unwrap();
+    let (bytes, record) = weighted(&plan(), &sheet, WeightBasis { residents, census }).unwrap().unwrap();
     assert_eq!((record.residents_release.as_str(), record.w_max), ("residents-1", 100));
     String::from_utf8(bytes).unwrap().lines().skip(1).map(str::to_owned).collect()
 }
@@ -216,8 +216,8 @@ fn hidden_stays_hidden_and_what_has_no_factor_is_missing() {
         places: publication::PlaceErrors::default(),
     };
     let census = tenfold(&[]);
-    let ground = Ground { residents: &none, census: &census };
-    assert!(weighted(&plan(), &sheet, ground).unwrap().is_none());
+    let basis = WeightBasis { residents: &none, census: &census };
+    assert!(weighted(&plan(), &sheet, basis).unwrap().is_none());
 }
 
 /// A site's visitors, 100 of each band, and the total of them that is found.

@@ -87,7 +87,7 @@ fn the_bins_of_a_withdrawn_cell_are_never_drawn() {
         let people = || counts(&ranked(), &SITES);
         let one = released(ranked(), people(), |_, _| 1, seed);
         let other = released(ranked(), people(), large, seed);
-        assert!(one.withdrawn > 0 && one.tables[3].people(0).is_none());
+        assert!(one.suppressed > 0 && one.tables[3].people(0).is_none());
         for (one, other) in one.tables.iter().zip(&other.tables) {
             assert_eq!(one.cells, other.cells);
             let [one, other] = [one, other].map(|it| &it.quantiles.as_ref().unwrap().values);

@@ -66,7 +66,7 @@ fn a_withdrawn_cells_sum_is_never_drawn() {
         // The women of the first site are all of it: they passed their gate and were withdrawn.
         let large = |at: usize, cell: usize| if (at, cell) == (3, 0) { CAP } else { 2 };
         let (one, other) = (released(&SITES, |_, _| 2, seed), released(&SITES, large, seed));
-        assert!(one.withdrawn > 0 && one.tables[3].people(0).is_none());
+        assert!(one.suppressed > 0 && one.tables[3].people(0).is_none());
         for (one, other) in one.tables.iter().zip(&other.tables) {
             assert_eq!(one.cells, other.cells);
             assert_eq!(one.sums[0].values, other.sums[0].values, "seed {seed}");

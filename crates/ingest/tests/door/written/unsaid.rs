@@ -127,7 +127,7 @@ fn a_number_leads_to_all_its_days_though_its_contract_is_another_now() {
         "{text}"
     );
     rights::leave_out(&world.instance, "test-000001", Request::Erase, &SystemClock).unwrap();
-    assert_eq!(world.snapshot().suppressed.len(), 2);
+    assert_eq!(world.snapshot().excluded.len(), 2);
 }
 
 #[test]

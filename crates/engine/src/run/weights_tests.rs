@@ -12,7 +12,7 @@ use reference::{AgeBand, Gender, Geography, Level, SiteList};
 use tempfile::TempDir;
 
 use super::Outcome;
-use super::desk::Desk;
+use super::executor::Executor;
 use super::fixture::{Noon, RESERVE, plan, request, rules};
 use crate::count::Sealed;
 use crate::error::Result;
@@ -38,7 +38,7 @@ fn ask(root: &Path, plan: PrivatePlan, census: Option<Census>) -> Result<Outcome
     let areas = plan.codes.list(Dimension::Area).labels().len();
     let counts = vec![vec![1_000 * u32::try_from(areas).unwrap()], vec![1_000; areas]];
     let request = ChargeRequest { period: plan.period.to_string(), ..request(&plan) };
-    let mut desk = Desk {
+    let mut executor = Executor {
         disk: Arc::new(Machine),
         ledger: ledger.unwrap(),
         releases: root.join("releases"),
@@ -55,7 +55,7 @@ fn ask(root: &Path, plan: PrivatePlan, census: Option<Census>) -> Result<Outcome
         approval: Approval::None,
         rules: &rules,
     };
-    desk.release(plan, request, |_| Ok(Some(Sealed::of(counts))), Some(&|_, _| "page".to_owned()))
+    executor.release(plan, request, |_| Ok(Some(Sealed::of(counts))), Some(&|_, _| "page".to_owned()))
 }
 
 /// Ten thousand adults in each of two areas.

@@ -11,11 +11,11 @@ use privacy::residual::CellId;
 use publication::dimension::{Dimension, NOWHERE};
 
 use super::Table;
-use super::grid::Grid;
+use super::cell_index::CellIndex;
 use crate::plan::{Family, Marginal, PrivatePlan};
 
 /// The shown cells of such categories, in every table that has them.
-pub(super) fn cells(plan: &PrivatePlan, grid: &Grid<'_>, shown: &[Table]) -> Vec<CellId> {
+pub(super) fn cells(plan: &PrivatePlan, cell_index: &CellIndex<'_>, shown: &[Table]) -> Vec<CellId> {
     let of = |rows: Dimension| -> Vec<(usize, &Family, &Marginal)> {
         let all = plan.marginals().enumerate().map(|(at, (family, it))| (at, family, it));
         all.filter(|(_, family, it)| family.is_on_rows(it) && family.rows == [rows]).collect()
@@ -60,7 +60,7 @@ pub(super) fn cells(plan: &PrivatePlan, grid: &Grid<'_>, shown: &[Table]) -> Vec
         let groups = groups(plan, family, table);
         let of_doubled = |cell: &u64| doubled.contains(&(cell / groups));
         let own = shown.get(at).into_iter().flat_map(|it| &it.cells).map(|it| it.0);
-        cells.extend(own.filter(of_doubled).map(|cell| grid.cell(at, cell)));
+        cells.extend(own.filter(of_doubled).map(|cell| cell_index.cell(at, cell)));
     }
     cells
 }
@@ -144,9 +144,9 @@ mod tests {
             quantiles: None,
             is_left_out: false,
         };
-        let grid = Grid::new(&plan);
-        let expected: Vec<CellId> = expected.iter().map(|it| grid.cell(it.0, it.1)).collect();
-        assert_eq!(cells(&plan, &grid, &shown.map(table)), expected);
+        let cell_index = CellIndex::new(&plan);
+        let expected: Vec<CellId> = expected.iter().map(|it| cell_index.cell(it.0, it.1)).collect();
+        assert_eq!(cells(&plan, &cell_index, &shown.map(table)), expected);
     }
 
     #[test]

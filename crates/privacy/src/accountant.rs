@@ -1,7 +1,7 @@
 //! The meter: a filter that lets a cost pass only while both caps hold.
 //!
 //! Integers in both currencies; a cost that does not fit changes nothing. Valid for adaptively
-//! chosen mechanisms. Proof: meter.md. Source: privacy model §8 (filter).
+//! chosen mechanisms. Proof: accountant.md. Source: privacy model §8 (filter).
 
 use crate::unit::Budget;
 
@@ -30,12 +30,12 @@ impl Overspent {
 
 /// What one person and period may be charged, and has been.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Meter {
+pub struct Accountant {
     caps: Budget,
     spent: Budget,
 }
 
-impl Meter {
+impl Accountant {
     /// A meter that has already charged `spent`.
     #[must_use]
     pub const fn new(caps: Budget, spent: Budget) -> Self {

@@ -13,10 +13,10 @@ use crate::plan::PrivatePlan;
 use crate::publish;
 
 /// The published releases of an instance.
-pub(super) struct Standing<'desk> {
-    pub disk: &'desk dyn Disk,
-    pub releases: &'desk Path,
-    pub history: &'desk History,
+pub(super) struct PublishedIndex<'executor> {
+    pub disk: &'executor dyn Disk,
+    pub releases: &'executor Path,
+    pub history: &'executor History,
 }
 
 /// A published folder, and the digest of its manifest in the ledger.
@@ -25,7 +25,7 @@ pub(super) type Folder = (PathBuf, String);
 /// The product whose people the weights compare with the census.
 pub(super) const RESIDENTS: &str = "residents";
 
-impl Standing<'_> {
+impl PublishedIndex<'_> {
     /// The release that answers the same plan.
     ///
     /// # Errors

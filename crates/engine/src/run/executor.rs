@@ -14,10 +14,10 @@ use std::sync::Arc;
 use jiff::{RoundMode, Timestamp, TimestampRound, Unit};
 use ledger::disk::Disk;
 use ledger::{BOTH, ChargeError, ChargeRequest, History, Ledger, Rules, State};
-use privacy::{Budget, Entropy, Meter, Overspent, Spending, Strata};
+use privacy::{Budget, Entropy, Accountant, Overspent, Spending, Strata};
 use publication::{Manifest, Missing, Period, PlaceErrors, Publication, Sheet};
 
-use super::standing::Standing;
+use super::published::PublishedIndex;
 use super::{Outcome, ledger_error, series};
 use crate::clock::Clock;
 use crate::count::Sealed;
@@ -25,15 +25,15 @@ use crate::error::{Error, Result};
 use crate::plan::{DRAWS, PrivatePlan};
 use crate::policy::Approval;
 use crate::publish;
-use crate::publish::{Draft, Ground, recover, weighted};
+use crate::publish::{Draft, WeightBasis, recover, weighted};
 use crate::release::{Released, release, unanswered};
 use crate::vault::population::Census;
 
 /// 100 MB: of a large code list most cells are silent, and are not written.
-const ROOM_MOST: usize = 100_000_000;
+const DISK_SPACE_MOST: usize = 100_000_000;
 
 /// What a release is charged to, written on and drawn with.
-pub(super) struct Desk<'desk> {
+pub(super) struct Executor<'executor> {
     pub disk: Arc<dyn Disk>,
     pub ledger: Ledger,
     /// Where the folders of what is published stand: of products, or of answers.
@@ -42,7 +42,7 @@ pub(super) struct Desk<'desk> {
     pub reserve: Budget,
     /// What of it questions for this partner may cost, where that is less.
     pub allowance: Option<Budget>,
-    pub code_hash: &'desk str,
+    pub code_hash: &'executor str,
     /// What weights compare residents with, and the first period whose residents may be; none without a census.
     pub census: Option<(Census, Period)>,
     /// What of the code lists was never loaded.
@@ -53,18 +53,18 @@ pub(super) struct Desk<'desk> {
     pub synthetic: bool,
     /// The version of the customer records.
     pub records: String,
-    pub clock: &'desk dyn Clock,
-    pub entropy: &'desk mut dyn Entropy,
+    pub clock: &'executor dyn Clock,
+    pub entropy: &'executor mut dyn Entropy,
     /// Who approves releases.
     pub approval: Approval,
     /// The policy that the ledger must have before a charge, if it has another.
-    pub rules: &'desk dyn Fn(&History) -> Result<Option<Rules>>,
+    pub rules: &'executor dyn Fn(&History) -> Result<Option<Rules>>,
 }
 
 /// Makes the page of a product's release.
 pub(super) type Page<'page> = &'page dyn Fn(&Publication, &History) -> String;
 
-impl Desk<'_> {
+impl Executor<'_> {
     /// Releases `plan`, whose exact aggregates come from `count`, and its page, if it is a product's, from `page`;
     /// where `count` has none, what is released is that there is no answer.
     ///
@@ -82,20 +82,20 @@ impl Desk<'_> {
         let disk = Arc::clone(&self.disk);
         recover(&*disk, &self.releases, self.ledger.history())?;
         let (releases, history) = (&self.releases, self.ledger.history());
-        let standing = Standing { disk: &*disk, releases, history };
-        if let Some(publication) = standing.answer(&request.plan)? {
-            return Ok(Outcome::standing(publication));
+        let index = PublishedIndex { disk: &*disk, releases, history };
+        if let Some(publication) = index.answer(&request.plan)? {
+            return Ok(Outcome::stored(publication));
         }
-        self.admit(&plan, &request, &standing)?;
+        self.admit(&plan, &request, &index)?;
         let rules = (self.rules)(history)?;
         let yearly = rules
             .as_ref()
             .map_or(history.decisions().caps_of_year(), |it| it.limits.caps_of_year());
         yearly.map_or(Ok(()), |it| afford_year(history, &request, it))?;
         let (census, since) = self.census.take().unzip();
-        let residents = since.map(|it| standing.residents(&plan, it)).transpose()?.flatten();
+        let residents = since.map(|it| index.residents(&plan, it)).transpose()?.flatten();
         let name = format!("{}-{}", plan.subject, plan.period);
-        let draft = Draft::start(&*disk, &self.releases, &name, room(&plan))?;
+        let draft = Draft::start(&*disk, &self.releases, &name, disk_space(&plan))?;
         // To the minute, and before a row is read: how long a count takes depends on the rows.
         let now = minute(self.clock).to_string();
         let sealed = count(&plan).inspect_err(|_| draft.clear())?;
@@ -127,10 +127,10 @@ impl Desk<'_> {
         let path = self.releases.join(&id);
         let (publication, unweighted) = if let Some(page) = page {
             draft.write_data(&sheet, &released.plan.codes, &mut manifest)?;
-            let ground = census.as_ref().zip(residents.as_ref());
-            let ground = ground.map(|(census, residents)| Ground { residents, census });
-            write_weighted(&draft, &released, &sheet, ground, &mut manifest)?;
-            let unweighted = census.as_ref().and_then(|_| unweighted(ground.is_some(), &manifest));
+            let basis = census.as_ref().zip(residents.as_ref());
+            let basis = basis.map(|(census, residents)| WeightBasis { residents, census });
+            write_weighted(&draft, &released, &sheet, basis, &mut manifest)?;
+            let unweighted = census.as_ref().and_then(|_| unweighted(basis.is_some(), &manifest));
             let mut publication = Publication { path, manifest, sheet };
             let page = page(&publication, self.ledger.history());
             draft.write("report.html", page.as_bytes(), &mut publication.manifest)?;
@@ -154,7 +154,7 @@ impl Desk<'_> {
         &self,
         plan: &PrivatePlan,
         request: &ChargeRequest,
-        standing: &Standing<'_>,
+        index: &PublishedIndex<'_>,
     ) -> Result<()> {
         let history = self.ledger.history();
         plan.check()?;
@@ -166,7 +166,7 @@ impl Desk<'_> {
                 (&request.partner, self.allowance),
             )?;
         } else {
-            series::check(plan, standing)?;
+            series::check(plan, index)?;
             if self.approval == Approval::Officers {
                 check_approved(history, request)?;
             }
@@ -176,8 +176,8 @@ impl Desk<'_> {
         } else {
             caps_of_products(history, &request.period, (request.caps, self.reserve))
         };
-        let mut meter = history.meter(&request.period, caps, request.strata.as_ref());
-        meter.charge(request.cost).map_err(|cause| budget_spent(&cause))
+        let mut accountant = history.accountant(&request.period, caps, request.strata.as_ref());
+        accountant.charge(request.cost).map_err(|cause| budget_spent(&cause))
     }
 }
 
@@ -203,10 +203,10 @@ fn check_approved(history: &History, request: &ChargeRequest) -> Result<()> {
 }
 
 /// The bytes that a release of a plan takes at most, about: 64 kB, and 100 a cell.
-fn room(plan: &PrivatePlan) -> usize {
+fn disk_space(plan: &PrivatePlan) -> usize {
     let cells = plan.marginals().map(|(family, marginal)| plan.cells(family, marginal));
     let cells = usize::try_from(cells.sum::<u64>()).unwrap_or(usize::MAX);
-    cells.saturating_mul(100).saturating_add(64_000).min(ROOM_MOST)
+    cells.saturating_mul(100).saturating_add(64_000).min(DISK_SPACE_MOST)
 }
 
 /// What a period's releases may cost each person together with all that is spent: the caps without what is left of the reserve
@@ -256,7 +256,7 @@ impl Purse<'_> {
                 .iter()
                 .filter(|it| it.1 == self.strata)
                 .fold(Budget::ZERO, |most, it| most.greatest(it.0));
-            Meter::new(caps, before)
+            Accountant::new(caps, before)
                 .charge(spending.most(self.strata).saturating_sub(before).greatest(least))
         };
         charge(reserve, None).map_err(|cause| reserve_spent(&cause))?;
@@ -282,8 +282,8 @@ impl Purse<'_> {
 
 /// Refuses a charge that would take twelve consecutive months above their caps.
 fn afford_year(history: &History, request: &ChargeRequest, yearly: Budget) -> Result<()> {
-    let mut meter = history.year(&request.period, [request.caps, yearly], request.strata.as_ref());
-    meter.charge(request.cost).map_err(|cause| {
+    let mut accountant = history.year(&request.period, [request.caps, yearly], request.strata.as_ref());
+    accountant.charge(request.cost).map_err(|cause| {
         Error::budget("L01", format!("in twelve consecutive months {cause}")).remedy(
             "nothing was charged; see `quorate ledger budget`, and caps_year in policy.toml",
         )
@@ -295,11 +295,11 @@ fn write_weighted(
     draft: &Draft<'_>,
     released: &Released,
     sheet: &Sheet,
-    ground: Option<Ground<'_>>,
+    basis: Option<WeightBasis<'_>>,
     manifest: &mut Manifest,
 ) -> Result<()> {
-    let Some(ground) = ground else { return Ok(()) };
-    let Some((bytes, record)) = weighted(&released.plan, sheet, ground)? else { return Ok(()) };
+    let Some(basis) = basis else { return Ok(()) };
+    let Some((bytes, record)) = weighted(&released.plan, sheet, basis)? else { return Ok(()) };
     manifest.weights = Some(record);
     draft.write("weighted.csv", &bytes, manifest)
 }

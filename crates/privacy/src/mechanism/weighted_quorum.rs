@@ -4,7 +4,7 @@
 //! floor: nothing, after a draw that is discarded. Else draws Z from N_Z(0, 4^20/2ρa²), a the cell's public weight, and says
 //! (Φ + Z)/2^20 only if it reaches T = floor + τ/2^20. A draw below T is destroyed.
 //! Guarantee: δ-approximate ρ-zCDP over the whole marginal, and every shown cell holds at least
-//! `floor` people with certainty. What is said estimates Σf ≤ n, not n. Proof: soft_quorum.md.
+//! `floor` people with certainty. What is said estimates Σf ≤ n, not n. Proof: weighted_quorum.md.
 //! Source: privacy model §2 (soft bounding).
 
 use super::quorum::MechanismError;
@@ -14,7 +14,7 @@ use crate::unit::{Budget, CellLimit, Delta, Floor, OutOfRange, Rho};
 
 /// The mechanism of one marginal whose people are clipped.
 #[derive(Clone, Copy, Debug)]
-pub struct SoftQuorum {
+pub struct WeightedQuorum {
     floor: Floor,
     cost: Budget,
     quantile: NormalQuantile,
@@ -23,7 +23,7 @@ pub struct SoftQuorum {
 
 /// The gate of all cells of one weight.
 #[derive(Clone, Copy, Debug)]
-pub struct SoftGate {
+pub struct WeightedGate {
     floor: Floor,
     noise: DiscreteGaussian,
     in_people: Variance,
@@ -50,7 +50,7 @@ impl ShownClipped {
     }
 }
 
-impl SoftQuorum {
+impl WeightedQuorum {
     /// The mechanism that costs (`rho`, `delta`) for a marginal that keeps K = `kept` cells a
     /// person, clipped to norm one.
     ///
@@ -81,10 +81,10 @@ impl SoftQuorum {
     ///
     /// # Errors
     /// [`OutOfRange`] when the noise is too wide for an exact variance.
-    pub fn gate(&self, weight: CellWeight) -> Result<SoftGate, OutOfRange> {
+    pub fn gate(&self, weight: CellWeight) -> Result<WeightedGate, OutOfRange> {
         let variance = Variance::of_clipped(1, weight, self.cost.rho, self.bits)?;
         let floor = u64::from(self.floor.people()) << self.bits;
-        Ok(SoftGate {
+        Ok(WeightedGate {
             floor: self.floor,
             noise: DiscreteGaussian::new(variance),
             in_people: Variance::of_clipped(1, weight, self.cost.rho, 0)?,
@@ -99,10 +99,10 @@ impl SoftQuorum {
     }
 }
 
-impl SoftGate {
+impl WeightedGate {
     /// Says the noisy clipped people of a cell, or nothing.
     ///
-    /// Call once a cell and charge; the whole marginal costs [`SoftQuorum::cost`] together.
+    /// Call once a cell and charge; the whole marginal costs [`WeightedQuorum::cost`] together.
     ///
     /// # Errors
     /// [`EntropyFailed`] when there is no randomness; nothing was said then.
@@ -159,12 +159,12 @@ pub const SUM_BITS: u32 = 4;
 /// A person adds φ·m to each kept cell, φ cut down to 2^−4 people and m in 0..=C: one person moves the weighted sums
 /// by at most C, not by C√L (privacy model §2).
 #[derive(Clone, Copy, Debug)]
-pub struct SoftSum {
+pub struct WeightedSum {
     cap: u64,
     rho: Rho,
 }
 
-impl SoftSum {
+impl WeightedSum {
     /// Sums of values up to `cap` units that cost `rho`.
     #[must_use]
     pub const fn new(cap: u64, rho: Rho) -> Self {
@@ -182,7 +182,7 @@ impl SoftSum {
     /// Says the noisy sum Σφ·m, in units of 2^−4, of a cell of `weight` whose gate has opened.
     ///
     /// # Errors
-    /// [`SoftSumError`] when ρ or the cap is zero or too large, or when there is no randomness;
+    /// [`WeightedSumError`] when ρ or the cap is zero or too large, or when there is no randomness;
     /// nothing was said then.
     pub fn release(
         &self,
@@ -190,7 +190,7 @@ impl SoftSum {
         weight: CellWeight,
         sum: i128,
         entropy: &mut dyn Entropy,
-    ) -> Result<i128, SoftSumError> {
+    ) -> Result<i128, WeightedSumError> {
         let noise = DiscreteGaussian::new(self.variance(weight)?).sample(entropy)?;
         Ok(sum.saturating_add(i128::from(noise)))
     }
@@ -204,7 +204,7 @@ impl SoftSum {
 
 /// Why no sum was said.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum SoftSumError {
+pub enum WeightedSumError {
     /// ρ or the cap is out of range.
     #[error("no noise can be scaled: {0}")]
     Noise(#[from] OutOfRange),

@@ -8,31 +8,31 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use privacy::residual::{CellId, parts_to_withdraw};
+use privacy::residual::{CellId, parts_to_suppress};
 use publication::dimension::Dimension;
 
 use super::Table;
-use super::grid::Grid;
+use super::cell_index::CellIndex;
 use crate::plan::{Family, Marginal, PrivatePlan};
 
 /// Takes from the tables across the lattice what must not leave; all other tables are settled.
 ///
 /// Returns how many cells were taken.
 pub(super) fn withdraw(plan: &PrivatePlan, tables: &mut [Table]) -> usize {
-    let grid = Grid::new(plan);
+    let cell_index = CellIndex::new(plan);
     let across: Vec<usize> = (0..)
         .zip(plan.marginals())
-        .filter_map(|(at, (family, it))| family.is_across(it).then_some(at))
+        .filter_map(|(at, (family, it))| family.is_non_nested(it).then_some(at))
         .collect();
     let cells = |tables: &[Table]| tables.iter().map(|it| it.cells.len()).sum::<usize>();
     let before = cells(tables);
-    let new: Vec<_> = across.iter().map(|&at| says_more(plan, &grid, tables, at)).collect();
+    let new: Vec<_> = across.iter().map(|&at| says_more(plan, &cell_index, tables, at)).collect();
     for (at, new) in across.iter().zip(new) {
         tables[*at].cells.retain(|it| !new.contains(&it.0));
     }
-    let failing = nearly_another(plan, &grid, tables, &across);
+    let failing = nearly_another(plan, &cell_index, tables, &across);
     for &at in &across {
-        tables[at].cells.retain(|it| !failing.contains(&grid.cell(at, it.0)));
+        tables[at].cells.retain(|it| !failing.contains(&cell_index.cell(at, it.0)));
     }
     before - cells(tables)
 }
@@ -40,27 +40,27 @@ pub(super) fn withdraw(plan: &PrivatePlan, tables: &mut [Table]) -> usize {
 /// The cells across that are but for fewer than a quorum one of their parts, or what they are part of.
 fn nearly_another(
     plan: &PrivatePlan,
-    grid: &Grid<'_>,
+    cell_index: &CellIndex<'_>,
     tables: &[Table],
     across: &[usize],
 ) -> BTreeSet<CellId> {
-    let is_across = |cell: CellId| across.contains(&grid.table(cell));
-    let pairs = grid.pairs(tables).into_iter();
+    let is_non_nested = |cell: CellId| across.contains(&cell_index.table(cell));
+    let pairs = cell_index.pairs(tables).into_iter();
     pairs
-        .filter(|(whole, part)| is_across(whole.cell) || is_across(part.cell))
-        .filter(|pair| !parts_to_withdraw([*pair], plan.floor).is_empty())
-        .map(|(whole, part)| if is_across(part.cell) { part.cell } else { whole.cell })
+        .filter(|(whole, part)| is_non_nested(whole.cell) || is_non_nested(part.cell))
+        .filter(|pair| !parts_to_suppress([*pair], plan.floor).is_empty())
+        .map(|(whole, part)| if is_non_nested(part.cell) { part.cell } else { whole.cell })
         .collect()
 }
 
 /// The cells of the table at `at` that do not follow from published cells of the lattice.
-fn says_more(plan: &PrivatePlan, grid: &Grid<'_>, tables: &[Table], at: usize) -> BTreeSet<u64> {
+fn says_more(plan: &PrivatePlan, cell_index: &CellIndex<'_>, tables: &[Table], at: usize) -> BTreeSet<u64> {
     let all: Vec<(&Family, &Marginal)> = plan.marginals().collect();
     let (family, own) = all[at];
     let alike = |(of, it): &(&Family, &Marginal)| {
         std::ptr::eq(*of, family)
             && family.is_on_rows(it) == family.is_on_rows(own)
-            && !family.is_across(it)
+            && !family.is_non_nested(it)
             && groups(it) == groups(own)
     };
     let mut places: Vec<(usize, Dimension)> = (0..)
@@ -75,10 +75,10 @@ fn says_more(plan: &PrivatePlan, grid: &Grid<'_>, tables: &[Table], at: usize) -
         return (0..plan.cells(family, own)).collect();
     };
     let around: Vec<(usize, Vec<u64>)> =
-        wholes.iter().map(|it| (it.0, grid.lies_in(it.0, *sectors))).collect();
+        wholes.iter().map(|it| (it.0, cell_index.lies_in(it.0, *sectors))).collect();
     let published = |table: usize, cell: u64| tables[table].people(cell).is_some();
     let (mut rests, mut new) = (BTreeMap::<_, BTreeSet<u64>>::new(), BTreeSet::new());
-    for ((sector, at), &cell) in (0_u64..).zip(0_usize..).zip(&grid.lies_in(at, *sectors)) {
+    for ((sector, at), &cell) in (0_u64..).zip(0_usize..).zip(&cell_index.lies_in(at, *sectors)) {
         if published(*sectors, sector) {
             continue;
         }

@@ -1,4 +1,4 @@
-//! Settled releases of small worlds, before and after; and what an attacker makes of them.
+//! Suppression releases of small worlds, before and after; and what an attacker makes of them.
 
 mod attacker;
 
@@ -148,27 +148,27 @@ fn drawn(plan: &PrivatePlan, counts: &[Vec<u32>], seed: u64) -> Vec<Table> {
 }
 
 /// A world with its tables as they were drawn, and as they are published with their OTHERs.
-struct Settled {
+struct Suppression {
     plan: PrivatePlan,
     counts: Vec<Vec<u32>>,
     drawn: Vec<Table>,
     tables: Vec<Table>,
     others: Vec<Table>,
-    withdrawn: usize,
+    suppressed: usize,
 }
 
-impl Settled {
+impl Suppression {
     fn new(plan: &PrivatePlan, seed: u64) -> Self {
         let counts = counts(plan, seed);
         let drawn = drawn(plan, &counts, seed);
         let mut tables = drawn.clone();
         let mut entropy = SeededEntropy::new(seed + 1_000);
-        let (others, withdrawn) =
+        let (others, suppressed) =
             super::tables(plan, &mut tables, &whole_of(&counts), &mut entropy).unwrap();
         // What went whole is no table of the release: nothing is claimed of it.
-        let across = plan.marginals().map(|(family, it)| family.is_across(it));
+        let across = plan.marginals().map(|(family, it)| family.is_non_nested(it));
         let kept: Vec<bool> =
-            sparse::kept(plan, &drawn).into_iter().zip(across).map(|it| it.0 || it.1).collect();
+            sparse_table::kept(plan, &drawn).into_iter().zip(across).map(|it| it.0 || it.1).collect();
         let own = |it: Vec<Table>| it.into_iter().zip(&kept).filter(|it| *it.1).map(|it| it.0);
         let counts = counts.into_iter().zip(&kept).filter(|it| *it.1).map(|it| it.0).collect();
         let (drawn, tables) = (own(drawn).collect(), own(tables).collect());
@@ -176,27 +176,27 @@ impl Settled {
             plan.only(&kept).remainders().map(|it| it.1.name.clone()).collect();
         let others = plan.remainders().zip(others);
         let others = others.filter(|it| names.contains(&it.0.1.name)).map(|it| it.1).collect();
-        Self { plan: plan.only(&kept), counts, drawn, tables, others, withdrawn }
+        Self { plan: plan.only(&kept), counts, drawn, tables, others, suppressed }
     }
 
     /// The tables and parts that each published OTHER takes together.
     fn others(&self) -> Vec<(usize, Vec<usize>)> {
-        let grid = Grid::new(&self.plan);
-        let sums = grid.sums();
+        let cell_index = CellIndex::new(&self.plan);
+        let sums = cell_index.sums();
         let relations: Vec<Relation> = sums.iter().map(|it| it.relation.clone()).collect();
-        let lattice = Lattice::new(grid.cells(), &relations).unwrap();
-        let all = remainders(&lattice, &grid.answers(&self.drawn)).unwrap();
+        let lattice = Lattice::new(cell_index.cells(), &relations).unwrap();
+        let all = remainders(&lattice, &cell_index.answers(&self.drawn)).unwrap();
         let stays = all.into_iter().filter(|it| {
             let paid = paid(&sums, it.relation);
             paid.is_some_and(|(other, whole)| self.others[other].people(whole).is_some())
         });
         let place = |table: usize, cells: &[privacy::residual::CellId]| {
-            let start = grid.cell(table, 0).0;
+            let start = cell_index.cell(table, 0).0;
             cells.iter().map(|it| it.0 - start).collect()
         };
         stays
             .map(|it| {
-                let table = grid.table(it.hidden[0]);
+                let table = cell_index.table(it.hidden[0]);
                 (table, place(table, &it.hidden))
             })
             .collect()
@@ -245,7 +245,7 @@ fn clipped(mut plan: PrivatePlan) -> PrivatePlan {
 fn who_knows_all_of_clipped_tables_cannot_tell_what_is_not_published_either() {
     for seed in 0..2 {
         let plan = clipped(plan("web_audience", &["ZE", "HS", "LD"], "0.004", false));
-        let world = Settled::new(&plan, seed);
+        let world = Suppression::new(&plan, seed);
         assert_eq!(world.broken(&world.tables, &[]), 0, "{seed}");
         // One more cell that is not shown, though the others give it away.
         let by_gender = |it: &Table| it.cells.len() == 6 && it.cells[0].0 == 0;
@@ -264,35 +264,35 @@ fn a_base_whose_clipped_people_are_not_shown_is_not_shown_whole() {
         plan.marginals().position(of).unwrap()
     };
     let (whole, twin) = (table("age_band"), table("age_band_clipped"));
-    let settled = |change: &dyn Fn(&mut Vec<Table>)| {
+    let suppression = |change: &dyn Fn(&mut Vec<Table>)| {
         let mut tables = drawn(&plan, &counts, 0);
         change(&mut tables);
         super::tables(&plan, &mut tables, &whole_of(&counts), &mut SeededEntropy::new(1)).unwrap();
         [whole, twin].map(|at| tables[at].cells.iter().map(|it| it.0).collect::<Vec<_>>())
     };
-    let [one, other] = settled(&|_| ());
+    let [one, other] = suppression(&|_| ());
     assert!(one == other && one.len() == 7);
-    let [one, other] = settled(&|tables| tables[twin].cells.retain(|it| it.0 != 2));
+    let [one, other] = suppression(&|tables| tables[twin].cells.retain(|it| it.0 != 2));
     assert!(one == other && !one.contains(&2), "{one:?} {other:?}");
-    let [one, other] = settled(&|tables| tables[whole].cells.retain(|it| it.0 != 2));
+    let [one, other] = suppression(&|tables| tables[whole].cells.retain(|it| it.0 != 2));
     assert!(one == other && !one.contains(&2), "{one:?} {other:?}");
-    assert!(settled(&|tables| tables[twin].cells.clear()).iter().all(Vec::is_empty));
+    assert!(suppression(&|tables| tables[twin].cells.clear()).iter().all(Vec::is_empty));
     // A clipped table that a sparse release went without: its whole twin is not there either.
     let kept: Vec<bool> = (0..plan.marginals().count()).map(|at| at != twin).collect();
     let grid_plan = plan.only(&kept);
-    let cells = Grid::new(&grid_plan).without_twin();
-    assert_eq!((cells.len(), Grid::new(&plan).without_twin().len()), (7, 0));
+    let cells = CellIndex::new(&grid_plan).without_twin();
+    assert_eq!((cells.len(), CellIndex::new(&plan).without_twin().len()), (7, 0));
 }
 
 #[test]
 fn who_knows_all_that_is_published_cannot_tell_what_is_not_and_could_before() {
-    let (mut before, mut withdrawn, mut others) = (0, 0, 0);
+    let (mut before, mut suppressed, mut others) = (0, 0, 0);
     for seed in 0..2 {
         for (product, coverage, rho) in
             [("residents", &["ZE"][..], "0.008"), ("web_audience", &["ZE", "HS", "LD"], "0.002")]
         {
             for with_others in [false, true] {
-                let world = Settled::new(&plan(product, coverage, rho, with_others), seed);
+                let world = Suppression::new(&plan(product, coverage, rho, with_others), seed);
                 before += world.broken(&world.drawn, &[]);
                 let published = world.others();
                 let broken = world.broken(&world.tables, &published);
@@ -300,11 +300,11 @@ fn who_knows_all_that_is_published_cannot_tell_what_is_not_and_could_before() {
                 let stay: usize = world.tables.iter().map(|it| it.cells.len()).sum();
                 let were: usize = world.drawn.iter().map(|it| it.cells.len()).sum();
                 assert!(stay * 3 > were, "{stay} of {were} cells stay");
-                (withdrawn, others) = (withdrawn + world.withdrawn, others + published.len());
+                (suppressed, others) = (suppressed + world.suppressed, others + published.len());
             }
         }
     }
-    assert!(before > 0 && withdrawn > 0 && others > 0, "{before} {withdrawn} {others}");
+    assert!(before > 0 && suppressed > 0 && others > 0, "{before} {suppressed} {others}");
 }
 
 #[test]
@@ -315,8 +315,8 @@ fn places_that_cut_the_others_are_published_where_they_say_nothing_new() {
     plan = plan.only(&kept);
     let cells = plan.marginals().map(|(family, it)| plan.cells(family, it));
     let mut counts: Vec<Vec<u32>> = cells.map(|it| vec![0; usize::try_from(it).unwrap()]).collect();
-    let grid = Grid::new(&plan);
-    let [districts, lads] = [1, 2].map(|it| grid.lies_in(it, 0));
+    let cell_index = CellIndex::new(&plan);
+    let [districts, lads] = [1, 2].map(|it| cell_index.lies_in(it, 0));
     for (at, (district, lad)) in (0_u32..).zip(districts.iter().zip(&lads)) {
         let own = 2_000 + 10 * at;
         let mut add =
@@ -337,7 +337,7 @@ fn places_that_cut_the_others_are_published_where_they_say_nothing_new() {
     let mut tables = drawn(&plan, &counts, 1);
     tables[0].cells.retain(|it| !hidden.contains(&it.0));
     let before = tables.clone();
-    assert!(across::withdraw(&plan, &mut tables) > 0);
+    assert!(non_nested::withdraw(&plan, &mut tables) > 0);
     let stays = |lad: u64| tables[2].people(lad).is_some();
     for (at, _) in counts[2].iter().enumerate() {
         let at = u64::try_from(at).unwrap();
@@ -350,16 +350,16 @@ fn places_that_cut_the_others_are_published_where_they_say_nothing_new() {
     let people = nearly[0].people(u64::try_from(sector).unwrap()).unwrap();
     let own = nearly[2].cells.iter_mut().find(|it| it.0 == lads[sector]).unwrap();
     own.1 = people + 30;
-    across::withdraw(&plan, &mut nearly);
+    non_nested::withdraw(&plan, &mut nearly);
     assert_eq!(nearly[2].people(lads[sector]), None);
     assert!(stays(lads[whole.0]) || [cut.0, cut.1].iter().any(|it| lads[*it] == lads[whole.0]));
-    let world = |tables: &[Table]| Settled {
+    let world = |tables: &[Table]| Suppression {
         plan: plan.clone(),
         counts: counts.clone(),
         drawn: before.clone(),
         tables: tables.to_vec(),
         others: Vec::new(),
-        withdrawn: 0,
+        suppressed: 0,
     };
     assert_eq!(world(&tables).broken(&tables, &[]), 0);
     assert_eq!(world(&before).broken(&before, &[]), 2, "both sectors of the district that is cut");
@@ -385,10 +385,10 @@ fn a_crossed_table_that_is_mostly_hidden_goes_whole_and_its_sums_stay() {
 fn no_part_is_printed_beside_a_whole_that_it_nearly_is() {
     let mut before = 0;
     for seed in 0..6 {
-        let world = Settled::new(&plan("residents", &["HS", "ZE"], "0.004", false), seed);
-        let grid = Grid::new(&world.plan);
+        let world = Suppression::new(&plan("residents", &["HS", "ZE"], "0.004", false), seed);
+        let cell_index = CellIndex::new(&world.plan);
         let failing =
-            |tables: &[Table]| parts_to_withdraw(grid.pairs(tables), world.plan.floor).len();
+            |tables: &[Table]| parts_to_suppress(cell_index.pairs(tables), world.plan.floor).len();
         before += failing(&world.drawn);
         assert_eq!(failing(&world.tables), 0);
     }
@@ -400,7 +400,7 @@ fn what_is_withdrawn_depends_on_released_numbers_alone() {
     for product in ["residents", "web_audience"] {
         let plan = plan(product, &["HS"], "0.004", false);
         let counts = counts(&plan, 7);
-        let settled = |counts: &[Vec<u32>]| {
+        let suppression = |counts: &[Vec<u32>]| {
             let mut tables = drawn(&plan, &self::counts(&plan, 7), 7);
             let mut entropy = SeededEntropy::new(1);
             super::tables(&plan, &mut tables, &whole_of(counts), &mut entropy).unwrap();
@@ -408,7 +408,7 @@ fn what_is_withdrawn_depends_on_released_numbers_alone() {
         };
         let others: Vec<Vec<u32>> =
             counts.iter().map(|it| it.iter().map(|it| 7 * it + 3).collect()).collect();
-        assert_eq!(settled(&counts), settled(&others));
+        assert_eq!(suppression(&counts), suppression(&others));
     }
 }
 
@@ -416,12 +416,12 @@ fn what_is_withdrawn_depends_on_released_numbers_alone() {
 fn each_whole_is_the_sum_of_its_parts_in_every_world() {
     for (product, coverage) in [("residents", &["BL"][..]), ("web_audience", &["BL", "HS"])] {
         let plan = plan(product, coverage, "0.004", false);
-        let (grid, counts) = (Grid::new(&plan), whole_of(&counts(&plan, 3)));
-        let sums = grid.sums();
+        let (cell_index, counts) = (CellIndex::new(&plan), whole_of(&counts(&plan, 3)));
+        let sums = cell_index.sums();
         for Sum { relation, .. } in &sums {
             let parts: u64 =
-                relation.children.iter().map(|it| grid.count(*it, &counts).people()).sum();
-            assert_eq!(parts, grid.count(relation.parent, &counts).people(), "{product}");
+                relation.children.iter().map(|it| cell_index.count(*it, &counts).people()).sum();
+            assert_eq!(parts, cell_index.count(relation.parent, &counts).people(), "{product}");
         }
         let repeated = sums.iter().filter(|it| it.relation.children.len() == 1).count();
         assert!(product == "residents" || repeated > 0, "two families count the same people");

@@ -8,14 +8,14 @@
 //! Proof: ../release.md, privacy residual.md.
 
 use privacy::residual::{
-    CellId, Lattice, LatticeError, Other, Relation, RelationId, Settled, parts_to_withdraw,
-    remainders, settle,
+    CellId, Lattice, LatticeError, Other, Relation, RelationId, Suppression, parts_to_suppress,
+    remainders, suppress,
 };
 use privacy::{ClippedCount, Entropy};
 
-use super::grid::{Grid, Sum};
-use super::{Table, no_randomness, sparse};
-use super::{across, doubled};
+use super::cell_index::{CellIndex, Sum};
+use super::{Table, no_randomness, sparse_table};
+use super::{non_nested, near_duplicate};
 use crate::count::Bounded;
 use crate::error::{Error, Result};
 use crate::plan::{PrivatePlan, Untied, untied};
@@ -35,24 +35,24 @@ pub(super) fn tables(
     if let Some(Untied { what, .. }) = untied(&plan.families) {
         return Err(Error::fault("F03", format!("a plan that no policy allows: {what}")));
     }
-    let kept = sparse::kept(plan, tables);
+    let kept = sparse_table::kept(plan, tables);
     let own = plan.only(&kept);
     let places: Vec<usize> = (0..kept.len()).filter(|&it| kept[it]).collect();
     let mut staying: Vec<Table> = places.iter().map(|&it| tables[it].clone()).collect();
     let exact: Vec<Bounded> = places.iter().map(|&it| counts[it].clone()).collect();
-    let (measured, mut withdrawn) = lattice(&own, &mut staying, &exact, entropy)?;
+    let (measured, mut suppressed) = lattice(&own, &mut staying, &exact, entropy)?;
     for (place, table) in places.into_iter().zip(staying) {
         tables[place] = table;
     }
-    let across = plan.marginals().map(|(family, it)| family.is_across(it));
+    let across = plan.marginals().map(|(family, it)| family.is_non_nested(it));
     for ((table, kept), across) in tables.iter_mut().zip(&kept).zip(across) {
         if !kept && !across {
-            withdrawn += table.cells.len();
+            suppressed += table.cells.len();
             table.cells.clear();
             table.is_left_out = true;
         }
     }
-    withdrawn += across::withdraw(plan, tables);
+    suppressed += non_nested::withdraw(plan, tables);
     let others = plan.remainders().map(|(family, it)| {
         let mut own = own.remainders().zip(&measured);
         let found = own.find(|((_, own), _)| own.name == it.name);
@@ -62,7 +62,7 @@ pub(super) fn tables(
         };
         found.map_or_else(nothing, |it| Ok(it.1.clone()))
     });
-    Ok((others.collect::<Result<_>>()?, withdrawn))
+    Ok((others.collect::<Result<_>>()?, suppressed))
 }
 
 /// The same for tables that all stay.
@@ -72,14 +72,14 @@ fn lattice(
     counts: &[Bounded],
     entropy: &mut dyn Entropy,
 ) -> Result<(Vec<Table>, usize)> {
-    let grid = Grid::new(plan);
-    let sums = grid.sums();
+    let cell_index = CellIndex::new(plan);
+    let sums = cell_index.sums();
     let relations: Vec<Relation> = sums.iter().map(|it| it.relation.clone()).collect();
-    let lattice = Lattice::new(grid.cells(), &relations).map_err(|cause| wrong(&cause))?;
-    let answers = grid.answers(tables);
-    let mut must_go = parts_to_withdraw(grid.pairs(tables), plan.floor);
-    must_go.extend(doubled::cells(plan, &grid, tables));
-    let unguarded = grid.without_twin();
+    let lattice = Lattice::new(cell_index.cells(), &relations).map_err(|cause| wrong(&cause))?;
+    let answers = cell_index.answers(tables);
+    let mut must_go = parts_to_suppress(cell_index.pairs(tables), plan.floor);
+    must_go.extend(near_duplicate::cells(plan, &cell_index, tables));
+    let unguarded = cell_index.without_twin();
     must_go.extend(unguarded.into_iter().filter(|it| answers[it.0].is_some()));
     must_go.sort_unstable();
     must_go.dedup();
@@ -95,43 +95,43 @@ fn lattice(
         let Some((other, whole)) = paid(&sums, remainder.relation) else { continue };
         let Some(table) = others.get(other) else { continue };
         let mut count = ClippedCount::default();
-        remainder.hidden.iter().for_each(|it| count.merge(grid.count(*it, counts)));
+        remainder.hidden.iter().for_each(|it| count.merge(cell_index.count(*it, counts)));
         let opened = table.mechanism.release(whole, count, entropy).map_err(no_randomness)?;
         let noisy = opened.map(|it| it.people());
         measured.push(Other { noisy, remainder });
     }
-    let settled = together(&grid, &lattice, &answers, &measured, must_go)?;
+    let suppression = together(&cell_index, &lattice, &answers, &measured, must_go)?;
     for (at, table) in tables.iter_mut().enumerate() {
-        let stays = |cell| settled.withdrawn.binary_search(&grid.cell(at, cell)).is_err();
+        let stays = |cell| suppression.suppressed.binary_search(&cell_index.cell(at, cell)).is_err();
         table.cells.retain(|it| stays(it.0));
     }
     for Other { remainder, noisy } in measured {
-        let stays = settled.others_withdrawn.binary_search(&remainder.relation).is_err();
+        let stays = suppression.others_suppressed.binary_search(&remainder.relation).is_err();
         if let (Some((other, whole)), Some(people), true) =
             (paid(&sums, remainder.relation), noisy, stays)
         {
             others.get_mut(other).into_iter().for_each(|it| it.cells.push((whole, people)));
         }
     }
-    Ok((others, settled.withdrawn.len() + settled.others_withdrawn.len()))
+    Ok((others, suppression.suppressed.len() + suppression.others_suppressed.len()))
 }
 
 /// Settles until people who are counted whole and clipped are shown in both ways or in neither: a group whose
 /// clipped count is not there to be guarded beside its parts is not printed beside them.
 fn together(
-    grid: &Grid<'_>,
+    cell_index: &CellIndex<'_>,
     lattice: &Lattice,
     answers: &[Option<u64>],
     measured: &[Other],
     mut must_go: Vec<CellId>,
-) -> Result<Settled> {
-    let twins = grid.twins();
+) -> Result<Suppression> {
+    let twins = cell_index.twins();
     loop {
-        let settled =
-            settle(lattice, answers, measured, &must_go).map_err(|cause| wrong(&cause))?;
+        let suppression =
+            suppress(lattice, answers, measured, &must_go).map_err(|cause| wrong(&cause))?;
         let stays = |it: &CellId| {
             answers.get(it.0).is_some_and(Option::is_some)
-                && settled.withdrawn.binary_search(it).is_err()
+                && suppression.suppressed.binary_search(it).is_err()
         };
         let apart = twins.iter().filter(|(whole, clipped)| stays(whole) != stays(clipped));
         let before = must_go.len();
@@ -139,7 +139,7 @@ fn together(
         must_go.sort_unstable();
         must_go.dedup();
         if must_go.len() == before {
-            return Ok(settled);
+            return Ok(suppression);
         }
     }
 }

@@ -10,7 +10,7 @@ use publication::dimension::Codes;
 use tempfile::TempDir;
 
 use super::Outcome;
-use super::desk::{Desk, Page};
+use super::executor::{Executor, Page};
 use super::fixture::{Noon, PERIOD, QUESTION, RESERVE, codes, plan, request, rules, sealed};
 use crate::error::{Kind, Result};
 use crate::plan::PrivatePlan;
@@ -27,7 +27,7 @@ fn release(root: &Path, plan: PrivatePlan, reserve: Budget, seed: u64) -> Result
     let page: Page<'_> = &|_, _| "page".to_owned();
     let (folder, page) =
         if plan.is_question() { ("answers", None) } else { ("releases", Some(page)) };
-    let mut desk = Desk {
+    let mut executor = Executor {
         disk: Arc::new(Machine),
         ledger: ledger(root),
         releases: root.join(folder),
@@ -45,7 +45,7 @@ fn release(root: &Path, plan: PrivatePlan, reserve: Budget, seed: u64) -> Result
         rules: &rules,
     };
     let request = request(&plan);
-    desk.release(plan, request, |_| Ok(Some(sealed())), page)
+    executor.release(plan, request, |_| Ok(Some(sealed())), page)
 }
 
 /// Releases `product`; whether it existed.

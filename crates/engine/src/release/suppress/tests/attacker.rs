@@ -10,7 +10,7 @@ use microlp::{ComparisonOp, OptimizationDirection, Problem, SolveOutcome};
 use publication::dimension::Dimension;
 
 use crate::plan::{Family, Marginal, PrivatePlan};
-use crate::release::grid::Grid;
+use crate::release::cell_index::CellIndex;
 
 /// The tables of one family that count the same people, over their finest groups.
 pub(super) struct Attacker<'all> {
@@ -36,7 +36,7 @@ impl<'all> Attacker<'all> {
         let alike = |it: &Marginal| own.is_on_rows(it) == rows;
         let tables: Vec<usize> =
             (0..own.marginals.len()).filter(|&it| alike(&own.marginals[it])).collect();
-        let claimed = tables.iter().map(|&it| !own.is_across(&own.marginals[it])).collect();
+        let claimed = tables.iter().map(|&it| !own.is_non_nested(&own.marginals[it])).collect();
         let mut by: Vec<Dimension> =
             tables.iter().flat_map(|&it| own.marginals[it].by.iter().copied()).collect();
         by.sort_unstable();
@@ -51,12 +51,12 @@ impl<'all> Attacker<'all> {
             own.marginals.iter().cloned().chain([finest.clone()]).collect::<Vec<Marginal>>();
         let plan =
             PrivatePlan { families: vec![Family { marginals, ..own.clone() }], ..plan.clone() };
-        let grid = Grid::new(&plan);
+        let cell_index = CellIndex::new(&plan);
         let last = plan.families[0].marginals.len() - 1;
         let groups = tables.iter().map(|&table| {
             let cells = plan.cells(&plan.families[0], &plan.families[0].marginals[table]);
             let mut groups = vec![Vec::new(); usize::try_from(cells).unwrap()];
-            for (group, cell) in grid.lies_in(table, last).into_iter().enumerate() {
+            for (group, cell) in cell_index.lies_in(table, last).into_iter().enumerate() {
                 groups[usize::try_from(cell).unwrap()].push(group);
             }
             groups

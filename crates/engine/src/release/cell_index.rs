@@ -13,7 +13,7 @@ use crate::count::Bounded;
 use crate::plan::{Family, Marginal, PrivatePlan};
 
 /// All cells of a plan.
-pub(super) struct Grid<'plan> {
+pub(super) struct CellIndex<'plan> {
     plan: &'plan PrivatePlan,
     tables: Vec<(&'plan Family, &'plan Marginal)>,
     /// Where each table begins, and where the last ends.
@@ -27,7 +27,7 @@ pub(super) struct Sum {
     pub(super) remainder: Option<usize>,
 }
 
-impl<'plan> Grid<'plan> {
+impl<'plan> CellIndex<'plan> {
     pub(super) fn new(plan: &'plan PrivatePlan) -> Self {
         let tables: Vec<_> = plan.marginals().collect();
         let mut starts: Vec<usize> = vec![0];

@@ -7,12 +7,12 @@
 use std::collections::BTreeSet;
 
 use super::Table;
-use super::grid::Grid;
+use super::cell_index::CellIndex;
 use crate::plan::{PrivatePlan, untied};
 
 /// The tables of the lattice of `plan` that stay, in plan order; those across it are not among them.
 pub(super) fn kept(plan: &PrivatePlan, tables: &[Table]) -> Vec<bool> {
-    let mut kept: Vec<bool> = plan.marginals().map(|(family, it)| !family.is_across(it)).collect();
+    let mut kept: Vec<bool> = plan.marginals().map(|(family, it)| !family.is_non_nested(it)).collect();
     while let Some(goes) = sparsest(plan, tables, &kept) {
         kept[goes] = false;
     }
@@ -25,14 +25,14 @@ fn sparsest(plan: &PrivatePlan, tables: &[Table], kept: &[bool]) -> Option<usize
     let own = plan.only(kept);
     let places: Vec<usize> = (0..kept.len()).filter(|&it| kept[it]).collect();
     let shown: Vec<Table> = places.iter().map(|&it| tables[it].clone()).collect();
-    let grid = Grid::new(&own);
-    let (sums, answers) = (grid.sums(), grid.answers(&shown));
+    let cell_index = CellIndex::new(&own);
+    let (sums, answers) = (cell_index.sums(), cell_index.answers(&shown));
     (0..places.len()).find_map(|at| {
         let (mut wholes, mut all, mut some) = (BTreeSet::new(), 0, 0);
         let parts = sums.iter().map(|it| &it.relation);
-        let parts = parts.filter(|it| it.children.first().map(|it| grid.table(*it)) == Some(at));
+        let parts = parts.filter(|it| it.children.first().map(|it| cell_index.table(*it)) == Some(at));
         for relation in parts {
-            wholes.insert(grid.table(relation.parent));
+            wholes.insert(cell_index.table(relation.parent));
             if answers[relation.parent.0].is_some() {
                 all += relation.children.len();
                 some += relation.children.iter().filter(|it| answers[it.0].is_some()).count();
