@@ -10,6 +10,10 @@ use ledger::{ChargeRequest, Checkpoint, CheckpointSigner, History, Ledger, PlanH
 use privacy::Budget;
 use tempfile::TempDir;
 
+#[path = "../examples/verify_ledger.rs"]
+#[expect(dead_code, reason = "the test calls what `main` calls")]
+mod example;
+
 struct Operator {
     root: TempDir,
 }
@@ -139,4 +143,14 @@ fn what_cannot_be_read_is_no_verdict() {
         .unwrap();
     assert_eq!(output.status.code(), Some(1));
     assert!(String::from_utf8(output.stderr).unwrap().contains("no verifier key"));
+}
+
+#[test]
+fn the_example_accepts_a_ledger_and_rejects_a_changed_one() {
+    let (operator, key) = (Operator::new(), signer().verifier().to_string());
+    let text = example::verify(&operator.ledger(), &key).unwrap();
+    assert!(text.contains("2 entries") && text.contains("2026-10: rho 0.01"), "{text}");
+    let log = operator.ledger().join("entries.log");
+    fs::write(&log, fs::read_to_string(&log).unwrap().replace("0.01", "0.00")).unwrap();
+    assert!(example::verify(&operator.ledger(), &key).is_err());
 }
