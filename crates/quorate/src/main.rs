@@ -3,6 +3,8 @@
 mod certificate;
 mod command;
 mod demo;
+#[cfg(test)]
+mod examples;
 mod output;
 mod progress;
 mod prompt;
@@ -99,7 +101,7 @@ enum Command {
     /// Attack releases as published attacks do, and see what protection is worth.
     #[command(subcommand)]
     Lab(command::lab::Lab),
-    /// Look for what is wrong with the data folder, and close it to other users of the machine.
+    /// Check the data folder, keys, limit of open files, clock and disk, and show versions.
     Doctor(command::doctor::Doctor),
     /// Show who logged in, what was charged for whom, and who changed what anybody may do.
     Trail(command::trail::Trail),

@@ -162,7 +162,34 @@ fn a_restored_backup_is_gone_on_from_and_gives_no_budget_back() {
     // The release that was lost is drawn anew, for a new charge and under a new name.
     assert_ne!(world.release("presence"), lost);
     assert_ne!(world.spent(), spent);
-    assert_eq!(world.data(&["doctor"])["wrong"], serde_json::json!([]));
+    let found = world.data(&["doctor"]);
+    assert_eq!(found["wrong"], serde_json::json!([]));
+    assert!(found["machine"]["last_entry"].is_string(), "{found}");
+}
+
+#[test]
+fn the_doctor_reports_versions_and_warns_about_too_few_open_files() {
+    let world = World { root: TempDir::new().unwrap() };
+    world.data(&["init", "data"]);
+    let machine = &world.data(&["doctor"])["machine"];
+    assert_eq!(machine["program"], concat!("quorate ", env!("CARGO_PKG_VERSION")));
+    assert!(machine["vault_format"].is_u64() && machine["free_bytes"].is_u64(), "{machine}");
+    assert!(machine["clock"].is_string() && machine["last_entry"].is_null(), "{machine}");
+    let mut limited = Command::new("sh");
+    limited.args(["-c", "ulimit -n 256; exec \"$0\" doctor", env!("CARGO_BIN_EXE_quorate")]);
+    limited.current_dir(world.path("data")).env("XDG_STATE_HOME", world.path("state"));
+    let output = limited.output().unwrap();
+    let text = String::from_utf8(output.stdout).unwrap();
+    assert!(output.status.success() && text.contains("open files: 256\n"), "{text}");
+    assert!(text.contains("warning: ") && text.contains("LimitNOFILE="), "{text}");
+}
+
+#[test]
+fn the_usage_of_a_release_without_a_product_names_all() {
+    let world = World { root: TempDir::new().unwrap() };
+    let output = world.run(&["release", "run", "--period", "2026-10"]);
+    let text = String::from_utf8(output.stderr).unwrap();
+    assert!(output.status.code() == Some(2) && text.contains("<PRODUCT|--all>"), "{text}");
 }
 
 #[test]

@@ -1,14 +1,17 @@
-//! `quorate doctor`: what is wrong with a data folder, and what to do about it.
+//! `quorate doctor`: what is wrong with a data folder and its machine, and what to do about it.
+
+mod machine;
 
 use std::path::{Path, PathBuf};
 
 use clap::Args;
 use engine::run::{lost, read_ledger, verify_ledger};
 use engine::vault::Vault;
-use engine::{Error, Instance, Result};
+use engine::{Error, Instance, Result, SystemClock};
 use serde_json::json;
 
 use crate::output::Output;
+use machine::Machine;
 
 /// How to look.
 #[derive(Args)]
@@ -23,6 +26,10 @@ impl Doctor {
         let instance = Instance::open(folder)?;
         let mended = if self.mend { instance.close_to_others()? } else { Vec::new() };
         let mut wrong = found(&instance)?;
+        let machine = Machine::of(&instance, &SystemClock);
+        if !wrong.is_empty() {
+            Output::note(machine.text().trim_end());
+        }
         match (wrong.len(), wrong.pop()) {
             (1, Some(only)) => Err(only),
             (count, Some(last)) => {
@@ -30,11 +37,17 @@ impl Doctor {
                 Err(Error::check("F22", format!("{count} problems with this folder"))
                     .at(instance.root.display()))
             }
-            (_, None) => output.result(&json!({ "wrong": [], "mended": mended }), || {
-                let mended =
-                    mended.iter().map(|it| format!("permissions removed: {}\n", it.display()));
-                mended.collect::<String>() + "no problems found"
-            }),
+            (_, None) => {
+                output.result(&json!({ "wrong": [], "mended": mended, "machine": machine }), || {
+                    let mended =
+                        mended.iter().map(|it| format!("permissions removed: {}\n", it.display()));
+                    format!(
+                        "{}{}no problems found in the folder",
+                        machine.text(),
+                        mended.collect::<String>()
+                    )
+                })
+            }
         }
     }
 }

@@ -36,6 +36,7 @@ pub enum Release {
     /// Approve a proposal, or what was released, as an officer.
     Approve(Named),
     /// Count, charge, draw and publish.
+    #[command(override_usage = "quorate release run [OPTIONS] --period <PERIOD> <PRODUCT|--all>")]
     Run(RunArguments),
     /// Take a published release back, as an officer: its files are removed, its charge stays.
     Withdraw(Named),
