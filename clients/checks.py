@@ -758,8 +758,8 @@ def _():
     (folder / "src/main.rs").write_text((HERE / "sqlx.rs").read_text())
     (folder / "Cargo.toml").write_text(
         '[package]\nname = "it"\nversion = "0.1.0"\nedition = "2024"\n[workspace]\n[dependencies]\n'
-        'sqlx = { version = "0.8", default-features = false, features = ["macros", "postgres", "runtime-tokio", "tls-rustls-ring"] }\n'
-        'tokio = { version = "1", features = ["macros", "rt-multi-thread"] }\n')
+        'sqlx = { version = "=0.8.6", default-features = false, features = ["macros", "postgres", "runtime-tokio", "tls-rustls-ring"] }\n'
+        'tokio = { version = "=1.55.0", features = ["macros", "rt-multi-thread"] }\n')
     words = {**os.environ, "DATABASE_URL": url() + "?sslmode=require", "QUESTIONS_URL": questions() + "&sslmode=require",
              "CARGO_TARGET_DIR": str(folder / "target")}
     subprocess.run(["cargo", "build", "--quiet"], cwd=folder, env=words, check=True, timeout=600)
