@@ -2,6 +2,7 @@
 //!
 //! Elsewhere it is asked with the database as it was last packed (advisories.toml): ids, packages and versions of every
 //! advisory of RustSec, without their texts. What was accepted stands in deny.toml, with its reason.
+//! The same program checks the licences, duplicates and sources that deny.toml allows.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -90,11 +91,13 @@ pub(crate) fn check(root: &Path) -> Result<Option<String>, Box<dyn std::error::E
         let how =
             "cargo install --locked cargo-deny, or micromamba install -c conda-forge cargo-deny";
         return Ok(Some(format!(
-            "advisories about what the program is built of: there is no cargo-deny ({how})"
+            "advisories, licences and duplicates of dependencies: there is no cargo-deny ({how})"
         )));
     }
+    let rules = ["deny", "--locked", "check", "--disable-fetch", "licenses", "bans", "sources"];
+    done(cargo(root).args(rules))?;
     if done(cargo(root).args(["deny", "fetch", "db"])).is_ok() {
-        done(cargo(root).args(["deny", "check", "--disable-fetch", "advisories"]))?;
+        done(cargo(root).args(["deny", "--locked", "check", "--disable-fetch", "advisories"]))?;
         return Ok(None);
     }
     let newest = packed(root, &fs::read_to_string(root.join("deny.toml"))?)?;
@@ -116,7 +119,7 @@ fn packed(root: &Path, rules: &str) -> Result<String, Box<dyn std::error::Error>
         let mut deny = cargo(root);
         deny.env("GIT_CONFIG_COUNT", "1").env("GIT_CONFIG_VALUE_0", URL);
         deny.env("GIT_CONFIG_KEY_0", format!("url.file://{}.insteadOf", database.display()));
-        deny.arg("deny").args(arguments).arg("--config").arg(&config);
+        deny.args(["deny", "--locked"]).args(arguments).arg("--config").arg(&config);
         deny
     };
     done(&mut deny(&["fetch", "db"]))?;

@@ -4,6 +4,7 @@
 //! runners said. `--slow` runs what takes longer. What is exported is opened by other people's programs
 //! ([`crate::tools`]) where they can be had.
 
+mod compiler;
 mod slow;
 
 use std::io::{BufRead, BufReader};
@@ -31,6 +32,7 @@ const LINTS: Step = Step {
     name: "build and lints",
     arguments: &[
         "build",
+        "--locked",
         "--quiet",
         "--workspace",
         "--all-targets",
@@ -39,17 +41,19 @@ const LINTS: Step = Step {
     ],
 };
 
-const DOC_TESTS: Step =
-    Step { name: "documentation tests", arguments: &["test", "--quiet", "--workspace", "--doc"] };
+const DOC_TESTS: Step = Step {
+    name: "documentation tests",
+    arguments: &["test", "--locked", "--quiet", "--workspace", "--doc"],
+};
 
 const UNIT_TESTS: Step = Step {
     name: "unit tests",
-    arguments: &["test", "--workspace", "--no-fail-fast", "--lib", "--bins"],
+    arguments: &["test", "--locked", "--workspace", "--no-fail-fast", "--lib", "--bins"],
 };
 
 const INTEGRATION_TESTS: Step = Step {
     name: "integration tests",
-    arguments: &["test", "--workspace", "--no-fail-fast", "--test", "*"],
+    arguments: &["test", "--locked", "--workspace", "--no-fail-fast", "--test", "*"],
 };
 
 /// What the steps have found so far.
@@ -118,6 +122,7 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
 fn quick(root: &Path) -> Outcome {
     tests_stay_in_tests(root)?;
     let mut skipped: Vec<String> = advisories::check(root)?.into_iter().collect();
+    skipped.extend(compiler::check(root)?);
     let tally = Tally::default();
     let outcome = steps(root, &tally, &mut skipped);
     // At the end, where it is seen: a runner shows nothing of a test that skips.
@@ -193,7 +198,8 @@ fn tests_stay_in_tests(root: &Path) -> Outcome {
 /// What a package is made of, one line each.
 fn tree(root: &Path, package: &str) -> Result<String, Box<dyn std::error::Error>> {
     let arguments = ["--edges", "normal,features", "--prefix", "none"];
-    let tree = cargo(root).args(["tree", "--package", package]).args(arguments).output()?;
+    let tree =
+        cargo(root).args(["tree", "--locked", "--package", package]).args(arguments).output()?;
     let text = String::from_utf8(tree.stdout)?;
     if !tree.status.success() || text.is_empty() {
         return Err(format!("`cargo tree --package {package}` failed").into());
