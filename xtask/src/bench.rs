@@ -5,6 +5,7 @@
 //! differential privacy at the same ε; `honesty` holds what is printed against the truth; `budget` asks what a month pays for.
 
 mod budget;
+mod history;
 mod honesty;
 mod layout;
 mod page;
@@ -56,7 +57,8 @@ pub(crate) struct Arguments {
     /// Whom to run ours beside; nobody where the disk will not hold what a peer writes, ClickHouse in W1 and W2.
     #[arg(long, value_enum, default_value_t = Beside::Duckdb)]
     beside: Beside,
-    /// Write docs/performance.md, docs/utility.md, docs/honesty.md and docs/budget.md from the committed results, and measure nothing.
+    /// Write docs/performance.md, docs/utility.md, docs/honesty.md and docs/budget.md from the committed results,
+    /// append new results to docs/bench/history.jsonl, and measure nothing.
     #[arg(long)]
     page: bool,
     /// What W9 runs in the clone, with its arguments; README's first command when absent.

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use super::{machine_text, spread, table};
+use super::{history, machine_text, spread, table};
 use crate::Outcome;
 
 const PAGE: &str = "docs/performance.md";
@@ -67,8 +67,14 @@ Ratios are of the same round on the same machine and files; absolute times are t
 product's own code from a vault's files to a published folder, with its charge; the others count exactly and protect nobody.
 ";
 
-/// Writes the page from the committed results.
+/// The names of all results: each workload with its peer, and alone.
+fn names() -> Vec<String> {
+    WORKLOADS.iter().flat_map(|it| [it.0.to_owned(), format!("{}-alone", it.0)]).collect()
+}
+
+/// Appends new results to the history, and writes the page from the committed results.
 pub(super) fn write(root: &Path) -> Outcome {
+    history::append(root, &names())?;
     Ok(fs::write(root.join(PAGE), page(root)?)?)
 }
 
@@ -94,7 +100,7 @@ fn page(root: &Path) -> Result<String, Box<dyn std::error::Error>> {
             );
         }
     }
-    Ok(page)
+    Ok(page + &history::section(root, &names())?)
 }
 
 /// A committed result, if there is one.
@@ -168,6 +174,8 @@ mod tests {
     #[test]
     fn the_page_is_what_the_committed_results_give() {
         let root = crate::root();
+        let unseen = history::unseen(&root, &names()).unwrap();
+        assert!(unseen.is_empty(), "the history lacks a result: cargo xtask bench --page");
         let found = fs::read_to_string(root.join(PAGE)).unwrap();
         assert!(found == page(&root).unwrap(), "{PAGE} is old: cargo xtask bench --page");
     }
