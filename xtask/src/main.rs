@@ -12,9 +12,9 @@ mod differential;
 mod fuzz;
 mod hostile;
 mod mutants;
-#[cfg(test)]
 mod proofs;
 mod questions;
+mod recipes;
 mod refdata;
 mod sim;
 mod tools;
@@ -55,6 +55,10 @@ enum Command {
     Fuzz(fuzz::Arguments),
     /// Decide a million statements, each allowed or forbidden by how it was made.
     Questions(questions::Arguments),
+    /// List the proofs whose code has changed, and renew their digests after a review.
+    Proofs(proofs::Arguments),
+    /// Follow the recipes for a product, a layout and a rule in a copy of the source, and run what they add.
+    Recipes,
     /// Derive the reference pack again from the public package that carries it.
     Refdata(refdata::Arguments),
     /// Pack the newest database of advisories, for checks that cannot reach it.
@@ -85,6 +89,8 @@ fn main() -> ExitCode {
         Command::Hostile(arguments) => hostile::run(&arguments, &root()),
         Command::Fuzz(arguments) => fuzz::run(&arguments, &root()),
         Command::Questions(arguments) => questions::run(&arguments, &root()),
+        Command::Proofs(arguments) => proofs::run(&arguments, &root()),
+        Command::Recipes => recipes::run(&root()),
         Command::Refdata(arguments) => refdata::run(&arguments, &root()),
         Command::Advisories(arguments) => advisories::run(&arguments, &root()),
     };

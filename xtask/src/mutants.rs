@@ -124,6 +124,19 @@ fn choose<'all>(
     Ok(all.iter().filter(wanted).collect())
 }
 
+/// Copies the files that git tracks.
+pub(crate) fn copy_source(root: &Path, copy: &Path) -> Outcome {
+    let listed = Command::new("git").args(["ls-files", "-z"]).current_dir(root).output()?;
+    for name in String::from_utf8(listed.stdout)?.split('\0').filter(|it| !it.is_empty()) {
+        let (from, to) = (root.join(name), copy.join(name));
+        if from.is_file() {
+            fs::create_dir_all(to.parent().ok_or("a file without a folder")?)?;
+            fs::copy(from, to)?;
+        }
+    }
+    Ok(())
+}
+
 /// A copy of the source in which mistakes are made.
 struct Bench {
     copy: PathBuf,
@@ -135,14 +148,7 @@ struct Bench {
 impl Bench {
     fn new(root: &Path, scratch: &Path) -> Result<Self, Box<dyn std::error::Error>> {
         let copy = scratch.join("source");
-        let listed = Command::new("git").args(["ls-files", "-z"]).current_dir(root).output()?;
-        for name in String::from_utf8(listed.stdout)?.split('\0').filter(|it| !it.is_empty()) {
-            let (from, to) = (root.join(name), copy.join(name));
-            if from.is_file() {
-                fs::create_dir_all(to.parent().ok_or("a file without a folder")?)?;
-                fs::copy(from, to)?;
-            }
-        }
+        copy_source(root, &copy)?;
         // Kept between runs: only what a mutant touches is compiled again.
         let target = std::env::var_os("CARGO_TARGET_DIR")
             .map_or_else(|| root.join("target"), PathBuf::from)

@@ -17,12 +17,13 @@ struct Step {
     command: &'static [&'static str],
 }
 
-const STEPS: [Step; 10] = [
+const STEPS: [Step; 12] = [
     Step {
         name: "gate",
         title: "How often a cell at the floor is shown, over ten million draws",
         command: &[
             "run",
+            "--locked",
             "--quiet",
             "--release",
             "--package",
@@ -48,6 +49,7 @@ const STEPS: [Step; 10] = [
         title: "A month's reserve, asked for until it refuses",
         command: &[
             "test",
+            "--locked",
             "--quiet",
             "--workspace",
             "--test",
@@ -65,7 +67,35 @@ const STEPS: [Step; 10] = [
     Step {
         name: "manuals",
         title: "The commands of the manuals that build optimised programs or run all attacks",
-        command: &["test", "--quiet", "--workspace", "--test", "tutorials", "--", "--ignored"],
+        command: &[
+            "test",
+            "--locked",
+            "--quiet",
+            "--workspace",
+            "--test",
+            "tutorials",
+            "--",
+            "--ignored",
+        ],
+    },
+    Step {
+        name: "rustdoc",
+        title: "The documentation of the code builds without warnings",
+        command: &[
+            "doc",
+            "--locked",
+            "--quiet",
+            "--workspace",
+            "--no-deps",
+            "--keep-going",
+            "--config",
+            "build.rustdocflags=[\"-Dwarnings\"]",
+        ],
+    },
+    Step {
+        name: "recipes",
+        title: "A product, a layout and a rule that are added by their recipes",
+        command: &["xtask", "recipes"],
     },
     Step {
         name: "differential",
@@ -92,13 +122,15 @@ const STEPS: [Step; 10] = [
 const FILE: &str = "docs/slow-check.md";
 
 /// The names of all steps, in order.
-pub(super) const NAMES: [&str; 10] = [
+pub(super) const NAMES: [&str; 12] = [
     "gate",
     "sim",
     "crash",
     "month",
     "questions",
     "manuals",
+    "rustdoc",
+    "recipes",
     "differential",
     "clients",
     "hostile",
