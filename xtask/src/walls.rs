@@ -27,7 +27,10 @@ const NEVER: [(&str, &str); 13] = [
     ("reference", "quorate- arrow datafusion tokio"),
     ("ledger", "quorate-publication quorate-engine arrow datafusion tokio"),
     ("publication", "quorate-privacy quorate-ledger quorate-engine arrow datafusion tokio"),
-    ("access", "quorate- arrow datafusion tokio"),
+    (
+        "access",
+        "quorate-privacy quorate-ledger quorate-publication quorate-engine arrow datafusion tokio",
+    ),
     ("formats", "quorate-privacy quorate-ledger quorate-engine datafusion tokio"),
     ("twin", "quorate-privacy quorate-ledger quorate-engine datafusion tokio"),
     ("simulator", "quorate-engine quorate-ledger quorate-privacy datafusion tokio"),

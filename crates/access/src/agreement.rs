@@ -13,6 +13,7 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
+use error::Code;
 use jiff::civil::Date;
 
 use crate::error::{AccessError, Result};
@@ -90,7 +91,7 @@ impl Agreements {
             let stem = path.file_stem().and_then(|it| it.to_str()).unwrap_or_default();
             let partner = Name::new(stem).map_err(|cause| {
                 let error = AccessError::input(
-                    "A06",
+                    Code::A06,
                     "the name of an agreement file is not a partner name",
                 );
                 let allowed = cause.allowed.unwrap_or_default();
@@ -127,7 +128,7 @@ impl Agreements {
             Some(partner) => self.read(partner)?.check(wanted, today),
             None if role.has_partner() => {
                 let what = format!("this {role} has no partner, and therefore no agreement");
-                Err(AccessError::policy("A07", what).remedy("ask the operator for a new login"))
+                Err(AccessError::policy(Code::A07, what).remedy("ask the operator for a new login"))
             }
             None => Ok(()),
         }
@@ -150,7 +151,7 @@ impl Agreements {
         let path = self.folder.join(format!("{partner}.toml"));
         let text = match fs::read_to_string(&path) {
             Err(cause) if cause.kind() == io::ErrorKind::NotFound => {
-                return Err(AccessError::policy("A07", format!("{partner} has no agreement"))
+                return Err(AccessError::policy(Code::A07, format!("{partner} has no agreement"))
                     .allowed("what an agreement permits")
                     .remedy(format!("ask the operator for one: agreements/{partner}.toml")));
             }
@@ -250,7 +251,7 @@ impl Agreement {
     }
 
     fn refusal(&self, what: &str) -> AccessError {
-        AccessError::policy("A07", format!("the agreement of {} {what}", self.partner))
+        AccessError::policy(Code::A07, format!("the agreement of {} {what}", self.partner))
     }
 }
 

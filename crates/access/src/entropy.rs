@@ -1,6 +1,7 @@
 //! Random bytes of the operating system: salts, nonces, keys, tokens. Never noise.
 
 use crate::error::{AccessError, Result};
+use error::Code;
 
 /// `N` random bytes.
 ///
@@ -9,7 +10,7 @@ use crate::error::{AccessError, Result};
 pub(crate) fn fresh<const N: usize>() -> Result<[u8; N]> {
     let mut bytes = [0; N];
     getrandom::fill(&mut bytes)
-        .map_err(|cause| AccessError::fault("F07", format!("no random bytes: {cause}")))?;
+        .map_err(|cause| AccessError::fault(Code::F07, format!("no random bytes: {cause}")))?;
     Ok(bytes)
 }
 

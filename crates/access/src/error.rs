@@ -4,6 +4,7 @@
 //! never holds a password, a token or a key. A refusal ([`Kind::Policy`]) is for whoever asked; the
 //! others name files and users, and are for the operator alone.
 
+use error::Code;
 use std::fmt;
 use std::path::Path;
 
@@ -25,7 +26,7 @@ pub enum Kind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AccessError {
     /// The stable code, e.g. `A07`.
-    pub code: &'static str,
+    pub code: Code,
     /// What is wrong.
     pub what: String,
     /// Where: a user, a file, a key.
@@ -39,26 +40,26 @@ pub struct AccessError {
 
 impl AccessError {
     /// Something given is wrong.
-    pub(crate) fn input(code: &'static str, what: impl Into<String>) -> Self {
+    pub(crate) fn input(code: Code, what: impl Into<String>) -> Self {
         Self::new(Kind::Input, code, what)
     }
 
     /// A refusal by agreement or role.
-    pub(crate) fn policy(code: &'static str, what: impl Into<String>) -> Self {
+    pub(crate) fn policy(code: Code, what: impl Into<String>) -> Self {
         Self::new(Kind::Policy, code, what)
     }
 
     /// A fault of the machine, of the store or of ours.
-    pub(crate) fn fault(code: &'static str, what: impl Into<String>) -> Self {
+    pub(crate) fn fault(code: Code, what: impl Into<String>) -> Self {
         Self::new(Kind::Fault, code, what)
     }
 
     /// A failure of the file system.
     pub(crate) fn disk(act: &str, path: &Path, cause: &dyn fmt::Display) -> Self {
-        Self::fault("F01", format!("cannot {act}: {cause}")).at(path.display())
+        Self::fault(Code::F01, format!("cannot {act}: {cause}")).at(path.display())
     }
 
-    fn new(kind: Kind, code: &'static str, what: impl Into<String>) -> Self {
+    fn new(kind: Kind, code: Code, what: impl Into<String>) -> Self {
         Self { code, what: what.into(), at: None, allowed: None, remedy: None, kind }
     }
 

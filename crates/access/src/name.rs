@@ -3,6 +3,7 @@
 use std::fmt;
 
 use crate::error::{AccessError, Result};
+use error::Code;
 
 /// A user's or partner's name: 1 to 63 of `a-z 0-9 . _ -`, the first a letter or digit.
 ///
@@ -27,7 +28,7 @@ impl Name {
         if first && bytes.len() <= LENGTH_MAX && bytes.iter().all(|it| inner(*it)) {
             return Ok(Self(text.to_owned()));
         }
-        Err(AccessError::input("A02", format!("{} is not a valid name", excerpt(text)))
+        Err(AccessError::input(Code::A02, format!("{} is not a valid name", excerpt(text)))
             .allowed("1 to 63 of a-z, 0-9, `.`, `_` and `-`, the first a letter or digit")
             .remedy("choose another name, e.g. jane.doe"))
     }

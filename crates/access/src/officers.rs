@@ -7,6 +7,7 @@ use crate::error::{AccessError, Result};
 use crate::name::Name;
 use crate::role::{Act, Role};
 use crate::store::Accounts;
+use error::Code;
 
 /// An officer who has shown the password; only [`Accounts::officer`] makes one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,8 +39,8 @@ impl Accounts {
         let user = self.check_password(name, password)?;
         let known = user.as_ref().map(|it| it.name.as_str());
         self.trail().login(user.is_some(), known, None)?;
-        let user =
-            user.ok_or_else(|| AccessError::policy("A08", "the name or the password is wrong"))?;
+        let user = user
+            .ok_or_else(|| AccessError::policy(Code::A08, "the name or the password is wrong"))?;
         user.role.check(Act::Approve)?;
         let id = format!("officer-{}", self.key.officer_id(user.name.as_str()));
         Ok(Officer { name: user.name, id })
@@ -60,7 +61,7 @@ impl Accounts {
         if !self.users()?.iter().any(|it| it.role == Role::Officer) {
             return Ok(());
         }
-        Err(AccessError::policy("A08", "officers are changed by officers alone")
+        Err(AccessError::policy(Code::A08, "officers are changed by officers alone")
             .remedy("let an officer confirm it: --by OFFICER"))
     }
 }
@@ -79,7 +80,7 @@ mod tests {
         let add = |accounts: &crate::Accounts, name, role| {
             accounts.add(&NewUser { name, role, partner: None }, PASSWORD, now).map(drop)
         };
-        let code = |done: crate::Result<()>| done.err().map(|it| it.code);
+        let code = |done: crate::Result<()>| done.err().map(|it| it.code.as_str());
         let own = &world.accounts;
         add(own, "ada", Role::Officer).unwrap();
         add(own, "eve", Role::Engineer).unwrap();

@@ -11,6 +11,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use crate::error::{AccessError, Result};
+use error::Code;
 
 /// What a user is to the operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -67,7 +68,7 @@ impl Role {
         }
         let who = Self::ALL.iter().filter(|it| it.may(act)).map(|it| format!("{it}"));
         let who = who.collect::<Vec<_>>().join(" or ");
-        Err(AccessError::policy("A08", format!("the role {self} may not {act}"))
+        Err(AccessError::policy(Code::A08, format!("the role {self} may not {act}"))
             .allowed(format!("to {}", self.acts()))
             .remedy(format!("use a login of role {who}")))
     }
@@ -119,7 +120,7 @@ impl FromStr for Role {
     fn from_str(text: &str) -> Result<Self> {
         let role = Self::ALL.into_iter().find(|it| it.word() == text);
         role.ok_or_else(|| {
-            AccessError::input("A02", format!("{} is not a role", crate::name::excerpt(text)))
+            AccessError::input(Code::A02, format!("{} is not a role", crate::name::excerpt(text)))
                 .allowed("engineer, officer, analyst or buyer")
         })
     }

@@ -8,6 +8,7 @@ pub(crate) mod key;
 
 use std::borrow::Cow;
 
+use error::Code;
 use sha2::Sha256;
 use zeroize::Zeroizing;
 
@@ -54,7 +55,7 @@ pub(crate) fn salted(password: &str, salt: &[u8], iterations: u32) -> Salted {
 /// `A03`; the message never holds the password.
 pub(crate) fn check(password: &str) -> Result<()> {
     let refuse = |what: String| {
-        Err(AccessError::input("A03", what)
+        Err(AccessError::input(Code::A03, what)
             .allowed(format!("{CHARACTERS_MIN} characters or more, and at most {BYTES_MAX} bytes"))
             .remedy("use a few random words, or let the program generate one"))
     };

@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use error::Code;
 use jiff::Timestamp;
 use rusqlite::{Connection, OpenFlags, Row, Transaction, TransactionBehavior};
 
@@ -159,7 +160,7 @@ fn open(path: &Path, key: &AccountKey) -> Result<Open> {
     let file = file(path)?;
     let mut connection = connect(path).map_err(|cause| damaged(path, &cause))?;
     if prepare(&mut connection, path, key)? != key.mark() {
-        return Err(AccessError::fault("A04", "the key belongs to another account store")
+        return Err(AccessError::fault(Code::A04, "the key belongs to another account store")
             .at(path.display())
             .remedy(key::RESTORE));
     }
@@ -181,7 +182,7 @@ fn has_users(trail: &Trail) -> Result<bool> {
 }
 
 fn gone(path: &Path) -> AccessError {
-    AccessError::fault("A04", "the account store is missing, so nobody can log in")
+    AccessError::fault(Code::A04, "the account store is missing, so nobody can log in")
         .at(path.display())
         .remedy("restore it from a backup; if it is lost, move accounts.key away and add the users again")
 }
@@ -256,7 +257,7 @@ fn prepare(connection: &mut Connection, path: &Path, key: &AccountKey) -> Result
         }
         (VERSION, _) => (),
         _ => {
-            return Err(AccessError::fault("A04", "this account store cannot be read")
+            return Err(AccessError::fault(Code::A04, "this account store cannot be read")
                 .at(path.display())
                 .allowed(format!("layout {VERSION}; this is layout {version}"))
                 .remedy("use the version of the program that wrote it, or restore a backup"));
@@ -279,7 +280,7 @@ fn damaged(path: &Path, cause: &rusqlite::Error) -> AccessError {
         Some(ReadOnly) => "make the file and its folder writable for this user",
         _ => BACKUP,
     };
-    AccessError::fault("A04", format!("the account store failed: {cause}"))
+    AccessError::fault(Code::A04, format!("the account store failed: {cause}"))
         .at(path.display())
         .remedy(remedy)
 }

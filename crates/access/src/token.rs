@@ -8,6 +8,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
+use error::Code;
 use jiff::{SignedDuration, Timestamp};
 use rusqlite::{OptionalExtension, Row, ToSql, params};
 use zeroize::Zeroizing;
@@ -160,7 +161,7 @@ impl Accounts {
         let sql = "UPDATE token SET revoked = coalesce(revoked, ?2) WHERE id = ?1";
         self.change((Happened::TokenRevoked, None, Some(id)), |change| {
             match change.run(sql, params![id, now.to_string()])? {
-                0 => Err(AccessError::input("A05", "there is no token with this id")
+                0 => Err(AccessError::input(Code::A05, "there is no token with this id")
                     .allowed("the id of a token, not the token itself")
                     .remedy("list the tokens")),
                 _ => Ok(()),
@@ -256,7 +257,7 @@ impl std::str::FromStr for Scope {
     fn from_str(text: &str) -> Result<Self> {
         let scope = [Self::Released, Self::Questions].into_iter().find(|it| it.word() == text);
         scope.ok_or_else(|| {
-            AccessError::input("A05", format!("{} is not a scope of a token", excerpt(text)))
+            AccessError::input(Code::A05, format!("{} is not a scope of a token", excerpt(text)))
                 .allowed("released or questions")
         })
     }
@@ -277,7 +278,7 @@ fn read_scopes(row: &Row<'_>, column: usize) -> rusqlite::Result<Scopes> {
 fn scopes(new: &NewToken<'_>) -> Result<Scopes> {
     let scopes: Scopes = new.scopes.iter().copied().collect();
     if scopes.is_empty() {
-        return Err(AccessError::input("A05", "the token has no scope")
+        return Err(AccessError::input(Code::A05, "the token has no scope")
             .allowed("released, questions, or both")
             .remedy("say what the token may do"));
     }
@@ -289,7 +290,7 @@ fn check_label(label: &str) -> Result<()> {
     if plain && label.chars().count() <= LABEL_MAX {
         return Ok(());
     }
-    Err(AccessError::input("A05", format!("{} is not a valid label", excerpt(label)))
+    Err(AccessError::input(Code::A05, format!("{} is not a valid label", excerpt(label)))
         .allowed(format!("1 to {LABEL_MAX} characters on one line"))
         .remedy("describe in a few words what the token is for"))
 }
@@ -299,14 +300,14 @@ fn check_expiry(expires: Timestamp, now: Timestamp) -> Result<()> {
     if life > SignedDuration::ZERO && life <= SignedDuration::from_hours(24 * DAYS_MAX) {
         return Ok(());
     }
-    Err(AccessError::input("A05", format!("the token would end at {expires}, and it is {now}"))
+    Err(AccessError::input(Code::A05, format!("the token would end at {expires}, and it is {now}"))
         .allowed(format!("a time in the future, in at most {DAYS_MAX} days"))
         .remedy("choose an earlier end, and make a new token before then"))
 }
 
 fn check_user(user: &User, scopes: &Scopes) -> Result<()> {
     if user.disabled.is_some() {
-        return Err(AccessError::input("A01", format!("the user {} is disabled", user.name))
+        return Err(AccessError::input(Code::A01, format!("the user {} is disabled", user.name))
             .remedy("enable the user first"));
     }
     let role: Role = user.role;

@@ -15,6 +15,7 @@ use std::os::unix::fs::{DirBuilderExt, MetadataExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use error::Code;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -164,7 +165,7 @@ impl Trail {
         let mut lines = String::new();
         for event in events {
             let line = serde_json::to_string(event);
-            lines += &line.map_err(|it| AccessError::fault("F20", it.to_string()))?;
+            lines += &line.map_err(|it| AccessError::fault(Code::F20, it.to_string()))?;
             lines.push('\n');
         }
         let path = self.folder.join((self.now)().strftime("%Y-%m.jsonl").to_string());

@@ -2,6 +2,7 @@
 
 use std::str::FromStr;
 
+use error::Code;
 use jiff::Timestamp;
 use rusqlite::types::Type;
 use rusqlite::{OptionalExtension, Row, params};
@@ -77,7 +78,7 @@ impl Accounts {
             );
             if found?.is_some() {
                 return Err(AccessError::input(
-                    "A01",
+                    Code::A01,
                     format!("the user {} already exists", user.name),
                 )
                 .remedy("choose another name, or set that user's password"));
@@ -211,13 +212,13 @@ fn partner(new: &NewUser<'_>) -> Result<Option<Name>> {
         (true, Some(partner)) => Name::new(partner).map(Some),
         (false, None) => Ok(None),
         (true, None) => {
-            Err(AccessError::input("A02", format!("the role {} needs a partner", new.role))
+            Err(AccessError::input(Code::A02, format!("the role {} needs a partner", new.role))
                 .at(format!("user {}", new.name))
                 .remedy("name the partner of the user"))
         }
         (false, Some(partner)) => {
             let what = format!("the role {} has no partner: {}", new.role, excerpt(partner));
-            Err(AccessError::input("A02", what)
+            Err(AccessError::input(Code::A02, what)
                 .at(format!("user {}", new.name))
                 .allowed("a partner for the roles analyst and buyer")
                 .remedy("remove the partner"))
@@ -230,7 +231,7 @@ fn changed(rows: usize, name: &str) -> Result<()> {
 }
 
 pub(crate) fn unknown(name: &str) -> AccessError {
-    AccessError::input("A01", format!("there is no user {}", excerpt(name)))
+    AccessError::input(Code::A01, format!("there is no user {}", excerpt(name)))
         .remedy("list the users, or add this one")
 }
 

@@ -22,6 +22,7 @@ use std::time::Duration;
 use datafusion::arrow::array::{Array, RecordBatch, UInt32Array, UInt64Array};
 use datafusion::execution::TaskContext;
 use datafusion::physical_plan::{ExecutionPlan, ExecutionPlanProperties};
+use error::Code;
 use futures::StreamExt;
 use jiff::civil::Date;
 use privacy::{BoundingKey, PartSums};
@@ -92,7 +93,7 @@ impl Sealed {
 const PEOPLE_PER_PARTITION_MIN: u32 = 8_192;
 
 /// The code of a count that stopped.
-pub(crate) const STOPPED: &str = "F04";
+pub(crate) const STOPPED: Code = Code::F04;
 
 /// Counts what `plan` asks for over `snapshot`, on so many threads, for so long at most.
 ///
@@ -114,7 +115,7 @@ pub fn bound_and_count(
         .worker_threads(threads.max(1))
         .enable_time()
         .build()
-        .map_err(|cause| Error::fault("F06", format!("no threads to count with: {cause}")))?;
+        .map_err(|cause| Error::fault(Code::F06, format!("no threads to count with: {cause}")))?;
     seal(none, &runtime.block_on(within(limit, collect(physical)))?)
 }
 
@@ -213,7 +214,7 @@ async fn collect(plan: Arc<dyn ExecutionPlan>) -> Result<Vec<RecordBatch>> {
 
 /// Adds the partitions' cells together.
 fn seal(mut counters: Counters, batches: &[RecordBatch]) -> Result<Sealed> {
-    let fault = || Error::fault("F03", "a counted cell lies outside its table");
+    let fault = || Error::fault(Code::F03, "a counted cell lies outside its table");
     for batch in batches {
         let small = |at: usize| batch.column(at).as_any().downcast_ref::<UInt32Array>();
         let large = |at: usize| batch.column(at).as_any().downcast_ref::<UInt64Array>();

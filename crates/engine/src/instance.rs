@@ -8,6 +8,7 @@ use std::io::Write;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 
+use error::Code;
 use jiff::tz::TimeZone;
 use ledger::Subject;
 
@@ -54,7 +55,7 @@ impl Instance {
     pub fn init(root: &Path) -> Result<Self> {
         let config = root.join("quorate.toml");
         if config.exists() {
-            return Err(Error::input("I11", "the folder is already a Quorate instance")
+            return Err(Error::input(Code::I11, "the folder is already a Quorate instance")
                 .at(root.display())
                 .remedy("choose another folder, or use the existing instance"));
         }
@@ -76,7 +77,7 @@ impl Instance {
     pub fn open(root: &Path) -> Result<Self> {
         let path = root.join("quorate.toml");
         if !path.is_file() {
-            return Err(Error::input("I11", "the folder is not a Quorate instance")
+            return Err(Error::input(Code::I11, "the folder is not a Quorate instance")
                 .at(root.display())
                 .allowed("a folder with a file quorate.toml")
                 .remedy("create one with `quorate init DIR`"));
@@ -197,7 +198,7 @@ fn check_no_keys_left(root: &Path) -> Result<()> {
     if !keys.join("anchor").exists() {
         return Ok(());
     }
-    Err(Error::input("I11", "the keys of an earlier instance at this path still exist")
+    Err(Error::input(Code::I11, "the keys of an earlier instance at this path still exist")
         .at(keys.display())
         .remedy("move that folder away if its data no longer exist, or choose another folder"))
 }

@@ -11,6 +11,7 @@ use std::io::{self, Read, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 
+use error::Code;
 use ledger::CheckpointSigner;
 use privacy::{Entropy, SystemEntropy};
 use publication::Period;
@@ -106,7 +107,7 @@ pub(crate) fn give_up_checkpoint(instance: &Instance) -> Result<()> {
 pub fn checkpoint_signer(instance: &Instance) -> Result<CheckpointSigner> {
     let seed = marked(instance, CHECKPOINT)?;
     CheckpointSigner::new(&instance.config.name, &seed)
-        .map_err(|cause| Error::fault("F19", cause.to_string()))
+        .map_err(|cause| Error::fault(Code::F19, cause.to_string()))
 }
 
 /// A key that people are known by, or that signs the ledger: the same for ever, or one person would be two.
@@ -121,7 +122,7 @@ fn marked(instance: &Instance, name: &str) -> Result<[u8; 32]> {
         } else {
             "that people are stored under"
         };
-        Error::fault("F19", format!("the key {of} {what}"))
+        Error::fault(Code::F19, format!("the key {of} {what}"))
             .at(path.display())
             .allowed("the key with which the data were loaded")
             .remedy(
@@ -234,10 +235,10 @@ pub fn random_name() -> Result<String> {
 
 /// 256 bits from the operating system.
 fn fresh() -> Result<[u8; 32]> {
-    let mut entropy = SystemEntropy::new().map_err(|it| Error::fault("F07", it.to_string()))?;
+    let mut entropy = SystemEntropy::new().map_err(|it| Error::fault(Code::F07, it.to_string()))?;
     let mut bytes = [0; 32];
     for word in bytes.chunks_exact_mut(8) {
-        let drawn = entropy.next_u64().map_err(|it| Error::fault("F07", it.to_string()))?;
+        let drawn = entropy.next_u64().map_err(|it| Error::fault(Code::F07, it.to_string()))?;
         word.copy_from_slice(&drawn.to_le_bytes());
     }
     Ok(bytes)
@@ -252,7 +253,7 @@ fn read(path: &Path) -> Result<[u8; 32]> {
     let mut file = File::open(path).map_err(|cause| io_error("read a key", path, &cause))?;
     let length = file.metadata().map_err(|cause| io_error("read a key", path, &cause))?.len();
     if length != 32 {
-        return Err(Error::fault("F19", "the key file is damaged")
+        return Err(Error::fault(Code::F19, "the key file is damaged")
             .at(path.display())
             .allowed("32 bytes")
             .remedy(

@@ -9,6 +9,7 @@ mod shape;
 pub mod strata;
 mod top_up;
 
+use error::Code;
 pub use family::{
     BiasAtMost, Family, Marginal, Quality, Quantiles, Refinement, Remainder, Sum, Weights,
 };
@@ -117,7 +118,7 @@ impl PrivatePlan {
             extends: self.extends.as_ref().map(|it| it.manifest.id.as_str()),
             tops_up: self.tops_up.as_ref().map(|it| it.answer.as_str()),
         })
-        .map_err(|cause| Error::fault("F03", format!("plan cannot be written: {cause}")))
+        .map_err(|cause| Error::fault(Code::F03, format!("plan cannot be written: {cause}")))
     }
 
     /// The digest that a receipt must carry to open this plan.
@@ -146,7 +147,7 @@ impl PrivatePlan {
         costs
             .into_iter()
             .try_fold(Budget::ZERO, |sum, cost| sum.checked_add(cost?))
-            .ok_or_else(|| Error::policy("P04", "the costs of this plan overflow"))
+            .ok_or_else(|| Error::policy(Code::P04, "the costs of this plan overflow"))
     }
 
     /// Whether it answers a question of a partner, and is no product.
@@ -259,7 +260,7 @@ impl PrivatePlan {
         if self.is_question()
             && let Some(Untied { what, allowed }) = untied(&self.families)
         {
-            return Err(Error::policy("P03", what).allowed(allowed));
+            return Err(Error::policy(Code::P03, what).allowed(allowed));
         }
         for (family, other) in self.remainders() {
             self.remainder_mechanism(family, other)?;
@@ -306,7 +307,7 @@ impl PrivatePlan {
         } else {
             return Ok(());
         };
-        Err(Error::policy("P05", what)
+        Err(Error::policy(Code::P05, what)
             .allowed(format!("at most {most}"))
             .remedy("group by fewer or coarser dimensions"))
     }
@@ -315,7 +316,7 @@ impl PrivatePlan {
     fn check_amounts(&self, family: &Family, marginal: &Marginal) -> Result<()> {
         let wrong = |what: &str| {
             let name = format!("{} / {}", self.subject, marginal.name);
-            Err(Error::policy("P05", format!("{name}: {what}")))
+            Err(Error::policy(Code::P05, format!("{name}: {what}")))
         };
         if let Some(quantiles) = &marginal.quantiles {
             if !quantiles.partition() {
@@ -345,7 +346,7 @@ impl PrivatePlan {
     }
 
     fn no_mechanism(&self, name: &str, cause: &MechanismError) -> Error {
-        Error::policy("P05", format!("{} / {name}: {cause}", self.subject))
+        Error::policy(Code::P05, format!("{} / {name}: {cause}", self.subject))
     }
 
     /// The plan as if it had only the marginals that are `kept`, and the remainders between them.

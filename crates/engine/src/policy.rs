@@ -22,6 +22,7 @@ use std::num::NonZeroU32;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use error::Code;
 use privacy::{Budget, CellLimit, Floor};
 use publication::dimension::{Codes, Dimension};
 use publication::{Period, Publication};
@@ -98,6 +99,15 @@ pub struct ProductPolicy {
 }
 
 impl Policy {
+    /// A warning for each file that uses a key's old name; the next version will refuse it.
+    pub fn warnings(&self) -> impl Iterator<Item = String> {
+        let is_old = |line: &str| line.trim_start().starts_with("cells_per_person");
+        let old = self.files.iter().filter(move |it| it.1.lines().any(is_old));
+        old.map(|it| {
+            format!("warning: {}: rename `cells_per_person` to `contribution_bound`", it.0)
+        })
+    }
+
     /// Reads and checks the policy of a data folder.
     ///
     /// # Errors
@@ -185,9 +195,8 @@ impl Policy {
             let what = format!(
                 "each list of {product} has only one value, so there is nothing to compare"
             );
-            return Err(
-                Error::policy("P03", what).allowed("two or more sites, or two or more categories")
-            );
+            return Err(Error::policy(Code::P03, what)
+                .allowed("two or more sites, or two or more categories"));
         }
         let plan = PrivatePlan {
             subject: product.into(),
@@ -242,7 +251,7 @@ impl Policy {
         product::named(name)?;
         self.products.iter().find(|it| it.product.name == name).ok_or_else(|| {
             let names: Vec<&str> = self.products.iter().map(|it| it.product.name).collect();
-            Error::policy("P03", format!("the policy does not allow the product `{name}`"))
+            Error::policy(Code::P03, format!("the policy does not allow the product `{name}`"))
                 .allowed(names.join(", "))
                 .remedy("the data protection officer can add it under [products] in policy.toml")
         })
@@ -255,7 +264,7 @@ impl Policy {
             return Ok(());
         }
         let asked = format!("caps of rho {} and delta {}", self.caps.rho, self.caps.delta);
-        Err(Error::policy("P08", format!("{asked} per month give no meaningful protection"))
+        Err(Error::policy(Code::P08, format!("{asked} per month give no meaningful protection"))
             .at(format!("{}: caps", path.display()))
             .allowed(format!("up to rho {} and delta {}", most.rho, most.delta))
             .remedy("lower the caps; 0.05 and 1e-10 are the defaults"))
@@ -272,7 +281,7 @@ impl Policy {
                 let others = others.map(|it| (&it.name, family.cells_of_remainder(it), it.cost()));
                 let wrong = |name: &str, cause: &privacy::MechanismError| {
                     let file = folder.join(format!("{}.toml", own.product.name));
-                    Error::policy("P05", cause.to_string())
+                    Error::policy(Code::P05, cause.to_string())
                         .at(format!("{}: {name}", file.display()))
                         .allowed("rho and delta above 0, a standard deviation up to 100000")
                 };
@@ -301,7 +310,7 @@ impl Policy {
         if !(uses(Dimension::Gender) && uses(Dimension::GenderPlus)) {
             return Ok(());
         }
-        Err(Error::policy("P03", "one table uses gender and another gender_plus")
+        Err(Error::policy(Code::P03, "one table uses gender and another gender_plus")
             .at(path.display())
             .allowed("gender in all tables, or gender_plus in all tables")
             .remedy("F+ minus F would reveal the people of gender X: use the same attribute in all products"))
@@ -309,7 +318,7 @@ impl Policy {
 
     fn check_fit(&self, path: &Path) -> Result<()> {
         let over = |what: String, caps: Budget, cost: Budget| {
-            Err(Error::policy("P02", what)
+            Err(Error::policy(Code::P02, what)
                 .at(path.display())
                 .allowed(format!("rho {} and delta {} in total", caps.rho, caps.delta))
                 .remedy(format!(

@@ -12,6 +12,7 @@ use std::fs;
 use std::num::NonZeroU64;
 use std::path::Path;
 
+use error::Code;
 use privacy::Rho;
 use publication::View;
 use publication::dimension::Dimension;
@@ -45,7 +46,7 @@ pub const ALL: [&Product; 3] =
 pub fn named(name: &str) -> Result<&'static Product> {
     ALL.into_iter().find(|it| it.name == name).ok_or_else(|| {
         let names: Vec<&str> = ALL.iter().map(|it| it.name).collect();
-        Error::policy("P03", format!("there is no product `{name}`"))
+        Error::policy(Code::P03, format!("there is no product `{name}`"))
             .allowed(names.join(", "))
             .remedy("see `quorate release list`")
     })

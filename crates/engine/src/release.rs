@@ -4,18 +4,19 @@
 //! receipt opens its one plan once; a draw under the threshold is destroyed and feeds nothing
 //! (ARCHITECTURE.md, invariant 2). How many cells people have is drawn first: L follows from it. Proof: release.md. Source: privacy model §3, §6, §8.
 
-mod non_nested;
-mod near_duplicate;
-mod figures;
 mod cell_index;
+mod figures;
+mod near_duplicate;
+mod non_nested;
 mod quality;
 mod quantiles;
 mod rescale;
-mod suppress;
 mod sparse_table;
 mod sums;
+mod suppress;
 mod top_up;
 
+use error::Code;
 use ledger::{ChargeId, Receipt};
 use privacy::consistency::{Figure, Stretch};
 use privacy::{Entropy, EntropyFailed, ShownBefore};
@@ -177,7 +178,7 @@ pub fn unanswered(plan: PrivatePlan, receipt: Receipt) -> Result<Released> {
 
 fn opened(plan: &PrivatePlan, receipt: Receipt) -> Result<ChargeId> {
     let opened = receipt.open(&ledger::PlanHash(plan.hash()?));
-    opened.map_err(|cause| Error::check("L05", cause.to_string()))
+    opened.map_err(|cause| Error::check(Code::L05, cause.to_string()))
 }
 
 fn mechanisms(plan: &PrivatePlan) -> Result<Vec<Mechanism>> {
@@ -221,7 +222,7 @@ fn published(mechanism: Mechanism, earlier: &Publication, table: &str) -> (Table
 
 #[expect(clippy::needless_pass_by_value, reason = "what map_err gives")]
 fn no_randomness(cause: EntropyFailed) -> Error {
-    Error::fault("F07", format!("the system's random generator failed: {cause}")).remedy(
+    Error::fault(Code::F07, format!("the system's random generator failed: {cause}")).remedy(
         "the charge remains in the ledger as abandoned; running the release again is a new charge",
     )
 }

@@ -8,36 +8,37 @@ mod agreements;
 mod answers;
 mod approval;
 mod calendar;
-mod executor;
 mod earlier;
+mod executor;
 mod extension;
 mod gate;
 mod grounded;
 mod incident;
 mod loss;
 mod partner;
+mod published;
 mod ready;
 mod rules;
 mod series;
-mod published;
 mod top_up;
 
 #[cfg(test)]
-mod weights_tests;
+mod concurrency_tests;
 #[cfg(test)]
 mod crash;
 #[cfg(test)]
-mod concurrency_tests;
-#[cfg(test)]
 mod fixture;
+#[cfg(test)]
+mod weights_tests;
 
 pub use access::Use;
 pub use agreements::{Checked, agreements};
 pub use answers::Answers;
 pub use approval::{Approved, Proposal, check_open};
 pub use calendar::due_products;
-pub use executor::Cost;
 pub use earlier::Earlier;
+use error::Code;
+pub use executor::Cost;
 pub use extension::Due;
 pub use gate::{Party, Who, of_access};
 pub use loss::{give_up, go_on, lost};
@@ -55,7 +56,7 @@ use publication::dimension::Dimension;
 use publication::{Days, Manifest, Period, Publication};
 
 use self::executor::{Executor, Page, Purse};
-use self::published::{Folder, RESIDENTS, PublishedIndex};
+use self::published::{Folder, PublishedIndex, RESIDENTS};
 use crate::clock::{Clock, SystemClock};
 use crate::count::bound_and_count;
 use crate::error::{Error, Result};
@@ -236,7 +237,7 @@ impl<'run> Run<'run> {
         (partner, fresh): (&Partner, bool),
     ) -> Result<Outcome> {
         if !plan.is_question() {
-            return Err(Error::fault("F03", "the plan is no question"));
+            return Err(Error::fault(Code::F03, "the plan is no question"));
         }
         let month = plan.period.to_string();
         self.allow(partner, &Use { question: true, periods: &[&month], ..Use::default() })?;
@@ -252,13 +253,14 @@ impl<'run> Run<'run> {
         let days = days.map(|it| it.bins.iter().cloned().collect());
         if plan.snapshot != snapshot.about(plan.view, days.as_ref()) {
             return Err(Error::policy(
-                "Q16",
+                Code::Q16,
                 "days were loaded while the question waited, so it would cover other data",
             )
             .remedy("ask it again; nothing was charged"));
         }
         let releases = self.instance.answers_dir();
-        let index = PublishedIndex { disk: &Machine, releases: &releases, history: ledger.history() };
+        let index =
+            PublishedIndex { disk: &Machine, releases: &releases, history: ledger.history() };
         let plan = if fresh {
             index.current(plan, fresh)?
         } else {
@@ -302,7 +304,10 @@ impl<'run> Run<'run> {
     /// A fault when one is not what was published, or as [`ledger_error`].
     pub fn answers(&self, plan: &PrivatePlan) -> Result<Vec<(Arc<Manifest>, Folder)>> {
         let (history, folder) = (self.history()?, self.instance.answers_dir());
-        self.answers_in(&PublishedIndex { disk: &Machine, releases: &folder, history: &history }, plan)
+        self.answers_in(
+            &PublishedIndex { disk: &Machine, releases: &folder, history: &history },
+            plan,
+        )
     }
 
     /// What remains to be paid for a question over this version of the customer records, given the stored answers; waits for nobody and charges nothing.
@@ -321,7 +326,7 @@ impl<'run> Run<'run> {
         plan: &PrivatePlan,
     ) -> Result<Vec<(Arc<Manifest>, Folder)>> {
         let read = index.about(plan).map(|it| Ok((self.known.manifest(&it)?, it)));
-        read.filter(|it: &Result<_>| it.as_ref().err().is_none_or(|it| it.code() != "F21"))
+        read.filter(|it: &Result<_>| it.as_ref().err().is_none_or(|it| it.code() != Code::F21))
             .collect()
     }
 
@@ -380,7 +385,7 @@ impl<'run> Run<'run> {
         let history = self.history()?;
         let newest = match Earlier::of(self.instance, &history, product.name).newest(plan.period) {
             // A lost release holds up no question.
-            Err(cause) if cause.code() == "F21" => None,
+            Err(cause) if cause.code() == Code::F21 => None,
             newest => newest?,
         };
         let is_open = |it: &Publication| {
@@ -427,7 +432,7 @@ impl<'run> Run<'run> {
         let secret = BoundingSecret::of(self.instance, snapshot.period)?;
         let key = BoundingKey::from_bytes(secret.for_plan(&hash));
         let mut entropy =
-            SystemEntropy::new().map_err(|cause| Error::fault("F07", cause.to_string()))?;
+            SystemEntropy::new().map_err(|cause| Error::fault(Code::F07, cause.to_string()))?;
         let mut executor = Executor {
             disk: Arc::new(Machine),
             ledger,

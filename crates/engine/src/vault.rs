@@ -9,6 +9,7 @@ use std::path::PathBuf;
 use std::str::FromStr;
 use std::sync::Arc;
 
+use error::Code;
 use jiff::civil::{Date, Weekday};
 use publication::dimension::{DAY_TYPES, Dimension};
 use publication::{Missing, Period, PlaceErrors, View};
@@ -182,7 +183,7 @@ impl Vault {
         let record = self.manifest.periods.get(&period.to_string()).ok_or_else(|| {
             let known: Vec<&str> = self.manifest.periods.keys().map(String::as_str).collect();
             let known = if known.is_empty() { "none".to_owned() } else { known.join(", ") };
-            Error::input("I50", format!("no data are loaded for {period}"))
+            Error::input(Code::I50, format!("no data are loaded for {period}"))
                 .at(self.folder.display())
                 .allowed(format!("months with data: {known}"))
                 .remedy("load the month with `quorate ingest`")

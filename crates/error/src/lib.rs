@@ -4,10 +4,12 @@
 //! do. Its text depends on statement, schema, policy, files' shape and ledger, never on how many
 //! people hold a property. Codes and exits: docs/errors.md.
 
+mod code;
 mod nearest;
 
 use std::fmt;
 
+pub use code::Code;
 pub use nearest::{choices, nearest, nearest_first};
 
 /// The result of everything that a user can cause.
@@ -32,7 +34,7 @@ pub enum Kind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Error {
     kind: Kind,
-    code: &'static str,
+    code: Code,
     what: Box<str>,
     excerpt: Option<Box<str>>,
     place: Option<Box<str>>,
@@ -42,31 +44,31 @@ pub struct Error {
 
 impl Error {
     /// A wrong input, code `I…`.
-    pub fn input(code: &'static str, what: impl Into<String>) -> Self {
+    pub fn input(code: Code, what: impl Into<String>) -> Self {
         Self::new(Kind::Input, code, what)
     }
 
     /// A refusal by policy, code `P…`.
-    pub fn policy(code: &'static str, what: impl Into<String>) -> Self {
+    pub fn policy(code: Code, what: impl Into<String>) -> Self {
         Self::new(Kind::Policy, code, what)
     }
 
     /// A refusal by budget, code `L…`.
-    pub fn budget(code: &'static str, what: impl Into<String>) -> Self {
+    pub fn budget(code: Code, what: impl Into<String>) -> Self {
         Self::new(Kind::Budget, code, what)
     }
 
     /// A check that failed, code `L…`.
-    pub fn check(code: &'static str, what: impl Into<String>) -> Self {
+    pub fn check(code: Code, what: impl Into<String>) -> Self {
         Self::new(Kind::Check, code, what)
     }
 
     /// A fault of the machine or of ours, code `F…`.
-    pub fn fault(code: &'static str, what: impl Into<String>) -> Self {
+    pub fn fault(code: Code, what: impl Into<String>) -> Self {
         Self::new(Kind::Fault, code, what)
     }
 
-    fn new(kind: Kind, code: &'static str, what: impl Into<String>) -> Self {
+    fn new(kind: Kind, code: Code, what: impl Into<String>) -> Self {
         Self {
             kind,
             code,
@@ -108,7 +110,7 @@ impl Error {
 
     /// The stable code, e.g. `I03`.
     #[must_use]
-    pub const fn code(&self) -> &'static str {
+    pub const fn code(&self) -> Code {
         self.code
     }
 
@@ -133,14 +135,14 @@ impl Error {
     /// name files and other people's accounts.
     #[must_use]
     pub fn is_for_clients(&self) -> bool {
-        matches!(self.code(), "F15" | "F16" | "I68" | "I84")
+        matches!(self.code(), Code::F15 | Code::F16 | Code::I68 | Code::I84)
             || matches!(self.kind(), Kind::Policy | Kind::Budget)
     }
 
     /// The parts by name, for machine-readable output.
     #[must_use]
     pub fn to_json(&self) -> serde_json::Value {
-        serde_json::json!({ "error": { "code": self.code, "what": self.what, "place": self.excerpt, "where": self.place,
+        serde_json::json!({ "error": { "code": self.code.as_str(), "what": self.what, "place": self.excerpt, "where": self.place,
             "allowed": self.allowed, "do": self.remedy } })
     }
 }
@@ -170,7 +172,7 @@ impl std::error::Error for Error {}
 /// Turns a failure of the file system into an error that names the path and the act.
 #[must_use]
 pub fn io_error(act: &str, path: &std::path::Path, cause: &std::io::Error) -> Error {
-    let error = Error::fault("F01", format!("cannot {act}: {cause}")).at(path.display());
+    let error = Error::fault(Code::F01, format!("cannot {act}: {cause}")).at(path.display());
     match cause.kind() {
         std::io::ErrorKind::PermissionDenied | std::io::ErrorKind::ReadOnlyFilesystem => {
             error.remedy("make the folder writable for this user, or choose another with --dir")

@@ -39,7 +39,7 @@ pub fn files(
     let given = given.into_iter().chain(more).map(|(name, kind)| {
         let path = publication.path.join(name);
         let bytes = std::fs::read(&path).map_err(|cause| {
-            Error::fault("F01", format!("cannot read: {cause}")).at(path.display())
+            Error::fault(error::Code::F01, format!("cannot read: {cause}")).at(path.display())
         })?;
         Ok(File { path: name.to_owned(), kind, bytes })
     });
@@ -50,7 +50,7 @@ pub fn files(
 }
 
 fn fault(cause: &Wrong) -> Error {
-    Error::fault("F13", format!("a format cannot hold the release: {cause}"))
+    Error::fault(error::Code::F13, format!("a format cannot hold the release: {cause}"))
 }
 
 fn facts(

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 
+use error::Code;
 use jiff::civil::Date;
 
 use crate::calendar::Calendar;
@@ -82,7 +83,7 @@ impl Book {
                     "all {} times are between 1 and 12 o'clock, so half of them may be afternoon times",
                     tally.read
                 );
-                return Err(Error::input("I33", what)
+                return Err(Error::input(Code::I33, what)
                     .at(mapping.path.display())
                     .allowed("hours from 0 to 23, or to 12 with AM and PM (%I with %p)")
                     .remedy("export the times with hours to 23 (HH24), or map the column with AM and PM too: time = [\"time\", \"am_pm\"]; nothing of this batch was loaded"));
@@ -94,7 +95,7 @@ impl Book {
                     "{} of {} rows are at midnight, so they state a day and no hour",
                     tally.midnights, tally.kept
                 );
-                return Err(Error::input("I33", what)
+                return Err(Error::input(Code::I33, what)
                     .at(mapping.path.display())
                     .allowed("the time of each row, at least to the hour")
                     .remedy("map the column with the time of day too: time = [\"date\", \"time\"]; nothing of this batch was loaded"));
@@ -105,7 +106,7 @@ impl Book {
                     "none of {} events of customers has a country code of home_mcc = {:?}",
                     tally.kept, mapping.home_mcc
                 );
-                return Err(Error::input("I33", what)
+                return Err(Error::input(Code::I33, what)
                     .at(mapping.path.display())
                     .allowed("the mobile country codes (E.212) of the operator's own network, as home_mcc = [234]")
                     .remedy("correct home_mcc, because all other codes count as visitors; nothing of this batch was \
@@ -116,7 +117,7 @@ impl Book {
                     "{} of {} customers have a postcode outside all zones",
                     tally.homes_unknown, tally.read
                 );
-                return Err(Error::input("I41", what)
+                return Err(Error::input(Code::I41, what)
                     .at(mapping.path.display())
                     .allowed("postcodes of the list of class \"postcodes\"; without one, those that are a sector or begin with it")
                     .remedy("map the column of postcodes, or load the operator's own zones and postcodes first; nothing of this batch was loaded"));
@@ -125,7 +126,7 @@ impl Book {
             let homeless =
                 tally.nulls().get("postcode").filter(|_| mapping.class == Class::Customers);
             if homeless.is_some_and(|it| *it >= HOMES_UNKNOWN && *it >= tally.read) {
-                return Err(Error::input("I41", format!("none of {} customers has a postcode", tally.read))
+                return Err(Error::input(Code::I41, format!("none of {} customers has a postcode", tally.read))
                     .at(mapping.path.display())
                     .allowed("a column with postcodes, or a mapping without `postcode`")
                     .remedy("map another column, or remove `postcode` from the mapping of these files; nothing of this batch was loaded"));
@@ -133,7 +134,7 @@ impl Book {
             if let Some(Problem { what, remedy }) =
                 other_postcodes(tally, mapping, mapping.bad_share_max)
             {
-                return Err(Error::input("I41", what)
+                return Err(Error::input(Code::I41, what)
                     .at(mapping.path.display())
                     .allowed(format!("max_bad_share = {} of another length", mapping.bad_share_max))
                     .remedy(format!("{remedy}; nothing of this batch was loaded")));
@@ -152,7 +153,7 @@ impl Book {
             let mut own = self.files.iter().filter(|it| it.0.mapping.name == mapping.name);
             let is_json = own.all(|it| is_json(mapping, &it.0.label));
             let remedy = tally.remedy(mapping.class, is_json);
-            let error = Error::input("I41", what)
+            let error = Error::input(Code::I41, what)
                 .at(self.first_place(mapping))
                 .allowed(format!("max_bad_share = {} of the rows", mapping.bad_share_max))
                 .remedy(format!("{remedy}; nothing of this batch was loaded"));
@@ -275,7 +276,7 @@ fn check_sheet(file: &SourceFile, rows: u64) -> Result<()> {
     if !is_of_people || file.only.is_some() || !SHEETS.contains(&lines) {
         return Ok(());
     }
-    Err(Error::input("I33", format!("the file has {lines} lines, as many as a sheet of a spreadsheet"))
+    Err(Error::input(Code::I33, format!("the file has {lines} lines, as many as a sheet of a spreadsheet"))
         .at(file.path.display())
         .allowed("whole files: a spreadsheet drops what is beyond its last line")
         .remedy("export it without a spreadsheet; if it is whole, deliver it in two files. Nothing of this batch was loaded"))

@@ -4,6 +4,7 @@
 //! zone's offset since 1972 is a multiple of 15 minutes. The repeated hour of a clock change is one
 //! hour; seconds since midnight run on.
 
+use error::Code;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan};
@@ -59,7 +60,8 @@ impl Calendar {
     /// # Errors
     /// A fault when the zone cannot place them.
     pub fn new(period: Period, zone: &TimeZone) -> Result<Self> {
-        let fault = |cause: jiff::Error| Error::fault("F02", format!("period {period}: {cause}"));
+        let fault =
+            |cause: jiff::Error| Error::fault(Code::F02, format!("period {period}: {cause}"));
         let (start_ms, _) = period.before()?.bounds_ms(zone)?;
         let (_, end_ms) = period.bounds_ms(zone)?;
         let (mut days, mut quarters) = (Vec::<Day>::new(), Vec::new());

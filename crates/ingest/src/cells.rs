@@ -10,6 +10,7 @@ use std::fs;
 use std::ops::Range;
 use std::path::Path;
 
+use error::Code;
 use hashbrown::HashMap;
 use reference::Geography;
 use serde::{Deserialize, Serialize};
@@ -411,5 +412,5 @@ fn listed(
 }
 
 fn fault(cause: impl std::fmt::Display) -> Error {
-    Error::fault("F11", cause.to_string())
+    Error::fault(Code::F11, cause.to_string())
 }

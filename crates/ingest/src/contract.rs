@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::mapping::ContractMode;
 use crate::rows::column_names;
 use crate::source::SourceFile;
+use error::Code;
 use error::{Error, Result};
 
 /// The columns that each mapping's files came with, by mapping.
@@ -43,7 +44,7 @@ pub fn hold(files: &mut [SourceFile], contracts: &mut Contracts) -> Result<()> {
 
 fn refused(file: &SourceFile, contract: &BTreeSet<String>, new: &[String]) -> Error {
     let known: Vec<&str> = contract.iter().map(String::as_str).collect();
-    Error::input("I36", format!("the file has new columns: {}", new.join(", ")))
+    Error::input(Code::I36, format!("the file has new columns: {}", new.join(", ")))
         .at(format!("{}, {}", file.mapping.path.display(), file.path.display()))
         .allowed(format!("the columns so far: {}", known.join(", ")))
         .remedy(

@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use error::Code;
 use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -41,7 +42,7 @@ impl Declaration {
         let doubtful = files.iter().filter(of_days).find(backwards);
         if let Some(file) = doubtful.filter(|it| days.is_none() && it.only.is_none()) {
             return Err(Error::input(
-                "I52",
+                Code::I52,
                 format!("`{}` has a date that ends with the year", file.label),
             )
             .at(file.path.display())
@@ -55,7 +56,7 @@ impl Declaration {
         };
         match days {
             Some(days) if !period.contains(days.first) || !period.contains(days.last) => {
-                Err(Error::input("I52", format!("some of the days are outside {period}"))
+                Err(Error::input(Code::I52, format!("some of the days are outside {period}"))
                     .allowed("days of one month")
                     .remedy("load each month separately"))
             }
@@ -103,7 +104,7 @@ fn named_period(files: &[SourceFile]) -> Result<Period> {
     let periods: Vec<Period> = periods.into_iter().collect();
     match periods.as_slice() {
         [period] => Ok(*period),
-        [] => Err(Error::input("I40", "the month is not stated")
+        [] => Err(Error::input(Code::I40, "the month is not stated")
             .allowed(
                 "a date such as 2026-10-01 in the names of the files of events and web records",
             )
@@ -111,7 +112,7 @@ fn named_period(files: &[SourceFile]) -> Result<Period> {
         [first, ..] => {
             let names: Vec<String> = periods.iter().map(Period::to_string).collect();
             Err(Error::input(
-                "I40",
+                Code::I40,
                 format!("the files cover several months: {}", names.join(", ")),
             )
             .allowed("one month per batch; it may contain late rows of the month before")

@@ -13,6 +13,7 @@ use buoyant_kernel::scan::state::ScanFile;
 use buoyant_kernel::schema::{MetadataValue, StructField};
 use buoyant_kernel::{DeltaResult, Snapshot};
 use buoyant_kernel_engine::DefaultEngineBuilder;
+use error::Code;
 use object_store::path::Path as Key;
 use roaring::RoaringTreemap;
 
@@ -108,7 +109,7 @@ fn physical_name(field: &StructField) -> Option<&str> {
 }
 
 fn unreadable(source: &Path, cause: &dyn std::fmt::Display) -> Error {
-    Error::input("I26", format!("the Delta table cannot be read: {cause}"))
+    Error::input(Code::I26, format!("the Delta table cannot be read: {cause}"))
         .at(source.display())
         .allowed("a table whose log and files are whole, of reader features that the kernel knows")
 }

@@ -6,6 +6,7 @@
 use std::path::Path;
 
 use crate::source::SourceFile;
+use error::Code;
 use error::{Error, Result};
 
 /// A packed row with what stands beside it: eight bytes and four, and what the run's format adds.
@@ -26,7 +27,7 @@ pub fn check(files: &[SourceFile], memory: u64, folder: &Path, free: u64) -> Res
         megabytes(needed),
         megabytes(free)
     );
-    Err(Error::fault("F14", what)
+    Err(Error::fault(Code::F14, what)
         .at(folder.display())
         .allowed("disk space for the sealed days, and for rows that memory does not hold while they are sorted")
         .remedy("free disk space, raise `memory`, or load fewer days at once; nothing was read or stored"))

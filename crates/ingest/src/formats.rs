@@ -5,6 +5,7 @@
 use std::path::Path;
 
 use encoding_rs::Encoding;
+use error::Code;
 
 use crate::mapping::{CsvOptions, Format, Mapping};
 use error::{Error, Result};
@@ -80,10 +81,13 @@ impl Packing {
         if self != Self::Archive {
             return Ok(());
         }
-        Err(Error::input("I24", "the file is a spreadsheet, or compressed in an unsupported way")
-            .at(path.display())
-            .allowed("CSV or JSON lines (plain, gzip or Zstandard), or Parquet")
-            .remedy("save the sheet as CSV in UTF-8, or unpack the file (ZIP, xz, bzip2, 7-Zip)"))
+        Err(Error::input(
+            Code::I24,
+            "the file is a spreadsheet, or compressed in an unsupported way",
+        )
+        .at(path.display())
+        .allowed("CSV or JSON lines (plain, gzip or Zstandard), or Parquet")
+        .remedy("save the sheet as CSV in UTF-8, or unpack the file (ZIP, xz, bzip2, 7-Zip)"))
     }
 }
 

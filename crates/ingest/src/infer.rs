@@ -12,6 +12,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use arrow::array::{Array, StringArray};
+use error::Code;
 use jiff::tz::TimeZone;
 
 use crate::formats::Packing;
@@ -49,7 +50,7 @@ pub fn infer(paths: &[PathBuf], home: &TimeZone) -> Result<Vec<Proposal>> {
     let mut drafts = Vec::<Draft>::new();
     for path in paths {
         let object = stores.open(path)?.file()?.ok_or_else(|| {
-            Error::input("I20", "the path is not a file")
+            Error::input(Code::I20, "the path is not a file")
                 .at(path.display())
                 .allowed("files, one by one: FOLDER/*.csv")
         })?;

@@ -73,6 +73,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use error::Code;
 use publication::Period;
 
 use declare::Declaration;
@@ -187,7 +188,7 @@ pub fn replay(
     progress: &mut dyn FnMut(Progress<'_>),
 ) -> Result<IngestReport> {
     let waiting = Quarantine::read(instance, batch)?.ok_or_else(|| {
-        Error::input("I55", format!("the quarantine has no batch `{batch}`"))
+        Error::input(Code::I55, format!("the quarantine has no batch `{batch}`"))
             .remedy("`quorate quarantine list` shows the batches")
     })?;
     let period = options.period.map_or_else(|| waiting.period.parse(), Ok)?;
@@ -374,7 +375,7 @@ fn with_rows(files: Vec<SourceFile>) -> Result<(Vec<SourceFile>, Vec<String>)> {
     let alone = |it: &&SourceFile| full.iter().all(|full| full.mapping.name != it.mapping.name);
     if let Some(file) = empty.iter().find(|it| alone(it) || is_cut(it)) {
         let what = if file.bytes == 0 { "the file is empty" } else { "the file holds no row" };
-        return Err(Error::input("I23", what)
+        return Err(Error::input(Code::I23, what)
             .at(file.path.display())
             .remedy("deliver it again, or remove it from the source"));
     }
@@ -414,7 +415,7 @@ fn check_repeated(already: &[SourceFile], new: &[SourceFile], record: &PeriodRec
         {
             let what =
                 format!("`{}` is identical with `{name}`, the file of another day", file.label);
-            return Err(Error::input("I52", what)
+            return Err(Error::input(Code::I52, what)
                 .at(file.path.display())
                 .allowed("different rows for each day")
                 .remedy("check whether the export repeats itself, and deliver the day again; nothing of this batch \

@@ -6,6 +6,7 @@
 
 use std::collections::BTreeSet;
 
+use error::Code;
 use publication::Period;
 
 use crate::subscriber_id::{IdReader, SubscriberId};
@@ -168,7 +169,7 @@ impl Listed {
     /// # Errors
     /// `I59` then.
     pub fn missing(month: Period) -> Error {
-        Error::input("I59", format!("there is no list of objections for {month}, but there was one for the month \
+        Error::input(Code::I59, format!("there is no list of objections for {month}, but there was one for the month \
                                      before"))
             .allowed("a list for each month, even if empty; or [objections] min_share_of_last_month = 0 in \
                       quorate.toml, if lists are no longer delivered")
@@ -187,7 +188,7 @@ impl Listed {
         }
         let what =
             format!("the list of objections matches too few customers: known: {part} of {of}");
-        Err(Error::input("I59", what)
+        Err(Error::input(Code::I59, what)
             .at(&self.place)
             .allowed(format!("[objections] max_unknown_share = {unknown_max} in quorate.toml"))
             .remedy(
@@ -210,7 +211,7 @@ impl Listed {
         let what = format!(
             "the list of objections has {now} ids, but those of the month before had {before}"
         );
-        Err(Error::input("I59", what)
+        Err(Error::input(Code::I59, what)
             .at(&self.place)
             .allowed(format!("[objections] min_share_of_last_month = {least} in quorate.toml"))
             .remedy(
@@ -248,7 +249,7 @@ impl Listed {
                 otherwise.len(),
                 first_of(&otherwise)
             );
-            return Err(Error::input("I59", what)
+            return Err(Error::input(Code::I59, what)
                 .at(&self.place)
                 .allowed("ids as the customer record writes them")
                 .remedy("write them in this way, otherwise these people would be counted. Nothing of this batch was \
@@ -281,7 +282,7 @@ impl Listed {
                  with a digit too few or too many: rows {rows}",
                 odd.len()
             );
-            return Err(Error::input("I59", what)
+            return Err(Error::input(Code::I59, what)
                 .at(&self.place)
                 .allowed("one number per line, in any of the spellings in docs/mapping.md")
                 .remedy("correct these lines, otherwise these people would be counted. Nothing of this batch was \

@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use error::Code;
 use jiff::Timestamp;
 use jiff::civil::Date;
 use publication::Period;
@@ -80,7 +81,7 @@ fn check_unchanged(files: &[SourceFile]) -> Result<()> {
     for file in files {
         let is_same = file.object.is_unchanged();
         if !is_same.map_err(|cause| io_error("look at", &file.path, &cause))? {
-            return Err(Error::input("I24", "the file was modified while it was read")
+            return Err(Error::input(Code::I24, "the file was modified while it was read")
                 .at(file.path.display())
                 .allowed("files that are complete")
                 .remedy("load it when its writer has finished; nothing of this batch was loaded"));
@@ -421,10 +422,10 @@ impl<'door> Load<'door> {
         let events = first(Class::Events);
         match (events.or(first(Class::Web)), events) {
             (Some(file), _) if self.record.persons == 0 => {
-                missing("I42", "nobody is loaded", file, Class::Customers, out)
+                missing(Code::I42, "nobody is loaded", file, Class::Customers, out)
             }
             (_, Some(file)) if cells.is_empty() => {
-                missing("I47", "no cell is known", file, Class::Cells, &Exclusions::new())
+                missing(Code::I47, "no cell is known", file, Class::Cells, &Exclusions::new())
             }
             _ => Ok(()),
         }

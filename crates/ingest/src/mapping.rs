@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use encoding_rs::Encoding;
+use error::Code;
 use jiff::SignedDuration;
 use jiff::tz::TimeZone;
 use serde::Deserialize;
@@ -260,7 +261,7 @@ pub fn load(folder: &Path, home: &TimeZone) -> Result<Vec<Arc<Mapping>>> {
     paths.retain(|it| it.extension().is_some_and(|it| it == "toml"));
     paths.sort();
     if paths.is_empty() {
-        return Err(Error::input("I21", "there is no mapping file")
+        return Err(Error::input(Code::I21, "there is no mapping file")
             .at(folder.display())
             .remedy("write one for each kind of source file: docs/mapping.md"));
     }
@@ -391,7 +392,7 @@ fn check(keys: &Keys) -> Result<()> {
     let given = |name: &str| keys.columns.contains_key(name) || keys.constants.contains_key(name);
     if let Some(missing) = known.iter().find(|it| it.mandatory && !given(it.name)) {
         return Err(Error::input(
-            "I31",
+            Code::I31,
             format!("the mapping does not say where {} is", missing.name),
         )
         .allowed(format!("[columns] {} = \"…\", or the same under [constants]", missing.name)));
@@ -575,5 +576,5 @@ fn encoding(name: &str) -> Result<&'static Encoding> {
 }
 
 fn wrong(what: String) -> Error {
-    Error::input("I30", what)
+    Error::input(Code::I30, what)
 }

@@ -1,5 +1,6 @@
 //! What one source writes in two ways: each is read well alone, and one of them is read wrongly beside the other.
 
+use error::Code;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
@@ -48,7 +49,7 @@ pub fn check_codes(mapping: &Mapping, tally: &Tally) -> Result<()> {
             "the column of {} has {stranger} beside {word}, which [values] says is {meaning}: two systems of codes",
             column.name
         );
-        return Err(Error::input("I33", what)
+        return Err(Error::input(Code::I33, what)
             .at(mapping.path.display())
             .allowed("codes of one system in a source")
             .remedy(format!(
@@ -77,7 +78,7 @@ pub fn check_lengths(files: &[(SourceFile, Tally)]) -> Result<()> {
             if usual(&other) > Some(digits) { &other.0.label } else { &first.0.label },
             if usual(&other) > Some(digits) { &first.0.label } else { &other.0.label },
         );
-        return Err(Error::input("I33", what)
+        return Err(Error::input(Code::I33, what)
             .at(first.0.mapping.path.display())
             .allowed("durations of one unit in all files of a mapping")
             .remedy("give the files in milliseconds a mapping of their own, with duration = \"milliseconds\"; nothing of this batch was loaded"));
@@ -183,7 +184,7 @@ pub fn check_clock(file: &SourceFile, tally: &Tally, calendar: &Calendar) -> Res
         "{off} rows of `{}` are of another day than its name, and none is when its times are read as {name}",
         file.label
     );
-    Err(Error::input("I33", what)
+    Err(Error::input(Code::I33, what)
         .at(file.mapping.path.display())
         .allowed("instants that name no zone, from clocks that stand where `zone` says")
         .remedy(remedy))

@@ -5,6 +5,7 @@
 //! have no customer record (public data) are not of customers and need none.
 //! Source: inputs §4; PECR regulation 14(4).
 
+use error::Code;
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
 
@@ -62,7 +63,7 @@ pub fn check_fresh(new: &[SourceFile], as_of: Option<Timestamp>, now: Timestamp)
         }
         Some(_) => return Ok(()),
     };
-    Err(Error::input("I51", what)
+    Err(Error::input(Code::I51, what)
         .at(first.path.display())
         .allowed("a file of class \"opt_out\" or a customer record, written in the last 24 hours")
         .remedy("deliver today's list of objections with this batch, even if it is empty"))

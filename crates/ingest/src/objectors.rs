@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use arrow::array::{FixedSizeBinaryArray, StringArray};
 use arrow::datatypes::DataType;
+use error::Code;
 use publication::Period;
 
 use crate::pseudonym::Pseudonymiser;
@@ -100,7 +101,7 @@ impl Objectors {
     ) -> Result<()> {
         if !self.beside.contains_key(&month) {
             let key = match PseudonymKey::of(&self.instance, month) {
-                Err(cause) if cause.code() == "I48" => return Ok(()),
+                Err(cause) if cause.code() == Code::I48 => return Ok(()),
                 key => key?,
             };
             let pseudonymiser = Pseudonymiser::new(&key);
@@ -147,7 +148,7 @@ impl Objectors {
             .flat_map(|(month, it)| it.names.iter().map(|name| (*name, month.to_string())));
         let (hashes, months): (Vec<u128>, Vec<String>) = for_good.chain(beside).unzip();
         let hashes = FixedSizeBinaryArray::try_from_iter(hashes.iter().map(|it| it.to_be_bytes()))
-            .map_err(|it| Error::fault("F11", it.to_string()))?;
+            .map_err(|it| Error::fault(Code::F11, it.to_string()))?;
         writer.write(vec![Arc::new(hashes), Arc::new(StringArray::from(months))])?;
         writer.finish()
     }

@@ -2,6 +2,7 @@
 
 use std::str::FromStr;
 
+use error::Code;
 use jiff::civil::Date;
 use publication::Period;
 
@@ -61,7 +62,7 @@ impl FromStr for DayRange {
         let (first, last) = text.split_once("..").unwrap_or((text, text));
         match (first.trim().parse(), last.trim().parse()) {
             (Ok(first), Ok(last)) if first <= last => Ok(Self { first, last }),
-            _ => Err(Error::input("I52", format!("`{text}` is not a valid range of days"))
+            _ => Err(Error::input(Code::I52, format!("`{text}` is not a valid range of days"))
                 .allowed("a day such as 2026-10-01, or days such as 2026-10-01..2026-10-07")),
         }
     }

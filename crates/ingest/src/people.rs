@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use arrow::array::{UInt8Array, UInt16Array, UInt32Array};
 use arrow::datatypes::DataType;
+use error::Code;
 use publication::Period;
 
 use crate::attributes::Attributes;
@@ -245,7 +246,7 @@ fn settled(mut run: Vec<Entry>, before: &Register, moved: &mut Moved) -> Vec<Ent
 fn ordinals(fresh: &[(u128, Attributes)], first: u32) -> Result<Vec<u32>> {
     let capacity = usize::try_from(PERSONS_MAX - first).unwrap_or_default();
     if fresh.len() > capacity {
-        return Err(Error::input("I46", "there are more people than a vault can hold")
+        return Err(Error::input(Code::I46, "there are more people than a vault can hold")
             .allowed(format!("{PERSONS_MAX} in a period")));
     }
     let mut order: Vec<usize> = (0..fresh.len()).collect();

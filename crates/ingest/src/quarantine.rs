@@ -10,6 +10,7 @@ use std::fs::{self, File};
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
+use error::Code;
 use roaring::RoaringTreemap;
 use serde::{Deserialize, Serialize};
 
@@ -114,7 +115,7 @@ impl Quarantine {
         if chosen.is_empty() {
             let names: Vec<&str> = self.files.iter().map(|it| it.file.as_str()).collect();
             let what = format!("batch {} has no quarantined rows of these files", self.batch);
-            return Err(Error::input("I55", what)
+            return Err(Error::input(Code::I55, what)
                 .allowed(format!("the files as they were loaded: {}", names.join(", "))));
         }
         Ok(chosen)
@@ -204,7 +205,7 @@ impl Quarantine {
     fn write_index(&self, folder: &Path) -> Result<()> {
         let (path, draft) = (folder.join(INDEX), folder.join("index.json.new"));
         let text = serde_json::to_vec_pretty(self)
-            .map_err(|cause| Error::fault("F11", cause.to_string()))?;
+            .map_err(|cause| Error::fault(Code::F11, cause.to_string()))?;
         let write = || {
             fs::write(&draft, text)?;
             File::open(&draft)?.sync_all()?;
@@ -227,7 +228,7 @@ fn read_bitmap(path: &PathBuf) -> Result<RoaringTreemap> {
 }
 
 fn damaged(path: &Path) -> Error {
-    Error::fault("F10", "the quarantine is damaged")
+    Error::fault(Code::F10, "the quarantine is damaged")
         .at(path.display())
         .remedy("deliver the rows again in a new file")
 }

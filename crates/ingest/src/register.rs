@@ -13,6 +13,7 @@ use std::sync::Arc;
 use arrow::array::{BooleanArray, FixedSizeBinaryArray, RecordBatch, UInt8Array, UInt32Array};
 use arrow::datatypes::DataType;
 use bytes::{Buf, BufMut};
+use error::Code;
 
 use crate::key::PERSONS_MAX;
 use crate::spill::Row;
@@ -394,7 +395,7 @@ impl Run {
         for part in run.chunks(1 << 16) {
             let bytes = part.iter().map(|it| it.0.to_be_bytes());
             let pseudonyms = FixedSizeBinaryArray::try_from_iter(bytes)
-                .map_err(|it| error::Error::fault("F11", it.to_string()))?;
+                .map_err(|it| error::Error::fault(Code::F11, it.to_string()))?;
             let persons = part.iter().map(|it| it.2.ordinal().unwrap_or(it.2.0));
             let consents: BooleanArray = part.iter().map(|it| Some(it.2.consents())).collect();
             self.0.write(vec![

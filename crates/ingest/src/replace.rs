@@ -6,6 +6,7 @@
 
 use std::collections::BTreeSet;
 
+use error::Code;
 use jiff::civil::Date;
 
 use crate::declare::Declaration;
@@ -38,7 +39,7 @@ pub fn check(declaration: &Declaration, files: &[SourceFile], record: &PeriodRec
                 range.last,
                 class.name()
             );
-            return Err(Error::input("I52", what)
+            return Err(Error::input(Code::I52, what)
                 .at(first.path.display())
                 .allowed("days that `quorate vault show` lists")
                 .remedy("load the files without --replace"));
@@ -53,7 +54,7 @@ pub fn check(declaration: &Declaration, files: &[SourceFile], record: &PeriodRec
         });
         if let Some((day, other)) = missing {
             let what = format!("the file of {other} is missing, which has some hours of {day}");
-            return Err(Error::input("I52", what)
+            return Err(Error::input(Code::I52, what)
                 .at(first.path.display())
                 .allowed("all files with rows of the days that are replaced")
                 .remedy("name that file as well; nothing was replaced"));
@@ -62,7 +63,7 @@ pub fn check(declaration: &Declaration, files: &[SourceFile], record: &PeriodRec
     if has_any {
         return Ok(());
     }
-    Err(Error::input("I52", "no file has rows of the days to replace")
+    Err(Error::input(Code::I52, "no file has rows of the days to replace")
         .allowed("files of events or web records"))
 }
 

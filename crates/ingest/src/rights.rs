@@ -7,6 +7,7 @@
 
 use std::collections::BTreeSet;
 
+use error::Code;
 use jiff::Timestamp;
 use publication::Period;
 use serde::Serialize;
@@ -208,7 +209,7 @@ fn check_lines(reader: &IdReader, ids: &[SubscriberId<'_>], held: &[bool]) -> Re
         return Ok(());
     };
     Err(Error::input(
-        "I54",
+        Code::I54,
         format!("id number {number} is unknown and looks incomplete, or has other text around it"),
     )
     .allowed("one complete id per line, and nothing else")
@@ -304,14 +305,14 @@ fn read<'text>(
     let lines = (1..).zip(text.lines()).filter(|it| !it.1.trim().is_empty());
     let ids = lines.map(|(number, line)| {
         reader.read(Some(line)).map_err(|why| {
-            Error::input("I54", format!("line {number} is not a subscriber id: {}", why.name()))
+            Error::input(Code::I54, format!("line {number} is not a subscriber id: {}", why.name()))
                 .allowed("one complete id per line")
                 .remedy("correct the line; no request was carried out")
         })
     });
     let ids = ids.collect::<Result<Vec<_>>>()?;
     if ids.is_empty() {
-        return Err(Error::input("I54", "there is no subscriber id")
+        return Err(Error::input(Code::I54, "there is no subscriber id")
             .allowed("ids on standard input, one per line"));
     }
     Ok((reader, ids))
@@ -329,7 +330,7 @@ impl Month {
     /// `None` when the key of the period is destroyed.
     fn of(instance: &Instance, vault: &Vault, period: Period) -> Result<Option<Self>> {
         let key = match PseudonymKey::of(instance, period) {
-            Err(cause) if cause.code() == "I48" => return Ok(None),
+            Err(cause) if cause.code() == Code::I48 => return Ok(None),
             key => key?,
         };
         let record = vault.record(period);

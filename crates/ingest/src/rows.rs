@@ -16,6 +16,7 @@ use arrow::array::{
 use arrow::compute::{cast, take};
 use arrow::datatypes::DataType;
 use arrow::error::ArrowError;
+use error::Code;
 
 use crate::mapping::{Mapping, Piece};
 use crate::name_dates::dates;
@@ -223,7 +224,7 @@ impl<'file> SourceRows<'file> {
         }
         let lines = if key == "skip" { "first" } else { "last" };
         let what = format!("[csv] {key} skips the {lines} lines, but one of them is a row");
-        Err(Error::input("I33", what)
+        Err(Error::input(Code::I33, what)
             .at(format!("{}, file {}", mapping.path.display(), path.display()))
             .allowed(format!("{key} only for lines that are not rows, such as a title or a total"))
             .remedy(format!(
@@ -349,7 +350,7 @@ pub fn without_nought(text: &str) -> &str {
 fn constant(value: &str, column: &Column, mapping: &Mapping) -> Result<ArrayRef> {
     let stored: ArrayRef = Arc::new(StringArray::from(vec![value]));
     let wrong = || {
-        Error::input("I35", format!("[constants] {} = \"{value}\" cannot be read", column.name))
+        Error::input(Code::I35, format!("[constants] {} = \"{value}\" cannot be read", column.name))
             .at(mapping.path.display())
             .allowed(column.kind.accepts())
     };
@@ -412,7 +413,7 @@ pub fn column_names(file: &SourceFile) -> Result<Vec<String>> {
 /// A file whose bytes are not what its name says; `why` is what a library said of it.
 fn damaged(path: &Path, why: &str) -> Error {
     let told = without_values(why);
-    let error = Error::input("I24", format!("the file cannot be read to its end: {told}"))
+    let error = Error::input(Code::I24, format!("the file cannot be read to its end: {told}"))
         .at(path.display())
         .allowed("whole CSV or JSON lines (plain, gzip or Zstandard), or whole Parquet");
     if why.contains("invalid type: sequence") {

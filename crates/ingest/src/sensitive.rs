@@ -17,6 +17,7 @@ use crate::rows::{Chunk, value_of};
 use crate::sphere::Point;
 use crate::tally::Tally;
 use engine::vault::manifest::{Stored, damaged};
+use error::Code;
 use error::{Error, Result, io_error};
 
 /// 300 m: how far a place reaches when its list does not say.
@@ -75,7 +76,7 @@ impl SensitivePlaces {
         let mut text = "latitude,longitude,radius_m\n".to_owned();
         for (lat, lon, radius) in &self.places {
             writeln!(text, "{lat},{lon},{radius}")
-                .map_err(|it| Error::fault("F11", it.to_string()))?;
+                .map_err(|it| Error::fault(Code::F11, it.to_string()))?;
         }
         fs::write(path, &text)
             .and_then(|()| fs::File::open(path)?.sync_all())

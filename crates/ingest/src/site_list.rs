@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::path::Path;
 
+use error::Code;
 use reference::{Site, SiteList};
 
 use crate::key::SITES_MAX;
@@ -25,7 +26,7 @@ pub fn of(mapping: &Mapping) -> Result<SiteList> {
         None => SiteList::built_in().clone(),
     };
     if list.sites.len() > SITES_MAX {
-        return Err(Error::input("I46", format!("the list has {} sites", list.sites.len()))
+        return Err(Error::input(Code::I46, format!("the list has {} sites", list.sites.len()))
             .at(mapping.path.display())
             .allowed(format!("at most {SITES_MAX}, sensitive ones too"))
             .remedy(
@@ -45,7 +46,7 @@ pub fn check_frozen(frozen: &Stored, list: &SiteList, mapping: &Mapping) -> Resu
         return Ok(());
     }
     Err(Error::input(
-        "I44",
+        Code::I44,
         "the list of sites differs from the one with which the vault was loaded",
     )
     .at(mapping.path.display())
@@ -66,7 +67,7 @@ pub fn freeze(list: &SiteList, path: &Path) -> Result<Stored> {
 
 fn read(from: &SitesFrom, mapping: &Path) -> Result<SiteList> {
     let path = mapping.parent().unwrap_or(Path::new("")).join(&from.list);
-    let wrong = |what: String| Error::input("I34", what).at(path.display());
+    let wrong = |what: String| Error::input(Code::I34, what).at(path.display());
     let text = fs::read_to_string(&path).map_err(|cause| io_error("read", &path, &cause))?;
     let text = text.trim_start_matches('\u{feff}');
     let first = text.lines().next().unwrap_or_default();

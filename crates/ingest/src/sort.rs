@@ -20,6 +20,7 @@ use datafusion::physical_plan::sorts::sort::SortExec;
 use datafusion::physical_plan::sorts::sort_preserving_merge::SortPreservingMergeExec;
 use datafusion::physical_plan::stream::RecordBatchReceiverStreamBuilder;
 use datafusion::prelude::SessionConfig;
+use error::Code;
 use futures::StreamExt;
 use tokio::sync::mpsc::UnboundedReceiver;
 
@@ -57,7 +58,7 @@ pub fn run(
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(limits.threads)
         .build()
-        .map_err(|cause| Error::fault("F06", format!("no threads to sort with: {cause}")))?;
+        .map_err(|cause| Error::fault(Code::F06, format!("no threads to sort with: {cause}")))?;
     let context = context(limits).map_err(|cause| own(&cause))?;
     let plan = plan(pack).map_err(|cause| own(&cause))?;
     runtime.block_on(async {
@@ -127,6 +128,6 @@ fn own(cause: &DataFusionError) -> Error {
     {
         return error.clone();
     }
-    Error::fault("F12", format!("sorting failed: {}", cause.strip_backtrace()))
+    Error::fault(Code::F12, format!("sorting failed: {}", cause.strip_backtrace()))
         .remedy("give it more `memory` in quorate.toml or more free disk, and run again")
 }

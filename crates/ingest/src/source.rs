@@ -8,6 +8,7 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use error::Code;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use roaring::RoaringTreemap;
@@ -212,7 +213,7 @@ pub fn digested(
 /// The data of a complete folder.
 fn complete(source: &Path, mut files: Vec<Listed>) -> Result<Vec<Listed>> {
     if files.iter().all(|it| it.label != "_SUCCESS") {
-        return Err(Error::input("I20", "the source folder is incomplete: it has no _SUCCESS")
+        return Err(Error::input(Code::I20, "the source folder is incomplete: it has no _SUCCESS")
             .at(source.display())
             .allowed("a folder with an empty file _SUCCESS, or single files")
             .remedy("wait until the writer has finished; if it has, create the file `_SUCCESS`"));
@@ -222,7 +223,7 @@ fn complete(source: &Path, mut files: Vec<Listed>) -> Result<Vec<Listed>> {
     if let Some(passed) = passed {
         let what =
             format!("the file `{}` would be ignored, because of how its name begins", passed.label);
-        return Err(Error::input("I21", what)
+        return Err(Error::input(Code::I21, what)
             .at(passed.path.display())
             .allowed("names of data that begin with neither _ nor a point; marks of programs such as _SUCCESS and folders such as _temporary may be there")
             .remedy("rename it, or remove it from the folder"));
@@ -231,7 +232,9 @@ fn complete(source: &Path, mut files: Vec<Listed>) -> Result<Vec<Listed>> {
     let labels: BTreeSet<String> = files.iter().map(|it| it.label.clone()).collect();
     files.retain(|it| !is_beside_data(&it.label, &labels));
     if files.is_empty() {
-        return Err(Error::input("I20", "the source folder contains no data").at(source.display()));
+        return Err(
+            Error::input(Code::I20, "the source folder contains no data").at(source.display())
+        );
     }
     for file in &mut files {
         file.beside = Beside::of_folders(&file.label);
@@ -296,13 +299,13 @@ fn claim(
                 let files: Vec<&str> = mapping.files.iter().map(Pattern::as_str).collect();
                 format!("{}: {}", mapping.name, files.join(" "))
             });
-            Err(Error::input("I21", format!("no mapping claims the file `{label}`"))
+            Err(Error::input(Code::I21, format!("no mapping claims the file `{label}`"))
                 .at(path.display())
                 .allowed(patterns.collect::<Vec<_>>().join("; "))
                 .remedy("add the file to a mapping's `files`, or write a mapping: docs/mapping.md"))
         }
         [first, second, ..] => Err(Error::input(
-            "I22",
+            Code::I22,
             format!("two mappings claim the file `{label}`: {} and {}", first.name, second.name),
         )
         .at(path.display())
@@ -338,7 +341,7 @@ fn digest(object: &Object, path: &Path, mut lined: bool) -> Result<Digest> {
     }
     if lines.has_empty() {
         let what = "the file contains zero bytes: it was not written completely";
-        return Err(Error::input("I24", what)
+        return Err(Error::input(Code::I24, what)
             .at(path.display())
             .allowed("text to the end")
             .remedy("copy it again, and compare its size with the original"));

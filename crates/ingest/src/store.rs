@@ -13,6 +13,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use bytes::Bytes;
+use error::Code;
 use futures::TryStreamExt;
 use jiff::Timestamp;
 use object_store::aws::AmazonS3Builder;
@@ -107,7 +108,9 @@ impl Stores {
             .worker_threads(1)
             .enable_all()
             .build()
-            .map_err(|cause| Error::fault("F06", format!("no threads to read with: {cause}")))?;
+            .map_err(|cause| {
+                Error::fault(Code::F06, format!("no threads to read with: {cause}"))
+            })?;
         Ok(Self { runtime })
     }
 
@@ -122,7 +125,7 @@ impl Stores {
             } else {
                 let whole = std::fs::canonicalize(name).map_err(|cause| match cause.kind() {
                     io::ErrorKind::NotFound => {
-                        Error::input("I20", "there is no such source").at(name.display())
+                        Error::input(Code::I20, "there is no such source").at(name.display())
                     }
                     _ => io_error("find", name, &cause),
                 })?;
@@ -344,12 +347,12 @@ fn s3(name: &Path, bucket: &str) -> Result<impl ObjectStore + use<>> {
 }
 
 fn wrong(name: &Path, cause: &dyn Display) -> Error {
-    Error::input("I25", format!("the source cannot be reached: {cause}"))
+    Error::input(Code::I25, format!("the source cannot be reached: {cause}"))
         .at(name.display())
         .allowed("a folder, a file, or s3://bucket/prefix")
         .remedy("for a store set AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION, AWS_ENDPOINT_URL")
 }
 
 fn unreadable(name: &Path, cause: &dyn Display) -> Error {
-    Error::fault("F01", format!("cannot list: {cause}")).at(name.display())
+    Error::fault(Code::F01, format!("cannot list: {cause}")).at(name.display())
 }

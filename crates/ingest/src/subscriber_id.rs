@@ -17,6 +17,7 @@
 
 use std::borrow::Cow;
 
+use error::Code;
 use reference::Numbering;
 
 use crate::letters::plain;
@@ -89,7 +90,7 @@ impl IdReader {
             "[numbers] country is {}, but earlier ids were read with another setting",
             country(&wanted)
         );
-        Err(Error::input("I45", what)
+        Err(Error::input(Code::I45, what)
             .at(instance.root.join("quorate.toml").display())
             .allowed(format!("{}, as when the vault was first filled", country(&frozen)))
             .remedy(

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use error::Code;
 use roaring::RoaringTreemap;
 use serde::Serialize;
 
@@ -384,7 +385,7 @@ pub fn write_quarantine(folder: &Path, files: &[(&str, &Tally)]) -> Result<()> {
             Ok(out.flush()?)
         };
         write().map_err(|cause| {
-            Error::fault("F01", format!("cannot write: {cause}")).at(path.display())
+            Error::fault(Code::F01, format!("cannot write: {cause}")).at(path.display())
         })?;
     }
     Ok(())

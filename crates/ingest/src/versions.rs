@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::source::SourceFile;
+use error::Code;
 use error::{Error, Result};
 
 /// What names of later or earlier versions have more than the others.
@@ -55,7 +56,7 @@ pub fn check(files: &[SourceFile]) -> Result<()> {
             continue;
         };
         let what = format!("`{}` and `{}` are two versions of one file", other.label, file.label);
-        return Err(Error::input("I27", what)
+        return Err(Error::input(Code::I27, what)
             .at(file.path.display())
             .allowed("one version: what is in both with another time or cell would count twice")
             .remedy("take the older one out of the source; if both are parts of a day, number them, as in _1 and _2"));

@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use error::Code;
 use reference::{Geography, Level, Ring, Zone, ring};
 use wkt::Wkt;
 use wkt::types::{Coord, LineString, Polygon};
@@ -39,7 +40,7 @@ pub fn take(
         coarser.map(|it| ((it.level, it.id.clone()), it.parent.clone())).collect();
     for (row, number) in chunk.numbered() {
         let zone = zone(chunk, row).map_err(|InvalidZone { what, allowed }| {
-            Error::input("I58", format!("row {number} is not a valid zone: {what}"))
+            Error::input(Code::I58, format!("row {number} is not a valid zone: {what}"))
                 .at(file.path.display())
                 .allowed(allowed)
         })?;
@@ -60,7 +61,7 @@ pub fn take(
                     "row {number} is not a valid zone: the {} `{}` lies in `{}` and in `{}`",
                     upper.level, upper.id, parents[0], parents[1]
                 );
-                return Err(Error::input("I58", what)
+                return Err(Error::input(Code::I58, what)
                     .at(file.path.display())
                     .allowed("each zone in one zone of the next level"));
             }
@@ -188,14 +189,14 @@ pub fn seal(zones: &[Zone], file: &SourceFile, batch: &Batch) -> Result<(Arc<Geo
         let other = known.entry((zone.level, zone.id.to_lowercase())).or_insert(&zone.id);
         if **other != zone.id {
             let what = format!("`{other}` and `{}` differ in capitals alone", zone.id);
-            return Err(Error::input("I58", what)
+            return Err(Error::input(Code::I58, what)
                 .at(file.path.display())
                 .allowed("one spelling for each zone; otherwise it would be two zones")
                 .remedy("use the same spelling in all rows"));
         }
     }
     let geography = Geography::of_zones(zones).map_err(|cause| {
-        Error::input("I58", format!("the zones do not fit together: {cause}"))
+        Error::input(Code::I58, format!("the zones do not fit together: {cause}"))
             .at(file.path.display())
             .allowed(
                 "sectors with a point or an outline, each in a district, each of those in an area, a \

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use privacy::{Budget, Accountant, Spending, Strata};
+use privacy::{Accountant, Budget, Spending, Strata};
 use serde::{Deserialize, Serialize};
 
 use crate::decisions::Decisions;
@@ -57,7 +57,11 @@ impl Books {
         let known =
             self.periods.get(period).map(|it| Accountant::new(it.caps, it.spending.most(strata)));
         let accountant = known.map_or(Accountant::new(caps, Budget::ZERO), |it| it.under(caps));
-        if self.is_closed(period) { Accountant::new(accountant.caps(), accountant.caps()) } else { accountant }
+        if self.is_closed(period) {
+            Accountant::new(accountant.caps(), accountant.caps())
+        } else {
+            accountant
+        }
     }
 
     /// The meter of the dearest twelve consecutive months that contain `period`; a closed month counts with its own caps, or else `monthly`.

@@ -158,7 +158,8 @@ impl Ledger {
     /// [`ChargeError`] when a cap does not allow it, or the disk failed; there is no receipt then.
     pub fn charge(&mut self, request: ChargeRequest, at: &str) -> Result<Receipt, ChargeError> {
         let strata = request.strata.filter(|it| !it.codes.is_empty());
-        let mut accountant = self.history.accountant(&request.period, request.caps, strata.as_ref());
+        let mut accountant =
+            self.history.accountant(&request.period, request.caps, strata.as_ref());
         accountant.charge(request.cost)?;
         if let Some(yearly) = self.history.decisions().caps_of_year() {
             let caps = [accountant.caps(), yearly];

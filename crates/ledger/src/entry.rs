@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use privacy::{Budget, Accountant, Strata};
+use privacy::{Accountant, Budget, Strata};
 use serde::{Deserialize, Serialize};
 
 use crate::decisions::{Rules, Step, Withdrawal};

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use error::Code;
 use privacy::Overspent;
 
 /// Something is wrong with the ledger or the disk under it.
@@ -85,17 +86,17 @@ pub enum LedgerError {
 impl LedgerError {
     /// The stable code.
     #[must_use]
-    pub const fn code(&self) -> &'static str {
+    pub const fn code(&self) -> Code {
         match self {
-            Self::Disk { .. } => "L10",
-            Self::Busy(_) => "L11",
-            Self::Lie { .. } => "L12",
-            Self::RolledBack { .. } => "L13",
-            Self::NotOpen(_) | Self::NotPublished(_) => "L14",
-            Self::AnchorMissing(_) => "L15",
-            Self::Stopped(_) => "L16",
-            Self::Newest(_) => "L18",
-            Self::Unbounded(_) => "L19",
+            Self::Disk { .. } => Code::L10,
+            Self::Busy(_) => Code::L11,
+            Self::Lie { .. } => Code::L12,
+            Self::RolledBack { .. } => Code::L13,
+            Self::NotOpen(_) | Self::NotPublished(_) => Code::L14,
+            Self::AnchorMissing(_) => Code::L15,
+            Self::Stopped(_) => Code::L16,
+            Self::Newest(_) => Code::L18,
+            Self::Unbounded(_) => Code::L19,
         }
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use privacy::{Budget, Accountant, Spending, Strata};
+use privacy::{Accountant, Budget, Spending, Strata};
 
 use crate::anchor::{Anchor, Head};
 use crate::books::Books;

@@ -230,7 +230,8 @@ fn measure(name: &str, finest: &Finest, tables: &[Table], limit: u32) {
         })
         .collect();
     let start = Instant::now();
-    let suppression = suppress(&lattice, &shown, &others, &must_go).expect("answers of this lattice");
+    let suppression =
+        suppress(&lattice, &shown, &others, &must_go).expect("answers of this lattice");
     println!(
         "{name}: {} cells, {} nearly their whole; OTHERs {}, passed {}, withdrawn {}; {:.1?}",
         grid.truth.len(),

@@ -6,6 +6,7 @@
 //! numbers are made to add up, and how sure they are). Each claim has its proof in the `.md` beside the
 //! code.
 
+pub mod accountant;
 pub mod accounting;
 pub mod bounding;
 pub mod clip;
@@ -13,21 +14,21 @@ pub mod consistency;
 pub mod conversion;
 pub mod derived;
 pub mod mechanism;
-pub mod accountant;
 pub mod noise;
 pub mod residual;
 pub mod strata;
 pub mod unit;
 
+pub use accountant::{Accountant, Overspent};
 pub use bounding::{BoundingKey, keep};
 pub use clip::{CellWeight, ClipFamily, Clipped, ClippedCount, NormClass, RelativeWeight, Scale};
 pub use mechanism::{
     AmountBound, AmountClass, BinnedQuantile, CellsPerPerson, ClampedSum, ClippedSum, Clipping,
     Histogram, HistogramBin, MechanismError, NoisyParts, NoisySum, OpenGate, PartSums, Percent,
     Proportion, QuantileBins, Quorum, RescaledCell, Rescaling, SUM_BITS, ShareLost, Shown,
-    ShownBefore, ShownClipped, WeightedGate, WeightedQuorum, WeightedSum, WeightedSumError, Spread, SumFigure,
+    ShownBefore, ShownClipped, Spread, SumFigure, WeightedGate, WeightedQuorum, WeightedSum,
+    WeightedSumError,
 };
-pub use accountant::{Accountant, Overspent};
 #[cfg(any(test, feature = "seeded-entropy"))]
 pub use noise::SeededEntropy;
 pub use noise::{DiscreteGaussian, Entropy, EntropyFailed, SystemEntropy, Variance};

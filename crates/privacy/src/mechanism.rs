@@ -21,4 +21,6 @@ pub use open_gate::{OpenGate, ShownBefore};
 pub use proportion::{NoisyParts, PartSums, Proportion, ShareLost};
 pub use quorum::{MechanismError, Quorum, Shown};
 pub use rescaling::{RescaledCell, Rescaling};
-pub use weighted_quorum::{SUM_BITS, ShownClipped, WeightedGate, WeightedQuorum, WeightedSum, WeightedSumError};
+pub use weighted_quorum::{
+    SUM_BITS, ShownClipped, WeightedGate, WeightedQuorum, WeightedSum, WeightedSumError,
+};

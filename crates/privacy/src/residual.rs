@@ -122,7 +122,8 @@ pub fn suppress(
     let (inner, answers, passed) = with_others(lattice, shown, others)?;
     let mut pattern = Pattern::new(inner, answers, lattice.cells());
     fixpoint::suppress(&mut pattern, &from_the_start, EFFORT);
-    let suppressed = (0..lattice.cells()).filter(|&it| pattern.suppressed[it]).map(CellId).collect();
+    let suppressed =
+        (0..lattice.cells()).filter(|&it| pattern.suppressed[it]).map(CellId).collect();
     let gone = passed.iter().filter(|it| pattern.suppressed[it.1]);
     let others_suppressed = gone.map(|it| it.0).collect();
     let rests = (0..lattice.relations()).map(|it| rest(lattice, &pattern, &passed, it)).collect();

@@ -2,7 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
-use privacy::{Budget, Delta, Accountant, Rho};
+use privacy::{Accountant, Budget, Delta, Rho};
 use proptest::prelude::*;
 
 fn budget((nano, atto): (u64, u64)) -> Budget {

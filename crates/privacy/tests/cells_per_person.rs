@@ -5,7 +5,7 @@
 use privacy::noise::{DiscreteGaussian, Variance};
 use privacy::{
     CellLimit, CellWeight, CellsPerPerson, ClippedCount, Floor, NormClass, Quorum, RelativeWeight,
-    RescaledCell, SeededEntropy, WeightedQuorum, Spread,
+    RescaledCell, SeededEntropy, Spread, WeightedQuorum,
 };
 
 /// How many cells people have, and how many people those are.

@@ -105,8 +105,12 @@ fn thresholds_of_the_privacy_model() {
 
 #[test]
 fn forty_nine_clipped_people_are_silent_whatever_their_weight_and_shown_cells_hold_the_floor() {
-    let quorum =
-        WeightedQuorum::new(Floor::QUORUM, limit(2), "0.5".parse().unwrap(), "0.5".parse().unwrap());
+    let quorum = WeightedQuorum::new(
+        Floor::QUORUM,
+        limit(2),
+        "0.5".parse().unwrap(),
+        "0.5".parse().unwrap(),
+    );
     let gate = quorum.unwrap().gate(CellWeight::full(CellLimit::ONE)).unwrap();
     let count = |people: u32| {
         let mut count = ClippedCount::default();

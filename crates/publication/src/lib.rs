@@ -25,7 +25,7 @@ pub use manifest::{
 pub use missing::{Days, MISSING, Missing, about, measured};
 pub use period::Period;
 pub use places::{PLACE_ERROR, PlaceErrors};
-pub use quality::{CellsBin, RescalingFactor, QualityRecord, Share};
+pub use quality::{CellsBin, QualityRecord, RescalingFactor, Share};
 pub use shares::{COLUMNS as SHARE_COLUMNS, Shares};
 pub use sheet::{ALL, BIAS, HIDDEN, OTHER, PERCENTS, Row, Sheet};
 pub use view::{Filter, Measure, View};

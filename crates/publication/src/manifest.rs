@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 use std::path::Path;
 
+use error::Code;
 use error::{Error, Result, io_error};
 use serde::{Deserialize, Serialize};
 
@@ -247,7 +248,7 @@ impl Manifest {
             let what =
                 format!("a newer program wrote this release: its manifest has schema {schema}");
             let allowed = format!("schema {} or older", Self::SCHEMA);
-            return Err(Error::fault("F08", what)
+            return Err(Error::fault(Code::F08, what)
                 .at(path.display())
                 .allowed(allowed)
                 .remedy("upgrade the program"));

@@ -6,6 +6,7 @@
 use std::fmt;
 use std::str::FromStr;
 
+use error::Code;
 use error::Error;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -47,7 +48,8 @@ impl Period {
     /// A fault when it lies beyond the calendar.
     pub fn before(self) -> Result<Self, Error> {
         let day = self.first.yesterday();
-        day.map(Self::of).map_err(|cause| Error::fault("F02", format!("period {self}: {cause}")))
+        day.map(Self::of)
+            .map_err(|cause| Error::fault(Code::F02, format!("period {self}: {cause}")))
     }
 
     /// The day that is so many days after its last.
@@ -56,7 +58,7 @@ impl Period {
     /// A fault when it lies beyond the calendar.
     pub fn days_after(self, days: u16) -> Result<Date, Error> {
         let day = self.first.last_of_month().checked_add(i64::from(days).days());
-        day.map_err(|cause| Error::fault("F02", format!("period {self}: {cause}")))
+        day.map_err(|cause| Error::fault(Code::F02, format!("period {self}: {cause}")))
     }
 
     /// Whether `day` lies in this month.
@@ -73,12 +75,12 @@ impl Period {
         let edge = |date: Date| {
             zone.to_timestamp(date.at(0, 0, 0, 0))
                 .map(Timestamp::as_millisecond)
-                .map_err(|cause| Error::fault("F02", format!("period {self}: {cause}")))
+                .map_err(|cause| Error::fault(Code::F02, format!("period {self}: {cause}")))
         };
         let next = self
             .first
             .checked_add(1.month())
-            .map_err(|cause| Error::fault("F02", format!("period {self}: {cause}")))?;
+            .map_err(|cause| Error::fault(Code::F02, format!("period {self}: {cause}")))?;
         Ok((edge(self.first)?, edge(next)?))
     }
 }
@@ -88,7 +90,7 @@ impl FromStr for Period {
 
     fn from_str(text: &str) -> Result<Self, Error> {
         let wrong = || {
-            Error::input("I01", format!("`{text}` is not a month"))
+            Error::input(Code::I01, format!("`{text}` is not a month"))
                 .allowed("a calendar month such as 2026-10")
         };
         if text.len() != 7 {

@@ -2,6 +2,7 @@
 //!
 //! A hidden cell says `[c]` in every measure; how many of them held anybody is never said.
 
+use error::Code;
 use error::{Error, Result};
 use reference::{for_sheet, from_sheet};
 
@@ -107,7 +108,7 @@ impl Sheet {
     /// # Errors
     /// A fault when a row cannot be written.
     pub fn to_csv(&self) -> Result<Vec<u8>> {
-        let wrong = |cause: csv::Error| Error::fault("F20", cause.to_string());
+        let wrong = |cause: csv::Error| Error::fault(Code::F20, cause.to_string());
         let mut out = csv::Writer::from_writer(Vec::new());
         out.write_record(self.header()).map_err(wrong)?;
         let shares = if self.shares { shares::COLUMNS.len() } else { 0 };
@@ -146,7 +147,7 @@ impl Sheet {
             out.write_field(self.status(row)).map_err(wrong)?;
             out.write_record(None::<&[u8]>).map_err(wrong)?;
         }
-        out.into_inner().map_err(|cause| Error::fault("F20", cause.to_string()))
+        out.into_inner().map_err(|cause| Error::fault(Code::F20, cause.to_string()))
     }
 
     /// Reads a `data.csv` that [`Self::to_csv`] wrote.
@@ -155,7 +156,7 @@ impl Sheet {
     /// A fault naming the line that is not one of ours.
     pub fn from_csv(bytes: &[u8]) -> Result<Self> {
         let wrong = |line: u64| {
-            Error::fault("F08", "the release's data.csv is not as it was written")
+            Error::fault(Code::F08, "the release's data.csv is not as it was written")
                 .at(format!("data.csv:{line}"))
                 .remedy("compare it with the digest in manifest.json; restore it from a copy")
         };

@@ -133,7 +133,7 @@ mod tests {
             ("(SELECT 1 FROM ((SELECT FROM c WHERE #) CROSS JOIN b))", 16, false),
         ] {
             let told = read(&format!("SELECT {}", nested(each, times))).err();
-            let code = told.as_ref().map(crate::error::Error::code);
+            let code = told.as_ref().map(|it| it.code().as_str());
             assert_eq!(code, (!is_read).then_some("Q15"), "{each}: {told:?}");
             read(&format!("SELECT {}", nested(each, 6))).unwrap();
         }

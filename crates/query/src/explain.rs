@@ -7,6 +7,7 @@ use arrow::array::{ArrayRef, RecordBatch, StringArray};
 use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
 use engine::plan::PrivatePlan;
 use engine::policy::{Within, questions};
+use error::Code;
 use privacy::{AmountClass, Budget, OutOfRange, Strata};
 
 use super::forecast::Forecast;
@@ -74,7 +75,7 @@ fn thousands(number: u64) -> String {
 pub fn rows(questions: &[Planned], offers: &Offers<'_>) -> Result<RecordBatch> {
     let text = text(questions, offers)?;
     let lines: ArrayRef = Arc::new(text.lines().map(Some).collect::<StringArray>());
-    let wrong = |cause: arrow::error::ArrowError| Error::fault("F03", cause.to_string());
+    let wrong = |cause: arrow::error::ArrowError| Error::fault(Code::F03, cause.to_string());
     RecordBatch::try_new(columns(), vec![lines]).map_err(wrong)
 }
 
@@ -124,7 +125,7 @@ pub fn text(questions: &[Planned], offers: &Offers<'_>) -> Result<String> {
             for sum in &marginal.sums {
                 let lightest = AmountClass::holding(1);
                 let mechanism = plan.clipped_sum(marginal, sum)?;
-                let wrong = |cause: OutOfRange| Error::policy("P05", cause.to_string());
+                let wrong = |cause: OutOfRange| Error::policy(Code::P05, cause.to_string());
                 let _ = writeln!(
                     out,
                     "    sum of {}: ± {:.0} times the largest amount of a person, published from {} times that \

@@ -21,6 +21,7 @@ use datafusion::logical_expr::{
 };
 use datafusion::sql::parser::Statement;
 use datafusion::sql::sqlparser::ast::{self, Visit, Visitor};
+use error::Code;
 use serde::{Deserialize, Serialize};
 
 use super::refusal::{carry, refuse, uncarry};
@@ -94,7 +95,7 @@ impl Told for Values {
 }
 
 fn missing() -> Error {
-    Error::fault("F03", "the ledger was not asked what the statement asks of it")
+    Error::fault(Code::F03, "the ledger was not asked what the statement asks of it")
 }
 
 /// What the two functions answer wherever a plan calls them.

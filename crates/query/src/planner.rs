@@ -18,6 +18,7 @@ use engine::plan::{Family, Marginal, PrivatePlan};
 use engine::policy::{Expected, Policy, Within, prior};
 use engine::run::Places;
 use engine::vault::population::Population;
+use error::Code;
 use publication::dimension::Dimension;
 use publication::{Period, View};
 
@@ -271,7 +272,7 @@ impl<'run> Planner<'run> {
         let wrong = |cause: DataFusionError| uncarry(&cause);
         let mut tables = Vec::new();
         let too_long = |cause: DataFusionError| match uncarry(&cause) {
-            own if own.code() != "F03" => own,
+            own if own.code() != Code::F03 => own,
             _ => refuse(&unknown::RULE, "the name of the table has too many parts")
                 .allowed("table, schema.table"),
         };
@@ -447,7 +448,7 @@ impl Decision {
         }
         let what = "the agreement is limited to certain places, and the question is not";
         let allowed = format!("the places {}", places.codes().join(", "));
-        Err(Error::policy("A07", what).allowed(allowed).remedy(
+        Err(Error::policy(Code::A07, what).allowed(allowed).remedy(
             "add a condition on `area` of presence, or on a home column of subscriber, with codes inside these \
              places",
         ))

@@ -13,6 +13,7 @@ use datafusion::execution::session_state::SessionState;
 use datafusion::logical_expr::LogicalPlan;
 use datafusion::prelude::SessionConfig;
 use datafusion::sql::parser::Statement;
+use error::Code;
 
 use super::catalog::Database;
 use super::refusal::uncarry;
@@ -67,7 +68,7 @@ pub async fn planned(
     (sql, tables): (&str, &[String]),
 ) -> Result<LogicalPlan> {
     let wrong = |cause: DataFusionError| match uncarry(&cause) {
-        own if own.code() != "F03" => own,
+        own if own.code() != Code::F03 => own,
         _ => unknown::not_understood(&cause, sql, tables),
     };
     for reference in state.resolve_table_references(&statement).map_err(wrong)? {
@@ -106,7 +107,7 @@ pub fn shared_runtime() -> Result<&'static tokio::runtime::Runtime> {
 /// A fault when the system gives none.
 pub fn runtime() -> Result<tokio::runtime::Runtime> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build();
-    runtime.map_err(|cause| Error::fault("F06", cause.to_string()))
+    runtime.map_err(|cause| Error::fault(Code::F06, cause.to_string()))
 }
 
 /// The column of which it does not matter which table it is of: the person, and the site that two tables are joined by.

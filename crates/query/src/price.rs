@@ -14,6 +14,7 @@ use engine::plan::{
 };
 use engine::policy::{Policy, Within, clip};
 use engine::vault::Snapshot;
+use error::Code;
 use privacy::{CellLimit, Delta, OutOfRange, Rho, Strata};
 use publication::dimension::{self, Codes, Dimension, UNKNOWN};
 use publication::{Days, Filter, Measure};
@@ -266,7 +267,7 @@ fn has_no_value(dimension: Dimension, asking: &Asking<'_>) -> bool {
 /// table is to be as sure as it was.
 fn measured(mut family: Family, is_beside: bool, bias_at_most: BiasAtMost) -> Result<Family> {
     let Some(first) = family.marginals.first_mut() else { return Ok(family) };
-    let wrong = |cause: OutOfRange| Error::policy("P05", cause.to_string());
+    let wrong = |cause: OutOfRange| Error::policy(Code::P05, cause.to_string());
     if is_beside {
         // Three parts of twenty are for the measurement.
         first.rho = Rho::from_nano((first.rho.nano() * 20).div_ceil(17)).map_err(wrong)?;
@@ -300,7 +301,7 @@ fn supposed(
         policy.questions.cells(*dimension).min(bins.unwrap_or(u32::MAX)).max(1)
     };
     let cells = rows.iter().map(own).fold(1, u32::saturating_mul).min(CELLS_PER_PERSON_MAX);
-    CellLimit::new(cells).map_err(|cause| Error::policy("P05", cause.to_string()))
+    CellLimit::new(cells).map_err(|cause| Error::policy(Code::P05, cause.to_string()))
 }
 
 fn name(set: &[Dimension]) -> String {

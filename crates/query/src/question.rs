@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use datafusion::logical_expr::expr::GroupingSet;
 use datafusion::logical_expr::{Aggregate, Expr};
 use engine::vault::Snapshot;
+use error::Code;
 use jiff::civil::Date;
 use publication::dimension::{self, Dimension};
 use publication::{Measure, Period, View};
@@ -266,7 +267,7 @@ pub fn check_loaded(question: &Question, snapshot: &Snapshot) -> Result<()> {
     let about = snapshot.about(question.view, None);
     let days = about.split_once(' ').map(|it| it.1.replace(' ', ", "));
     let what = format!("none of the requested days is loaded for `{view}`");
-    Err(Error::policy("Q16", what)
+    Err(Error::policy(Code::Q16, what)
         .allowed(days.map_or_else(|| "none yet".to_owned(), |it| format!("days {it} of {period}")))
         .remedy("ask about loaded days; nothing was charged"))
 }

@@ -5,6 +5,7 @@
 use datafusion::common::DataFusionError;
 use datafusion::sql::sqlparser::dialect::PostgreSqlDialect;
 use datafusion::sql::sqlparser::tokenizer::{Token, Tokenizer};
+use error::Code;
 
 use crate::error::Error;
 
@@ -12,7 +13,7 @@ use crate::error::Error;
 #[derive(Debug)]
 pub struct Rule {
     /// Its stable code, e.g. `Q04`.
-    pub code: &'static str,
+    pub code: Code,
     /// What it asks for, in a sentence.
     pub title: &'static str,
     /// What would leak without it.
@@ -101,7 +102,7 @@ pub fn uncarry(cause: &DataFusionError) -> Error {
     {
         return error.clone();
     }
-    Error::fault("F03", format!("the plan cannot be rewritten: {}", cause.strip_backtrace()))
+    Error::fault(Code::F03, format!("the plan cannot be rewritten: {}", cause.strip_backtrace()))
 }
 
 #[cfg(test)]

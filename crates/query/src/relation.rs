@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use datafusion::common::{Column, DFSchemaRef, JoinType};
 use datafusion::logical_expr::{BinaryExpr, Expr, Join, LogicalPlan, Operator, Projection};
+use error::Code;
 use publication::View;
 use publication::dimension::Dimension;
 
@@ -40,7 +41,7 @@ impl Relation {
     pub fn source(&self, column: &Column) -> Result<Source> {
         let at = self.schema.maybe_index_of_column(column);
         let found = at.and_then(|at| self.sources.get(at).copied());
-        found.ok_or_else(|| Error::fault("F03", format!("a plan without its column {column}")))
+        found.ok_or_else(|| Error::fault(Code::F03, format!("a plan without its column {column}")))
     }
 
     fn confine(&mut self, chosen: Chosen, all: usize) {

@@ -15,6 +15,7 @@ use engine::policy::questions;
 use engine::publish;
 use engine::run::{Due, Partner, Run, Use};
 use engine::vault::Vault;
+use error::Code;
 use ledger::disk::Machine;
 use privacy::{Budget, Strata};
 use publication::{Period, Publication};
@@ -244,7 +245,7 @@ impl<'run> QuerySession<'run> {
     /// A fault when the ledger cannot be read.
     pub fn cost(&self, decision: &Decision) -> Result<Cost> {
         let mut cost = Cost { whole: Budget::ZERO, due: Budget::ZERO };
-        let over = || Error::policy("P04", "the costs of this statement overflow");
+        let over = || Error::policy(Code::P04, "the costs of this statement overflow");
         for (planned, due) in self.dues(decision)? {
             cost.whole = cost.whole.checked_add(planned.priced.plan.cost()?).ok_or_else(over)?;
             cost.due = cost.due.checked_add(due).ok_or_else(over)?;
@@ -266,7 +267,7 @@ impl<'run> QuerySession<'run> {
 
     /// The version of the customer records of a month.
     fn records(&self, period: Period) -> &str {
-        self.ground.snapshots.get(&period).map_or("", |it| &it.homes)
+        self.context.snapshots.get(&period).map_or("", |it| &it.homes)
     }
 
     /// What is left to whoever asks for questions about the same people.
@@ -517,7 +518,7 @@ fn unanswered(charged: Budget) -> Error {
         Budget::ZERO => "nothing was charged",
         _ => "it was charged once and is free from now on",
     };
-    Error::fault("F16", "the count did not finish; the operator has been notified").remedy(
+    Error::fault(Code::F16, "the count did not finish; the operator has been notified").remedy(
         format!(
             "{charged}; it stays unanswered unless a new measurement is requested (`--fresh`), which is charged; ask \
              for fewer columns"

@@ -11,6 +11,7 @@ use arrow::util::display::FormatOptions;
 use arrow::util::pretty::pretty_format_batches_with_options;
 use arrow_json::WriterBuilder as JsonBuilder;
 use arrow_json::writer::JsonArray;
+use error::Code;
 
 use super::session::Answer;
 use crate::error::{Error, Result};
@@ -62,7 +63,7 @@ impl Answer {
             .try_for_each(|it| writer.write(&for_sheets(it)?))
             .map_err(|cause| unprintable(&cause))?;
         drop(writer);
-        String::from_utf8(out).map_err(|cause| Error::fault("F20", cause.to_string()))
+        String::from_utf8(out).map_err(|cause| Error::fault(Code::F20, cause.to_string()))
     }
 
     /// A JSON array of one object a row, unknown values included.
@@ -77,7 +78,7 @@ impl Answer {
         written.map_err(|cause| unprintable(&cause))?;
         let bytes = writer.into_inner();
         let bytes = if bytes.is_empty() { b"[]".to_vec() } else { bytes };
-        serde_json::from_slice(&bytes).map_err(|cause| Error::fault("F20", cause.to_string()))
+        serde_json::from_slice(&bytes).map_err(|cause| Error::fault(Code::F20, cause.to_string()))
     }
 }
 
@@ -107,5 +108,5 @@ pub fn for_sheets(rows: &RecordBatch) -> Result<RecordBatch, ArrowError> {
 }
 
 fn unprintable(cause: &ArrowError) -> Error {
-    Error::fault("F20", format!("the answer cannot be shown: {cause}"))
+    Error::fault(Code::F20, format!("the answer cannot be shown: {cause}"))
 }

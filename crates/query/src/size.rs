@@ -301,7 +301,9 @@ mod tests {
     use super::check_text;
 
     fn refused(sql: &str) -> Option<String> {
-        read(sql).err().map(|it| format!("{} {}", it.code(), it.to_json()["error"]["what"]))
+        read(sql)
+            .err()
+            .map(|it| format!("{} {}", it.code().as_str(), it.to_json()["error"]["what"]))
     }
 
     #[test]

@@ -15,6 +15,7 @@ use datafusion::logical_expr::expr::{Exists, InSubquery, SetComparison};
 use datafusion::logical_expr::{
     Aggregate, BinaryExpr, EmptyRelation, Expr, LogicalPlan, LogicalPlanBuilder, Operator, Subquery,
 };
+use error::Code;
 
 use super::aggregate::Answered as Number;
 use super::answer::edges;
@@ -43,7 +44,7 @@ pub fn split(plan: LogicalPlan, sql: &str, answered: &mut Answered<'_>) -> Resul
     }
     let free = Splitter { sql, answered }.free(plan)?;
     if let Some(name) = people(&free) {
-        return Err(Error::fault("F03", format!("rows of {name} are left in what is free")));
+        return Err(Error::fault(Code::F03, format!("rows of {name} are left in what is free")));
     }
     Ok(free)
 }

@@ -16,6 +16,7 @@ use datafusion::common::DataFusionError;
 use datafusion::execution::session_state::SessionState;
 use datafusion::logical_expr::LogicalPlan;
 use datafusion::physical_plan::{ExecutionPlan, execute_stream};
+use error::Code;
 use futures::StreamExt;
 
 use super::catalog::{Database, PROTECTED, RELEASED};
@@ -95,7 +96,7 @@ impl Work {
     /// `Q02` when a value cannot be computed; `F15` for too much memory or time; what `take` says.
     pub fn compute(&self, take: &mut Taking<'_>) -> Result<SchemaRef> {
         let late = || {
-            Error::fault("F15", "the calculation on the answers takes more than a minute")
+            Error::fault(Code::F15, "the calculation on the answers takes more than a minute")
                 .remedy("ask for fewer rows, or aggregate them")
         };
         let in_time = async { tokio::time::timeout(TIME, self.run(take)).await };
@@ -116,7 +117,7 @@ impl Work {
                 batch.columns().to_vec(),
                 &RecordBatchOptions::new().with_row_count(Some(batch.num_rows())),
             );
-            take(&columns, headed.map_err(|cause| Error::fault("F03", cause.to_string()))?)?;
+            take(&columns, headed.map_err(|cause| Error::fault(Code::F03, cause.to_string()))?)?;
         }
         Ok(columns)
     }
@@ -129,7 +130,7 @@ impl Work {
     ) -> Result<Arc<dyn ExecutionPlan>> {
         let mut answers = self.answers.iter();
         let free = split(plan, &self.sql, &mut |_| {
-            let missing = || Error::fault("F03", "a question of the statement has no answer");
+            let missing = || Error::fault(Code::F03, "a question of the statement has no answer");
             Ok(Arc::new(Slot::filled(answers.next().ok_or_else(missing)?.clone())))
         })?;
         let free = with_intervals(free, self.intervals).map_err(|cause| uncarry(&cause))?;
@@ -147,7 +148,7 @@ impl Work {
     fn wrong(&self, cause: &DataFusionError) -> Error {
         match cause.find_root() {
             DataFusionError::ResourcesExhausted(_) => {
-                Error::fault("F15", "the calculation on the answers needs too much memory")
+                Error::fault(Code::F15, "the calculation on the answers needs too much memory")
                     .remedy("ask for fewer rows, or aggregate them")
             }
             _ => unknown::not_understood(cause, &self.sql, &self.names),

@@ -9,7 +9,7 @@ use std::path::Path;
 use engine::Instance;
 use engine::policy::Policy;
 use engine::run::{Partner, Run};
-use query::{Database, Desk, Shelf};
+use query::{Database, QuerySession, SnapshotCache};
 
 const QUESTION: &str = "SELECT gender, COUNT(DISTINCT subscriber_id) AS people FROM subscriber GROUP BY gender ORDER BY gender";
 
@@ -27,8 +27,12 @@ pub(crate) fn ask(folder: &Path) -> Result<String, Box<dyn Error>> {
     let policy = Policy::read(&instance)?;
     let digest = blake3::hash(include_bytes!("one_question.rs")).to_hex();
     let run = Run::new(&instance, &policy, ("one_question", &digest))?;
-    let session =
-        Desk::open(&run, &Shelf::default(), (Database::Protected, None), Partner::operator())?;
+    let session = QuerySession::open(
+        &run,
+        &SnapshotCache::default(),
+        (Database::Protected, None),
+        Partner::operator(),
+    )?;
 
     // 2. Plan and price the statement, or refuse it. This reads no rows and charges nothing.
     let decision = session.decide(QUESTION)?;

@@ -6,6 +6,7 @@
 use std::path::Path;
 
 use engine::{Error, Result};
+use error::Code;
 use jiff::Timestamp;
 use x509_certificate::{
     CapturedX509Certificate, EcdsaCurve, KeyAlgorithm, SignatureAlgorithm as Signature,
@@ -20,7 +21,7 @@ const ALLOWED: &str = "PEM, the server's own certificate first: ECDSA P-256 or R
 /// `I67` saying what is wrong with it.
 pub fn check(pem: &[u8], path: &Path, now: Timestamp) -> Result<()> {
     let wrong = |what: String| {
-        Err(Error::input("I67", format!("the certificate cannot be used: {what}"))
+        Err(Error::input(Code::I67, format!("the certificate cannot be used: {what}"))
             .at(path.display())
             .allowed(ALLOWED)
             .remedy("have a new certificate issued, with such a key"))

@@ -34,6 +34,7 @@ pub mod vault;
 use std::io::{BufRead, IsTerminal};
 
 use engine::{Clock, Error, Instance, Result, SystemClock, Today};
+use error::Code;
 
 use crate::output::Output;
 
@@ -43,7 +44,8 @@ pub const PROGRAM: &str = concat!("quorate ", env!("CARGO_PKG_VERSION"));
 /// The digest of the program that runs.
 pub fn code_hash() -> Result<String> {
     let path = std::env::current_exe();
-    let path = path.map_err(|cause| Error::fault("F06", format!("which program am I: {cause}")))?;
+    let path =
+        path.map_err(|cause| Error::fault(Code::F06, format!("which program am I: {cause}")))?;
     let mut hasher = blake3::Hasher::new();
     let read = std::fs::File::open(&path).and_then(|file| hasher.update_reader(file).map(drop));
     read.map_err(|cause| error::io_error("read", &path, &cause))?;
@@ -60,7 +62,7 @@ pub fn today(instance: &Instance, clock_is_right: bool) -> Result<Today> {
         return Ok(said);
     }
     let refused = match Today::of(instance, &SystemClock) {
-        Err(cause) if cause.code() == "I82" => cause,
+        Err(cause) if cause.code() == Code::I82 => cause,
         today => return today,
     };
     let input = std::io::stdin();

@@ -15,6 +15,7 @@ use engine::publish::{Account, overview};
 use engine::run::read_ledger;
 use engine::vault::Vault;
 use engine::{Error, Instance, Result, product, report};
+use error::Code;
 use error::io_error;
 use ingest::{IngestOptions, IngestReport};
 use publication::{Period, Publication};
@@ -71,7 +72,7 @@ pub fn prepare(demo: &Demo) -> Result<Shown> {
     let outcomes = release::run(&instance, &policy, &products, (period, false))?;
     let publications: Vec<Publication> = outcomes.into_iter().map(|it| it.publication).collect();
     let truth = Truth::read(&operator.join("truth"))
-        .map_err(|cause| Error::fault("F01", cause.to_string()))?;
+        .map_err(|cause| Error::fault(Code::F01, cause.to_string()))?;
     let distances = distance::of(&publications, &truth);
     let page = write_page(&instance, &policy, &publications, distances.clone())?;
     let history = read_ledger(&instance)?;
@@ -92,10 +93,11 @@ pub fn prepare(demo: &Demo) -> Result<Shown> {
 fn check_folder(demo: &Demo) -> Result<()> {
     let path = demo.dir.join("demo.json");
     let asked = Made { subscribers: demo.subscribers, days: demo.days, seed: demo.seed };
-    let text = serde_json::to_string(&asked).map_err(|it| Error::fault("F20", it.to_string()))?;
+    let text =
+        serde_json::to_string(&asked).map_err(|it| Error::fault(Code::F20, it.to_string()))?;
     match fs::read_to_string(&path) {
         Ok(found) if serde_json::from_str(&found).is_ok_and(|found: Made| found == asked) => Ok(()),
-        Ok(found) => Err(Error::input("I62", "this folder contains a demo of another size")
+        Ok(found) => Err(Error::input(Code::I62, "this folder contains a demo of another size")
             .at(format!("{}: {found}", path.display()))
             .allowed("the same --subscribers, --days and --seed")
             .remedy("choose another --dir, or remove the folder")),
@@ -103,7 +105,7 @@ fn check_folder(demo: &Demo) -> Result<()> {
             if demo.dir.exists()
                 && fs::read_dir(&demo.dir).is_ok_and(|mut it| it.next().is_some()) =>
         {
-            Err(Error::input("I62", "this folder is not empty and contains no demo")
+            Err(Error::input(Code::I62, "this folder is not empty and contains no demo")
                 .at(demo.dir.display())
                 .remedy("choose another --dir"))
         }
@@ -126,8 +128,8 @@ fn operator_files(world: &World, folder: &Path) -> Result<simulator::Summary> {
     }
     Output::note("simulating an operator and its subscribers");
     let summary = simulate::simulate(world, folder)?;
-    let text =
-        serde_json::to_vec_pretty(&summary).map_err(|it| Error::fault("F20", it.to_string()))?;
+    let text = serde_json::to_vec_pretty(&summary)
+        .map_err(|it| Error::fault(Code::F20, it.to_string()))?;
     fs::write(&noted, text).map_err(|cause| io_error("write", &noted, &cause))?;
     Ok(summary)
 }
@@ -166,7 +168,8 @@ fn first_report(instance: &Instance, report: IngestReport) -> Result<serde_json:
     if let Ok(Ok(first)) = fs::read(&path).map(|bytes| serde_json::from_slice(&bytes)) {
         return Ok(first);
     }
-    let value = serde_json::to_value(report).map_err(|it| Error::fault("F20", it.to_string()))?;
+    let value =
+        serde_json::to_value(report).map_err(|it| Error::fault(Code::F20, it.to_string()))?;
     fs::write(&path, value.to_string()).map_err(|cause| io_error("write", &path, &cause))?;
     Ok(value)
 }
@@ -202,7 +205,7 @@ fn write_page(
 /// Shows the page on loopback until the user stops it.
 pub fn serve(shown: &Shown, port: u16) -> Result<()> {
     let failed = |cause: std::io::Error| {
-        Error::fault("F09", format!("cannot serve the page on 127.0.0.1:{port}: {cause}"))
+        Error::fault(Code::F09, format!("cannot serve the page on 127.0.0.1:{port}: {cause}"))
             .remedy("choose another --port, or open the page as a file")
             .at(shown.page.display())
     };

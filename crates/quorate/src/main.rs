@@ -14,6 +14,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{CommandFactory, Parser, Subcommand};
+use error::Code;
 use nix::sys::stat::{Mode, umask};
 
 use output::Output;
@@ -221,7 +222,8 @@ fn misread(cause: &clap::Error) -> ExitCode {
         let text = cause.to_string();
         let mut lines = text.lines().map(str::trim).filter(|it| !it.is_empty());
         let what = lines.next().unwrap_or_default().trim_start_matches("error: ").to_owned();
-        let told = engine::Error::input("I85", what).remedy(lines.collect::<Vec<_>>().join("; "));
+        let told =
+            engine::Error::input(Code::I85, what).remedy(lines.collect::<Vec<_>>().join("; "));
         Output::new(true).error(&told);
     } else {
         // Whoever does not read it any more has left.

@@ -3,6 +3,7 @@
 use std::io::Write;
 
 use engine::{Error, Result};
+use error::Code;
 use serde::Serialize;
 
 /// Where a command speaks.
@@ -18,7 +19,8 @@ impl Output {
     /// Says a result: `text` to people, `value` to machines.
     pub fn result(&self, value: &impl Serialize, text: impl FnOnce() -> String) -> Result<()> {
         let said = if self.json {
-            serde_json::to_string_pretty(value).map_err(|it| Error::fault("F20", it.to_string()))?
+            serde_json::to_string_pretty(value)
+                .map_err(|it| Error::fault(Code::F20, it.to_string()))?
         } else {
             text()
         };
@@ -34,7 +36,7 @@ impl Output {
     fn line(text: &str) -> Result<()> {
         match writeln!(std::io::stdout().lock(), "{}", text.trim_end()) {
             Err(cause) if cause.kind() != std::io::ErrorKind::BrokenPipe => {
-                Err(Error::fault("F01", format!("cannot write to standard output: {cause}")))
+                Err(Error::fault(Code::F01, format!("cannot write to standard output: {cause}")))
             }
             _ => Ok(()),
         }

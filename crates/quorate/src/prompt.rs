@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use access::Trail;
 use engine::{Error, Instance, Result};
+use error::Code;
 use query::QuerySession;
 use rustyline::completion::{Completer, Pair};
 use rustyline::error::ReadlineError;
@@ -63,8 +64,9 @@ const WORDS: [&str; 34] = [
 /// # Errors
 /// A fault when the terminal cannot be read.
 pub fn run(mut session: QuerySession<'_>, instance: &Instance, trail: &Trail) -> Result<()> {
-    let fault =
-        |cause: ReadlineError| Error::fault("F01", format!("the prompt cannot be read: {cause}"));
+    let fault = |cause: ReadlineError| {
+        Error::fault(Code::F01, format!("the prompt cannot be read: {cause}"))
+    };
     let names = names(&session)?;
     let config =
         Config::builder().auto_add_history(true).max_history_size(1_000).map_err(fault)?.build();

@@ -331,6 +331,8 @@ fn instances_of_earlier_versions_still_verify_and_answer() {
         tar.args(["--no-same-owner", "-xzf"]).arg(archive.unwrap().path());
         assert!(tar.current_dir(world.root.path()).status().unwrap().success());
         world.data(&["ledger", "verify"]);
+        let warned = String::from_utf8(world.run(&["policy", "check"]).stderr).unwrap();
+        assert!(warned.contains("to `contribution_bound`"), "{warned}");
         let spent = world.spent();
         let by_gender = "SELECT gender, COUNT(DISTINCT subscriber_id) AS n FROM subscriber GROUP BY 1 ORDER BY 1";
         let stored = world.data(&["query", by_gender]);

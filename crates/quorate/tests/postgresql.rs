@@ -527,6 +527,8 @@ fn questions_are_asked_in_a_postgresql_of_ones_own() {
         explained.0.contains("cost rho") && ask("SELECT dp_budget()").0 == budget,
         "{explained:?}"
     );
+    let misspelt = ask("SET quorate.withn = 5000").1;
+    assert!(misspelt.contains("unknown setting \"quorate.withn\""), "{misspelt}");
     around_a_question(&ask, inner);
     refused_without_charge(&ask);
     assert_eq!(ask("SELECT dp_budget()").0, budget, "what cannot be done is not charged");

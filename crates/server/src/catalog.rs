@@ -30,6 +30,7 @@ use datafusion_pg_catalog::pg_catalog::context::EmptyContextProvider;
 use datafusion_pg_catalog::pg_catalog::setup_pg_catalog;
 use datafusion_pg_catalog::sql::PostgresCompatibilityParser;
 use engine::{Error, Result};
+use error::Code;
 use futures::StreamExt;
 use query::rule::unknown;
 use query::{Database, Names, Taking, allowed, as_postgresql, parameter_types};
@@ -271,13 +272,13 @@ fn not_understood(cause: &DataFusionError) -> Error {
     let root = cause.find_root();
     let said = root.strip_backtrace();
     match root {
-        DataFusionError::SQL(..) => Error::policy("Q02", format!("{NO_SQL}: {said}")),
-        DataFusionError::ResourcesExhausted(_) => Error::fault("F15", said),
-        DataFusionError::NotImplemented(_) => Error::policy("Q01", said),
-        _ => unknown::no_function(&said).unwrap_or_else(|| Error::policy("Q02", said)),
+        DataFusionError::SQL(..) => Error::policy(Code::Q02, format!("{NO_SQL}: {said}")),
+        DataFusionError::ResourcesExhausted(_) => Error::fault(Code::F15, said),
+        DataFusionError::NotImplemented(_) => Error::policy(Code::Q01, said),
+        _ => unknown::no_function(&said).unwrap_or_else(|| Error::policy(Code::Q02, said)),
     }
 }
 
 fn wrong(cause: &DataFusionError) -> Error {
-    Error::fault("F03", cause.to_string())
+    Error::fault(Code::F03, cause.to_string())
 }

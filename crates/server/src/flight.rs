@@ -135,7 +135,8 @@ impl Answers {
 /// Who asks of which database and what for, as the call says.
 fn asker<T>(request: &Request<T>) -> Answered<Asker> {
     let header = |name: &str| {
-        let value = request.metadata().get(name).map(|it| it.as_encoded_bytes());
+        let value =
+            request.metadata().get(name).map(tonic::metadata::MetadataValue::as_encoded_bytes);
         String::from_utf8_lossy(value.unwrap_or_default()).into_owned()
     };
     let login = request.extensions().get::<Login>().cloned().ok_or_else(nobody)?;
@@ -211,7 +212,7 @@ fn ipc(schema: &Schema) -> Answered<Bytes> {
 /// An error of the product on this wire: its own words in the message, its code in the header `code`.
 fn status(cause: &Error) -> Status {
     let mut status = Status::new(statuses::of_error(cause).grpc, told(cause));
-    if let Ok(code) = cause.code().parse() {
+    if let Ok(code) = cause.code().as_str().parse() {
         status.metadata_mut().insert("code", code);
     }
     status

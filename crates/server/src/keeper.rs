@@ -13,6 +13,7 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use engine::{Error, Result};
+use error::Code;
 use nix::errno::Errno;
 use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
 use nix::sys::resource::{Resource, setrlimit};
@@ -160,7 +161,7 @@ pub fn first(programs: &Path, folder: &Path) -> Result<()> {
 
 fn unstarted(programs: &Path) -> impl Fn(&dyn std::fmt::Display) -> Error + Copy {
     move |cause| {
-        Error::fault("F18", format!("no PostgreSQL starts: {cause}")).at(programs.display())
+        Error::fault(Code::F18, format!("no PostgreSQL starts: {cause}")).at(programs.display())
     }
 }
 

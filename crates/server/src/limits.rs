@@ -15,6 +15,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use arrow::array::{Array, ArrayRef, RecordBatch, UInt64Array};
 use arrow::compute::take_record_batch;
 use engine::{Error, Result};
+use error::Code;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use self::guesses::Guesses;
@@ -202,7 +203,7 @@ impl Limits {
             return Ok(Held { memory: [own, all] });
         }
         let what = "the memory limit is reached, including undelivered answers and open statements";
-        Err(Error::fault("F15", what).allowed("1 GB for each user").remedy(
+        Err(Error::fault(Code::F15, what).allowed("1 GB for each user").remedy(
             "read or close earlier answers and statements, or ask for fewer rows; paid answers stay free",
         ))
     }
@@ -228,7 +229,7 @@ fn alone(rows: RecordBatch) -> Result<RecordBatch> {
         return Ok(rows);
     }
     let all: UInt64Array = (0_u64..).take(rows.num_rows()).collect();
-    take_record_batch(&rows, &all).map_err(|cause| Error::fault("F03", cause.to_string()))
+    take_record_batch(&rows, &all).map_err(|cause| Error::fault(Code::F03, cause.to_string()))
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@ use datafusion::common::ScalarValue;
 use datafusion::sql::sqlparser::keywords::Keyword;
 use datafusion::sql::sqlparser::tokenizer::Token;
 use engine::{Error, Result};
+use error::Code;
 use query::check_length;
 use serde_json::value::RawValue;
 
@@ -42,7 +43,7 @@ pub fn written_into(sql: &str, values: &[impl Parameter]) -> Result<String> {
             let at = name.strip_prefix('$').and_then(|it| it.parse::<usize>().ok());
             let at = at.and_then(|it| it.checked_sub(1));
             let value = at.and_then(|it| values.get(it)).ok_or_else(|| {
-                Error::input("I68", format!("there is no value for the parameter {name}"))
+                Error::input(Code::I68, format!("there is no value for the parameter {name}"))
                     .remedy("bind a value to each parameter")
             })?;
             let mut literal = value.literal(&name)?;
@@ -130,7 +131,7 @@ impl Parameter for ScalarValue {
         written(self).ok_or_else(|| {
             let what =
                 format!("the parameter {name} of type {} is not allowed here", self.data_type());
-            Error::input("I68", what)
+            Error::input(Code::I68, what)
                 .allowed("texts, whole numbers, decimals, days, flags, lists of these")
         })
     }
@@ -140,7 +141,7 @@ impl Parameter for ScalarValue {
 impl Parameter for Box<RawValue> {
     fn literal(&self, name: &str) -> Result<String> {
         let wrong = |found: &str| {
-            Error::input("I68", format!("the parameter {name} is {found}"))
+            Error::input(Code::I68, format!("the parameter {name} is {found}"))
                 .allowed("null, true, false, numbers, texts, and lists of one of these")
         };
         let unread = |cause| wrong(&format!("not readable: {cause}"));

@@ -77,7 +77,7 @@ impl Metrics {
             Err(cause) if cause.kind() == Kind::Fault => "failed",
             Err(_) => "refused",
         };
-        self.count(outcome, charged.err().map_or("", Error::code));
+        self.count(outcome, charged.err().map_or("", |it| it.code().as_str()));
     }
 
     /// Counts a statement that the PostgreSQL of a user answered, or refused.

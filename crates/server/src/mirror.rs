@@ -7,6 +7,7 @@ use std::io::Cursor;
 use arrow::array::RecordBatch;
 use arrow::csv::WriterBuilder;
 use engine::{Error, Result};
+use error::Code;
 use futures::SinkExt;
 use query::Described;
 use tokio_postgres::config::{Host, SslMode};
@@ -73,7 +74,7 @@ pub enum State {
 /// `I69` when the address is none or the database does not answer.
 pub async fn connect(address: &str) -> Result<Client> {
     let wrong = |cause: &dyn std::error::Error| {
-        Error::input("I69", format!("the database cannot be used: {}", chain(cause)))
+        Error::input(Code::I69, format!("the database cannot be used: {}", chain(cause)))
             .allowed("postgres://user:password@host:port/database, or the password in PGPASSWORD")
     };
     let mut config: Config = address.parse().map_err(|it: tokio_postgres::Error| wrong(&it))?;
@@ -97,7 +98,7 @@ pub async fn connect(address: &str) -> Result<Client> {
     let (tls, _) = trusted.map_err(|all| {
         let all: Vec<String> = all.iter().map(ToString::to_string).collect();
         Error::input(
-            "I69",
+            Code::I69,
             format!("no certificate that the system trusts can be read: {}", all.join(", ")),
         )
         .remedy("install the system's certificates (ca-certificates)")
@@ -158,7 +159,7 @@ async fn begin(work: &Transaction<'_>, schema: &Schema) -> Result<()> {
     match known.map(|it| it.get::<_, String>(0)) {
         Some(comment) if comment.starts_with(MARK) => Ok(()),
         Some(_) => Err(Error::input(
-            "M02",
+            Code::M02,
             format!("the database has a schema {name} that Quorate did not create"),
         )
         .allowed("a database of its own, or one without schemas called released")
@@ -254,7 +255,7 @@ async fn send(work: &Transaction<'_>, table: &str, rows: &[RecordBatch]) -> Resu
         let mut text = Vec::new();
         let mut writer =
             WriterBuilder::new().with_header(false).with_null(NULL.to_owned()).build(&mut text);
-        writer.write(batch).map_err(|cause| Error::fault("F20", cause.to_string()))?;
+        writer.write(batch).map_err(|cause| Error::fault(Code::F20, cause.to_string()))?;
         drop(writer);
         sink.send(Cursor::new(text)).await.map_err(|it: tokio_postgres::Error| refused(&it))?;
     }
@@ -335,7 +336,7 @@ async fn run(work: &Transaction<'_>, sql: &str) -> Result<()> {
 }
 
 fn refused(cause: &tokio_postgres::Error) -> Error {
-    Error::input("M02", format!("the database refuses: {}", chain(cause)))
+    Error::input(Code::M02, format!("the database refuses: {}", chain(cause)))
         .allowed("an owner who may create schemas, and roles where partners have agreements")
         .remedy("nothing was changed; correct what it reports, and copy again")
 }

@@ -1,6 +1,7 @@
 //! Raises and checks the limit on open files. Each connection needs one, and so does each file that a statement reads.
 
 use engine::{Error, Result};
+use error::Code;
 use nix::sys::resource::{RLIM_INFINITY, Resource, getrlimit, setrlimit};
 
 use crate::limits::{STATEMENTS_OF_ONE, places};
@@ -44,7 +45,7 @@ fn check(allowed: Option<u64>) -> Result<()> {
     let needed = u64::try_from(NEEDED).unwrap_or(u64::MAX);
     let Some(allowed) = allowed.filter(|it| *it < needed) else { return Ok(()) };
     let what = format!("this program may open {allowed} files, but needs {needed}");
-    Err(Error::fault("F09", what).allowed(format!("{needed} or more")).remedy(format!(
+    Err(Error::fault(Code::F09, what).allowed(format!("{needed} or more")).remedy(format!(
         "raise the hard limit: `LimitNOFILE={needed}` in the service's unit, `--ulimit nofile={needed}` of a container, \
          or `ulimit -Hn {needed}` as root before it starts"
     )))

@@ -5,6 +5,7 @@ use std::ops::Range;
 use datafusion::sql::sqlparser::dialect::PostgreSqlDialect;
 use datafusion::sql::sqlparser::tokenizer::{Location, Token, Tokenizer};
 use engine::{Error, Result};
+use error::Code;
 use query::check_text;
 
 use crate::catalog::NO_SQL;
@@ -17,7 +18,7 @@ pub fn pieces(sql: &str) -> Result<Vec<(Token, Range<usize>)>> {
     check_text(sql)?;
     let dialect = PostgreSqlDialect {};
     let tokens = Tokenizer::new(&dialect, sql).with_unescape(false).tokenize_with_location();
-    let tokens = tokens.map_err(|cause| Error::policy("Q02", format!("{NO_SQL}: {cause}")))?;
+    let tokens = tokens.map_err(|cause| Error::policy(Code::Q02, format!("{NO_SQL}: {cause}")))?;
     // Tokens come in order, so one walk over the letters finds the bytes of all of them.
     let mut letters = sql.char_indices().peekable();
     let (mut line, mut column) = (1, 1);

@@ -15,6 +15,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use engine::{Error, Result};
+use error::Code;
 use query::{Database, Described, Fixed, Free, PROTECTED, RELEASED, Released, sql_type};
 use tokio::sync::{OnceCell, Semaphore, SemaphorePermit};
 use tokio_postgres::{Client, Config, NoTls};
@@ -193,7 +194,7 @@ impl Postmasters {
         match kept.get_or_try_init(|| self.started(user)).await {
             Ok(_) => Some(kept),
             Err(cause) => {
-                tracing::error!(code = cause.code(), what = %cause, "postgresql");
+                tracing::error!(code = cause.code().as_str(), what = %cause, "postgresql");
                 None
             }
         }
@@ -249,7 +250,7 @@ impl Postmasters {
             match started {
                 Ok(own) => self.spares().push(own),
                 Err(cause) => {
-                    tracing::error!(code = cause.code(), what = %cause, "postgresql");
+                    tracing::error!(code = cause.code().as_str(), what = %cause, "postgresql");
                     return;
                 }
             }
@@ -362,7 +363,7 @@ async fn connect(
 }
 
 fn unstarted(cause: &dyn std::fmt::Display) -> Error {
-    Error::fault("F18", format!("no PostgreSQL starts: {cause}"))
+    Error::fault(Code::F18, format!("no PostgreSQL starts: {cause}"))
         .remedy("see its message, or run without PostgreSQL: --postgres-programs off")
 }
 
@@ -551,7 +552,8 @@ impl Postmaster {
             return Ok(Arc::clone(released));
         }
         let Free { tables, views, released } = read.await?;
-        let unwritten = |cause: arrow::error::ArrowError| Error::fault("F20", cause.to_string());
+        let unwritten =
+            |cause: arrow::error::ArrowError| Error::fault(Code::F20, cause.to_string());
         let digest = |it: &(Described, Fixed)| Ok((it.0.name.clone(), it.1.digest()?.to_owned()));
         let has =
             tables.iter().map(digest).collect::<std::result::Result<_, _>>().map_err(unwritten)?;

@@ -22,6 +22,7 @@ use arrow::datatypes::{DataType, SchemaRef};
 use engine::policy::Within;
 use engine::run::{Partner, Party, Run};
 use engine::{Error, Kind, Result};
+use error::Code;
 use privacy::Budget;
 use query::{
     Answer, Database, Decision, Described, Free, Parsed, Paying, QuerySession, SnapshotCache,
@@ -399,7 +400,7 @@ impl Service {
                 charged.try_for_each(|it| trail.note(Happened::Charged, name, None, Some(&it.id)))
             }
             Err(cause) if counts => {
-                trail.note(Happened::QuestionFailed, name, None, Some(cause.code()))
+                trail.note(Happened::QuestionFailed, name, None, Some(cause.code().as_str()))
             }
             Err(_) => Ok(()),
         };
@@ -417,7 +418,7 @@ impl Service {
         Partner::of(self.run.instance, self.run.policy, party).inspect_err(|cause| {
             if !cause.is_for_clients() {
                 // Partners learn the code alone: what is wrong is for who can mend it.
-                tracing::error!(code = cause.code(), what = %cause, "agreement");
+                tracing::error!(code = cause.code().as_str(), what = %cause, "agreement");
             }
         })
     }
@@ -440,17 +441,17 @@ impl Service {
 /// Whoever asks is answered also where the trail cannot be written; the service is not ready then.
 fn told_of_trail(noted: access::Result<()>) {
     if let Err(cause) = noted {
-        tracing::error!(code = cause.code, "the trail cannot be written");
+        tracing::error!(code = cause.code.as_str(), "the trail cannot be written");
     }
 }
 
 fn stopped() -> Error {
-    Error::fault("F03", "a statement stopped the thread that it ran on")
+    Error::fault(Code::F03, "a statement stopped the thread that it ran on")
 }
 
 /// What is said of rows that no worker can be given.
 fn unwritten(cause: impl std::fmt::Display) -> Error {
-    Error::fault("F03", format!("rows cannot be handed over: {cause}"))
+    Error::fault(Code::F03, format!("rows cannot be handed over: {cause}"))
 }
 
 /// Applies the settings of `asker` to a query session.

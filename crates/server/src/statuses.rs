@@ -4,7 +4,7 @@
 
 use axum::http::StatusCode;
 use engine::{Error, Kind};
-use tonic::Code;
+use error::Code;
 
 use crate::catalog::NO_SQL;
 
@@ -16,33 +16,37 @@ pub struct Statuses {
     /// For HTTP.
     pub http: StatusCode,
     /// For Flight SQL.
-    pub grpc: Code,
+    pub grpc: tonic::Code,
 }
 
-const fn row(sqlstate: &'static str, http: StatusCode, grpc: Code) -> Statuses {
+const fn row(sqlstate: &'static str, http: StatusCode, grpc: tonic::Code) -> Statuses {
     Statuses { sqlstate, http, grpc }
 }
 
 const UNSUPPORTED: Statuses =
-    row(FEATURE_NOT_SUPPORTED, StatusCode::BAD_REQUEST, Code::Unimplemented);
+    row(FEATURE_NOT_SUPPORTED, StatusCode::BAD_REQUEST, tonic::Code::Unimplemented);
 const INVALID: Statuses =
-    row(INVALID_PARAMETER_VALUE, StatusCode::BAD_REQUEST, Code::InvalidArgument);
+    row(INVALID_PARAMETER_VALUE, StatusCode::BAD_REQUEST, tonic::Code::InvalidArgument);
 const FORBIDDEN: Statuses =
-    row(INSUFFICIENT_PRIVILEGE, StatusCode::FORBIDDEN, Code::PermissionDenied);
-const BUDGET_SPENT: Statuses =
-    row(CONFIGURATION_LIMIT_EXCEEDED, StatusCode::TOO_MANY_REQUESTS, Code::ResourceExhausted);
+    row(INSUFFICIENT_PRIVILEGE, StatusCode::FORBIDDEN, tonic::Code::PermissionDenied);
+const BUDGET_SPENT: Statuses = row(
+    CONFIGURATION_LIMIT_EXCEEDED,
+    StatusCode::TOO_MANY_REQUESTS,
+    tonic::Code::ResourceExhausted,
+);
 const TOO_LARGE: Statuses =
-    row(INSUFFICIENT_RESOURCES, StatusCode::PAYLOAD_TOO_LARGE, Code::ResourceExhausted);
-const INTERNAL: Statuses = row(INTERNAL_ERROR, StatusCode::INTERNAL_SERVER_ERROR, Code::Internal);
+    row(INSUFFICIENT_RESOURCES, StatusCode::PAYLOAD_TOO_LARGE, tonic::Code::ResourceExhausted);
+const INTERNAL: Statuses =
+    row(INTERNAL_ERROR, StatusCode::INTERNAL_SERVER_ERROR, tonic::Code::Internal);
 
 /// The statuses of one of Quorate's errors.
 pub fn of_error(cause: &Error) -> Statuses {
     match (cause.kind(), cause.code()) {
         (Kind::Budget, _) => BUDGET_SPENT,
-        (Kind::Policy, "Q01") => UNSUPPORTED,
-        (Kind::Policy, "Q02") => Statuses { sqlstate: of_q02(cause), ..INVALID },
-        (Kind::Policy, "Q15") => Statuses { sqlstate: STATEMENT_TOO_COMPLEX, ..INVALID },
-        (_, "F15") => TOO_LARGE,
+        (Kind::Policy, Code::Q01) => UNSUPPORTED,
+        (Kind::Policy, Code::Q02) => Statuses { sqlstate: of_q02(cause), ..INVALID },
+        (Kind::Policy, Code::Q15) => Statuses { sqlstate: STATEMENT_TOO_COMPLEX, ..INVALID },
+        (_, Code::F15) => TOO_LARGE,
         (Kind::Policy, _) => FORBIDDEN,
         (Kind::Input, _) => INVALID,
         (Kind::Fault | Kind::Check, _) => INTERNAL,
@@ -139,15 +143,20 @@ mod tests {
     #[test]
     fn an_error_has_the_same_statuses_directly_and_through_postgresql() {
         for (cause, sqlstate, http, grpc) in [
-            (Error::policy("Q01", ""), "0A000", 400, Code::Unimplemented),
-            (Error::policy("Q02", NO_SQL), "42601", 400, Code::InvalidArgument),
-            (Error::policy("Q02", "there is no table `x`"), "42P01", 400, Code::InvalidArgument),
-            (Error::policy("Q15", ""), "54001", 400, Code::InvalidArgument),
-            (Error::policy("Q03", ""), "42501", 403, Code::PermissionDenied),
-            (Error::input("I68", ""), "22023", 400, Code::InvalidArgument),
-            (Error::budget("L06", ""), "53400", 429, Code::ResourceExhausted),
-            (Error::fault("F15", ""), "53000", 413, Code::ResourceExhausted),
-            (Error::fault("F03", ""), "XX000", 500, Code::Internal),
+            (Error::policy(Code::Q01, ""), "0A000", 400, tonic::Code::Unimplemented),
+            (Error::policy(Code::Q02, NO_SQL), "42601", 400, tonic::Code::InvalidArgument),
+            (
+                Error::policy(Code::Q02, "there is no table `x`"),
+                "42P01",
+                400,
+                tonic::Code::InvalidArgument,
+            ),
+            (Error::policy(Code::Q15, ""), "54001", 400, tonic::Code::InvalidArgument),
+            (Error::policy(Code::Q03, ""), "42501", 403, tonic::Code::PermissionDenied),
+            (Error::input(Code::I68, ""), "22023", 400, tonic::Code::InvalidArgument),
+            (Error::budget(Code::L06, ""), "53400", 429, tonic::Code::ResourceExhausted),
+            (Error::fault(Code::F15, ""), "53000", 413, tonic::Code::ResourceExhausted),
+            (Error::fault(Code::F03, ""), "XX000", 500, tonic::Code::Internal),
         ] {
             assert_eq!(of_error(&cause).sqlstate, sqlstate, "{cause}");
             for found in [of_error(&cause), of_sqlstate(sqlstate)] {

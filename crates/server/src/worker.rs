@@ -16,6 +16,7 @@ use arrow::datatypes::{Schema, SchemaRef};
 use arrow::error::ArrowError;
 use arrow::ipc::writer::StreamWriter;
 use engine::{Error, Result};
+use error::Code;
 use nix::errno::Errno;
 use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
 use nix::sys::resource::{Resource, UsageWho, getrlimit, getrusage, setrlimit};
@@ -44,7 +45,7 @@ const STACK: usize = 64 << 20;
 /// A fault when it was not started by a server.
 pub fn run() -> Result<()> {
     let wrong = |cause: std::io::Error| {
-        Error::fault("F17", format!("invalid environment for a worker: {cause}"))
+        Error::fault(Code::F17, format!("invalid environment for a worker: {cause}"))
             .remedy("`quorate serve` starts its workers itself")
     };
     limit().map_err(wrong)?;
@@ -184,7 +185,7 @@ impl Rows<'_, '_> {
 }
 
 fn unwritten(cause: impl std::fmt::Display) -> Error {
-    Error::fault("F03", format!("rows cannot be handed over: {cause}"))
+    Error::fault(Code::F03, format!("rows cannot be handed over: {cause}"))
 }
 
 /// Allows the process so many more seconds of processor time.

@@ -19,6 +19,7 @@ use arrow::datatypes::{DataType, SchemaRef};
 use arrow::error::ArrowError;
 use arrow::ipc::reader::StreamDecoder;
 use engine::{Error, Result};
+use error::Code;
 use futures::{SinkExt, StreamExt};
 use query::{Database, Fixed, Work};
 use tokio::net::UnixStream;
@@ -125,7 +126,7 @@ impl From<io::Error> for Undone {
 
 impl From<ArrowError> for Undone {
     fn from(cause: ArrowError) -> Self {
-        Self::Ended(Error::fault("F03", format!("rows cannot be handed over: {cause}")))
+        Self::Ended(Error::fault(Code::F03, format!("rows cannot be handed over: {cause}")))
     }
 }
 
@@ -197,7 +198,7 @@ impl Workers {
     }
 
     fn unstarted(&self, cause: &str) -> Error {
-        Error::fault("F17", format!("no worker process can be started: {cause}"))
+        Error::fault(Code::F17, format!("no worker process can be started: {cause}"))
             .at(self.launch.program.display())
             .remedy("allow this user more processes, or memory")
     }
@@ -295,13 +296,13 @@ impl Workers {
 
 /// Tells the operator that a worker was ended.
 fn ended(cause: Error) -> Error {
-    tracing::warn!(code = cause.code(), "a statement ended its worker");
+    tracing::warn!(code = cause.code().as_str(), "a statement ended its worker");
     cause
 }
 
 /// What is said of a statement that ended its worker.
 fn spent() -> Error {
-    Error::fault("F15", "the statement needed too much memory or time")
+    Error::fault(Code::F15, "the statement needed too much memory or time")
         .allowed("1 GB, one minute of processor time, 90 s")
         .remedy("ask for fewer rows or shorter texts, or aggregate them")
 }

@@ -1,5 +1,6 @@
 //! What went wrong, for the person who can put it right. Codes: docs/errors.md.
 
+use error::Code;
 use std::fmt;
 use std::path::Path;
 
@@ -9,7 +10,7 @@ pub type Result<T> = std::result::Result<T, Error>;
 /// One clear error: code, what, where, what was allowed, what to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Error {
-    code: &'static str,
+    code: Code,
     what: String,
     place: Option<String>,
     allowed: Option<String>,
@@ -17,13 +18,13 @@ pub struct Error {
 }
 
 impl Error {
-    pub(crate) fn new(code: &'static str, what: impl Into<String>) -> Self {
+    pub(crate) fn new(code: Code, what: impl Into<String>) -> Self {
         Self { code, what: what.into(), place: None, allowed: None, remedy: None }
     }
 
     /// A failure of the file system.
     pub(crate) fn disk(act: &str, path: &Path, cause: &dyn fmt::Display) -> Self {
-        Self::new("F01", format!("cannot {act}: {cause}")).at(path.display())
+        Self::new(Code::F01, format!("cannot {act}: {cause}")).at(path.display())
     }
 
     /// Says where: a file, a line, a column.
@@ -43,7 +44,7 @@ impl Error {
 
     /// The stable code, e.g. `T03`.
     #[must_use]
-    pub const fn code(&self) -> &'static str {
+    pub const fn code(&self) -> Code {
         self.code
     }
 }

@@ -6,6 +6,7 @@ use std::io::{BufWriter, Write};
 use std::path::{Path, PathBuf};
 
 use crate::error::{Error, Result};
+use error::Code;
 
 /// A folder that is being written and does not have its name yet.
 pub(crate) struct Draft {
@@ -21,7 +22,7 @@ impl Draft {
     /// T06 when it is there already or lies in one of the `releases`.
     pub fn start(to: &Path, releases: &[PathBuf]) -> Result<Self> {
         let taken = |what: &str| {
-            Error::new("T06", what)
+            Error::new(Code::T06, what)
                 .at(to.display())
                 .allowed("a folder that does not exist, apart from the releases")
                 .remedy("name another folder with --to")

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use error::Code;
 use serde::Serialize;
 
 use crate::doing::{Active, ranks};
@@ -85,7 +86,7 @@ pub struct Source {
 /// T01 to T11 (docs/errors.md); F01 when the file system fails.
 pub fn make(request: &Request<'_>) -> Result<Twin> {
     if request.people.is_some_and(|it| it == 0 || it > PEOPLE_MAX) {
-        return Err(Error::new("T05", "a twin of no people, or of too many")
+        return Err(Error::new(Code::T05, "a twin of no people, or of too many")
             .at("--people")
             .allowed(format!("1 to {PEOPLE_MAX}"))
             .remedy("leave --people out for as many as the releases count"));

@@ -13,6 +13,7 @@ use crate::number::{index, position, real};
 use crate::places::Places;
 use crate::space::{Axis, Layer, NOWHERE, Space};
 use crate::table::Book;
+use error::Code;
 
 /// Fitted people over a space, with the tables that they were fitted to.
 pub(crate) struct Fitted {
@@ -53,7 +54,7 @@ impl Model {
         let residents = Fitted::of(book, space, &residents, &start, Uncovered::Empty);
         if residents.total() < 1.0 {
             return Err(Error::new(
-                "T05",
+                Code::T05,
                 "no cell of the residents tables is published: nobody to make",
             )
             .allowed("a residents release with at least one published cell")

@@ -7,6 +7,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use error::Code;
 use reference::{Geography, Level, Place, Zone};
 
 use crate::error::{Error, Result};
@@ -35,7 +36,7 @@ impl Places<'_> {
     /// T08 for a list that leaves a gap or has no such columns.
     pub fn read(path: &Path) -> Result<Self> {
         let wrong = |what: String| {
-            Error::new("T08", format!("the list of zones cannot be used: {what}"))
+            Error::new(Code::T08, format!("the list of zones cannot be used: {what}"))
                 .at(path.display())
                 .allowed("a CSV file with the columns id, level, parent and, if wanted, lad")
                 .remedy("give the list of zones that the operator publishes")

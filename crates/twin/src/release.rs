@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 use std::path::{Component, Path, PathBuf};
 
+use error::Code;
 use serde::Deserialize;
 
 use crate::error::{Error, Result};
@@ -52,7 +53,7 @@ pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
     releases.sort_by(|a, b| a.manifest.id.cmp(&b.manifest.id));
     if let Some([it, _]) = releases.array_windows().find(|[a, b]| a.manifest.id == b.manifest.id) {
         let what = format!("the release {} is given twice", it.manifest.id);
-        return Err(Error::new("T09", what).remedy("name each release folder once"));
+        return Err(Error::new(Code::T09, what).remedy("name each release folder once"));
     }
     // Residents may be of an earlier month: a calendar measures them less often.
     let residents = releases.iter().filter(|it| it.manifest.product == crate::RESIDENTS).count();
@@ -64,7 +65,7 @@ pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
     if let Some((a, b)) = releases.iter().find(is_other).zip(newest) {
         let of = |it: &Release| format!("{} is of {}", it.manifest.id, it.manifest.period);
         let what = format!("releases of two periods: {}, {}", of(a), of(b));
-        return Err(Error::new("T03", what)
+        return Err(Error::new(Code::T03, what)
             .allowed("releases of one calendar month; residents may be of an earlier one")
             .remedy("make one twin for each month"));
     }
@@ -75,12 +76,12 @@ pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
         let own = releases.iter().filter(|it| it.manifest.product == *twice);
         let ids: Vec<&str> = own.map(|it| it.manifest.id.as_str()).collect();
         let what = format!("two releases of {twice} for one month: {}", ids.join(", "));
-        return Err(Error::new("T11", what)
+        return Err(Error::new(Code::T11, what)
             .allowed("one release of each product")
             .remedy("take the current one: `superseded` in released tables tells which are not"));
     }
     if !releases.iter().any(|it| it.manifest.product == crate::RESIDENTS) {
-        return Err(Error::new("T04", "none of the releases says where people live")
+        return Err(Error::new(Code::T04, "none of the releases says where people live")
             .allowed("one release of the product `residents` at least")
             .remedy("name the residents release of the same month, or the newest before it, too"));
     }
@@ -90,7 +91,7 @@ pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
 impl Release {
     fn read(folder: &Path) -> Result<Self> {
         let none = |what: String| {
-            Error::new("T01", what)
+            Error::new(Code::T01, what)
                 .at(folder.display())
                 .allowed("a folder as `quorate release run` publishes it, with manifest.json and data.csv")
                 .remedy("name the release folders themselves, e.g. releases/residents-2026-10-c000000")
@@ -118,7 +119,7 @@ impl Release {
         let mut data = None;
         for (name, digest) in &manifest.files {
             let changed = |what: String| {
-                Error::new("T02", what)
+                Error::new(Code::T02, what)
                     .at(folder.join(name).display())
                     .allowed("files whose BLAKE3 is the one in manifest.json")
                     .remedy("get an untouched copy of the release folder")

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 
+use error::Code;
 use reference::Level;
 
 use crate::error::{Error, Result};
@@ -66,9 +67,12 @@ impl Space {
     pub fn new(axes: Vec<Axis>) -> Result<Self> {
         let size = axes.iter().try_fold(1_usize, |all, it| all.checked_mul(it.size));
         let size = size.filter(|it| *it <= CELLS_MAX).ok_or_else(|| {
-            Error::new("T10", "the tables have more combinations of values than can be modelled")
-                .allowed(format!("{CELLS_MAX} combinations of the finest values"))
-                .remedy("give the list of zones with --zones, or leave the finest release out")
+            Error::new(
+                Code::T10,
+                "the tables have more combinations of values than can be modelled",
+            )
+            .allowed(format!("{CELLS_MAX} combinations of the finest values"))
+            .remedy("give the list of zones with --zones, or leave the finest release out")
         })?;
         Ok(Self { axes, size })
     }
@@ -224,7 +228,7 @@ fn place_axis(book: &Book, dims: &BTreeSet<usize>, places: &Places<'_>) -> Resul
         });
         let parents: Option<Vec<u32>> = parents.collect();
         let parents = parents.ok_or_else(|| {
-            Error::new("T08", format!("the {fine} {code:?} is in no known list of zones"))
+            Error::new(Code::T08, format!("the {fine} {code:?} is in no known list of zones"))
                 .allowed("codes of Great Britain by postcode, or of the list of --zones")
                 .remedy("give the list of zones that the operator publishes: --zones FILE")
         })?;

@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use error::Code;
 use publication::{ALL, HIDDEN, MISSING, OTHER};
 use reference::from_sheet;
 
@@ -127,7 +128,7 @@ impl Book {
     fn add(&mut self, release: &Release) -> Result<()> {
         let id = &release.manifest.id;
         let wrong = |line: u64, what: &str| {
-            Error::new("T07", what)
+            Error::new(Code::T07, what)
                 .at(format!("data.csv of {id}, line {line}"))
                 .allowed("level, dimensions, people, people_lo, people_hi, …, status")
                 .remedy("use a twin of the same version as the release, or a newer one")

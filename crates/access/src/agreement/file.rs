@@ -12,6 +12,7 @@
 //! authority = false          # when it is left out
 //! ```
 
+use error::Code;
 use jiff::civil::Date;
 use serde::{Deserialize, Deserializer, de};
 
@@ -49,19 +50,19 @@ struct Months {
 pub(super) fn parse(partner: &Name, text: &str) -> Result<Agreement> {
     let file: File = toml::from_str(text).map_err(|cause| {
         let what = format!("the agreement cannot be read: {}", cause.to_string().trim_end());
-        AccessError::input("A06", what).remedy("correct the line")
+        AccessError::input(Code::A06, what).remedy("correct the line")
     })?;
     let File { purposes, products, questions, areas, periods, share, expires, authority } = file;
     check_list("purposes", &purposes)?;
     check_list("products", &products)?;
     check_list("areas", &areas)?;
     if purposes.is_empty() {
-        return Err(AccessError::input("A06", "`purposes` is empty")
+        return Err(AccessError::input(Code::A06, "`purposes` is empty")
             .allowed("one purpose or more, each a word or phrase")
             .remedy("say what the partner may use the numbers for"));
     }
     if authority && questions {
-        return Err(AccessError::input("A06", "`questions` is true for an authority")
+        return Err(AccessError::input(Code::A06, "`questions` is true for an authority")
             .allowed("`questions = false` where `authority = true`")
             .remedy("remove the questions; a public authority reads released tables only"));
     }
@@ -83,8 +84,10 @@ fn check_list(key: &str, texts: &[String]) -> Result<()> {
     let plain = |it: &str| !it.is_empty() && it.trim() == it && !it.contains(char::is_control);
     match texts.iter().find(|it| !plain(it)) {
         None => Ok(()),
-        Some(text) => Err(AccessError::input("A06", format!("`{key}` holds {}", excerpt(text)))
-            .allowed("text on one line, without space around it")),
+        Some(text) => {
+            Err(AccessError::input(Code::A06, format!("`{key}` holds {}", excerpt(text)))
+                .allowed("text on one line, without space around it"))
+        }
     }
 }
 

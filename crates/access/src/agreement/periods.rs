@@ -4,6 +4,7 @@ use std::fmt;
 
 use crate::error::{AccessError, Result};
 use crate::name::excerpt;
+use error::Code;
 
 /// Months from one to another, both included, or from one on.
 ///
@@ -25,7 +26,8 @@ impl Periods {
         match &to {
             Some(to) if *to < from => {
                 let what = format!("`periods` ends in {to}, before it begins in {from}");
-                Err(AccessError::input("A06", what).allowed("`to` not before `from`, or no `to`"))
+                Err(AccessError::input(Code::A06, what)
+                    .allowed("`to` not before `from`, or no `to`"))
             }
             _ => Ok(Self { from, to }),
         }
@@ -64,7 +66,7 @@ fn check(key: &str, text: &str) -> Result<()> {
     if is_month(text) {
         return Ok(());
     }
-    Err(AccessError::input("A06", format!("`{key}` is {}", excerpt(text)))
+    Err(AccessError::input(Code::A06, format!("`{key}` is {}", excerpt(text)))
         .allowed("a month, e.g. \"2026-10\""))
 }
 
@@ -106,7 +108,7 @@ mod tests {
     fn months_that_are_none_are_refused() {
         let check = |from: &str, to: Option<&str>, what: &str| {
             let refused = Periods::new(from.to_owned(), to.map(str::to_owned)).unwrap_err();
-            assert_eq!((refused.code, refused.what.as_str()), ("A06", what));
+            assert_eq!((refused.code.as_str(), refused.what.as_str()), ("A06", what));
         };
         check("2026-1", None, "`periods.from` is `2026-1`");
         check("2026-10", Some("soon"), "`periods.to` is `soon`");

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use error::Code;
 use serde::{Deserialize, Deserializer};
 
 use crate::error::{AccessError, Result};
@@ -43,7 +44,7 @@ impl Share {
     /// `A06` when the text is no decimal from 0 to 1 with at most nine digits after its point.
     pub fn parse(text: &str) -> Result<Self> {
         exactly(text).map(|billionths| Self { billionths }).ok_or_else(|| {
-            AccessError::input("A06", format!("`share` is {}", excerpt(text))).allowed(ALLOWED)
+            AccessError::input(Code::A06, format!("`share` is {}", excerpt(text))).allowed(ALLOWED)
         })
     }
 }

@@ -152,7 +152,7 @@ fn a_role_is_asked_before_its_agreement() {
     let check = |role: Role, partner: &str, wanted: Use<'_>, code: Option<&str>| {
         let partner = role.has_partner().then(|| Name::new(partner).unwrap());
         let checked = agreements.check((role, partner.as_ref()), &wanted, TODAY);
-        assert_eq!(checked.err().map(|it| it.code), code, "{role} of {partner:?}");
+        assert_eq!(checked.err().map(|it| it.code.as_str()), code, "{role} of {partner:?}");
     };
     let unbought = Use { products: &["presence"], ..READING };
     check(Role::Analyst, "acme", READING, None);
@@ -175,7 +175,7 @@ fn a_file_that_is_wrong_says_where() {
     let check = |from: &str, to: &str, what: &str| {
         assert!(FULL.contains(from), "{from}");
         let wrong = read(&FULL.replace(from, to)).unwrap_err();
-        assert_eq!((wrong.code, wrong.kind()), ("A06", Kind::Input));
+        assert_eq!((wrong.code.as_str(), wrong.kind()), ("A06", Kind::Input));
         assert!(wrong.what.contains(what), "{wrong}");
         assert!(wrong.at.unwrap().ends_with("agreements/acme.toml"));
     };
@@ -215,7 +215,7 @@ fn all_agreements_are_read_and_each_says_what_is_wrong_with_it() {
     let all = Agreements::of(dir.path()).all().unwrap();
     let found = all.iter().map(|(path, agreement)| {
         let name = path.file_name().unwrap().to_str().unwrap();
-        (name, agreement.as_ref().map(|it| it.questions).map_err(|it| it.code))
+        (name, agreement.as_ref().map(|it| it.questions).map_err(|it| it.code.as_str()))
     });
     let wanted = [
         ("Bad Name.toml", Err("A06")),

@@ -110,7 +110,7 @@ fn a_secret_moved_to_another_row_opens_nothing() {
         (SELECT salt, iterations, secret FROM user WHERE name = 'bob') WHERE name = 'jane'";
     assert_eq!(store.execute(moved, []).unwrap(), 1);
     let refused = world.accounts.check_password("jane", PASSWORD).err().unwrap();
-    assert_eq!((refused.code, refused.at.as_deref()), ("A04", Some("user jane")));
+    assert_eq!((refused.code.as_str(), refused.at.as_deref()), ("A04", Some("user jane")));
 }
 
 #[test]

@@ -13,6 +13,7 @@ use std::path::{Path, PathBuf};
 
 use chacha20poly1305::aead::{Aead, KeyInit, Payload};
 use chacha20poly1305::{XChaCha20Poly1305, XNonce};
+use error::Code;
 use zeroize::Zeroizing;
 
 use super::{Salt, Salted};
@@ -84,7 +85,7 @@ impl AccountKey {
         let payload = Payload { msg: salted.as_slice(), aad: name.as_bytes() };
         let sealed = self.cipher.encrypt(&XNonce::from(nonce), payload);
         let sealed =
-            sealed.map_err(|_| AccessError::fault("A04", "a password was not encrypted"))?;
+            sealed.map_err(|_| AccessError::fault(Code::A04, "a password was not encrypted"))?;
         Ok([nonce.as_slice(), &sealed].concat())
     }
 
@@ -101,7 +102,7 @@ impl AccountKey {
             text.as_slice().try_into().ok().map(Zeroizing::new)
         };
         open().ok_or_else(|| {
-            AccessError::fault("A04", "the secret of a user was changed outside the program")
+            AccessError::fault(Code::A04, "the secret of a user was changed outside the program")
                 .at(format!("user {name}"))
                 .remedy("set a new password for the user")
         })
@@ -150,7 +151,7 @@ fn read(path: &Path) -> Result<Zeroizing<[u8; 32]>> {
     let length =
         file.metadata().map_err(|cause| AccessError::disk("read a key", path, &cause))?.len();
     if length != 32 {
-        return Err(AccessError::fault("A04", "the key of the accounts is damaged")
+        return Err(AccessError::fault(Code::A04, "the key of the accounts is damaged")
             .at(path.display())
             .allowed("32 bytes")
             .remedy(RESTORE));
@@ -161,7 +162,7 @@ fn read(path: &Path) -> Result<Zeroizing<[u8; 32]>> {
 }
 
 fn missing(path: &Path) -> AccessError {
-    AccessError::fault("A04", "the key of the accounts is missing")
+    AccessError::fault(Code::A04, "the key of the accounts is missing")
         .at(path.display())
         .remedy(RESTORE)
 }
@@ -188,7 +189,7 @@ mod tests {
         assert_ne!(sealed, key.seal("jane", &secret).unwrap(), "a nonce is used once");
 
         let refused = |key: &AccountKey, name: &str, sealed: &[u8]| {
-            assert_eq!(key.unseal(name, sealed).err().map(|it| it.code), Some("A04"));
+            assert_eq!(key.unseal(name, sealed).err().map(|it| it.code.as_str()), Some("A04"));
         };
         refused(&key, "john", &sealed);
         refused(&AccountKey::derive(&[2; 32]), "jane", &sealed);

@@ -100,7 +100,7 @@ fn a_missing_key_is_never_made_anew() {
     let world = World::with_users();
     fs::remove_file(world.key()).unwrap();
     let missing = world.open_again().err().unwrap();
-    assert_eq!((missing.code, missing.kind()), ("A04", crate::Kind::Fault));
+    assert_eq!((missing.code.as_str(), missing.kind()), ("A04", crate::Kind::Fault));
     assert_eq!(
         missing.to_string(),
         format!(
@@ -120,7 +120,10 @@ fn another_key_is_noticed() {
     assert_eq!(other.what, "the key belongs to another account store");
     fs::write(world.key(), [7; 31]).unwrap();
     let short = world.open_again().err().unwrap();
-    assert_eq!((short.code, short.what.as_str()), ("A04", "the key of the accounts is damaged"));
+    assert_eq!(
+        (short.code.as_str(), short.what.as_str()),
+        ("A04", "the key of the accounts is damaged")
+    );
 }
 
 #[test]
@@ -129,7 +132,7 @@ fn what_is_no_account_store_is_left_as_it_is() {
         let world = World::new();
         fs::write(world.store(), &bytes).unwrap();
         let wrong = world.open_again().err().unwrap();
-        assert_eq!((wrong.code, wrong.what.starts_with(what)), ("A04", true), "{wrong}");
+        assert_eq!((wrong.code.as_str(), wrong.what.starts_with(what)), ("A04", true), "{wrong}");
         assert_eq!(fs::read(world.store()).unwrap(), bytes);
     };
     check(b"not a database, and longer than a header".repeat(40), "the account store failed");

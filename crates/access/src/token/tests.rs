@@ -70,7 +70,10 @@ fn who_is_disabled_has_no_token() {
     world.accounts.disable("jane", now()).unwrap();
     assert_eq!(world.accounts.check_token(&made.text, now()).unwrap(), None);
     let refused = world.accounts.issue(&new("jane", BOTH), now()).err().unwrap();
-    assert_eq!((refused.code, refused.what.as_str()), ("A01", "the user jane is disabled"));
+    assert_eq!(
+        (refused.code.as_str(), refused.what.as_str()),
+        ("A01", "the user jane is disabled")
+    );
     world.accounts.enable("jane").unwrap();
     assert!(world.accounts.check_token(&made.text, now()).unwrap().is_some());
 }
@@ -80,7 +83,7 @@ fn a_token_allows_no_more_than_its_users_role() {
     let world = World::with_users();
     let check = |user: &str, scopes: &[Scope], wanted: Result<&str, &str>| {
         let made = world.accounts.issue(&new(user, scopes), now());
-        let made = made.map(|it| words(&it.token.scopes)).map_err(|it| it.code);
+        let made = made.map(|it| words(&it.token.scopes)).map_err(|it| it.code.as_str());
         assert_eq!(made.as_deref().map_err(|it| *it), wanted, "{user} {scopes:?}");
     };
     check("jane", BOTH, Ok("released questions"));
@@ -111,7 +114,7 @@ fn a_token_ends_within_a_year() {
     let now = time("2026-11-26T12:00:00Z");
     let check = |expires: &str, allowed: bool| {
         let new = NewToken { expires: time(expires), ..new("jane", BOTH) };
-        let made = world.accounts.issue(&new, now).map(|_| ()).map_err(|it| it.code);
+        let made = world.accounts.issue(&new, now).map(|_| ()).map_err(|it| it.code.as_str());
         assert_eq!(made, if allowed { Ok(()) } else { Err("A05") }, "{expires}");
     };
     check("2026-11-26T12:00:00.000000001Z", true);
@@ -133,7 +136,7 @@ fn a_label_is_one_line() {
     let world = World::with_users();
     let check = |label: &str, allowed: bool| {
         let made = world.accounts.issue(&NewToken { label, ..new("jane", BOTH) }, now());
-        assert_eq!(made.map(|_| ()).map_err(|it| it.code).is_ok(), allowed, "{label:?}");
+        assert_eq!(made.map(|_| ()).map_err(|it| it.code.as_str()).is_ok(), allowed, "{label:?}");
     };
     check("é".repeat(100).as_str(), true);
     check("é".repeat(101).as_str(), false);

@@ -7,6 +7,7 @@ use std::fs;
 use std::io;
 use std::path::Path;
 
+use error::Code;
 use jiff::Timestamp;
 
 use super::{Event, Happened, Trail, lock};
@@ -56,7 +57,7 @@ impl Trail {
         if found != before {
             self.write(&self.changes(&before, &found))?;
             let text = serde_json::to_vec_pretty(&found)
-                .map_err(|it| AccessError::fault("F20", it.to_string()))?;
+                .map_err(|it| AccessError::fault(Code::F20, it.to_string()))?;
             let draft = self.folder.join(format!("rules.json.{}", std::process::id()));
             let replaced = fs::write(&draft, text).and_then(|()| fs::rename(&draft, &noted));
             replaced.map_err(|cause| wrong("write the trail", &cause))?;

@@ -36,7 +36,10 @@ fn a_partner_is_where_the_role_has_one() {
     let world = World::new();
     let check = |role: Role, partner: Option<&str>, what: Option<&str>| {
         let added = world.accounts.add(&NewUser { name: "x", role, partner }, PASSWORD, now());
-        assert_eq!(added.err().map(|it| format!("{} {}", it.code, it.what)).as_deref(), what);
+        assert_eq!(
+            added.err().map(|it| format!("{} {}", it.code.as_str(), it.what)).as_deref(),
+            what
+        );
     };
     check(Role::Analyst, None, Some("A02 the role analyst needs a partner"));
     check(Role::Buyer, None, Some("A02 the role buyer needs a partner"));

@@ -4,6 +4,7 @@
 //! which may be grouped by and confined to anything of a row. A row of a place or site on no list is in no cell of
 //! either: nothing tells of it, not even that it was. Proof: tally.md.
 
+use error::Code;
 use publication::dimension::{Codes, Dimension, NOWHERE};
 use publication::{Filter, Measure, View};
 use serde::{Deserialize, Serialize};
@@ -141,7 +142,7 @@ impl Lookups {
 }
 
 fn too_many() -> Error {
-    Error::policy("P05", "a question has more row cells than can be numbered")
+    Error::policy(Code::P05, "a question has more row cells than can be numbered")
 }
 
 /// What a packed row adds to a sum: at least one unit.
@@ -220,7 +221,7 @@ fn check_measures(plan: &PrivatePlan) -> Result<()> {
 }
 
 fn no_such(view: View, what: &str) -> Error {
-    Error::policy("P03", format!("rows of view {view:?} cannot be {what}")).allowed(
+    Error::policy(Code::P03, format!("rows of view {view:?} cannot be {what}")).allowed(
         "subscriber: no rows; presence: present_in, day, hour, day_type; visit: site or category, day, hour, \
          day_type, and minutes",
     )
@@ -253,7 +254,7 @@ fn row_lookup(view: View, rows: &[Dimension], codes: &Codes) -> Result<Vec<u32>>
             Ok(codes.list(*dimension).positions().to_vec())
         }
         _ => Err(Error::policy(
-            "P03",
+            Code::P03,
             format!("rows of view {view:?} cannot be grouped by {rows:?}"),
         )
         .allowed(

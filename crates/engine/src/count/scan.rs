@@ -18,6 +18,7 @@ use datafusion::datasource::source::DataSourceExec;
 use datafusion::parquet::arrow::arrow_reader::{ArrowReaderMetadata, ArrowReaderOptions};
 use datafusion::parquet::file::statistics::Statistics;
 use datafusion::physical_plan::ExecutionPlan;
+use error::Code;
 
 use crate::error::{Error, Result, io_error};
 
@@ -32,7 +33,7 @@ pub fn scan(
 ) -> Result<Arc<dyn ExecutionPlan>> {
     let readable = files.iter().map(|path| VaultFile::open(path)).collect::<Result<Vec<_>>>()?;
     let Some(first) = readable.first() else {
-        return Err(Error::fault("F05", "a scan needs at least one file"));
+        return Err(Error::fault(Code::F05, "a scan needs at least one file"));
     };
     let schema = Arc::clone(&first.schema);
     let projection = columns
@@ -106,7 +107,7 @@ impl<'path> VaultFile<'path> {
 }
 
 fn broken(path: &Path, why: &str) -> Error {
-    Error::fault("F04", format!("the vault file cannot be read: {why}"))
+    Error::fault(Code::F04, format!("the vault file cannot be read: {why}"))
         .at(path.display())
         .remedy("restore the vault from a backup, or ingest the period again")
 }

@@ -10,6 +10,7 @@
 //! (`bounded`). Proof: tally.md.
 //! Source: privacy model §2 (bounding, clip family).
 
+use error::Code;
 use privacy::{AmountClass, BoundingKey, CellLimit, NormClass, RelativeWeight, keep};
 use publication::Measure;
 use serde::{Deserialize, Serialize};
@@ -114,7 +115,7 @@ impl TallySpec {
         let marginals =
             self.families.iter().flat_map(|it| it.marginals.iter().map(|of| of.zero(it.classes)));
         let tables = marginals.collect::<Option<_>>().ok_or_else(|| {
-            Error::policy("P05", "a marginal has more cells than memory can address")
+            Error::policy(Code::P05, "a marginal has more cells than memory can address")
         })?;
         let quality = self.families.iter();
         let quality = quality
@@ -185,7 +186,7 @@ impl Tally {
     /// [`Error`] `P05` when a limit or a table is out of range.
     pub fn new(spec: TallySpec, key: BoundingKey) -> Result<Self> {
         let limit = |cells: u32| {
-            CellLimit::new(cells).map_err(|cause| Error::policy("P05", cause.to_string()))
+            CellLimit::new(cells).map_err(|cause| Error::policy(Code::P05, cause.to_string()))
         };
         let limits = spec.families.iter().map(|it| limit(it.limit)).collect::<Result<_>>()?;
         let counters = spec.counters()?;

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use error::Code;
 use publication::Filter;
 use publication::dimension::{Dimension, NOWHERE};
 use serde::{Deserialize, Serialize};
@@ -33,7 +34,7 @@ impl Term {
             terms.push(Self { dimension, positions: list.positions().to_vec(), stride: width });
             let values = u64::try_from(list.labels().len()).ok();
             width = values.and_then(|it| width.checked_mul(it)).ok_or_else(|| {
-                Error::policy("P05", "a marginal has more cells than can be numbered")
+                Error::policy(Code::P05, "a marginal has more cells than can be numbered")
             })?;
         }
         Ok((terms, width))
@@ -59,7 +60,7 @@ impl Term {
             let at = known.get(bin.as_str()).and_then(|at| wanted.get_mut(*at));
             *at.ok_or_else(|| {
                 let name = filter.dimension;
-                Error::policy("P03", format!("`{bin}` is no value of {name}"))
+                Error::policy(Code::P03, format!("`{bin}` is no value of {name}"))
                     .allowed(format!("values of the public list of {name}"))
             })? = true;
         }

@@ -394,7 +394,7 @@ fn rows_that_are_not_sorted_are_a_fault() {
     let plan = plan(View::Visit, &[Dimension::Site], 1, &[&[]]);
     let key = BoundingKey::from_bytes(KEY);
     let counted = super::bound_and_count(&plan, &snapshot, key, (1, None));
-    assert_eq!(counted.err().map(|it| it.code()), Some("F04"));
+    assert_eq!(counted.err().map(|it| it.code().as_str()), Some("F04"));
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use std::path::{Component, Path, PathBuf};
 
+use error::Code;
 use jiff::tz::TimeZone;
 use reference::Numbering;
 use serde::Deserialize;
@@ -135,7 +136,7 @@ impl Config {
         let (takes, has) = (megabytes(register), megabytes(self.memory));
         let needs = megabytes(2 * register);
         Err(Error::input(
-            "I57",
+            Code::I57,
             format!("the register of pseudonyms needs {takes} MB of the {has} MB of memory"),
         )
         .allowed("at most half; the rest is needed to read, sort and write rows")
@@ -270,7 +271,7 @@ fn state_home() -> Result<PathBuf> {
 }
 
 fn wrong(what: impl Into<String>) -> Error {
-    Error::input("I10", what)
+    Error::input(Code::I10, what)
 }
 
 #[cfg(test)]

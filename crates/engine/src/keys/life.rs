@@ -9,6 +9,7 @@ use std::fs::{self, File, OpenOptions};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
+use error::Code;
 use jiff::ToSpan;
 use jiff::civil::Date;
 use publication::Period;
@@ -86,7 +87,7 @@ pub fn destroy(instance: &Instance, period: Period, today: Today, early: Early) 
     let key = folder.join(format!("pseudonym-{period}.key"));
     if !key.exists() && destroyed_on(&folder, period)?.is_none() {
         let periods: Vec<String> = list(instance)?.into_iter().map(|it| it.period).collect();
-        return Err(Error::input("I48", format!("there is no key of {period}"))
+        return Err(Error::input(Code::I48, format!("there is no key of {period}"))
             .at(folder.display())
             .allowed(if periods.is_empty() {
                 "no key was made yet".into()
@@ -97,7 +98,7 @@ pub fn destroy(instance: &Instance, period: Period, today: Today, early: Early) 
     let until = open_until(instance, period)?;
     if today <= until && early == Early::Refused {
         return Err(Error::policy(
-            "P07",
+            Code::P07,
             format!("late rows of {period} are accepted until {until}"),
         )
         .remedy("wait until then, or use --early; later rows are then lost"));
@@ -154,7 +155,7 @@ pub(super) fn check_not_destroyed(folder: &Path, period: Period) -> Result<()> {
     match destroyed_on(folder, period)? {
         None => Ok(()),
         Some(day) => {
-            Err(Error::input("I48", format!("the key of {period} was destroyed on {day}"))
+            Err(Error::input(Code::I48, format!("the key of {period} was destroyed on {day}"))
                 .remedy("rows of that month can no longer be loaded; its releases are unaffected"))
         }
     }
@@ -215,5 +216,5 @@ fn period_of(name: &str) -> Option<Period> {
 fn open_until(instance: &Instance, period: Period) -> Result<Date> {
     let days = i64::from(instance.config.late_days);
     let last = period.first_day().last_of_month().checked_add(days.days());
-    last.map_err(|cause| Error::fault("F02", format!("period {period}: {cause}")))
+    last.map_err(|cause| Error::fault(Code::F02, format!("period {period}: {cause}")))
 }

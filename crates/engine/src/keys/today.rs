@@ -3,6 +3,7 @@
 //! Keys and rows go when their time is over, and do not come back when the clock was wrong. So a day that is far past
 //! the newest month that was loaded needs the operator's word.
 
+use error::Code;
 use jiff::Span;
 use jiff::civil::Date;
 use publication::Period;
@@ -37,7 +38,7 @@ impl Today {
         }
         let what =
             format!("the clock says {day}, and the newest month that was loaded is {newest}");
-        Err(Error::input("I82", what)
+        Err(Error::input(Code::I82, what)
             .allowed(format!(
                 "at most {FAR} days after that month, because deleted data cannot be restored"
             ))

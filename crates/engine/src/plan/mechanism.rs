@@ -9,7 +9,8 @@ use std::sync::Arc;
 use privacy::consistency::Gate;
 use privacy::{
     Budget, CellLimit, CellWeight, ClippedCount, Entropy, EntropyFailed, Floor, MechanismError,
-    OpenGate, Quorum, RelativeWeight, Shown, ShownBefore, ShownClipped, WeightedGate, WeightedQuorum,
+    OpenGate, Quorum, RelativeWeight, Shown, ShownBefore, ShownClipped, WeightedGate,
+    WeightedQuorum,
 };
 
 use super::Weights;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use error::Code;
 use privacy::consistency::{Gate, Measured};
 use privacy::{Budget, Floor, Variance};
 use serde::{Deserialize, Serialize};
@@ -79,5 +80,5 @@ impl Draws {
 }
 
 fn wrong(cause: impl std::fmt::Display) -> Error {
-    Error::fault("F20", format!("{DRAWS}: {cause}"))
+    Error::fault(Code::F20, format!("{DRAWS}: {cause}"))
 }

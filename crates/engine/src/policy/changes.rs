@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::PathBuf;
 
+use error::Code;
 use ledger::Limits;
 use serde::Deserialize;
 
@@ -57,7 +58,7 @@ impl Policy {
         let path = kept(instance, &self.hash);
         private_folder(&instance.policy_dir().join(KEPT))?;
         let text = serde_json::to_vec_pretty(&self.files);
-        let text = text.map_err(|cause| Error::fault("F20", cause.to_string()))?;
+        let text = text.map_err(|cause| Error::fault(Code::F20, cause.to_string()))?;
         fs::write(&path, text).map_err(|cause| io_error("write", &path, &cause))
     }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 use std::path::Path;
 
+use error::Code;
 use privacy::{Budget, CellLimit, Delta, Floor, Rho};
 use publication::Measure;
 use publication::dimension::Dimension;
@@ -143,7 +144,7 @@ pub(super) fn parse<T: serde::de::DeserializeOwned>(path: &Path, text: &str) -> 
     toml::from_str(text).map_err(|cause: toml::de::Error| {
         let at = cause.span().map_or(0, |span| span.start).min(text.len());
         let line = text[..at].matches('\n').count() + 1;
-        Error::policy("P06", cause.message().trim().to_owned())
+        Error::policy(Code::P06, cause.message().trim().to_owned())
             .at(format!("{}:{line}", path.display()))
             .allowed("the keys of a new instance's policy; budgets as text, e.g. rho = \"0.005\"")
             .remedy("correct the line, then run `quorate policy check`")
@@ -161,7 +162,7 @@ fn check_text(path: &Path, key: &str, text: &str, allowed: &str) -> Result<()> {
     if !text.trim().is_empty() {
         return Ok(());
     }
-    Err(Error::policy("P06", format!("{key} is empty"))
+    Err(Error::policy(Code::P06, format!("{key} is empty"))
         .at(format!("{}: {key}", path.display()))
         .allowed(allowed))
 }
@@ -176,10 +177,13 @@ impl PolicyFile {
 
     pub fn floor(&self, path: &Path) -> Result<Floor> {
         Floor::new(self.floor).map_err(|cause| {
-            Error::policy("P01", format!("a floor of {} people is below the quorum", self.floor))
-                .at(format!("{}: floor", path.display()))
-                .allowed(cause.allowed)
-                .remedy("set floor = 50 or more")
+            Error::policy(
+                Code::P01,
+                format!("a floor of {} people is below the quorum", self.floor),
+            )
+            .at(format!("{}: floor", path.display()))
+            .allowed(cause.allowed)
+            .remedy("set floor = 50 or more")
         })
     }
 
@@ -188,7 +192,7 @@ impl PolicyFile {
         let known = |code: &String| areas.iter().any(|it| it.code == *code);
         match self.coverage.iter().find(|code| !known(code)) {
             None => Ok(self.coverage.clone()),
-            Some(code) => Err(Error::policy("P06", format!("`{code}` is not an area"))
+            Some(code) => Err(Error::policy(Code::P06, format!("`{code}` is not an area"))
                 .at(format!("{}: coverage", path.display()))
                 .allowed(choices(code, areas.iter().map(|it| it.code.as_str())))
                 .remedy("name areas of the geography; an empty list covers all of it")),
@@ -205,7 +209,7 @@ impl ProductFile {
     pub fn check(mut self, path: &Path, listed: &str) -> Result<ProductPolicy> {
         let product = product::named(listed)?;
         if self.product != listed {
-            return Err(Error::policy("P06", format!("the file specifies `{}`", self.product))
+            return Err(Error::policy(Code::P06, format!("the file specifies `{}`", self.product))
                 .at(path.display())
                 .allowed(format!("product = \"{listed}\", as policy.toml lists it")));
         }
@@ -216,7 +220,7 @@ impl ProductFile {
             .try_for_each(|it| check_text(path, "name", it, "a name for each table"))?;
         let schedule = Schedule { every: self.every, starts: self.starts.unwrap_or(1) };
         if !MONTHS.contains(&schedule.starts) {
-            return Err(Error::policy("P06", format!("there is no month {}", schedule.starts))
+            return Err(Error::policy(Code::P06, format!("there is no month {}", schedule.starts))
                 .at(format!("{}: starts", path.display()))
                 .allowed("1 for January to 12 for December"));
         }
@@ -234,12 +238,14 @@ impl ProductFile {
         names.sort_unstable();
         let twice = names.array_windows().find(|[first, second]| first == second);
         if let Some([twice, _]) = twice {
-            return Err(Error::policy("P06", format!("two tables have the name `{twice}`"))
+            return Err(Error::policy(Code::P06, format!("two tables have the name `{twice}`"))
                 .at(path.display())
                 .allowed("each name once"));
         }
         if let Some(wrong) = untied(&families) {
-            return Err(Error::policy("P03", wrong.what).at(path.display()).allowed(wrong.allowed));
+            return Err(Error::policy(Code::P03, wrong.what)
+                .at(path.display())
+                .allowed(wrong.allowed));
         }
         let (purpose, edition, days) = (self.purpose, self.edition, self.days);
         Ok(ProductPolicy { product, purpose, edition, schedule, days, families, clips })
@@ -248,7 +254,7 @@ impl ProductFile {
     /// The ρ of each table, in order: its own, or its share of the product's.
     fn rhos(&self, path: &Path) -> Result<Vec<Rho>> {
         let wrong = |table: &TablePart, what: &str| {
-            Error::policy("P06", format!("table `{}` {what}", table.name)).at(path.display()).allowed(
+            Error::policy(Code::P06, format!("table `{}` {what}", table.name)).at(path.display()).allowed(
                 "rho for each table; or one rho for the product, above its families, and a weight for each table \
                  that is not 1",
             )
@@ -281,7 +287,7 @@ impl FamilyPart {
     /// What L is supposed to be, which only a family with rows has, and its measurement beside.
     fn clip(&self, path: &Path) -> Result<Option<CellLimit>> {
         let wrong = |what: &str, allowed: &'static str| {
-            Err(Error::policy("P03", what).at(path.display()).allowed(allowed))
+            Err(Error::policy(Code::P03, what).at(path.display()).allowed(allowed))
         };
         let Some(cells) = self.clip_cells else { return Ok(None) };
         if self.rows.is_empty() {
@@ -327,7 +333,7 @@ impl FamilyPart {
     }
 
     fn check(self, path: &Path, product: &Product) -> Result<Family> {
-        let wrong = |what: String| Error::policy("P03", what).at(path.display());
+        let wrong = |what: String| Error::policy(Code::P03, what).at(path.display());
         if !product.rows.contains(&self.rows.as_slice()) {
             let allowed: Vec<String> = product.rows.iter().map(|it| names(it)).collect();
             return Err(wrong(format!("{} has no rows by {}", product.name, names(&self.rows)))

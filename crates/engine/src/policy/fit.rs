@@ -8,6 +8,7 @@ use std::fs;
 use std::num::NonZeroU32;
 use std::path::Path;
 
+use error::Code;
 use privacy::Rho;
 use serde::Deserialize;
 
@@ -93,14 +94,14 @@ impl Policy {
             let all = lines(&self.priced([(wish, nano)]), self.product(product)?.product.name)?;
             let own = all.into_iter().find(|it| it.name == table);
             own.ok_or_else(|| {
-                Error::policy("P03", format!("{} has no cells in this geography", wish.table))
+                Error::policy(Code::P03, format!("{} has no cells in this geography", wish.table))
             })
         };
         let (most, mut needs) = (self.caps.rho.nano().max(LEAST), Vec::new());
         for wish in &wishes {
             let dearest = line(wish, most)?;
             if wish.share.is_some() && dearest.forecast.is_none() {
-                return Err(Error::policy("P06", format!("nothing public tells how much of {} will be published", wish.table))
+                return Err(Error::policy(Code::P06, format!("nothing public tells how much of {} will be published", wish.table))
                     .at(path.display())
                     .remedy("use `within`, or release the product once; for residents, set `people` in policy.toml"));
             }
@@ -123,7 +124,7 @@ impl Policy {
             Ok(policy.month_over_caps().is_some() || policy.year_over_caps().is_some())
         };
         let level = least(0, 1 << 40, is_over)?.checked_sub(1).ok_or_else(|| {
-            Error::policy("P02", "the tables without a wish leave nothing for the others")
+            Error::policy(Code::P02, "the tables without a wish leave nothing for the others")
                 .remedy("add wishes for more tables, so that their prices may fall")
         })?;
         let fitted = share(level).into_iter().zip(&needs).map(|((wish, nano), need)| {
@@ -150,7 +151,7 @@ impl Policy {
             }
             if head.contains_key("rho") {
                 return Err(Error::policy(
-                    "P06",
+                    Code::P06,
                     "the tables of this product share one rho by their weights",
                 )
                 .at(folder.join(name).display())
@@ -185,7 +186,7 @@ impl Policy {
                 });
                 let names: Vec<String> = names.collect();
                 return Err(Error::policy(
-                    "P03",
+                    Code::P03,
                     format!("the policy has no table `{}`", wish.table),
                 )
                 .at(place)
@@ -197,7 +198,7 @@ impl Policy {
                 Some(share) if !(0.01..=1.0).contains(&share) => "has a share that is out of range",
                 _ => continue,
             };
-            return Err(Error::policy("P06", format!("{} {what}", wish.table))
+            return Err(Error::policy(Code::P06, format!("{} {what}", wish.table))
                 .at(place)
                 .allowed(ALLOWED));
         }

@@ -140,7 +140,10 @@ pub fn by_release(name: &str, mechanism: &Mechanism, earlier: &Publication) -> O
     let shown = (0..).zip(rows).map(|(cell, row)| {
         row.people.map_or(0.0, |it| chance(&mechanism.gate(cell), float(it.value)))
     });
-    Some(Forecast { shown: mean(shown)?, basis: ForecastBasis::Release(earlier.manifest.id.clone()) })
+    Some(Forecast {
+        shown: mean(shown)?,
+        basis: ForecastBasis::Release(earlier.manifest.id.clone()),
+    })
 }
 
 /// The forecast by a census; `None` for tables whose cells no census tells of.

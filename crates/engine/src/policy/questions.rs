@@ -7,6 +7,7 @@ use std::num::NonZeroU32;
 use std::path::Path;
 use std::time::Duration;
 
+use error::Code;
 use privacy::{Budget, CellLimit, Delta, Floor, Quorum, Rho};
 use publication::dimension::Dimension;
 use serde::Deserialize;
@@ -84,7 +85,7 @@ impl QuestionPolicy {
                 "accuracies are rounded down to a step, and ± {within} people is not available"
             );
             let allowed = format!("± {} people or more", self.within_at_least);
-            return Err(Error::policy("P10", what).allowed(allowed));
+            return Err(Error::policy(Code::P10, what).allowed(allowed));
         }
         let rho = within.rho(limit);
         let atto = u128::from(reserve.delta.atto()) * u128::from(rho.nano())
@@ -129,7 +130,7 @@ impl QuestionPolicy {
             let limit = CellLimit::new(*cells).ok().filter(|_| !dimension.partitions_people());
             if limit.is_none() {
                 return Err(Error::policy(
-                    "P03",
+                    Code::P03,
                     format!("cells.{dimension} = {cells} is not a valid limit"),
                 )
                 .at(at)
@@ -146,7 +147,7 @@ impl QuestionPolicy {
     pub(super) fn usual(&self, floor: Floor, reserve: Budget) -> Result<Quorum> {
         let Budget { rho, delta } = self.price(self.within, CellLimit::ONE, reserve)?;
         Quorum::new(floor, CellLimit::ONE, rho, delta).map_err(|cause| {
-            Error::policy("P05", cause.to_string())
+            Error::policy(Code::P05, cause.to_string())
                 .allowed("rho and delta above 0, a standard deviation up to 100000")
         })
     }

@@ -8,6 +8,7 @@
 use std::fmt;
 use std::str::FromStr;
 
+use error::Code;
 use privacy::{CellLimit, Rho};
 use serde::Deserialize;
 
@@ -65,7 +66,7 @@ impl FromStr for Within {
 
     fn from_str(text: &str) -> Result<Self> {
         let wrong = || {
-            Error::input("I84", format!("`{text}` is not a valid accuracy"))
+            Error::input(Code::I84, format!("`{text}` is not a valid accuracy"))
                 .allowed("a number of people, at least 20, such as 200; or a percentage, such as 2% of 10000")
         };
         let number = |text: &str| text.trim().replace([',', '_'], "").parse::<f64>().ok();

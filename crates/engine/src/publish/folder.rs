@@ -4,6 +4,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
 
+use error::Code;
 use jiff::Timestamp;
 use ledger::disk::{Disk, durable_folder};
 use ledger::{History, State};
@@ -30,7 +31,12 @@ impl<'disk> Draft<'disk> {
     ///
     /// # Errors
     /// A fault when the folder cannot be written, or has no room.
-    pub fn start(disk: &'disk dyn Disk, releases: &Path, name: &str, disk_space: usize) -> Result<Self> {
+    pub fn start(
+        disk: &'disk dyn Disk,
+        releases: &Path,
+        name: &str,
+        disk_space: usize,
+    ) -> Result<Self> {
         let path = releases.join(format!("{DRAFT}{name}"));
         durable_folder(disk, releases)
             .and_then(|()| disk.create_folder(&path))
@@ -58,13 +64,13 @@ impl<'disk> Draft<'disk> {
     /// A fault when one cannot be written.
     pub fn write_data(&self, sheet: &Sheet, codes: &Codes, manifest: &mut Manifest) -> Result<()> {
         let metadata = serde_json::to_vec_pretty(&csvw::metadata(sheet, manifest))
-            .map_err(|cause| Error::fault("F20", cause.to_string()))?;
+            .map_err(|cause| Error::fault(Code::F20, cause.to_string()))?;
         // Side by side: of a long code list each takes seconds.
         let (table, columns) = std::thread::scope(|scope| {
             let columns = scope.spawn(|| parquet::bytes(sheet));
             (sheet.to_csv(), columns.join())
         });
-        let stopped = |_| Error::fault("F20", "data.parquet: its writer stopped");
+        let stopped = |_| Error::fault(Code::F20, "data.parquet: its writer stopped");
         self.write("data.csv", &table?, manifest)?;
         self.write("data.csv-metadata.json", &metadata, manifest)?;
         self.write("data.parquet", &columns.map_err(stopped)??, manifest)?;
@@ -95,7 +101,7 @@ impl<'disk> Draft<'disk> {
     /// A fault when it cannot be written.
     pub fn seal(&self, manifest: &Manifest) -> Result<String> {
         let bytes = serde_json::to_vec_pretty(manifest)
-            .map_err(|cause| Error::fault("F20", cause.to_string()))?;
+            .map_err(|cause| Error::fault(Code::F20, cause.to_string()))?;
         self.put("manifest.json", &bytes)?;
         self.date(&manifest.created)?;
         for folder in [&self.path, &self.releases] {
@@ -106,7 +112,7 @@ impl<'disk> Draft<'disk> {
 
     /// All files are of the minute of the release: when each was written tells how long its cells took.
     fn date(&self, created: &str) -> Result<()> {
-        let wrong = |cause: jiff::Error| Error::fault("F02", cause.to_string());
+        let wrong = |cause: jiff::Error| Error::fault(Code::F02, cause.to_string());
         let minute = created.parse::<Timestamp>().map_err(wrong)?.as_second();
         let minute = UNIX_EPOCH + Duration::from_secs(minute.unsigned_abs());
         let files = self.disk.list(&self.path).map_err(|it| io_error("read", &self.path, &it))?;
@@ -186,7 +192,7 @@ pub(crate) fn finish(disk: &dyn Disk, path: &Path, recorded: &str) -> Result<()>
     }
     // It may have been finished between the two looks.
     disk.list(path).map(drop).map_err(|_| {
-        Error::fault("F21", format!("{id} was published, but its folder is missing"))
+        Error::fault(Code::F21, format!("{id} was published, but its folder is missing"))
             .at(path.display())
             .remedy(format!(
                 "restore the folder from a backup; without one, `quorate ledger lost {id} --reason TEXT` allows a \

@@ -6,6 +6,7 @@
 use std::sync::Arc;
 
 use arrow::array::{ArrayRef, Float64Array, Int64Array, RecordBatch, StringArray};
+use error::Code;
 use parquet::arrow::ArrowWriter;
 use parquet::arrow::arrow_writer::ArrowWriterOptions;
 use parquet::basic::{Compression, ZstdLevel};
@@ -19,7 +20,7 @@ const ROW_GROUP_ROWS: usize = 65_536;
 
 /// The sheet as Parquet; a hidden measure is null and its status says `[c]`.
 pub(super) fn bytes(sheet: &Sheet) -> Result<Vec<u8>> {
-    let failed = |cause: &dyn std::fmt::Display| Error::fault("F20", cause.to_string());
+    let failed = |cause: &dyn std::fmt::Display| Error::fault(Code::F20, cause.to_string());
     let batch =
         RecordBatch::try_from_iter_with_nullable(columns(sheet)).map_err(|it| failed(&it))?;
     let properties = WriterProperties::builder()

@@ -2,7 +2,7 @@
 
 use privacy::consistency::Stretch;
 use privacy::{HistogramBin, NoisyParts, ShareLost};
-use publication::{CellsBin, RescalingFactor, QualityRecord, Share};
+use publication::{CellsBin, QualityRecord, RescalingFactor, Share};
 
 use crate::plan::Family;
 use crate::release::{Quality, Released};

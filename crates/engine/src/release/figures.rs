@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use error::Code;
 use privacy::consistency::{Figure, Measured, Stretch, reconcile_stretched};
 use privacy::residual::{Lattice, Relation};
 
@@ -88,7 +89,8 @@ fn solve(
     measured: &[Option<Measured>],
     stretch: impl Fn(usize) -> Stretch,
 ) -> Result<Vec<Option<Figure>>> {
-    let fault = |cause: String| Error::fault("F03", format!("the tables do not add up: {cause}"));
+    let fault =
+        |cause: String| Error::fault(Code::F03, format!("the tables do not add up: {cause}"));
     let lattice =
         Lattice::new(measured.len(), relations).map_err(|cause| fault(cause.to_string()))?;
     let solved = reconcile_stretched(&lattice, measured, stretch);

@@ -15,7 +15,11 @@ use super::cell_index::CellIndex;
 use crate::plan::{Family, Marginal, PrivatePlan};
 
 /// The shown cells of such categories, in every table that has them.
-pub(super) fn cells(plan: &PrivatePlan, cell_index: &CellIndex<'_>, shown: &[Table]) -> Vec<CellId> {
+pub(super) fn cells(
+    plan: &PrivatePlan,
+    cell_index: &CellIndex<'_>,
+    shown: &[Table],
+) -> Vec<CellId> {
     let of = |rows: Dimension| -> Vec<(usize, &Family, &Marginal)> {
         let all = plan.marginals().enumerate().map(|(at, (family, it))| (at, family, it));
         all.filter(|(_, family, it)| family.is_on_rows(it) && family.rows == [rows]).collect()

@@ -54,7 +54,12 @@ fn nearly_another(
 }
 
 /// The cells of the table at `at` that do not follow from published cells of the lattice.
-fn says_more(plan: &PrivatePlan, cell_index: &CellIndex<'_>, tables: &[Table], at: usize) -> BTreeSet<u64> {
+fn says_more(
+    plan: &PrivatePlan,
+    cell_index: &CellIndex<'_>,
+    tables: &[Table],
+    at: usize,
+) -> BTreeSet<u64> {
     let all: Vec<(&Family, &Marginal)> = plan.marginals().collect();
     let (family, own) = all[at];
     let alike = |(of, it): &(&Family, &Marginal)| {

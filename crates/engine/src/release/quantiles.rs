@@ -4,6 +4,7 @@
 //! (3) What leaves are quantiles at the shares of one public list, whichever was asked for; the bins' numbers are
 //! dropped here. Proof: ../release.md, privacy binned_quantile.md. Source: privacy model §3 (quantiles).
 
+use error::Code;
 use privacy::{BinnedQuantile, Entropy, Percent, QuantileBins};
 
 use super::sums::{Gates, not_drawn};
@@ -42,7 +43,7 @@ pub(super) fn draw(
         let mut values = Vec::with_capacity(table.cells.len());
         for (cell, _) in &table.cells {
             let exact = usize::try_from(*cell).map_or_else(|_| Vec::new(), |at| counts.bins(at));
-            let missing = || Error::fault("F03", "quantiles of a cell whose gate did not open");
+            let missing = || Error::fault(Code::F03, "quantiles of a cell whose gate did not open");
             let opened = gates.get(cell).ok_or_else(missing)?;
             let drawn = if table.mechanism.is_clipped() {
                 let weight = table.mechanism.weight(*cell);

@@ -12,7 +12,8 @@ use crate::plan::{PrivatePlan, untied};
 
 /// The tables of the lattice of `plan` that stay, in plan order; those across it are not among them.
 pub(super) fn kept(plan: &PrivatePlan, tables: &[Table]) -> Vec<bool> {
-    let mut kept: Vec<bool> = plan.marginals().map(|(family, it)| !family.is_non_nested(it)).collect();
+    let mut kept: Vec<bool> =
+        plan.marginals().map(|(family, it)| !family.is_non_nested(it)).collect();
     while let Some(goes) = sparsest(plan, tables, &kept) {
         kept[goes] = false;
     }
@@ -30,7 +31,8 @@ fn sparsest(plan: &PrivatePlan, tables: &[Table], kept: &[bool]) -> Option<usize
     (0..places.len()).find_map(|at| {
         let (mut wholes, mut all, mut some) = (BTreeSet::new(), 0, 0);
         let parts = sums.iter().map(|it| &it.relation);
-        let parts = parts.filter(|it| it.children.first().map(|it| cell_index.table(*it)) == Some(at));
+        let parts =
+            parts.filter(|it| it.children.first().map(|it| cell_index.table(*it)) == Some(at));
         for relation in parts {
             wholes.insert(cell_index.table(relation.parent));
             if answers[relation.parent.0].is_some() {

@@ -7,8 +7,11 @@
 
 use std::collections::BTreeMap;
 
+use error::Code;
 use privacy::derived::{least_of_many, sum_is_of_many};
-use privacy::{AmountBound, ClippedSum, Entropy, NoisySum, SUM_BITS, WeightedSum, WeightedSumError};
+use privacy::{
+    AmountBound, ClippedSum, Entropy, NoisySum, SUM_BITS, WeightedSum, WeightedSumError,
+};
 use publication::Measure;
 
 use super::{Table, no_randomness};
@@ -74,7 +77,7 @@ struct Of<'all> {
 
 impl Of<'_> {
     fn gate(&self, cell: u64) -> Result<&Opened> {
-        let missing = || Error::fault("F03", "a sum of a cell whose gate did not open");
+        let missing = || Error::fault(Code::F03, "a sum of a cell whose gate did not open");
         self.gates.get(&cell).ok_or_else(missing)
     }
 
@@ -100,7 +103,7 @@ impl Of<'_> {
                     (noisy.map_err(not_drawn)? >> SUM_BITS, variance, SUM_BITS)
                 }
                 Opened::Before(_) => {
-                    return Err(Error::fault("F03", "a capped sum cannot extend an answer"));
+                    return Err(Error::fault(Code::F03, "a capped sum cannot extend an answer"));
                 }
             };
             let noisy = u64::try_from(noisy.max(0)).unwrap_or(u64::MAX);
@@ -149,7 +152,7 @@ pub(super) fn not_drawn(cause: WeightedSumError) -> Error {
     match cause {
         WeightedSumError::Entropy(cause) => no_randomness(cause),
         WeightedSumError::Noise(cause) => {
-            Error::fault("F03", format!("a plan that was not checked: {cause}"))
+            Error::fault(Code::F03, format!("a plan that was not checked: {cause}"))
         }
     }
 }

@@ -7,6 +7,7 @@
 //! follows from what stays. (6) Places that cut the others are published where they say nothing new. Only step 4 sees more than released numbers; it draws by the quorum mechanism.
 //! Proof: ../release.md, privacy residual.md.
 
+use error::Code;
 use privacy::residual::{
     CellId, Lattice, LatticeError, Other, Relation, RelationId, Suppression, parts_to_suppress,
     remainders, suppress,
@@ -15,7 +16,7 @@ use privacy::{ClippedCount, Entropy};
 
 use super::cell_index::{CellIndex, Sum};
 use super::{Table, no_randomness, sparse_table};
-use super::{non_nested, near_duplicate};
+use super::{near_duplicate, non_nested};
 use crate::count::Bounded;
 use crate::error::{Error, Result};
 use crate::plan::{PrivatePlan, Untied, untied};
@@ -33,7 +34,7 @@ pub(super) fn tables(
     entropy: &mut dyn Entropy,
 ) -> Result<(Vec<Table>, usize)> {
     if let Some(Untied { what, .. }) = untied(&plan.families) {
-        return Err(Error::fault("F03", format!("a plan that no policy allows: {what}")));
+        return Err(Error::fault(Code::F03, format!("a plan that no policy allows: {what}")));
     }
     let kept = sparse_table::kept(plan, tables);
     let own = plan.only(&kept);
@@ -102,7 +103,8 @@ fn lattice(
     }
     let suppression = together(&cell_index, &lattice, &answers, &measured, must_go)?;
     for (at, table) in tables.iter_mut().enumerate() {
-        let stays = |cell| suppression.suppressed.binary_search(&cell_index.cell(at, cell)).is_err();
+        let stays =
+            |cell| suppression.suppressed.binary_search(&cell_index.cell(at, cell)).is_err();
         table.cells.retain(|it| stays(it.0));
     }
     for Other { remainder, noisy } in measured {
@@ -151,7 +153,7 @@ fn paid(sums: &[Sum], relation: RelationId) -> Option<(usize, u64)> {
 }
 
 fn wrong(cause: &LatticeError) -> Error {
-    Error::fault("F03", format!("the tables do not add up: {cause}"))
+    Error::fault(Code::F03, format!("the tables do not add up: {cause}"))
 }
 
 #[cfg(test)]

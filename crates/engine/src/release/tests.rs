@@ -110,7 +110,7 @@ fn a_receipt_for_another_plan_opens_nothing() {
     let receipt = receipt(&root, &plan, [0; 32]);
     let sealed = Sealed::of(vec![vec![5_000]]);
     let refused = release(plan, sealed, receipt, &mut SeededEntropy::new(1));
-    assert_eq!(refused.err().map(|it| it.code()), Some("L05"));
+    assert_eq!(refused.err().map(|it| it.code().as_str()), Some("L05"));
 }
 
 /// All of the first site are women; half of the second.

@@ -4,6 +4,7 @@
 //! cells are measured, from which days, at which cost; nobody is counted for it. Source: governance §6.
 
 use access::{Agreements, Name, Officer};
+use error::Code;
 use ledger::disk::{Disk, Machine};
 use ledger::{Done, History, PlanHash, Record, State, Step, Withdrawal};
 use publication::Period;
@@ -84,7 +85,7 @@ impl Run<'_> {
         let mut ledger = self.open_ledger()?;
         let (of, hash) = self.named(subject, ledger.history())?;
         if ledger.history().decisions().is_approved_by(&hash, officer.id()) {
-            return Err(Error::input("I86", format!("this officer has already approved {of}"))
+            return Err(Error::input(Code::I86, format!("this officer has already approved {of}"))
                 .remedy("where two are needed, another officer approves it too"));
         }
         let (by, role) = (officer.id().to_owned(), "officer".to_owned());
@@ -107,7 +108,7 @@ impl Run<'_> {
             }
             Proposal::Release(id) => {
                 plan_of(history, id).map(|it| (id.to_owned(), it)).ok_or_else(|| {
-                    Error::input("I64", format!("there is no proposal or release `{id}`"))
+                    Error::input(Code::I64, format!("there is no proposal or release `{id}`"))
                         .remedy("`quorate release propose PRODUCT --period PERIOD` makes one")
                 })
             }
@@ -115,7 +116,7 @@ impl Run<'_> {
                 let of = frozen_name(partner);
                 let found = history.decisions().frozen().find(|it| it.of == of);
                 let found = found.map(|it| (it.of.clone(), it.hash.clone()));
-                found.ok_or_else(|| Error::input("I86", format!("{of} is not frozen")))
+                found.ok_or_else(|| Error::input(Code::I86, format!("{of} is not frozen")))
             }
         }
     }
@@ -133,7 +134,7 @@ impl Run<'_> {
             |it| matches!(&it.state, State::Published(published) if published.release == release),
         );
         let charge = own.next().map(|it| it.charge.id).ok_or_else(|| {
-            Error::input("I64", format!("there is no published release `{release}`"))
+            Error::input(Code::I64, format!("there is no published release `{release}`"))
                 .remedy("`quorate ledger list` shows them")
         })?;
         let (release, by) = (release.to_owned(), officer.id().to_owned());
@@ -181,7 +182,7 @@ pub fn check_open(history: &History, partner: &str) -> Result<()> {
     if frozen.any(|it| it.of == EVERYTHING || it.of == own) {
         let what = "the operator has stopped answers and releases for now";
         let remedy = "ask the operator; `quorate thaw` by two officers lets them go on";
-        return Err(Error::policy("P14", what).remedy(remedy));
+        return Err(Error::policy(Code::P14, what).remedy(remedy));
     }
     Ok(())
 }

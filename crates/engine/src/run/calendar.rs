@@ -2,6 +2,7 @@
 //!
 //! A product outside the calendar never takes the budget of one within it. Reads policy and ledger alone.
 
+use error::Code;
 use ledger::{Charged, History, State};
 use privacy::Budget;
 use publication::Period;
@@ -65,7 +66,7 @@ pub(super) fn check(
         cost(own).rho,
         cost(own).delta
     );
-    Err(Error::policy("P15", what)
+    Err(Error::policy(Code::P15, what)
         .allowed(format!("rho {} and delta {}, which the calendar leaves", free.rho, free.delta))
         .remedy("`quorate policy calendar` shows its months; nothing was charged"))
 }

@@ -111,7 +111,7 @@ fn a_question_spends_the_reserve_and_nothing_else() {
     assert!(!ask(root.path(), "residents", &codes, 1));
     assert!(!release(root.path(), question("one"), reserve, 2).unwrap().existed());
     let refused = release(root.path(), question("two"), reserve, 3).unwrap_err();
-    assert_eq!((refused.code(), refused.kind()), ("L06", Kind::Budget));
+    assert_eq!((refused.code().as_str(), refused.kind()), ("L06", Kind::Budget));
     assert!(refused.to_string().contains("0.005 left"), "{refused}");
     // What was answered stays for nothing, and products go on.
     assert!(release(root.path(), question("one"), Budget::ZERO, 4).unwrap().existed());

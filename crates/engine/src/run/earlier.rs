@@ -1,5 +1,6 @@
 //! Releases of earlier periods, as the ledger has them: what a plan may know beforehand.
 
+use error::Code;
 use ledger::disk::Machine;
 use ledger::{Charge, History, State};
 use publication::{Period, Publication};
@@ -80,7 +81,7 @@ impl<'run> Earlier<'run> {
     fn named(&self, id: &str) -> Result<Option<Publication>> {
         let named = self.releases.iter().find(|it| it.2.release == id).ok_or_else(|| {
             Error::fault(
-                "F08",
+                Code::F08,
                 format!(
                     "the ledger has no release `{id}`, from which this product takes its weights"
                 ),

@@ -11,10 +11,11 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use error::Code;
 use jiff::{RoundMode, Timestamp, TimestampRound, Unit};
 use ledger::disk::Disk;
 use ledger::{BOTH, ChargeError, ChargeRequest, History, Ledger, Rules, State};
-use privacy::{Budget, Entropy, Accountant, Overspent, Spending, Strata};
+use privacy::{Accountant, Budget, Entropy, Overspent, Spending, Strata};
 use publication::{Manifest, Missing, Period, PlaceErrors, Publication, Sheet};
 
 use super::published::PublishedIndex;
@@ -196,7 +197,7 @@ fn check_approved(history: &History, request: &ChargeRequest) -> Result<()> {
     }
     let (product, period) = (&request.subject, &request.period);
     let what = format!("{found} of {needed} officers have approved this release of {product}");
-    Err(Error::policy("P11", what).allowed("one for each release, two for the first of a product").remedy(format!(
+    Err(Error::policy(Code::P11, what).allowed("one for each release, two for the first of a product").remedy(format!(
         "`quorate release propose {product} --period {period}` shows its plan and id, `quorate release approve ID --by \
          NAME --reason TEXT` approves it; nothing was charged"
     )))
@@ -282,9 +283,10 @@ impl Purse<'_> {
 
 /// Refuses a charge that would take twelve consecutive months above their caps.
 fn afford_year(history: &History, request: &ChargeRequest, yearly: Budget) -> Result<()> {
-    let mut accountant = history.year(&request.period, [request.caps, yearly], request.strata.as_ref());
+    let mut accountant =
+        history.year(&request.period, [request.caps, yearly], request.strata.as_ref());
     accountant.charge(request.cost).map_err(|cause| {
-        Error::budget("L01", format!("in twelve consecutive months {cause}")).remedy(
+        Error::budget(Code::L01, format!("in twelve consecutive months {cause}")).remedy(
             "nothing was charged; see `quorate ledger budget`, and caps_year in policy.toml",
         )
     })
@@ -334,7 +336,7 @@ fn charge_refused(cause: ChargeError) -> Error {
 }
 
 fn budget_spent(cause: &Overspent) -> Error {
-    Error::budget("L01", cause.to_string())
+    Error::budget(Code::L01, cause.to_string())
         .remedy("nothing was charged; see `quorate ledger budget`, or wait for the next month")
 }
 
@@ -344,7 +346,7 @@ fn share_spent(partner: &str, cause: &Overspent) -> Error {
         "the budget share of {partner} does not allow it: {currency} {cost} requested, {spent} of {cap} spent, \
          {left} left"
     );
-    Error::budget("L07", what)
+    Error::budget(Code::L07, what)
         .allowed(format!("{currency} up to {left} in this month"))
         .remedy("ask for fewer tables or sums; repeated questions are free; nothing was charged")
 }
@@ -355,7 +357,7 @@ fn reserve_spent(cause: &Overspent) -> Error {
         "the budget for questions does not allow it: {currency} {cost} requested, {spent} of {cap} spent, {left} \
          left"
     );
-    Error::budget("L06", what).allowed(format!("{currency} up to {left} in this month")).remedy(
+    Error::budget(Code::L06, what).allowed(format!("{currency} up to {left} in this month")).remedy(
         "ask for fewer tables or sums, or for lower accuracy; repeated questions are free; nothing was charged",
     )
 }

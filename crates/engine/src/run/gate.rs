@@ -6,6 +6,7 @@
 //! Source: governance §1, §2.
 
 use access::{AccessError, Agreements, Name, Role, Use};
+use error::Code;
 use ledger::BOTH;
 
 use super::{Partner, Run};
@@ -53,11 +54,11 @@ impl Run<'_> {
         self.check_open(&partner.name)?;
         let party = match &partner.who {
             Who::Operator => return Ok(()),
-            Who::Nobody => return Err(Error::policy("A08", "nobody has logged in")),
+            Who::Nobody => return Err(Error::policy(Code::A08, "nobody has logged in")),
             Who::Party(party) => party,
         };
         if wanted.question && !party.questions {
-            return Err(Error::policy("A08", "this token is for released tables only")
+            return Err(Error::policy(Code::A08, "this token is for released tables only")
                 .remedy("log in with a token made with --questions, or with a password"));
         }
         let wanted = Use { purpose: &party.purpose, ..*wanted };
@@ -73,7 +74,7 @@ impl Run<'_> {
                 "two officers have to approve the agreement of {}, a public authority",
                 partner.name
             );
-            return Err(Error::policy("A07", what).remedy(
+            return Err(Error::policy(Code::A07, what).remedy(
                 "ask the operator: `quorate agreement approve PARTNER --by NAME --reason TEXT`",
             ));
         }

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 
+use error::Code;
 use publication::View;
 use publication::dimension::Dimension;
 
@@ -28,7 +29,7 @@ pub fn check(
     (plan, snapshot): (&PrivatePlan, &Snapshot),
 ) -> Result<()> {
     let (product, period) = (own.product.name, snapshot.period);
-    let missing = |what: String| Error::input("I53", what).at(instance.vault_dir().display());
+    let missing = |what: String| Error::input(Code::I53, what).at(instance.vault_dir().display());
     if plan.view != View::Subscriber {
         let loaded = snapshot.days(plan.view).len();
         let of = period.days().count();

@@ -4,6 +4,7 @@
 
 use std::sync::Arc;
 
+use error::Code;
 use ledger::disk::{Disk, Machine};
 use ledger::{History, Ledger, Record, Restoration, Restored, State};
 use publication::Period;
@@ -43,7 +44,7 @@ pub fn go_on(
         Record::Restoration(it) => Some(it.clone()),
         _ => None,
     });
-    told.ok_or_else(|| Error::fault("F03", "the restoration was not recorded"))
+    told.ok_or_else(|| Error::fault(Code::F03, "the restoration was not recorded"))
 }
 
 /// Records that the folder of a published release, or answer, is lost for good: the same may be asked anew, for a new charge.
@@ -59,15 +60,15 @@ pub fn give_up(run: &Run<'_>, release: &str, reason: &str) -> Result<()> {
         _ => None,
     });
     let (charge, published) = found.ok_or_else(|| {
-        Error::input("I64", format!("there is no published release `{release}`"))
+        Error::input(Code::I64, format!("there is no published release `{release}`"))
             .remedy("`quorate ledger list` shows them")
     })?;
     let folder = run.instance.published_dir(&charge.subject).join(release);
     match finish(&Machine, &folder, &published.manifest_hash) {
-        Err(cause) if cause.code() == "F21" => {}
+        Err(cause) if cause.code() == Code::F21 => {}
         found => {
             found?;
-            return Err(Error::input("I81", format!("the folder of {release} exists"))
+            return Err(Error::input(Code::I81, format!("the folder of {release} exists"))
                 .at(folder.display())
                 .remedy("restore it from a backup if it was changed; nothing was recorded"));
         }
@@ -104,7 +105,7 @@ pub(super) fn check_there(instance: &Instance, history: &History) -> Result<()> 
         let listed = Machine.list(&folder).unwrap_or_default();
         let is_shown = |name: &std::ffi::OsStr| !name.to_string_lossy().starts_with('.');
         if listed.iter().any(|it| it.is_dir() && it.file_name().is_some_and(is_shown)) {
-            return Err(Error::check("L20", "releases exist, but the ledger of their charges is missing")
+            return Err(Error::check(Code::L20, "releases exist, but the ledger of their charges is missing")
                 .at(instance.ledger_dir().display())
                 .remedy(
                     "restore the folder `ledger` and the folder of keys from one backup; without a backup, `quorate \
@@ -123,6 +124,6 @@ pub(super) fn checked(reason: &str) -> Result<&str> {
     if plain && !reason.is_empty() {
         return Ok(reason);
     }
-    Err(Error::input("I80", "this text cannot be recorded as a reason")
+    Err(Error::input(Code::I80, "this text cannot be recorded as a reason")
         .allowed(format!("1 to {REASON_MOST} characters on one line, without names of people")))
 }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use access::Agreements;
+use error::Code;
 use privacy::{Budget, Delta, OutOfRange, Rho};
 use publication::Period;
 use publication::dimension::Dimension;
@@ -66,7 +67,7 @@ impl Partner {
         let reserve = policy.reserve;
         let rho = Rho::from_nano(agreement.share.of(reserve.rho.nano()));
         let delta = Delta::from_atto(agreement.share.of(reserve.delta.atto()));
-        let wrong = |cause: OutOfRange| Error::fault("F03", cause.to_string());
+        let wrong = |cause: OutOfRange| Error::fault(Code::F03, cause.to_string());
         let allowance = Budget { rho: rho.map_err(wrong)?, delta: delta.map_err(wrong)? };
         let months = Months {
             from: agreement.periods.from().parse()?,
@@ -113,7 +114,7 @@ impl Places {
         for code in codes {
             let (level, number) = geography.zone(code).ok_or_else(|| {
                 Error::input(
-                    "A06",
+                    Code::A06,
                     format!("an agreement names an unknown place, `{code}`"),
                 )
                 .allowed(

@@ -5,6 +5,7 @@ use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
+use error::Code;
 use ledger::State;
 use ledger::disk::{Disk, Machine};
 
@@ -57,7 +58,7 @@ impl Run<'_> {
             _ => None,
         });
         let (product, own) = found.ok_or_else(|| {
-            Error::input("I64", format!("there is no published release `{release}`"))
+            Error::input(Code::I64, format!("there is no published release `{release}`"))
         })?;
         self.look_at(&self.instance.published_dir(&product).join(release), &own.manifest_hash)
     }
@@ -84,7 +85,7 @@ impl Run<'_> {
         ] {
             let left = free(&folder);
             if left < LEFT_LEAST {
-                return Err(Error::fault("F01", format!("the disk has {left} bytes left"))
+                return Err(Error::fault(Code::F01, format!("the disk has {left} bytes left"))
                     .at(folder.display())
                     .allowed(format!("{LEFT_LEAST} or more, for ledger and answers"))
                     .remedy("free some disk space"));

@@ -5,6 +5,7 @@
 //! goes on as long as that one allows as much. Source: governance §6.
 
 use access::system_user;
+use error::Code;
 use ledger::{History, Rules};
 
 use super::Run;
@@ -33,7 +34,8 @@ pub(super) fn due(run: &Run<'_>, history: &History) -> Result<Option<Rules>> {
         (false, 0) => Ok(None),
         (false, _) => {
             let what = "the policy was changed while this program ran, and allows less now";
-            Err(Error::policy("P13", what).remedy("start the program again; nothing was charged"))
+            Err(Error::policy(Code::P13, what)
+                .remedy("start the program again; nothing was charged"))
         }
         (true, 0) => {
             policy.keep(run.instance)?;
@@ -44,7 +46,7 @@ pub(super) fn due(run: &Run<'_>, history: &History) -> Result<Option<Rules>> {
             let officers = if missing == 1 { "an officer has" } else { "two officers have" };
             let what =
                 format!("the policy allows more than the one before, and {officers} to approve it");
-            Err(Error::policy("P12", what).allowed("the limits of the policy before").remedy(
+            Err(Error::policy(Code::P12, what).allowed("the limits of the policy before").remedy(
                 "`quorate policy diff` shows the difference, `quorate policy approve --by NAME --reason TEXT` \
                  approves it; nothing was charged",
             ))

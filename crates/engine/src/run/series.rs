@@ -7,6 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use error::Code;
 use publication::dimension::Dimension;
 use publication::{ALL, Manifest, OTHER, Publication, Word};
 
@@ -49,7 +50,7 @@ fn refusal(plan: &PrivatePlan, changed: &[Dimension], before: &Publication) -> E
         "the code lists of {product} changed since {id}, in the same year: {}",
         lists.join("; ")
     );
-    Error::policy("P09", what)
+    Error::policy(Code::P09, what)
         .at(before.path.display())
         .allowed("the same sites, places and age bands for one product, edition and calendar year")
         .remedy(format!(

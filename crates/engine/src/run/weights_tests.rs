@@ -55,7 +55,12 @@ fn ask(root: &Path, plan: PrivatePlan, census: Option<Census>) -> Result<Outcome
         approval: Approval::None,
         rules: &rules,
     };
-    executor.release(plan, request, |_| Ok(Some(Sealed::of(counts))), Some(&|_, _| "page".to_owned()))
+    executor.release(
+        plan,
+        request,
+        |_| Ok(Some(Sealed::of(counts))),
+        Some(&|_, _| "page".to_owned()),
+    )
 }
 
 /// Ten thousand adults in each of two areas.
@@ -84,7 +89,7 @@ fn code_lists_stay_the_same_in_a_year_of_one_edition() {
     assert!(first.synthetic);
     ask(both("2026-11")).unwrap();
     let refused = ask(one("2026-12")).unwrap_err();
-    assert_eq!((refused.code(), refused.exit_code()), ("P09", 3));
+    assert_eq!((refused.code().as_str(), refused.exit_code()), ("P09", 3));
     let text = refused.to_string();
     for part in ["presence-2026-11-", "area: 1 values removed, 0 added", "edition = 2"] {
         assert!(text.contains(part), "{part} in {text}");

@@ -13,6 +13,7 @@ use arrow::array::{
 };
 use arrow::compute::filter_record_batch;
 use arrow::datatypes::DataType;
+use error::Code;
 
 use super::Vault;
 use super::batch::Batch;
@@ -96,7 +97,7 @@ impl<'vault> Compaction<'vault> {
             let stays: BooleanArray =
                 persons(batch, &path)?.iter().map(|it| Some(!self.is_gone(*it))).collect();
             let kept = filter_record_batch(batch, &stays)
-                .map_err(|cause| Error::fault("F11", cause.to_string()))?;
+                .map_err(|cause| Error::fault(Code::F11, cause.to_string()))?;
             rows += u64::try_from(batch.num_rows() - kept.num_rows()).unwrap_or_default();
             Ok(kept.columns().to_vec())
         })?;

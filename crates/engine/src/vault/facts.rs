@@ -5,6 +5,7 @@
 use std::fs::{self, File};
 use std::path::Path;
 
+use error::Code;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -33,7 +34,7 @@ pub fn write_as<T: Serialize>(
     name: impl FnOnce(&str) -> String,
     rows: impl Iterator<Item = T>,
 ) -> Result<Stored> {
-    let fault = |cause: String| Error::fault("F11", cause);
+    let fault = |cause: String| Error::fault(Code::F11, cause);
     let mut writer = csv::Writer::from_writer(Vec::new());
     for row in rows {
         writer.serialize(row).map_err(|cause| fault(cause.to_string()))?;

@@ -8,6 +8,7 @@ use std::path::PathBuf;
 
 use crate::error::{Error, Result, io_error};
 use crate::instance::{Instance, private_folder};
+use error::Code;
 
 /// The right to change the vault, until dropped.
 pub struct VaultLock {
@@ -25,7 +26,7 @@ impl VaultLock {
         match file.try_lock() {
             Ok(()) => Ok(Self { _file: file }),
             Err(TryLockError::WouldBlock) => {
-                Err(Error::input("I43", "another load is running on this instance")
+                Err(Error::input(Code::I43, "another load is running on this instance")
                     .at(instance.root.display())
                     .remedy("wait until it has finished, then run again"))
             }

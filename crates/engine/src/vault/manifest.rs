@@ -8,6 +8,7 @@ use std::fs::{self, File};
 use std::io::{ErrorKind, Write};
 use std::path::Path;
 
+use error::Code;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -289,7 +290,7 @@ impl Manifest {
         let (path, draft) = (folder.join(NAME), folder.join("manifest.json.new"));
         let own = Self { digest: Some(UNSAID.to_owned()), ..self.clone() };
         let text = serde_json::to_string_pretty(&own)
-            .map_err(|cause| Error::fault("F10", cause.to_string()))?;
+            .map_err(|cause| Error::fault(Code::F10, cause.to_string()))?;
         let text = text.replacen(UNSAID, &digest(&text), 1);
         let write = || {
             let mut file = File::create(&draft)?;
@@ -323,7 +324,7 @@ impl Manifest {
     pub fn check_geography(&self, now: &str) -> Result<()> {
         match &self.geography {
             Some(frozen) if frozen != now => Err(Error::input(
-                "I45",
+                Code::I45,
                 "the vault was loaded with another geography",
             )
             .allowed(format!("geography {frozen}, but this one is {now}"))
@@ -346,7 +347,7 @@ fn digest(text: &str) -> String {
 /// A vault that is not as it was left.
 #[must_use]
 pub fn damaged(path: &Path, why: &str) -> Error {
-    Error::fault("F10", format!("the vault is damaged: {why}"))
+    Error::fault(Code::F10, format!("the vault is damaged: {why}"))
         .at(path.display())
         .remedy("restore the vault from a backup")
 }

@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use arrow::array::{Array, RecordBatch, UInt32Array};
 use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
+use error::Code;
 use parquet::arrow::ArrowWriter;
 use parquet::arrow::arrow_reader::{
     ArrowReaderMetadata, ArrowReaderOptions, ParquetRecordBatchReaderBuilder,
@@ -161,7 +162,7 @@ pub fn read_persons(path: &Path) -> Result<Vec<u32>> {
 }
 
 fn properties() -> Result<WriterProperties> {
-    let level = ZstdLevel::try_new(1).map_err(|it| Error::fault("F11", it.to_string()))?;
+    let level = ZstdLevel::try_new(1).map_err(|it| Error::fault(Code::F11, it.to_string()))?;
     Ok(WriterProperties::builder()
         .set_created_by("quorate".to_owned())
         .set_compression(Compression::ZSTD(level))
@@ -176,9 +177,9 @@ fn unwritable(path: &Path, cause: parquet::errors::ParquetError) -> Error {
     match cause {
         parquet::errors::ParquetError::External(inner) => match inner.downcast::<io::Error>() {
             Ok(cause) => io_error("write", path, &cause),
-            Err(other) => Error::fault("F11", format!("a table cannot be written: {other}")),
+            Err(other) => Error::fault(Code::F11, format!("a table cannot be written: {other}")),
         },
-        other => Error::fault("F11", format!("a table cannot be written: {other}")),
+        other => Error::fault(Code::F11, format!("a table cannot be written: {other}")),
     }
     .at(path.display())
 }

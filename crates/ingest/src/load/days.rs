@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use error::Code;
 use jiff::civil::Date;
 use tokio::sync::mpsc::unbounded_channel;
 
@@ -279,7 +280,7 @@ impl Load<'_> {
                 "`{}` has two dates in its name, and rows of days between them",
                 file.label
             );
-            let error = Error::input("I52", what)
+            let error = Error::input(Code::I52, what)
                 .at(file.path.display())
                 .allowed("names with the day of their rows, or with two points between the first and the last")
                 .remedy(format!("say that it is of all of them: --days {first}..{last}; nothing was sealed"));
@@ -309,7 +310,7 @@ impl Load<'_> {
         } else {
             format!("state the days of the rows, e.g. --days {first}")
         };
-        let error = Error::input("I52", what)
+        let error = Error::input(Code::I52, what)
             .at(file.path.display())
             .allowed("names with the days of their rows, or --days")
             .remedy(format!("{remedy}; nothing was sealed"));
@@ -360,7 +361,7 @@ impl Load<'_> {
             let rows =
                 if rows == 0 { "no row is".to_owned() } else { format!("{rows} of its rows are") };
             let what = format!("`{name}` has several dates in its name, and {rows} of {day}");
-            let error = Error::input("I52", what)
+            let error = Error::input(Code::I52, what)
                 .allowed("names with only the days of their rows, or --days")
                 .remedy("state the days of the rows, e.g. --days 2026-10-05; nothing was sealed");
             self.refuse(error, report)?;

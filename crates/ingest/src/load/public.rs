@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use arrow::array::UInt16Array;
+use error::Code;
 use jiff::ToSpan;
 use jiff::civil::Date;
 
@@ -29,7 +30,7 @@ impl Load<'_> {
     ) -> Result<()> {
         if let Some(file) = files.next() {
             if let Some(other) = files.next() {
-                return Err(Error::input("I58", "the batch has two lists of zones")
+                return Err(Error::input(Code::I58, "the batch has two lists of zones")
                     .at(format!("{}, {}", file.path.display(), other.path.display()))
                     .allowed("one list with all zones of all levels"));
             }

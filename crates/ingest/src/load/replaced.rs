@@ -5,6 +5,7 @@ use crate::report::{IngestReport, ReplacedDay};
 use crate::seal::SealedDays;
 use engine::vault::manifest::TableRecord;
 use engine::vault::table::row_count;
+use error::Code;
 use error::{Error, Result};
 
 impl Load<'_> {
@@ -23,7 +24,7 @@ impl Load<'_> {
         for (day, rows) in sealed.rows.iter().cloned() {
             if rows == 0 {
                 let what = format!("no row of the files is of {day}, which would be emptied");
-                let error = Error::input("I52", what)
+                let error = Error::input(Code::I52, what)
                     .allowed("files with rows of every day that is replaced")
                     .remedy("check the days and the files; nothing was replaced");
                 self.refuse(error, report)?;

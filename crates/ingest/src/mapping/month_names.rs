@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::sync::Arc;
 
 use crate::letters::bare;
+use error::Code;
 use error::{Error, Result};
 
 /// As patterns read them.
@@ -27,7 +28,7 @@ impl MonthNames {
         if own.len() == ENGLISH.len() && is_apart {
             return Ok(Self(own.into()));
         }
-        Err(Error::input("I30", "months cannot be used").allowed(
+        Err(Error::input(Code::I30, "months cannot be used").allowed(
             "the twelve months in order, as the file writes them or as they begin: [\"ENE\", \"FEB\", …]",
         ))
     }

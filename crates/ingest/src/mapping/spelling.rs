@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use error::Code;
 use jiff::tz::TimeZone;
 use serde::de::{DeserializeOwned, Error as _};
 use serde::{Deserialize, Deserializer};
@@ -317,7 +318,7 @@ fn read_words(column: &Column, words: BTreeMap<String, Vec<toml::Value>>) -> Res
 }
 
 fn wrong(what: String) -> Error {
-    Error::input("I30", what)
+    Error::input(Code::I30, what)
 }
 
 impl Kind {

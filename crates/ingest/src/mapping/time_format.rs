@@ -5,6 +5,7 @@
 
 use std::borrow::Cow;
 
+use error::Code;
 use jiff::civil::{Date, DateTime};
 use jiff::fmt::strtime;
 use jiff::tz::{Offset, TimeZone};
@@ -198,7 +199,7 @@ pub fn check(key: &str, formats: &[TimeFormat]) -> Result<()> {
         let TimeFormat::Pattern(pattern) = format else { continue };
         if pattern.end == End::OneOffset {
             return Err(Error::input(
-                "I30",
+                Code::I30,
                 format!("{key} = \"{name}\" ends with an offset that is only a text"),
             )
             .allowed("%z for an offset, such as +0530, +05:30 or -03")
@@ -206,13 +207,13 @@ pub fn check(key: &str, formats: &[TimeFormat]) -> Result<()> {
         }
         if pattern.read(&format.sample()).is_none() {
             let what = if key == "time" { "time" } else { "date" };
-            return Err(Error::input("I30", format!("{key} = \"{name}\" is not a pattern for a {what}"))
+            return Err(Error::input(Code::I30, format!("{key} = \"{name}\" is not a pattern for a {what}"))
                 .allowed("%d day, %m month, %b its name, %Y year, %y its last digits, %H hour, %M minute, %S second, %.f its fraction, %z offset; e.g. %d/%m/%Y %H:%M:%S"));
         }
         let has = |of: &[&str]| of.iter().any(|it| name.contains(it));
         if has(&["%I", "%l"]) && !has(&HALVES) {
             return Err(Error::input(
-                "I30",
+                Code::I30,
                 format!("{key} = \"{name}\" has hours to 12 without AM or PM"),
             )
             .allowed("%I with %p (AM, PM, a. m., p. m.), or %H for hours to 23"));
@@ -221,7 +222,7 @@ pub fn check(key: &str, formats: &[TimeFormat]) -> Result<()> {
         if has(&["%H", "%k", "%T", "%R"]) && (has(&HALVES) || plain_halves(&says_half) != says_half)
         {
             let what = format!("{key} = \"{name}\" has hours to 23 together with AM or PM");
-            return Err(Error::input("I30", what)
+            return Err(Error::input(Code::I30, what)
                 .allowed("%I with %p (AM, PM, a. m., p. m.), or %H alone")
                 .remedy("write %I instead of %H, and %p for AM or PM"));
         }
@@ -236,7 +237,7 @@ pub fn check(key: &str, formats: &[TimeFormat]) -> Result<()> {
                 one.name(),
                 other.name()
             );
-            return Err(Error::input("I30", what)
+            return Err(Error::input(Code::I30, what)
                 .allowed("formats of which only one fits each value")
                 .remedy(
                     "name the one that the file uses; write one mapping for each kind of file",

@@ -8,6 +8,7 @@ use std::sync::atomic::AtomicU64;
 use arrow::array::RecordBatch;
 use arrow::datatypes::{DataType, Field, Schema, TimeUnit};
 use arrow::error::ArrowError;
+use error::Code;
 use parquet::arrow::ProjectionMask;
 use parquet::arrow::arrow_reader::{
     ArrowReaderMetadata, ArrowReaderOptions, ParquetRecordBatchReaderBuilder,
@@ -258,14 +259,14 @@ impl StoredColumns {
             return Err(self.missing(name, file).at(place));
         };
         if found.next().is_some() {
-            return Err(Error::input("I32", format!("the file has two columns `{name}`"))
+            return Err(Error::input(Code::I32, format!("the file has two columns `{name}`"))
                 .at(place)
                 .allowed("one column of that name")
                 .remedy("deliver the file with each name once, or say [csv] header = false, skip = 1 and number the columns"));
         }
         if !can_hold(field.data_type(), column.kind, is_part) {
             let what = format!("the column `{name}` holds {}", field.data_type());
-            return Err(Error::input("I33", what).at(place).allowed(column.kind.accepts()));
+            return Err(Error::input(Code::I33, what).at(place).allowed(column.kind.accepts()));
         }
         Ok(at)
     }
@@ -273,7 +274,7 @@ impl StoredColumns {
     /// The error of a column that is not there.
     fn missing(&self, name: &str, file: &SourceFile) -> Error {
         let names: Vec<&str> = self.names().collect();
-        let error = Error::input("I32", format!("the file has no column `{name}`"));
+        let error = Error::input(Code::I32, format!("the file has no column `{name}`"));
         let csv = &file.mapping.csv;
         if names.first().is_some_and(|it| it.starts_with("sep=")) {
             return error
@@ -431,7 +432,7 @@ fn check_size(file: &SourceFile, metadata: &ParquetMetaData, read: &ProjectionMa
                 let what = format!(
                     "a column of {packed} bytes unpacks to {plain}, which exceeds the memory for it"
                 );
-                return Err(Error::input("I24", what)
+                return Err(Error::input(Code::I24, what)
                     .at(file.path.display())
                     .allowed(format!("an eighth of `memory`, {} bytes", file.memory / 8))
                     .remedy("deliver it again in smaller row groups, or raise --memory; nothing of this batch was \
@@ -445,7 +446,7 @@ fn check_size(file: &SourceFile, metadata: &ParquetMetaData, read: &ProjectionMa
 /// The format of a file by its mapping, else by its extension.
 fn format_of(file: &SourceFile) -> Result<Format> {
     format_by_name(&file.mapping, &file.label).ok_or_else(|| {
-        Error::input("I24", format!("the format of `{}` is not known by its name", file.label))
+        Error::input(Code::I24, format!("the format of `{}` is not known by its name", file.label))
             .at(file.path.display())
             .allowed(".parquet; .csv, .jsonl, .ndjson, plain or with .gz or .zst")
             .remedy("set format = \"csv\", \"jsonl\" or \"parquet\" in the mapping")

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use arrow::array::{Array, AsArray, Int64Array};
+use error::Code;
 
 use super::column::Unreadable;
 use super::{SourceRows, column_names, sample, without_nought};
@@ -83,7 +84,7 @@ fn check_header(file: &SourceFile) -> Result<()> {
     if file.mapping.class != Class::OptOut || !column_names(file)?.iter().any(is_number) {
         return Ok(());
     }
-    Err(Error::input("I33", "the line with the names of the columns has long numbers in it")
+    Err(Error::input(Code::I33, "the line with the names of the columns has long numbers in it")
         .at(file.path.display())
         .allowed("a line for each number")
         .remedy("check that every line has a line end; if the file has no header, set [csv] header = false. Nothing \
@@ -126,7 +127,7 @@ fn unreadable(file: &SourceFile, column: &Column, values: &[Unreadable]) -> Erro
         _ => "say in the mapping how they are written, or which column is meant: docs/mapping.md"
             .to_owned(),
     };
-    let error = Error::input("I33", what).at(place(file, column));
+    let error = Error::input(Code::I33, what).at(place(file, column));
     error.allowed(column.kind.accepts()).remedy(remedy)
 }
 
@@ -152,7 +153,7 @@ fn check_flags(file: &SourceFile) -> Result<()> {
                 let what = format!(
                     "the column `{name}` has both {one} and {other}, which mean the same in English"
                 );
-                return Err(Error::input("I33", what).at(place(file, column)).allowed(
+                return Err(Error::input(Code::I33, what).at(place(file, column)).allowed(
                     "T and F, or Y and N; others with their meaning",
                 ).remedy(format!("say what they mean: values = {{ {} = {{ true = [\"Y\"], false = [\"T\"] }} }}", column.name)));
             }
@@ -189,7 +190,7 @@ fn check_degrees(file: &SourceFile) -> Result<()> {
         return Ok(());
     };
     let what = format!("all of the first {} places are {how}", places.len());
-    Err(Error::input("I33", what)
+    Err(Error::input(Code::I33, what)
         .at(place(file, column))
         .allowed("degrees with decimal fractions, such as 53.4808")
         .remedy("export them in this form, with all digits"))
@@ -228,7 +229,7 @@ fn check_births(file: &SourceFile) -> Result<()> {
     };
     let Some(((count, date), when)) = day.or(year).filter(|_| of >= ENOUGH) else { return Ok(()) };
     let what = format!("{count} of the first {of} customers were born {when} {date}");
-    Err(Error::input("I33", what)
+    Err(Error::input(Code::I33, what)
         .at(place(file, column))
         .allowed("dates of birth; a placeholder must be declared")
         .remedy(format!(
@@ -251,7 +252,7 @@ fn check_unit(file: &SourceFile, column: &Column, values: &Int64Array) -> Result
         return Ok(());
     }
     let what = format!("half of the first {} durations are over {middle} seconds", lasted.len());
-    Err(Error::input("I33", what)
+    Err(Error::input(Code::I33, what)
         .at(place(file, column))
         .allowed("durations in the unit that `duration` says: seconds when it says nothing")
         .remedy(
@@ -269,7 +270,7 @@ fn check_parts(file: &SourceFile, column: &Column) -> Result<()> {
         return Ok(());
     }
     let what = format!("all of the first {} durations are below 1", lasted.len());
-    Err(Error::input("I33", what)
+    Err(Error::input(Code::I33, what)
         .at(place(file, column))
         .allowed("durations in the unit that `duration` says, or such as 00:05:00")
         .remedy("a spreadsheet wrote them as parts of a day: export them as texts or in seconds"))
@@ -302,7 +303,7 @@ fn check_seconds(file: &SourceFile, column: &Column) -> Result<()> {
         "the first {} times of the column `{name}` have hours and minutes alone, and `time` has seconds too",
         clocks.len()
     );
-    Err(Error::input("I33", what)
+    Err(Error::input(Code::I33, what)
         .at(place(file, column))
         .allowed("times as `time` has them: six digits for %H%M%S, or five where a nought in front is gone")
         .remedy("take %S out of `time` in the mapping: %H%M reads 1430 as 14:30"))

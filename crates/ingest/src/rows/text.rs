@@ -8,6 +8,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use encoding_rs_io::DecodeReaderBytesBuilder;
+use error::Code;
 use flate2::bufread::GzDecoder;
 
 use crate::formats::{Packing, unmarked};
@@ -57,7 +58,7 @@ pub fn plain(
     }
     if let Some(said) = said.filter(|_| is_utf8(&mark) && !is_marked(&mark)) {
         let what = format!("the file is in UTF-8, and not in {}", said.name());
-        return Err(Error::input("I24", what)
+        return Err(Error::input(Code::I24, what)
             .at(file.path.display())
             .allowed("the encoding that the mapping says")
             .remedy(format!("remove `encoding` from mapping/{}.toml", file.mapping.name)));
@@ -86,7 +87,7 @@ fn check_once(file: &SourceFile, first: &[u8]) -> Result<()> {
     } else {
         return Ok(());
     };
-    Err(Error::input("I24", what)
+    Err(Error::input(Code::I24, what)
         .at(file.path.display())
         .allowed("CSV or JSON lines, plain or packed once by gzip or Zstandard")
         .remedy("unpack it, and deliver what is in it"))

@@ -54,7 +54,7 @@ fn what_evolved_is_known_from_then_on_and_what_was_passed_over_is_not() {
         let row = event("test-000001", "2026-10-04T12:00:00Z", "north-1");
         let header = format!("{EVENTS},called_number");
         world.write("events/2026-10-04.csv", &header, &[format!("{row},")]);
-        world.ingest().map(drop).map_err(|it| it.code().to_owned())
+        world.ingest().map(drop).map_err(|it| it.code().as_str().to_owned())
     };
     assert_eq!(third("evolve"), Ok(()));
     assert_eq!(third("discard_value"), Err("I36".to_owned()));

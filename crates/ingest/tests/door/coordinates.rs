@@ -18,7 +18,7 @@ fn world(cells: &[&str]) -> World {
 fn check_refused(world: &World, code: &str, words: &[&str]) {
     for error in [world.plan().unwrap_err(), world.ingest().unwrap_err()] {
         let text = error.to_string();
-        assert_eq!(error.code(), code, "{text}");
+        assert_eq!(error.code().as_str(), code, "{text}");
         for word in words {
             assert!(text.contains(word), "no `{word}` in: {text}");
         }

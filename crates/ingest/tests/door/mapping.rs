@@ -15,7 +15,7 @@ fn check(change: impl Fn(&World), code: &str, words: &[&str]) {
     change(&world);
     let error = world.ingest().unwrap_err();
     let text = error.to_string();
-    assert_eq!(error.code(), code, "{text}");
+    assert_eq!(error.code().as_str(), code, "{text}");
     for word in words {
         assert!(text.contains(word), "no `{word}` in: {text}");
     }

@@ -32,7 +32,7 @@ fn peak() -> u64 {
 fn refused(world: &World, code: &str, word: &str) {
     let before = peak();
     let error = world.ingest().unwrap_err();
-    assert!(error.code() == code && error.to_string().contains(word), "{error}");
+    assert!(error.code().as_str() == code && error.to_string().contains(word), "{error}");
     assert!(peak() < before + 300_000_000, "{before} to {}", peak());
 }
 

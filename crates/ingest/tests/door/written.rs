@@ -49,7 +49,7 @@ fn load(world: &World) -> Result<IngestReport> {
 fn refused(world: &World, code: &str, words: &[&str]) {
     let error = load(world).unwrap_err();
     let text = error.to_string();
-    assert_eq!(error.code(), code, "{text}");
+    assert_eq!(error.code().as_str(), code, "{text}");
     for word in words {
         assert!(text.contains(word), "no `{word}` in: {text}");
     }
@@ -417,7 +417,7 @@ fn letters_of_another_encoding_in_a_mapped_column_are_unreadable_until_it_is_nam
     rewrite(&world, "events/2026-10-02.csv", "events/2026-10-02.csv", latin);
     rewrite(&world, "cells.csv", "cells.csv", latin);
     let error: Error = load(&world).unwrap_err();
-    assert!(["I33", "I41"].contains(&error.code()), "{error}");
+    assert!(["I33", "I41"].contains(&error.code().as_str()), "{error}");
     for mapping in ["events", "cells"] {
         say(&world, mapping, "encoding = \"windows-1252\"");
     }

@@ -7,7 +7,7 @@
 //! Source: Denning 1980, §4 (averaging of repeated random answers).
 
 use fastrand::Rng;
-use privacy::{Budget, Accountant};
+use privacy::{Accountant, Budget};
 
 use super::Attack;
 use crate::curve::Curve;

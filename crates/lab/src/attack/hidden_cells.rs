@@ -112,7 +112,7 @@ impl Published {
         }
         let suppression = suppress(&lattice, &shown, &others, &[])?;
         let mut cells: Vec<bool> = shown.iter().map(Option::is_some).collect();
-        suppression.withdrawn.iter().for_each(|it| cells[it.0] = false);
+        suppression.suppressed.iter().for_each(|it| cells[it.0] = false);
         let stays = |it: &&Other| {
             it.noisy.is_some() && !suppression.others_suppressed.contains(&it.remainder.relation)
         };

@@ -233,7 +233,7 @@ impl ClippedSum {
 
     /// What is printed of the sums of a table, in their order.
     ///
-    /// What clipping is likely to take is put back, as a share of all. A cell may have lost [`GATHERED`] times that share, and never more than all
+    /// What clipping is likely to take is put back, as a share of all. A cell may have lost `GATHERED` times that share, and never more than all
     /// cells together.
     #[must_use]
     pub fn figures(&self, bound: AmountBound, sums: &[NoisySum]) -> Vec<SumFigure> {

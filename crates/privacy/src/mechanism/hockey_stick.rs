@@ -5,8 +5,8 @@
 //! must pass it.
 
 use super::{Quorum, WeightedQuorum};
-use crate::clip::{CellWeight, Scale};
 use crate::accountant::Accountant;
+use crate::clip::{CellWeight, Scale};
 use crate::noise::{Variance, least_excess};
 use crate::strata::{Spending, Strata};
 use crate::unit::{Budget, CellLimit, Delta, Floor, Rho};

@@ -132,8 +132,12 @@ fn a_whole_and_two_parts_by_hand() {
     let found = reconcile(&lattice(3, &[&[0, 1, 2]]), &[330, 165, 135].map(shown)).unwrap();
     assert_eq!((people(&found), found.fits), (vec![320, 175, 145], vec![Fit::AddsUp]));
     assert!(found.cells.iter().flatten().all(|it| close(it.variance, 200.0 / 3.0)));
-    let standings: Vec<Reliability> = found.cells.iter().flatten().map(|it| it.reliability).collect();
-    assert_eq!(standings, [Reliability::Reliable, Reliability::Reliable, Reliability::NearThreshold]);
+    let standings: Vec<Reliability> =
+        found.cells.iter().flatten().map(|it| it.reliability).collect();
+    assert_eq!(
+        standings,
+        [Reliability::Reliable, Reliability::Reliable, Reliability::NearThreshold]
+    );
 }
 
 #[test]

@@ -23,7 +23,12 @@ pub struct Published {
 }
 
 impl Published {
-    pub fn of(world: &World, shown: &[Option<u64>], others: &[Other], suppression: &Suppression) -> Self {
+    pub fn of(
+        world: &World,
+        shown: &[Option<u64>],
+        others: &[Other],
+        suppression: &Suppression,
+    ) -> Self {
         let mut cells: Vec<bool> = shown.iter().map(Option::is_some).collect();
         for cell in &suppression.suppressed {
             cells[cell.0] = false;

@@ -319,7 +319,9 @@ fn a_whole_that_must_go_takes_a_part_with_it() {
     for cell in [0, 1, 2, 3].map(CellId).chunks(2) {
         assert!(cell.iter().any(|it| suppression.suppressed.contains(it)), "{suppression:?}");
     }
-    assert!(suppression.suppressed.contains(&CellId(5)) && !suppression.suppressed.contains(&CellId(6)));
+    assert!(
+        suppression.suppressed.contains(&CellId(5)) && !suppression.suppressed.contains(&CellId(6))
+    );
 }
 
 #[test]
@@ -335,7 +337,11 @@ fn the_single_pass_solves_for_a_corner() {
     assert!(broken.iter().any(|it| it.cell == 0), "{broken:?}");
     let suppression = suppression(&world, &shown, &[]);
     assert!(Published::of(&world, &shown, &[], &suppression).attack(&world, &shown).is_empty());
-    assert_eq!(suppression.suppressed.len(), 3, "the smallest rectangle around it: {suppression:?}");
+    assert_eq!(
+        suppression.suppressed.len(),
+        3,
+        "the smallest rectangle around it: {suppression:?}"
+    );
 }
 
 #[test]

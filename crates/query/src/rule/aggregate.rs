@@ -1,10 +1,11 @@
 //! Q10: the aggregates that have a bounded answer.
 
 use super::Rule;
+use error::Code;
 
 /// See the head of this file.
 pub const RULE: Rule = Rule {
-    code: "Q10",
+    code: Code::Q10,
     title: "People can be counted, rows and minutes summed, and quantiles taken of minutes.",
     why: "MIN, MAX, arrays and sketches return the value of one person, and an unlimited sum depends on the most \
           active person.",

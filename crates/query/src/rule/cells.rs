@@ -1,6 +1,7 @@
 //! Q14: a question has a bounded number of cells.
 
 use engine::plan::QUESTION_CELLS_MAX;
+use error::Code;
 
 use super::Rule;
 use crate::error::Error;
@@ -8,7 +9,7 @@ use crate::refusal::refuse;
 
 /// See the head of this file.
 pub const RULE: Rule = Rule {
-    code: "Q14",
+    code: Code::Q14,
     title: "A question has at most 500,000 cells.",
     why: "Memory and time grow with the number of cells, and nearly all cells of such a table would be hidden.",
     refused: "SELECT area, day, hour, COUNT(*) FROM presence GROUP BY area, day, hour",

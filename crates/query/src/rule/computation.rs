@@ -3,10 +3,11 @@
 use super::Rule;
 use crate::error::Error;
 use crate::refusal::{mark, refuse};
+use error::Code;
 
 /// See the head of this file.
 pub const RULE: Rule = Rule {
-    code: "Q05",
+    code: Code::Q05,
     title: "Columns of a view are used as they are, without calculations.",
     why: "A function, cast or CASE can fail or take long for the row of one person only, and so reveal something \
           about that person. Patterns can narrow a group down to a single value.",

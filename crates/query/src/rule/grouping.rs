@@ -3,10 +3,11 @@
 use super::Rule;
 use crate::error::Error;
 use crate::refusal::{mark, refuse};
+use error::Code;
 
 /// See the head of this file.
 pub const RULE: Rule = Rule {
-    code: "Q12",
+    code: Code::Q12,
     title: "GROUP BY takes plain columns, and grouping sets must form one hierarchy.",
     why: "Small groups could be computed from the totals of sets that overlap in several ways.",
     refused: "SELECT sector, lad, COUNT(*) FROM subscriber GROUP BY GROUPING SETS ((sector, lad), (lad))",

@@ -3,10 +3,11 @@
 use super::Rule;
 use crate::error::Error;
 use crate::refusal::{mark, refuse};
+use error::Code;
 
 /// See the head of this file.
 pub const RULE: Rule = Rule {
-    code: "Q04",
+    code: Code::Q04,
     title: "subscriber_id can only be counted or joined on.",
     why: "Anybody who can group by, compare or list ids can ask about a single person.",
     refused: "SELECT subscriber_id, COUNT(*) FROM visit GROUP BY subscriber_id",

@@ -3,10 +3,11 @@
 use super::Rule;
 use crate::error::Error;
 use crate::refusal::{mark, refuse};
+use error::Code;
 
 /// See the head of this file.
 pub const RULE: Rule = Rule {
-    code: "Q09",
+    code: Code::Q09,
     title: "A view can be joined with `subscriber` on subscriber_id, and with a public list on its key.",
     why: "Other joins multiply rows, or select people by the rows of others or by a table that the asker brought.",
     refused: "SELECT COUNT(*) FROM visit a JOIN visit b ON a.subscriber_id = b.subscriber_id",

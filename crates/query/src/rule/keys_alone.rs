@@ -3,10 +3,11 @@
 use super::Rule;
 use crate::error::Error;
 use crate::refusal::{mark, refuse};
+use error::Code;
 
 /// See the head of this file.
 pub const RULE: Rule = Rule {
-    code: "Q11",
+    code: Code::Q11,
     title: "Groups are returned together with a count.",
     why: "A group that appears because one person belongs to it would reveal that person, even without a number.",
     refused: "SELECT DISTINCT site FROM visit",

@@ -1,5 +1,6 @@
 //! Q13: a question is about one month.
 
+use error::Code;
 use jiff::civil::Date;
 use publication::Period;
 
@@ -9,7 +10,7 @@ use crate::refusal::refuse;
 
 /// See the head of this file.
 pub const RULE: Rule = Rule {
-    code: "Q13",
+    code: Code::Q13,
     title: "A question covers one calendar month.",
     why: "Each month has its own privacy budget and its own set of people.",
     refused: "SELECT COUNT(DISTINCT subscriber_id) FROM visit WHERE day >= DATE '2000-01-01'",

@@ -1,10 +1,11 @@
 //! Q06: WHERE chooses bins.
 
 use super::Rule;
+use error::Code;
 
 /// See the head of this file.
 pub const RULE: Rule = Rule {
-    code: "Q06",
+    code: Code::Q06,
     title: "WHERE joins conditions by AND; each condition selects values of one column.",
     why: "An OR over two columns can isolate the one person who makes the difference. So can a value that is not on \
           a public list.",

@@ -4,10 +4,11 @@ use super::Rule;
 use crate::error::Error;
 use crate::refusal::{mark, refuse};
 use crate::view::named;
+use error::Code;
 
 /// See the head of this file.
 pub const RULE: Rule = Rule {
-    code: "Q03",
+    code: Code::Q03,
     title: "Rows of people can only be aggregated.",
     why: "A row describes one person. Only aggregates of 50 people or more, with noise, may be returned.",
     refused: "SELECT * FROM visit",

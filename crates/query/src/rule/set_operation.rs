@@ -3,10 +3,11 @@
 use super::Rule;
 use crate::error::Error;
 use crate::refusal::{mark, refuse};
+use error::Code;
 
 /// See the head of this file.
 pub const RULE: Rule = Rule {
-    code: "Q08",
+    code: Code::Q08,
     title: "LIMIT, DISTINCT, UNION, window functions and sampling apply to answers, not to rows of people.",
     why: "Applied to rows of people, they would select one person's rows by those of others.",
     refused: "SELECT COUNT(*) FROM (SELECT * FROM visit LIMIT 100)",

@@ -3,10 +3,11 @@
 use super::Rule;
 use crate::error::Error;
 use crate::refusal::refuse;
+use error::Code;
 
 /// See the head of this file.
 pub const RULE: Rule = Rule {
-    code: "Q15",
+    code: Code::Q15,
     title: "Statements are limited in size.",
     why: "A statement that takes minutes to plan would delay everybody else. A common table expression counts \
           wherever it is named.",

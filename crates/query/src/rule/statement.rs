@@ -1,6 +1,7 @@
 //! Q01: one statement that reads.
 
 use datafusion::sql::sqlparser::ast::Statement;
+use error::Code;
 
 use super::Rule;
 use crate::error::{Error, Result};
@@ -8,7 +9,7 @@ use crate::refusal::refuse;
 
 /// See the head of this file.
 pub const RULE: Rule = Rule {
-    code: "Q01",
+    code: Code::Q01,
     title: "A question is a single SELECT statement.",
     why: "Statements that write, change settings or measure the engine could reach the rows of people in another \
           way, or change the meaning of the next question.",

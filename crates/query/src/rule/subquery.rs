@@ -3,10 +3,11 @@
 use super::Rule;
 use crate::error::Error;
 use crate::refusal::{mark, refuse};
+use error::Code;
 
 /// See the head of this file.
 pub const RULE: Rule = Rule {
-    code: "Q07",
+    code: Code::Q07,
     title: "Subqueries cannot select rows of people.",
     why: "Such a subquery would select people by what others did, and EXISTS would ask about a single person.",
     refused: "SELECT COUNT(*) FROM visit WHERE site IN (SELECT site FROM visit GROUP BY site)",

@@ -1,6 +1,7 @@
 //! Q02: names and grammar that are known.
 
 use datafusion::common::{DataFusionError, SchemaError};
+use error::Code;
 
 use super::Rule;
 use crate::error::Error;
@@ -10,7 +11,7 @@ use crate::{allowed, hint};
 
 /// See the head of this file.
 pub const RULE: Rule = Rule {
-    code: "Q02",
+    code: Code::Q02,
     title: "Statements refer to tables, columns and functions that exist.",
     why: "Files, settings and tables outside the catalog could contain rows of people.",
     refused: "SELECT COUNT(*) FROM 'file:///data/raw/visit.parquet'",

@@ -329,7 +329,7 @@ fn decide(seed: u64, one: &Planner<'_>, other: &Planner<'_>) {
             assert_eq!(hashes(&first), hashes(&second), "{}", found("two decisions"));
         }
         (Err(first), Err(second), Must::Refuse) => {
-            assert!(first.code().starts_with('Q'), "{}", found(&first.to_string()));
+            assert!(first.code().as_str().starts_with('Q'), "{}", found(&first.to_string()));
             assert_eq!(first.to_string(), second.to_string(), "{}", found("two refusals"));
         }
         (Ok(_), _, Must::Refuse) => panic!("{}", found("a forbidden statement is answered")),

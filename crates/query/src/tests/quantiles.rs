@@ -74,7 +74,7 @@ fn a_share_off_the_grid_and_a_quantile_of_anything_else_are_refused() {
     let check = |aggregate: &str, code: &str, part: &str| {
         let sql = format!("SELECT category, {aggregate} {CELLS}");
         let refused = planner.decide(&sql).err().unwrap_or_else(|| panic!("{sql} is decided"));
-        assert_eq!(refused.code(), code, "{sql}: {refused}");
+        assert_eq!(refused.code().as_str(), code, "{sql}: {refused}");
         assert!(refused.to_string().contains(part), "{sql}: {refused}");
     };
     let grid = "0.05, 0.1, 0.15, … 0.95";

@@ -163,11 +163,13 @@ fn days_that_are_not_loaded_cost_nothing_and_an_unaffordable_question_is_explain
     let by_day = "SELECT day, COUNT(DISTINCT subscriber_id) FROM visit GROUP BY day";
     let snapshot = Vault::open(&operator.instance).unwrap().snapshot("2026-10".parse().unwrap());
     let days = u64::try_from(snapshot.unwrap().days(View::Visit).len()).unwrap();
-    let cost = at_desk(&operator, "200", |desk| desk.cost(&desk.decide(by_day).unwrap()).unwrap());
+    let cost = in_session(&operator, "200", |session| {
+        session.cost(&session.decide(by_day).unwrap()).unwrap()
+    });
     assert_eq!(cost.whole.rho.nano(), 48_020 * days);
-    at_desk(&operator, "50", |desk| {
-        assert!(desk.affords(&[desk.decide(by_day).unwrap()]).is_err());
-        desk.affords(&[desk.decide(&format!("EXPLAIN PRIVACY {by_day}")).unwrap()]).unwrap();
+    in_session(&operator, "50", |session| {
+        assert!(session.affords(&[session.decide(by_day).unwrap()]).is_err());
+        session.affords(&[session.decide(&format!("EXPLAIN PRIVACY {by_day}")).unwrap()]).unwrap();
     });
 }
 

@@ -62,7 +62,7 @@ fn every_statement_of_the_oracle_is_refused_or_asked_as_it_says() {
                 Ok(_) => assert!(line.may_be_asked, "{number} is asked: {sql}"),
                 Err(refusal) => {
                     assert!(line.may_be_refused, "{number}: {sql}\n{refusal}");
-                    assert!(refusal.code().starts_with('Q'), "{number}: {sql}\n{refusal}");
+                    assert!(refusal.code().as_str().starts_with('Q'), "{number}: {sql}\n{refusal}");
                 }
             }
         }

@@ -142,8 +142,8 @@ fn the_page_says_what_the_planner_says() {
 fn every_rule_refuses_its_example_and_accepts_what_it_says_instead() {
     Operator::fresh().in_session(|session| {
         for rule in ALL {
-            let code = session.decide(rule.refused).err().map(|it| it.code());
-            assert_eq!(code, Some(rule.code), "{}", rule.refused);
+            let code = session.decide(rule.refused).err().map(|it| it.code().as_str());
+            assert_eq!(code, Some(rule.code.as_str()), "{}", rule.refused);
             if let Err(refusal) = session.decide(rule.instead) {
                 panic!("{}: {}\n{refusal}", rule.code, rule.instead);
             }

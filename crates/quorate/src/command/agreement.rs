@@ -7,6 +7,7 @@ use clap::Subcommand;
 use engine::policy::Policy;
 use engine::run::{Checked, Proposal, agreements};
 use engine::{Clock, Error, Instance, Result, SystemClock};
+use error::Code;
 use serde_json::{Value, json};
 
 use crate::command::decide::Deciding;
@@ -46,7 +47,7 @@ impl Agreement {
             wrong.len(),
             all.len()
         );
-        let error = Error::check("A06", what).excerpt(wrong.join("\n"));
+        let error = Error::check(Code::A06, what).excerpt(wrong.join("\n"));
         Err(error.remedy("correct the errors above, and check again"))
     }
 }

@@ -9,6 +9,7 @@ use engine::law::{self, Finding, RULES};
 use engine::policy::Policy;
 use engine::run::of_access;
 use engine::{Error, Instance, Result};
+use error::Code;
 use ingest::retention::{Mode, purge};
 use serde_json::{Value, json};
 
@@ -39,7 +40,7 @@ impl Check {
             return output.result(&value, || text(&findings));
         }
         let what = format!("{broken} of {} duties are not met", RULES.len());
-        Err(Error::check("G00", what).excerpt(text(&findings).trim_end()))
+        Err(Error::check(Code::G00, what).excerpt(text(&findings).trim_end()))
     }
 }
 

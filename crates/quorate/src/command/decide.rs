@@ -10,6 +10,7 @@ use clap::Args;
 use engine::policy::{Policy, figures, lines};
 use engine::run::{Proposal, Run, of_access};
 use engine::{Error, Instance, Result};
+use error::Code;
 use publication::Period;
 use serde_json::json;
 
@@ -181,7 +182,8 @@ fn unseen(prompt: &str) -> Result<String> {
         let mut line = String::new();
         input.lock().read_line(&mut line).map(|_| line)
     };
-    let line =
-        read.map_err(|cause| Error::input("A03", format!("the password cannot be read: {cause}")))?;
+    let line = read.map_err(|cause| {
+        Error::input(Code::A03, format!("the password cannot be read: {cause}"))
+    })?;
     Ok(line.trim_end_matches(['\n', '\r']).to_owned())
 }

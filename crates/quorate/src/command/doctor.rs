@@ -8,6 +8,7 @@ use clap::Args;
 use engine::run::{lost, read_ledger, verify_ledger};
 use engine::vault::Vault;
 use engine::{Error, Instance, Result, SystemClock};
+use error::Code;
 use serde_json::json;
 
 use crate::output::Output;
@@ -34,7 +35,7 @@ impl Doctor {
             (1, Some(only)) => Err(only),
             (count, Some(last)) => {
                 wrong.iter().chain([&last]).for_each(|it| Output::note(&it.to_string()));
-                Err(Error::check("F22", format!("{count} problems with this folder"))
+                Err(Error::check(Code::F22, format!("{count} problems with this folder"))
                     .at(instance.root.display()))
             }
             (_, None) => {
@@ -67,7 +68,7 @@ fn found(instance: &Instance) -> Result<Vec<Error>> {
 /// That others of this machine can read what is the operator's.
 fn told(open: &[PathBuf]) -> Error {
     let names: Vec<String> = open.iter().map(|it| it.display().to_string()).collect();
-    Error::fault("F23", "other users of this machine can read the operator's files")
+    Error::fault(Code::F23, "other users of this machine can read the operator's files")
         .at(names.join(", "))
         .remedy("`quorate doctor --mend` removes their permissions")
 }

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use clap::Args;
 use engine::policy::{self, Fitted, Policy};
 use engine::{Error, Instance, Result};
+use error::Code;
 use serde_json::{Value, json};
 
 use crate::command::plan::{PlanArguments, Scope, outline};
@@ -56,7 +57,7 @@ impl Fit {
         if is_accepted {
             return Ok(());
         }
-        Err(Error::policy("P02", format!("the caps cannot pay for these wishes together: {}", missed.join(", ")))
+        Err(Error::policy(Code::P02, format!("the caps cannot pay for these wishes together: {}", missed.join(", ")))
             .at(self.wants.display())
             .remedy("the table shows the nearest plan, and --nearest accepts it; or wish for less accuracy in other tables. Nothing was written"))
     }

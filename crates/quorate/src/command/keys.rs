@@ -6,6 +6,7 @@ use std::path::Path;
 use clap::Subcommand;
 use engine::keys::life::{self, Early, KeyState};
 use engine::{Error, Instance, Result, Today};
+use error::Code;
 use publication::Period;
 use serde_json::json;
 
@@ -90,7 +91,7 @@ fn check_meant(period: Period, yes: bool) -> Result<()> {
     if yes {
         return Ok(());
     }
-    Err(Error::input("I49", format!("destroying the key of {period} cannot be undone"))
+    Err(Error::input(Code::I49, format!("destroying the key of {period} cannot be undone"))
         .allowed("--yes to confirm")
         .remedy(
             "its releases stay; rows of that month can no longer be loaded, and data subject requests about it can \

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::builder::PossibleValuesParser;
 use clap::{Args, Subcommand};
 use engine::{Error, Result};
+use error::Code;
 use lab::{ALL, LabError, Report, Verdict};
 use privacy::SystemEntropy;
 
@@ -44,7 +45,7 @@ impl Lab {
 impl Run {
     fn run(self, output: &Output) -> Result<()> {
         let entropy = SystemEntropy::new();
-        let mut entropy = entropy.map_err(|cause| Error::fault("F07", cause.to_string()))?;
+        let mut entropy = entropy.map_err(|cause| Error::fault(Code::F07, cause.to_string()))?;
         let mut lab = lab::Lab::new(self.seed, self.quick, &mut entropy);
         let mut attacks = Vec::new();
         if let Some(folder) = &self.against {
@@ -65,10 +66,10 @@ impl Run {
         match (wrong, useless) {
             (0, 0) => Ok(()),
             (0, _) => Err(Error::check(
-                "F25",
+                Code::F25,
                 "an attack does not do what it is for: its game says nothing",
             )),
-            _ => Err(Error::check("F24", "an attack reached more than theory allows")
+            _ => Err(Error::check(Code::F24, "an attack reached more than theory allows")
                 .remedy("play it again with another --seed: once in 1,000 it is chance")),
         }
     }
@@ -76,8 +77,10 @@ impl Run {
 
 fn failed(cause: &LabError) -> Error {
     match cause {
-        LabError::Read { .. } | LabError::Empty { .. } => Error::input("I70", cause.to_string())
-            .remedy("make a folder with `quorate demo --no-serve --dir DIR`"),
-        _ => Error::fault("F07", cause.to_string()),
+        LabError::Read { .. } | LabError::Empty { .. } => {
+            Error::input(Code::I70, cause.to_string())
+                .remedy("make a folder with `quorate demo --no-serve --dir DIR`")
+        }
+        _ => Error::fault(Code::F07, cause.to_string()),
     }
 }

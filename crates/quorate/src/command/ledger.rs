@@ -11,6 +11,7 @@ use engine::report::bound;
 use engine::run::{ledger_error, read_ledger, verify_ledger};
 use engine::vault::Vault;
 use engine::{Error, Instance, Result, policy};
+use error::Code;
 use error::io_error;
 use ledger::{Charged, Checkpoint, Entry, History, Record, State};
 use privacy::{Strata, conversion};
@@ -167,20 +168,24 @@ fn prove(instance: &Instance, asked: &Prove, output: &Output) -> Result<()> {
         let note =
             std::fs::read(path).map_err(|cause| io_error("read the checkpoint", path, &cause))?;
         let kept = key.open(&note).map_err(|cause| {
-            Error::input("I63", format!("the checkpoint is invalid: {cause}")).at(path.display())
+            Error::input(Code::I63, format!("the checkpoint is invalid: {cause}"))
+                .at(path.display())
         })?;
         let proof = history.consistency(kept.size(), &newest);
         proof.map(|it| it.text().to_owned()).ok_or_else(|| {
             let (then, now) = (kept.size(), newest.size());
-            Error::check("L17", format!("the checkpoint covers {then} entries, the ledger {now}"))
-                .at(path.display())
-                .allowed("a checkpoint of 1 entry or more that this ledger has passed")
+            Error::check(
+                Code::L17,
+                format!("the checkpoint covers {then} entries, the ledger {now}"),
+            )
+            .at(path.display())
+            .allowed("a checkpoint of 1 entry or more that this ledger has passed")
         })?
     } else {
         let id = asked.charge.as_deref().unwrap_or_default();
         let entry = charge_entry(&history, id)?;
         let proof = history.inclusion(entry, &newest).ok_or_else(|| {
-            Error::check("L17", format!("charge {id} is newer than the checkpoint"))
+            Error::check(Code::L17, format!("charge {id} is newer than the checkpoint"))
                 .remedy("run any release command once: it signs a new one")
         })?;
         proof.text().to_owned()
@@ -189,7 +194,7 @@ fn prove(instance: &Instance, asked: &Prove, output: &Output) -> Result<()> {
 }
 
 fn unknown(id: &str) -> Error {
-    Error::input("I61", format!("there is no charge `{id}`"))
+    Error::input(Code::I61, format!("there is no charge `{id}`"))
         .allowed("a charge that `quorate ledger list` shows")
 }
 

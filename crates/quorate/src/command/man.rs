@@ -5,13 +5,14 @@ use std::path::Path;
 use clap::Command;
 use clap_mangen::{Man, generate_to};
 use engine::{Error, Result};
+use error::Code;
 
 use crate::output::Output;
 
 /// Prints the first page, or writes one for each command into a folder.
 pub fn run(command: Command, into: Option<&Path>) -> Result<()> {
     let wrong = |cause: std::io::Error| {
-        let error = Error::fault("F01", format!("the manual cannot be written: {cause}"));
+        let error = Error::fault(Code::F01, format!("the manual cannot be written: {cause}"));
         match into {
             Some(folder) => error.at(folder.display()),
             None => error,

@@ -11,6 +11,7 @@ use engine::policy::Policy;
 use engine::run::{Partner, Party, Run, agreements};
 use engine::vault::Vault;
 use engine::{Error, Instance, Result};
+use error::Code;
 use formats::{Level, drawn, geometry_type};
 use query::{Database, QuerySession, SnapshotCache};
 use serde_json::json;
@@ -52,7 +53,7 @@ impl Mirror {
         let run = Run { waiting: &waiting, ..Run::new(&instance, &policy, (PROGRAM, &code_hash))? };
         let (schemas, left_out) = schemas(&run, &instance, &policy)?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
-        let runtime = runtime.map_err(|cause| Error::fault("F06", cause.to_string()))?;
+        let runtime = runtime.map_err(|cause| Error::fault(Code::F06, cause.to_string()))?;
         let copied = runtime.block_on(async {
             let mut client = connect(&address).await?;
             copy(&mut client, &schemas, is_check).await
@@ -68,7 +69,9 @@ impl Mirror {
         let names: Vec<String> = other.iter().map(name).collect();
         if is_check && !other.is_empty() {
             let what = format!("the copy differs from what was published: {}", names.join(", "));
-            return Err(Error::check("M01", what).remedy("copy it again: quorate mirror ADDRESS"));
+            return Err(
+                Error::check(Code::M01, what).remedy("copy it again: quorate mirror ADDRESS")
+            );
         }
         let value: Vec<_> = copied
             .iter()
@@ -109,7 +112,7 @@ fn schemas(
     for (level, name) in [(Level::Sector, "sector"), (Level::District, "district")] {
         let Some(kind) = geometry_type(level) else { continue };
         let table = places(name, kind, &drawn(&geography, level));
-        all.push(table.map_err(|cause| Error::fault("F20", cause.to_string()))?);
+        all.push(table.map_err(|cause| Error::fault(Code::F20, cause.to_string()))?);
     }
     let mut schemas = vec![Schema { name: "released".to_owned(), reader: None, tables: all }];
     let today = instance.zone().to_datetime(jiff::Timestamp::now()).date();
@@ -137,7 +140,7 @@ fn schemas(
     match schemas.iter().find(|it| !names.insert(it.name.clone())) {
         Some(twice) => {
             let what = format!("two partners would share the schema {}", twice.name);
-            Err(Error::input("A02", what).remedy("rename one of their agreements"))
+            Err(Error::input(Code::A02, what).remedy("rename one of their agreements"))
         }
         None => Ok((schemas, left_out)),
     }

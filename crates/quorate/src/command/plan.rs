@@ -221,7 +221,9 @@ fn grounds(parts: &[Part]) -> String {
             releases.join(", ")
         );
     }
-    if lines().any(|it| it.forecast.as_ref().is_some_and(|it| it.basis == ForecastBasis::Population)) {
+    if lines()
+        .any(|it| it.forecast.as_ref().is_some_and(|it| it.basis == ForecastBasis::Population))
+    {
         text.push_str(
             "Expected to be published: estimated from `people` in the policy and the census.\n",
         );

@@ -39,6 +39,7 @@ impl Policy {
     pub fn run(self, folder: &Path, output: &Output) -> Result<()> {
         let instance = Instance::open(folder)?;
         let policy = policy::Policy::read(&instance)?;
+        policy.warnings().for_each(|it| Output::note(&it));
         let dearest =
             MONTHS.into_iter().rev().max_by_key(|it| policy.cost_of(*it).rho).unwrap_or(1);
         let (cost, caps) = (policy.cost_of(dearest), policy.caps);

@@ -12,6 +12,7 @@ use engine::report::bound;
 use engine::run::{Outcome, Run, check_open, of_access, read_ledger};
 use engine::vault::Vault;
 use engine::{Error, Instance, Result, product, publish};
+use error::Code;
 use formats::Licence;
 use ledger::State;
 use ledger::disk::Machine;
@@ -90,6 +91,7 @@ impl Release {
     pub fn run(self, folder: &Path, output: &Output) -> Result<()> {
         let instance = Instance::open(folder)?;
         let policy = Policy::read(&instance)?;
+        policy.warnings().for_each(|it| Output::note(&it));
         match self {
             Self::List => list(&instance, &policy, output),
             Self::Plan(arguments) => arguments.run(&instance, &policy, output),
@@ -128,13 +130,13 @@ impl ExportArguments {
         });
         let Some((id, digest, product)) = published.find(|it| it.0 == self.id) else {
             return Err(Error::input(
-                "I64",
+                Code::I64,
                 format!("there is no published release `{}`", self.id),
             )
             .remedy("`quorate release list` shows them"));
         };
         if self.to.exists() {
-            return Err(Error::input("I65", "the folder already exists")
+            return Err(Error::input(Code::I65, "the folder already exists")
                 .at(self.to.display())
                 .allowed("a folder that does not exist yet; nothing is overwritten"));
         }
@@ -142,14 +144,14 @@ impl ExportArguments {
         let publication = publish::read(&Machine, &path, digest)?;
         let geography = Vault::open(instance)?.geography()?;
         let licence = Licence { name: self.licence, url: self.licence_url };
-        let about = (instance.config.name.as_str(), summary(product)?);
+        let about = (instance.config.name.as_str(), summary(product.name())?);
         let files = formats::files(&publication, about, licence, geography)?;
         // Beside, then renamed: nobody ever sees half of it.
         let draft = self.to.with_extension("draft");
         let written = write_all(&draft, &files).and_then(|()| std::fs::rename(&draft, &self.to));
         written.map_err(|cause| {
             drop(std::fs::remove_dir_all(&draft));
-            Error::fault("F01", format!("cannot write: {cause}")).at(self.to.display())
+            Error::fault(Code::F01, format!("cannot write: {cause}")).at(self.to.display())
         })?;
         let names: Vec<&str> = files.iter().map(|it| it.path.as_str()).collect();
         let value = json!({ "release": id, "folder": self.to, "files": names });
@@ -268,7 +270,7 @@ pub fn run(
         outcomes.push(outcome);
     }
     if policy.products.is_empty() {
-        return Err(Error::policy("P03", "the policy has no product"));
+        return Err(Error::policy(Code::P03, "the policy has no product"));
     }
     Ok(outcomes)
 }
@@ -277,7 +279,7 @@ pub fn run(
 fn of_other_days(instance: &Instance, own: &Manifest) -> Result<Option<String>> {
     let charges = read_ledger(instance)?.charges();
     let same = charges.iter().rev().filter(|it| {
-        it.charge.subject == own.subject
+        it.charge.subject == own.product.as_str()
             && it.charge.period == own.period
             && about(&it.charge.snapshot) != about(&own.snapshot)
     });

@@ -9,6 +9,7 @@ use clap::Args;
 use engine::policy::Policy;
 use engine::run::{Run, agreements};
 use engine::{Clock, Error, Instance, Result, SystemClock};
+use error::Code;
 use error::io_error;
 use server::{Launch, Port, Programs, Service, Tls, flight, http, postgres};
 use tracing::Level;
@@ -96,7 +97,7 @@ impl Serve {
             // A statement of the longest that is read is deep.
             .thread_stack_size(64 << 20)
             .build();
-        let runtime = runtime.map_err(|cause| Error::fault("F06", cause.to_string()))?;
+        let runtime = runtime.map_err(|cause| Error::fault(Code::F06, cause.to_string()))?;
         let done = runtime.block_on(async {
             let programs = self.programs()?;
             let service = Service::new(run, accounts, workers()?, programs).await?;
@@ -126,7 +127,7 @@ impl Serve {
             }
             Some(folder) if folder == Path::new("off") => Ok(None),
             Some(folder) => Programs::of(folder).map(Some).ok_or_else(|| {
-                Error::input("I83", "PostgreSQL 13 or later was not found")
+                Error::input(Code::I83, "PostgreSQL 13 or later was not found")
                     .at(folder.display())
                     .allowed("the folder of its programs initdb and postgres, or `off`")
             }),
@@ -199,12 +200,12 @@ fn workers() -> Result<Launch> {
     let own = Path::new("/proc/self/exe");
     let program = if own.exists() { Ok(own.to_owned()) } else { std::env::current_exe() };
     let program =
-        program.map_err(|cause| Error::fault("F06", format!("which program am I: {cause}")))?;
+        program.map_err(|cause| Error::fault(Code::F06, format!("which program am I: {cause}")))?;
     Ok(Launch { program, arguments: vec!["worker".to_owned()] })
 }
 
 fn failed(cause: &std::io::Error, at: SocketAddr, flag: &str) -> Error {
-    Error::fault("F09", format!("{at} cannot be served: {cause}")).remedy(format!(
+    Error::fault(Code::F09, format!("{at} cannot be served: {cause}")).remedy(format!(
         "choose another address with {flag}, or `off`; for other machines use --tls-cert and --tls-key"
     ))
 }
@@ -230,7 +231,7 @@ fn tls(own: &Path, key: &Path) -> Result<Tls> {
     let pem = read(own)?;
     certificate::check(&pem, own, SystemClock.now())?;
     Tls::new(pem, &read(key)?).map_err(|cause| {
-        Error::input("I67", format!("TLS cannot be set up: {cause}"))
+        Error::input(Code::I67, format!("TLS cannot be set up: {cause}"))
             .at(own.display())
             .allowed("a certificate and its key, PEM; ECDSA P-256 or RSA")
     })

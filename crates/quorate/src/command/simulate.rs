@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
 use engine::{Error, Result};
+use error::Code;
 use jiff::civil::Date;
 use simulator::{Rates, Summary, World};
 
@@ -68,7 +69,7 @@ impl Simulate {
         for asked in &self.rate {
             let (name, factor) = asked.split_once('=').unwrap_or((asked, ""));
             let factor = factor.parse().unwrap_or(f64::NAN);
-            rates.scale(name, factor).map_err(|it| Error::input("I60", it.to_string()))?;
+            rates.scale(name, factor).map_err(|it| Error::input(Code::I60, it.to_string()))?;
         }
         let usual = World::default();
         let world = World {
@@ -111,8 +112,8 @@ pub fn simulate(world: &World, dir: &Path) -> Result<Summary> {
     let bar = Bar::new("simulating");
     simulator::simulate(world, dir, &|it| bar.at(it.done, it.total)).map_err(|cause| match &cause {
         simulator::SimulateError::Write { path, .. } => {
-            Error::fault("F01", cause.to_string()).at(path.display())
+            Error::fault(Code::F01, cause.to_string()).at(path.display())
         }
-        _ => Error::input("I60", cause.to_string()),
+        _ => Error::input(Code::I60, cause.to_string()),
     })
 }

@@ -6,6 +6,7 @@ use std::path::Path;
 
 use clap::Subcommand;
 use engine::{Error, Instance, Result, SystemClock};
+use error::Code;
 use ingest::rights::{self, Request, SubjectReceipt, SubjectState, SubjectStatus};
 use serde::Serialize;
 
@@ -65,7 +66,7 @@ fn subscriber_ids() -> Result<String> {
     } else {
         input.lock().read_to_string(&mut text)
     };
-    read.map_err(|cause| Error::fault("F01", format!("cannot read standard input: {cause}")))?;
+    read.map_err(|cause| Error::fault(Code::F01, format!("cannot read standard input: {cause}")))?;
     Ok(text)
 }
 
@@ -103,7 +104,7 @@ fn describe_receipt(done: &SubjectReceipt) -> String {
 /// Prints JSON, also without `--json`.
 fn as_json(value: &impl Serialize, output: &Output) -> Result<()> {
     let text = serde_json::to_string_pretty(value)
-        .map_err(|cause| Error::fault("F20", cause.to_string()))?;
+        .map_err(|cause| Error::fault(Code::F20, cause.to_string()))?;
     output.result(value, || text)
 }
 

@@ -8,6 +8,7 @@ use access::{Accounts, NewUser, Role, User as Account, generate_password};
 use clap::{Args, Subcommand};
 use engine::run::of_access;
 use engine::{Clock, Error, Instance, Result, SystemClock};
+use error::Code;
 use serde_json::{Value, json};
 
 use crate::command::decide::officer;
@@ -117,7 +118,7 @@ fn password(from_input: bool) -> Result<(String, Option<String>)> {
     }
     let mut text = String::new();
     let read = input.lock().read_to_string(&mut text);
-    read.map_err(|cause| Error::input("A03", format!("the password cannot be read: {cause}")))?;
+    read.map_err(|cause| Error::input(Code::A03, format!("the password cannot be read: {cause}")))?;
     Ok((text.trim_end_matches(['\n', '\r']).to_owned(), None))
 }
 

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use engine::policy::{self, Policy};
 use engine::report::{TruthRow, bound};
-use privacy::{Budget, Accountant, conversion};
+use privacy::{Accountant, Budget, conversion};
 use publication::{Manifest, Publication};
 use serde::Serialize;
 use serde_json::Value;

@@ -10,6 +10,7 @@ use axum::body::Body;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use engine::Error;
+use error::Code;
 use futures::stream;
 use query::{Described, sql_type};
 use serde_json::{Value, json};
@@ -71,7 +72,7 @@ impl Format {
 }
 
 fn failed(cause: &ArrowError) -> Error {
-    Error::fault("F20", cause.to_string())
+    Error::fault(Code::F20, cause.to_string())
 }
 
 /// The rows of an answer in JSON.
@@ -356,7 +357,7 @@ impl From<Error> for Problem {
         let told = if cause.is_for_clients() {
             cause.to_json()["error"].clone()
         } else {
-            json!({ "code": cause.code(),
+            json!({ "code": cause.code().as_str(),
                     "what": "the service cannot answer now; tell the operator this code" })
         };
         Self { status, told }

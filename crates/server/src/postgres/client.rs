@@ -14,6 +14,7 @@ use arrow::datatypes::{DataType, Field, FieldRef, Schema, SchemaRef, TimeUnit};
 use arrow::error::ArrowError;
 use bytes::{Bytes, BytesMut};
 use engine::{Error, Result};
+use error::Code;
 use pgwire::api::{ConnectionManager, Type};
 use pgwire::error::{ErrorInfo, PgWireError};
 use pgwire::messages::startup::SecretKey;
@@ -67,14 +68,14 @@ impl From<PgWireError> for Wrong {
 
 impl From<io::Error> for Wrong {
     fn from(cause: io::Error) -> Self {
-        Self::Ours(Error::fault("F18", format!("a session has ended: {cause}")))
+        Self::Ours(Error::fault(Code::F18, format!("a session has ended: {cause}")))
     }
 }
 
 impl From<ArrowError> for Wrong {
     fn from(cause: ArrowError) -> Self {
         let what = format!("invalid value for its column type in the answer: {cause}");
-        Self::Ours(Error::policy("Q01", what).remedy("cast it to text: value::text"))
+        Self::Ours(Error::policy(Code::Q01, what).remedy("cast it to text: value::text"))
     }
 }
 
@@ -112,7 +113,7 @@ pub async fn read(service: &'static Service, asker: &Asker, sql: String) -> Resu
     };
     let (schema, parameters) = session.prepare(&sql).await?;
     if !parameters.is_empty() {
-        let wrong = Error::input("I68", "a parameter has no value");
+        let wrong = Error::input(Code::I68, "a parameter has no value");
         return Err(wrong.remedy("bind a value to each parameter").into());
     }
     let told = session.rows(schema, service, asker.user.name.as_str()).await?;
@@ -144,7 +145,7 @@ impl Session {
         let turn = service.limits.session(asker.user.name.as_str()).await;
         let asker = service.still(asker)?;
         let Some(kept) = found(service, postmasters, &asker).await? else { return Ok(None) };
-        let ended = || Error::fault("F18", "the PostgreSQL of this user has ended");
+        let ended = || Error::fault(Code::F18, "the PostgreSQL of this user has ended");
         let socket = kept.get().ok_or_else(ended)?.socket();
         let (user, within) = (role(asker.user.name.as_str()), asker.within);
         let within = within.map(|it| it.to_string()).unwrap_or_default();
@@ -230,7 +231,7 @@ impl Session {
             }
         }
         let columns = columns.ok_or_else(|| {
-            Error::policy("Q01", "this statement has no rows, and nothing stays behind it")
+            Error::policy(Code::Q01, "this statement has no rows, and nothing stays behind it")
                 .allowed("SELECT, WITH, VALUES, TABLE, SHOW, EXPLAIN")
                 .remedy("connect over PostgreSQL's protocol for tables of your own")
         })?;

@@ -30,7 +30,7 @@ use super::around::{Around, Question};
 use super::handler::signed_columns;
 use super::parameters::Values;
 use super::relay::{Database, Names, Probe, bind};
-use super::session::{Kind, Session};
+use super::session::{Kind, Session, misspelt};
 use super::statement::{Command, command, split};
 use super::wrong;
 use crate::catalog::{FRESH, INTERVALS, WITHIN};
@@ -186,6 +186,11 @@ impl Questions {
         let Ok(statements) = split(text) else { return Ok(None) };
         // One without a name ends with any text.
         self.forget(Some(""));
+        if let Some(cause) = statements.iter().find_map(|it| misspelt(it)) {
+            let mut instead = Instead::default();
+            Query::new(self.refuse(cause, &mut instead)).encode(&mut instead.messages)?;
+            return Ok(Some(instead));
+        }
         if !statements.iter().any(|it| is_of_people(it)) {
             return Ok(None);
         }
@@ -294,6 +299,12 @@ impl Questions {
         let key = name.clone().unwrap_or_default();
         if key.is_empty() {
             self.forget(Some(""));
+        }
+        if let Some(cause) = misspelt(&query) {
+            let mut instead = Instead::default();
+            Parse::new(name, self.refuse(cause, &mut instead), type_oids)
+                .encode(&mut instead.messages)?;
+            return Ok(Some(instead));
         }
         if !is_of_people(&query) {
             return Ok(None);

@@ -12,6 +12,7 @@ use std::time::{Duration, Instant};
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 use engine::{Error, Result};
+use error::Code;
 use pgwire::api::ConnectionHandle;
 use pgwire::error::{ErrorInfo, PgWireError, PgWireResult};
 use pgwire::messages::extendedquery::Bind;
@@ -609,8 +610,9 @@ impl Relay {
         let user = self.asker.user.name.as_str();
         let turn = self.service.limits.worker(user).await;
         self.reader.check()?;
-        let ended =
-            || Error::fault("F18", "your PostgreSQL instance has ended").remedy("connect again");
+        let ended = || {
+            Error::fault(Code::F18, "your PostgreSQL instance has ended").remedy("connect again")
+        };
         let postmaster = self.postmaster.get().filter(|it| it.lives()).ok_or_else(ended)?;
         let whose = (user, self.reader.agreed(), self.process.0);
         let free = (self.asker.database, self.service.free_to(&self.asker));
@@ -893,7 +895,7 @@ impl Relay {
             return Looked::Well;
         }
         let spent = || {
-            Error::fault("F15", "the statement needed too much memory or time")
+            Error::fault(Code::F15, "the statement needed too much memory or time")
                 .allowed("512 MB, one minute of processor time, 90 s without a row")
         };
         if let Some(cancelled) = busy.cancelled {

@@ -8,7 +8,7 @@ use arrow::datatypes::SchemaRef;
 use engine::Error;
 use engine::policy::Within;
 use pgwire::api::{ClientInfo, METADATA_DATABASE};
-use pgwire::error::PgWireResult;
+use pgwire::error::{PgWireError, PgWireResult};
 use query::Database;
 
 use super::wrong;
@@ -352,6 +352,17 @@ pub fn database<C: ClientInfo + ?Sized>(client: &C) -> PgWireResult<Database> {
 /// Whether a session has a setting of this name.
 pub fn is_setting(name: &str) -> bool {
     known(name).is_ok()
+}
+
+/// The error for a `SET` of an unknown `quorate.` setting. PostgreSQL would accept it, and the next question would have another price.
+pub fn misspelt(statement: &str) -> Option<PgWireError> {
+    let mut words =
+        statement.split(|it: char| it.is_whitespace() || it == '=').filter(|it| !it.is_empty());
+    words.next().filter(|it| it.eq_ignore_ascii_case("set"))?;
+    let is_scope = |word: &str| ["local", "session"].iter().any(|it| word.eq_ignore_ascii_case(it));
+    let name = words.find(|it| !is_scope(it))?;
+    name.get(..8).filter(|it| it.eq_ignore_ascii_case("quorate."))?;
+    known(&name.replace('"', "")).err()
 }
 
 fn known(name: &str) -> PgWireResult<(&'static str, &'static str)> {

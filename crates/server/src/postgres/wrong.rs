@@ -92,7 +92,8 @@ mod tests {
 
     #[test]
     fn other_wires_tell_an_error_in_the_same_parts() {
-        let cause = Error::policy("Q05", "too small: a group").excerpt("SELECT 1\n       ^");
+        let cause =
+            Error::policy(::error::Code::Q05, "too small: a group").excerpt("SELECT 1\n       ^");
         let cause = cause.at("visit").allowed("fifty").remedy("ask for more");
         let told = parts(&ErrorInfo::from(of_ours(&cause)));
         assert_eq!(told, cause.to_json()["error"]);

@@ -9,6 +9,7 @@ use std::time::Duration;
 use access::{Act, Scope, User};
 use engine::run::of_access;
 use engine::{Error, Result};
+use error::Code;
 use query::Database;
 use tokio::time::Instant;
 
@@ -66,7 +67,7 @@ impl Service {
         let user = self.accounts.user(name).map_err(of_access)?;
         if user.disabled.is_some() {
             let what = format!("the user {name} is disabled");
-            return Err(Error::policy("A08", what).remedy("ask the operator"));
+            return Err(Error::policy(Code::A08, what).remedy("ask the operator"));
         }
         user.role.check(Act::Released).map_err(of_access)?;
         Ok(user)
@@ -177,7 +178,7 @@ impl Service {
         };
         let user = user.ok_or_else(|| {
             let what = "this login has ended: the password was changed, or the token has expired";
-            Error::policy("A08", what).remedy("log in again")
+            Error::policy(Code::A08, what).remedy("log in again")
         })?;
         user.role.check(Act::Released).map_err(of_access)?;
         self.run.check_open(user.partner.as_ref().map_or("", |it| it.as_str()))?;
@@ -235,6 +236,6 @@ impl Reader {
             return Ok(());
         }
         let what = "the agreement was changed or has expired in the meantime";
-        Err(Error::policy("A07", what).remedy("ask again; paid answers stay free"))
+        Err(Error::policy(Code::A07, what).remedy("ask again; paid answers stay free"))
     }
 }

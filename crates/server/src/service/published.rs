@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use engine::run::{Partner, Use};
 use engine::{Error, Result};
+use error::Code;
 use ledger::State;
 
 use super::{Asker, Service, stopped};
@@ -31,13 +32,13 @@ impl Service {
         let partner = self.partner(&own)?;
         if let Some(places) = &partner.places {
             let what = "the agreement is limited to certain places, and files of releases cover all places";
-            return Err(Error::policy("A07", what)
+            return Err(Error::policy(Code::A07, what)
                 .allowed(format!("rows of {}", places.codes().join(", ")))
                 .remedy("query released tables in SQL, which return the rows of these places"));
         }
         if partner.authority.is_some() {
             let what = "files of releases have fine tables, which public authorities do not read";
-            return Err(Error::policy("A07", what)
+            return Err(Error::policy(Code::A07, what)
                 .remedy("query released tables in SQL, which return the coarse ones"));
         }
         let listed = tokio::task::spawn_blocking(move || {

@@ -11,6 +11,7 @@ use arrow::error::ArrowError;
 use arrow::ipc::reader::StreamReader;
 use arrow::ipc::writer::StreamWriter;
 use engine::Error;
+use error::Code;
 use query::{Database, Values, rule};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -187,7 +188,7 @@ pub fn receive(from: &mut impl Read) -> std::io::Result<Option<Vec<u8>>> {
 
 /// A table that was said to be here.
 pub fn unknown_table() -> Error {
-    Error::fault("F03", "a worker was not given a table that it needs")
+    Error::fault(Code::F03, "a worker was not given a table that it needs")
 }
 
 /// Types of parameters as columns, those that are not known as ones that may be null.
@@ -218,8 +219,8 @@ pub fn read_error(text: &[u8]) -> Error {
     let (code, what) = (part("code").unwrap_or_default(), part("what").unwrap_or_default());
     let error = match rule::ALL.iter().find(|it| it.code == code) {
         Some(rule) => Error::policy(rule.code, what),
-        None if code == "F15" => Error::fault("F15", what),
-        None => Error::fault("F03", what),
+        None if Code::F15 == code => Error::fault(Code::F15, what),
+        None => Error::fault(Code::F03, what),
     };
     let error = part("place").into_iter().fold(error, Error::excerpt);
     let error = part("where").into_iter().fold(error, Error::at);
@@ -233,12 +234,12 @@ mod tests {
 
     #[test]
     fn errors_and_types_arrive_as_they_were_sent() {
-        let refused = Error::policy("Q02", "there is no table `x`")
+        let refused = Error::policy(::error::Code::Q02, "there is no table `x`")
             .excerpt(" 1 | x")
             .at("here")
             .allowed("y")
             .remedy("write y");
-        let late = Error::fault("F15", "over a minute");
+        let late = Error::fault(::error::Code::F15, "over a minute");
         for error in [refused, late] {
             assert_eq!(read_error(error.to_json().to_string().as_bytes()), error);
         }

@@ -73,7 +73,7 @@ fn a_service_is_not_ready_once_an_answer_is_another_than_was_published() {
     let folder = answers.map(|it| it.unwrap().path()).next().unwrap();
     let ready = || serving.operator.run().ready().map_err(|cause| cause.code());
     let run = serving.operator.run();
-    let again = || run.ready().map_err(|cause| cause.code());
+    let again = || run.ready().map_err(|cause| cause.code().as_str());
     assert_eq!((ready(), again()), (Ok(()), Ok(())));
     let data = folder.join("data.csv");
     let mut bytes = std::fs::read(&data).unwrap();

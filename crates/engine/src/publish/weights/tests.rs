@@ -140,7 +140,8 @@ fn lines(rows: Vec<Row>, residents: &Publication, census: &Census) -> Vec<String
         missing: Missing::default(),
         places: publication::PlaceErrors::default(),
     };
-    let (bytes, record) = weighted(&plan(), &sheet, WeightBasis { residents, census }).unwrap().unwrap();
+    let (bytes, record) =
+        weighted(&plan(), &sheet, WeightBasis { residents, census }).unwrap().unwrap();
     assert_eq!((record.residents_release.as_str(), record.w_max), ("residents-1", 100));
     String::from_utf8(bytes).unwrap().lines().skip(1).map(str::to_owned).collect()
 }

@@ -161,7 +161,7 @@ fn an_answer_has_quantiles_and_no_bin_and_reads_back_as_it_was_written() {
     let edges = ["1", "10", "60", "600"];
     assert!(sixty[5..24].iter().chain(&one[5..24]).all(|it| edges.contains(it)));
     let cut = text.replacen("11-60", "11", 1);
-    assert_eq!(Sheet::from_csv(cut.as_bytes()).err().map(|it| it.code()), Some("F08"));
+    assert_eq!(Sheet::from_csv(cut.as_bytes()).err().map(|it| it.code().as_str()), Some("F08"));
 }
 
 #[test]

@@ -167,8 +167,11 @@ impl Suppression {
             super::tables(plan, &mut tables, &whole_of(&counts), &mut entropy).unwrap();
         // What went whole is no table of the release: nothing is claimed of it.
         let across = plan.marginals().map(|(family, it)| family.is_non_nested(it));
-        let kept: Vec<bool> =
-            sparse_table::kept(plan, &drawn).into_iter().zip(across).map(|it| it.0 || it.1).collect();
+        let kept: Vec<bool> = sparse_table::kept(plan, &drawn)
+            .into_iter()
+            .zip(across)
+            .map(|it| it.0 || it.1)
+            .collect();
         let own = |it: Vec<Table>| it.into_iter().zip(&kept).filter(|it| *it.1).map(|it| it.0);
         let counts = counts.into_iter().zip(&kept).filter(|it| *it.1).map(|it| it.0).collect();
         let (drawn, tables) = (own(drawn).collect(), own(tables).collect());

@@ -449,7 +449,7 @@ fn a_letter_of_the_mapping_leaves_no_other_letter_its_english_meaning() {
     world.write("customers.csv", CUSTOMERS, &greek.collect::<Vec<_>>());
     say(&world, "customers", "values = { opt_out = { false = [\"O\"] } }");
     let refused = load(&world).unwrap_err();
-    assert!(["I33", "I41"].contains(&refused.code()), "{refused}");
+    assert!(["I33", "I41"].contains(&refused.code().as_str()), "{refused}");
 }
 
 #[test]
