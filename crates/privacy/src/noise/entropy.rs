@@ -1,7 +1,7 @@
 //! Randomness as an argument.
 //!
 //! The shipped generator is ChaCha20 seeded by the operating system. The seeded one exists only in
-//! tests: a release build has no path to it (ARCHITECTURE.md, invariant 7).
+//! tests: a release build has no path to it (ARCHITECTURE.md, invariant 6).
 
 use rand_chacha::ChaCha20Rng;
 use rand_core::{RngCore, SeedableRng, TryRngCore};

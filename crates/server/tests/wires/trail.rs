@@ -71,7 +71,7 @@ fn a_service_is_not_ready_once_an_answer_is_another_than_was_published() {
     serving.block_on(serving.analyst().simple_query(ASKED)).unwrap();
     let answers = std::fs::read_dir(serving.operator.instance.answers_dir()).unwrap();
     let folder = answers.map(|it| it.unwrap().path()).next().unwrap();
-    let ready = || serving.operator.run().ready().map_err(|cause| cause.code());
+    let ready = || serving.operator.run().ready().map_err(|cause| cause.code().as_str());
     let run = serving.operator.run();
     let again = || run.ready().map_err(|cause| cause.code().as_str());
     assert_eq!((ready(), again()), (Ok(()), Ok(())));
