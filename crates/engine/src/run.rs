@@ -342,20 +342,31 @@ impl<'run> Run<'run> {
         let refused = purses.find_map(|it| Some((it.afford(dues, reserve, share).err()?, it)));
         let Some((refused, purse)) = refused else { return Ok(()) };
         let left = self.policy.questions.affordable(purse.left(reserve, share), reserve);
-        let homes = Vault::open(self.instance)?.record(period).homes;
-        let unasked = Strata { homes, codes: BTreeSet::new() };
-        let other = Purse { strata: Some(&unasked), ..purse };
-        let elsewhere = if other.left(reserve, share) != purse.left(reserve, share) {
-            " A question about the residents of other areas may have more left."
-        } else if history.has_strata(&month) {
-            " People may have moved with a new customer record, so earlier questions about one area now count for all."
-        } else {
-            ""
-        };
+        let elsewhere = if history.has_strata(&month) { self.elsewhere(&purse, share) } else { "" };
         Err(refused.remedy(format!(
             "ask for fewer tables or sums, or for lower accuracy (quorate.within). The month still pays for: {left}.{elsewhere} \
              Repeated questions are free; nothing was charged"
         )))
+    }
+
+    /// What a refusal says of other areas, in a month in which some areas paid apart.
+    fn elsewhere(&self, purse: &Purse<'_>, share: (&str, Option<Budget>)) -> &'static str {
+        let vault = Vault::open(self.instance).ok();
+        let Some(record) = vault.as_ref().and_then(|it| it.manifest().periods.get(purse.period))
+        else {
+            return "";
+        };
+        let unasked = Strata { homes: record.homes.clone(), codes: BTreeSet::new() };
+        let (other, reserve) = (Purse { strata: Some(&unasked), ..*purse }, self.policy.reserve);
+        let charges =
+            purse.history.charges().into_iter().filter(|it| it.charge.period == purse.period);
+        if other.left(reserve, share) != purse.left(reserve, share) {
+            " A question about the residents of other areas may have more left."
+        } else if charges.filter_map(|it| it.charge.strata).any(|it| it.homes != record.homes) {
+            " People may have moved with a new customer record, so earlier questions about one area now count for all."
+        } else {
+            ""
+        }
     }
 
     /// What is left of the reserve of a period to a partner, for questions about the people of `strata` or about everybody.

@@ -10,7 +10,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use engine::plan::{PrivatePlan, Quantiles, Sum};
+use engine::plan::{Family, Marginal, PrivatePlan, Quantiles, Sum};
 use engine::policy::prior::NOISE_MOST;
 use privacy::Rho;
 use publication::dimension::Dimension;
@@ -107,9 +107,19 @@ impl Wanted<'_> {
             let same = |it: &&QuantilesRecord| it.measure == quantiles.measure;
             table.quantiles.iter().find(same).is_some_and(|it| is_sure(&it.rho, quantiles.rho))
         };
-        let mut own = self.priced.plan.marginals().map(|it| it.1);
-        own.all(|it| {
-            is_sure(&table.rho, it.rho) && it.sums.iter().all(has) && it.quantiles.iter().all(tells)
+        // An answer of an earlier version may have paid more for the same noise, since it counted days that were not loaded.
+        let is_within = |family: &Family, it: &Marginal| {
+            let (paid, own) =
+                (table.rho.parse().map_or(0, Rho::nano), it.contribution_bound(family).cells());
+            let is_stated = self.priced.within.is_some() && it.weights.is_none();
+            !is_stated
+                || paid * u64::from(own) > it.rho.nano().saturating_sub(1) * u64::from(table.l0)
+        };
+        self.priced.plan.marginals().all(|(family, it)| {
+            is_sure(&table.rho, it.rho)
+                && is_within(family, it)
+                && it.sums.iter().all(has)
+                && it.quantiles.iter().all(tells)
         })
     }
 
@@ -151,7 +161,8 @@ fn asks_the_same(one: &Manifest, other: &Manifest) -> bool {
         })
         .collect()
     };
-    one.question == other.question
+    let asked = |of: &Manifest| of.question.as_ref().map(|it| (it.view, it.filters.clone()));
+    asked(one) == asked(other)
         && one.codes_hash == other.codes_hash
         && !one.unanswered
         && tables(one) == tables(other)

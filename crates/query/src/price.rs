@@ -108,8 +108,14 @@ pub fn price(
     // Nobody is counted on a day that is not loaded, and which days are loaded is public.
     let bins =
         |it: &Dimension| if *it == Dimension::Day { days } else { codes.list(*it).labels().len() };
-    let cells = rows.iter().map(|it| u64::try_from(bins(it)).unwrap_or(u64::MAX));
-    let (limit, may_clip) = clip::kept(cells.fold(1, u64::saturating_mul));
+    let cells = |bins: &dyn Fn(&Dimension) -> usize| {
+        rows.iter()
+            .map(|it| u64::try_from(bins(it)).unwrap_or(u64::MAX))
+            .fold(1, u64::saturating_mul)
+    };
+    // The code lists decide whether people are clipped, so that a question has one form all month.
+    let (most, may_clip) = clip::kept(cells(&|it| codes.list(*it).labels().len()));
+    let limit = if may_clip { most } else { clip::kept(cells(&bins)).0 };
     let supposed = supposed(&rows, bins, policy)?;
     let norm = if may_clip { supposed } else { limit };
     let cost = |limit| policy.questions.price(asking.within, limit, policy.reserve);

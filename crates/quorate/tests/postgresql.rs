@@ -527,7 +527,7 @@ fn questions_are_asked_in_a_postgresql_of_ones_own() {
         explained.0.contains("cost rho") && ask("SELECT dp_budget()").0 == budget,
         "{explained:?}"
     );
-    let misspelt = ask("SET quorate.withn = 5000").1;
+    let misspelt = ask("/* tag */ SET quorate.withn = 5000").1;
     assert!(misspelt.contains("unknown setting \"quorate.withn\""), "{misspelt}");
     around_a_question(&ask, inner);
     refused_without_charge(&ask);

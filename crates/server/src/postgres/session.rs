@@ -5,6 +5,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use arrow::datatypes::SchemaRef;
+use datafusion::sql::sqlparser::tokenizer::Token;
 use engine::Error;
 use engine::policy::Within;
 use pgwire::api::{ClientInfo, METADATA_DATABASE};
@@ -15,6 +16,7 @@ use super::wrong;
 use crate::catalog::{FRESH, INTERVALS, SETTINGS, Surroundings, WITHIN, flag};
 use crate::limits::Held;
 use crate::limits::places::Visitor;
+use crate::pieces::pieces;
 use crate::service::rows::Rows;
 use crate::service::{Asker, Login, Reader, Service};
 
@@ -356,13 +358,21 @@ pub fn is_setting(name: &str) -> bool {
 
 /// The error for a `SET` of an unknown `quorate.` setting. PostgreSQL would accept it, and the next question would have another price.
 pub fn misspelt(statement: &str) -> Option<PgWireError> {
-    let mut words =
-        statement.split(|it: char| it.is_whitespace() || it == '=').filter(|it| !it.is_empty());
-    words.next().filter(|it| it.eq_ignore_ascii_case("set"))?;
-    let is_scope = |word: &str| ["local", "session"].iter().any(|it| word.eq_ignore_ascii_case(it));
-    let name = words.find(|it| !is_scope(it))?;
-    name.get(..8).filter(|it| it.eq_ignore_ascii_case("quorate."))?;
-    known(&name.replace('"', "")).err()
+    // Most statements need not be read twice.
+    statement.as_bytes().windows(7).find(|it| it.eq_ignore_ascii_case(b"quorate"))?;
+    let pieces = pieces(statement).ok()?;
+    let words = pieces.iter().filter(|it| !matches!(it.0, Token::Whitespace(_))).take(5);
+    let words: Vec<String> =
+        words.map(|it| it.0.to_string().replace('"', "").to_ascii_lowercase()).collect();
+    let words: Vec<&str> = words.iter().map(String::as_str).collect();
+    let name = match words[..] {
+        ["set", "quorate", ".", name, ..] | ["set", "local" | "session", "quorate", ".", name] => {
+            format!("quorate.{name}")
+        }
+        ["set", "local" | "session", name, ..] | ["set", name, ..] => name.to_owned(),
+        _ => return None,
+    };
+    name.starts_with("quorate.").then(|| known(&name).err())?
 }
 
 fn known(name: &str) -> PgWireResult<(&'static str, &'static str)> {
