@@ -276,7 +276,7 @@ mod tests {
         let nulls = ListArray::new_null(Arc::new(Field::new("item", DataType::Null, true)), 1);
         let others: [ArrayRef; 3] = [Arc::new(coded), Arc::new(view), Arc::new(nulls)];
         for column in others {
-            refused(vec![column], plain(), "value 1 is of a type");
+            refused(vec![column], plain(), "invalid type of value 1");
         }
         let again = messages(row(), plain());
         let told = read(&[&again[..], &again[1..]].concat()).unwrap_err();

@@ -146,6 +146,6 @@ fn a_rate_that_is_off_plants_nothing() {
     for name in ["visitor_from_abroad", "suspicious_jump"] {
         assert_eq!(summary.planted.get(name), None, "{name}");
     }
-    assert!(rows(&folder.path().join("raw/sensitive_places.csv")).is_empty());
+    assert!(!folder.path().join("raw/sensitive_places.csv").exists());
     assert!(rows(&folder.path().join("raw/opt_out.csv")).is_empty());
 }
