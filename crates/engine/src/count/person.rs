@@ -1,4 +1,4 @@
-//! The attributes of one person, as the count reads them.
+//! The attributes of one person, as the count reads them. Proof: tally.md.
 
 use publication::dimension::Dimension;
 use reference::Gender;
