@@ -119,7 +119,8 @@ fn choose<'all>(
     }
     let wanted = |it: &&Mutant| {
         (arguments.names.is_empty() || arguments.names.contains(&it.name))
-            && !(arguments.kernel && matches!(it.package.as_str(), "engine" | "query" | "server"))
+            && !(arguments.kernel
+                && matches!(it.package.as_str(), "engine" | "ingest" | "query" | "server"))
     };
     Ok(all.iter().filter(wanted).collect())
 }
