@@ -106,6 +106,15 @@ mod tests {
     }
 
     #[test]
+    fn the_gate_that_was_nearest_to_staying_shut_decides_the_interval() {
+        let [first, second] = steps();
+        let far = first.threshold() + whole_people(3.5 * first.sigma());
+        let draws = [(first.threshold() + 1, &first), (far, &second)];
+        let figure = pool(&draws.map(|(noisy, it)| Measured { noisy, gate: it.into() })).unwrap();
+        assert!(people(figure.people - figure.interval.low) > 4.0 * figure.variance.sqrt());
+    }
+
+    #[test]
     fn a_mean_that_forgets_its_gates_misses_the_truth() {
         let forgetful = |draws: &[Measured]| {
             let mut draws = draws.to_vec();
