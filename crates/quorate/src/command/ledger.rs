@@ -249,11 +249,6 @@ fn budget(instance: &Instance, output: &Output) -> Result<()> {
                 bound(row["epsilon"].as_f64().unwrap_or(f64::NAN)),
                 row["epsilon_delta"].as_f64().unwrap_or(f64::NAN),
             );
-            let _ = writeln!(
-                text,
-                "  left for questions about everybody: rho {}",
-                field("left_for_questions", "rho")
-            );
             if let Some(strata) = row["strata"].as_object() {
                 let own =
                     strata.iter().map(|it| format!("{} {}", it.0, it.1.as_str().unwrap_or("")));
@@ -263,6 +258,11 @@ fn budget(instance: &Instance, output: &Output) -> Result<()> {
                     "  that is the most that anybody spent; rho by area of the home: {own}"
                 );
             }
+            let _ = writeln!(
+                text,
+                "  left for questions about everybody: rho {}",
+                field("left_for_questions", "rho")
+            );
             if let Some(left) = row["left_of_twelve_months"].as_str() {
                 let _ = writeln!(text, "  left of twelve consecutive months: rho {left}");
             }
