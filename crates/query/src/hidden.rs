@@ -47,6 +47,8 @@ pub fn beside(
             manifest.period
         ));
     }
+    // Only a measured L widens intervals in this way; a topped-up answer has a notice of its own.
+    let within = within.filter(|_| manifest.tops_up.is_none());
     notes.extend(within.and_then(|it| missed(it, shown().flatten().copied())));
     notes.extend(sources(manifest));
     let wide = |it: &Dimension| matches!(it, Dimension::Region | Dimension::Lad);

@@ -44,8 +44,8 @@ against a count of DuckDB over the same raw files. Nobody in them is a child, a 
   parts do on their sum and shares on their people, so verdicts are rather too strict.
 
 The world `few` shows the limit of the method. Its 60 very active people are fewer than the noise of a question's histogram can reveal, so nothing
-is added back for them: some answers are 1.5 % too low, which is less than half of their noise, and their intervals hold. Avoiding that would take several
-times the noise in every answer. The other worlds are those for which the bias is promised.
+is added back for them: some answers are 1.5 % too low, which is less than half of their noise, and their intervals hold.
+These rows miss the target for bias; the other worlds meet it.
 ";
 
 /// What the summary takes together, and which tables that is: shares are of the same draws as their people.
