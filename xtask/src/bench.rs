@@ -130,6 +130,8 @@ enum Workload {
     Utility,
     /// Whether printed intervals hold the people who were there.
     Honesty,
+    /// A first release of presence: cells dropped, clipped, or weighed by coarse totals.
+    FirstMonth,
     /// What a month's reserve buys.
     Budget,
 }
@@ -154,6 +156,7 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
         Workload::W7 => w7::run(arguments.json, root),
         Workload::Utility => utility::run(arguments, root),
         Workload::Budget => budget::run(arguments, root),
+        Workload::FirstMonth => honesty::first_month::run(arguments, root),
         Workload::Honesty => honesty::run(arguments, root),
     }
 }

@@ -1,8 +1,9 @@
 //! The private plan: what is asked, of whom, how bounded, and what it costs, before any row is read.
 //!
-//! Batch products and, later, SQL meet here; there is no second door (ARCHITECTURE.md, invariant 1).
+//! Products and SQL questions meet here; there is no second door (ARCHITECTURE.md, invariant 1).
 //! A plan is plain data with a canonical form; its hash is what a receipt opens.
 
+pub mod coarse_totals;
 mod family;
 mod mechanism;
 mod shape;
@@ -10,6 +11,7 @@ pub mod strata;
 mod top_up;
 
 use error::Code;
+pub use coarse_totals::CoarseTotals;
 pub use family::{
     BiasAtMost, Family, Marginal, Quality, Quantiles, Refinement, Remainder, Sum, Weights,
 };
@@ -39,7 +41,7 @@ pub struct PrivatePlan {
     pub subject: Subject,
     /// The series that it belongs to: releases of one product whose code lists are the same.
     pub edition: NonZeroU32,
-    /// The period whose meter pays.
+    /// The period whose budget pays.
     pub period: Period,
     /// The snapshot that is read.
     pub snapshot: String,
@@ -99,9 +101,9 @@ impl PrivatePlan {
     /// # Errors
     /// A fault when it cannot be written, which no plan made by this crate causes.
     pub fn canonical(&self) -> Result<String> {
-        // A question is the same whichever release weighs its cells; they change no price.
-        let unweighed = self
-            .is_question()
+        // A question is the same whichever release weighs its cells, and coarse totals are drawn after the charge.
+        let is_coarse = self.families.iter().any(|it| it.coarse_totals().is_some());
+        let unweighed = (self.is_question() || is_coarse)
             .then(|| self.families.iter().map(Family::unweighed).collect::<Vec<_>>());
         serde_json::to_string(&Canonical {
             version: 2,
@@ -250,11 +252,12 @@ impl PrivatePlan {
     ///
     /// # Errors
     /// [`Error`] `P05` naming the first table that allows no mechanism; `P03` for tables of a question that
-    /// cannot be settled together.
+    /// cannot be protected together by complementary suppression.
     pub fn check(&self) -> Result<()> {
-        for (family, marginal) in self.marginals() {
-            self.mechanism(family, marginal)?;
-            self.check_amounts(family, marginal)?;
+        self.check_tables()?;
+        if let Some(totals) = self.coarse_totals() {
+            totals.check_tables()?;
+            self.weighed_lightest().check_tables()?;
         }
         self.check_cells()?;
         if self.is_question()
@@ -279,7 +282,14 @@ impl PrivatePlan {
         Ok(())
     }
 
-    /// Who asks chooses the tables, so that their size is looked at; that of products is the policy's.
+    fn check_tables(&self) -> Result<()> {
+        self.marginals().try_for_each(|(family, marginal)| {
+            self.mechanism(family, marginal)?;
+            self.check_amounts(family, marginal)
+        })
+    }
+
+    /// Limits the size of a question, whose tables a partner chooses; the policy decides the size of products.
     fn check_cells(&self) -> Result<()> {
         if !self.is_question() {
             return Ok(());

@@ -94,8 +94,8 @@ pub struct ProductPolicy {
     pub days: u8,
     /// Its tables.
     pub families: Vec<Family>,
-    /// What L of each family is supposed to be as soon as an earlier release weighs its cells.
-    pub clips: Vec<Option<CellLimit>>,
+    /// How the cells of each family are weighed, if they are.
+    pub weighings: Vec<Option<clip::Weighing>>,
 }
 
 impl Policy {
@@ -186,10 +186,10 @@ impl Policy {
     ) -> Result<PrivatePlan> {
         let own = self.product(product)?;
         let codes = Codes::new(&snapshot.geography, &snapshot.sites, &self.coverage);
-        let families = own.families.iter().zip(&own.clips);
+        let families = own.families.iter().zip(&own.weighings);
         let told_apart = families.filter(|it| tells_rows_apart(it.0, &codes));
         let days = snapshot.days_of_each_kind();
-        let (families, clips): (Vec<Family>, Vec<_>) =
+        let (families, weighings): (Vec<Family>, Vec<_>) =
             told_apart.map(|it| (of_days(of_known_places(it.0, &codes), days), *it.1)).unzip();
         if families.is_empty() {
             let what = format!(
@@ -212,7 +212,7 @@ impl Policy {
             tops_up: None,
             codes,
         };
-        Ok(weighed(plan, &clips, earlier))
+        Ok(weighed(plan, &weighings, earlier))
     }
 
     /// A plan of `product` for figures alone: no snapshot is read, and none can be released by it.
@@ -240,7 +240,7 @@ impl Policy {
             tops_up: None,
             codes: Codes::new(&self.geography, &self.sites, &self.coverage),
         };
-        Ok(weighed(plan, &own.clips, earlier))
+        Ok(weighed(plan, &own.weighings, earlier))
     }
 
     /// The policy's part for `product`.
@@ -341,10 +341,10 @@ impl Policy {
 /// The plan with people clipped, by the numbers of an earlier release if there is one.
 fn weighed(
     plan: PrivatePlan,
-    clips: &[Option<CellLimit>],
+    weighings: &[Option<clip::Weighing>],
     earlier: Option<&Publication>,
 ) -> PrivatePlan {
-    PrivatePlan { families: clip::clipped(&plan, clips, earlier), ..plan }
+    PrivatePlan { families: clip::clipped(&plan, weighings, earlier), ..plan }
 }
 
 /// The tables of a family but those by a place of which the geography has none, as authorities may be.

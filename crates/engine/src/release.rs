@@ -1,10 +1,12 @@
 //! The one way out: sealed aggregates and a receipt go in, released cells come out.
 //!
-//! check → count → charge → draw → settle → publish. The charge is durable before the first draw; a
-//! receipt opens its one plan once; a draw under the threshold is destroyed and feeds nothing
-//! (ARCHITECTURE.md, invariant 2). How many cells people have is drawn first: L follows from it. Proof: release.md. Source: privacy model §3, §6, §8.
+//! check → count → charge → draw → suppress → publish. The charge is durable before the first draw; a
+//! receipt opens its one plan once; a draw under the threshold is discarded and feeds nothing
+//! (ARCHITECTURE.md, invariant 2). The histogram of cells per person is drawn first, and L is chosen from it.
+//! Proof: release.md. Source: privacy model §3, §6, §8.
 
 mod cell_index;
+mod coarse_totals;
 mod figures;
 mod near_duplicate;
 mod non_nested;
@@ -27,6 +29,7 @@ use crate::error::{Error, Result};
 use crate::plan::{Draws, Mechanism, Opened, PrivatePlan};
 use sums::Gates;
 
+pub use coarse_totals::release_after_totals;
 pub use quality::{Bounding, Quality};
 pub use quantiles::Ranked;
 pub use sums::Summed;
@@ -36,13 +39,13 @@ pub use sums::Summed;
 pub struct Released {
     /// The plan that was opened, with L as it was measured.
     pub plan: PrivatePlan,
-    /// One table a marginal, in plan order, without the cells that were withdrawn.
+    /// One table a marginal, in plan order, without the suppressed cells.
     pub tables: Vec<Table>,
     /// One table a remainder, in plan order; its cells are those of the coarser table.
     pub others: Vec<Table>,
-    /// What is told of each family as a whole, where the plan measures it.
+    /// The quality figures of each family, where the plan measures it.
     pub quality: Vec<Option<Quality>>,
-    /// How many cells passed their gate and were withdrawn, remainders included.
+    /// How many cells passed their gate and were suppressed, remainders included.
     pub suppressed: usize,
     /// The draws of all measurements, where the plan tops up an answer.
     pub draws: Option<Draws>,
@@ -113,7 +116,7 @@ impl Table {
     }
 }
 
-/// Opens `plan` with its receipt, draws every cell once, and settles the tables.
+/// Opens `plan` with its receipt, draws every cell once, and applies complementary suppression.
 ///
 /// Takes both by value: one payment opens one release. Guarantee: the sum over marginals, their sums,
 /// quantiles and remainders of their ρ and δ, which the receipt paid (privacy model §3, §6, §8).
@@ -128,6 +131,16 @@ pub fn release(
     entropy: &mut dyn Entropy,
 ) -> Result<Released> {
     let charge = opened(&plan, receipt)?;
+    drawn(plan, sealed, charge, entropy)
+}
+
+/// Draws a plan whose receipt was opened.
+fn drawn(
+    plan: PrivatePlan,
+    sealed: Sealed,
+    charge: ChargeId,
+    entropy: &mut dyn Entropy,
+) -> Result<Released> {
     let counters = sealed.into_counters();
     let quality = quality::figures(&plan, &counters.quality, entropy)?;
     let limits = quality.iter().map(|it| Some(it.as_ref()?.bounding.as_ref()?.limit));

@@ -19,6 +19,9 @@ pub struct QualityRecord {
     /// The release whose numbers weigh the cells of clipped people; absent where each counts whole.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub weighed_by: Option<String>,
+    /// The ρ of the coarse totals that were measured first to weigh the cells; absent if there were none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub coarse_totals_rho: Option<String>,
     /// The share of people's cells that bounding takes; absent where nothing is bounded or may be said.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bounding_loss: Option<Share>,

@@ -423,6 +423,24 @@ fn a_second_month_is_clipped_by_the_first_and_costs_the_same() {
 }
 
 #[test]
+fn a_first_month_may_pay_for_coarse_totals_out_of_the_same_price() {
+    let world = World::loaded();
+    let cost = || world.data(&["release", "plan", "presence", "--period", "2026-10"]);
+    let plain = cost();
+    world.edit("data/policy/presence.toml", "coarse_totals = false", "coarse_totals = true");
+    let coarse = cost();
+    assert_eq!(coarse["products"][0]["rho"], plain["products"][0]["rho"]);
+    assert!(coarse.to_string().contains("coarse totals that weigh the cells"), "{coarse}");
+    let run = || world.data(&["release", "run", "presence", "--period", "2026-10"])[0].clone();
+    let first = run();
+    assert_eq!(first["rho"], "0.012");
+    assert_eq!(first["quality"][0]["coarse_totals_rho"], "0.0011");
+    assert_eq!(first["marginals"][0]["rho"], "0.00477");
+    assert_eq!(run()["id"], first["id"]);
+    world.data(&["ledger", "verify"]);
+}
+
+#[test]
 fn a_policy_that_does_not_hold_is_refused_with_its_rule() {
     let world = World::operator();
     let check = ["policy", "check"];

@@ -6,6 +6,7 @@
 //! same in DuckDB over the raw files, and look whether each printed interval holds it.
 //! docs/honesty.md shows committed results of such runs.
 
+pub(super) mod first_month;
 mod page;
 
 use std::collections::BTreeSet;
@@ -26,9 +27,15 @@ pub(super) struct Worlds {
     /// Real visits for `honesty`, a CSV file `user,vroot`, compressed or not; that world is left out when absent.
     #[arg(long, value_name = "FILE")]
     real_visits: Option<PathBuf>,
-    /// The worlds of `honesty`; all when absent.
+    /// The worlds of `honesty` and `first-month`; all when absent.
     #[arg(long, value_name = "WORLD")]
     world: Vec<String>,
+}
+
+impl Worlds {
+    fn has(&self, world: &str) -> bool {
+        self.world.is_empty() || self.world.iter().any(|it| it == world)
+    }
 }
 
 /// People of a world unless said otherwise.
@@ -110,9 +117,6 @@ pub(super) fn run(arguments: &super::Arguments, root: &Path) -> Outcome {
     let python = environment(&scratch, "honesty-python", &PACKAGES)?;
     let (options, program) = (&arguments.honesty, optimised(root)?);
     let people = arguments.subscribers.unwrap_or(PEOPLE);
-    let chosen = |it: &&(&str, &str)| {
-        options.world.is_empty() || options.world.iter().any(|name| name == it.0)
-    };
     let again = format!(
         "cargo xtask bench --workload honesty{}--subscribers {people} --repeats {}{} --json",
         options.world.iter().fold(" ".to_owned(), |text, it| format!("{text}--world {it} ")),
@@ -121,7 +125,7 @@ pub(super) fn run(arguments: &super::Arguments, root: &Path) -> Outcome {
     );
     let mut result = super::facts(root, "honesty", &again)?;
     let mut worlds = Vec::new();
-    for (name, what) in WORLDS.iter().filter(chosen) {
+    for (name, what) in WORLDS.iter().filter(|it| options.has(it.0)) {
         let real = options.real_visits.as_deref().filter(|_| *name == REAL);
         if *name == REAL && real.is_none() {
             eprintln!("no --real-visits file: the real world is left out");
@@ -179,6 +183,12 @@ impl World<'_> {
         self.folder.join("loaded")
     }
 
+    /// Makes the instance a copy of what was loaded.
+    fn restore(&self) -> Outcome {
+        said(Command::new("cp").arg("-a").args([self.loaded(), self.instance()]).output()?)?;
+        Ok(())
+    }
+
     fn quorate(&self, command: &[&str]) -> Result<String, Box<dyn std::error::Error>> {
         let mut program = Command::new(self.program);
         program.env("XDG_STATE_HOME", self.instance().join("keys"));
@@ -216,7 +226,7 @@ impl World<'_> {
     fn draw(&self, number: u32) -> Result<Vec<String>, Box<dyn std::error::Error>> {
         let draw = self.folder.join(format!("draws/{number}"));
         fs::create_dir_all(&draw)?;
-        said(Command::new("cp").arg("-a").args([self.loaded(), self.instance()]).output()?)?;
+        self.restore()?;
         let mut refused = Vec::new();
         let products =
             if self.has_places() { &["web_audience", "presence"][..] } else { &["web_audience"] };
@@ -238,7 +248,7 @@ impl World<'_> {
         }
         for some in self.questions().collect::<Vec<_>>().chunks(QUESTIONS_MOST) {
             fs::remove_dir_all(self.instance())?;
-            said(Command::new("cp").arg("-a").args([self.loaded(), self.instance()]).output()?)?;
+            self.restore()?;
             some.iter().try_for_each(|(name, sql)| ask(name, sql))?;
         }
         fs::remove_dir_all(self.instance())?;
@@ -267,6 +277,11 @@ impl World<'_> {
             .chain(self.weighed())
             .map(|(name, sql)| json!({ "name": name, "month": MONTHS[0], "sql": sql }))
             .collect();
+        self.score_with(&questions)
+    }
+
+    /// The rows of all releases, and of the answers to these questions.
+    fn score_with(&self, questions: &[Value]) -> Result<Value, Box<dyn std::error::Error>> {
         let mut scorer = Command::new(self.python);
         scorer
             .args(["-c", include_str!("honesty/score.py"), text(self.folder)?])

@@ -54,8 +54,8 @@ const WORKLOADS: [(&str, &str, &str); 9] = [
     ("w7", "Exact discrete Gaussian draws, one core, beside OpenDP", "3 million a second"),
     (
         "w9",
-        "A fresh clone, an empty folder for what is built, and README's first command until it has shown its result",
-        "15 minutes on two cores",
+        "A fresh clone, no downloaded crates and nothing built, and README's first command until it has shown its result",
+        "12 minutes on two cores",
     ),
 ];
 

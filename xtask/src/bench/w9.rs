@@ -1,11 +1,10 @@
 //! W9: from a fresh clone to the first result, with nothing built before.
 //!
-//! (1) Clone the repository as it is committed. (2) Bring the crates of its lock file, which takes no time where
-//! cargo has them already: timed apart, and not in the sum. (3) Run README's first command in the clone with an empty
-//! folder for what is built, until it has shown its result.
+//! (1) Clone the repository as it is committed. (2) Run README's first command in the clone until it has shown its result.
+//! Cargo gets an empty home folder and an empty build folder, so the time includes all downloads.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::Instant;
 
@@ -16,9 +15,9 @@ use crate::Outcome;
 use crate::cargo::plain;
 
 /// README's first command; it ends behind its summary and serves no page.
-const FIRST: [&str; 6] = ["cargo", "run", "--release", "--", "demo", "--no-serve"];
+const FIRST: [&str; 7] = ["cargo", "run", "--profile", "quick", "--", "demo", "--no-serve"];
 
-/// What a release build and the demo's instance take, with as much again to spare.
+/// What the build and the demo's instance take, with as much again to spare.
 const BYTES: u64 = 6_000_000_000;
 
 #[expect(clippy::print_stdout, reason = "a benchmark is printed")]
@@ -57,15 +56,16 @@ fn first_result(
     scratch: &Path,
     command: &[&str],
 ) -> Result<Steps, Box<dyn std::error::Error>> {
-    let (clone, built) = (scratch.join("w9-clone"), scratch.join("w9-built"));
-    for folder in [&clone, &built] {
-        if folder.exists() {
-            fs::remove_dir_all(folder)?;
-        }
+    fs::create_dir_all(scratch)?;
+    let folder = tempfile::tempdir_in(scratch)?;
+    let [clone, built, home] = ["clone", "built", "cargo"].map(|it| folder.path().join(it));
+    fs::create_dir(&home)?;
+    // It may name a mirror of the registry.
+    if let Some(config) = cargo_home().map(|it| it.join("config.toml")).filter(|it| it.exists()) {
+        fs::copy(config, home.join("config.toml"))?;
     }
-    let steps: [(&str, &[&str]); 3] = [
+    let steps: [(&str, &[&str]); 2] = [
         ("git clone", &["git", "clone", "--quiet", "--no-hardlinks", text(root)?, text(&clone)?]),
-        ("crates brought, where not there already", &["cargo", "fetch", "--quiet", "--locked"]),
         ("", command),
     ];
     let mut taken = Steps::new();
@@ -74,7 +74,7 @@ fn first_result(
         eprintln!("{of}");
         let [program, own @ ..] = command else { return Err("a command has a program".into()) };
         let mut step = plain(program);
-        step.args(own).env("CARGO_TARGET_DIR", &built).stdin(Stdio::null());
+        step.args(own).env("CARGO_TARGET_DIR", &built).env("CARGO_HOME", &home).stdin(Stdio::null());
         step.current_dir(if clone.exists() { &clone } else { scratch });
         // The clone says which toolchain is its own.
         step.env_remove("RUSTUP_TOOLCHAIN");
@@ -82,11 +82,12 @@ fn first_result(
         said(step.output()?)?;
         taken.push((of, started.elapsed().as_secs_f64()));
     }
-    fs::remove_dir_all(&clone)?;
-    if built.exists() {
-        fs::remove_dir_all(&built)?;
-    }
     Ok(taken)
+}
+
+fn cargo_home() -> Option<PathBuf> {
+    let named = std::env::var_os("CARGO_HOME").map(PathBuf::from);
+    named.or_else(|| Some(std::env::home_dir()?.join(".cargo")))
 }
 
 #[cfg(test)]
@@ -113,8 +114,8 @@ mod tests {
         let (root, scratch) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
         tiny(root.path());
         let run = |command: &[&str]| first_result(root.path(), scratch.path(), command);
-        let built = "cargo run --quiet && test -d \"$CARGO_TARGET_DIR\"";
-        assert_eq!(run(&["sh", "-c", built]).unwrap().len(), 3);
+        let built = "cargo run --quiet && test -d \"$CARGO_TARGET_DIR\" -a ! -d \"$CARGO_HOME/registry\"";
+        assert_eq!(run(&["sh", "-c", built]).unwrap().len(), 2);
         assert_eq!(fs::read_dir(scratch.path()).unwrap().count(), 0);
         assert!(run(&["false"]).is_err());
     }

@@ -33,6 +33,12 @@ impl Counts {
         Bounded { people: self.people, sums: self.sums, bins: bins.collect(), ..Bounded::default() }
     }
 
+    /// The people of each run of `cells` cells together, in a table in which a person has one cell.
+    pub(crate) fn merged(self, cells: usize) -> Bounded {
+        let people = self.people.chunks(cells.max(1)).map(|it| it.iter().sum()).collect();
+        Bounded { people, ..Bounded::default() }
+    }
+
     /// The numbers of a table `marginal` of `family` whose people are clipped at L = `limit`.
     pub(crate) fn clipped(self, family: &Family, marginal: &Marginal, limit: CellLimit) -> Bounded {
         let scales: Vec<u64> =

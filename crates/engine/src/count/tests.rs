@@ -21,7 +21,7 @@ use publication::Period;
 use publication::dimension::{Codes, Dimension};
 
 use super::*;
-use crate::plan::{Family, Marginal};
+use crate::plan::{Family, Marginal, Weights};
 
 /// A generated person: draw token, attributes, and rows of (day, site or district, hour).
 #[derive(Clone, Debug)]
@@ -266,6 +266,7 @@ fn plans() -> Vec<PrivatePlan> {
     vec![
         plan(View::Subscriber, &[], 1, &[&[Sector, Gender, AgeBand], &[Region], &[]]),
         plan(View::Presence, &[PresentIn, Hour, DayType], 3, &[&[], &[Gender]]),
+        plan(View::Presence, &[Hour, DayType], 48, &[&[]]),
         plan(View::Visit, &[Site], 2, &[&[], &[GenderPlus, AgeBand, Region]]),
         plan(View::Visit, &[Category], 1, &[&[], &[AgeBand]]),
     ]
@@ -336,6 +337,27 @@ fn more_people_than_wait_are_counted_as_a_reader_would() {
     let counts = count(&plan, &people, 1);
     assert!(counts[0].iter().sum::<u32>() > 2_048, "a table is settled twice before its end");
     assert_eq!(labelled(&plan, &counts), obvious(&plan, &people));
+}
+
+#[test]
+fn coarse_totals_have_each_person_in_one_district_and_at_all_their_hours() {
+    let mut plan = plan(View::Presence, &crate::plan::coarse_totals::ROWS, 1_024, &[&[]]);
+    let table = &mut plan.families[0].marginals[0];
+    let coarse_totals = Some(table.gate_cost());
+    table.weights = Some(Weights { coarse_totals, ..Weights::full(CellLimit::ONE) });
+    let (totals, people) = (plan.coarse_totals().unwrap(), crowd(300));
+    let [places, times] = count(&totals, &people, 1).try_into().unwrap();
+    let seen = people.iter().filter(|it| !it.rows.is_empty()).count();
+    let places = Counts::of(places).merged(times.len());
+    let places: Vec<u64> = (0..places.len()).map(|it| places.at(it).people()).collect();
+    assert_eq!(places.iter().sum::<u64>(), u64::try_from(seen).unwrap());
+    assert_eq!(places.iter().filter(|it| **it > 0).count(), 6, "the districts of the crowd");
+    let hours = |it: &Someone| {
+        let each = it.rows.iter().map(|(day, _, hour)| (*hour, [1, 2].contains(day)));
+        each.collect::<BTreeSet<_>>().len()
+    };
+    let hours: usize = people.iter().map(hours).sum();
+    assert_eq!(times.iter().sum::<u32>(), u32::try_from(hours).unwrap());
 }
 
 #[test]

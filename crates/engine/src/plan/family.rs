@@ -3,6 +3,7 @@
 //! One family keeps one set of row cells a person; its marginals are projections of those kept
 //! cells, crossed with dimensions that partition people (privacy model §2, clip family).
 
+use std::num::NonZeroU64;
 use std::sync::Arc;
 
 use privacy::{Budget, CellLimit, CellWeight, Delta, NormClass, RelativeWeight, Rho};
@@ -18,7 +19,7 @@ pub struct Family {
     /// How many row cells of one person are kept.
     #[serde(serialize_with = "as_cells")]
     pub limit: CellLimit,
-    /// What is told of the family as a whole.
+    /// The quality figures of the family.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub quality: Option<Quality>,
     /// The marginals, each paid for by itself.
@@ -27,7 +28,7 @@ pub struct Family {
     pub remainders: Vec<Remainder>,
 }
 
-/// What is told of a family beside its cells: gated and charged like them (products §5).
+/// The quality figures of a family, which are gated and charged like its cells (products §5).
 ///
 /// Each figure is a share of two sums, beside one gate of everybody who has a cell.
 #[derive(Clone, Debug, Serialize)]
@@ -53,7 +54,7 @@ pub struct Quality {
     /// What the share of visits costs whose host could be read; absent where rows are not by site.
     #[serde(serialize_with = "as_text_if_any", skip_serializing_if = "Option::is_none")]
     pub visibility_rho: Option<Rho>,
-    /// The release whose numbers weigh the cells, by id: what follows from it stands in the weights.
+    /// The release whose numbers weigh the cells, by id: the weights already contain what follows from it.
     #[serde(skip)]
     pub weighed_by: Option<String>,
     /// The most that clipping may take of people's cells, where L follows from how many they have.
@@ -117,13 +118,25 @@ pub struct Weights {
     /// One for each cell of the code list; none where all are full.
     #[serde(rename = "digest", serialize_with = "as_digest")]
     pub cells: Arc<[RelativeWeight]>,
+    /// The price of the coarse totals that give the weights after the charge; absent where they are known before it.
+    #[serde(serialize_with = "as_texts_if_any", skip_serializing_if = "Option::is_none")]
+    pub coarse_totals: Option<Budget>,
 }
+
+/// A cell of this many people or fewer has the full weight: smaller cells rarely pass the threshold.
+const ORDINARY: NonZeroU64 = NonZeroU64::new(200).unwrap();
 
 impl Weights {
     /// Every cell has a full weight.
     #[must_use]
     pub fn full(limit: CellLimit) -> Self {
-        Self { limit, cells: Arc::default() }
+        Self { limit, cells: Arc::default(), coarse_totals: None }
+    }
+
+    /// The weight of a product's cell that is expected to have this many people.
+    #[must_use]
+    pub fn of_people(people: u64) -> RelativeWeight {
+        RelativeWeight::of_prior(people, ORDINARY)
     }
 
     /// The weight of a cell beside a full one.
@@ -178,7 +191,7 @@ impl Family {
         direct.map(|((whole, _), (parts, _))| Refinement { whole, parts }).collect()
     }
 
-    /// Whether a table is by places that cut those of another table. It stands beside the lattice: what is
+    /// Whether a table is by places that cut those of another table. It is outside the lattice: what is
     /// published of it follows from what the lattice publishes (`release/non_nested.rs`).
     #[must_use]
     pub fn is_non_nested(&self, table: &Marginal) -> bool {
@@ -191,7 +204,7 @@ impl Family {
     }
 
     /// Whether a table counts the same people clipped whom another counts whole: it is the other side of shares, and
-    /// stands in no file.
+    /// is not written to any file.
     #[must_use]
     pub fn is_twin(&self, table: &Marginal) -> bool {
         let is_whole =
@@ -302,7 +315,14 @@ impl Family {
             .iter()
             .flat_map(|it| std::iter::once(it.gate_cost()).chain(it.amounts()));
         let others = self.remainders.iter().map(Remainder::cost);
-        tables.chain(others).chain(self.quality.iter().flat_map(Quality::costs))
+        let quality = self.quality.iter().flat_map(Quality::costs);
+        tables.chain(others).chain(quality).chain(self.coarse_totals())
+    }
+
+    /// The price of the coarse totals that weigh its table on rows, if they do.
+    #[must_use]
+    pub fn coarse_totals(&self) -> Option<Budget> {
+        self.marginals.iter().find_map(|it| it.weights.as_ref()?.coarse_totals)
     }
 
     /// The most cells of a remainder that one person is in: as of its whole.
@@ -362,7 +382,7 @@ pub struct Sum {
 
 /// Quantiles of a measure over the people of each cell: each person's amount in a cell lies in one public bin.
 ///
-/// At which shares they are told is no part of what is drawn: one draw of the bins serves all.
+/// The requested shares do not affect what is drawn: one draw of the bins serves all.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Quantiles {
     /// Whose quantiles.
@@ -496,6 +516,11 @@ fn as_text<T: ToString, S: Serializer>(value: &T, out: S) -> Result<S::Ok, S::Er
 #[expect(clippy::ref_option, reason = "the signature is serde's")]
 fn as_text_if_any<S: Serializer>(value: &Option<Rho>, out: S) -> Result<S::Ok, S::Error> {
     value.map(|it| it.to_string()).serialize(out)
+}
+
+#[expect(clippy::ref_option, reason = "the signature is serde's")]
+fn as_texts_if_any<S: Serializer>(cost: &Option<Budget>, out: S) -> Result<S::Ok, S::Error> {
+    cost.map(|it| [it.rho.to_string(), it.delta.to_string()]).serialize(out)
 }
 
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "the signature is serde's")]

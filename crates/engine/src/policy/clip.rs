@@ -3,14 +3,13 @@
 //! (1) Where rows have few cells, everybody is counted in all of them. (2) Else nearly all cells of a person are kept,
 //! and L follows from how many cells people have (`release/quality.rs`); what the policy supposes is for forecasts. (3) Where
 //! one table is on rows, a cell that many people had in an earlier release bears more noise, and so takes less of each
-//! person's norm; several tables share what is left of a person, and weights that suit one cost the others more. (4) Tables
-//! of people without rows are drawn once whole, for print, and once clipped, for shares: half of their cost each.
+//! person's norm. A first release can measure coarse totals instead (`plan/coarse_totals.rs`). Several tables
+//! share what is left of a person, and weights that suit one cost the others more. (4) Tables of people without rows are drawn once whole, for print, and once clipped, for shares: half of their cost each.
 //! A function of the policy, of released numbers and public lists. Source: privacy model §2 (soft bounding), §14.
 
 use std::collections::BTreeMap;
-use std::num::NonZeroU64;
 
-use privacy::{CellLimit, Delta, RelativeWeight, Rho};
+use privacy::{Budget, CellLimit, Delta, RelativeWeight, Rho};
 use publication::Publication;
 
 use super::margins::Margins;
@@ -22,8 +21,17 @@ const WHOLE: u64 = 32;
 /// K: who has more cells than these loses some.
 const KEPT: u32 = 1_024;
 
-/// A cell of this many people or fewer has the full weight: three times the quorum is what noise leaves of it.
-const ORDINARY: NonZeroU64 = NonZeroU64::new(200).unwrap();
+/// Coarse totals take one part in ten of a table's ρ and δ.
+const COARSE_PARTS: u64 = 10;
+
+/// How the cells of a family are weighed.
+#[derive(Clone, Copy, Debug)]
+pub struct Weighing {
+    /// The L that forecasts assume once the cells have weights.
+    pub limit: CellLimit,
+    /// Whether coarse totals weigh them where no earlier release does.
+    pub coarse_totals: bool,
+}
 
 /// How many cells of rows that have `cells` in all are kept of a person, and whether that may clip anybody.
 #[must_use]
@@ -32,20 +40,20 @@ pub fn kept(cells: u64) -> (CellLimit, bool) {
     (CellLimit::new(most).unwrap_or(CellLimit::ONE), cells > WHOLE)
 }
 
-/// The families of `plan` with L as it is supposed to be: `limits` are those where `earlier` weighs the cells.
+/// The families of `plan`, clipped at the assumed L, with the weights that `earlier` gives.
 pub(super) fn clipped(
     plan: &PrivatePlan,
-    limits: &[Option<CellLimit>],
+    weighings: &[Option<Weighing>],
     earlier: Option<&Publication>,
 ) -> Vec<Family> {
-    let families = plan.families.iter().zip(limits);
-    families.map(|(family, limit)| family_of(plan, family, *limit, earlier)).collect()
+    let families = plan.families.iter().zip(weighings);
+    families.map(|(family, weighing)| family_of(plan, family, *weighing, earlier)).collect()
 }
 
 fn family_of(
     plan: &PrivatePlan,
     family: &Family,
-    limit: Option<CellLimit>,
+    weighing: Option<Weighing>,
     earlier: Option<&Publication>,
 ) -> Family {
     let (Some(quality), false) = (&family.quality, family.rows.is_empty()) else {
@@ -57,14 +65,17 @@ fn family_of(
         return Family { limit: kept, quality: Some(quality), ..family.clone() };
     }
     let on_rows = family.marginals.iter().filter(|it| family.is_on_rows(it)).count();
-    // Who is weighed by an earlier release takes less of a norm with the same cells.
-    let earlier = earlier.filter(|_| limit.is_some() && on_rows == 1);
-    let supposed = earlier.and(limit).unwrap_or(family.limit);
+    let weighing = weighing.filter(|it| on_rows == 1 && (earlier.is_some() || it.coarse_totals));
+    let earlier = weighing.and(earlier);
+    // With weights, the same cells take less of a person's norm.
+    let supposed = weighing.map_or(family.limit, |it| it.limit);
     let (mut marginals, mut bases) = (Vec::with_capacity(family.marginals.len()), Vec::new());
     for marginal in &family.marginals {
-        if family.is_on_rows(marginal) {
+        if family.is_on_rows(marginal) && weighing.is_some() && earlier.is_none() {
+            marginals.push(after_coarse_totals(marginal, supposed));
+        } else if family.is_on_rows(marginal) {
             let cells = earlier.map(|it| weights(plan, family, marginal, it)).unwrap_or_default();
-            let weights = Weights { limit: supposed, cells: cells.into() };
+            let weights = Weights { cells: cells.into(), ..Weights::full(supposed) };
             marginals.push(Marginal { weights: Some(weights), ..marginal.clone() });
         } else {
             let (whole, clipped) = twice(marginal);
@@ -76,6 +87,23 @@ fn family_of(
     let weighed_by = earlier.map(|it| it.manifest.id.clone());
     let quality = Some(Quality { weighed_by, ..quality.clone() });
     Family { limit: kept, quality, marginals, ..family.clone() }
+}
+
+/// A table whose people and sums give a tenth of their price to the coarse totals that weigh it.
+fn after_coarse_totals(marginal: &Marginal, limit: CellLimit) -> Marginal {
+    let (mut table, mut nano) = (marginal.clone(), 0);
+    for rho in std::iter::once(&mut table.rho).chain(table.sums.iter_mut().map(|it| &mut it.rho)) {
+        let part = rho.nano() / COARSE_PARTS;
+        *rho = Rho::from_nano(rho.nano() - part).unwrap_or_default();
+        nano += part;
+    }
+    let atto = table.delta.atto() / COARSE_PARTS;
+    table.delta = Delta::from_atto(table.delta.atto() - atto).unwrap_or_default();
+    let cost = Budget {
+        rho: Rho::from_nano(nano).unwrap_or_default(),
+        delta: Delta::from_atto(atto).unwrap_or_default(),
+    };
+    Marginal { weights: Some(Weights { coarse_totals: Some(cost), ..Weights::full(limit) }), ..table }
 }
 
 /// A table of people whole, and clipped by a full weight.
@@ -110,9 +138,7 @@ fn weights(
     let weight = |cell: u64| {
         let labels = plan.labels(&dimensions, cell);
         let people = known.get(&labels).copied().unwrap_or_else(|| margins.people(&labels));
-        *by_people
-            .entry(people)
-            .or_insert_with(|| RelativeWeight::of_prior(people.into(), ORDINARY))
+        *by_people.entry(people).or_insert_with(|| Weights::of_people(people.into()))
     };
     (0..plan.cells(family, marginal)).map(weight).collect()
 }
@@ -126,7 +152,7 @@ mod tests {
     use reference::Geography;
 
     use super::*;
-    use crate::plan::untied;
+    use crate::plan::{CoarseTotals, untied};
     use crate::policy::Policy;
     use crate::product;
 
@@ -197,13 +223,34 @@ mod tests {
     }
 
     #[test]
+    fn coarse_totals_take_a_tenth_of_a_first_release_and_of_no_later_one() {
+        let (plain, second) = plans();
+        let mut policy = policy();
+        let presence = policy.products.iter_mut().find(|it| it.product.name == "presence").unwrap();
+        presence.weighings.iter_mut().flatten().for_each(|it| it.coarse_totals = true);
+        let first = policy.outline("presence", plain.period, None).unwrap();
+        first.check().unwrap();
+        assert_eq!(first.cost().unwrap(), plain.cost().unwrap());
+        assert_ne!(first.hash().unwrap(), plain.hash().unwrap());
+        let paid = first.families[0].coarse_totals().unwrap();
+        assert_eq!(paid.rho.to_string(), "0.0011");
+        assert_eq!(first.coarse_totals().unwrap().cost().unwrap(), paid);
+        let weighed = first.weighed_by(&CoarseTotals { places: vec![9], times: vec![9_000] });
+        assert_eq!(weighed.hash().unwrap(), first.hash().unwrap());
+
+        let earlier = self::presence(&plain, &[40_000, 1_000, 150]);
+        let later = policy.outline("presence", plain.period, Some(&earlier)).unwrap();
+        assert_eq!(later.hash().unwrap(), second.hash().unwrap());
+    }
+
+    #[test]
     fn hidden_cells_are_weighed_by_the_margins_of_published_ones() {
         let (first, _) = plans();
         // Weekday and weekend of the first hour, and the weekday of the second: its weekend had about 500 people.
         let earlier = presence(&first, &[40_000, 10_000, 2_000]);
         let second = policy().outline("presence", first.period, Some(&earlier)).unwrap();
         let weights = second.marginals().next().unwrap().1.weights.clone().unwrap();
-        let [found, expected] = [weights.relative(3), RelativeWeight::of_prior(500, ORDINARY)];
+        let [found, expected] = [weights.relative(3), Weights::of_people(500)];
         assert!(found.alpha().abs_diff(expected.alpha()) < 20, "{found:?} {expected:?}");
     }
 

@@ -16,9 +16,10 @@ use super::QuestionPolicy;
 use super::allot::allot;
 use super::calendar::{Every, MONTHS, Schedule};
 use super::changes::Approval;
+use super::clip::Weighing;
 use crate::error::choices;
 use crate::error::{Error, Result};
-use crate::plan::{BiasAtMost, Family, Marginal, Quality, Remainder, Sum, untied};
+use crate::plan::{BiasAtMost, Family, Marginal, Quality, Remainder, Sum, coarse_totals, untied};
 use crate::product::{self, Product};
 
 /// 128: the visits of a person that the visibility looks at.
@@ -87,7 +88,10 @@ struct FamilyPart {
     contribution_bound: u32,
     /// What L is supposed to be from the second release on.
     clip_cells: Option<u32>,
-    /// For what is told of the family as a whole: what bounding took, whom the tables cover.
+    /// Whether a first release spends a tenth of its table's price on coarse totals that weigh the cells.
+    #[serde(default)]
+    coarse_totals: bool,
+    /// For the quality figures: the bounding loss, and whom the tables cover.
     #[serde(default, deserialize_with = "exact_if_any")]
     quality_rho: Option<Rho>,
     #[serde(deserialize_with = "exact")]
@@ -227,7 +231,7 @@ impl ProductFile {
         let shares = self.rhos(path)?;
         let tables = self.family.iter_mut().flat_map(|it| &mut it.tables);
         tables.zip(shares).for_each(|(table, rho)| table.rho = Some(rho));
-        let clips = self.family.iter().map(|it| it.clip(path)).collect::<Result<_>>()?;
+        let weighings = self.family.iter().map(|it| it.weighing(path)).collect::<Result<_>>()?;
         let families = self
             .family
             .into_iter()
@@ -248,7 +252,7 @@ impl ProductFile {
                 .allowed(wrong.allowed));
         }
         let (purpose, edition, days) = (self.purpose, self.edition, self.days);
-        Ok(ProductPolicy { product, purpose, edition, schedule, days, families, clips })
+        Ok(ProductPolicy { product, purpose, edition, schedule, days, families, weighings })
     }
 
     /// The ρ of each table, in order: its own, or its share of the product's.
@@ -275,7 +279,7 @@ impl ProductFile {
                 return Err(wrong(table, "has its own rho, although the product has one"));
             }
             let on_rows = table.rows && !family.rows.is_empty();
-            // A limit that is none is told of when the family is looked at.
+            // An invalid limit is reported when the family is checked.
             let limit = CellLimit::new(family.contribution_bound).ok().filter(|_| on_rows);
             Ok((table.weight.unwrap_or(1), limit.unwrap_or(CellLimit::ONE)))
         });
@@ -284,11 +288,19 @@ impl ProductFile {
 }
 
 impl FamilyPart {
-    /// What L is supposed to be, which only a family with rows has, and its measurement beside.
-    fn clip(&self, path: &Path) -> Result<Option<CellLimit>> {
+    /// How cells are weighed; only a family with rows and with a measured L can have weights.
+    fn weighing(&self, path: &Path) -> Result<Option<Weighing>> {
         let wrong = |what: &str, allowed: &'static str| {
             Err(Error::policy(Code::P03, what).at(path.display()).allowed(allowed))
         };
+        let has_one_table = self.tables.iter().filter(|it| it.rows).count() == 1;
+        let can_weigh = self.rows == coarse_totals::ROWS && has_one_table && self.clip_cells.is_some();
+        if self.coarse_totals && !can_weigh {
+            return wrong(
+                "coarse_totals is set, but this family cannot be weighed by them",
+                "coarse_totals in a family of presence that has clip_cells and one table on rows",
+            );
+        }
         let Some(cells) = self.clip_cells else { return Ok(None) };
         if self.rows.is_empty() {
             let what = "clip_cells is set, but each person has only one cell";
@@ -303,7 +315,7 @@ impl FamilyPart {
             );
         }
         match CellLimit::new(cells) {
-            Ok(limit) if cells <= VISITS => Ok(Some(limit)),
+            Ok(limit) if cells <= VISITS => Ok(Some(Weighing { limit, coarse_totals: self.coarse_totals })),
             _ => wrong("clip_cells is out of range", "clip_cells = 1 to 128"),
         }
     }
@@ -425,6 +437,8 @@ mod tests {
         check(WHOLE, &two("", ""), Ok(&[2_000_000, 2_000_000]));
         check(WHOLE, &two(", weight = 9", ""), Ok(&[3_000_000, 1_000_000]));
         check("", &two(own, ""), Err("table `area` has no rho"));
+        let coarse = two(own, own) + "]\ncoarse_totals = true #";
+        check("", &coarse, Err("this family cannot be weighed by them"));
         check("edition = 2", &two(own, own), Ok(&[1_000_000, 1_000_000]));
         check("edition = 0", &two(own, own), Err("nonzero"));
         check("", &two(own, ", rho = \"0.001\", weight = 2"), Err("no rho to share"));

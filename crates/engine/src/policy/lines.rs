@@ -7,7 +7,7 @@ use publication::Publication;
 
 use super::forecast::{self, Expected, Forecast};
 use crate::error::Result;
-use crate::plan::{Family, Mechanism, PrivatePlan};
+use crate::plan::{Family, Mechanism, PrivatePlan, coarse_totals};
 
 /// One measured table, or the remainders of one.
 #[derive(Clone, Debug)]
@@ -18,7 +18,7 @@ pub struct Line {
     pub cells: u64,
     /// What it costs each person.
     pub cost: Budget,
-    /// How it is drawn; `None` for shares, which have no cells.
+    /// How it is drawn; `None` for shares and coarse totals.
     pub mechanism: Option<Mechanism>,
     /// How much of it is expected to show; `None` when nothing public tells.
     pub forecast: Option<Forecast>,
@@ -56,7 +56,7 @@ impl Line {
     }
 }
 
-/// The tables of a plan in release order, then its remainders, then what is told of its families.
+/// The tables of a plan in release order, then its remainders, quality figures and coarse totals.
 ///
 /// # Errors
 /// As [`PrivatePlan::mechanism`].
@@ -82,7 +82,13 @@ pub fn lines(
         Ok(drawn(&it.name, cells, it.cost(), mechanism, forecast))
     });
     let quality = plan.families.iter().filter_map(quality).map(Ok);
-    tables.chain(others).chain(quality).collect()
+    let totals = plan.families.iter().filter_map(Family::coarse_totals).map(|cost| {
+        let (place, time) = coarse_totals::ROWS.split_at(1);
+        let name = "coarse totals that weigh the cells".to_owned();
+        let cells = plan.cells_of(place) + plan.cells_of(time);
+        Ok(Line { name, cells, cost, mechanism: None, forecast: None })
+    });
+    tables.chain(others).chain(quality).chain(totals).collect()
 }
 
 /// A line of what has cells.
@@ -96,7 +102,7 @@ fn drawn(
     Line { name: name.to_owned(), cells, cost, mechanism: Some(mechanism), forecast }
 }
 
-/// What is told of a family as a whole.
+/// The quality figures of a family.
 fn quality(family: &Family) -> Option<Line> {
     let own = family.quality.as_ref()?;
     let shares = [

@@ -30,6 +30,7 @@ fn record(family: &Family, measured: &Quality, factors: &[Stretch]) -> QualityRe
         rows: if names.is_empty() { "people".to_owned() } else { names.join("_") },
         kept: family.limit.cells(),
         weighed_by: family.quality.as_ref().and_then(|it| it.weighed_by.clone()),
+        coarse_totals_rho: family.coarse_totals().map(|it| it.rho.to_string()),
         limit: bounding.map(|it| it.limit.cells()),
         cells_per_person: bounding.iter().flat_map(|it| &it.histogram).map(bin_of).collect(),
         bounding_loss: bounding.map(|it| share_of(it.taken.value, it.taken.low, it.taken.high)),

@@ -1,9 +1,10 @@
-//! The desk: where a plan is paid for, drawn, written and published, in that order.
+//! The release executor: it charges, draws, writes and publishes a plan, in that order.
 //!
 //! (1) Finish what a killed command left. (2) A release of the same plan is returned as it is.
 //! (3) Refuse what the series, the reserve or the caps do not allow, before any row is read. (4) Start the folder. (5) Count;
 //! a question whose count stops is paid and recorded all the same, and says so.
-//! (6) Charge. (7) Draw. (8) Write and make durable. (9) Record the publication. (10) Make it visible.
+//! (6) Charge. (7) Draw; a plan with coarse totals draws them first and is counted again with their weights.
+//! (8) Write and make durable. (9) Record the publication. (10) Make it visible.
 //! A process that dies before (6) has cost nothing; before (9) it leaves an abandoned charge and no
 //! release; after (9) the next command makes the release visible. Tested by run/crash.rs.
 //! Products and questions come the same way; a question belongs to no series, spends only the reserve and has no page.
@@ -21,13 +22,13 @@ use publication::{Manifest, Missing, Period, PlaceErrors, Publication, Sheet};
 use super::published::PublishedIndex;
 use super::{Outcome, ledger_error, series};
 use crate::clock::Clock;
-use crate::count::Sealed;
+use crate::count::{STOPPED, Sealed};
 use crate::error::{Error, Result};
 use crate::plan::{DRAWS, PrivatePlan};
 use crate::policy::Approval;
 use crate::publish;
 use crate::publish::{Draft, WeightBasis, recover, weighted};
-use crate::release::{Released, release, unanswered};
+use crate::release::{Released, release, release_after_totals, unanswered};
 use crate::vault::population::Census;
 
 /// 100 MB: of a large code list most cells are silent, and are not written.
@@ -37,7 +38,7 @@ const DISK_SPACE_MOST: usize = 100_000_000;
 pub(super) struct Executor<'executor> {
     pub disk: Arc<dyn Disk>,
     pub ledger: Ledger,
-    /// Where the folders of what is published stand: of products, or of answers.
+    /// The parent folder of published products, or of answers.
     pub releases: PathBuf,
     /// What questions of a period may cost each person together.
     pub reserve: Budget,
@@ -77,7 +78,7 @@ impl Executor<'_> {
         &mut self,
         plan: PrivatePlan,
         request: ChargeRequest,
-        count: impl FnOnce(&PrivatePlan) -> Result<Option<Sealed>>,
+        mut count: impl FnMut(&PrivatePlan) -> Result<Option<Sealed>>,
         page: Option<Page<'_>>,
     ) -> Result<Outcome> {
         let disk = Arc::clone(&self.disk);
@@ -99,7 +100,8 @@ impl Executor<'_> {
         let draft = Draft::start(&*disk, &self.releases, &name, disk_space(&plan))?;
         // To the minute, and before a row is read: how long a count takes depends on the rows.
         let now = minute(self.clock).to_string();
-        let sealed = count(&plan).inspect_err(|_| draft.clear())?;
+        let totals = plan.coarse_totals();
+        let sealed = count(totals.as_ref().unwrap_or(&plan)).inspect_err(|_| draft.clear())?;
         if let Some(rules) = rules {
             let adopted = self.ledger.adopt(rules, &now).map_err(|cause| ledger_error(&cause));
             adopted.inspect_err(|_| draft.clear())?;
@@ -108,6 +110,11 @@ impl Executor<'_> {
         let receipt = self.ledger.charge(request, &now).map_err(charge_refused);
         let receipt = receipt.inspect_err(|_| draft.clear())?;
         let released = match sealed {
+            Some(sealed) if totals.is_some() => {
+                let stopped = || Error::fault(STOPPED, "the count stopped");
+                let count = |plan: &PrivatePlan| count(plan)?.ok_or_else(stopped);
+                release_after_totals(&plan, sealed, receipt, count, self.entropy)?
+            }
             Some(sealed) => release(plan, sealed, receipt, self.entropy)?,
             None => unanswered(plan, receipt)?,
         };
@@ -292,7 +299,7 @@ fn afford_year(history: &History, request: &ChargeRequest, yearly: Budget) -> Re
     })
 }
 
-/// Writes the totals of the population, if there is anything for them to stand on.
+/// Writes the totals of the population, if a census and a release of residents support them.
 fn write_weighted(
     draft: &Draft<'_>,
     released: &Released,

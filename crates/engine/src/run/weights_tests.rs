@@ -58,7 +58,7 @@ fn ask(root: &Path, plan: PrivatePlan, census: Option<Census>) -> Result<Outcome
     executor.release(
         plan,
         request,
-        |_| Ok(Some(Sealed::of(counts))),
+        |_| Ok(Some(Sealed::of(counts.clone()))),
         Some(&|_, _| "page".to_owned()),
     )
 }
