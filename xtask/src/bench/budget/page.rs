@@ -21,20 +21,25 @@ const RESULTS: [&str; 3] = [
 /// The reserve of the default policy, in ρ.
 const RESERVE: f64 = 0.0045;
 
-const HEAD: &str = "# What a month buys
+const HEAD: &str = "# What a month's privacy budget pays for
 
 Written by `cargo xtask bench --page` from the results in [bench](bench). Do not edit.
 
-The default policy keeps ρ 0.0045 of each month for questions. This page shows what that buys three simulated operators, whose customers live all
-over Great Britain. Every line is one answer that was asked for; noise makes its figures vary a little.
+The default policy reserves ρ = 0.0045 of each month's privacy budget for questions. This page shows what that reserve provides for each of three
+simulated operators, whose customers live all over Great Britain. Each row is the answer to one question, so noise makes its figures vary a little.
+A *site* is a website, and LS is the postcode area of Leeds.
 
-- *Accuracy* is what the question asked for (`quorate.within`). *After a release* means the default price, with weights from a release of the same day.
-- *A month* is how many such questions the reserve pays for. Each postcode area has that many for questions about its own residents.
-- *Half-width* is that of the median 95 % interval, in people. [honesty.md](honesty.md) shows how often intervals hold the truth. Near the
-  threshold it is wider than was asked for. By site or place it may be too: the price supposes how many cells people have, and the noise follows the measured number.
+- *Accuracy* is what the question asked for (`quorate.within`). *After a release* means the default ρ, with the noise redistributed from small to
+  large groups using a release of the same day's data.
+- *Questions per month* is how many such questions the reserve pays for. Each postcode area has that many for questions about its own residents.
+- *Smallest* is the smallest published count.
+- *Half-width* is the median half-width of the 95 % confidence intervals, in people ([honesty.md](honesty.md) reports their actual coverage). Near the
+  threshold, intervals are wider than requested. They may also be wider in tables by site or place, because ρ is set from an assumed number of table
+  cells per person, whereas the noise is scaled to the measured number.
 
-One day was loaded, with two events and one web page of each SIM. Over a month people have more sites and places, so these tables have larger groups and
-more noise. [Topping up](questions.md#what-it-costs) and [the calendar](policy.md#the-calendar) stretch the budget further.
+One day was loaded, with two events and one page view per SIM. Over a full month people visit more sites and places, so tables by site or place would
+have larger groups and more noise than shown here. [Topping up](questions.md#what-it-costs) and [the calendar](policy.md#the-calendar) stretch the
+budget further.
 ";
 
 /// Writes the page from the committed results.
@@ -54,7 +59,7 @@ pub(super) fn page(results: &[Value]) -> String {
         let told = |name: &str| result[name].as_str().unwrap_or_default();
         let _ = writeln!(
             text,
-            "\n## {} SIMs\n\nCommit {}, {}: `{}`\n\n| question | accuracy | ρ | a month | groups published | smallest | half-width |\n\
+            "\n## {} SIMs\n\nCommit {}, {}: `{}`\n\n| question | accuracy | ρ | questions per month | groups published | smallest | half-width |\n\
              |---|---|---|---|---|---|---|",
             whole(&result["people"]),
             told("commit"),
