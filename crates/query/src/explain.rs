@@ -114,8 +114,8 @@ pub fn text(questions: &[Planned], offers: &Offers<'_>) -> Result<String> {
                 if marginal.weights.is_some() { " (expected; measured first)" } else { "" };
             let _ = writeln!(
                 out,
-                "  table {}: {cells} cells, {limit} per person{supposed}; people ± {:.0}, published from {}; rho {}, \
-                 delta {}",
+                "  table {}: {cells} cells, {limit} per person{supposed}; people ± {:.0}, published if at least {}; \
+                 rho {}, delta {}",
                 marginal.name,
                 Z95 * mechanism.variance.to_f64().sqrt(),
                 mechanism.threshold,
@@ -128,8 +128,8 @@ pub fn text(questions: &[Planned], offers: &Offers<'_>) -> Result<String> {
                 let wrong = |cause: OutOfRange| Error::policy(Code::P05, cause.to_string());
                 let _ = writeln!(
                     out,
-                    "    sum of {}: ± {:.0} times the largest amount of a person, published from {} times that \
-                     amount, which is measured first; rho {}",
+                    "    sum of {}: ± {:.0} × B, published if at least {} × B, where B is the per-person clipping \
+                     bound (measured first); rho {}",
                     sum.measure.name(),
                     Z95 * mechanism.sigma(lightest).map_err(wrong)?,
                     mechanism.least(lightest).map_err(wrong)?,
@@ -163,7 +163,7 @@ pub fn text(questions: &[Planned], offers: &Offers<'_>) -> Result<String> {
         if offers.is_empty() {
             continue;
         }
-        let heads = ["quorate.within", "published from", "groups shown", "rho", "questions left"];
+        let heads = ["quorate.within", "threshold", "groups shown", "rho", "questions left"];
         let _ = writeln!(out, "{}", line(heads));
         for offer in offers {
             let _ = writeln!(out, "{}", offer.line(left));
@@ -191,7 +191,7 @@ fn cost(plan: &PrivatePlan) -> Result<String> {
         Some((earlier, (family, table))) => {
             let gate = plan.mechanism(family, table)?.ordinary();
             format!(
-                ", the difference to {}; groups that it hides are ± {:.0}, published from {}",
+                ", the difference to {}; groups that it hides are ± {:.0}, published if at least {}",
                 earlier.answer,
                 Z95 * gate.variance.to_f64().sqrt(),
                 gate.threshold

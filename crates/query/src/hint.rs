@@ -156,7 +156,7 @@ pub fn nobody(filters: &BTreeMap<Dimension, BTreeSet<String>>) -> String {
         Some(Dimension::Hour) => ". Hours across midnight are hour >= 22 OR hour <= 5".to_owned(),
         Some(Dimension::Gender) => ". An unknown gender is 'X', and never NULL".to_owned(),
         Some(own) if !own.partitions_people() => format!(
-            ". For people who did both of two things, add the counts of each and subtract the count of either ({} IN (…))",
+            ". To count people who did both A and B, calculate count(A) + count(B) - count(A or B); for the last, use {} IN (…)",
             column(own)
         ),
         _ => String::new(),

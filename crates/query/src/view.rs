@@ -130,13 +130,11 @@ const fn bin(name: &'static str, dimension: Dimension, summary: &'static str) ->
 }
 
 const DAY: ColumnSpec = bin("day", Dimension::Day, "local civil day");
-const HOUR: ColumnSpec =
-    bin("hour", Dimension::Hour, "local hour, 0 to 23; of a visit, the hour in which it began");
 
 const SUBSCRIBER: ViewSpec = ViewSpec {
     name: "subscriber",
     view: View::Subscriber,
-    summary: "one row per person, with attributes and home from the customer record",
+    summary: "one row per person, with attributes and home location from the customer file",
     columns: &[
         unit(),
         bin("gender", Dimension::Gender, "F, M or X; X includes people of unknown gender"),
@@ -162,12 +160,12 @@ const VISIT: ViewSpec = ViewSpec {
         bin("site", Dimension::Site, "registrable domain on the public site list"),
         bin("category", Dimension::Category, "category of the site"),
         DAY,
-        HOUR,
+        bin("hour", Dimension::Hour, "local hour in which the visit began, 0 to 23"),
         ColumnSpec {
             name: "minutes",
             meaning: Meaning::Amount(Measure::Minutes),
             summary: "length of the visit in whole minutes, at least 1; SUM and AVG are over visits, with at most 26 \
-                      hours per person and day; MEDIAN is over people, with all minutes of each",
+                      hours per person and day; MEDIAN is the median of each person's total minutes",
         },
     ],
     most_a_day: [100, MINUTES_A_DAY],
@@ -178,7 +176,12 @@ const PRESENCE: ViewSpec = ViewSpec {
     name: "presence",
     view: View::Presence,
     summary: "one row for each district, day and hour in which a person was seen",
-    columns: &[unit(), bin("area", Dimension::PresentIn, "where the person was seen"), DAY, HOUR],
+    columns: &[
+        unit(),
+        bin("area", Dimension::PresentIn, "where the person was seen"),
+        DAY,
+        bin("hour", Dimension::Hour, "local hour, 0 to 23"),
+    ],
     // Masts of two districts may take turns in each hour.
     most_a_day: [48, 0],
     minutes_edges: &[],

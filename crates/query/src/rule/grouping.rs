@@ -9,7 +9,9 @@ use error::Code;
 pub const RULE: Rule = Rule {
     code: Code::Q12,
     title: "GROUP BY takes plain columns, and grouping sets must form one hierarchy.",
-    why: "Small groups could be computed from the totals of sets that overlap in several ways.",
+    why: "Small groups could be computed from the totals of sets that overlap in several ways. Each grouping set \
+          becomes one table, named after its columns, and may use only one geography for the home address \
+          (one place of residence).",
     refused: "SELECT sector, lad, COUNT(*) FROM subscriber GROUP BY GROUPING SETS ((sector, lad), (lad))",
     instead: "SELECT district, gender, COUNT(*) FROM subscriber GROUP BY ROLLUP (district, gender)",
     way: "group by fewer columns, or ask two questions",

@@ -9,11 +9,12 @@ use error::Code;
 pub const RULE: Rule = Rule {
     code: Code::Q09,
     title: "A view can be joined with `subscriber` on subscriber_id, and with a public list on its key.",
-    why: "Other joins multiply rows, or select people by the rows of others or by a table that the asker brought.",
+    why: "Other joins multiply rows, or make a person's inclusion depend on other people's rows or on a \
+          user-supplied table.",
     refused: "SELECT COUNT(*) FROM visit a JOIN visit b ON a.subscriber_id = b.subscriber_id",
     instead: "SELECT gender, COUNT(*) FROM visit JOIN subscriber USING (subscriber_id) GROUP BY gender",
-    way: "join on this key only. For people who did both of two things, ask three questions: add the counts of each, \
-          and subtract the count of either (IN with both values)",
+    way: "join on this key only. To count people who did both A and B, ask three questions and calculate \
+          count(A) + count(B) - count(A or B); for the last, use IN with both values",
 };
 
 /// A join of another kind; `found` says which.

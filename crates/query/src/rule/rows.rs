@@ -24,6 +24,6 @@ pub fn shown(view: &str, node: &str, sql: &str) -> Error {
     );
     let error = refuse(&RULE, format!("{node} would return rows of `{view}`"))
         .remedy(if named(view).is_some() { &way } else { RULE.way })
-        .allowed("COUNT, SUM or AVG directly over the view; anything around these");
+        .allowed("COUNT, SUM or AVG directly over the view; any outer query over these");
     mark(error, sql, view)
 }

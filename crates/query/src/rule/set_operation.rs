@@ -9,7 +9,8 @@ use error::Code;
 pub const RULE: Rule = Rule {
     code: Code::Q08,
     title: "LIMIT, DISTINCT, UNION, window functions and sampling apply to answers, not to rows of people.",
-    why: "Applied to rows of people, they would select one person's rows by those of others.",
+    why: "If they were applied to rows of people, whether one person's rows are included would depend on \
+          other people's rows.",
     refused: "SELECT COUNT(*) FROM (SELECT * FROM visit LIMIT 100)",
     instead: "SELECT site, COUNT(*) AS n FROM visit GROUP BY site ORDER BY n DESC LIMIT 100",
     way: "apply it to the answer: SELECT … FROM (your question) AS answer …",

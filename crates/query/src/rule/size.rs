@@ -9,8 +9,8 @@ use error::Code;
 pub const RULE: Rule = Rule {
     code: Code::Q15,
     title: "Statements are limited in size.",
-    why: "A statement that takes minutes to plan would delay everybody else. A common table expression counts \
-          wherever it is named.",
+    why: "A statement that takes minutes to plan would delay everybody else. The tables in a common table \
+          expression count towards the limit each time it is referenced.",
     refused: "WITH a AS (SELECT v.site FROM visit v, visit w, visit x, visit y, visit z),\n     \
               b AS (SELECT a.site FROM a, a c, a d, a e, a f)\nSELECT COUNT(*) FROM b, b c, b d, b e, b f",
     instead: "SELECT COUNT(*) FROM visit",

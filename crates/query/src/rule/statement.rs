@@ -11,8 +11,8 @@ use crate::refusal::refuse;
 pub const RULE: Rule = Rule {
     code: Code::Q01,
     title: "A question is a single SELECT statement.",
-    why: "Statements that write, change settings or measure the engine could reach the rows of people in another \
-          way, or change the meaning of the next question.",
+    why: "Statements that write, change settings or report execution statistics could reach the rows of people \
+          in another way, or change the meaning of the next question.",
     refused: "EXPLAIN ANALYZE SELECT COUNT(*) FROM visit",
     instead: "EXPLAIN PRIVACY SELECT COUNT(*) FROM visit",
     way: "write one SELECT; put EXPLAIN PRIVACY in front of it to see the price",

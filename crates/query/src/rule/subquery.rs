@@ -9,11 +9,12 @@ use error::Code;
 pub const RULE: Rule = Rule {
     code: Code::Q07,
     title: "Subqueries cannot select rows of people.",
-    why: "Such a subquery would select people by what others did, and EXISTS would ask about a single person.",
+    why: "With such a subquery, whether a person is counted would depend on other people's records. EXISTS \
+          would ask about a single person.",
     refused: "SELECT COUNT(*) FROM visit WHERE site IN (SELECT site FROM visit GROUP BY site)",
     instead: "SELECT site, COUNT(*) FROM visit WHERE site IN ('bbc.co.uk', 'gov.uk') GROUP BY site",
-    way: "write the values of the inner query as a list. For people who did both of two things, add the counts of \
-          each and subtract the count of either (IN with both values)",
+    way: "write the values of the inner query as a list. To count people who did both A and B, calculate \
+          count(A) + count(B) - count(A or B); for the last, use IN with both values",
 };
 
 /// A subquery where rows are chosen, or one that refers outwards.

@@ -17,7 +17,11 @@ const INTRODUCTION: &str = "\
 <!-- Made by QUORATE_BLESS=1 cargo test -p quorate-query --test questions; do not edit. -->
 
 A question is one `SELECT` statement about groups of people. The numbers in an answer describe 50 people or more and contain
-noise. The privacy budget of the month pays for them. Everything that you calculate from an answer is free.
+noise. They are charged to the month's privacy budget. Everything that you calculate from an answer is free.
+
+Questions read three views: `subscriber`, `visit` and `presence`. These hold person-level rows, which refusals call “rows of people”.
+A site is a website. The column `area` has two meanings: in `subscriber` it is the postcode area of the home ('AB'), and in `presence`
+it is the postcode district where the person was seen ('AB10').
 
 ## What you can ask
 
@@ -26,31 +30,32 @@ noise. The privacy budget of the month pays for them. Everything that you calcul
     WHERE  column IN (values) AND day BETWEEN … AND hour BETWEEN …
     GROUP BY columns  [GROUPING SETS | ROLLUP | CUBE]
 
-Around this you can use all of SQL: `HAVING`, `ORDER BY`, `LIMIT`, arithmetic, `WITH`, `UNION`, window functions, joins of
-answers.
+On the result you can use almost all of SQL: `HAVING`, `ORDER BY`, `LIMIT`, arithmetic, `WITH`, `UNION`, window functions, joins of
+answers. [clients.md](clients.md) lists the exceptions.
 
 **Intervals.** Each measured number `n` has a 95 % interval, `n_lo` to `n_hi`. HTTP and the command line return it by default.
-Over PostgreSQL and Flight SQL, ask for it by `lo(n)` and `hi(n)`, or switch on `quorate.intervals`. Numbers that you calculate
-yourself, such as differences and shares, have no interval. `UNION ALL` of questions keeps the intervals; a result that has none says so
-in a notice.
+Over PostgreSQL and Flight SQL, ask for it with `lo(n)` and `hi(n)`, or switch on `quorate.intervals`. Numbers that you calculate
+yourself, such as differences and shares, have no interval. `UNION ALL` of questions keeps the intervals; if a result has no intervals,
+a notice says so.
 
-**Missing groups.** If a group is not in the answer, it has fewer than 50 people, or so few that noise hides it, or nobody. You
-cannot tell which.
+**Missing groups.** A group is missing from the answer if it is empty, has fewer than 50 people, has a noisy count below the publication
+threshold, or is suppressed to protect another group. The answer does not say which reason applies.
 
-**Repeats.** A question that anybody asked before costs nothing and returns the same numbers, in whatever words it is asked. A
-condition on one attribute of people also answers the others: after `gender = 'F'`, the same question about men is free; after
-`district = 'LS1'`, so is that about the other districts of its area.
+**Repeats.** A question that anybody has asked before about the same loaded days costs nothing and returns the same numbers, however it
+is worded. If more days have been loaded since, a question that does not specify its days is measured and charged again.
+A question that filters on one value of a personal attribute also pays for the other values. After `gender = 'F'`, the same question
+about men is free. After `district = 'LS1'`, it is free for the other districts of that postcode area.
 
-**Sums.** `COUNT(*)`, `SUM` and `AVG` are over rows. The program first measures how much people have in total, and people with very
-large amounts count with less. Intervals allow for this. With about ten thousand people in a group, the upper end of the interval can be
-far from the number; with millions, it is close.
+**Sums.** `COUNT(*)`, `SUM` and `AVG` aggregate rows, not people. Quorate first measures how large the per-person totals (of rows or minutes)
+are, and then scales down the contributions of people with very large totals. The intervals allow for this.
+With about ten thousand people in a group, the upper end of the interval can be far from the number; with millions, it is close.
 ";
 
 const FREE: &str = "\
 ## What is free
 
-- `released.<product>`: the current release of each month, one table per product. `released.<product>_all` contains every release,
-  with its id in `release`, and in `superseded` whether a later one replaced it.
+- `released.<product>`: the current release of each month, one table per product. `released.<product>_all` contains every release:
+  the column `release` holds its id, and the column `superseded` says whether a later release replaced it.
 - `dim_area (area, level, name, parent, region)` lists all places, and `dim_site (site, category)` all sites. Both can be joined with
   views.
 - `SHOW TABLES`, `DESCRIBE visit`, `information_schema.tables` and `information_schema.columns`
@@ -62,23 +67,30 @@ Put `EXPLAIN PRIVACY` in front of a question to see what would be measured, how 
 Nothing is charged, and nothing in the explanation depends on the records.
 
 Lower accuracy costs less. `SET quorate.within = '500'` (`--within 500`, header `Quorate-Within`) asks for intervals of ± 500 people,
-at a hundredth of the price of ± 50. An accuracy is rounded down to a step. The steps are 20, 50, 100, 200, 500, 1,000, 2,000 and 5,000, so that people with similar needs
+at a hundredth of the price of ± 50. The requested half-width is rounded down to the next step, so rounding never makes an answer less accurate.
+The steps are 20, 50, 100, 200, 500, 1,000, 2,000 and 5,000, so that people with similar needs
 share answers. A more accurate stored answer also answers a less accurate question, free of charge.
 
-**Topping up.** If a count of people was answered with less accuracy, more accuracy costs only the difference. The program measures again and
-returns the weighted mean. After a new customer record the question pays the full price, since it counts other homes and ages. Questions with sums, quantiles, grouping sets, or more than 32 sites, places and hours together pay the full price.
+**Topping up.** If a count of people was answered with less accuracy, more accuracy costs only the difference. Quorate measures again and
+returns the weighted mean of both measurements. Once a new version of the customer file has been loaded, the full price applies, because
+addresses and ages may have changed. It also applies to questions with sums, quantiles or grouping sets, and to those that group by more
+than 32 combinations of site, place and time.
 
-**Areas.** A condition on the home (`area`, `district`, `sector`, `lad` or `region` of `subscriber`) confines the charge to the postcode areas that it
-touches. Each area has the whole budget: questions about Leeds leave that of Manchester as it was. A question about everybody needs budget in
-every area. A condition on where people were seen confines nothing.
+**Areas.** A condition on the home address (`area`, `district`, `sector`, `lad` or `region` of `subscriber`) limits the charge to the postcode areas that it
+touches. Each area has the whole budget: questions about Leeds do not use up Manchester's budget. A question about everybody needs budget in
+every area. A condition on where people were seen does not narrow the charge.
 
-**Large groups.** If you state no accuracy and a release has the same sites or places, large groups get up to three times the noise. Smaller groups
-then need less, and more of them are published.
+**Large groups.** If you request no accuracy and a published release covers the same sites or places, Quorate uses its numbers to
+redistribute the noise. Groups that are large in that release get up to three times as much noise as small ones. Small groups then get
+less noise, so more of them are published.
 
-The menu in the explanation has one line per step: the smallest number that is published, the expected share of published groups, the
-price, and how many such questions the month still pays for. The share is estimated from published releases and the population.
-`SELECT dp_budget()` says how many counts of people the month still pays for at each accuracy, and `SELECT dp_cost('SELECT …')` what a
-question would cost now.
+The output of `EXPLAIN PRIVACY` ends with a price table. It has one line per step: the threshold (the smallest number that is published),
+the expected share of groups that are published, the price, and how many such questions the month's remaining budget pays for.
+The share is estimated from published releases and the population.
+`SELECT dp_budget()` returns how many counts of people the remaining budget pays for at each accuracy. `SELECT dp_cost('SELECT …')`
+returns what a question would cost now.
+
+The example below reserves ρ = 0.4 a month for questions. The default reserve is 0.0045, which pays for 2 such questions at ± 50.
 ";
 
 const RULES: &str = "\

@@ -203,7 +203,7 @@ fn what_clipping_may_take_of_sums_is_said_beside_them() {
     Operator::fresh().in_session(|session| {
         let sql = "SELECT gender, SUM(minutes) FROM visit JOIN subscriber USING (subscriber_id) GROUP BY gender";
         let explained = session.explain(&session.decide(sql).unwrap()).unwrap();
-        assert!(explained.contains("published from 338 times that amount"), "{explained}");
+        assert!(explained.contains("published if at least 338 × B"), "{explained}");
         let answer = session.answer(&session.decide(sql).unwrap()).unwrap();
         let reasons = answer.paid[0].notes.join("\n").replace(',', "");
         // As the noise is.
@@ -356,7 +356,7 @@ fn a_hint_names_no_column_that_the_statement_cannot_have() {
         ("SELECT COUNT(*) FROM visit WHERE hour >= 22 AND hour <= 5", "across midnight", "site"),
         (
             "SELECT COUNT(*) FROM presence a JOIN presence b USING (subscriber_id)",
-            "both of two",
+            "both A and B",
             "site IN",
         ),
         ("SELECT upper(gender), COUNT(*) FROM subscriber GROUP BY 1", "plain column", "day IN"),

@@ -223,7 +223,7 @@ fn how_sure_numbers_are_to_be_is_said_on_every_wire() {
     serving.block_on(client.simple_query("SET quorate.within = '2% of 25000'")).unwrap();
     let told = serving.block_on(client.query(sql, &[])).unwrap();
     let told: Vec<String> = told.iter().map(|it| it.get(0)).collect();
-    assert!(told[1].contains("people ± 500, published from 1927"), "{told:?}");
+    assert!(told[1].contains("people ± 500, published if at least 1927"), "{told:?}");
     assert_eq!(state(&serving, &client, "SET quorate.within = 'surely'"), "22023");
     let by_http = |within: &str| {
         let asked =
