@@ -119,7 +119,7 @@ def _():
     return run(["psql", "--version"]).strip()
 
 
-@check(2, "psql: several statements in one text")
+@check(2, "psql: several statements in one query string")
 def _():
     assert psql("-Atc", "select 1; select 2").split() == ["1", "2"]
 
@@ -450,7 +450,7 @@ REPLAYED = [
 ]
 
 
-@check(23, "Npgsql (Power BI), Metabase, Grafana, DBeaver: their statements, simple and extended")
+@check(23, "Npgsql (Power BI), Metabase, Grafana, DBeaver: their SQL, replayed over the simple and extended query protocols")
 def _():
     import psycopg
 
@@ -510,7 +510,7 @@ def _():
     return adbc_driver_flightsql.__version__
 
 
-@check("24b", "Flight SQL: the question that stands, by header of database and purpose", budget=1)
+@check("24b", "Flight SQL: a question, with database and purpose in call headers", budget=1)
 def _():
     call = "adbc.flight.sql.rpc.call_header."
     bearer = {"adbc.flight.sql.authorization_header": f"Bearer {token('--questions')}"}
@@ -520,7 +520,7 @@ def _():
         return f"{cursor.fetch_arrow_table().num_rows} rows"
 
 
-@check("h", "HTTP: JSON, CSV, Arrow, Parquet, a release's file, OpenAPI, without the network")
+@check("h", "HTTP: JSON, CSV, Arrow, Parquet, a release's file, the OpenAPI specification and the documentation page")
 def _():
     import io
 
@@ -575,7 +575,7 @@ def _():
     return re.search(r"(\d+ generated|\d+ passed)", told)[1]
 
 
-@check("a", "refused: rows of people (42501, with a hint)")
+@check("a", "refused: person-level rows (42501, with a hint)")
 def _():
     import psycopg
 
@@ -600,7 +600,7 @@ def _():
             assert c.execute('select count(*) from "#Tableau_1_Connect"').fetchone() == (0,)
 
 
-@check("c", "a question: charged once, told in a notice, again for nothing", budget=1)
+@check("c", "a question: charged once, charge reported in a notice, repeat is free", budget=1)
 def _():
     import psycopg
 
@@ -637,17 +637,17 @@ def questions():
     return url("protected") + f"?options=-c%20quorate.purpose%3D{PURPOSE}"
 
 
-@check(26, "R: RPostgreSQL and dbplyr, with the question that stands")
+@check(26, "R: RPostgreSQL and dbplyr, with a previously answered question")
 def _():
     return run(["Rscript", HERE / "dplyr.R", server.host, str(server.port), USER, PASSWORD]).strip()
 
 
-@check(27, "Ruby: Sequel, with the question that stands")
+@check(27, "Ruby: Sequel, with a previously answered question")
 def _():
     return run(["ruby", HERE / "sequel.rb", url(scheme="postgres"), url("protected", scheme="postgres")])
 
 
-@check(28, "Go: pgx, with the question that stands")
+@check(28, "Go: pgx, with a previously answered question")
 def _():
     program = PROGRAMS / "pgx"
     run(["go", "build", "-o", program, HERE / "pgx.go"],
@@ -655,7 +655,7 @@ def _():
     return run([program, url(), questions()])
 
 
-@check(29, "Spark: JDBC, with the question that stands")
+@check(29, "Spark: JDBC, with a previously answered question")
 def _():
     jar = next((PROGRAMS / "jdbc").rglob("postgresql.jar")).resolve()
     address = f"jdbc:postgresql://{server.host}:{server.port}"
@@ -669,7 +669,7 @@ def _():
     return run([PROGRAMS / "now/bin/python", HERE / "orm.py", server.host, str(server.port), USER, PASSWORD]).strip()
 
 
-@check(31, "dbt: debug, and a query of its own")
+@check(31, "dbt: `dbt debug`, and an ad hoc query with `dbt show`")
 def _():
     folder = FOLDER / "dbt"
     folder.mkdir(exist_ok=True)
@@ -685,7 +685,7 @@ def _():
     return run([*dbt, "--version"]).split("installed:")[1].split()[0]
 
 
-@check(32, "pgbouncer in front, pooled by transaction")
+@check(32, "pgbouncer with transaction pooling")
 def _():
     import psycopg
 
@@ -751,7 +751,7 @@ def _():
     return re.search(r"Version: (\S+)", version)[1] + ", " + told.splitlines()[-1]
 
 
-@check(36, "sqlx: statements whose types are asked for while they are compiled, with the question that stands")
+@check(36, "sqlx: compile-time checked queries, with a previously answered question")
 def _():
     folder = PROGRAMS / "sqlx"
     (folder / "src").mkdir(parents=True, exist_ok=True)
@@ -789,7 +789,7 @@ def own_postgresql():
         run(["rm", "-rf", folder])
 
 
-@check(37, "postgres_fdw: released tables within another PostgreSQL, with the question that stands")
+@check(37, "postgres_fdw: released tables in another PostgreSQL server, with a previously answered question")
 def _():
     with own_postgresql() as (ask, _port):
         at = f"host '{server.host}', port '{server.port}', sslmode 'require'"
@@ -844,7 +844,7 @@ def _():
     return f"{len(pages)} pages"
 
 
-@check("m", "`quorate mirror` into another PostgreSQL, and there checks 22 (ODBC), 27 (Sequel), 33 (QGIS), 34 (pgAdmin), 35 (Superset)")
+@check("m", "`quorate mirror` into another PostgreSQL server, then checks 22 (ODBC), 27 (Sequel), 33 (QGIS), 34 (pgAdmin) and 35 (Superset) against the copy")
 def _():
     with own_postgresql() as (ask, port):
         run([*ask, "-c", f"ALTER ROLE own PASSWORD '{PASSWORD}'", "-c", "CREATE DATABASE quorate",
@@ -862,7 +862,7 @@ def _():
     return "; ".join(notes)
 
 
-@check("s", "a minute of mixed sessions over all wires: nothing fails, memory does not grow", budget=1)
+@check("s", "a minute of mixed sessions over all protocols: nothing fails, memory does not grow", budget=1)
 def _():
     import psycopg
     import requests
@@ -910,7 +910,7 @@ def _():
     grown = resident() - warm
     assert not failed, failed[:2]
     assert grown < max(40, warm // 5), f"{warm} MB, then {grown} more"
-    return f"{len(done)} turns, {warm} MB after {turns} of them, {grown} MB more at the end"
+    return f"{len(done)} iterations; {warm} MB after iteration {turns}, {grown} MB more at the end"
 
 
 def main():
@@ -936,7 +936,7 @@ try:
     results = main()
 finally:
     ended = server.stop()
-results.append({"check": "e", "what": "quorate serve ends when it is told to", "works": ended == 0, "note": f"exit {ended}"})
+results.append({"check": "e", "what": "quorate serve shuts down on request", "works": ended == 0, "note": f"exit {ended}"})
 OUT.write_text(json.dumps(results, indent=1) + "\n")
 failed = [it for it in results if not it["works"]]
 print(f"{len(results) - len(failed)} of {len(results)} work")

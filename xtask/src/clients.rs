@@ -125,17 +125,17 @@ fn done(command: &mut Command) -> Outcome {
     Err(format!("{} failed", command.get_program().display()).into())
 }
 
-/// How each door is set up, and what it does not do.
-const DOORS: &str = r#"
-## Which door for whom
+/// How each interface is set up, and what it does not do.
+const INTERFACES: &str = r#"
+## Which interface to use
 
-| who | door | set up |
+| users | interface | set-up |
 |---|---|---|
-| analysts with SQL tools, BI, GIS, ORMs | PostgreSQL, database `quorate`: a PostgreSQL with what was published | host, port 5432, database `quorate`, user and password of `quorate user add`, TLS required |
-| who asks of people, for a charge | PostgreSQL, database `protected` | the same, with the start-up option `-c quorate.purpose=transport` |
-| Arrow, pandas, large results | Flight SQL | `grpc+tls://host:50051`, user and password, call header `database` |
-| scripts and web pages | HTTP | `POST /v1/query` with a token of `quorate token add`; `/docs` describes it |
-| who keeps tables of their own beside it | `quorate mirror postgres://…` into a PostgreSQL of yours | [serving.md](serving.md) |
+| analysts with SQL tools, BI, GIS, ORMs | PostgreSQL, database `quorate`: the published tables | host, port 5432, database `quorate`, user and password from `quorate user add`; TLS is required from other machines |
+| analysts who run charged questions on subscriber data | PostgreSQL, database `protected` | the same, with the start-up option `-c quorate.purpose=transport` |
+| users of Arrow or pandas, and anybody with large results | Flight SQL | `grpc+tls://host:50051`, user and password, call header `database` |
+| scripts and web pages | HTTP | `POST /v1/query` with a token from `quorate token add`; `/docs` describes it |
+| users who need permanent tables of their own next to the published ones | `quorate mirror postgres://…` into your own PostgreSQL server | [serving.md](serving.md) |
 
 ```console
 $ psql "host=127.0.0.1 dbname=quorate user=ada"
@@ -145,38 +145,47 @@ $ curl --user ada http://127.0.0.1:8080/v1/query --json '{"sql": "SELECT * FROM 
 
 ## What is refused
 
-Both databases are a PostgreSQL. It computes every statement about released tables, and all that stands around the answer of a question, on every wire.
-`cargo xtask differential` compares 100,000 statements with another PostgreSQL. Sums of `double precision` may differ in their last digits, as
-they do between any two plans. These statements are refused:
+If PostgreSQL is installed, it serves both databases. On every protocol it executes all statements on published tables, and the outer query of each question.
+`cargo xtask differential` compares 100,000 statements with a separate PostgreSQL server. Sums of `double precision` may differ in their last digits, as
+they do between any two query plans. These statements are refused:
 
 | statement | SQLSTATE | instead |
 |---|---|---|
-| writing anywhere but into temporary tables | 42501 | `quorate mirror` |
-| what the [rules of questions](questions.md) do not allow | 42501 | what the hint says |
-| a question in `INSERT`, `CREATE VIEW`, `PREPARE` or `SELECT … INTO` | 0A000 | `CREATE TEMP TABLE … AS`; parameters of the protocol |
-| calculations in a question whose view is renamed by `WITH` or a subquery | 0A000 | the view in the `FROM` of the aggregate |
-| a question with `WITH NO DATA` or `EXCLUDE`, or in a statement that begins with `VALUES` | 42601 | `LIMIT 0`; a `SELECT` around the question |
-| `lo(n)` of a subquery beside `*`, a whole row or renamed columns | 42883, 42703 | `lo(COUNT(…))` in the subquery |
-| beside the name of a view of people: `ORDER BY … USING`, `BETWEEN SYMMETRIC`, `U&'…'`, `ONLY`, `()` or a position in grouping sets, renamed columns of the view, `pg_catalog.count`, casts and calculations in conditions and aggregates | 42601, 42803, 42883, 42501, 0A000 | the plain form, with constants as the view has them |
-| in `protected`, a `WITH` that has the name of a view of people | 0A000 | another name |
-| over HTTP: infinite dates and those before year 1, arrays with several dimensions or own bounds | | a cast to `text` |
-| a statement without rows over Flight SQL or HTTP, where each has a session of its own; an empty list without a type over Flight SQL | | PostgreSQL's protocol; a typed list |
+| writing to anything but temporary tables | 42501 | `quorate mirror` |
+| anything that the [rules for questions](questions.md) do not allow | 42501 | follow the hint in the error |
+| a question in `INSERT`, `CREATE VIEW`, `PREPARE` or `SELECT … INTO` | 0A000 | `CREATE TEMP TABLE … AS`; bind parameters (extended query protocol) |
+| an expression over an aggregate that reads the view through a common table expression or a subquery | 0A000 | name the view directly in the aggregate's `FROM` |
+| a question with `WITH NO DATA` or with `EXCLUDE` in a window frame, or in a statement that begins with `VALUES` | 42601 | `LIMIT 0`; make the question a subquery of a `SELECT` |
+| `lo(n)` on a subquery's column, if the statement also uses `*`, a whole-row reference or a column alias list | 42883, 42703 | `lo(COUNT(…))` in the subquery |
+| in a query on `subscriber`, `visit` or `presence`: `ORDER BY … USING`, `BETWEEN SYMMETRIC`, `U&'…'`, `ONLY`, `()` or a position in grouping sets, a column alias list on the view, `pg_catalog.count`, casts and calculations in conditions and aggregates | 42601, 42803, 42883, 42501 or 0A000, depending on the construct | the basic syntax, with literals of the column's own type and no casts |
+| in `protected`, a common table expression named `subscriber`, `visit` or `presence` | 0A000 | another name |
+| over HTTP: infinite dates, dates before year 1, multidimensional arrays, and arrays with non-default lower bounds | | a cast to `text` |
+| over Flight SQL or HTTP: a statement that returns no result set, because each statement runs in its own session | | the PostgreSQL protocol |
+| over Flight SQL: an empty array parameter without a type | | a typed array |
 
-A view of people is not a table: a group that is hidden has no row, so a count of nobody returns no row instead of 0. A statement that only asks
-for a view's columns (`WHERE false`) describes whole numbers as `bigint`. A question may have `GROUP BY ALL` and `FOR UPDATE`, which PostgreSQL 15 refuses.
+The three views do not behave like tables: a hidden group has no row, so a count that matches no one returns no row instead of 0. A statement that only asks
+for a view's columns (`WHERE false`) describes integer columns as `bigint`. A question may use `GROUP BY ALL` and `FOR UPDATE`, which PostgreSQL 15 refuses.
 
-Over HTTP, repeated column names get a number (`count_2`), lengths of time are texts, and a number among the parameters is read as if it stood in the statement, with all its digits.
-JSON has infinity and NaN as texts.
+Over HTTP, repeated column names get a number (`count_2`), `interval` values are returned as strings, and a numeric parameter is treated as a literal, at full precision.
+JSON represents infinity and NaN as strings.
 
-## Without a PostgreSQL
+## Without PostgreSQL
 
-`quorate query`, and a server that has no PostgreSQL for a user and says so in a notice, calculate with DataFusion. They refuse functions that are not in
-[functions.md](functions.md), `SIMILAR TO`, `BETWEEN SYMMETRIC`, `&&` of arrays, temporary tables, `< ANY` of a computed array, and `|` in patterns that extract or replace text.
-These differences remain there:
+`quorate query` uses the built-in engine, DataFusion. The server uses it too when no PostgreSQL instance is available for a user, and then sends a notice.
+The built-in engine refuses these constructs, among others:
 
-- Numbers with a point are `double precision`, where PostgreSQL may have `numeric`: 15 digits are the same.
-- A constant that cannot be calculated, such as `ln(-1)`, is no error in a branch that no row takes.
-- `SET` of a time zone or of a style has no effect, and a length of time is written in hours.
+- functions that are not in [functions.md](functions.md), and temporary tables
+- `SIMILAR TO`, `BETWEEN SYMMETRIC`, `EXCEPT ALL` and `INTERSECT ALL`
+- `RIGHT JOIN` and `FULL JOIN` with `USING` or `NATURAL` (write `ON` instead)
+- comparisons of SQL `interval` values, and `AT TIME ZONE` with a zone other than UTC
+- `&&` on arrays, and `< ANY` on a computed array
+- `|` in patterns that extract or replace text
+
+Its results differ from PostgreSQL's in these ways:
+
+- Decimal values are `double precision` where PostgreSQL may use `numeric`; the results agree to 15 significant digits.
+- A constant that cannot be calculated, such as `ln(-1)`, raises no error if it is in a branch that no row reaches.
+- Setting `TimeZone`, `DateStyle` or `IntervalStyle` has no effect, and `interval` values are written in hours.
 
 ## What was run
 
@@ -185,8 +194,8 @@ These differences remain there:
 fn page(found: &[Found]) -> String {
     let mut text =
         "# Client programs\n\nWritten by `cargo xtask clients`. Do not edit.\n".to_owned();
-    text += DOORS;
-    text += "Each was run against `quorate serve` with TLS on a month of 50,000 simulated customers; what the budget did was asserted.\n\n\
+    text += INTERFACES;
+    text += "Each check ran against `quorate serve` with TLS, on one month of 50,000 simulated customers, and also asserted its effect on the privacy budget.\n\n\
              | check | what | works | version, or what was seen |\n|---|---|---|---|\n";
     for it in found {
         let note = it.note.replace('|', "\\|").replace('\n', " ");
