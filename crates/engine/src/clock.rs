@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 
-/// Tells the time; the ambient clock enters only through [`SystemClock`].
+/// Provides the time; only [`SystemClock`] reads the system clock.
 pub trait Clock: Sync {
     /// The present instant.
     fn now(&self) -> Timestamp;

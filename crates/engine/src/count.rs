@@ -50,20 +50,20 @@ pub struct Sealed {
 }
 
 impl Sealed {
-    /// Aggregates of whole people that a test makes up.
+    /// Test aggregates of unclipped people.
     #[cfg(test)]
     pub(crate) fn of(counts: Vec<Vec<u32>>) -> Self {
         let tables = counts.into_iter().map(Counts::of).collect();
         Self { counters: Counters { tables, ..Counters::default() } }
     }
 
-    /// Aggregates of whole people with their sums that a test makes up.
+    /// Test aggregates of unclipped people, with their sums.
     #[cfg(test)]
     pub(crate) fn of_tables(tables: Vec<Counts>) -> Self {
         Self { counters: Counters { tables, ..Counters::default() } }
     }
 
-    /// The one table that a test makes up, here or in a crate above: its people, their sums and their bins.
+    /// A single table for tests in this crate or a dependent one: its people, sums and bins.
     #[cfg(any(test, feature = "made-up-counts"))]
     #[must_use]
     pub fn of_table(people: Vec<u32>, sums: Vec<Vec<u64>>, bins: Vec<Vec<u32>>) -> Self {
@@ -92,14 +92,14 @@ impl Sealed {
 /// How many people of consecutive ordinals one partition should at least hold.
 const PEOPLE_PER_PARTITION_MIN: u32 = 8_192;
 
-/// The code of a count that stopped.
+/// The error code of an aborted count.
 pub(crate) const STOPPED: Code = Code::F04;
 
-/// Counts what `plan` asks for over `snapshot`, on so many threads, for so long at most.
+/// Counts what `plan` asks for over `snapshot`, with the given number of threads and time limit.
 ///
 /// # Errors
-/// [`Error`] `P03` when the plan asks for what its view does not have, or a fault when the vault
-/// cannot be read or the time is over.
+/// [`Error`] `P03` when the plan asks for what its view does not have, or a fault when the vault cannot be read or the
+/// time limit is exceeded.
 pub fn bound_and_count(
     plan: &PrivatePlan,
     snapshot: &Snapshot,
@@ -119,7 +119,7 @@ pub fn bound_and_count(
     seal(none, &runtime.block_on(within(limit, collect(physical)))?)
 }
 
-/// Waits for a count until the time is over; what it does then ends with its runtime.
+/// Waits for a count until the time limit; unfinished work ends with its runtime.
 async fn within<T>(limit: Option<Duration>, count: impl Future<Output = Result<T>>) -> Result<T> {
     let Some(limit) = limit else { return count.await };
     let late = |_| stopped(&format!("it took more than {} s", limit.as_secs()));
@@ -231,7 +231,7 @@ fn seal(mut counters: Counters, batches: &[RecordBatch]) -> Result<Sealed> {
     Ok(Sealed { counters })
 }
 
-/// Adds one row of a partition's batch; `None` for one that is not of the plan.
+/// Adds one row of a partition's batch; `None` for one that does not belong to the plan.
 fn add(counters: &mut Counters, row: &Row) -> Option<()> {
     let table = usize::try_from(row.table).ok()?;
     if let Some(counts) = counters.tables.get_mut(table) {

@@ -89,7 +89,7 @@ impl Instance {
     }
 
     /// Puts a mapping of `class` among the others: in place of the one that [`Self::init`] wrote, if nobody has changed
-    /// it, else beside it under a name that is free.
+    /// it, otherwise in a new file with an unused name.
     ///
     /// # Errors
     /// A fault when it cannot be written.
@@ -130,13 +130,13 @@ impl Instance {
         self.root.join("releases")
     }
 
-    /// What questions were answered with.
+    /// The stored answers to questions.
     #[must_use]
     pub fn answers_dir(&self) -> PathBuf {
         self.root.join("answers")
     }
 
-    /// Where the folders of a product stand, or of questions.
+    /// The directory that holds the published folders of a product, or of questions.
     #[must_use]
     pub fn published_dir(&self, subject: &Subject) -> PathBuf {
         if subject.is_question() { self.answers_dir() } else { self.releases_dir() }
@@ -148,7 +148,7 @@ impl Instance {
         self.root.join("reports")
     }
 
-    /// Places of rows that could not be used.
+    /// Locations of rejected rows.
     #[must_use]
     pub fn quarantine_dir(&self) -> PathBuf {
         self.root.join("quarantine")
@@ -160,13 +160,13 @@ impl Instance {
         self.root.join("policy")
     }
 
-    /// Mapping files, one a source.
+    /// Mapping files, one per source.
     #[must_use]
     pub fn mapping_dir(&self) -> PathBuf {
         self.root.join("mapping")
     }
 
-    /// Digests of the keys that people are stored under: a moved folder of data finds its own or none.
+    /// Digests of the keys that people are stored under: a moved data folder accepts only its own keys.
     #[must_use]
     pub fn key_marks_dir(&self) -> PathBuf {
         self.root.join("key-marks")
@@ -182,7 +182,7 @@ impl Instance {
         Ok(folder)
     }
 
-    /// The ledger's head as last published, kept beside the keys.
+    /// The ledger's head as last published, stored with the keys.
     ///
     /// # Errors
     /// A fault when the folder of keys cannot be made.
@@ -191,7 +191,7 @@ impl Instance {
     }
 }
 
-/// A ledger that starts anew beside the anchor of an older one would look rolled back for ever.
+/// A ledger that starts again while the anchor of an older one exists would look rolled back for ever.
 fn check_no_keys_left(root: &Path) -> Result<()> {
     let absolute = std::path::absolute(root).map_err(|cause| io_error("resolve", root, &cause))?;
     let keys = Config::parse(&TEMPLATE.replace("{name}", &name(root)), &absolute)?.keys_dir;

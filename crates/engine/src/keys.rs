@@ -37,7 +37,7 @@ impl PseudonymKey {
         marked(instance, &format!("pseudonym-{period}.key")).map(Self)
     }
 
-    /// The key of `period`, or, when it was not made yet, one that is forgotten with this value.
+    /// The key of `period`, or, when it was not made yet, a temporary key that is never stored.
     ///
     /// # Errors
     /// As [`Self::of`].
@@ -90,7 +90,7 @@ const CHECKPOINT: &str = "checkpoint.key";
 /// Lets a new key sign the ledger where the old one is lost.
 ///
 /// # Errors
-/// A fault when that cannot be noted.
+/// A fault when that cannot be recorded.
 pub(crate) fn give_up_checkpoint(instance: &Instance) -> Result<()> {
     if instance.keys_dir()?.join(CHECKPOINT).exists() {
         return Ok(());
@@ -99,8 +99,7 @@ pub(crate) fn give_up_checkpoint(instance: &Instance) -> Result<()> {
     fs::remove_file(&path).or_else(absent_is_fine).map_err(|it| io_error("remove", &path, &it))
 }
 
-/// The key that signs the ledger's checkpoints, made when it is not there; the log is called as the
-/// instance is.
+/// The key that signs the ledger's checkpoints, made when it is not there; the log is named after the instance.
 ///
 /// # Errors
 /// A fault when the key cannot be read, is damaged or cannot be made.
@@ -110,7 +109,7 @@ pub fn checkpoint_signer(instance: &Instance) -> Result<CheckpointSigner> {
         .map_err(|cause| Error::fault(Code::F19, cause.to_string()))
 }
 
-/// A key that people are known by, or that signs the ledger: the same for ever, or one person would be two.
+/// A key that identifies people or signs the ledger. It must never change, or one person would count as two.
 ///
 /// The data folder keeps a digest of it, since folders are moved and keys are elsewhere.
 fn marked(instance: &Instance, name: &str) -> Result<[u8; 32]> {
@@ -157,10 +156,10 @@ fn marked(instance: &Instance, name: &str) -> Result<[u8; 32]> {
     }
 }
 
-/// Looks whether the keys that people are stored under are there.
+/// Checks that the keys under which people are stored exist.
 ///
 /// # Errors
-/// `F19` for one that is not, or is another one.
+/// `F19` for a key that is missing or different.
 pub fn check(instance: &Instance) -> Result<()> {
     let folder = instance.key_marks_dir();
     let listed = match fs::read_dir(&folder) {

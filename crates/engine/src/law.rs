@@ -1,7 +1,7 @@
 //! Duties of the law that the program can check on an instance by itself: `quorate check law`.
 //!
-//! Each rule looks at the policy, the agreements, the vault, the ledger or what was published, and tells what breaks it. A
-//! duty without a rule here is not checked. Each rule has a section of docs/law.md. Source: governance §3, §5, §6.
+//! Each rule inspects the policy, the agreements, the vault, the ledger or what was published, and reports violations.
+//! A duty without a rule here is not checked. Each rule has a section of docs/law.md. Source: governance §3, §5, §6.
 
 use std::collections::BTreeMap;
 
@@ -58,19 +58,20 @@ const fn rule(code: &'static str, title: &'static str, source: &'static str) -> 
     Rule { code, title, source }
 }
 
-/// A rule, and what breaks it; it holds when nothing does.
+/// A rule and its violations; it holds when there are none.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     /// The rule.
     pub rule: Rule,
-    /// What breaks it, a line each.
+    /// The violations, one per line.
     pub wrong: Vec<String>,
 }
 
-/// Checks every rule on an instance that has so many officers who may log in; `expired` is what a purge would remove, a line each.
+/// Checks every rule on an instance that has the given number of officers who may log in; `expired` is what a purge
+/// would remove, a line each.
 ///
 /// # Errors
-/// A fault when something cannot be looked at: a rule that cannot be checked does not hold.
+/// A fault when something cannot be inspected: a rule that cannot be checked does not hold.
 pub fn check(
     instance: &Instance,
     policy: &Policy,
@@ -125,7 +126,7 @@ fn uninformed(periods: &BTreeMap<String, PeriodRecord>) -> Vec<String> {
     wrong
 }
 
-/// G2: months with people and without anything that tells who objects.
+/// G2: months with people and without any source of objections.
 fn without_objections(periods: &BTreeMap<String, PeriodRecord>) -> Vec<String> {
     let unknown = periods.iter().filter(|it| it.1.persons > 0 && it.1.objections_as_of.is_none());
     unknown.map(|it| format!("{}: no source tells who objects", it.0)).collect()

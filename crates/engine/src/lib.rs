@@ -16,7 +16,7 @@ pub mod report;
 pub mod run;
 pub mod vault;
 
-// `crate::error` in every room is the crate of errors.
+// In every module, `crate::error` refers to the error crate.
 use ::error;
 
 pub use clock::{Clock, SystemClock};

@@ -1,7 +1,7 @@
 //! The policy: what the protection officer allows, and the plans that follow from it.
 //!
-//! `policy/policy.toml` holds the floor, the caps and the reserve; each product has a file beside
-//! it. A policy is read whole and checked whole before anything is planned: nothing is skipped.
+//! `policy/policy.toml` holds the floor, the caps and the reserve; each product has its own file in the same folder. A
+//! policy is read whole and checked whole before anything is planned: nothing is skipped.
 
 mod allot;
 mod calendar;
@@ -42,7 +42,7 @@ pub use lines::{Line, figures, lines};
 pub use questions::{QuestionPolicy, questions};
 pub use within::Within;
 
-/// A policy that holds together.
+/// A validated policy.
 #[derive(Clone, Debug)]
 pub struct Policy {
     /// The smallest group that may be published.
@@ -53,7 +53,7 @@ pub struct Policy {
     pub approval: Approval,
     /// How many people the operator serves, as it says in public.
     pub people: Option<u32>,
-    /// The most that clipping may take of people's cells.
+    /// The largest share of people's cells that clipping may remove.
     pub bias_at_most: BiasAtMost,
     /// How often the weights of cells are taken from a newer release.
     pub weights_every: Every,
@@ -61,7 +61,7 @@ pub struct Policy {
     pub coverage: Vec<String>,
     /// The sites that web records are counted by: those of the vault, or the built-in ones while it has none.
     pub sites: SiteList,
-    /// The geography that they are of.
+    /// The geography that they belong to.
     pub geography: Arc<Geography>,
     /// What a calendar month may cost each person.
     pub caps: Budget,
@@ -90,11 +90,11 @@ pub struct ProductPolicy {
     pub edition: NonZeroU32,
     /// The months in which it is measured.
     pub schedule: Schedule,
-    /// The fewest days of a month that a release may be of.
+    /// The fewest days of a month that a release may cover.
     pub days: u8,
     /// Its tables.
     pub families: Vec<Family>,
-    /// What L of each family is supposed to be as soon as an earlier release weighs its cells.
+    /// The assumed L of each family, used once an earlier release provides weights for its cells.
     pub clips: Vec<Option<CellLimit>>,
 }
 
@@ -215,7 +215,7 @@ impl Policy {
         Ok(weighed(plan, &clips, earlier))
     }
 
-    /// A plan of `product` for figures alone: no snapshot is read, and none can be released by it.
+    /// A plan of `product` for estimates only: no snapshot is read, and none can be released by it.
     ///
     /// # Errors
     /// As [`Self::plan`].
@@ -302,7 +302,7 @@ impl Policy {
         Ok(())
     }
 
-    /// F+ of one product less F of another would be people of gender X.
+    /// F+ of one product minus F of another would reveal people of gender X.
     fn check_genders(&self, path: &Path) -> Result<()> {
         let marginals =
             || self.products.iter().flat_map(|it| &it.families).flat_map(|it| &it.marginals);
@@ -347,13 +347,13 @@ fn weighed(
     PrivatePlan { families: clip::clipped(&plan, clips, earlier), ..plan }
 }
 
-/// The tables of a family but those by a place of which the geography has none, as authorities may be.
+/// The tables of a family, except those by a level that the geography lacks, such as authorities.
 fn of_known_places(family: &Family, codes: &Codes) -> Family {
     let known = |it: &Marginal| it.by.iter().all(|it| !codes.list(*it).labels().is_empty());
     family.only(&family.marginals.iter().map(known).collect::<Vec<_>>())
 }
 
-/// The family with an average day being one of those that were loaded.
+/// The family with its average day taken over the loaded days.
 fn of_days(family: Family, days: [u32; 2]) -> Family {
     let table = |mut it: Marginal| {
         for sum in it.sums.iter_mut().filter(|it| it.days.is_some()) {
@@ -365,8 +365,8 @@ fn of_days(family: Family, days: [u32; 2]) -> Family {
     Family { marginals: family.marginals.into_iter().map(table).collect(), ..family }
 }
 
-/// Whether the rows of a family have more than one value: else its tables would count the same people as
-/// the bases do, once more, and a release could not settle the two together.
+/// Whether the rows of a family have more than one value. Otherwise its tables would count the same people as the bases
+/// again, and complementary suppression could not protect both together.
 fn tells_rows_apart(family: &Family, codes: &Codes) -> bool {
     let values = family.rows.iter().map(|it| codes.list(*it).labels().len());
     family.rows.is_empty() || values.product::<usize>() > 1

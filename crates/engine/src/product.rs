@@ -1,7 +1,7 @@
 //! The registered products: what each may group people by, and its default share of a month.
 //!
-//! A product is one file and one line in [`ALL`]. What is measured, and at what cost, stands in
-//! the operator's `policy/<product>.toml`, which a protection officer reads and edits.
+//! A product is one file and one line in [`ALL`]. What is measured, and at what cost, is set in the operator's
+//! `policy/<product>.toml`, which a protection officer reads and edits.
 
 pub mod edit;
 mod presence;

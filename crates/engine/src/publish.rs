@@ -1,8 +1,8 @@
-//! Release folders: the files that leave, and the only ones that do.
+//! Release folders: the only files that leave the system.
 //!
-//! A folder appears complete or not at all. It is written beside, made durable, recorded in the
-//! ledger by the digest of its manifest, then renamed into place; a crash between the last two
-//! steps is finished by the next command. What stands in them is in the crate `publication`.
+//! A folder appears complete or not at all. It is written under a temporary name, made durable, recorded in the ledger
+//! by the digest of its manifest, then renamed into place; a crash between the last two steps is finished by the next
+//! command. The crate `publication` defines their contents.
 
 mod csvw;
 mod extension;

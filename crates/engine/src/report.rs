@@ -1,9 +1,9 @@
 //! The report page: one self-contained file for a release or for an overview.
 //!
-//! Takes released figures and public facts ([`Report`]); gives HTML that loads nothing from
-//! anywhere. Guarantee: a cell that is not published is printed `[c]` and never as a number; no
-//! text of the data is read as markup or script. Every published figure stands in a table that
-//! needs no script; the charts are drawn from the same figures.
+//! Takes released figures and public facts ([`Report`]); gives HTML that loads nothing from anywhere.
+//! Guarantee: a cell that is not published is printed `[c]` and never as a number; no text of the data is read as
+//! markup or script. Every published figure appears in a table that needs no script; the charts are drawn from the same
+//! figures.
 
 mod account;
 mod compact;

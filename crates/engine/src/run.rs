@@ -80,21 +80,22 @@ pub struct Run<'run> {
     pub code_hash: &'run str,
     /// Program and version, for pages.
     pub program: &'run str,
-    /// Tells the time of the charge.
+    /// Provides the time of the charge.
     pub clock: &'run dyn Clock,
     /// Called when another command holds the ledger and this one waits for it.
     pub waiting: &'run (dyn Fn() + Sync),
-    /// Called when something ended whose time hangs on rows, with when it began: returns when that may be seen.
+    /// Called with the start time after a step whose duration depends on the data; returns when its end may be
+    /// observed.
     pub pace: &'run (dyn Fn(Instant) + Sync),
     /// Reads the ledger.
     pub books: Reader,
-    /// What [`Self::ready`] found right.
+    /// What [`Self::ready`] has verified.
     pub seen: Seen,
     /// The facts of answers that were read.
     pub known: Answers,
 }
 
-/// What a plan is released for, and with what beside its cells.
+/// What a plan is released for, and what accompanies its cells.
 struct Asked<'asked> {
     partner: &'asked Partner,
     census: Option<(Census, Period)>,
@@ -109,7 +110,7 @@ pub struct Outcome {
     pub publication: Publication,
     /// What was charged now; none when it existed before.
     pub charged: Option<Budget>,
-    /// Why it has no weighted totals; told only where a census is loaded and the release is new.
+    /// Why it has no weighted totals; reported only if a census is loaded and the release is new.
     pub unweighted: Option<String>,
 }
 
@@ -127,7 +128,7 @@ impl Outcome {
 }
 
 impl<'run> Run<'run> {
-    /// A run of `program`, its name and digest, that waits for others without a word and shows counts at once.
+    /// A run of `program`, its name and digest, that waits for others silently and shows counts at once.
     ///
     /// # Errors
     /// A fault when the key that signs the ledger cannot be read.
@@ -150,7 +151,7 @@ impl<'run> Run<'run> {
         })
     }
 
-    /// Releases `product` for `period`; what was published of the same days stands, and is returned as it is.
+    /// Releases `product` for `period`; an existing release of the same days is returned unchanged.
     ///
     /// # Errors
     /// [`Error`] `P09` code lists that are not those of the series, other `P…` what the policy does not allow, `L…` what the budget or the ledger does not,
@@ -160,7 +161,7 @@ impl<'run> Run<'run> {
         self.measure(product, period, false)
     }
 
-    /// Measures `product` anew for `period`, as a new charge beside what was published before.
+    /// Measures `product` again for `period`, as a new charge in addition to earlier releases.
     ///
     /// # Errors
     /// As [`Self::product`].
@@ -171,13 +172,13 @@ impl<'run> Run<'run> {
     fn measure(&self, product: &str, period: Period, fresh: bool) -> Result<Outcome> {
         let ledger = self.open_ledger()?;
         check_open(ledger.history(), "operator")?;
-        // Whoever objected while it waited is not counted.
+        // People who objected during the wait are not counted.
         let (_reading, vault) = self.vault()?;
         let snapshot = &vault.snapshot(period)?;
         let plan = self.planned(ledger.history(), snapshot, (product, fresh))?;
         let (releases, history) = (self.instance.releases_dir(), ledger.history());
         let index = PublishedIndex { disk: &Machine, releases: &releases, history };
-        // Also where the policy is another by now: a second measurement is made by name alone.
+        // This holds even if the policy has changed: a second measurement must be requested explicitly.
         if let (false, Some(publication)) = (fresh, index.of_days(&plan)?) {
             return Ok(Outcome::stored(publication));
         }
@@ -203,7 +204,7 @@ impl<'run> Run<'run> {
         self.release((&vault, snapshot), plan, ledger, asked)
     }
 
-    /// The plan of the release that stands of a snapshot, or of the next one.
+    /// The plan of a snapshot's current release, or of the next one.
     fn planned(
         &self,
         history: &History,
@@ -241,12 +242,12 @@ impl<'run> Run<'run> {
         }
         let month = plan.period.to_string();
         self.allow(partner, &Use { question: true, periods: &[&month], ..Use::default() })?;
-        // Also where the ledger cannot be read now: the writer's lock tells for sure.
+        // Continue even if the ledger cannot be read now: the check under the writer's lock is definitive.
         if let (false, Ok(Some(publication))) = (fresh, self.answered(plan)) {
             return Ok(Outcome::stored(publication));
         }
         let ledger = self.open_ledger()?;
-        // Whoever objected while it waited is not counted; a day that came meanwhile makes it another question.
+        // People who objected during the wait are not counted; a day loaded meanwhile makes it another question.
         let (_reading, vault) = self.vault()?;
         let snapshot = vault.snapshot(plan.period)?;
         let days = plan.filters.iter().find(|it| it.dimension == Dimension::Day);
@@ -280,7 +281,7 @@ impl<'run> Run<'run> {
     /// The answer of a question that was asked before, if there is one; waits for nobody and charges nothing.
     ///
     /// # Errors
-    /// A fault when it is not what was published, or as [`ledger_error`].
+    /// A fault when it differs from what was published, or as [`ledger_error`].
     pub fn answered(&self, plan: &PrivatePlan) -> Result<Option<Publication>> {
         let history = self.history()?;
         let folder = self.instance.answers_dir();
@@ -297,11 +298,11 @@ impl<'run> Run<'run> {
         PublishedIndex { disk: &Machine, releases: &folder, history: &history }.of_other_days(plan)
     }
 
-    /// The answers about the days of a plan that stand, the oldest first: their facts, and where they are. One whose folder
-    /// is lost is told to whoever asks for it, and holds up no other.
+    /// The current answers about the days of a plan, the oldest first: their manifests and locations. A lost folder is
+    /// reported only to callers who ask for that answer, and blocks no other.
     ///
     /// # Errors
-    /// A fault when one is not what was published, or as [`ledger_error`].
+    /// A fault when one differs from what was published, or as [`ledger_error`].
     pub fn answers(&self, plan: &PrivatePlan) -> Result<Vec<(Arc<Manifest>, Folder)>> {
         let (history, folder) = (self.history()?, self.instance.answers_dir());
         self.answers_in(
@@ -386,7 +387,7 @@ impl<'run> Run<'run> {
     /// The question with its cells weighed by the newest release of its view, if the partner may read all of that; it costs the same.
     ///
     /// # Errors
-    /// A fault when that release is not what was published, or as [`ledger_error`].
+    /// A fault when that release differs from what was published, or as [`ledger_error`].
     pub fn weighed(&self, plan: &PrivatePlan, partner: &Partner) -> Result<PrivatePlan> {
         let reads_all = partner.places.is_none() && partner.authority.is_none();
         let product = crate::product::ALL.into_iter().find(|it| it.view == plan.view);
@@ -395,7 +396,7 @@ impl<'run> Run<'run> {
         };
         let history = self.history()?;
         let newest = match Earlier::of(self.instance, &history, product.name).newest(plan.period) {
-            // A lost release holds up no question.
+            // A lost release blocks no question.
             Err(cause) if cause.code() == Code::F21 => None,
             newest => newest?,
         };
@@ -424,13 +425,13 @@ impl<'run> Run<'run> {
         Ok(history)
     }
 
-    /// The vault as it is now, of which no file is removed before the first is dropped.
+    /// The current vault; no file is removed from it until the first returned value is dropped.
     fn vault(&self) -> Result<(Reading, Vault)> {
         let reading = Reading::begin(self.instance)?;
         Ok((reading, Vault::open(self.instance)?))
     }
 
-    /// Takes a plan to the desk.
+    /// Passes a plan to the release executor.
     fn release(
         &self,
         (vault, snapshot): (&Vault, &Snapshot),
@@ -473,7 +474,7 @@ impl<'run> Run<'run> {
             } else {
                 bound_and_count(plan, snapshot, key, (threads, None)).map(Some)
             };
-            // How long it took hangs on rows, and the charge that follows can be seen (privacy model §12).
+            // Its duration depends on the data, and the charge that follows is observable (privacy model §12).
             (self.pace)(begun);
             counted
         };
@@ -487,7 +488,7 @@ impl<'run> Run<'run> {
         executor.release(plan, request, count, asked.page.and(Some(&page)))
     }
 
-    /// The ledger, for writing, and what a killed command left finished; waits until no other command holds it.
+    /// Opens the ledger for writing and recovers what a killed command left; waits until no other command holds it.
     fn open_ledger(&self) -> Result<Ledger> {
         let (dir, anchor) = (self.instance.ledger_dir(), self.instance.anchor_path()?);
         let signer = checkpoint_signer(self.instance)?;
@@ -528,7 +529,7 @@ impl<'run> Run<'run> {
     }
 }
 
-/// What is left of a period for releases: questions have a reserve beside it.
+/// What is left of a period for releases: questions have a separate reserve.
 #[must_use]
 pub fn left_for_products(history: &History, period: Period, policy: &Policy) -> Budget {
     let period = period.to_string();
@@ -540,17 +541,17 @@ pub fn left_for_products(history: &History, period: Period, policy: &Policy) -> 
 /// Says whether a plan would be refused because its code lists are not those of its series.
 ///
 /// # Errors
-/// `P09` then; a fault when an earlier release is not what was published.
+/// `P09` in that case; a fault when an earlier release differs from what was published.
 pub fn check_series(instance: &Instance, history: &History, plan: &PrivatePlan) -> Result<()> {
     let releases = instance.releases_dir();
     let index = PublishedIndex { disk: &Machine, releases: &releases, history };
     series::check(plan, &index)
 }
 
-/// The release that stands of the days of a plan: releasing it again charges nothing.
+/// The current release for the days of a plan: releasing it again charges nothing.
 ///
 /// # Errors
-/// A fault when it is not what was published.
+/// A fault when it differs from what was published.
 pub fn stands(
     instance: &Instance,
     history: &History,
@@ -564,7 +565,7 @@ pub fn stands(
 /// Says whether a release of a product would be refused because nothing of it was loaded.
 ///
 /// # Errors
-/// `I53` then; a fault when the vault cannot be read.
+/// `I53` in that case; a fault when the vault cannot be read.
 pub fn check_grounded(
     instance: &Instance,
     policy: &Policy,

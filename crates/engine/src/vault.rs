@@ -1,4 +1,4 @@
-//! The vault: sealed days of people without names, and the one pointer that says what exists.
+//! The vault: sealed days of pseudonymised data, and the one manifest that lists what exists.
 //!
 //! `manifest.json` names every file with its digest; what it does not name does not exist. A file
 //! never changes. Layout: docs/vault.md. A reader opens a [`Snapshot`] of one period.
@@ -37,7 +37,7 @@ pub use holdings::{ClassDays, DayHeld, Holding};
 use manifest::{Manifest, PeriodRecord, Stored};
 use population::Population;
 
-/// The site number of a visit whose host was encrypted: that somebody was on the web, and not where.
+/// The site number of a visit whose host was encrypted: it records web use, but not the site.
 ///
 /// The largest that a packed row holds, and so on no list.
 pub const HIDDEN_SITE: u32 = (1 << 14) - 1;
@@ -53,7 +53,7 @@ pub struct Vault {
 #[derive(Clone, Debug)]
 pub struct Snapshot {
     /// The name of this state of the vault: 128 random bits drawn when its last batch came, in hexadecimal. A digest of
-    /// the rows would tell whoever knows all others' whether a person's are there.
+    /// the rows would reveal whether a person's rows are present to an attacker who knows all other rows.
     pub id: String,
     /// The version of people's homes: nobody has two homes under one name.
     pub homes: String,
@@ -75,12 +75,12 @@ pub struct Snapshot {
     pub geography: Arc<Geography>,
     /// Days that count as weekend, whatever weekday they are.
     pub holidays: BTreeSet<Date>,
-    /// How far people of a place may be from those who were there; none where no cells were loaded.
+    /// The location error of each place; none if no cells were loaded.
     pub places: PlaceErrors,
 }
 
 impl Snapshot {
-    /// The days of the period that are sealed of a view; none of people, who are of no day.
+    /// The sealed days of a view in the period; none for the view of people, which has no days.
     #[must_use]
     pub fn days(&self, view: View) -> BTreeSet<Date> {
         let days = match view {
@@ -93,8 +93,9 @@ impl Snapshot {
 
     /// What a measurement of `view` is about: the days that are sealed, of those `asked` for where a question names some.
     ///
-    /// Guarantee: it follows from declared days alone, so that nobody's objection, correction or row changes it, and a day
-    /// that comes later changes nothing of a question about earlier ones. What was published of the same days stands.
+    /// Guarantee: it follows from declared days alone, so that nobody's objection, correction or row changes it, and a
+    /// day that comes later changes nothing of a question about earlier ones. An existing publication of the same days
+    /// remains valid.
     #[must_use]
     pub fn about(&self, view: View, asked: Option<&BTreeSet<String>>) -> String {
         let mut text = match view {
@@ -126,7 +127,7 @@ impl Snapshot {
         [own.len() - free, free].map(|it| u32::try_from(it).unwrap_or(u32::MAX))
     }
 
-    /// What of the code lists was never loaded of a view.
+    /// The values of the code lists that were never loaded for a view.
     #[must_use]
     pub fn missing(&self, view: View) -> Missing {
         if view == View::Subscriber {
@@ -142,7 +143,7 @@ impl Snapshot {
         ]))
     }
 
-    /// How far people of a place may be from those who were there, where rows of a view have places.
+    /// The location error of each place, if the rows of a view have places.
     #[must_use]
     pub fn places(&self, view: View) -> PlaceErrors {
         if view == View::Presence { self.places.clone() } else { PlaceErrors::default() }
@@ -169,7 +170,7 @@ impl Vault {
     /// The periods that hold anything, ascending.
     ///
     /// # Errors
-    /// `F10` when the manifest names a period that is none.
+    /// `F10` when the manifest names an invalid period.
     pub fn periods(&self) -> Result<Vec<Period>> {
         self.manifest.periods.keys().map(|it| Period::from_str(it)).collect()
     }
@@ -213,8 +214,8 @@ impl Vault {
         })
     }
 
-    /// The share of the newest list of objections that some customer has, in whole tenths; 1 without a list, and of one with
-    /// fewer than a quorum, whose share would tell of single people.
+    /// The share of the newest list of objections that some customer has, in whole tenths; 1 without a list, and for
+    /// one with fewer than a quorum, whose share would disclose individuals.
     #[must_use]
     pub fn objections_known(&self) -> f64 {
         let mut lists = self.manifest.periods.values().rev();
@@ -231,7 +232,8 @@ impl Vault {
         Grounds { by_consent, keeps_out: !record.sensitive.is_empty() }
     }
 
-    /// The attributes of people that the files of a period have; `None` where an earlier version loaded one without noting them.
+    /// The attributes of people that the files of a period have; `None` where an earlier version loaded one without
+    /// recording them.
     pub(crate) fn attributes(&self, period: Period) -> Option<BTreeSet<String>> {
         let each: Option<Vec<_>> =
             self.record(period).loaded.into_iter().map(|it| it.attributes).collect();
@@ -305,7 +307,7 @@ impl Vault {
         Ok(path)
     }
 
-    /// Looks at every file of the vault: this reads all of them.
+    /// Verifies every file of the vault: this reads all of them.
     ///
     /// # Errors
     /// `F10` naming the first that is not as it was stored.
@@ -319,7 +321,7 @@ impl Vault {
         Ok(())
     }
 
-    /// Refuses to count what is not as it was stored: the files that a scan of `view` reads.
+    /// Refuses to count damaged data: verifies the files that a scan of `view` reads.
     ///
     /// # Errors
     /// `F10` naming the first of them.

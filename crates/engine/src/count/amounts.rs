@@ -1,4 +1,5 @@
-//! What one person's rows come to in each kept cell. Proof: tally.md.
+//! One person's totals in each kept cell.
+//! Proof: tally.md.
 
 use publication::Measure;
 
@@ -43,13 +44,13 @@ impl Amounts {
     }
 }
 
-/// 64: families of up to so many row cells are few.
+/// 64: the most row cells that a family can have and still use the fast path for few cells.
 pub const FEW: u64 = 64;
 
-/// A person's rows in few cells: which, and what they come to, found in one pass.
+/// A person's rows in a family with few cells: the cells and their totals, found in one pass.
 pub struct Few {
     amounts: Box<[Amounts]>,
-    /// The cells that have any, as bits.
+    /// The cells that have rows, as a bit set.
     set: u64,
 }
 
@@ -81,7 +82,7 @@ impl Few {
         kept.extend(cells(set));
     }
 
-    /// Replaces `out` by the amounts of the `kept` cells of those that were gathered, and forgets all.
+    /// Replaces `out` by the gathered amounts of the `kept` cells, and resets the state.
     pub fn take(&mut self, kept: &[u64], out: &mut Vec<Amounts>) {
         out.clear();
         out.extend(kept.iter().map(|&it| self.at(it).copied().unwrap_or_default()));

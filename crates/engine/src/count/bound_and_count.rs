@@ -1,11 +1,10 @@
 //! The physical operator that bounds and counts people in one pass over rows sorted by person.
 //!
-//! Inputs: people (child 0) and any number of row tables (one a day), all sorted by person and cut
-//! into the same ranges. Output: one batch a partition, the non-zero `(marginal, part, cell, people, units)`: part 0
-//! are the people of a cell, each other part is a sum of theirs in `units`, or how many of them are in a bin;
-//! behind the marginals stand the families' quality figures: people, and the parts of each pair of sums.
-//! Memory: the counters and one chunk of people, whatever the number of rows. An input that is not
-//! sorted is a fault, never a wrong count.
+//! Inputs: people (child 0) and any number of row tables (one a day), all sorted by person and cut into the same
+//! ranges. Output: one batch per partition, the non-zero `(marginal, part, cell, people, units)`: part 0 is the people
+//! of a cell, each other part is a sum of theirs in `units`, or how many of them are in a bin; the families' quality
+//! figures follow the marginals: people, and the parts of each pair of sums. Memory: the counters and one chunk of
+//! people, whatever the number of rows. An input that is not sorted is a fault, never a wrong count.
 
 use std::fmt;
 use std::ops::Range;
@@ -40,7 +39,7 @@ pub struct BoundAndCountExec {
     properties: Arc<PlanProperties>,
 }
 
-/// Everything that the operator needs beside its inputs: plain data.
+/// Everything that the operator needs in addition to its inputs: plain data.
 #[derive(Clone)]
 pub struct Settings {
     /// What to count.
@@ -106,7 +105,7 @@ async fn count(
         }
         let mut rest = &chunk[..];
         for (offset, &person) in (0_u32..).zip(block.people()) {
-            // A run is short: walking it is faster than halving the block.
+            // A run is short: walking it is faster than a binary search of the block.
             let ends = rest.iter().take_while(|&&row| row >> ROW_BITS <= u64::from(offset)).count();
             let (own, others) = rest.split_at(ends);
             rest = others;
@@ -128,7 +127,7 @@ const fn cell_of(row: u64) -> u64 {
     row & ((1 << ROW_BITS) - 1)
 }
 
-/// Where the people of a quality figure stand: behind the parts of its sums; behind them, the people of each class.
+/// The position of a quality figure's people: after the parts of its sums, and before the people of each class.
 pub(super) const QUALITY_PEOPLE: u64 = 6;
 
 /// One row of a batch.

@@ -1,7 +1,7 @@
-//! Exact counts once L is known: everybody of a class counts as much as clipping at L leaves of them.
+//! Exact counts once L is known: each person has the weight that clipping at L gives their class.
 //!
-//! (1) Where nobody is clipped, counts stay as they are. (2) Else a cell has n, the people of all classes, and
-//! Φ = Σφ of the same people, and so have its sums and bins. A function of the counters and of L alone.
+//! (1) Where nobody is clipped, counts stay as they are. (2) Otherwise a cell has n, the people of all classes, and Φ =
+//! Σφ of the same people, as do its sums and bins. A function of the counters and of L alone.
 //! Proof: tally.md. Source: privacy model §2 (soft bounding).
 
 use std::sync::Arc;
@@ -15,9 +15,9 @@ use crate::plan::{Family, Marginal};
 #[derive(Clone, Default)]
 pub(crate) struct Bounded {
     people: Vec<u32>,
-    /// The same people, one class after the other; empty where each person counts whole.
+    /// The same people, one class after the other; empty where each person counts in full.
     classes: Arc<Vec<u32>>,
-    /// Σφ in units of 2^−20 people; empty where each person counts whole.
+    /// Σφ in units of 2^−20 people; empty where each person counts in full.
     units: Vec<u64>,
     /// In units of the measure, or of 2^−4 of it where people are clipped; by class, as they were counted, where people are
     /// clipped by their amounts.
@@ -27,7 +27,7 @@ pub(crate) struct Bounded {
 }
 
 impl Counts {
-    /// The numbers of a table in which everybody counts whole.
+    /// The numbers of a table in which everybody counts in full.
     pub(crate) fn whole(self) -> Bounded {
         let bins = self.bins.into_iter().map(|it| it.into_iter().map(u64::from).collect());
         Bounded { people: self.people, sums: self.sums, bins: bins.collect(), ..Bounded::default() }
@@ -67,7 +67,7 @@ impl Counts {
 }
 
 impl Bounded {
-    /// The exact people of a cell; nobody in one that the table does not have.
+    /// The exact people of a cell; zero for a cell that the table does not have.
     pub(crate) fn at(&self, cell: usize) -> ClippedCount {
         let people = self.people.get(cell).copied().map_or(0, u64::from);
         match self.units.get(cell) {
@@ -82,19 +82,19 @@ impl Bounded {
         self.classes.iter().skip(first).step_by(self.len().max(1)).copied().collect()
     }
 
-    /// The exact sum number `which` of a cell; nothing in one that the table does not have.
+    /// The exact sum number `which` of a cell; zero for a cell that the table does not have.
     pub(crate) fn sum(&self, which: usize, cell: usize) -> u64 {
         self.sums.get(which).and_then(|it| it.get(cell)).copied().unwrap_or_default()
     }
 
-    /// Sum number `which` of a cell by class of people by their amounts; of all cells' people how many there are, where the
-    /// cell is the one behind the last.
+    /// Sum number `which` of a cell, by amount class. The cell after the last one holds the number of people in each
+    /// class, over all cells.
     pub(crate) fn by_class(&self, which: usize, cell: usize) -> impl Iterator<Item = u64> + '_ {
         let classes = self.sums.get(which).into_iter().flat_map(|it| it.chunks(self.len() + 1));
         classes.map(move |it| it.get(cell).copied().unwrap_or_default())
     }
 
-    /// The exact people of a cell in each bin of amounts; nobody in a cell that the table does not have.
+    /// The exact people of a cell in each bin of amounts; zero for a cell that the table does not have.
     pub(crate) fn bins(&self, cell: usize) -> Vec<u64> {
         self.bins.iter().map(|it| it.get(cell).copied().unwrap_or_default()).collect()
     }

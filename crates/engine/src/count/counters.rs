@@ -1,4 +1,4 @@
-//! The exact counters of a plan: people by cell and class, their sums and bins, and what is told of a family as a whole.
+//! The exact counters of a plan: people by cell and class, their sums and bins, and each family's quality figures.
 //!
 //! Serialised as rows of numbers between threads (`bound_and_count`); read once L is known (`bounded`). Proof: tally.md.
 
@@ -8,20 +8,20 @@ use privacy::PartSums;
 #[derive(Clone, Default)]
 pub(crate) struct Counts {
     pub(super) people: Vec<u32>,
-    /// The sums of the same people, in plan order; where they are clipped by their amounts, those of one class of them after
-    /// the other, with how many people the class has behind its cells.
+    /// The sums of the same people, in plan order. If people are clipped by their amounts, the sums are stored class by
+    /// class, and each class's number of people follows its cells.
     pub(super) sums: Vec<Vec<u64>>,
     /// How many of the same people are in each bin of amounts; none without quantiles.
     pub(super) bins: Vec<Vec<u32>>,
-    /// Cells in which one more person is still to be counted.
+    /// Buffered increments: cells in which one more person is still to be counted.
     waiting: Vec<u64>,
 }
 
-/// 1,024 cells wait for their person: a large table lies outside the cache, and one after the other in a short loop
-/// their counters are fetched together. 8 KB stay in the nearest cache.
+/// 1,024 increments are buffered: a large table does not fit in the cache, and a short loop lets the CPU fetch their
+/// counters together. The 8 KB buffer stays in the nearest cache.
 const WAITING_MOST: usize = 1_024;
 
-/// What is measured of a family as a whole.
+/// The quality counts of a whole family.
 #[derive(Clone, Default)]
 pub(crate) struct QualityCounts {
     /// Everybody with a cell.
@@ -30,7 +30,7 @@ pub(crate) struct QualityCounts {
     pub classes: Vec<u32>,
     /// People with a cell, and without one.
     pub coverage: PartSums,
-    /// People with all attributes that the tables are by, and others.
+    /// People who have every attribute that the tables group by, and the others.
     pub frame: PartSums,
     /// Visits of people to sites, and to hosts that were encrypted.
     pub visibility: PartSums,
@@ -39,9 +39,9 @@ pub(crate) struct QualityCounts {
 /// The counts of a plan.
 #[derive(Clone, Default)]
 pub(crate) struct Counters {
-    /// One a marginal, in plan order.
+    /// One per marginal, in plan order.
     pub tables: Vec<Counts>,
-    /// One a family; zero where nothing is measured.
+    /// One per family; zero where nothing is measured.
     pub quality: Vec<QualityCounts>,
 }
 
@@ -54,20 +54,20 @@ impl Counters {
 }
 
 impl Counts {
-    /// Zeros for so many cells, sums of so many, and bins.
+    /// Zeroed counters for the given numbers of cells, sums and bins.
     pub(super) fn zero(cells: usize, sums: &[usize], bins: usize) -> Self {
         let sums = sums.iter().map(|it| vec![0; *it]).collect();
         let bins = vec![vec![0; cells]; bins];
         Self { people: vec![0; cells], sums, bins, waiting: Vec::new() }
     }
 
-    /// Whole people that a test makes up.
+    /// Test counts of unclipped people.
     #[cfg(test)]
     pub(crate) const fn of(people: Vec<u32>) -> Self {
         Self::with_sums(people, Vec::new())
     }
 
-    /// Whole people and their sums that a test makes up.
+    /// Test counts of unclipped people, with their sums.
     #[cfg(any(test, feature = "made-up-counts"))]
     pub(crate) const fn with_sums(people: Vec<u32>, sums: Vec<Vec<u64>>) -> Self {
         Self { people, sums, bins: Vec::new(), waiting: Vec::new() }
@@ -79,7 +79,7 @@ impl Counts {
         Self { bins, ..self }
     }
 
-    /// What is not zero beside the people, first sums and then bins: which, its cell, and what it comes to.
+    /// The non-zero counters other than people, first sums and then bins: their number, cell and value.
     pub(super) fn some_amounts(&self) -> impl Iterator<Item = (u32, u64, u64)> + '_ {
         let sums = (0_u32..).zip(&self.sums).flat_map(|(which, sums)| {
             (0_u64..).zip(sums).map(move |(cell, sum)| (which, cell, *sum))
@@ -91,8 +91,8 @@ impl Counts {
         sums.chain(bins).filter(|it| it.2 > 0)
     }
 
-    /// Adds to what is beside the people, numbered as [`Self::some_amounts`] does; `None` for a cell or a number
-    /// that the table does not have.
+    /// Adds to a sum or bin, numbered as [`Self::some_amounts`] does; `None` for a cell or a number that the table does
+    /// not have.
     pub(super) fn add_amount(&mut self, which: u32, cell: u64, amount: u64) -> Option<()> {
         let (which, cell) = (usize::try_from(which).ok()?, usize::try_from(cell).ok()?);
         match which.checked_sub(self.sums.len()) {
@@ -142,7 +142,7 @@ impl Counts {
         }
     }
 
-    /// Counts whoever waits.
+    /// Flushes the buffered increments.
     pub(super) fn settle(&mut self) {
         for cell in self.waiting.drain(..).filter_map(|it| usize::try_from(it).ok()) {
             if let Some(people) = self.people.get_mut(cell) {

@@ -3,10 +3,10 @@
 use publication::dimension::Dimension;
 use reference::Gender;
 
-/// What a person is, as the vault stores it.
+/// A person's attributes, as the vault stores them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Person {
-    /// The person's own draw token: the first 32 bits of the pseudonym, nobody else's business.
+    /// The person's own draw token: the first 32 bits of the pseudonym, independent of everybody else.
     pub token: u32,
     /// Index of the gender, 255 when unknown.
     pub gender: u8,
@@ -17,7 +17,7 @@ pub struct Person {
 }
 
 impl Person {
-    /// Where the person stands in the code list of `gender_plus`: X by the coin that the token ends in.
+    /// The person's position in the code list of `gender_plus`; gender X is assigned by the token's last bit.
     pub(super) fn gender_plus(self) -> usize {
         let coin = if self.gender == Gender::X.index() { self.token & 1 } else { 0 };
         usize::from(self.gender) + usize::try_from(coin).unwrap_or_default()

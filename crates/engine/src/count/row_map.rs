@@ -1,8 +1,9 @@
 //! From a row of a view to the cell of a family, and to what the row adds to a sum.
 //!
-//! Products read of a row the one number that they count by and look its cell up. Questions read rows in detail,
-//! which may be grouped by and confined to anything of a row. A row of a place or site on no list is in no cell of
-//! either: nothing tells of it, not even that it was. Proof: tally.md.
+//! Products read one number from each row and look up its cell. Questions read rows in detail, and can group and filter
+//! by any column. A row whose place or site is not listed is in no cell in either case: no output reveals even that it
+//! existed.
+//! Proof: tally.md.
 
 use error::Code;
 use publication::dimension::{Codes, Dimension, NOWHERE};
@@ -13,13 +14,13 @@ use super::terms::Term;
 use crate::error::{Error, Result};
 use crate::plan::PrivatePlan;
 
-/// 40: the bits of a row that name its cell; those above are the place of its person in a block.
+/// 40: the bits of a row that identify its cell; the higher bits are the position of its person in a block.
 pub const ROW_BITS: u32 = 40;
 
 /// How the rows of a family are mapped to its cells.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RowMap {
-    /// By the number that a row is: its cell, or [`NOWHERE`].
+    /// By the row's single number: its cell, or [`NOWHERE`].
     Dense(Vec<u32>),
     /// By the parts of a row in detail.
     Detailed(Lookups),
@@ -33,10 +34,10 @@ pub struct Lookups {
     time: Vec<u32>,
 }
 
-/// The columns of rows in detail, beside person and place, that a plan needs.
+/// The columns of detailed rows, other than person and place, that a plan needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Columns {
-    /// The hour: rows are grouped by it, or confined to some.
+    /// The hour: rows are grouped or filtered by it.
     pub hour: bool,
     /// The minutes: they are summed or ranked.
     pub minutes: bool,
@@ -61,13 +62,13 @@ impl Columns {
 pub struct Detail {
     /// The number of the site, or of the district.
     pub place: u16,
-    /// Whether its day is of the weekend, or a holiday.
+    /// Whether its day is a weekend day or a holiday.
     pub weekend: bool,
     /// The position of its day among those of the period, or [`OTHER_DAY`].
     pub day: u8,
     /// The local hour in which it began.
     pub hour: u8,
-    /// Its minutes; none where the view does not tell.
+    /// Its minutes; none if the view has no minutes.
     pub minutes: u16,
 }
 
@@ -129,7 +130,7 @@ impl Lookups {
         })
     }
 
-    /// The cell of a packed row; `None` when a part of it stands nowhere.
+    /// The cell of a packed row; `None` when a part of it is not on its code list.
     fn cell(&self, row: u64) -> Option<u64> {
         let part = |list: &[u32], from: u32, to: u32| {
             let value = usize::try_from(row >> from & ((1 << (to - from)) - 1));

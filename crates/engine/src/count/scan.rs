@@ -1,8 +1,8 @@
 //! Reads vault tables clustered by person, cut into ranges of people.
 //!
-//! Partition p of a scan yields the row groups that can hold people of range p, in order; rows of
-//! a neighbouring range at the edges are the reader's to skip. A private table reports no
-//! statistics, so that no plan can answer from them (privacy model §12).
+//! Partition p of a scan yields the row groups that can hold people of range p, in order; the reader must skip rows of
+//! neighbouring ranges at the edges. A private table reports no statistics, so that no plan can answer from them
+//! (privacy model §12).
 
 use std::fs::File;
 use std::ops::Range;

@@ -26,7 +26,7 @@ pub enum RowKind {
         weekend: bool,
         /// The position of the day in the period.
         day: u8,
-        /// What is read of it beside person and place.
+        /// The columns that are read in addition to person and place.
         columns: Columns,
     },
 }
@@ -196,12 +196,12 @@ impl<'batch> Details<'batch> {
         Ok(Self { place, hour, minutes })
     }
 
-    /// Adds what stands in these rows to as many packed ones, a column at a time.
+    /// Adds the values of these rows to the same number of packed rows, a column at a time.
     fn add(&self, rows: Range<usize>, packed: &mut [u64]) {
         let place = |place: u16| Detail { place, ..Detail::default() }.pack();
         match self.place {
             Place::Site(site) => {
-                // A number that no list can have stands nowhere, and still does.
+                // A number that is too large for any list remains unlisted.
                 let sites = site.values()[rows.clone()].iter();
                 let sites = sites.map(|it| place(u16::try_from(*it).unwrap_or(u16::MAX)));
                 packed.iter_mut().zip(sites).for_each(|(row, own)| *row |= own);

@@ -1,14 +1,14 @@
 //! Bounds one person's cells and adds them to the counters: the loop that everything else feeds.
 //!
-//! For each person whom the plan does not leave out: (1) map row cells to a family's cells, (2) keep at most L of
-//! them by keyed rank, (3) add one to each kept cell of every marginal of the family, where people are clipped
-//! among those of the person's own class, (4) add to each sum what the person's rows in the cell come to, cut to its
-//! cap, and one to the bin that it lies in where quantiles are asked for. No set of people is built. Who lacks
-//! an attribute that any marginal of the plan is by is in none, so that sums of parts are whole.
-//! Guarantee: one person changes a marginal by at most one in at most L cells, and a sum by at most its cap, and one
-//! bin by one, in the same cells; where people are clipped by a norm of at most one, whatever L is chosen for it later
-//! (`bounded`). Proof: tally.md.
-//! Source: privacy model §2 (bounding, clip family).
+//! For each person whom the plan does not exclude: (1) map row cells to a family's cells, (2) keep at most L of them by
+//! keyed rank, (3) add one to each kept cell of every marginal of the family, within the person's class if people are
+//! clipped, (4) add the person's capped total in the cell to each sum, and one to its bin if quantiles are requested.
+//! No set of people is built. A person who lacks an attribute that any marginal of the plan groups by is in no
+//! marginal, so that parts add up to their totals.
+//! Guarantee: one person changes a marginal by at most one in at most L cells, and in the same cells a sum by at most
+//! its cap and one bin by one. If people are clipped, the change has a norm of at most one, whatever L is chosen later
+//! (`bounded`).
+//! Proof: tally.md. Source: privacy model §2 (bounding, clip family).
 
 use error::Code;
 use privacy::{AmountClass, BoundingKey, CellLimit, NormClass, RelativeWeight, keep};
@@ -27,7 +27,7 @@ use crate::vault::HIDDEN_SITE;
 /// Counters for one plan: serialisable, so that the same operator runs anywhere.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TallySpec {
-    /// What people are confined to.
+    /// The filters on people.
     people: Vec<Term>,
     families: Vec<FamilySpec>,
 }
@@ -58,12 +58,12 @@ struct MarginalSpec {
     clip: Option<Vec<u32>>,
     /// Whether people are counted by their class.
     by_class: bool,
-    /// What is summed, and the cap of one person in a cell of each kind of day; none where people are clipped by amounts, of
-    /// which nobody has more than the last number in all.
+    /// What is summed, and one person's cap in a cell of each kind of day. There are no caps if people are clipped by
+    /// amounts; the last number then limits a person's total.
     sums: Vec<(Measure, Vec<u64>, u64)>,
-    /// How far cells of two kinds of day lie apart.
+    /// The stride between cells of two kinds of day.
     kind_stride: u64,
-    /// Whose quantiles are asked for, and the greatest amount of each bin.
+    /// The measure whose quantiles are requested, and the greatest amount of each bin.
     quantiles: Option<(Measure, Vec<u64>)>,
 }
 
@@ -107,7 +107,7 @@ impl TallySpec {
         self.families.iter().map(|it| it.marginals.len()).sum()
     }
 
-    /// Room for the counts of every marginal, in plan order, and of every family's quality.
+    /// Allocates the counts of every marginal, in plan order, and of every family's quality.
     ///
     /// # Errors
     /// [`Error`] `P05` when a table is larger than memory can address.
@@ -129,7 +129,7 @@ impl MarginalSpec {
         let (terms, width) = Term::by(plan, &marginal.by)?;
         let (_, cells) = Term::by(plan, &PrivatePlan::dimensions(family, marginal))?;
         let square = |it: &RelativeWeight| u32::try_from(it.square()).unwrap_or(u32::MAX);
-        // Whoever is in any cell of rows is in one cell of people: it takes no more of a norm.
+        // A person in any row cell is in exactly one cell of people, which takes no more of the norm.
         let on_rows = marginal.weights.as_ref().filter(|_| family.is_on_rows(marginal));
         let clip = on_rows.map(|it| it.cells.iter().map(square).collect());
         let by_class = marginal.weights.is_some();
@@ -162,7 +162,7 @@ impl MarginalSpec {
     }
 }
 
-/// The counters themselves, with room to work on one person at a time.
+/// The counters themselves, with scratch space for one person at a time.
 pub struct Tally {
     spec: TallySpec,
     limits: Vec<CellLimit>,
@@ -171,9 +171,9 @@ pub struct Tally {
     /// Whether any family's quality is measured.
     measures_quality: bool,
     kept: Vec<u64>,
-    /// What the person's rows come to in each cell before bounding, where there are few.
+    /// The person's totals in each cell before bounding, where there are few.
     few: Few,
-    /// What the person's rows in each kept cell come to.
+    /// The person's totals in each kept cell.
     amounts: Vec<Amounts>,
     /// The person's cell among the partitioning dimensions of each marginal.
     places: Vec<u64>,
@@ -204,7 +204,7 @@ impl Tally {
         })
     }
 
-    /// Counts one person whose row cells are `rows` (any order, one a row of the view).
+    /// Counts one person whose row cells are `rows` (any order, one per row of the view).
     pub fn add(&mut self, person: Person, rows: &(impl ExactSizeIterator<Item = u64> + Clone)) {
         if Term::cell(&self.spec.people, |dimension| person.stored(dimension)).is_none() {
             return;
@@ -328,7 +328,7 @@ impl MarginalSpec {
         Some(Counts::zero(cells, &sums.collect::<Vec<_>>(), bins))
     }
 
-    /// The person's kept row cells as the marginal has them: themselves, or one for any.
+    /// The person's kept row cells as the marginal has them: themselves, or a single cell for all rows.
     const fn row_cells<'kept>(&self, kept: &'kept [u64]) -> &'kept [u64] {
         match kept {
             _ if self.rows => kept,
@@ -337,7 +337,8 @@ impl MarginalSpec {
         }
     }
 
-    /// Adds a person's amounts to the sums of the class that the person is in by all of them, and the person to the class.
+    /// Adds a person's amounts to the sums of the class that their total puts them in, and counts the person in that
+    /// class.
     fn add_clipped(
         &self,
         counts: &mut Counts,
@@ -357,12 +358,13 @@ impl MarginalSpec {
         }
     }
 
-    /// Whether anything of people's amounts is counted.
+    /// Whether any sums or bins of people's amounts are counted.
     const fn has_amounts(&self) -> bool {
         !self.sums.is_empty() || self.quantiles.is_some()
     }
 
-    /// What the person adds in each of these cells before the cap: of any row, where the cell is one for any.
+    /// What the person adds in each of these cells before the cap: over all rows, if the marginal has a single cell for
+    /// them.
     fn row_amounts(
         &self,
         amounts: &[Amounts],

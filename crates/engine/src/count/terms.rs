@@ -1,7 +1,8 @@
-//! Terms: from what a person or a row is to a cell, one dimension after the other.
+//! Terms: map the values of a person or row to a cell, one dimension at a time.
 //!
-//! Each dimension has a public list that says where every stored value stands; a value that stands nowhere is in
-//! no cell. A filter is a term that moves no cell and has only the bins that were asked for. Proof: tally.md.
+//! Each dimension has a public code list that gives the position of every stored value; an unlisted value is in no
+//! cell. A filter is a term that does not change the cell and accepts only the requested bins.
+//! Proof: tally.md.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use crate::error::{Error, Result};
 use crate::plan::PrivatePlan;
 
-/// One dimension: where its stored values stand, and how far its positions lie apart.
+/// One dimension: the positions of its stored values, and its stride.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Term {
     dimension: Dimension,
@@ -40,14 +41,14 @@ impl Term {
         Ok((terms, width))
     }
 
-    /// Whatever is on the list of a dimension, and no cell of its own.
+    /// A term that accepts every value on a dimension's list, without changing the cell.
     #[must_use]
     pub fn listed(plan: &PrivatePlan, dimension: Dimension) -> Self {
         let positions = plan.codes.list(dimension).positions().to_vec();
         Self { dimension, positions, stride: 0 }
     }
 
-    /// Whatever is in the bins of a filter, and no cell of its own.
+    /// A term that accepts the bins of a filter, without changing the cell.
     ///
     /// # Errors
     /// [`Error`] `P03` for a bin that is not on the list.
@@ -78,7 +79,7 @@ impl Term {
         self.dimension
     }
 
-    /// The cell of what has these stored values; `None` when one of them stands nowhere.
+    /// The cell for these stored values; `None` when one of them is not listed.
     pub fn cell(terms: &[Self], stored: impl Fn(Dimension) -> usize) -> Option<u64> {
         let mut cell = 0;
         for term in terms {

@@ -37,7 +37,7 @@ struct Someone {
 const DAYS: [Date; 4] =
     [date(2026, 10, 2), date(2026, 10, 3), date(2026, 10, 4), date(2026, 9, 30)];
 
-/// How long a visit lasted, up to a day; some are said to have no minute.
+/// How long a visit lasted, up to a day; some have zero minutes.
 fn minutes(place: u16, hour: u8) -> u16 {
     (place % 97 * 7 + u16::from(hour) * 61) % 1_441
 }
@@ -226,7 +226,7 @@ fn obvious(plan: &PrivatePlan, people: &[Someone]) -> Vec<BTreeMap<Vec<String>, 
             });
             by.collect::<Option<Vec<String>>>()
         };
-        // Who is in no cell of one table is in none of the family.
+        // A person who is in no cell of one table is in no cell of the family.
         if family.marginals.iter().any(|it| group(it).is_none()) {
             continue;
         }

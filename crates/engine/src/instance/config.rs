@@ -9,10 +9,10 @@ use serde::Deserialize;
 
 use crate::error::{Error, Result};
 
-/// 256 MB: below it the program, its readers and writers leave no room to sort in.
+/// 256 MB: below it the program, its readers and writers leave no memory for sorting.
 const MEMORY_MIN: u64 = 256_000_000;
 
-/// What an instance is called, where its time runs, and what it may use.
+/// An instance's name, time zone and resource limits.
 #[derive(Clone, Debug)]
 pub struct Config {
     /// What reports and manifests call this instance.
@@ -27,7 +27,7 @@ pub struct Config {
     pub threads: usize,
     /// For how many days after its end late rows of a period are taken.
     pub late_days: u16,
-    /// How the country of the operator writes phone numbers; none when ids are no phone numbers.
+    /// How the country of the operator writes phone numbers; none when ids are not phone numbers.
     pub numbering: Option<Numbering>,
     /// The share of a list of objections that may match no customer.
     pub unknown_objections_max: f64,
@@ -47,7 +47,7 @@ pub struct Retention {
     pub rows: u16,
     /// People, their pseudonyms and the period's key.
     pub people: u16,
-    /// Reports of loads and places of wrong rows, from the day they were written.
+    /// Reports of loads and locations of rejected rows, from the day they were written.
     pub reports: u16,
 }
 
@@ -116,7 +116,7 @@ impl Config {
     /// An amount of memory such as `2 GB`, in bytes.
     ///
     /// # Errors
-    /// `I10` when it is none, or under 256 MB.
+    /// `I10` when it is invalid, or under 256 MB.
     pub fn memory(amount: &str) -> Result<u64> {
         bytes(amount).filter(|it| *it >= MEMORY_MIN).ok_or_else(|| {
             wrong(format!("memory = \"{amount}\" is not an amount of memory"))
@@ -124,7 +124,7 @@ impl Config {
         })
     }
 
-    /// Lets a load go on whose register of pseudonyms takes `register` bytes, which cannot be spilled.
+    /// Checks that a load has enough memory; its register of pseudonyms takes `register` bytes and cannot be spilled.
     ///
     /// # Errors
     /// `I57` when that leaves less than half of the memory for everything else.
@@ -228,7 +228,7 @@ pub(super) fn is_name(name: &str) -> bool {
     (1..=64).contains(&name.len()) && name.chars().all(plain) && !name.starts_with('.')
 }
 
-/// A path with each `..` taken back, so that it can be compared.
+/// A path with each `..` resolved, so that it can be compared.
 fn without_parents(path: &Path) -> PathBuf {
     path.components().fold(PathBuf::new(), |mut whole, part| {
         match part {

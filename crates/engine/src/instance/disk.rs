@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-/// The bytes that are free for this program on the disk of `folder`; unknown is as much as there could be.
+/// The bytes that are free for this program on the disk of `folder`; the maximum if unknown.
 #[must_use]
 pub fn free(folder: &Path) -> u64 {
     rustix::fs::statvfs(folder).map_or(u64::MAX, |it| it.f_bavail.saturating_mul(it.f_frsize))

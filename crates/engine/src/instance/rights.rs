@@ -1,7 +1,7 @@
-//! Who may read an instance: the operator, and nobody else of the machine.
+//! File permissions of an instance: only the operator may read it.
 //!
-//! What is made here is the operator's alone. A folder that was made otherwise, or copied, may be open: it is told at
-//! every command, and `quorate doctor --mend` closes it.
+//! Everything created here is private to the operator. A folder that was copied or created otherwise may be accessible
+//! to others: every command warns about it, and `quorate doctor --mend` corrects it.
 
 use std::fs::{self, DirBuilder, Metadata, Permissions};
 use std::io;
@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use super::Instance;
 use crate::error::{Result, io_error};
 
-/// Rights of everybody but the owner.
+/// Permissions of everybody but the owner.
 const OTHERS: u32 = 0o077;
 
 /// Makes a folder, and those above it, that its owner alone may enter; one that is there stays as it is.
@@ -24,7 +24,8 @@ pub fn private_folder(folder: &Path) -> Result<()> {
 }
 
 impl Instance {
-    /// What of this instance others of the machine may read or enter: what stands in the folder, and the folder of keys.
+    /// The parts of this instance that other users of the machine may read or enter: the folder's entries, and the keys
+    /// folder.
     ///
     /// # Errors
     /// A fault when it cannot be looked at.
@@ -33,7 +34,7 @@ impl Instance {
             let keys = &self.config.keys_dir;
             let keys = Some(keys.clone()).filter(|it| it.exists());
             let mut found = Vec::new();
-            // Into a closed folder nobody comes, whatever the rights of what is in it.
+            // Nobody can enter a closed folder, whatever the permissions of its contents.
             if is_open(&fs::metadata(&self.root)?) {
                 for entry in fs::read_dir(&self.root)? {
                     found.push(entry?.path());
@@ -48,10 +49,10 @@ impl Instance {
         looked().map_err(|cause| io_error("look at the rights of", &self.root, &cause))
     }
 
-    /// Takes others' rights to everything that [`Self::open_to_others`] names, and to all that is in it.
+    /// Removes others' permissions from everything that [`Self::open_to_others`] names, and from all that is in it.
     ///
     /// # Errors
-    /// A fault when rights cannot be changed, as of somebody else's files.
+    /// A fault when permissions cannot be changed, for example on somebody else's files.
     pub fn close_to_others(&self) -> Result<Vec<PathBuf>> {
         let open = self.open_to_others()?;
         let mut left = open.clone();
@@ -65,7 +66,7 @@ impl Instance {
                 if of.is_dir() {
                     for entry in fs::read_dir(&path)? {
                         let entry = entry?;
-                        // What a link leads to may be anybody's.
+                        // The target of a link may belong to anybody.
                         if !entry.file_type()?.is_symlink() {
                             left.push(entry.path());
                         }

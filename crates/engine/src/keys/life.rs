@@ -1,9 +1,9 @@
-//! The life of pseudonym keys: one a period, destroyed when no late row can come any more.
+//! The life cycle of pseudonym keys: one per period, destroyed when no more late rows can arrive.
 //!
-//! Without its key a period's pseudonyms lead to nobody, for the operator as for anybody else. A
-//! destroyed key leaves a tombstone, so that no second key is ever made for its period: one person
-//! would be two. The tombstone is durable before the key is gone; a crash between the two leaves a
-//! key that is refused, and the next `destroy` removes it. Source: interfaces §1.
+//! Without its key a period's pseudonyms cannot be linked to anybody, even by the operator. A destroyed key leaves a
+//! tombstone, so that no second key is ever made for its period: one person would count as two. The tombstone is
+//! durable before the key is gone; a crash between the two leaves a key that is refused, and the next `destroy` removes
+//! it. Source: interfaces §1.
 
 use std::fs::{self, File, OpenOptions};
 use std::io::Write;
@@ -161,7 +161,7 @@ pub(super) fn check_not_destroyed(folder: &Path, period: Period) -> Result<()> {
     }
 }
 
-/// Removes the bounding secrets of months past their time of which the vault holds nothing: nobody counts them any more.
+/// Removes the bounding secrets of expired months that have no data in the vault: they can no longer be counted.
 ///
 /// # Errors
 /// A fault when one cannot be removed.

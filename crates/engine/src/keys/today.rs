@@ -1,7 +1,7 @@
-//! The day on which something is destroyed for good: a clock alone is not believed.
+//! The date on which something is permanently destroyed: the clock alone is not trusted.
 //!
-//! Keys and rows go when their time is over, and do not come back when the clock was wrong. So a day that is far past
-//! the newest month that was loaded needs the operator's word.
+//! Keys and rows are deleted when they expire, and cannot be restored if the clock was wrong. The operator must
+//! therefore confirm a date that is far past the newest loaded month.
 
 use error::Code;
 use jiff::Span;

@@ -1,7 +1,8 @@
-//! How one table is drawn: by the quorum mechanism, of whole people or of clipped ones.
+//! The mechanism of one table: the thresholded discrete Gaussian, over unclipped or clipped people.
 //!
-//! Where people are clipped each cell has the gate of its public weight. Numbers leave as whole people, cut
-//! down: at least the floor. What holds is proven in the kernel. Source: privacy model §2, §3.
+//! If people are clipped, each cell uses the gate (floor, noise and threshold) of its public weight. Results are
+//! rounded down to whole people and are at least the floor. The kernel proves the guarantees.
+//! Source: privacy model §2, §3.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -20,7 +21,7 @@ use super::Weights;
 pub enum Mechanism {
     /// Each kept person counts as one.
     Whole(Quorum),
-    /// Each counts as much as clipping left.
+    /// Each person counts with their clipped weight.
     Clipped(Clipped),
 }
 
@@ -34,10 +35,10 @@ pub struct Clipped {
     ordinary: WeightedGate,
 }
 
-/// A cell whose gate has opened.
+/// A cell that passed its gate.
 #[derive(Debug)]
 pub enum Opened {
-    /// Of whole people: sums of theirs may be said.
+    /// Of unclipped people: their sums may be released.
     Whole(Shown),
     /// Of clipped people.
     Clipped(ShownClipped),
@@ -46,7 +47,7 @@ pub enum Opened {
 }
 
 impl Opened {
-    /// The gate itself, for what asks for any.
+    /// The gate itself, for callers that accept either kind.
     #[must_use]
     pub const fn gate(&self) -> &dyn OpenGate {
         match self {
@@ -56,7 +57,7 @@ impl Opened {
         }
     }
 
-    /// The noisy people of the cell, cut down to whole ones.
+    /// The noisy people of the cell, rounded down to an integer.
     #[must_use]
     pub fn people(&self) -> u64 {
         match self {
@@ -68,7 +69,7 @@ impl Opened {
 }
 
 impl Mechanism {
-    /// The mechanism of a table that costs `cost` and of which one person changes `limit` cells at most.
+    /// The mechanism of a table that costs `cost` and in which one person changes `limit` cells at most.
     ///
     /// # Errors
     /// [`MechanismError`] when ρ or δ is zero, or the noise too wide.
@@ -103,7 +104,7 @@ impl Mechanism {
         matches!(self, Self::Clipped(_))
     }
 
-    /// The figures of a cell's gate, in people.
+    /// The parameters of a cell's gate, in people.
     #[must_use]
     pub fn gate(&self, cell: u64) -> Gate {
         match self {
@@ -112,7 +113,7 @@ impl Mechanism {
         }
     }
 
-    /// The figures of the gate of a cell of ordinary size: no other is narrower.
+    /// The parameters of the gate of a cell of ordinary size: no other is narrower.
     #[must_use]
     pub fn ordinary(&self) -> Gate {
         match self {
@@ -121,7 +122,7 @@ impl Mechanism {
         }
     }
 
-    /// The figures of the gate with the most noise: that of the cells that take least of a person.
+    /// The parameters of the gate with the most noise: that of the cells that take least of a person.
     #[must_use]
     pub fn widest(&self) -> Gate {
         match self {
@@ -156,10 +157,10 @@ impl Mechanism {
 
     /// Draws one cell; nothing when its gate does not open.
     ///
-    /// Call once a cell and charge.
+    /// Call once per cell and charge.
     ///
     /// # Errors
-    /// [`EntropyFailed`] when there is no randomness; nothing was said then.
+    /// [`EntropyFailed`] when there is no randomness; nothing is released in that case.
     pub fn release(
         &self,
         cell: u64,
@@ -183,7 +184,7 @@ impl Mechanism {
         }
     }
 
-    /// By how many people a number may have been cut down: what is left without it may be as many fewer.
+    /// The most that rounding down can remove from a number; the remainder without it may be smaller by as much.
     #[must_use]
     pub const fn cut(&self) -> u64 {
         match self {

@@ -1,9 +1,10 @@
-//! Which tables may stand in one plan: those whose cells are tied by no sum that the lattice does not have.
+//! Which tables may share a plan: the lattice must contain every sum that relates their cells.
 //!
-//! The lattice of `release/suppress.rs` knows that a cell is the sum of cells of a finer table. That is
-//! everything there is to know if the finest tables can be put in a row in which each shares with those
-//! before it exactly the groups of one other table of the plan: then any counts of the tables that fit each
-//! other are counts of people. Else groups would follow from sums that nobody looked at. Proof: ../release.md.
+//! The lattice of `release/suppress.rs` knows that a cell is the sum of cells of a finer table. These are the only
+//! constraints if the finest tables can be ordered so that each shares with its predecessors exactly the groups of one
+//! other table of the plan: then any mutually consistent counts describe a possible population. Otherwise groups could
+//! be derived from sums that suppression did not check.
+//! Proof: ../release.md.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +12,7 @@ use publication::dimension::{ALL, Dimension};
 
 use super::{Family, Marginal};
 
-/// Why tables cannot be settled together, for a policy's author.
+/// Why tables cannot be protected together by complementary suppression, for a policy's author.
 pub struct Untied {
     /// What is wrong.
     pub what: String,
@@ -19,14 +20,15 @@ pub struct Untied {
     pub allowed: &'static str,
 }
 
-/// The first thing that keeps these families, the tables of one product, from being settled; `None` if all is well.
+/// The first obstacle to complementary suppression of these families, the tables of one product; `None` if there is
+/// none.
 #[must_use]
 pub fn untied(families: &[Family]) -> Option<Untied> {
     let of_people = |family: &'_ Family| -> Vec<BTreeSet<Dimension>> {
         let own = family.marginals.iter().filter(|it| !family.is_on_rows(it));
         let mut groups: Vec<_> = own.map(groups).collect();
         groups.sort();
-        // Once whole and once clipped is one table of people.
+        // The unclipped and the clipped version count as one table of people.
         groups.dedup();
         groups
     };
@@ -78,7 +80,8 @@ pub fn untied(families: &[Family]) -> Option<Untied> {
     })
 }
 
-/// A table by places that cut others, whose groups no table has by sector: nothing tells what follows from what.
+/// A table by a non-nested geography whose groups no table has by sector, so that its relations to other tables are
+/// unknown.
 fn not_of_sectors(table: &Marginal, all: &[&Marginal]) -> Option<Untied> {
     let own = |it: &Marginal, place: Dimension| -> BTreeSet<Dimension> {
         it.by.iter().map(|&it| if it.is_home() { place } else { it }).collect()
@@ -128,7 +131,7 @@ fn among(tables: &[&Marginal]) -> Option<Untied> {
     in_a_row(tables)
 }
 
-/// Takes away, one after the other, finest tables that share with all others what is one of the tables.
+/// Repeatedly removes a finest table whose overlap with all the others is itself one of the tables.
 fn in_a_row(tables: &[&Marginal]) -> Option<Untied> {
     let all: Vec<BTreeSet<Dimension>> = tables.iter().map(|it| groups(it)).collect();
     let finest = |it: &&BTreeSet<Dimension>| !all.iter().any(|of| of != *it && of.is_superset(it));

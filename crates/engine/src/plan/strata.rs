@@ -31,7 +31,7 @@ impl PrivatePlan {
     }
 }
 
-/// All bins of a place of the home that cost nobody else beside `bins`: those that lie in the same strata.
+/// All bins of a home dimension that charge no more people than `bins` do: those in the same strata.
 #[must_use]
 pub fn beside(
     dimension: Dimension,
@@ -94,7 +94,7 @@ mod tests {
         let city = &land.lads.iter().find(|it| it.name == "Leeds").unwrap().code;
         let touched = of(&all, Dimension::Lad, city);
         assert!(touched.len() > 1 && touched.contains(&"LS".to_owned()), "{touched:?}");
-        // Whoever lives outside the coverage has no known bin, and keeps the stratum of the home.
+        // A person who lives outside the coverage has no known bin, and keeps the stratum of their home.
         assert_eq!(of(&leeds, Dimension::Area, UNKNOWN).len(), land.areas.len());
         let districts = beside(Dimension::District, &["LS1".to_owned()].into(), &all, land);
         assert!(

@@ -8,7 +8,7 @@ use privacy::{CellLimit, Rho};
 /// The ρ of each table, of weight c and cell limit L; together at most `whole`, a table of weight 0 nothing.
 #[must_use]
 pub fn allot(whole: Rho, tables: &[(u32, CellLimit)]) -> Vec<Rho> {
-    // 32 bits behind the point.
+    // 32 fractional bits.
     let root = |(weight, limit): &(u32, CellLimit)| {
         ((u128::from(*weight) * u128::from(limit.cells())) << 64_u32).isqrt()
     };

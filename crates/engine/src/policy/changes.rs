@@ -1,4 +1,4 @@
-//! From one policy to the next: what each allows at most, and what differs, key by key.
+//! Policy changes: the limits of each policy, and the differences, key by key.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -16,10 +16,10 @@ use crate::instance::{Instance, private_folder};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Approval {
-    /// Nobody has to: whoever can run the program can release.
+    /// Nobody has to: anybody who can run the program can release.
     #[default]
     None,
-    /// One officer each release, two the first of a product.
+    /// One officer for each release, two for the first release of a product.
     Officers,
 }
 
@@ -50,7 +50,7 @@ impl Policy {
         }
     }
 
-    /// Keeps the files as they are, so that a later policy can be told apart from this one.
+    /// Keeps the files as they are, so that a later policy can be compared with this one.
     ///
     /// # Errors
     /// A fault when they cannot be written.
@@ -74,7 +74,7 @@ impl Policy {
     }
 }
 
-/// The folder below the policy's that keeps those of before.
+/// The subfolder of the policy folder that keeps earlier policies.
 const KEPT: &str = "adopted";
 
 fn kept(instance: &Instance, hash: &str) -> PathBuf {

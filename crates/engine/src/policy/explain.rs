@@ -11,7 +11,7 @@ use super::{Approval, Policy, ProductPolicy};
 use crate::error::Result;
 use crate::report::bound;
 
-/// Twelve and twenty-four months beside one: what repeated release adds up to.
+/// Twelve and twenty-four months in addition to one: the cumulative cost of repeated releases.
 const HORIZONS: [u64; 3] = [1, 12, 24];
 
 /// The smallest δ at which ε is quoted, above what has been spent outright.

@@ -1,8 +1,8 @@
-//! From wishes to prices: the ρ that gives tables the accuracy, or the share of published cells, that somebody wants.
+//! From accuracy targets (wishes) to prices: the ρ that gives tables a requested accuracy or share of published cells.
 //!
-//! (1) Each wish needs a least ρ. (2) Tables without a wish keep theirs. (3) If the calendar cannot pay for all needs, table i gets
-//! min(need, λ·√(weight·need)) for the greatest λ that fits: this makes the weighted sum of variances, each relative to its wish, least.
-//! Reads the policy, releases and public lists. Source: privacy model §13.
+//! (1) Each wish needs a minimum ρ. (2) Tables without a wish keep theirs. (3) If the calendar cannot pay for all
+//! needs, table i gets min(need, λ·√(weight·need)) for the greatest λ that fits: this minimises the weighted sum of
+//! variances, each relative to its wish. Reads the policy, releases and public lists. Source: privacy model §13.
 
 use std::fs;
 use std::num::NonZeroU32;
@@ -34,12 +34,12 @@ pub struct Wish {
     pub within: Option<NonZeroU32>,
     /// The share of cells that is published, above 0 and up to 1.
     pub share: Option<f64>,
-    /// How much the wish counts beside others, if not all can be met.
+    /// How much the wish counts relative to others, if not all can be met.
     #[serde(default = "file::first")]
     pub weight: NonZeroU32,
 }
 
-/// What a wish comes to.
+/// The result of fitting a wish.
 #[derive(Clone, Debug)]
 pub struct Fitted {
     /// The wish.
@@ -228,7 +228,7 @@ fn rho(nano: u64) -> Rho {
     Rho::from_nano(nano).unwrap_or(Rho::MAX)
 }
 
-/// The least of `low..=high` from which on `holds`, or `high`.
+/// The smallest value of `low..=high` from which `holds` is true, or `high`.
 fn least(mut low: u64, mut high: u64, holds: impl Fn(u64) -> Result<bool>) -> Result<u64> {
     while low < high {
         let middle = u64::midpoint(low, high);

@@ -1,7 +1,7 @@
-//! How much a table will show, told before anything is counted.
+//! Forecasts how much of a table will be published, before anything is counted.
 //!
-//! Only what is public already is looked at: the same table of an earlier release, or how many people the
-//! operator says it serves and where a census says that people live. Nothing here reads the vault's people.
+//! Uses only public information: the same table of an earlier release, or how many people the operator says it serves
+//! and where a census says that people live. Nothing here reads the vault's people.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use reference::{AgeBand, Gender, Geography, Level, Pyramid};
 use crate::plan::{Family, Marginal, Mechanism, PrivatePlan};
 use crate::vault::population::Population;
 
-/// What a forecast stands on.
+/// What a forecast is based on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ForecastBasis {
     /// The same table of an earlier release, by id. Cells that it hid count as hidden.
@@ -22,12 +22,12 @@ pub enum ForecastBasis {
     Population,
 }
 
-/// How much of a table is expected to be published, before cells are withdrawn to protect others.
+/// How much of a table is expected to be published, before complementary suppression.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Forecast {
     /// The share of the code list, 0 to 1.
     pub shown: f64,
-    /// What it stands on.
+    /// What it is based on.
     pub basis: ForecastBasis,
 }
 
@@ -93,7 +93,7 @@ impl<'land> Expected<'land> {
         Self { geography, zones, people, shares }
     }
 
-    /// The expected people of a cell; `None` for a dimension that no census tells of.
+    /// The expected people of a cell; `None` for a dimension that no census covers.
     #[must_use]
     pub fn people(&self, dimensions: &[Dimension], labels: &[&str]) -> Option<f64> {
         // How much of F, M and X is in the group.
@@ -146,7 +146,7 @@ pub fn by_release(name: &str, mechanism: &Mechanism, earlier: &Publication) -> O
     })
 }
 
-/// The forecast by a census; `None` for tables whose cells no census tells of.
+/// The forecast by a census; `None` for tables whose cells no census covers.
 #[must_use]
 pub fn by_census(
     plan: &PrivatePlan,
@@ -166,14 +166,14 @@ pub fn by_census(
     Some(Forecast { shown: mean(cells.into_iter())?, basis: ForecastBasis::Population })
 }
 
-/// The probability that a cell of so many people is published.
+/// The probability that a cell with this number of people is published.
 #[must_use]
 pub fn chance(gate: &Gate, people: f64) -> f64 {
     if people < f64::from(gate.floor.people()) {
         return 0.0;
     }
     let threshold = float(i64::try_from(gate.threshold).unwrap_or(i64::MAX));
-    // Noise is whole: half a person makes its continuous counterpart meet it.
+    // The noise is an integer: half a person is the continuity correction.
     let short = threshold - 0.5 - people;
     0.5 * libm::erfc(short / (2.0 * gate.variance.to_f64()).sqrt())
 }

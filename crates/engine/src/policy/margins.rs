@@ -18,7 +18,7 @@ pub(super) struct Margins<'table> {
 }
 
 impl<'table> Margins<'table> {
-    /// Fits the published `cells` of a table: people by labels, one label a dimension.
+    /// Fits the published `cells` of a table: people by labels, one label per dimension.
     pub(super) fn of(cells: &BTreeMap<Vec<&'table str>, u32>) -> Self {
         let dimensions = cells.keys().next().map_or(0, Vec::len);
         let smallest = cells.values().min().copied().map_or(0.0, f64::from);

@@ -20,7 +20,8 @@ pub const NOISE_MOST: u16 = 3;
 /// Any number of people: shares of the population are the same.
 pub const ANY_SIZE: u32 = 1_000_000;
 
-/// The one table of a question whose cells a release can weigh: people are clipped in it, and each condition on rows names its cells.
+/// The one table of a question whose cells a release can weight: people are clipped in it, and each condition on rows
+/// names its cells.
 #[must_use]
 pub fn table(plan: &PrivatePlan) -> Option<(&Family, &Marginal)> {
     let mut tables = plan.marginals();
@@ -69,7 +70,7 @@ pub fn weighed(
     Some(own)
 }
 
-/// The most people that a release has for each combination of `rows`, in tables that are by no column of people.
+/// The most people that a release has for each combination of `rows`, in tables that group by no attribute of people.
 fn published<'sheet>(
     release: &'sheet Publication,
     rows: &[Dimension],
@@ -91,7 +92,7 @@ fn published<'sheet>(
     known
 }
 
-/// The population's share of each group of people of a table, within the conditions; 0 where no census tells.
+/// The population's share of each group of people of a table, within the conditions; 0 if no census has it.
 fn shares(plan: &PrivatePlan, table: &Marginal, population: &Expected<'_>) -> Vec<f64> {
     let share = |by: &[Dimension], labels: &[&str]| {
         population.people(by, labels).unwrap_or_default() / f64::from(ANY_SIZE)

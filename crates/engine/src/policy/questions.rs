@@ -31,9 +31,9 @@ pub struct QuestionPolicy {
     cells: BTreeMap<Dimension, u32>,
     /// How long a question is counted at most, in minutes.
     minutes: NonZeroU32,
-    /// How sure numbers are where whoever asks does not say; `rho` and `delta` are not used then.
+    /// The default accuracy, for a question that requests none; `rho` and `delta` are not used then.
     pub within: Option<Within>,
-    /// How sure numbers may be asked for: half of a 95 % interval, in people.
+    /// The best accuracy that may be requested: half of a 95 % interval, in people.
     pub within_at_least: Within,
 }
 
@@ -66,11 +66,11 @@ impl QuestionPolicy {
         self.cells.get(&dimension).copied().unwrap_or(1)
     }
 
-    /// What the people of a table cost each person who has L = `limit` cells in it, where they are wanted `within` so many;
-    /// what the policy says where that is not said. δ falls with ρ, so that neither is spent first.
+    /// What the count of a table costs each person who has L = `limit` cells in it, at the accuracy `within`, or at the
+    /// policy's default without one. δ falls with ρ, so that neither runs out first.
     ///
     /// # Errors
-    /// [`Error`] `P10` for numbers that are surer than may be asked for.
+    /// [`Error`] `P10` for a better accuracy than may be requested.
     pub fn price(
         &self,
         within: Option<Within>,
@@ -94,7 +94,8 @@ impl QuestionPolicy {
         Ok(Budget { rho, delta: delta.unwrap_or(reserve.delta) })
     }
 
-    /// What `left` of the reserve pays for, in words: so many counts of people at each accuracy that may be asked for.
+    /// What `left` of the reserve pays for, in words: the number of counts of people at each accuracy that may be asked
+    /// for.
     #[must_use]
     pub fn affordable(&self, left: Budget, reserve: Budget) -> String {
         let offer = |within| {
@@ -114,7 +115,7 @@ impl QuestionPolicy {
         }
     }
 
-    /// How long a question is counted at most: it is told to be unanswered then.
+    /// The time limit for counting a question; after it the question is reported as unanswered.
     #[must_use]
     pub fn time_limit(&self) -> Duration {
         Duration::from_mins(self.minutes.get().into())
@@ -123,7 +124,7 @@ impl QuestionPolicy {
     /// Checks that a question of one cell has a mechanism.
     ///
     /// # Errors
-    /// [`Error`] `P05` when it has none, `P03` for a limit that is none, `P10` for a default that may not be asked for.
+    /// [`Error`] `P05` when it has none, `P03` for an invalid limit, `P10` for a default that may not be asked for.
     pub(super) fn check(&self, floor: Floor, reserve: Budget, path: &Path) -> Result<()> {
         let at = format!("{}: questions", path.display());
         for (dimension, cells) in &self.cells {
@@ -140,7 +141,7 @@ impl QuestionPolicy {
         self.usual(floor, reserve).map(drop).map_err(|it| it.at(at))
     }
 
-    /// How people are counted where whoever asks does not say how sure numbers are to be: in one table, in one cell each.
+    /// How people are counted when a question requests no accuracy: in one table, in one cell each.
     ///
     /// # Errors
     /// [`Error`] `P05` and `P10`, as when the policy is read.

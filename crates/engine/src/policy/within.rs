@@ -1,9 +1,9 @@
-//! How sure numbers are to be, in the words of whoever asks: their price follows.
+//! The requested accuracy of a question, which determines its price.
 //!
-//! (1) Half of the 95 % interval of a cell's people is said: `200`, or `2% of 10000`. (2) It is rounded down to a step of a
-//! public ladder, so that those who ask alike share answers. (3) ρ = L·1.96²/2w², rounded up.
-//! Guarantee: a step is never less sure than what was said, and its price buys it. Proof: within.md. Source: privacy
-//! model §3, §15.
+//! (1) The analyst states half of the 95 % interval of a cell's people: `200`, or `2% of 10000`. (2) It is rounded down
+//! to a step of a public ladder, so that similar requests share answers. (3) ρ = L·1.96²/2w², rounded up.
+//! Guarantee: a step is never less accurate than requested, and its price achieves that accuracy.
+//! Proof: within.md. Source: privacy model §3, §15.
 
 use std::fmt;
 use std::str::FromStr;
@@ -23,10 +23,10 @@ pub struct Within(u32);
 const LADDER: [u32; 8] = [20, 50, 100, 200, 500, 1_000, 2_000, 5_000];
 
 impl Within {
-    /// 50: the surest that may be asked for where a policy says nothing.
+    /// 50: the best accuracy that may be requested, unless the policy sets another.
     pub const SURE: Self = Self(50);
 
-    /// Every step, the surest first.
+    /// Every step, the most accurate first.
     pub fn all() -> impl Iterator<Item = Self> {
         LADDER.into_iter().map(Self)
     }

@@ -1,15 +1,15 @@
-//! Changes prices in the text of a policy file, and keeps every other letter and comment.
+//! Changes prices in the text of a policy file, and keeps every other character and comment.
 
 use std::ops::Range;
 
 use privacy::Rho;
 use toml::de::{DeTable, DeValue};
 
-/// A ρ as it stands in a file.
+/// A ρ as written in a file.
 pub struct Price<'text> {
-    /// The key of the table or list that it stands in; empty at the top.
+    /// The key of the table or list that contains it; empty at the top.
     pub section: &'text str,
-    /// The `name` beside it, if there is one.
+    /// The `name` in the same table, if there is one.
     pub name: Option<&'text str>,
     /// Its own key: `rho`, or one that ends with `_rho`.
     pub key: &'text str,
@@ -20,7 +20,7 @@ pub struct Price<'text> {
 /// What a price becomes; `None` keeps it.
 pub type Change<'change> = &'change dyn Fn(&Price<'_>) -> Option<Rho>;
 
-/// `text` with the prices that `change` gives; a text that is no TOML stays as it is.
+/// `text` with the prices that `change` gives; a text that is not valid TOML stays as it is.
 #[must_use]
 pub fn repriced(text: &str, change: Change<'_>) -> String {
     let mut changes = Vec::new();

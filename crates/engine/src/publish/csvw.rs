@@ -3,7 +3,7 @@
 use publication::{ALL, BIAS, HIDDEN, MISSING, Manifest, Measure, OTHER, PLACE_ERROR, Sheet};
 use serde_json::{Value, json};
 
-/// What is said of every file that a spreadsheet opens.
+/// The note on every file that a spreadsheet opens.
 const GUARDED: &str = "Texts that a spreadsheet would read as a formula begin with an apostrophe.";
 
 /// The metadata of `data.csv`.

@@ -1,8 +1,8 @@
 //! The finest published unit around each sector: adaptive geography (products §7).
 //!
-//! Where a sector is hidden, the district, area or region around it speaks for it: each a whole unit that was
-//! measured and passed its own gate, never a unit less its published parts. A function of released cells and
-//! public code lists alone (privacy model §6).
+//! Where a sector is hidden, the district, area or region around it represents it: each a whole unit that was measured
+//! and passed its own gate, never a unit minus its published parts. A function of released cells and public code lists
+//! alone (privacy model §6).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,11 +17,11 @@ use crate::error::{Error, Result};
 const UNITS: [Dimension; 4] =
     [Dimension::Sector, Dimension::District, Dimension::Area, Dimension::Region];
 
-/// Published cells by unit and by what else they are told apart by.
+/// Published cells by unit and by their other dimensions.
 type Published<'sheet> = BTreeMap<(Dimension, &'sheet str, Vec<&'sheet str>), &'sheet Row>;
 
-/// `finest.csv` of a release: for each sector and group the finest unit that is published, and its people;
-/// `None` when no table is by sector.
+/// `finest.csv` of a release: for each sector and group the finest unit that is published, and its people; `None` when
+/// no table groups by sector.
 ///
 /// # Errors
 /// A fault when a row cannot be written.
@@ -31,7 +31,7 @@ pub fn csv(codes: &Codes, sheet: &Sheet) -> Result<Option<Vec<u8>>> {
         .filter(|at| sheet.keys.get(*at).is_some_and(|it| !place(it)))
         .collect();
     let (mut published, mut groups) = (Published::new(), BTreeSet::new());
-    // What is left of a whole beside its published parts is no unit.
+    // The remainder of a unit without its published parts is not a unit.
     let whole = |row: &&Row| row.labels.iter().all(|it| *it != OTHER);
     for row in sheet.rows.iter().filter(whole) {
         let mut places =

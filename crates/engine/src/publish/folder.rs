@@ -1,4 +1,4 @@
-//! Writes a release folder whole or not at all, and finishes what a killed command left of one.
+//! Writes a release folder atomically, and recovers what a killed command left behind.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -26,11 +26,11 @@ pub struct Draft<'disk> {
 const DRAFT: &str = ".draft-";
 
 impl<'disk> Draft<'disk> {
-    /// Starts a folder below `releases`, with room for so many bytes; called before anything is counted or charged, so that
-    /// a folder that cannot be written costs nothing.
+    /// Starts a folder below `releases`, and reserves the given number of bytes; called before anything is counted or
+    /// charged, so that a folder that cannot be written costs nothing.
     ///
     /// # Errors
-    /// A fault when the folder cannot be written, or has no room.
+    /// A fault when the folder cannot be written, or the disk is full.
     pub fn start(
         disk: &'disk dyn Disk,
         releases: &Path,
@@ -46,7 +46,7 @@ impl<'disk> Draft<'disk> {
         Ok(draft)
     }
 
-    /// Gives the draft the name of its release, and its room to what is written from now on.
+    /// Gives the draft the name of its release, and frees the reserved space for the files that follow.
     ///
     /// # Errors
     /// A fault when it cannot be renamed.
@@ -65,7 +65,7 @@ impl<'disk> Draft<'disk> {
     pub fn write_data(&self, sheet: &Sheet, codes: &Codes, manifest: &mut Manifest) -> Result<()> {
         let metadata = serde_json::to_vec_pretty(&csvw::metadata(sheet, manifest))
             .map_err(|cause| Error::fault(Code::F20, cause.to_string()))?;
-        // Side by side: of a long code list each takes seconds.
+        // In parallel: with a long code list each takes seconds.
         let (table, columns) = std::thread::scope(|scope| {
             let columns = scope.spawn(|| parquet::bytes(sheet));
             (sheet.to_csv(), columns.join())
@@ -110,7 +110,7 @@ impl<'disk> Draft<'disk> {
         Ok(blake3::hash(&bytes).to_hex().to_string())
     }
 
-    /// All files are of the minute of the release: when each was written tells how long its cells took.
+    /// All files get the minute of the release as their time: real write times would reveal how long the cells took.
     fn date(&self, created: &str) -> Result<()> {
         let wrong = |cause: jiff::Error| Error::fault(Code::F02, cause.to_string());
         let minute = created.parse::<Timestamp>().map_err(wrong)?.as_second();
@@ -159,10 +159,10 @@ fn show(disk: &dyn Disk, draft: &Path, path: &Path) -> Result<()> {
 }
 
 /// Reads the release whose manifest has the digest that the ledger recorded; finishes its folder first where a killed
-/// command left it beside.
+/// command left it as a draft.
 ///
 /// # Errors
-/// `F21` when it is not there; a fault when it is not what was published.
+/// `F21` when it is not there; a fault when it differs from what was published.
 pub fn read(disk: &dyn Disk, path: &Path, recorded: &str) -> Result<Publication> {
     finish(disk, path, recorded)?;
     Publication::read_on(&|it| disk.read(it), path, Some(recorded))
@@ -177,10 +177,10 @@ pub fn read_manifest(disk: &dyn Disk, path: &Path, recorded: &str) -> Result<Man
     Manifest::read(&|it| disk.read(it), path, Some(recorded))
 }
 
-/// Makes sure that a release which the ledger has recorded can be read: finishes what a killed command left beside.
+/// Makes sure that a release which the ledger has recorded can be read: finishes a draft that a killed command left.
 ///
 /// # Errors
-/// `F21` when it is neither in its place nor beside it; a fault when it cannot be renamed.
+/// `F21` when it exists neither as a release nor as a draft; a fault when it cannot be renamed.
 pub(crate) fn finish(disk: &dyn Disk, path: &Path, recorded: &str) -> Result<()> {
     if disk.list(path).is_ok() {
         return Ok(());
@@ -190,7 +190,7 @@ pub(crate) fn finish(disk: &dyn Disk, path: &Path, recorded: &str) -> Result<()>
     if digest(disk, &draft).is_some_and(|it| it == recorded) {
         return show(disk, &draft, path);
     }
-    // It may have been finished between the two looks.
+    // It may have been finished between the two checks.
     disk.list(path).map(drop).map_err(|_| {
         Error::fault(Code::F21, format!("{id} was published, but its folder is missing"))
             .at(path.display())

@@ -59,7 +59,7 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
     };
     let tables = plan.marginals().zip(&released.tables);
     let tables = tables.map(|((family, it), table)| {
-        // A clipped count of people stands in no file: it is the other side of shares.
+        // A clipped count of people appears in no file: it is only the denominator of shares.
         let printed = !family.is_twin(it);
         let cells = if printed { (table.cells.len(), plan.cells(family, it)) } else { (0, 0) };
         let record = record(&it.name, it.gate_cost(), cells.0, cells.1, table);

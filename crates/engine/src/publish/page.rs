@@ -17,7 +17,7 @@ use crate::report::{
     Web, WebKind, WebRow,
 };
 
-/// What a page says beside the releases themselves.
+/// What a page shows in addition to the releases themselves.
 pub struct Account<'page> {
     /// What the operator is called.
     pub instance: &'page str,
@@ -33,7 +33,7 @@ pub struct Account<'page> {
     pub synthetic: bool,
     /// Who and what was left out of it.
     pub grounds: Grounds,
-    /// Distance from the truth, which only a simulation knows.
+    /// Error against the ground truth, which only a simulation knows.
     pub truth: Option<Vec<TruthRow>>,
 }
 
@@ -57,7 +57,7 @@ impl<'page> Tables<'page> {
         self.sheet.level(found.next().map_or("", |it| &it.name), keys)
     }
 
-    /// The tables of the family whose rows are by `dimension`.
+    /// The tables of the family whose rows are grouped by `dimension`.
     fn of_rows(self, dimension: Dimension) -> Self {
         let own = self.families.iter().find(|it| it.rows == [dimension]);
         Self { families: own.map(std::slice::from_ref).unwrap_or_default(), ..self }
@@ -113,7 +113,7 @@ fn named(geography: &Geography, code: &str) -> String {
     }
 }
 
-/// What was measured, and of which days of the month; releases about the same are said once.
+/// What was measured, and on which days of the month; releases with the same subject are listed once.
 fn about(manifests: &[&Manifest]) -> String {
     let mut all: Vec<String> = manifests
         .iter()
@@ -305,7 +305,7 @@ fn costs(manifest: &Manifest) -> Vec<MarginalCost> {
     manifest.marginals.iter().map(cost).collect()
 }
 
-/// What is told of each family of a release as a whole.
+/// The quality figures of each family of a release.
 fn quality(manifest: &Manifest) -> impl Iterator<Item = QualityFigures> + '_ {
     let ratio = |it: Option<Share>| it.map(|Share { value, lo, hi }| Ratio { value, lo, hi });
     manifest.quality.iter().map(move |it| QualityFigures {

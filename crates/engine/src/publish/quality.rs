@@ -1,4 +1,4 @@
-//! The quality block of a release: what is told of its families as a whole (products §5).
+//! The quality block of a release: summary figures for each of its families (products §5).
 
 use privacy::consistency::Stretch;
 use privacy::{HistogramBin, NoisyParts, ShareLost};
@@ -50,7 +50,7 @@ fn bin_of(bin: &HistogramBin) -> CellsBin {
     CellsBin { from, people: share_of(share, share - half_width, share + half_width) }
 }
 
-/// The factors of the published cells in short; none without any.
+/// A summary of the rescaling factors of the published cells; none without any.
 fn dilution_of(factors: &[Stretch]) -> Option<RescalingFactor> {
     let cells = f64::from(u32::try_from(factors.len()).ok()?);
     let mean = |of: fn(&Stretch) -> f64| rounded(factors.iter().map(of).sum::<f64>() / cells);
@@ -99,7 +99,7 @@ mod tests {
         assert!(found.lo < 0.95 && 0.95 < found.hi && found.hi - found.lo < 0.02, "{found:?}");
         // Two visits of each of 10,000 people are as much as 156 people may have at most.
         assert!(visible(10_000, 100, 2).is_some());
-        // Nobody says how few there are: none, some, or all of them.
+        // The exact small number is not revealed: only none, some, or all of them.
         assert_eq!([(570, 0), (120, 1), (0, 20)].map(|it| visible(5_000, it.0, it.1)), [None; 3]);
     }
 }

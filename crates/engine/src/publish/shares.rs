@@ -1,7 +1,7 @@
 //! Reach, composition and index of released cells: pure post-processing under the guard.
 //!
-//! A share is printed only if both counts were released, belong to one clip family, and what is
-//! left of the whole passes the guard of privacy model §4. Definitions: products §4.
+//! A share is printed only if both counts were released, belong to one clip family, and the rest of the total passes
+//! the guard of privacy model §4. Definitions: products §4.
 
 use privacy::consistency::Figure;
 use privacy::derived;
@@ -22,12 +22,12 @@ pub(super) fn of<'release>(
         std::ptr::eq(of, family) && it.weights.is_some() == marginal.weights.is_some()
     };
     let in_print = |of: &Family, it: &Marginal| std::ptr::eq(of, family) && !of.is_twin(it);
-    // The whole of a share of a group: the same people with any row cell at all, as it is guarded and as it is printed.
+    // The denominator of a group's share: the same people with any row cell, both as guarded and as printed.
     let base = find(released, |of, it| alike(of, it) && !it.rows && it.by == marginal.by);
     let printed = find(released, |of, it| in_print(of, it) && !it.rows && it.by == marginal.by);
     let everybody = find(released, |of, it| alike(of, it) && !it.rows && it.by.is_empty());
     let all = find(released, |of, it| in_print(of, it) && !it.rows && it.by.is_empty());
-    // The whole of a composition: the same row cell, all people.
+    // The denominator of a composition: the same row cell, all people.
     let parent =
         find(released, |of, it| alike(of, it) && it.rows == marginal.rows && it.by.is_empty());
     let width = marginal.by.iter().fold(1, |width, &it| {
@@ -60,7 +60,7 @@ fn find(released: &Released, wanted: impl Fn(&Family, &Marginal) -> bool) -> Opt
     all.find(|((family, marginal), _)| wanted(family, marginal)).map(|it| it.1)
 }
 
-/// Whether the guard lets the share of a part in a whole pass, by what was released of both; `None` when it does not.
+/// Whether the guard allows the share of a part in a total, judged by their released values; `None` when it does not.
 fn may_be_said((part, cell): (&Table, u64), (whole, of): (&Table, u64)) -> Option<()> {
     let (y_part, y_whole) = (part.people(cell)?, whole.people(of)?);
     let gates = [whole.mechanism.gate(of), part.mechanism.gate(cell)];
@@ -69,7 +69,7 @@ fn may_be_said((part, cell): (&Table, u64), (whole, of): (&Table, u64)) -> Optio
     derived::share_allowed(y_whole, y_part, gates[0].floor, margin).then_some(())
 }
 
-/// The people of the whole as they are printed, and the share of the part.
+/// The people of the total as they are printed, and the share of the part.
 fn quotient((part, cell): (&Table, u64), (whole, of): (&Table, u64)) -> Option<(i64, Ratio)> {
     let (part, whole) = (part.figure(cell)?, whole.figure(of)?);
     let people = |it: &Figure| f64::from(u32::try_from(it.people).unwrap_or(u32::MAX));
@@ -78,7 +78,7 @@ fn quotient((part, cell): (&Table, u64), (whole, of): (&Table, u64)) -> Option<(
 }
 
 /// How far a number may be above and below the truth, relative to it: a small one that is shown is likely too high, and
-/// its interval knows.
+/// its interval reflects that.
 fn errors(it: &Figure) -> [f64; 2] {
     let people = |it: u64| f64::from(u32::try_from(it).unwrap_or(u32::MAX));
     let own = people(it.people).max(1.0);

@@ -42,7 +42,7 @@ pub fn sheet(released: &Released) -> Sheet {
     let mut words = Words::default();
     let question = plan.is_question();
     for ((family, marginal), table) in plan.marginals().zip(&released.tables) {
-        // Of people who are told of whole, the clipped count is the other side of shares alone.
+        // If people are published unclipped, the clipped count is only the denominator of shares.
         if family.is_twin(marginal) {
             continue;
         }
@@ -62,7 +62,7 @@ pub fn sheet(released: &Released) -> Sheet {
                     .map(|it| sum(plan, (family, marginal), table, *it, cell))
                     .collect(),
                 quantiles: ranked.and_then(|it| quantiles(table, it, cell)).unwrap_or_default(),
-                // Who asks a question divides for himself.
+                // Answers have no shares: the analyst computes them.
                 shares: shown.filter(|_| !question).map(&shares).unwrap_or_default(),
                 bias: shown.and_then(|it| table.figure(it)).map_or(0, bias),
             });
@@ -88,7 +88,7 @@ pub fn sheet(released: &Released) -> Sheet {
 
 /// The labels of a table's cells one after the other, in the sheet's columns.
 struct Labels {
-    /// The words of each column, and by how many cells they change.
+    /// The labels of each column, and its stride in cells.
     columns: Vec<(Vec<Word>, usize)>,
     cell: usize,
 }
@@ -179,8 +179,8 @@ fn estimate(table: &Table, cell: u64) -> Option<Estimate> {
     })
 }
 
-/// A released sum of a cell with its 95 % interval, cut to zero and more; none that one person may hold a fiftieth
-/// of (privacy model §4, dominance).
+/// A released sum of a cell with its 95 % interval, clamped at zero; none if one person may hold a fiftieth of it
+/// (privacy model §4, dominance).
 fn sum(
     plan: &PrivatePlan,
     (family, marginal): (&Family, &Marginal),
@@ -194,7 +194,7 @@ fn sum(
     let value = i64::try_from(*drawn.values.get(at)?).ok()?;
     let (lo, hi) = (*drawn.edges.get(at)?)?;
     let (lo, hi) = (i64::try_from(lo).ok()?, i64::try_from(hi).ok()?);
-    // An average day is of the days that were loaded.
+    // An average day is taken over the days that were loaded.
     let own = marginal.sums.get(which).filter(|it| it.days.is_some());
     let days = own.map_or(1, |it| it.cap_on(plan.kind_of_day(family, marginal, cell)));
     let days = i64::try_from(days).ok()?.max(1);

@@ -1,12 +1,12 @@
-//! Weights to the census: how many people of the population a published cell stands for.
+//! Weights to the census: how many people of the population a published cell represents.
 //!
-//! Takes printed cells of a release, printed cells of a residents release of the same period, and a census;
-//! gives `weighted.csv`, a row for each row of `data.csv`. (1) A class (home, gender and age band, as far as
-//! the cell, the residents and the census tell them) has one factor: adults of the census over printed
-//! residents, from 1/W to W. (2) A cell counts its factor times its people or, where all its parts by finer
-//! classes are published, the sum of theirs. (3) A total under the floor is hidden, as a hidden cell is.
-//! Guarantee: post-processing of released numbers and public facts: it costs nothing and promises what they
-//! promise. Source: privacy model §11; products §6.
+//! Takes printed cells of a release, printed cells of a residents release of the same period, and a census; gives
+//! `weighted.csv`, a row for each row of `data.csv`. (1) A class (home, gender and age band, as far as the cell, the
+//! residents and the census distinguish them) has one factor: adults of the census over printed residents, from 1/W to
+//! W. (2) A cell counts its factor times its people or, where all its parts by finer classes are published, the sum of
+//! theirs. (3) A total under the floor is hidden, as a hidden cell is.
+//! Guarantee: post-processing of released numbers and public facts: it costs nothing and has the same guarantee.
+//! Source: privacy model §11; products §6.
 
 mod factors;
 mod project;
@@ -27,11 +27,11 @@ use crate::error::{Error, Result};
 use crate::plan::{Family, Marginal, PrivatePlan};
 use crate::vault::population::Census;
 
-/// The W of privacy model §11: who serves less than 1 % of a class does not speak for it, and who serves more
-/// than a hundred times its residents has a wrong list.
+/// The W of privacy model §11: an operator that serves less than 1 % of a class does not represent it, and one that
+/// serves more than a hundred times its residents has a wrong list.
 const W_MAX: u32 = 100;
 
-/// What weights stand on.
+/// What the weights are based on.
 #[derive(Clone, Copy)]
 pub(crate) struct WeightBasis<'release> {
     /// A published residents release of the same period.
@@ -49,14 +49,14 @@ struct Weighed<'release> {
 }
 
 impl Weighed<'_> {
-    /// Whether its class tells all that the other's does, and more.
+    /// Whether its class is strictly finer than the other's.
     fn tells_more_than(&self, other: &Self) -> bool {
         let tells = |it: &Dimension| self.by.iter().any(|own| own.is_within(*it));
         self.by != other.by && other.by.iter().all(tells)
     }
 }
 
-/// The rows of a table, each weighed where that is possible.
+/// The rows of a table, each weighted where that is possible.
 type Level<'release> = Vec<(&'release Row, Option<Weighed<'release>>)>;
 
 /// People of the population in a cell, with the ends of a 95 % interval.
@@ -68,7 +68,7 @@ struct Total {
     by: String,
 }
 
-/// The bytes of `weighted.csv` and what they stand on; `None` when no published cell has a factor.
+/// The bytes of `weighted.csv` and their basis; `None` when no published cell has a factor.
 ///
 /// # Errors
 /// A fault when a row cannot be written.
@@ -131,13 +131,13 @@ fn measured(row: &Row, (total, is_missing): (Option<Total>, bool), floor: f64) -
     }
 }
 
-/// What the table of a row is by; not by what a remainder takes together.
+/// The dimensions of a row's table, without the one that a remainder sums over.
 fn told(sheet: &Sheet, row: &Row) -> Vec<Dimension> {
     let labels = sheet.keys.iter().zip(&row.labels);
     labels.filter(|it| ![ALL, OTHER].contains(&it.1.as_str())).map(|it| *it.0).collect()
 }
 
-/// Finds for each row of a table the factor of the most telling class that has one.
+/// Finds for each row of a table the factor of the finest class that has one.
 fn weigh<'release>(
     plan: &'release PrivatePlan,
     sheet: &Sheet,
@@ -218,7 +218,7 @@ fn gathered<'release>(
     wholes
 }
 
-/// Adds parts up. First-order propagation: errors of cells are independent, those of one factor go together.
+/// Adds parts up. First-order propagation: errors of cells are independent, those of one factor are correlated.
 fn sum(parts: &[Weighed<'_>]) -> Total {
     let (mut people, mut down, mut up) = (0.0, 0.0, 0.0);
     let mut of_class = BTreeMap::<usize, (f64, f64)>::new();

@@ -1,6 +1,7 @@
-//! The cells of all tables of a plan in one row, and how they add up.
+//! A single index over the cells of all tables of a plan, and the sums that relate them.
 //!
-//! Which cell lies in which is read off the public code lists: no data is looked at here. Proof: ../release.md.
+//! Which cell lies in which is read off the public code lists: no data is read here.
+//! Proof: ../release.md.
 
 use std::collections::BTreeMap;
 
@@ -20,7 +21,7 @@ pub(super) struct CellIndex<'plan> {
     starts: Vec<usize>,
 }
 
-/// A relation, the place of its whole, and the remainder of the plan that is paid for it.
+/// A relation, the position of its total, and the remainder that the plan pays for.
 pub(super) struct Sum {
     pub(super) relation: Relation,
     pub(super) whole: u64,
@@ -106,8 +107,8 @@ impl<'plan> CellIndex<'plan> {
         (sums, known.len())
     }
 
-    /// What distinguishes the parts and what is left of it in the whole: sectors in districts are the
-    /// same step whatever else the tables are by, so that the kernel can withdraw in columns.
+    /// The dimension that the parts are summed over, and what remains of it in the total. Sectors in districts are the
+    /// same step whatever else the tables group by, so that the kernel can suppress by column.
     fn summed_over(&self, whole: usize, parts: usize) -> [Vec<Dimension>; 2] {
         let only = |one: usize, other: usize| {
             let (one, other) = (&self.tables[one].1.by, &self.tables[other].1.by);
@@ -118,8 +119,8 @@ impl<'plan> CellIndex<'plan> {
         [only(parts, whole), only(whole, parts)]
     }
 
-    /// Cells of people that two families have: whoever has a kept cell of one has one of the other. Clipped
-    /// people of two families count differently.
+    /// Cells of people that two families have: a person with a kept cell in one has one in the other. Clipped people of
+    /// two families count differently.
     fn repeated(&self, over: usize) -> impl Iterator<Item = Sum> + '_ {
         let same = |one: usize, other: usize| {
             let [(own, it), (family, of)] = [self.tables[one], self.tables[other]];
@@ -142,7 +143,7 @@ impl<'plan> CellIndex<'plan> {
         })
     }
 
-    /// Cells of people that are counted whole, each beside the same people clipped.
+    /// Cells of unclipped people, each paired with the cell of the same people clipped.
     pub(super) fn twins(&self) -> Vec<(CellId, CellId)> {
         let twin = |whole: usize| {
             let (family, it) = self.tables[whole];
@@ -165,7 +166,7 @@ impl<'plan> CellIndex<'plan> {
         cells.collect()
     }
 
-    /// Cells of people counted whole in a clipped family whose table has no clipped twin: a sparse one went whole.
+    /// Cells of unclipped people in a clipped family whose clipped twin table was suppressed as sparse.
     pub(super) fn without_twin(&self) -> Vec<CellId> {
         let with: Vec<usize> = self.twins().iter().map(|it| self.table(it.0)).collect();
         let all = self.tables.iter().enumerate();
@@ -185,7 +186,7 @@ impl<'plan> CellIndex<'plan> {
         let mut pairs = Vec::new();
         for ((whole_at, (family, whole)), wholes) in all() {
             for ((at, (own, parts)), table) in all() {
-                // Whoever has a kept cell in one family has one in every other.
+                // A person who has a kept cell in one family has one in every other.
                 let holds = if std::ptr::eq(*family, *own) {
                     family.contains(whole, parts)
                 } else {

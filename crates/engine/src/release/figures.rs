@@ -1,6 +1,7 @@
-//! What is printed of the settled tables: whole people that add up, each with its interval.
+//! The printed figures of the tables after suppression: integers that add up, each with its interval.
 //!
-//! A function of what passed its gate and stayed, and of public figures. Nothing is reconciled across families.
+//! A function of the cells that passed their gates and were not suppressed, and of public parameters. Nothing is
+//! reconciled across families.
 //! Proof: ../release.md, privacy consistency.md. Source: privacy model §6 (consistency).
 
 use std::collections::BTreeMap;
@@ -14,10 +15,10 @@ use super::cell_index::CellIndex;
 use crate::error::{Error, Result};
 use crate::plan::PrivatePlan;
 
-/// Gives every cell of `tables` and `others` the figure that is printed of it.
+/// Gives every cell of `tables` and `others` its printed figure.
 ///
 /// # Errors
-/// A fault when the numbers are no release of the plan's tables.
+/// A fault when the numbers are not a release of the plan's tables.
 pub(super) fn add(plan: &PrivatePlan, tables: &mut [Table], others: &mut [Table]) -> Result<()> {
     let cell_index = CellIndex::new(plan);
     let sums = cell_index.sums_in_families().0;
@@ -39,7 +40,7 @@ pub(super) fn add(plan: &PrivatePlan, tables: &mut [Table], others: &mut [Table]
         table.figures = table.cells.iter().filter_map(of).collect();
     }
     cut_at_bases(plan, &cell_index, tables);
-    // A remainder is measured for itself, and printed for itself.
+    // A remainder is measured and printed separately.
     for table in others {
         let measured: Vec<_> = numbers(table).map(Some).collect();
         table.figures =
@@ -52,8 +53,8 @@ fn numbers(table: &Table) -> impl Iterator<Item = Measured> + '_ {
     table.cells.iter().map(|it| Measured { noisy: it.1, gate: table.mechanism.gate(it.0) })
 }
 
-/// Cuts what is printed of clipped people at the people, counted whole, of the group that holds the cell:
-/// what is put back on average is too much for a cell of light users (privacy model §2).
+/// Caps the printed number of clipped people at the unclipped count of the group that contains the cell: the average
+/// rescaling is too much for a cell of light users (privacy model §2).
 fn cut_at_bases(plan: &PrivatePlan, cell_index: &CellIndex<'_>, tables: &mut [Table]) {
     let all: Vec<_> = plan.marginals().collect();
     for (at, (family, own)) in all.iter().enumerate() {

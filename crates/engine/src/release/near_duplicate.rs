@@ -1,7 +1,7 @@
-//! Categories that are nearly one of their sites: none of their cells is published.
+//! Near-duplicate categories, which consist almost entirely of one site: none of their cells is published.
 //!
-//! Families are settled each by itself. Where a site is nearly its whole category the two count the same
-//! people, and each would solve what the other withdrew. Decided from numbers that passed their gates, alone.
+//! Suppression treats each family separately. If a site is nearly its whole category, the two count the same people,
+//! and each would reveal the other's suppressed cells. The decision uses only numbers that passed their gates.
 //! Proof: ../release.md.
 
 use std::collections::BTreeSet;
@@ -51,7 +51,7 @@ pub(super) fn cells(
             let gates = [(totals, category), (site_totals, site)]
                 .map(|(table, cell)| table.mechanism.gate(cell.into()));
             let margin = derived::margin(gates[0].variance, gates[1].variance);
-            // Two families clip the same people differently: a quarter more tells nothing apart.
+            // Two families clip the same people differently: a quarter more does not distinguish them.
             let clipped = site_totals.mechanism.cut();
             derived::share_allowed(all, own + clipped * own.div_ceil(4), gates[0].floor, margin)
         });
@@ -161,9 +161,9 @@ mod tests {
         let by_gender: [(u64, u64); 4] = [(0, 5_000), (1, 5_010), (2, 4_000), (3, 5_000)];
         let law: [(u64, u64); 2] = [(0, 10_010), (1, 9_000)];
         check([&sites, &[], &law, &by_gender], &[(2, 0), (3, 0), (3, 1)]);
-        // Ten thousand more people tell the two apart.
+        // Ten thousand more people distinguish the two.
         check([&sites, &[], &[(0, 20_000), (1, 9_000)], &by_gender], &[]);
-        // A total that is not shown tells nothing apart; a site that is not shown gives nothing away.
+        // A hidden total distinguishes nothing; a hidden site reveals nothing.
         check([&sites[..2], &[(4, 3_000)], &law, &by_gender], &[(2, 0), (3, 0), (3, 1)]);
         check([&sites[..2], &[], &law, &by_gender], &[]);
     }

@@ -1,10 +1,12 @@
-//! Tables by places that cut the others, as authorities cut districts: published where they say nothing new.
+//! Tables by a non-nested geography, such as authorities that cut across districts: published only if they reveal
+//! nothing new.
 //!
-//! (1) A cell of such a table is a sum of sectors. (2) What a published whole of the lattice leaves beside its
-//! published sectors and wholes is its rest; each unpublished sector is in the rest of the finest published whole
-//! around it. (3) The cell stays if it holds all or none of every rest: then its people follow from what the
-//! lattice publishes. (4) It goes if it is nearly one of its parts, or nearly what it is a part of.
-//! Decided from numbers that passed their gates, alone. Proof: ../release.md.
+//! (1) A cell of such a table is a sum of sectors. (2) The rest of a published total of the lattice is that total minus
+//! its published sectors and subtotals; each unpublished sector is in the rest of the finest published total that
+//! contains it. (3) The cell is kept if it holds all or none of every rest: its people then follow from what the
+//! lattice publishes. (4) It is suppressed if it nearly equals one of its parts, or a cell that contains it. The
+//! decision uses only numbers that passed their gates.
+//! Proof: ../release.md.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,9 +17,9 @@ use super::Table;
 use super::cell_index::CellIndex;
 use crate::plan::{Family, Marginal, PrivatePlan};
 
-/// Takes from the tables across the lattice what must not leave; all other tables are settled.
+/// Suppresses the unsafe cells of the non-nested tables; suppression of all other tables must be complete.
 ///
-/// Returns how many cells were taken.
+/// Returns how many cells were suppressed.
 pub(super) fn withdraw(plan: &PrivatePlan, tables: &mut [Table]) -> usize {
     let cell_index = CellIndex::new(plan);
     let across: Vec<usize> = (0..)
@@ -37,7 +39,7 @@ pub(super) fn withdraw(plan: &PrivatePlan, tables: &mut [Table]) -> usize {
     before - cells(tables)
 }
 
-/// The cells across that are but for fewer than a quorum one of their parts, or what they are part of.
+/// The non-nested cells that differ by less than a quorum from one of their parts, or from a cell that contains them.
 fn nearly_another(
     plan: &PrivatePlan,
     cell_index: &CellIndex<'_>,
@@ -97,7 +99,7 @@ fn says_more(
     new
 }
 
-/// What a table is by beside the place of the home.
+/// The dimensions of a table other than the place of the home.
 fn groups(table: &Marginal) -> BTreeSet<Dimension> {
     table.by.iter().copied().filter(|it| !it.is_home()).collect()
 }

@@ -1,8 +1,8 @@
-//! What is told of a family as a whole: how many cells people have, who is covered, who lacks an attribute.
+//! The quality figures of a family: how many cells people have, who is covered, who lacks an attribute.
 //!
-//! (1) A gate of everybody who has a cell is drawn. (2) How many cells people have is drawn beside it, and L is the
-//! least at which clipping takes next to nothing. (3) Each share is a pair of noisy sums, charged whether it is printed
-//! or not, and printed only where both sides are of many.
+//! (1) The count of all people with a cell is drawn through a gate. (2) The histogram of cells per person is drawn with
+//! it, and L is the smallest bound at which clipping removes almost nothing. (3) Each share is a pair of noisy sums,
+//! charged whether it is printed or not, and printed only if both sides cover many people.
 //! Proof: ../release.md, privacy cells_per_person.md and proportion.md. Source: products §5; privacy model §14.
 
 use privacy::{CellLimit, Clipping, Entropy, HistogramBin, NoisyParts, PartSums, Rescaling, Rho};
@@ -15,11 +15,11 @@ use crate::plan::{Family, PrivatePlan};
 /// The measured figures of a family.
 #[derive(Clone, Debug)]
 pub struct Quality {
-    /// What clips people, where they are clipped and enough are there to measure it.
+    /// The clipping parameters, if people are clipped and there are enough of them to measure these.
     pub bounding: Option<Bounding>,
     /// Of the people of the frame: who has a cell, and who has none.
     pub coverage: Option<NoisyParts>,
-    /// Of all people: who has every attribute that the tables are by, and who lacks one.
+    /// Of all people: who has every attribute that the tables group by, and who lacks one.
     pub frame: Option<NoisyParts>,
     /// Of the visits of the frame: those to sites, and those whose host was encrypted.
     pub visibility: Option<NoisyParts>,
@@ -30,11 +30,11 @@ pub struct Quality {
 pub struct Bounding {
     /// L: how many full cells fill the norm of a person.
     pub limit: CellLimit,
-    /// The share of people's cells that it takes.
+    /// The share of people's cells that clipping removes.
     pub taken: Clipping,
     /// How many cells people have, as it is published.
     pub histogram: Vec<HistogramBin>,
-    /// Measures what it takes from each table; none where it takes nothing that was seen.
+    /// Measures what clipping removes from each table; none if no loss was observed.
     pub(super) rescaling: Option<Rescaling>,
 }
 

@@ -1,8 +1,9 @@
-//! Quantiles of a measure over the people of cells that stayed: drawn last, behind the gates that opened.
+//! Quantiles of a measure over the people of published cells: drawn last, and only for cells that passed their gates.
 //!
-//! (1) Bins are drawn only of a cell that is published, all of them. (2) The draw asks for the gate of the cell.
-//! (3) What leaves are quantiles at the shares of one public list, whichever was asked for; the bins' numbers are
-//! dropped here. Proof: ../release.md, privacy binned_quantile.md. Source: privacy model §3 (quantiles).
+//! (1) All bins of a published cell are drawn, and none of any other cell. (2) The draw requires the cell's opened
+//! gate. (3) The output is the quantiles at the shares of one public list, whichever was requested; the bin counts are
+//! discarded here.
+//! Proof: ../release.md, privacy binned_quantile.md. Source: privacy model §3 (quantiles).
 
 use error::Code;
 use privacy::{BinnedQuantile, Entropy, Percent, QuantileBins};
@@ -25,10 +26,10 @@ pub struct Ranked {
     pub values: Vec<Option<[QuantileBins; Percent::GRID.len()]>>,
 }
 
-/// Draws the bins of the cells that stand in `tables`, and keeps their quantiles; `counts` are the exact ones.
+/// Draws the bins of the cells that remain in `tables`, and keeps their quantiles; `counts` are the exact ones.
 ///
 /// # Errors
-/// A fault when a cell stands there whose gate did not open, or when the system's generator fails.
+/// A fault when one of these cells did not pass its gate, or when the system's generator fails.
 pub(super) fn draw(
     plan: &PrivatePlan,
     tables: &mut [Table],

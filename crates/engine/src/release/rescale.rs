@@ -1,4 +1,5 @@
-//! The factor of each published cell: it puts back what clipping removed from cells of its size and group of people.
+//! The rescaling factor of each published cell: it adds back what clipping removed from cells of its size and group of
+//! people.
 //!
 //! Losses are drawn when suppression is complete, so that hidden cells move no factor. Proof: ../release.md, privacy rescaling.md.
 //! Source: privacy model §14.
@@ -14,7 +15,7 @@ use crate::plan::{Family, Marginal, PrivatePlan};
 /// 128 groups, as many as there are postcode areas: the losses of more groups are mostly noise.
 const GROUPS_MAX: u64 = 128;
 
-/// Gives each cell of `tables` its factor; `counts` are the exact ones, `quality` is of the families.
+/// Gives each cell of `tables` its factor; `counts` are the exact ones, `quality` holds the families' figures.
 ///
 /// # Errors
 /// A fault when the system's generator fails.
@@ -71,7 +72,7 @@ pub(super) fn remainders(
     }
 }
 
-/// Whether the losses of a table are measured: it is by row cells, and its people are clipped.
+/// Whether the losses of a table are measured: it groups by row cells, and its people are clipped.
 pub(super) fn is_measured(family: &Family, marginal: &Marginal) -> bool {
     marginal.weights.is_some() && family.is_on_rows(marginal)
 }

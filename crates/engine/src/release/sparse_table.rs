@@ -1,7 +1,7 @@
-//! Tables that are mostly hidden where sums of two kinds cross: none of their cells is published.
+//! The sparse table rule: a mostly hidden table in which two kinds of sums cross is not published at all.
 //!
-//! Nothing certifies hidden cells that two kinds of published sums meet in, so the sums would be withdrawn.
-//! Instead the finer table goes, whole, as if the policy did not have it. Decided from released numbers alone.
+//! Hidden cells that lie in two kinds of published sums cannot be certified as safe, so the sums would be suppressed.
+//! Instead the whole finer table is dropped, as if the policy did not have it. The decision uses only released numbers.
 //! Proof: ../release.md.
 
 use std::collections::BTreeSet;
@@ -10,7 +10,7 @@ use super::Table;
 use super::cell_index::CellIndex;
 use crate::plan::{PrivatePlan, untied};
 
-/// The tables of the lattice of `plan` that stay, in plan order; those across it are not among them.
+/// The tables of the lattice of `plan` that are kept, in plan order; non-nested tables are not among them.
 pub(super) fn kept(plan: &PrivatePlan, tables: &[Table]) -> Vec<bool> {
     let mut kept: Vec<bool> =
         plan.marginals().map(|(family, it)| !family.is_non_nested(it)).collect();
@@ -20,8 +20,8 @@ pub(super) fn kept(plan: &PrivatePlan, tables: &[Table]) -> Vec<bool> {
     kept
 }
 
-/// The first crossed table that shows fewer than half of its cells where their sums are shown, if the
-/// others can be settled without it.
+/// The first crossed table that shows fewer than half of its cells where their sums are shown, if the others can be
+/// protected without it.
 fn sparsest(plan: &PrivatePlan, tables: &[Table], kept: &[bool]) -> Option<usize> {
     let own = plan.only(kept);
     let places: Vec<usize> = (0..kept.len()).filter(|&it| kept[it]).collect();

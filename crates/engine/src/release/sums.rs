@@ -1,9 +1,9 @@
-//! Sums of a measure over the people of cells that stayed: drawn last, behind the gates that opened.
+//! Sums of a measure over the people of published cells: drawn last, and only for cells that passed their gates.
 //!
-//! (1) A sum is said only of a cell that is published, so what was withdrawn is never drawn. (2) It asks for the
-//! gate of the cell. (3) Each person adds up to a cap, where that is known before; else what people's amounts come to is
-//! drawn first, and whoever has far more is clipped. (4) It leaves cut to zero and more. Proof: ../release.md, privacy
-//! clamped_sum.md and clipped_sum.md. Source: privacy model §3 (sums), §14.
+//! (1) Only a published cell gets a sum, so nothing is drawn for a suppressed one. (2) The draw requires the cell's
+//! opened gate. (3) Each person contributes up to a cap, if one is known in advance; otherwise the distribution of
+//! people's totals is drawn first, and people far above it are clipped. (4) The result is clamped at zero.
+//! Proof: ../release.md, privacy clamped_sum.md and clipped_sum.md. Source: privacy model §3 (sums), §14.
 
 use std::collections::BTreeMap;
 
@@ -31,17 +31,17 @@ pub struct Summed {
     pub sigma: f64,
     /// What people were clipped to, where that was measured.
     pub bound: Option<AmountBound>,
-    /// One noisy value for each of the table's cells, cut to zero and more.
+    /// One noisy value for each of the table's cells, clamped at zero.
     pub values: Vec<u64>,
-    /// Beside each value its 95 % interval, in units of the measure; none where one person may hold a fiftieth of it
+    /// The 95 % interval of each value, in units of the measure; none where one person may hold a fiftieth of it
     /// (privacy model §4, dominance).
     pub edges: Vec<Option<(u64, u64)>>,
 }
 
-/// Draws the sums of the cells that stand in `tables`; `counts` are the exact ones.
+/// Draws the sums of the cells that remain in `tables`; `counts` are the exact ones.
 ///
 /// # Errors
-/// A fault when a cell stands there whose gate did not open, or when the system's generator fails.
+/// A fault when one of these cells did not pass its gate, or when the system's generator fails.
 pub(super) fn draw(
     plan: &PrivatePlan,
     tables: &mut [Table],
@@ -111,7 +111,7 @@ impl Of<'_> {
             let of_many =
                 sum_is_of_many(&(u128::from(noisy) << bits).into(), (cap << bits).into(), variance);
             let sigma = variance.to_f64().sqrt() / f64::from(1_u32 << bits);
-            // What is told from a threshold on is told where noise was high.
+            // A value that is published only above a threshold is more often published when its noise is high.
             let least = u64::try_from(least >> bits).unwrap_or(u64::MAX);
             let (value, around) = self.table.factor(at).sum(noisy, sigma, least, cap);
             values.push(value);
@@ -121,7 +121,7 @@ impl Of<'_> {
         Ok(Summed { measure: self.sum.measure, sigma, bound: None, values, edges })
     }
 
-    /// People are clipped by what all their amounts come to, which is drawn first beside any gate of the table.
+    /// People are clipped by their total amount, whose bound is drawn first, using any opened gate of the table.
     fn clipped(&self, entropy: &mut dyn Entropy) -> Result<Summed> {
         let mechanism: ClippedSum = self.plan.clipped_sum(self.marginal, self.sum)?;
         let measure = self.sum.measure;
@@ -147,7 +147,7 @@ impl Of<'_> {
     }
 }
 
-/// Why nothing was said of clipped people whose gate had opened.
+/// Why no sum was drawn for clipped people whose cell passed its gate.
 pub(super) fn not_drawn(cause: WeightedSumError) -> Error {
     match cause {
         WeightedSumError::Entropy(cause) => no_randomness(cause),

@@ -1,10 +1,11 @@
-//! What subtraction would give, settled before anything leaves: remainders measured, cells withdrawn.
+//! Complementary suppression: measures remainders and hides the cells that subtraction could exploit, before anything
+//! is published.
 //!
-//! (1) Tables that are mostly hidden where sums cross go whole. (2) The others become one lattice: each cell of a
-//! coarser table is the sum of cells of a finer one. (3) A part that is nearly its whole must go, and a
-//! category that is nearly one site. (4) OTHER is
-//! measured where the policy pays for it. (5) The kernel withdraws cells until nothing of fewer than a quorum
-//! follows from what stays. (6) Places that cut the others are published where they say nothing new. Only step 4 sees more than released numbers; it draws by the quorum mechanism.
+//! (1) Mostly hidden tables in which sums cross are dropped. (2) The others become one lattice: each cell of a coarser
+//! table is the sum of cells of a finer one. (3) A part that nearly equals its total is suppressed, as is a category
+//! that is nearly one site. (4) OTHER is measured where the policy pays for it. (5) The kernel suppresses cells until
+//! no group smaller than a quorum can be derived from the rest. (6) Non-nested places are published if they reveal
+//! nothing new. Only step 4 sees more than released numbers; it uses the thresholded discrete Gaussian.
 //! Proof: ../release.md, privacy residual.md.
 
 use error::Code;
@@ -21,9 +22,9 @@ use crate::count::Bounded;
 use crate::error::{Error, Result};
 use crate::plan::{PrivatePlan, Untied, untied};
 
-/// Takes from `tables` what must not leave, and measures the remainders; `counts` are the exact ones.
+/// Suppresses the unsafe cells of `tables`, and measures the remainders; `counts` are the exact ones.
 ///
-/// Returns one table a remainder, in plan order, and how many cells were taken.
+/// Returns one table per remainder, in plan order, and how many cells were suppressed.
 ///
 /// # Errors
 /// A fault when the system's generator fails.
@@ -66,7 +67,7 @@ pub(super) fn tables(
     Ok((others.collect::<Result<_>>()?, suppressed))
 }
 
-/// The same for tables that all stay.
+/// The same for tables that are all kept.
 fn lattice(
     plan: &PrivatePlan,
     tables: &mut [Table],
@@ -118,8 +119,8 @@ fn lattice(
     Ok((others, suppression.suppressed.len() + suppression.others_suppressed.len()))
 }
 
-/// Settles until people who are counted whole and clipped are shown in both ways or in neither: a group whose
-/// clipped count is not there to be guarded beside its parts is not printed beside them.
+/// Repeats suppression until each group is shown both unclipped and clipped, or not at all: without its clipped count a
+/// group cannot be guarded against its parts, so it is not printed with them.
 fn together(
     cell_index: &CellIndex<'_>,
     lattice: &Lattice,
@@ -146,7 +147,7 @@ fn together(
     }
 }
 
-/// The remainder of the plan that is paid for a relation, and the place of the relation's whole.
+/// The remainder that the plan pays for in a relation, and the position of the relation's total.
 fn paid(sums: &[Sum], relation: RelationId) -> Option<(usize, u64)> {
     let sum = sums.get(relation.0)?;
     Some((sum.remainder?, sum.whole))

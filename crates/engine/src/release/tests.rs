@@ -1,4 +1,4 @@
-//! Small worlds: what leaves, what is withdrawn, and what clipping does.
+//! Small worlds: what is published, what is suppressed, and what clipping does.
 
 use ledger::{ChargeRequest, Ledger, PlanHash};
 use privacy::{BoundingKey, CellLimit, Floor, SeededEntropy};
@@ -188,7 +188,7 @@ fn a_withdrawn_cell_leaves_no_trace() {
     assert_eq!(manifest.cells_withdrawn, u64::try_from(suppressed).unwrap());
 }
 
-/// The plan clipped at L = 8 of 128 sites until it is measured, its bases drawn whole and clipped.
+/// The plan clipped at L = 8 of 128 sites until it is measured, its bases drawn unclipped and clipped.
 fn clipped() -> PrivatePlan {
     let mut plan = plan();
     let limit = |cells: u32| CellLimit::new(cells).unwrap();

@@ -1,4 +1,4 @@
-//! The account that a page gives of itself: cost, what is hidden, truth, provenance.
+//! The page's section about itself: cost, hidden cells, accuracy, provenance.
 
 use publication::Ratio;
 
@@ -32,7 +32,7 @@ pub(super) fn costs(costs: &[MarginalCost]) -> Html {
     .raw("</table>")
 }
 
-/// What is told of the tables as a whole.
+/// The quality figures of the tables.
 pub(super) fn quality(figures: &[QualityFigures]) -> Html {
     let share = |it: Option<Ratio>| match it {
         None => "[c]".to_owned(),
@@ -138,7 +138,7 @@ const LEFT_OUT: &str = ": fewer than half of its groups had enough people, and t
 
 /// Share of each code list that is published, as bars.
 pub(super) fn hidden(costs: &[MarginalCost]) -> Html {
-    // What stands in no file hides nothing.
+    // A table that appears in no file hides nothing.
     let lists: Vec<&MarginalCost> = costs.iter().filter(|it| it.cells_in_code_list > 0).collect();
     Html::of("<ul class=shares>")
         .each(&lists, |list, it| {
@@ -161,7 +161,7 @@ pub(super) fn hidden(costs: &[MarginalCost]) -> Html {
         .raw("</ul>")
 }
 
-/// Distance from the truth, table by table and of all together: of few intervals one more or less that misses is chance.
+/// Error against the ground truth, per table and overall: with few intervals, one miss more or less is chance.
 pub(super) fn truth(rows: &[TruthRow]) -> Html {
     let [cells, covered] = TruthRow::intervals(rows);
     Html::of(

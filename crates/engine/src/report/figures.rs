@@ -15,12 +15,12 @@ pub struct Report {
     pub title: String,
     /// The period, as people read it.
     pub period: String,
-    /// What was measured, and of which days.
+    /// What was measured, and on which days.
     pub about: String,
     /// Who and what was left out of it.
     #[serde(skip)]
     pub grounds: Grounds,
-    /// Of which part of the country it is, where that is not all of it.
+    /// The part of the country that it covers, if not all of it.
     pub covers: Option<String>,
     /// Whether the people were simulated.
     pub synthetic: bool,
@@ -38,22 +38,22 @@ pub struct Report {
     pub presence: Vec<Presence>,
     /// People by site.
     pub web: Option<Web>,
-    /// One row a marginal.
+    /// One row per marginal.
     pub costs: Vec<MarginalCost>,
-    /// What is told of the tables as a whole, where the plans measure it.
+    /// The quality figures of the tables, if the plans measure them.
     pub quality: Vec<QualityFigures>,
     /// The period's budget.
     pub budget: BudgetUse,
-    /// Distance from the truth, which only a simulation knows.
+    /// Error against the ground truth, which only a simulation knows.
     pub truth: Option<Vec<TruthRow>>,
     /// Name and value of what a reader needs to check the page; the name `verify` is a command.
     pub provenance: Vec<(String, String)>,
 }
 
-/// What holds of the people and places of a month, so that a page says no more than is so.
+/// Facts about the people and places of a month, so that a page claims only what is true.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Grounds {
-    /// Whether web records are of people who agreed to it.
+    /// Whether web records come only from people who consented.
     pub by_consent: bool,
     /// Whether there are places near which nobody is counted.
     pub keeps_out: bool,
@@ -62,13 +62,13 @@ pub struct Grounds {
 /// The figures on top of a page.
 #[derive(Clone, Debug, Serialize)]
 pub struct Headline {
-    /// People behind every number, at least.
+    /// The minimum number of people in every published number.
     pub floor: i64,
     /// Cells published.
     pub cells_released: i64,
     /// Cells that the public code lists name.
     pub cells_in_code_list: i64,
-    /// Cells that were withdrawn to protect others.
+    /// Cells that were suppressed to protect others.
     pub cells_withdrawn: i64,
     /// Zero-concentrated cost, exact decimal.
     pub rho: String,
@@ -80,7 +80,7 @@ pub struct Headline {
     pub epsilon_delta: f64,
 }
 
-/// Outlines of districts and the words that must stand beside them.
+/// Outlines of districts and the attribution that must accompany them.
 #[derive(Clone, Debug, Serialize)]
 pub struct MapShapes {
     /// Shown wherever the map is.
@@ -97,7 +97,7 @@ pub struct MapShapes {
 pub struct Shape {
     /// District code, the key to the figures.
     pub code: String,
-    /// Its name, where it has one beside its code.
+    /// Its name, where it has one in addition to its code.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// Name of its region.
@@ -110,9 +110,9 @@ pub struct Shape {
 /// People by home.
 #[derive(Clone, Debug, Serialize)]
 pub struct Residents {
-    /// One row a district of the code list.
+    /// One row per district of the code list.
     pub districts: Vec<DistrictPeople>,
-    /// One row a postcode area, gender and age band of the code list.
+    /// One row per postcode area, gender and age band of the code list.
     pub pyramid: Vec<PyramidGroup>,
 }
 
@@ -147,7 +147,7 @@ pub struct Presence {
     pub is_average: bool,
     /// `weekday` and `weekend`, those that there are.
     pub day_types: Vec<String>,
-    /// One row a district and day type of the code list.
+    /// One row per district and day type of the code list.
     pub cells: Vec<PresenceDay>,
 }
 
@@ -160,7 +160,7 @@ pub struct PresenceDay {
     pub day_type: String,
     /// By local hour, 0 to 23.
     pub hours: [Option<Estimate>; 24],
-    /// How far people may be from those who were there, in percent: phones are counted where their masts stand.
+    /// The location error of the counts, in percent: phones are counted at the location of their masts.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub place_error: Option<u32>,
 }
@@ -172,7 +172,7 @@ pub struct Web {
     pub base: Option<Estimate>,
     /// The same for categories, which were counted by themselves.
     pub category_base: Option<Estimate>,
-    /// One row a site or category of the code list.
+    /// One row per site or category of the code list.
     pub rows: Vec<WebRow>,
 }
 
@@ -225,20 +225,20 @@ impl Serialize for GroupIndex {
     }
 }
 
-/// What is told of tables that are bounded together.
+/// The quality figures of tables that are bounded together.
 #[derive(Clone, Debug, Serialize)]
 pub struct QualityFigures {
     /// The product that they belong to.
     pub product: String,
-    /// What their rows are by.
+    /// The dimensions of their rows.
     pub rows: String,
     /// Cells of a person that are kept.
     pub kept: i64,
-    /// The measured limit L: whoever is in more cells counts less in each; none where everybody counts whole.
+    /// The measured limit L: a person in more cells counts less in each; none where everybody counts in full.
     pub limit: Option<i64>,
     /// How many cells people have, in words, each with its share of people.
     pub cells_per_person: Vec<(String, Ratio)>,
-    /// The share of people's cells that bounding takes.
+    /// The share of people's cells that bounding removes.
     pub bounding_loss: Option<Ratio>,
     /// The share of the operator's people who have any cell.
     pub coverage: Option<Ratio>,
@@ -269,7 +269,7 @@ pub struct MarginalCost {
     pub cells_released: i64,
     /// Cells that the public code list names.
     pub cells_in_code_list: i64,
-    /// Whether it is hidden whole, since too few of its cells had enough people.
+    /// Whether it is hidden entirely, since too few of its cells had enough people.
     pub left_out: bool,
 }
 
@@ -299,7 +299,7 @@ pub struct Spent {
     pub rho: f64,
 }
 
-/// The bound over so many months in a row.
+/// The bound over a number of consecutive months.
 #[derive(Clone, Debug, Serialize)]
 pub struct Horizon {
     /// Months in a row.

@@ -104,7 +104,7 @@ fn site(table: Html, at: usize, row: &WebRow) -> Html {
     cell.estimate(row.people)
 }
 
-/// Index of each site by group, one column a group.
+/// Index of each site by group, one column per group.
 pub(super) fn indices(web: &Web) -> Option<Html> {
     let groups = &web.rows.iter().max_by_key(|it| it.groups.len())?.groups;
     if groups.is_empty() {

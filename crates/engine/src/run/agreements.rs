@@ -1,4 +1,4 @@
-//! The agreements of an instance, held against its policy.
+//! The agreements of an instance, checked against its policy.
 
 use std::path::PathBuf;
 
@@ -33,7 +33,7 @@ impl Checked {
     }
 }
 
-/// Holds every agreement of an instance against its policy: its places and products are there.
+/// Checks every agreement of an instance against its policy: its places and products must exist.
 ///
 /// # Errors
 /// A fault when the folder of agreements cannot be read.

@@ -1,4 +1,4 @@
-//! The facts of answers that stand, each read and checked once: a new question is looked for among all of them.
+//! A cache of the manifests of stored answers, each read and checked once: every new question searches all of them.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -21,7 +21,7 @@ impl Answers {
     /// The manifest of a published folder.
     ///
     /// # Errors
-    /// `F21` where the folder is lost; a fault when it is not what was published.
+    /// `F21` where the folder is lost; a fault when it differs from what was published.
     pub(super) fn manifest(&self, (path, digest): &Folder) -> Result<Arc<Manifest>> {
         let held = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let known = held().get(digest).cloned();

@@ -17,7 +17,7 @@ use crate::error::{Error, Result, io_error};
 use crate::instance::Instance;
 use crate::plan::PrivatePlan;
 
-/// Everything that leaves, as a freeze names it.
+/// The name that a freeze uses for all output.
 const EVERYTHING: &str = "everything";
 
 /// What officers approve.
@@ -43,7 +43,7 @@ pub struct Approved {
 }
 
 impl Run<'_> {
-    /// Proposes to release a product for a period, or to measure it anew: notes its plan and counts nobody.
+    /// Proposes to release a product for a period, or to measure it again: records its plan and counts nobody.
     ///
     /// # Errors
     /// As [`Run::product`], up to its charge.
@@ -71,7 +71,7 @@ impl Run<'_> {
         Ok((step, plan))
     }
 
-    /// Notes that an officer approves something, and why.
+    /// Records that an officer approves something, and why.
     ///
     /// # Errors
     /// `I64` for an unknown release; `I86` when the same officer has approved it, or nothing is frozen; `I80` for an invalid
@@ -144,7 +144,7 @@ impl Run<'_> {
         remove_withdrawn(self.instance, ledger.history())
     }
 
-    /// Stops everything that leaves, or what a partner reads and asks, until two officers approve that it goes on.
+    /// Stops all output, or what a partner reads and asks, until two officers approve resuming.
     ///
     /// # Errors
     /// `I80` for an invalid reason; as [`ledger_error`].
@@ -162,10 +162,10 @@ impl Run<'_> {
         Ok(step)
     }
 
-    /// Refuses whatever leaves while it is frozen, for a partner or for everybody.
+    /// Refuses all output while it is frozen, for a partner or for everybody.
     ///
     /// # Errors
-    /// `P14` then; as [`ledger_error`].
+    /// `P14` in that case; as [`ledger_error`].
     pub fn check_open(&self, partner: &str) -> Result<()> {
         let history = self.history()?;
         check_open(&history, partner)

@@ -42,7 +42,7 @@ pub fn due_products(
 /// Refuses a product outside the calendar that would take what the month's own products still need.
 ///
 /// # Errors
-/// `P15` then.
+/// `P15` in that case.
 pub(super) fn check(
     history: &History,
     policy: &Policy,
@@ -71,7 +71,7 @@ pub(super) fn check(
         .remedy("`quorate policy calendar` shows its months; nothing was charged"))
 }
 
-/// What the yearly caps leave beside the calendar, and beside other releases outside it within a year of `period`.
+/// What the yearly caps leave after the calendar, and after other unscheduled releases within a year of `period`.
 fn free_of_year(history: &History, policy: &Policy, period: Period) -> Budget {
     let Some(caps) = policy.caps_year else { return Budget::MAX };
     let number = |it: Period| 12 * i32::from(it.first_day().year()) + i32::from(it.month());

@@ -1,4 +1,4 @@
-//! Many who ask at once.
+//! Concurrent requests.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -113,7 +113,7 @@ fn a_question_spends_the_reserve_and_nothing_else() {
     let refused = release(root.path(), question("two"), reserve, 3).unwrap_err();
     assert_eq!((refused.code().as_str(), refused.kind()), ("L06", Kind::Budget));
     assert!(refused.to_string().contains("0.005 left"), "{refused}");
-    // What was answered stays for nothing, and products go on.
+    // Stored answers remain free, and products continue.
     assert!(release(root.path(), question("one"), Budget::ZERO, 4).unwrap().existed());
     assert!(!ask(root.path(), "presence", &codes, 5));
     let ledger = ledger(root.path());

@@ -1,9 +1,8 @@
 //! Releases on a disk that dies, fails, fills up and loses power, with the real ledger below.
 //!
-//! Held in every life and after every restart: nothing is drawn before its charge survives any loss
-//! of power, no charge pays for two draws, no release is visible that is not whole and recorded, none
-//! that was recorded is lost, and the ledger never holds less than was drawn. A failure names the
-//! line that repeats it.
+//! Invariants in every process lifetime and after every restart: nothing is drawn before its charge survives any loss
+//! of power, no charge pays for two draws, no release is visible that is not whole and recorded, none that was recorded
+//! is lost, and the ledger never holds less than was drawn. A failure names the line that repeats it.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -134,13 +133,13 @@ impl<'codes> World<'codes> {
         drop(executor.release(plan, request, |_| Ok((!stops).then(sealed)), page));
     }
 
-    /// What stands in the folders.
+    /// The contents of the folders.
     fn listed(&self) -> Vec<PathBuf> {
         let list = |it: &str| self.disk.list(Path::new(it)).unwrap_or_default();
         FOLDERS.iter().flat_map(|it| list(it)).collect()
     }
 
-    /// Whoever looks into the folders sees whole releases only.
+    /// A reader of the folders sees only complete releases.
     fn look(&self) {
         self.disk.restart(None);
         let mut witness = self.witness.lock().unwrap();

@@ -34,18 +34,18 @@ impl<'run> Earlier<'run> {
     /// The newest release of a period up to `period`.
     ///
     /// # Errors
-    /// A fault when its folder is not what was published.
+    /// A fault when its folder differs from what was published.
     pub fn newest(&self, period: Period) -> Result<Option<Publication>> {
         let newest = self.releases.iter().filter(|it| it.1 <= period).max_by_key(|it| it.1);
         newest.map(|it| self.read(&it.2)).transpose()
     }
 
-    /// The release whose numbers weigh the cells of a snapshot of `period`; none: people count whole.
+    /// The release whose numbers weight the cells of a snapshot of `period`; without one, people are not clipped.
     ///
-    /// (1) What weighed a release of the same snapshot, so that asking again is the same question. (2) What
-    /// weighed the first clipped release since the last renewal, as far as it is of an earlier period: weights stay the
-    /// same until the next (privacy model §14). (3) The last period before that renewal, else the first since
-    /// then; of several releases of one period the first.
+    /// (1) The release that weighted a release of the same snapshot, so that asking again is the same question. (2) The
+    /// one that weighted the first clipped release since the last renewal, if it is of an earlier period: weights stay
+    /// the same until the next renewal (privacy model §14). (3) The last period before that renewal, otherwise the
+    /// first since then; the first of several releases of one period.
     ///
     /// # Errors
     /// As [`Self::newest`].
@@ -93,7 +93,7 @@ impl<'run> Earlier<'run> {
         self.read(&named?.2).map(Some)
     }
 
-    /// What weighed the cells of a release, by id.
+    /// The id of the release that weighted the cells of a release.
     fn weighed_by(&self, published: &ledger::Publication) -> Result<Option<String>> {
         let path = self.instance.releases_dir().join(&published.release);
         let manifest = publish::read_manifest(&Machine, &path, &published.manifest_hash)?;
@@ -227,7 +227,7 @@ mod tests {
     fn weights_stay_the_same_for_a_year() {
         let year = [("2027-02", "b", None), ("2027-03", "c", Some(0)), ("2027-01", "a", None)];
         check(&year, ("2027-04", "d"), Some(0));
-        // What is of a later month does not weigh an earlier one.
+        // A release of a later month does not weight an earlier one.
         check(&year[..2], ("2027-01", "a"), None);
     }
 }

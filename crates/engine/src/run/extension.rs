@@ -1,9 +1,9 @@
 //! A question about groups that were counted before pays only for the sums and quantiles that it adds.
 //!
-//! (1) The oldest answer that has all of its numbers stands. (2) Else the newest answer about the same groups at the same
-//! accuracy is extended: its cells and numbers stay, and the rest is measured. (3) Else a less accurate answer is topped up,
-//! where it can be. Reads published answers alone.
-//! Source: privacy model §8 (extended answers).
+//! (1) The oldest answer that has all of its numbers is reused. (2) Otherwise the newest answer about the same groups
+//! at the same accuracy is extended: its cells and numbers stay, and the rest is measured. (3) Otherwise a less
+//! accurate answer is topped up, where it can be. Reads published answers alone. Source: privacy model §8 (extended
+//! answers).
 
 use std::sync::Arc;
 
@@ -30,7 +30,7 @@ pub enum Due {
 /// What is due for `plan` over the customer records of version `records`; `answers` are those about its days, the oldest first.
 ///
 /// # Errors
-/// A fault when an answer is not what was published.
+/// A fault when an answer differs from what was published.
 pub(super) fn due(
     (plan, records): (&PrivatePlan, &str),
     answers: &[(Arc<Manifest>, Folder)],

@@ -1,4 +1,4 @@
-//! A small plan with its counts, for tests of the desk.
+//! A small plan with its counts, for tests of the release executor.
 
 use std::sync::LazyLock;
 

@@ -1,9 +1,9 @@
-//! The gate: what role, login and agreement allow. Every command and every wire passes it before anything is read or charged.
+//! Access control: what role, login and agreement allow. Every command and protocol passes this gate before anything is
+//! read or charged.
 //!
-//! (1) A login for released tables alone asks no question. (2) The role allows the act. (3) The agreement of the partner, as
-//! it is written now, names what is wanted; that of a public authority was approved by two officers. A refusal follows from
-//! these, the ledger and the date, never from rows.
-//! Source: governance §1, §2.
+//! (1) A login restricted to released tables cannot ask questions. (2) The role allows the action. (3) The agreement of
+//! the partner, as it is written now, names what is wanted; that of a public authority was approved by two officers. A
+//! refusal follows from these, the ledger and the date, never from rows. Source: governance §1, §2.
 
 use access::{AccessError, Agreements, Name, Role, Use};
 use error::Code;
@@ -45,7 +45,7 @@ impl Party {
 }
 
 impl Run<'_> {
-    /// Refuses what whoever asks may not do.
+    /// Refuses an action that the caller may not perform.
     ///
     /// # Errors
     /// `P14` while answers are stopped; `A08` by login or role, `A07` by agreement; `A06` when the agreement is invalid; a

@@ -1,7 +1,7 @@
-//! Whether anything that a plan of a product measures was ever loaded: decided before a charge, and never from rows.
+//! Checks that the data which a product's plan measures was loaded: decided before a charge, and never from rows.
 //!
-//! Looks at which days are sealed and at which attributes the loaded files have. A release without a day, of fewer days
-//! than the policy asks, or by homes or ages that no record tells, would cost everybody and say nothing.
+//! Checks which days are sealed and which attributes the loaded files have. A release without a day, with fewer days
+//! than the policy requires, or by homes or ages that no record contains, would cost everybody and say nothing.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +15,7 @@ use crate::plan::PrivatePlan;
 use crate::policy::ProductPolicy;
 use crate::vault::{Snapshot, Vault};
 
-/// Columns of the customer record that tell of a home, and of an age.
+/// Columns of the customer record that give a home, and an age.
 const HOME: [&str; 1] = ["postcode"];
 const AGE: [&str; 1] = ["birth_year"];
 

@@ -1,7 +1,7 @@
-//! A question whose count stopped: counted once more; when it stops again, that is its answer.
+//! Aborted counts: a question is counted once more, and a second failure becomes its answer.
 //!
-//! Whether a count stops may depend on rows, so what follows from it does not: the question is charged as any
-//! other, the outcome is published and stands for whoever asks it, and the cause is told to the operator alone.
+//! Whether a count aborts may depend on the data, so its consequences must not: the question is charged as usual, the
+//! outcome is published and returned to everybody who asks it, and only the operator learns the cause.
 //! Source: privacy model §8 (failures are answers).
 
 use std::fs::{self, OpenOptions};
@@ -17,7 +17,7 @@ use crate::plan::PrivatePlan;
 /// Does `count`, once more if counting stops; `None` when it stops twice.
 ///
 /// # Errors
-/// What else `count` says; a fault when the operator cannot be told.
+/// Any other error of `count`; a fault when the operator cannot be notified.
 pub(super) fn patient(
     run: &Run<'_>,
     plan: &PrivatePlan,

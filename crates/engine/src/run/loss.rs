@@ -1,4 +1,4 @@
-//! After a loss: going on from a restored copy of the ledger, and giving up a release whose folder is gone.
+//! Recovery after a loss: resuming from a restored copy of the ledger, and giving up a release whose folder is gone.
 //!
 //! Both are entries of the ledger with the operator's reason; neither gives back anything that was paid.
 
@@ -20,10 +20,10 @@ use crate::publish::finish;
 /// 200 characters: a reason is read by auditors, and stays for ever.
 const REASON_MOST: usize = 200;
 
-/// Goes on from a restored copy of the ledger: what was charged since it was made stays charged.
+/// Resumes from a restored copy of the ledger: what was charged since it was made stays charged.
 ///
 /// # Errors
-/// `L18` when nothing was restored; `L19` when only `count_all` would be safe; `I80` for a reason that is none; as
+/// `L18` when nothing was restored; `L19` when only `count_all` would be safe; `I80` for an invalid reason; as
 /// [`ledger_error`].
 pub fn go_on(
     instance: &Instance,
@@ -47,10 +47,11 @@ pub fn go_on(
     told.ok_or_else(|| Error::fault(Code::F03, "the restoration was not recorded"))
 }
 
-/// Records that the folder of a published release, or answer, is lost for good: the same may be asked anew, for a new charge.
+/// Records that the folder of a published release, or answer, is lost for good: the same may be asked again, for a new
+/// charge.
 ///
 /// # Errors
-/// `I64` when it was not published; `I81` when its folder is there; `I80` for a reason that is none; as [`ledger_error`].
+/// `I64` when it was not published; `I81` when its folder is there; `I80` for an invalid reason; as [`ledger_error`].
 pub fn give_up(run: &Run<'_>, release: &str, reason: &str) -> Result<()> {
     let reason = checked(reason)?;
     let mut ledger = run.open_ledger()?;
@@ -93,10 +94,10 @@ pub fn lost(instance: &Instance) -> Result<Vec<Error>> {
     Ok(looked.flatten().collect())
 }
 
-/// Refuses an empty ledger beside things that were published: its budget would begin anew.
+/// Refuses an empty ledger when publications exist: its budget would start again from zero.
 ///
 /// # Errors
-/// `L20` then.
+/// `L20` in that case.
 pub(super) fn check_there(instance: &Instance, history: &History) -> Result<()> {
     if !history.entries().is_empty() {
         return Ok(());

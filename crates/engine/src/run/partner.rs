@@ -1,4 +1,4 @@
-//! For whom a question is asked, and of what the answers may be.
+//! The partner for whom a question is asked, and what its answers may cover.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -79,7 +79,7 @@ impl Partner {
     }
 }
 
-/// Months from one on, to the end of another where there is one.
+/// A range of months, with an optional end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Months {
     /// The first.
@@ -96,7 +96,7 @@ impl Months {
     }
 }
 
-/// Places by their codes, and every zone that lies in them whole.
+/// Places by their codes, and every zone that lies entirely in them.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Places {
     codes: Vec<String>,
@@ -156,7 +156,7 @@ impl Places {
         &self.codes
     }
 
-    /// Whether a bin of a dimension is a place that lies in them whole.
+    /// Whether a bin of a dimension is a place that lies entirely in them.
     #[must_use]
     pub fn hold(&self, dimension: Dimension, label: &str) -> bool {
         let level = match dimension {

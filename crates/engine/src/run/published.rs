@@ -1,4 +1,4 @@
-//! Releases that stand already: what the ledger recorded as published.
+//! The index of existing releases: what the ledger recorded as published.
 //!
 //! Takes history and folder, both public; reads no row of anybody.
 
@@ -29,17 +29,17 @@ impl PublishedIndex<'_> {
     /// The release that answers the same plan.
     ///
     /// # Errors
-    /// A fault when it is not what was published.
+    /// A fault when it differs from what was published.
     pub fn answer(&self, plan: &PlanHash) -> Result<Option<Publication>> {
         let plan = plan.to_string();
         let own = self.folders(move |it| it.plan_hash == plan).next();
         own.map(|(path, digest)| publish::read(self.disk, &path, &digest)).transpose()
     }
 
-    /// The newest measurement that answers a plan, however often it was measured anew.
+    /// The newest measurement that answers a plan, however often it was measured again.
     ///
     /// # Errors
-    /// A fault when it is not what was published.
+    /// A fault when it differs from what was published.
     pub fn newest(&self, plan: &PrivatePlan) -> Result<Option<Publication>> {
         let mut newest = None;
         for number in 1.. {
@@ -55,7 +55,7 @@ impl PublishedIndex<'_> {
     /// The newest release of a product about the same days of a period, whatever the policy was then.
     ///
     /// # Errors
-    /// A fault when it is not what was published.
+    /// A fault when it differs from what was published.
     pub fn of_days(&self, plan: &PrivatePlan) -> Result<Option<Publication>> {
         let (product, period) = (plan.subject.clone(), plan.period.to_string());
         let days = about(&plan.snapshot).to_owned();
@@ -65,10 +65,10 @@ impl PublishedIndex<'_> {
         own.last().map(|(path, digest)| publish::read(self.disk, &path, &digest)).transpose()
     }
 
-    /// The plan of the newest measurement, which stands, or of the next one where it is to be `fresh`.
+    /// The plan of the current (newest) measurement, or of the next one where it is to be `fresh`.
     ///
     /// # Errors
-    /// A fault when one is not what was published.
+    /// A fault when one differs from what was published.
     pub fn current(&self, plan: &PrivatePlan, fresh: bool) -> Result<PrivatePlan> {
         let mut number = 1;
         while self.answer(&PlanHash(plan.measured(number).hash()?))?.is_some() {
@@ -106,7 +106,7 @@ impl PublishedIndex<'_> {
     /// The newest release of residents of a period from `since` to the plan's.
     ///
     /// # Errors
-    /// A fault when it is not what was published.
+    /// A fault when it differs from what was published.
     pub fn residents(&self, plan: &PrivatePlan, since: Period) -> Result<Option<Publication>> {
         let periods = since.to_string()..=plan.period.to_string();
         let own =
@@ -124,7 +124,7 @@ impl PublishedIndex<'_> {
 
     fn folders(&self, wanted: impl Fn(&Charge) -> bool) -> impl DoubleEndedIterator<Item = Folder> {
         let charges = self.history.charges().into_iter().filter(move |it| wanted(&it.charge));
-        // Also where the folder is not there: whoever reads it says so, and nothing is drawn twice.
+        // Even if the folder is missing: the reader reports that, and nothing is drawn twice.
         charges.filter_map(|it| match it.state {
             State::Published(it) => Some((self.releases.join(it.release), it.manifest_hash)),
             State::Abandoned => None,

@@ -1,4 +1,4 @@
-//! Whether answers can be given: everything that they are made from is there, and is what was written.
+//! The readiness check: everything that answers are made from exists and is intact.
 
 use std::collections::HashMap;
 use std::os::unix::fs::MetadataExt;
@@ -16,20 +16,20 @@ use crate::publish;
 use crate::vault::Vault;
 use crate::vault::table::row_count;
 
-/// 10 MB: less on a disk is none for ledger and answers.
+/// 10 MB: the least free disk space for the ledger and answers.
 const LEFT_LEAST: u64 = 10_000_000;
 
-/// The folders whose files were read and found right: they are read again once a file of them is another.
+/// The folders whose files were verified: they are read again when one of their files changes.
 #[derive(Debug, Default)]
 pub struct Seen(Mutex<HashMap<PathBuf, Vec<Stamp>>>);
 
-/// Name, number, length and time of the last change of a file: another content has another stamp.
+/// Name, number, length and time of the last change of a file: different content has a different stamp.
 type Stamp = (PathBuf, u64, u64, i64, i64);
 
 impl Seen {
-    /// Looks at `folder`, unless its files stand as they did when it was last found right.
+    /// Verifies `folder`, unless its files are unchanged since the last successful check.
     fn once(&self, folder: &Path, look: impl FnOnce() -> Result<()>) -> Result<()> {
-        // The stamps are of before: what changes meanwhile is looked at again.
+        // The stamps are taken first, so that a file that changes meanwhile is checked again.
         let files = Machine.list(folder).unwrap_or_default().into_iter();
         let stamps = files.filter_map(|path| {
             let it = std::fs::metadata(&path).ok()?;
@@ -63,16 +63,16 @@ impl Run<'_> {
         self.look_at(&self.instance.published_dir(&product).join(release), &own.manifest_hash)
     }
 
-    /// Looks at a published folder, unless it stands as it did.
+    /// Verifies a published folder, unless it is unchanged.
     fn look_at(&self, folder: &Path, digest: &str) -> Result<()> {
         self.seen.once(folder, || publish::read(&Machine, folder, digest).map(drop))
     }
 
-    /// Whether everything is there that answers are made from: the ledger, every release and answer as they were written,
-    /// what is sealed of every month, and room on their disks.
+    /// Whether everything is there that answers are made from: the ledger, every release and answer as they were
+    /// written, what is sealed of every month, and free space on their disks.
     ///
     /// # Errors
-    /// A fault that says what is not.
+    /// A fault that says what is missing or damaged.
     pub fn ready(&self) -> Result<()> {
         let instance = self.instance;
         let history = self.history()?;
@@ -94,7 +94,7 @@ impl Run<'_> {
         let vault = Vault::open(instance)?;
         for period in vault.periods()? {
             let sealed = vault.snapshot(period)?;
-            // A file that was cut has lost its end, which says what is in it.
+            // A truncated file has lost its footer, which describes its contents.
             let days = sealed.presence.iter().chain(&sealed.visit).map(|it| &it.1);
             days.chain(&sealed.people).try_for_each(|it| row_count(it).map(drop))?;
         }

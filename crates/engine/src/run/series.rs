@@ -1,9 +1,8 @@
 //! A series: the releases of one product and edition in one calendar year, whose code lists are the same.
 //!
-//! Takes a plan and the releases that stand; refuses a plan whose sites, places or bands are others than
-//! theirs, before anything is charged. A re-cut list would let cells of two months be compared that are not
-//! the same cells, and people be told by the difference. It depends on public lists and policy alone.
-//! Source: privacy model §7.
+//! Takes a plan and the existing releases; refuses a plan whose sites, places or bands differ from theirs, before
+//! anything is charged. A re-cut list would let cells of two months be compared that are not the same cells, and the
+//! difference would disclose people. It depends on public lists and policy alone. Source: privacy model §7.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,8 +18,8 @@ use crate::publish;
 /// Refuses a plan whose code lists are not those of its series.
 ///
 /// # Errors
-/// [`Error`] `P09` naming the lists, how many values of each went and came, and since which release; a fault
-/// when an earlier release is not what was published.
+/// [`Error`] `P09` naming the lists, how many values of each went and came, and since which release; a fault when an
+/// earlier release differs from what was published.
 pub(super) fn check(plan: &PrivatePlan, index: &PublishedIndex<'_>) -> Result<()> {
     let now = plan.codes_hash();
     for (path, digest) in index.of_year(plan).rev() {

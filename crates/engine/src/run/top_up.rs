@@ -1,6 +1,6 @@
 //! A count that is wanted more accurately than it was measured pays only the difference.
 //!
-//! It applies to one table of people who count whole, without sums or quantiles. Reads published answers alone.
+//! It applies to one table of people who are not clipped, without sums or quantiles. Reads published answers alone.
 //! Source: privacy model §15 (topping up).
 
 use std::sync::Arc;
@@ -15,13 +15,13 @@ use crate::error::{Error, Result, io_error};
 use crate::plan::{DRAWS, Draws, PrivatePlan, TopUp};
 use crate::publish;
 
-/// A quarter of the price at least is measured anew: less would have a threshold so high that it adds little.
+/// A quarter of the price at least is measured again: less would have a threshold so high that it adds little.
 const LEAST_PART: u64 = 4;
 
 /// The plan that tops up the most accurate of `answers`, which have the groups of `plan`; `None` where none can be.
 ///
 /// # Errors
-/// A fault when an answer is not what was published.
+/// A fault when an answer differs from what was published.
 pub(super) fn plan<'all>(
     plan: &PrivatePlan,
     answers: impl Iterator<Item = &'all (Arc<Manifest>, Folder)>,

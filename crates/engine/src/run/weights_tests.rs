@@ -1,4 +1,4 @@
-//! Releases beside those that stand already: one series, and weights by residents.
+//! Releases that depend on existing ones: a series, and weights by residents.
 
 use std::path::Path;
 use std::sync::Arc;

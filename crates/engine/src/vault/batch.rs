@@ -1,4 +1,4 @@
-//! A batch on its way into the vault: staged apart, moved, then named by the manifest.
+//! Commits a batch to the vault: its files are staged, moved, then listed in the manifest.
 //!
 //! (1) Files are written and made durable under `staging/<id>/`. (2) They are moved to their
 //! places and the folders made durable. (3) The manifest is replaced. A crash before (3) leaves
@@ -21,7 +21,7 @@ pub struct Batch {
 }
 
 impl Batch {
-    /// Makes room for the batch `id`.
+    /// Creates the staging folder of the batch `id`.
     ///
     /// # Errors
     /// A fault when the vault cannot be written.

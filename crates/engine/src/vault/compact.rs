@@ -1,9 +1,8 @@
-//! Compaction: the rows of suppressed people go, and with them what the vault knew of those people.
+//! Compaction: deletes the rows of excluded people, and everything else that the vault knew about them.
 //!
-//! A table without rows of them keeps its file; any other is written anew beside it and named instead
-//! by the next manifest. Ordinals stay dense: an erased person is a row that says nothing. What a scan
-//! reads is the same before and after, since every scan drops suppressed people anyway; so a snapshot
-//! keeps its name.
+//! A table without their rows keeps its file; any other is rewritten to a new file, which the next manifest names
+//! instead. Ordinals stay dense: an erased person is a blank row. What a scan reads is the same before and after, since
+//! every scan drops excluded people anyway; so a snapshot keeps its name.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -21,20 +20,20 @@ use super::manifest::{PeriodRecord, Stored, TableRecord};
 use super::table::{self, TableWriter, column};
 use crate::error::{Error, Result};
 
-/// Takes suppressed people out of the tables of one period.
+/// Removes excluded people from the tables of one period.
 pub struct Compaction<'vault> {
     vault: &'vault Vault,
     batch: &'vault Batch,
     /// Ascending.
     gone: Vec<u32>,
-    /// What new files are told apart by.
+    /// The name that distinguishes new files.
     name: String,
     /// Rows taken out.
     pub rows: u64,
 }
 
 impl<'vault> Compaction<'vault> {
-    /// Of the people `gone`, ascending; `name` tells new files apart from old ones.
+    /// A compaction that removes the people `gone`, ascending; `name` distinguishes new files from old ones.
     #[must_use]
     pub const fn new(
         vault: &'vault Vault,
@@ -45,10 +44,10 @@ impl<'vault> Compaction<'vault> {
         Self { vault, batch, gone, name, rows: 0 }
     }
 
-    /// Compacts every table of a period; `person_of_key` reads the person of a row that waits.
+    /// Compacts every table of a period; `person_of_key` reads the person of a held-back row.
     ///
     /// # Errors
-    /// `F10` when a table is damaged; a fault when the disk takes no more.
+    /// `F10` when a table is damaged; a fault when the disk is full.
     pub fn run(&mut self, record: &mut PeriodRecord, person_of_key: fn(u64) -> u32) -> Result<()> {
         for people in &mut record.people {
             self.blank(people)?;
@@ -77,7 +76,7 @@ impl<'vault> Compaction<'vault> {
         Ok(())
     }
 
-    /// Writes a table anew without the rows of those who are gone, if it has any.
+    /// Rewrites a table without the rows of the removed people, if it has any.
     fn without(
         &mut self,
         stored: &mut Stored,
@@ -105,7 +104,7 @@ impl<'vault> Compaction<'vault> {
         Ok(())
     }
 
-    /// Writes people anew, with nothing known of those who are gone.
+    /// Rewrites the people table, with blank rows for the removed people.
     fn blank(&self, stored: &mut Stored) -> Result<()> {
         let path = self.vault.present(stored)?;
         *stored = rewrite(self.batch, stored, &path, &self.name, |batch| {
@@ -139,10 +138,10 @@ impl<'vault> Compaction<'vault> {
     }
 }
 
-/// Writes the table `stored` at `path` anew with other columns, told apart by `name`.
+/// Rewrites the table `stored` at `path` with other columns, to a file distinguished by `name`.
 ///
 /// # Errors
-/// `F10` when it is damaged; a fault when the disk takes no more.
+/// `F10` when it is damaged; a fault when the disk is full.
 pub fn rewrite(
     batch: &Batch,
     stored: &Stored,

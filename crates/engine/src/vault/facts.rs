@@ -1,6 +1,6 @@
 //! Public facts that an operator brings, as the vault keeps them: `vault/reference/<name>-<digest>.csv`.
 //!
-//! The newest list of a kind stands for all of it. Nothing here is about people.
+//! The newest list of a kind replaces all earlier ones. Nothing here is about people.
 
 use std::fs::{self, File};
 use std::path::Path;

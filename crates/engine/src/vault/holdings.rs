@@ -1,8 +1,8 @@
 //! What the vault holds, day by day and class by class, for the operator to see what is missing.
 //!
-//! Counts are exact, as those of the quality reports, but for fewer than a quorum, of which nothing is told. Hours are
-//! those in which a quorum was seen among the first people of a day: their numbers tell nothing of who they are, so
-//! they stand for all.
+//! Counts are exact, like those of the quality reports, but counts below a quorum are withheld. The hours are those in
+//! which a quorum was seen among the first people of a day: ordinals are unrelated to who people are, so this sample is
+//! representative.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -17,7 +17,7 @@ use super::manifest::{PeriodRecord, TableRecord};
 use super::{Vault, table};
 use crate::error::Result;
 
-/// 131,072 rows of a day are looked at for its hours.
+/// 131,072 rows of a day are sampled for its hours.
 const ROWS_SEEN: usize = 1 << 17;
 
 /// What is held of one period.
@@ -27,7 +27,7 @@ pub struct Holding {
     pub period: String,
     /// People of the period; none when fewer than a quorum.
     pub people: Option<u64>,
-    /// Files that are in, by mapping.
+    /// Files that were loaded, by mapping.
     pub files: BTreeMap<String, usize>,
     /// What people did, by class of source.
     pub classes: Vec<ClassDays>,
@@ -106,14 +106,14 @@ impl Vault {
     }
 }
 
-/// A count that says nothing of anybody.
+/// A count, unless it is below a quorum.
 fn quorum(count: u64) -> Option<u64> {
     (count >= QUORUM.into()).then_some(count)
 }
 
 /// The first and last hour in which a quorum of the first people of a day was seen.
 fn hours(path: &Path) -> Result<Option<(u8, u8)>> {
-    // Rows are sorted by person: whoever comes again in an hour is the last who came in it.
+    // Rows are sorted by person: a person who recurs in an hour is the last one seen in it.
     let mut seen = [(0_u32, None); 24];
     table::read_first(path, ROWS_SEEN, |batch| {
         let persons: &UInt32Array = table::column(batch, 0, path)?;

@@ -1,6 +1,6 @@
 //! One ingest at a time, and no file removed while somebody counts: advisory locks that die with their process.
 //!
-//! They lie beside the keys: whoever can read a data folder that was made readable cannot hold them.
+//! The lock files are stored with the keys, so that a user who can only read the data folder cannot hold them.
 
 use std::fs::{File, OpenOptions, TryLockError};
 use std::os::unix::fs::OpenOptionsExt;
@@ -52,10 +52,10 @@ impl Reading {
     }
 }
 
-/// What becomes of files that go while somebody reads them.
+/// What happens to obsolete files while somebody reads them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WhileRead {
-    /// They go once nobody reads.
+    /// They are removed once nobody reads.
     Wait,
     /// They stay until the next time.
     Leave,
@@ -64,7 +64,7 @@ pub enum WhileRead {
 /// Does `remove` while nobody reads the vault, or leaves it.
 ///
 /// # Errors
-/// A fault when the lock cannot be taken; what `remove` says.
+/// A fault when the lock cannot be taken; any error of `remove`.
 pub fn unread(
     instance: &Instance,
     when: WhileRead,
@@ -81,7 +81,7 @@ pub fn unread(
     remove()
 }
 
-/// Held together by whoever reads, and alone by whoever removes.
+/// Shared by readers, and held exclusively while files are removed.
 const READING: &str = "vault.reading";
 
 fn opened(instance: &Instance, name: &str) -> Result<(PathBuf, File)> {

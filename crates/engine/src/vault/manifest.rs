@@ -1,7 +1,7 @@
 //! `vault/manifest.json`: the one atomic pointer.
 //!
-//! It is replaced whole: written beside, made durable, renamed, and the folder made durable. A
-//! crash at any line leaves the old manifest or the new one.
+//! It is replaced atomically: written to a temporary file, made durable, renamed, and the folder made durable. A crash
+//! at any line leaves the old manifest or the new one.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File};
@@ -26,7 +26,8 @@ pub type Days = BTreeMap<String, Stored>;
 #[serde(deny_unknown_fields)]
 pub struct Manifest {
     format: u32,
-    /// Of its own text with noughts in this place: whoever changes it by hand is told, and nobody counted by it.
+    /// The digest of the manifest's text with zeros in this field: a manual edit is detected, and nobody is counted
+    /// from it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     digest: Option<String>,
     /// Digest of the geography, frozen by the first batch.
@@ -71,7 +72,7 @@ impl Reference {
     }
 }
 
-/// Some of a whole.
+/// A part of a total.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Share {
@@ -82,7 +83,7 @@ pub struct Share {
 }
 
 impl Share {
-    /// From 0 to 1; 1 of nothing.
+    /// From 0 to 1; 1 if the total is zero.
     #[must_use]
     #[expect(clippy::cast_precision_loss, clippy::as_conversions, reason = "a share, not a count")]
     pub fn ratio(self) -> f64 {
@@ -137,16 +138,16 @@ impl TableRecord {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PeriodRecord {
-    /// What is sealed now, by name: drawn at random for every batch, so that it tells nothing of the rows.
+    /// What is sealed now, by name: drawn at random for every batch, so that it reveals nothing about the rows.
     pub snapshot: String,
     /// The version of people's homes, by name: drawn at random for every batch with a customer record.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub homes: String,
     /// All persons are below it.
     pub persons: u32,
-    /// People, one file a batch that brought new ones.
+    /// People, one file per batch that brought new ones.
     pub people: Vec<Stored>,
-    /// Pseudonyms and what stands behind them; a later file overrules an earlier one.
+    /// Pseudonyms and what they refer to; a later file overrules an earlier one.
     pub pseudonyms: Vec<Stored>,
     /// People who objected after they were loaded.
     #[serde(rename = "suppressed")]
@@ -171,7 +172,7 @@ pub struct PeriodRecord {
     pub lists: u64,
     /// Cells; a later file overrules an earlier one.
     pub cells: Vec<Stored>,
-    /// How far people of a place may be from those who were there, by these cells.
+    /// The location error of each place, given these cells.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub places: Option<Stored>,
     /// Places where nobody is counted; the lists add up.
@@ -183,14 +184,14 @@ pub struct PeriodRecord {
     pub visit: TableRecord,
     /// Presence.
     pub presence: TableRecord,
-    /// Source files that are in.
+    /// Source files that were loaded.
     pub loaded: Vec<Loaded>,
-    /// Batches that are in, by id.
+    /// Batches that were loaded, by id.
     pub batches: Vec<String>,
 }
 
 impl PeriodRecord {
-    /// Whether a day is loaded of anything.
+    /// Whether any class has a loaded day.
     #[must_use]
     pub fn has_day(&self, day: &str) -> bool {
         self.presence.days.contains_key(day) || self.visit.days.contains_key(day)
@@ -204,7 +205,7 @@ impl PeriodRecord {
     }
 }
 
-/// A source file that is in: loading it again changes nothing.
+/// A loaded source file: loading it again changes nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Loaded {
@@ -214,7 +215,8 @@ pub struct Loaded {
     pub hash: String,
     /// What it was called.
     pub file: String,
-    /// The columns of a customer record that its mapping fills; empty for other files. Earlier versions did not note them.
+    /// The columns of a customer record that its mapping fills; empty for other files. Earlier versions did not record
+    /// them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub attributes: Option<BTreeSet<String>>,
     /// Why its rows may be used.
@@ -228,9 +230,9 @@ pub struct Basis {
     /// The lawful basis.
     #[serde(rename = "lawful_basis")]
     pub lawful: String,
-    /// The id of the paper that says so.
+    /// The id of the document that establishes it.
     pub document: String,
-    /// The version of the notice by which people were told; needed where rows are of people.
+    /// The version of the notice by which people were informed; needed where rows are of people.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub notice: Option<String>,
 }
@@ -317,7 +319,7 @@ impl Manifest {
             .map(|it| it.file.as_str())
     }
 
-    /// Holds the vault to the geography that it was filled under.
+    /// Checks that the geography is the one that the vault was loaded with.
     ///
     /// # Errors
     /// `I45` when `now` is another one.
@@ -337,7 +339,7 @@ impl Manifest {
     }
 }
 
-/// What stands in the place of a manifest's digest while that is reckoned.
+/// The placeholder for a manifest's digest while that is computed.
 const UNSAID: &str = "0000000000000000000000000000000000000000000000000000000000000000";
 
 fn digest(text: &str) -> String {

@@ -1,4 +1,5 @@
-//! How far people of a place may be from those who were there, kept beside the cells of a period.
+//! The location error of each place (how far its count may be from the people who were there), stored with the cells of
+//! a period.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -37,7 +38,7 @@ pub fn write(
     facts::write_as(batch, |digest| format!("{period}/places-{digest}.csv"), kept)
 }
 
-/// Where a hundred times as many people were: no place that is counted is so far off.
+/// A hundredfold error: no counted place is that far off.
 const MOST: u32 = 10_000;
 
 /// Reads what [`write`] wrote.

@@ -1,7 +1,7 @@
 //! Residents by zone, gender and age band, as a census counted them.
 //!
-//! The door holds the customer record against it: a region with more customers than residents has a wrong
-//! list, postcode or file.
+//! A load checks the customer record against it: a region with more customers than residents has a wrong list, postcode
+//! or file.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -23,13 +23,13 @@ struct Kept {
     people: u64,
 }
 
-/// Which residents: the zone, and what else is told.
+/// Which residents: the zone, and any other known attributes.
 pub type Group = (String, Option<Gender>, Option<AgeBand>);
 
-/// Adult residents of zones of one level: of two, they would be counted twice.
+/// Adult residents of zones of one level: two levels would count them twice.
 #[derive(Clone, Debug, Default)]
 pub struct Population {
-    /// The level, once a zone has told it.
+    /// The level, once a zone has determined it.
     pub level: Option<Level>,
     /// How many live there.
     pub groups: BTreeMap<Group, u64>,
@@ -51,7 +51,7 @@ pub struct Census {
 pub struct Zone {
     /// Its sectors by number, each with its share of the zone's postcodes.
     pub sectors: Vec<(u16, f64)>,
-    /// Adult residents of each group; what is not told is `None`.
+    /// Adult residents of each group; an attribute that the census lacks is `None`.
     pub groups: Vec<(Option<Gender>, Option<AgeBand>, f64)>,
 }
 
@@ -108,7 +108,7 @@ impl Population {
         sectors
     }
 
-    /// The share of each gender and age band among adult residents; absent where the census does not tell both.
+    /// The share of each gender and age band among adult residents; absent where the census does not have both.
     #[must_use]
     pub fn shares(&self) -> BTreeMap<(Gender, AgeBand), f64> {
         let mut shares = BTreeMap::new();

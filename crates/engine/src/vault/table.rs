@@ -51,7 +51,7 @@ impl TableWriter {
     /// Appends rows, column by column.
     ///
     /// # Errors
-    /// A fault when the disk takes no more.
+    /// A fault when the disk is full.
     pub fn write(&mut self, columns: Vec<Arc<dyn Array>>) -> Result<()> {
         RecordBatch::try_new(Arc::clone(&self.schema), columns)
             .map_err(parquet::errors::ParquetError::from)
@@ -62,7 +62,7 @@ impl TableWriter {
     /// Closes the table; its bytes are durable when this returns.
     ///
     /// # Errors
-    /// A fault when the disk takes no more.
+    /// A fault when the disk is full.
     pub fn finish(self) -> Result<Stored> {
         let out = self.writer.into_inner().map_err(|cause| unwritable(&self.path, cause))?;
         let hash = out.hasher.finalize().to_hex().to_string();
@@ -75,7 +75,7 @@ impl TableWriter {
 /// Calls `each` with every batch of the table at `path`.
 ///
 /// # Errors
-/// `F10` when the table is damaged, and whatever `each` says.
+/// `F10` when the table is damaged, and any error of `each`.
 pub fn read(path: &Path, mut each: impl FnMut(&RecordBatch) -> Result<()>) -> Result<()> {
     batches(path)?.try_for_each(|batch| each(&batch?))
 }
@@ -103,7 +103,7 @@ fn batches_up_to(
 /// Calls `each` with the first `rows` of the table at `path`, batch by batch.
 ///
 /// # Errors
-/// `F10` when the table is damaged, and whatever `each` says.
+/// `F10` when the table is damaged, and any error of `each`.
 pub fn read_first(
     path: &Path,
     rows: usize,

@@ -1,7 +1,7 @@
-//! Whether a file of the vault is what was stored: its digest, looked at once a file and process.
+//! Integrity of vault files: each file's digest is verified once per process.
 //!
-//! A file never changes, so one that was whole is known by its inode, length and time. Looked at before anything is counted
-//! or charged: a flipped bit is a fault that costs nobody, and never another number.
+//! A file never changes, so a verified one is recognised by its inode, length and time. The check runs before anything
+//! is counted or charged: a flipped bit causes a fault that costs no budget, and never a different number.
 
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -12,15 +12,15 @@ use std::sync::{Mutex, PoisonError};
 use super::manifest::{Stored, damaged};
 use crate::error::{Result, io_error};
 
-/// Path, inode, length and time of change of a file that was whole.
+/// Path, inode, length and time of change of a file that was verified.
 type Known = (PathBuf, u64, u64, (i64, i64));
 
 static WHOLE: Mutex<BTreeSet<Known>> = Mutex::new(BTreeSet::new());
 
-/// Refuses a file of another digest than was stored.
+/// Refuses a file whose digest differs from the stored one.
 ///
 /// # Errors
-/// `F10` then; a fault when it cannot be read.
+/// `F10` in that case; a fault when it cannot be read.
 pub fn check(path: &Path, stored: &Stored) -> Result<()> {
     let failed = |cause: std::io::Error| io_error("read", path, &cause);
     let mut file = File::open(path).map_err(failed)?;

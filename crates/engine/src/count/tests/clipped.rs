@@ -83,7 +83,7 @@ struct Own {
     distinct: usize,
 }
 
-/// What a person adds; nothing for who lacks a gender.
+/// What a person adds; nothing if the gender is missing.
 fn of_person(plan: &PrivatePlan, someone: &Someone) -> Option<Own> {
     let side = match someone.gender {
         2 => u64::from(someone.token % 2),
@@ -171,7 +171,7 @@ proptest! {
                 prop_assert_eq!((count.people(), count.units()), wanted);
             }
         }
-        // Everybody whole beside everybody clipped: the same people.
+        // The unclipped and the clipped total count the same people.
         let [whole, clipped] = [2, 3].map(|at| found[at].at(0));
         prop_assert_eq!(whole.people(), clipped.people());
         prop_assert_eq!(whole.units(), whole.people() << 20);

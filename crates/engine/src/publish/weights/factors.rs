@@ -1,9 +1,9 @@
 //! Expansion factors: adults of a class in a census over its printed residents.
 //!
-//! A class is a place of the home, a gender and an age band, each as far as it is told. Its residents are a
-//! published cell, or a sum of cells of one table that are all published; its adults are those of the zones of
-//! the census, spread over the sectors of a zone as its postcodes are. A place that mostly cuts zones is not
-//! told by the census. A function of printed cells and public facts alone.
+//! A class is a place of the home, a gender and an age band, each as far as it is known. Its residents are a published
+//! cell, or a sum of cells of one table that are all published; its adults are those of the zones of the census, spread
+//! over the sectors of a zone as its postcodes are. The census gives no figure for a place that mostly cuts across
+//! zones. A function of printed cells and public facts alone.
 
 use std::collections::BTreeMap;
 
@@ -15,8 +15,8 @@ use super::project::{Projection, label};
 use super::{W_MAX, number, told};
 use crate::vault::population::{Census, Zone};
 
-/// Of the adults of a class by place, at least this share lives in zones that lie inside the place: else the
-/// census does not tell of the place, but of places around it.
+/// Of the adults of a class by place, at least this share lives in zones that lie inside the place: otherwise the
+/// census describes the surrounding places and not this one.
 const WHOLE_SHARE: f64 = 0.9;
 
 /// Places of the home, the finest first.
@@ -26,7 +26,7 @@ const PLACES: [Dimension; 5] =
 /// What the people of a class count in the census.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Factor {
-    /// Its class among all: errors of one factor go together.
+    /// Its class among all: errors of one factor are correlated.
     pub class: usize,
     /// Adults over residents, from 1/W to W.
     pub weight: f64,
@@ -34,10 +34,10 @@ pub(super) struct Factor {
     pub relative: f64,
 }
 
-/// What classes are by, and the factor of each class that has one.
+/// The dimensions of the classes, and the factor of each class that has one.
 pub(super) type Classes<'release> = BTreeMap<Vec<Dimension>, BTreeMap<Vec<&'release str>, Factor>>;
 
-/// What the people of a table by `of` can be classed by, the most telling first, everybody last.
+/// What the people of a table by `of` can be classed by, the finest first, everybody last.
 pub(super) fn kinds(of: &[Dimension]) -> Vec<Vec<Dimension>> {
     let home = of.iter().find(|it| it.is_home());
     let around = |it: &Dimension| home.is_some_and(|home| home.is_within(*it));
@@ -87,7 +87,7 @@ pub(super) fn of<'release>(
     classes
 }
 
-/// A table of residents: what it is by, and its rows.
+/// A table of residents: its dimensions, and its rows.
 type Printed<'release> = (Vec<Dimension>, Vec<&'release Row>);
 
 /// Tables that have a row for every cell of today's code lists, the smallest first.
@@ -144,7 +144,7 @@ struct Adults {
     inside: f64,
 }
 
-/// Adults of each class of the covered area; none when the census does not tell what classes are by.
+/// Adults of each class of the covered area; none when the census lacks the dimensions of the classes.
 fn adults<'release>(
     codes: &'release Codes,
     census: &Census,
@@ -187,7 +187,7 @@ fn places<'release>(
     (places, is_inside)
 }
 
-/// The groups that people of a gender and band are in, each with their part in it; `None` when that is not told.
+/// The groups that people of a gender and band are in, each with their part in it; `None` when that is not known.
 fn groups(
     kind: &[Dimension],
     gender: Option<Gender>,

@@ -1,4 +1,4 @@
-//! Takes the labels of a row to those of a coarser table that the row lies in.
+//! Maps the labels of a row to those of a coarser table that the row lies in.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ pub(super) struct Projection<'release> {
 }
 
 impl<'release> Projection<'release> {
-    /// From rows with labels of `keys`, of which the table is by `from`; `None` when they do not tell `to`.
+    /// From rows with labels of `keys`, of which the table is by `from`; `None` when they do not determine `to`.
     pub fn new(
         codes: &'release Codes,
         keys: &[Dimension],

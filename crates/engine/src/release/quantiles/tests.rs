@@ -82,7 +82,7 @@ fn an_extension_keeps_the_published_cells_and_has_no_quantile_of_one_that_lost_i
 #[test]
 fn the_bins_of_a_withdrawn_cell_are_never_drawn() {
     for seed in 0..10 {
-        // The women of the first site are all of it: they passed their gate and were withdrawn.
+        // The women of the first site are all of it: they passed their gate and were suppressed.
         let large = |at: usize, cell: usize| if (at, cell) == (3, 0) { 3 } else { 1 };
         let people = || counts(&ranked(), &SITES);
         let one = released(ranked(), people(), |_, _| 1, seed);

@@ -63,7 +63,7 @@ fn a_sum_of_a_cell_under_the_quorum_is_never_shown_however_large() {
 #[test]
 fn a_withdrawn_cells_sum_is_never_drawn() {
     for seed in 0..10 {
-        // The women of the first site are all of it: they passed their gate and were withdrawn.
+        // The women of the first site are all of it: they passed their gate and were suppressed.
         let large = |at: usize, cell: usize| if (at, cell) == (3, 0) { CAP } else { 2 };
         let (one, other) = (released(&SITES, |_, _| 2, seed), released(&SITES, large, seed));
         assert!(one.suppressed > 0 && one.tables[3].people(0).is_none());

@@ -165,7 +165,7 @@ impl Suppression {
         let mut entropy = SeededEntropy::new(seed + 1_000);
         let (others, suppressed) =
             super::tables(plan, &mut tables, &whole_of(&counts), &mut entropy).unwrap();
-        // What went whole is no table of the release: nothing is claimed of it.
+        // A dropped table is not part of the release: nothing is claimed about it.
         let across = plan.marginals().map(|(family, it)| family.is_non_nested(it));
         let kept: Vec<bool> = sparse_table::kept(plan, &drawn)
             .into_iter()
@@ -280,7 +280,7 @@ fn a_base_whose_clipped_people_are_not_shown_is_not_shown_whole() {
     let [one, other] = suppression(&|tables| tables[whole].cells.retain(|it| it.0 != 2));
     assert!(one == other && !one.contains(&2), "{one:?} {other:?}");
     assert!(suppression(&|tables| tables[twin].cells.clear()).iter().all(Vec::is_empty));
-    // A clipped table that a sparse release went without: its whole twin is not there either.
+    // A clipped table that a sparse release went without: its unclipped twin is not there either.
     let kept: Vec<bool> = (0..plan.marginals().count()).map(|at| at != twin).collect();
     let grid_plan = plan.only(&kept);
     let cells = CellIndex::new(&grid_plan).without_twin();

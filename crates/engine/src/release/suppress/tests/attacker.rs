@@ -1,8 +1,8 @@
 //! The attacker: knows the true people of everything published and how tables add up, and bounds the rest.
 //!
-//! Linear programs over the finest groups that the tables are by, whether or not a table has them: every
-//! published cell and OTHER is one equation, no count is below zero, and the people of each hidden cell are
-//! made as few and as many as these allow.
+//! Linear programs over the finest groups that the tables group by, whether or not a table has them: every published
+//! cell and OTHER is one equation, no count is below zero, and the people of each hidden cell are minimised and
+//! maximised under these constraints.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,14 +17,14 @@ pub(super) struct Attacker<'all> {
     /// The places of these tables among all tables of the plan.
     tables: Vec<usize>,
     counts: &'all [Vec<u32>],
-    /// Whether something is claimed of each table's hidden cells: not of those across the lattice.
+    /// Whether something is claimed about each table's hidden cells: not for non-nested tables.
     claimed: Vec<bool>,
     /// For each table: the finest groups in each cell.
     groups: Vec<Vec<Vec<usize>>>,
 }
 
 impl<'all> Attacker<'all> {
-    /// Who attacks the tables on row cells of a family, or those of people.
+    /// An attacker of a family's tables on row cells, or of its tables of people.
     pub(super) fn new(
         plan: &PrivatePlan,
         family: usize,
@@ -98,7 +98,7 @@ impl<'all> Attacker<'all> {
                 let least = bound(&equations, groups, OptimizationDirection::Minimize);
                 let most = bound(&equations, groups, OptimizationDirection::Maximize);
                 assert!(least < people + 1e-6 && people < most + 1e-6, "the attacker is wrong");
-                // What is all of published cells may be known: it holds a quorum with them.
+                // A union of published cells may be known: it holds a quorum because they do.
                 let follows = Self::follows(groups, &known) && people >= 50.0;
                 if !follows && (most < 50.0 - 1e-6 || most - least < 50.0 - 1e-6) {
                     broken.push((table, cell, least, most));
