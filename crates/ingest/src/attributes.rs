@@ -14,7 +14,7 @@ pub struct Attributes {
 }
 
 impl Attributes {
-    /// Nothing is known: gender X, as of whoever does not state it, and no age band and home.
+    /// Nothing is known: gender X, as for a person who states none, and no age band and home.
     pub const UNKNOWN: Self =
         Self { gender: Gender::X.index(), age_band: u8::MAX, sector: u16::MAX };
 }

@@ -26,7 +26,7 @@ use crate::unreadable::Unreadable;
 use engine::vault::manifest::Share;
 use error::{Error, Result};
 
-/// What became of the rows of every file.
+/// The outcome of the rows of every file.
 #[derive(Default)]
 pub struct Book {
     files: Vec<(SourceFile, Tally)>,
@@ -36,29 +36,29 @@ pub struct Book {
 }
 
 impl Book {
-    /// Notes a file.
+    /// Records a file.
     pub fn add(&mut self, file: &SourceFile, tally: Tally) {
         self.files.push((file.clone(), tally));
     }
 
-    /// Notes what its owner must know of the files together.
+    /// Records a warning about the files as a whole.
     pub fn note(&mut self, notes: Vec<String>) {
         self.notes.extend(notes);
     }
 
-    /// Notes rows of a class that are out for a reason that only sorting showed.
+    /// Records rows of a class that were rejected for a reason that only sorting revealed.
     pub fn take_back(&mut self, class: Class, reason: Reason, rows: u64) {
         if rows > 0 {
             *self.taken_back.entry((class, reason)).or_default() += rows;
         }
     }
 
-    /// Notes rows that earlier batches held back and that this one takes up.
+    /// Records rows that earlier batches held back and that this one takes up.
     pub fn readmit(&mut self, class: Class, rows: u64) {
         *self.waited.entry(class).or_default() += rows;
     }
 
-    /// Holds each mapping to its share of wrong rows.
+    /// Checks each mapping against its allowed share of invalid rows.
     ///
     /// # Errors
     /// `I41` when more are wrong than the mapping allows.
@@ -68,7 +68,7 @@ impl Book {
             let mapping = &*file.mapping;
             let entry = mappings.entry(&mapping.name).or_insert((mapping, Tally::default()));
             entry.1.count_in(tally);
-            // Of a file that is read again, all rows count that it had: those that are in were right.
+            // If a file is read again, all its rows count: those already loaded were valid.
             entry.1.read += file.rows_before.map_or(0, |it| it.saturating_sub(tally.read));
         }
         check_lengths(&self.files)?;
@@ -88,7 +88,7 @@ impl Book {
                     .allowed("hours from 0 to 23, or to 12 with AM and PM (%I with %p)")
                     .remedy("export the times with hours to 23 (HH24), or map the column with AM and PM too: time = [\"time\", \"am_pm\"]; nothing of this batch was loaded"));
             }
-            // A source without times says one for all of its rows, which may be midnight.
+            // A source without times declares one time for all of its rows, which may be midnight.
             let has_times = mapping.columns.contains_key("time");
             if has_times && tally.midnights >= MIDNIGHTS && 5 * tally.midnights > tally.kept {
                 let what = format!(
@@ -162,8 +162,8 @@ impl Book {
         Ok(())
     }
 
-    /// Why no row of a class came to anything, with `others` left out for what they say, and where to look; `None`
-    /// when the batch has no file of it.
+    /// Why no row of a class was loaded, with `others` excluded because of their content, and where to look; `None`
+    /// when the batch has no file of that class.
     pub fn all_out(&self, class: Class, others: &BTreeMap<&str, u64>) -> Option<AllOut> {
         let mut own = self.files.iter().filter(|it| it.0.mapping.class == class).peekable();
         let mapping = Arc::clone(&own.peek()?.0.mapping);
@@ -233,8 +233,8 @@ impl Book {
         }
     }
 
-    /// Files whose last line has no end: one that was cut off within its last value has a wrong one there. A program that
-    /// ends no file is no news, once for each of several files.
+    /// Files whose last line is unterminated: truncation within the last value makes that value wrong. If a program
+    /// terminates none of its files, the warning is not repeated for each.
     fn cut_off(&self) -> impl Iterator<Item = String> + '_ {
         let mut with_an_end = BTreeMap::<&str, (usize, usize)>::new();
         for (file, _) in &self.files {
@@ -252,7 +252,7 @@ impl Book {
         })
     }
 
-    /// Writes which rows wait, and the places of wrong ones.
+    /// Writes which rows are held back, and the locations of invalid ones.
     ///
     /// # Errors
     /// A fault when they cannot be written.
@@ -282,12 +282,12 @@ fn check_sheet(file: &SourceFile, rows: u64) -> Result<()> {
         .remedy("export it without a spreadsheet; if it is whole, deliver it in two files. Nothing of this batch was loaded"))
 }
 
-/// 24 times that show most hours from 1 to 12 and no other are of a clock without a half of the day.
+/// 24 times that show most hours from 1 to 12 and no other indicate a 12-hour clock without AM or PM.
 const HALF_CLOCK: u64 = 24;
 const HOURS: u32 = 10;
 const HOURS_TO_TWELVE: u32 = 0b1_1111_1111_1110;
 
-/// 20 phone numbers tell whether they are of another country.
+/// 20 phone numbers are enough to detect that they belong to another country.
 const PHONE_NUMBERS: u64 = 20;
 
 /// Why no row of a class was loaded.
@@ -304,8 +304,8 @@ struct Problem {
     remedy: String,
 }
 
-/// What is said, and what helps, where more than the share `most` of postcodes has another length than the others: zones are
-/// numbers that postcodes begin with, so these are taken for those of another zone.
+/// The warning and hint for a file in which more than the share `most` of postcodes differ in length from the others.
+/// Zones are numeric prefixes of postcodes, so these would be assigned to the wrong zone.
 fn other_postcodes(tally: &Tally, mapping: &Mapping, most: f64) -> Option<Problem> {
     let (usual, _) = tally.postcode_lengths.iter().max_by_key(|it| it.1)?;
     let of: u64 = tally.postcode_lengths.values().sum();
@@ -329,10 +329,10 @@ fn other_postcodes(tally: &Tally, mapping: &Mapping, most: f64) -> Option<Proble
     })
 }
 
-/// 100 rows at midnight are no chance, when they are more than a fifth: one in 86,400 is.
+/// 100 rows at midnight are not a coincidence, when they are more than a fifth: chance gives one in 86,400.
 const MIDNIGHTS: u64 = 100;
 
-/// 20 events of customers, all of them abroad, are no chance.
+/// 20 events of customers, all of them abroad, are not a coincidence.
 const AT_HOME: u64 = 20;
 
 /// 100 customers whose homes are unknown are more than a few new streets, when they are the most of a file.
@@ -341,7 +341,7 @@ const HOMES_UNKNOWN: u64 = 100;
 /// 5 words or shapes of a column: enough to know what they are.
 const LOOKS_SHOWN: usize = 5;
 
-/// 5 rows a reason: enough to open the file at.
+/// 5 rows per reason: enough to open the file at.
 const EXAMPLES_SHOWN: usize = 5;
 
 fn file_report(file: &SourceFile, tally: &Tally) -> FileReport {
@@ -373,7 +373,7 @@ fn unreadable(values: &Unreadable) -> UnreadableValues {
     }
 }
 
-/// Where somebody may stand on a list of objections who is not read from it.
+/// Places in a list of objections that may hold an id which is not read.
 fn may_lack(file: &SourceFile, tally: &Tally) -> Vec<String> {
     let (label, csv, mut all) = (&file.label, &file.mapping.csv, Vec::new());
     let lost: u64 = tally.counts(true).values().sum();
@@ -381,7 +381,7 @@ fn may_lack(file: &SourceFile, tally: &Tally) -> Vec<String> {
         all.push(format!("{label}: {lost} objections cannot be read; these people are counted until you correct these lines"));
     }
     if csv.skip + csv.footer > 0 {
-        // A short customer number there cannot be told from a sum.
+        // A short customer number there cannot be distinguished from a sum.
         all.push(format!(
             "{label}: [csv] skips the first {} and last {} lines; check that they contain no objections",
             csv.skip, csv.footer
@@ -415,7 +415,7 @@ fn unread_objections(file: &SourceFile, tally: &Tally) -> Option<String> {
     })
 }
 
-/// What of a file its owner must know, though its rows were taken.
+/// The warnings about a file whose rows were accepted.
 fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
     let (label, mapping) = (&file.label, &file.mapping.name);
     let mut all = Vec::new();
@@ -477,7 +477,7 @@ fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
         all.push(format!("{label}: {what}; {remedy}"));
     }
     let unsaid = tally.nulls().get("opt_out").copied().unwrap_or_default();
-    // Lines that are no rows have no values at all.
+    // Lines that are not rows have no values at all.
     let unsaid = unsaid.saturating_sub(malformed);
     if unsaid > 0 && file.mapping.class == Class::Customers {
         all.push(format!(

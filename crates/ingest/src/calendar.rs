@@ -1,8 +1,7 @@
 //! The local days and hours of a period and of the one before, for one instant a row.
 //!
-//! Rows of the period before may come late. A table of quarter hours answers in one look: every
-//! zone's offset since 1972 is a multiple of 15 minutes. The repeated hour of a clock change is one
-//! hour; seconds since midnight run on.
+//! Rows of the period before may come late. A table of quarter hours answers in one lookup: every zone's offset since
+//! 1972 is a multiple of 15 minutes. The repeated hour of a clock change is one hour; seconds since midnight run on.
 
 use error::Code;
 use jiff::civil::Date;
@@ -18,7 +17,7 @@ use error::{Error, Result};
 const QUARTER_MS: i64 = 15 * 60 * 1_000;
 
 /// 1 January 1980, in days since 1970: no contract on a mobile phone and no mast had ended by then, so that an earlier
-/// end stands for none.
+/// end means no end.
 const FIRST_PHONES: i32 = 3_652;
 
 /// A set of days by their numbers, bit by bit.
@@ -27,7 +26,7 @@ pub type DaySet = u64;
 /// Where an instant falls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// Number of the day: [`FIRST_DAY`] is the first of the period, those below are of the one before.
+    /// Number of the day: [`FIRST_DAY`] is the first of the period, those below belong to the period before.
     pub day: u8,
     /// Local hour.
     pub hour: u8,
@@ -140,8 +139,8 @@ impl Calendar {
         self.days.iter().filter(|it| self.period.contains(it.date)).map(|it| (it.number, it.date))
     }
 
-    /// The days on which something holds from one date to another (days since 1970; without end where
-    /// absent), both in: none when it ended the day before it began, as what was called off.
+    /// The days of an inclusive date range (days since 1970; open-ended where absent). The set is empty if the range
+    /// ends the day before it begins, as for a cancelled contract.
     ///
     /// # Errors
     /// [`Reason::EndsTooEarly`] when it ended earlier, or before 1980; [`Reason::BadTime`] beyond the calendar.

@@ -27,13 +27,13 @@ use crate::tally::Tally;
 use engine::vault::manifest::{Stored, damaged};
 use error::{Error, Result, io_error};
 
-/// 100 m: cells that are not farther from each other are of one mast. Source: stays, "kept".
+/// 100 m: cells within this distance of each other belong to one mast. Source: stays, "kept".
 const MAST_M: f64 = 100.0;
 
 /// 1 January 2100, in days since 1970: whatever ends later has no end.
 const NO_END: i32 = 47_482;
 
-/// Beside the number of a deployment: the instant of the event was cut, so that nobody's speed follows from it.
+/// A flag on the number of a deployment: the event's time was truncated, so no speed can be derived from it.
 pub const COARSE: u32 = 1 << 31;
 
 /// A deployment of a cell: its location during an inclusive range of day numbers.
@@ -63,7 +63,7 @@ impl Deployment {
     }
 }
 
-/// Days on which a cell stands at places that are no one mast.
+/// Days on which a cell is at places too far apart to be one mast.
 fn days_at_two_places(listed: &[Listed]) -> DaySet {
     let (mut doubtful, mut stands) = (0, [None::<Point>; 64]);
     for Listed { deployment, .. } in listed {
@@ -86,7 +86,7 @@ pub struct Cells {
     deployments: Vec<Deployment>,
     /// The numbers of a cell's deployments, and the days of the first: most events need no other memory than this entry.
     by_cell: HashMap<SmallVec<[u8; 24]>, (Range<u32>, DaySet)>,
-    /// Cells that a topology has and that stand nowhere.
+    /// Cells that a topology lists without a valid location.
     nowhere: HashMap<Box<str>, Vec<Nowhere>>,
 }
 
@@ -105,16 +105,16 @@ impl FirstDeployment {
     }
 }
 
-/// Days on which a cell stands nowhere, though a topology has it.
+/// Days on which a cell has no valid location, although a topology lists it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Nowhere {
     first_day: u8,
     last_day: u8,
-    /// Whether it stands at two places at once; else at one that cannot be.
+    /// Whether it is at two places at once; otherwise its location is impossible.
     is_ambiguous: bool,
 }
 
-/// A deployment as it is stored, or a cell that stands nowhere.
+/// A deployment as it is stored, or a cell without a valid location.
 #[derive(Serialize, Deserialize)]
 struct Kept {
     cell: String,
@@ -153,7 +153,7 @@ impl Cells {
         &self.deployments
     }
 
-    /// Masts, each once: latitude, longitude, the number of the district. Cells within about 100 m are of one.
+    /// Masts, each once: latitude, longitude, the number of the district. Cells within about 100 m belong to one mast.
     pub fn masts(&self) -> impl Iterator<Item = (f64, f64, u16)> {
         let stands = self.by_cell.values().filter_map(|(it, _)| {
             let (first, last) = (usize::try_from(it.start).ok()?, usize::try_from(it.end).ok()?);
@@ -165,7 +165,7 @@ impl Cells {
         masts.into_values().map(|it| (it.lat, it.lon, it.district))
     }
 
-    /// The first deployment of a cell, which most events are of; it has no days where the cell is unknown.
+    /// The first deployment of a cell, which most events refer to; it has no days where the cell is unknown.
     #[must_use]
     pub fn first_deployment(&self, cell: &str) -> FirstDeployment {
         let found = self.by_cell.get(cell.as_bytes());
@@ -216,7 +216,7 @@ impl Cells {
                 lon: it.longitude,
             }));
             let deployments = number(first)..number(self.deployments.len());
-            // A place that cannot be says nothing against one that was there before.
+            // An impossible location does not override an earlier valid one.
             if let Some(deployment) = self.deployments.get(first) {
                 self.by_cell.insert(cell.as_bytes().into(), (deployments, deployment.days()));
             }
@@ -229,7 +229,7 @@ impl Cells {
     }
 }
 
-/// 20 places tell how exactly they are written, and whether one of them is more than a mast.
+/// 20 locations are enough to judge their precision, and whether one of them has too many cells for a mast.
 const POINTS: usize = 20;
 
 /// 30 cells at one point are more than a mast has, where they are a tenth of all.
@@ -260,7 +260,8 @@ impl<'door> NewCells<'door> {
         Self { calendar, locator, listed: BTreeMap::new(), nowhere: BTreeMap::new() }
     }
 
-    /// Takes the rows of a topology file by its number; cells without a first day stand since that of the file, if it has one.
+    /// Takes the rows of a topology file by its number; cells without a first day start on the file's date, if it has
+    /// one.
     pub fn take(&mut self, chunk: &Chunk, tally: &mut Tally, (file, since): (usize, Option<i32>)) {
         let name = |row: usize| text_of(chunk.text(cells::CELL_ID), row).map(without_nought);
         let mut lose = |cell: &str| {
@@ -285,9 +286,9 @@ impl<'door> NewCells<'door> {
         }
     }
 
-    /// Settles cells that are listed more than once: one without an end, or with the first day of a later one as its last, ends
-    /// where that begins, and those at two places on one day are out, since none says which is right. Rows are counted in the
-    /// tallies of their files.
+    /// Reconciles cells that are listed more than once. An entry without an end, or whose last day is the first of a
+    /// later entry, ends where that one begins. Cells at two places on one day are rejected, since nothing says which
+    /// is right. Rows are counted in the tallies of their files.
     pub fn settle(&mut self, tallies: &mut [Tally]) {
         for (cell, listed) in self.listed.iter_mut().filter(|it| it.1.len() > 1) {
             listed.sort_by_key(|it| (it.dates, it.file, it.row));
@@ -319,7 +320,7 @@ impl<'door> NewCells<'door> {
         self.listed.retain(|_, it| !it.is_empty());
     }
 
-    /// What is doubtful of all places together, once they are settled.
+    /// Warnings about all locations together, after they are reconciled.
     #[must_use]
     pub fn doubts(&self) -> Vec<String> {
         let mut points = BTreeMap::<(u64, u64), usize>::new();
@@ -402,11 +403,11 @@ fn listed(
         value_of(chunk.real(cells::LATITUDE), row).zip(value_of(chunk.real(cells::LONGITUDE), row));
     let district = locator.district(place)?;
     let (lat, lon) = place.ok_or(Reason::BadPlace)?;
-    // The last day of the calendar is none.
+    // The last day of the calendar means no end.
     let ends = value_of(chunk.day(cells::VALID_DATE_END), row).filter(|it| *it < NO_END);
     let dates = (value_of(chunk.day(cells::VALID_DATE_START), row).or(since), ends);
     let (first_day, last_day) = calendar.tenure(dates)?;
-    // A cell that did not stand in the period is known all the same.
+    // A cell that was not deployed in the period is known all the same.
     let deployment = Deployment { first_day, last_day, district, lat, lon };
     Ok(Listed { file: 0, row: 0, dates, deployment })
 }

@@ -30,7 +30,7 @@ fn group(chunk: &Chunk, row: usize, zone: &str) -> Result<(Group, u64), Reason> 
     let gender = text_of(chunk.text(population::GENDER), row).and_then(Gender::parse);
     let years = value_of(chunk.integer(population::AGE), row).and_then(|it| u32::try_from(it).ok());
     let label = text_of(chunk.text(population::AGE_BAND), row);
-    // `0-17` and `under 18` are no adults; the oldest are in one band, however old they are.
+    // `0-17` and `under 18` are not adults; the oldest are in one band, however old they are.
     let begins = |label: &str| {
         let digits = label.split(|it: char| !it.is_ascii_digit()).find(|it| !it.is_empty())?;
         digits.parse::<u32>().ok()

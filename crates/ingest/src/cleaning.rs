@@ -1,13 +1,13 @@
 //! Removes duplicate and implausible events of one device and day.
 //!
 //! In order of time: (1) Equal events become one. (2) Events of the same second that are over 10 km apart are dropped,
-//! because one of them is wrong and nothing tells which. (3) An event is dropped as a jump if it is over 10 km from both
-//! its neighbours and implies over 55 m/s. Only the person's own rows decide.
-//! Source: inputs §5; Eurostat multimno, event semantic cleaning.
+//! because one of them is wrong and it is unknown which. (3) An event is dropped as a jump if it is over 10 km from
+//! both its neighbours and implies over 55 m/s. Only the person's own rows decide. Source: inputs §5; Eurostat
+//! multimno, event semantic cleaning.
 
 use crate::sphere::Point;
 
-/// 10 km: what a device is never away from itself, and less is how radio works.
+/// 10 km: a device is never this far from itself; smaller distances are normal radio behaviour.
 const FAR_M: f64 = 10_000.0;
 
 /// 55 m/s, 198 km/h.
@@ -24,8 +24,8 @@ pub struct Dropped {
     pub jumps: u64,
 }
 
-/// Takes out of the events of one device and day (second, number of the place) what cannot be. A place without a point is far
-/// from none: speed says nothing where instants are cut.
+/// Removes impossible events (second, number of the place) of one device and day. A place without a point is never far
+/// from another: speed means nothing if times are truncated.
 pub fn sift(events: &mut Vec<(u32, u32)>, points: &[Point], dropped: &mut Dropped) {
     let count = |events: &[(u32, u32)]| u64::try_from(events.len()).unwrap_or_default();
     let all = count(events);
@@ -82,7 +82,7 @@ mod tests {
     fn nobody_is_at_two_far_places_at_once() {
         check(&[(5, 0), (5, 1)], &[(5, 0), (5, 1)], (0, 0, 0));
         check(&[(5, 0), (5, 2), (9, 0)], &[(9, 0)], (0, 2, 0));
-        // One far place is enough that none is believed.
+        // One distant place is enough to drop them all.
         check(&[(5, 0), (5, 1), (5, 3)], &[], (0, 3, 0));
     }
 

@@ -15,7 +15,7 @@ use error::{Error, Result};
 /// The columns that each mapping's files came with, by mapping.
 pub type Contracts = BTreeMap<String, BTreeSet<String>>;
 
-/// Holds `files` to the contracts, and notes new ones.
+/// Checks `files` against the contracts, and records new ones.
 ///
 /// # Errors
 /// `I36` when a file has a new column that its mapping does not let pass; `I24` when it is damaged.

@@ -26,7 +26,7 @@ pub struct Country {
     pub timezone: Option<String>,
 }
 
-/// The countries that are known; without a list, any code is one.
+/// The countries that are known; without a list, any code is accepted.
 #[derive(Clone, Debug, Default)]
 pub struct Countries {
     by_mcc: BTreeMap<i64, Country>,

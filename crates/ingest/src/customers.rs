@@ -39,23 +39,23 @@ pub use contracts::{Folded, Joined, fold as fold_contracts};
 pub use sim::Sim;
 use sim::{Doubt, Role};
 
-/// 10,000 numbers of a file tell of which country they are.
+/// 10,000 numbers of a file are enough to determine their country.
 const NUMBERS_LOOKED_AT: u64 = 10_000;
 
 /// SIMs that are not loaded, by reason.
 pub type Exclusions = BTreeMap<&'static str, u64>;
 
-/// Rows that are refused once it shows what they are together, as [`Sim`] counts them.
+/// Rows that are refused after they are compared with each other, as [`Sim`] counts them.
 pub type Refused = BTreeMap<Reason, RoaringTreemap>;
 
-/// What whole accounts come to.
+/// The people derived from complete accounts.
 #[derive(Default)]
 pub struct People {
     /// What they change.
     pub changes: Changes,
-    /// SIMs that are nobody's to load.
+    /// SIMs that are not loaded for anybody.
     pub out: Exclusions,
-    /// Rows that say what cannot be.
+    /// Rows with impossible content.
     pub refused: Refused,
 }
 
@@ -88,11 +88,11 @@ pub struct Customers<'door> {
 }
 
 impl Customers<'_> {
-    /// Takes rows of a customer file that so many rows of other files come before; returns the pseudonyms of numbers and accounts
-    /// that object in rows which are refused.
+    /// Takes rows of a customer file, given the number of rows in earlier files; returns the pseudonyms of numbers and
+    /// accounts that object in rows which are refused.
     ///
     /// # Errors
-    /// A fault when the disk takes no more.
+    /// A fault when the disk is full.
     pub fn take(
         &self,
         chunk: &Chunk,
@@ -167,7 +167,7 @@ impl Customers<'_> {
         let account = self.ids.account(account)?;
         let flag = |field: FlagField| flag_of(chunk.flag(field), row);
         let holder = flag(customers::USER_IS_HOLDER).unwrap_or(true);
-        // Whoever objected with another number, or a former one, is the holder of the same account.
+        // A person who objected with another number, or a former one, is the holder of the same account.
         let own = account.as_ref().filter(|_| holder);
         let objected =
             self.objectors.hold(&id) || own.is_some_and(|it| self.objectors.hold_account(it));
@@ -175,7 +175,7 @@ impl Customers<'_> {
             .and_then(|it| u16::try_from(it).ok());
         let is_later = |it: &u16| i32::from(*it) > i32::from(self.period.first_day().year());
         let year = match year.filter(is_later) {
-            // Nobody was born later: of 45 the century is the last one.
+            // Nobody was born later: the year 45 belongs to the last century.
             Some(later) if mapping.spelling.has_short_years() => Some(later - 100),
             Some(_) => return Err(Reason::BornLater),
             None => year,
@@ -207,7 +207,7 @@ impl Customers<'_> {
             gender: gender.index(),
             role,
             tenure,
-            // What is not said counts against loading: one person more, or somebody who objects.
+            // A missing value counts against loading: it may hide one more person, or an objection.
             holder,
             opt_out: objected || flag(customers::OPT_OUT).unwrap_or(true),
             consent: flag(customers::CONSENT_VAS).unwrap_or(false),
@@ -237,10 +237,11 @@ impl Customers<'_> {
     }
 }
 
-/// Why somebody is left out who objected.
+/// The exclusion reason for a person who objected.
 const OBJECTED: &str = "opt_out";
 
-/// Why somebody is left out who was a person earlier in the period, and then none: rows of before would be another's.
+/// The exclusion reason for a person who existed earlier in the period and then did not: earlier rows would be somebody
+/// else's.
 const GONE: &str = "excluded_before";
 
 struct Folding<'door> {
@@ -252,7 +253,7 @@ struct Folding<'door> {
 impl Folding<'_> {
     fn account(&mut self, sims: &[Sim]) {
         let (mut holder, mut beside) = (Vec::<&Sim>::new(), Vec::new());
-        // Whoever objects with one of the numbers, also that of a machine, is left out with all.
+        // A person who objects with any number, even that of a machine, is excluded with all numbers.
         let mut has_objected = sims.iter().any(|it| it.holder && it.opt_out);
         for sim in sims {
             match sim.exclusion() {
@@ -307,7 +308,7 @@ impl Folding<'_> {
         persons.dedup();
         let of_person = |it: &u32| self.limits.names.get(usize::try_from(*it).ok()?).copied();
         let names: usize = persons.iter().filter_map(of_person).map(usize::from).sum();
-        // The account that leads to a person is no SIM of the person.
+        // The account that leads to a person does not count as one of the person's SIMs.
         let led = names.saturating_sub(own.iter().filter(|it| it.ordinal().is_some()).count());
         let before = led + own.iter().filter_map(|it| it.crowd()).max().unwrap_or_default();
         if before == 0 || before + sims.len() <= self.limits.sims_max {
@@ -317,8 +318,8 @@ impl Folding<'_> {
         sims.len() + before.saturating_sub(again)
     }
 
-    /// Refuses the rows of SIMs that no one person can have; whoever objects among them is out all the same. Who was
-    /// taken for their holder before is nobody any more.
+    /// Refuses the rows of SIMs that cannot belong to one person; objections among them still apply. The person
+    /// previously taken for their holder is removed.
     fn refuse(&mut self, names: &[u128], sims: &[&Sim], count: usize) {
         let has = |doubt: Doubt| sims.iter().any(|it| it.doubt == doubt);
         let why = if has(Doubt::Round) {
@@ -346,8 +347,8 @@ impl Folding<'_> {
         }
     }
 
-    /// Settles one person, named by a pseudonym or more, with one SIM or more; `beside` are numbers of the same person that
-    /// were left out.
+    /// Resolves one person, named by one or more pseudonyms, with one or more SIMs; `beside` are numbers of the same
+    /// person that were left out.
     fn person(&mut self, names: &[u128], sims: &[&Sim], beside: &[(u128, Tenure)]) {
         let known = self.known(names, sims);
         let objected = sims.iter().any(|it| it.opt_out) || known.iter().any(|it| it.objected());
@@ -368,7 +369,7 @@ impl Folding<'_> {
         let mut ordinals: Vec<u32> = known.iter().filter_map(|it| it.ordinal()).collect();
         ordinals.sort_unstable();
         ordinals.dedup();
-        // An account that nobody knows has a number that somebody had, and no day says since when.
+        // An unknown account has a number that somebody else had, and no date says since when.
         let register = self.customers.register;
         let is_moved = phone.account != phone.subscriber
             && apart(names, sims).all(|it| register.find(it).is_empty());
@@ -416,8 +417,8 @@ impl Folding<'_> {
         status
     }
 
-    /// Everybody who stood behind a person's pseudonyms until now. A number whose contract began inside
-    /// the period or the one before may have been somebody else's.
+    /// Everybody whom a person's pseudonyms referred to until now. A number whose contract began inside the period or
+    /// the one before may have been somebody else's.
     fn known(&self, names: &[u128], sims: &[&Sim]) -> Vec<Status> {
         let register = self.customers.register;
         let of_names = apart(names, sims).flat_map(|it| register.find(it)).map(|it| it.1);
@@ -433,7 +434,7 @@ impl Folding<'_> {
     }
 }
 
-/// Names of a person that are none of the SIMs' own.
+/// Names of a person that are not the SIMs' own.
 fn apart<'it>(names: &'it [u128], sims: &'it [&Sim]) -> impl Iterator<Item = u128> + 'it {
     names.iter().copied().filter(|name| sims.iter().all(|it| it.subscriber != *name))
 }

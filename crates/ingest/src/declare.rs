@@ -22,7 +22,7 @@ use error::{Error, Result};
 pub struct Declaration {
     /// The month.
     pub period: Period,
-    /// The days that the caller says.
+    /// The days that the caller declares.
     pub days: Option<DayRange>,
     /// Whether their rows take the place of those that are there.
     pub replaces: bool,
@@ -32,8 +32,8 @@ impl Declaration {
     /// The declaration of `files` under `options`.
     ///
     /// # Errors
-    /// `I40` when nothing says which month it is, `I52` when the days do not lie in it, or nobody can tell which a name
-    /// says: without a word the whole month would be sealed.
+    /// `I40` when nothing says which month it is, `I52` when the days do not lie in it, or a file name is ambiguous:
+    /// the whole month would otherwise be sealed silently.
     pub fn of(files: &[SourceFile], options: &IngestOptions) -> Result<Self> {
         let (days, replaces) = (options.replace.or(options.days), options.replace.is_some());
         let of_days = |it: &&SourceFile| it.mapping.class.is_of_days();
@@ -64,8 +64,8 @@ impl Declaration {
         }
     }
 
-    /// The days that the files of a class are declared to hold: those said, else those that their names
-    /// say, else the whole month.
+    /// The days that the files of a class are declared to hold: those that the caller gives, or those in their names,
+    /// or the whole month.
     #[must_use]
     pub fn days(&self, files: &[SourceFile], class: Class) -> BTreeSet<Date> {
         let month = || self.period.first_day().series(jiff::Span::new().days(1));
@@ -90,7 +90,7 @@ impl Declaration {
 pub fn doubtful_days(files: &[SourceFile], class: Class) -> BTreeMap<Date, String> {
     let own = files.iter().filter(|it| it.mapping.class == class && it.only.is_none());
     let named = own.map(|it| (&it.label, dates(&it.label).into_iter().collect::<BTreeSet<Date>>()));
-    // `2026-10-02..2026-10-03` says that it is of both.
+    // `2026-10-02..2026-10-03` declares both days.
     let several = named.filter(|it| it.1.len() > 1 && !it.0.contains(".."));
     several.flat_map(|(name, days)| days.into_iter().map(|it| (it, name.clone()))).collect()
 }
@@ -98,7 +98,7 @@ pub fn doubtful_days(files: &[SourceFile], class: Class) -> BTreeMap<Date, Strin
 fn named_period(files: &[SourceFile]) -> Result<Period> {
     let of_days = Class::is_of_days;
     let has_days = files.iter().any(|it| of_days(it.mapping.class));
-    // A record or a list alone is of the month in its name.
+    // A record or a list alone belongs to the month in its name.
     let named = named_days(files, |it| of_days(it) || !has_days);
     let periods: BTreeSet<Period> = named.into_iter().map(Period::of).collect();
     let periods: Vec<Period> = periods.into_iter().collect();
@@ -125,7 +125,7 @@ fn named_period(files: &[SourceFile]) -> Result<Period> {
 fn named_days(files: &[SourceFile], of: impl Fn(Class) -> bool) -> BTreeSet<Date> {
     let own = files.iter().filter(|it| of(it.mapping.class));
     let of_file = |it: &SourceFile| {
-        // A source without times says when all its rows are.
+        // A source without times declares one time for all its rows.
         let constant = it.mapping.constants.get("time").and_then(|it| it.parse::<Timestamp>().ok());
         let constant = constant.map(|it| TimeZone::UTC.to_datetime(it).date());
         dates(&it.label).into_iter().chain(constant).collect::<Vec<_>>()

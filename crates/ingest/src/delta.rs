@@ -1,9 +1,9 @@
 //! Delta Lake tables as sources: which files of a folder are the table now.
 //!
-//! A folder with a `_delta_log` is a table: its log says which files belong to it, also while its writer
-//! goes on, so it needs no `_SUCCESS`. What stands in the log and not in the files goes with each: values of
-//! partition columns, names of mapped columns, rows that a deletion vector took out. The log is read by the
-//! Delta kernel. Source: Delta transaction log protocol (column mapping, deletion vectors).
+//! A folder with a `_delta_log` is a table: its log says which files belong to it, even while it is being written, so
+//! it needs no `_SUCCESS`. Each file carries the metadata that only the log has: values of partition columns, names of
+//! mapped columns, rows that a deletion vector removed. The log is read by the Delta kernel. Source: Delta transaction
+//! log protocol (column mapping, deletion vectors).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -31,7 +31,7 @@ pub struct Tables {
     pub others: Vec<Listed>,
 }
 
-/// Parts the files below `place` into those of Delta tables and the others.
+/// Splits the files below `place` into those of Delta tables and the others.
 ///
 /// # Errors
 /// `I26` when a log, or what it says of a file, cannot be read.

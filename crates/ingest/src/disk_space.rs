@@ -9,7 +9,7 @@ use crate::source::SourceFile;
 use error::Code;
 use error::{Error, Result};
 
-/// A packed row with what stands beside it: eight bytes and four, and what the run's format adds.
+/// A packed row with its payload: eight bytes and four, and what the run's format adds.
 const RUN_BYTES: u64 = 14;
 
 /// Refuses a load that `free` bytes of disk cannot hold, sorting in `memory` bytes.

@@ -25,7 +25,7 @@ pub fn format_by_name(mapping: &Mapping, label: &str) -> Option<Format> {
     }
 }
 
-/// Whether a file is CSV whose rows can be found in its bytes, as it stands there.
+/// Whether a file is CSV whose rows can be found in its bytes, without decoding.
 pub fn is_plain_csv(mapping: &Mapping, label: &str) -> bool {
     let CsvOptions { quote, skip, footer, comment, .. } = mapping.csv;
     let is_utf8 = mapping.encoding.is_none_or(|it| it == encoding_rs::UTF_8);
@@ -35,13 +35,13 @@ pub fn is_plain_csv(mapping: &Mapping, label: &str) -> bool {
         && quote.is_none_or(|it| it == '"')
 }
 
-/// Whether a file is of JSON lines.
+/// Whether a file is in JSON lines format.
 #[must_use]
 pub fn is_json(mapping: &Mapping, label: &str) -> bool {
     format_by_name(mapping, label) == Some(Format::Jsonl)
 }
 
-/// How a file is packed.
+/// How a file is compressed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Packing {
     /// Not at all.
@@ -51,12 +51,12 @@ pub enum Packing {
     Gzip,
     /// Zstandard.
     Zstandard,
-    /// A spreadsheet, or packed as nothing here unpacks: no rows stand in it.
+    /// A spreadsheet, or an unsupported compression format: no rows can be read from it.
     Archive,
 }
 
 impl Packing {
-    /// The packing of a file that begins with these bytes.
+    /// The compression of a file that begins with these bytes.
     #[must_use]
     pub fn of(first: &[u8]) -> Self {
         match first {
@@ -76,7 +76,7 @@ impl Packing {
     /// Refuses an archive.
     ///
     /// # Errors
-    /// `I24` then.
+    /// `I24` in that case.
     pub fn check(self, path: &Path) -> Result<()> {
         if self != Self::Archive {
             return Ok(());
@@ -97,7 +97,7 @@ pub fn is_wide(first: &[u8]) -> bool {
     first.starts_with(b"\xff\xfe") || first.starts_with(b"\xfe\xff") || unmarked(first).is_some()
 }
 
-/// UTF-16 without a mark: every other byte of its first letters is nought.
+/// UTF-16 without a byte order mark: every other byte of its first characters is zero.
 pub fn unmarked(first: &[u8]) -> Option<&'static Encoding> {
     match first {
         [one, 0, other, 0, ..] if *one > 0 && *other > 0 => Some(encoding_rs::UTF_16LE),

@@ -77,7 +77,8 @@ pub fn rows_of(
     Ok(waiting)
 }
 
-/// How many rows of a class wait in a table of rows held back; marks of hidden hosts are none, as in every count.
+/// How many rows of a class wait in a table of rows held back; markers of encrypted hosts are left out, as in every
+/// count.
 ///
 /// # Errors
 /// `F10` when the table is damaged.
@@ -93,7 +94,7 @@ pub fn count(path: &Path, class: Class) -> Result<u64> {
     Ok(rows)
 }
 
-/// Parts sorted rows: those of days that are taken go on, the others are held back.
+/// Splits sorted rows: those of accepted days are passed on, the others are held back.
 pub struct Held<'batch> {
     batch: &'batch Batch,
     file: String,
@@ -113,7 +114,7 @@ impl<'batch> Held<'batch> {
     /// Hands rows of days that are taken to `take`.
     ///
     /// # Errors
-    /// A fault when the disk takes no more, and whatever `take` says.
+    /// A fault when the disk is full, and any error of `take`.
     pub fn part(&mut self, keys: &[u64], beside: &[u32], take: &mut TakeRows<'_>) -> Result<()> {
         let mut from = 0;
         for day in keys.chunk_by(|left, right| day_of(*left) == day_of(*right)) {
@@ -148,7 +149,7 @@ impl<'batch> Held<'batch> {
     /// The table of rows held back, if any.
     ///
     /// # Errors
-    /// A fault when the disk takes no more.
+    /// A fault when the disk is full.
     pub fn finish(self) -> Result<Option<Stored>> {
         self.writer.map(TableWriter::finish).transpose()
     }

@@ -1,4 +1,4 @@
-//! Proposes a mapping from the first rows of a file, with what each guess rests on; the operator confirms.
+//! Proposes a mapping from the first rows of a file, with the evidence for each guess; the operator confirms.
 //!
 //! Names of columns are known in thirty languages, values are tried as every kind that the class allows, and what no
 //! guess covers is named. Guarantee: no proposal holds an id, and none is used until somebody puts it among the mappings.
@@ -25,7 +25,7 @@ use error::{Error, Result};
 use profile::Profile;
 use written::Written;
 
-/// 2,000 rows are looked at.
+/// 2,000 rows are sampled.
 const ROWS: usize = 2_000;
 
 /// A proposed mapping.
@@ -33,11 +33,11 @@ const ROWS: usize = 2_000;
 pub struct Proposal {
     /// The files that it was made from, by name.
     pub files: Vec<String>,
-    /// The class that they seem to be of; none when nothing fits.
+    /// The class that they seem to belong to; none when nothing fits.
     pub class: Option<&'static str>,
     /// The mapping file, with a reason behind each guess.
     pub text: String,
-    /// What must be said by hand before it can be used.
+    /// What must be filled in by hand before it can be used.
     pub open: Vec<String>,
 }
 

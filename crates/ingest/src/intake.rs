@@ -1,7 +1,7 @@
-//! One row of events or web records becomes a number, or a reason why not.
+//! Converts a row of events or web records to a sortable number, or gives the reason for rejecting it.
 //!
-//! The raw id is read, turned into a pseudonym and dropped in [`Intake::meet`]; what goes on is
-//! a day, a person's ordinal, a second, and a place or a site.
+//! The raw id is read, turned into a pseudonym and dropped in [`Intake::meet`]; what remains is a day, a person's
+//! ordinal, a second, and a place or a site.
 
 use std::sync::Arc;
 
@@ -34,13 +34,13 @@ const HOUR_MS: i64 = 3_600_000;
 /// 512 rows are looked up together: their pseudonyms take 8 KB and stay in the nearest cache.
 const TOGETHER: usize = 512;
 
-/// Everything that rows are held against.
+/// Everything that rows are checked against.
 pub struct Intake {
     /// Reads ids.
     pub ids: IdReader,
     /// Makes pseudonyms.
     pub pseudonymiser: Pseudonymiser,
-    /// Who stands behind them.
+    /// The people whom they refer to.
     pub register: Register,
     /// Persons whom every scan drops: nothing more of them is stored, whichever SIM it comes from.
     pub excluded: RoaringBitmap,
@@ -48,7 +48,7 @@ pub struct Intake {
     pub calendar: Arc<Calendar>,
     /// Places of cells.
     pub cells: Cells,
-    /// Which of them see nobody.
+    /// Which of them are disabled by sensitive places.
     pub shut: Shut,
     /// The public list of sites.
     pub sites: Arc<SiteList>,
@@ -67,13 +67,14 @@ pub struct SealedSet {
     pub days: DaySet,
     /// Those whose rows this load replaces, when it does nothing else.
     pub replaced: Option<DaySet>,
-    /// Those whose rows were replaced after the rows that are read again had come.
+    /// Those whose rows were replaced after the rows that are read again first arrived.
     pub gone: DaySet,
 }
 
 impl SealedSet {
-    /// Whether a row of `day` may still come in: on a day that is open or replaced, or of rows that waited, whose day is
-    /// then sealed anew. A row of the period before is late once its day is sealed there, and counts in no other month.
+    /// Whether a row of `day` may still be loaded: its day is open or replaced, or the row is replayed and its day is
+    /// then sealed again. A row of the period before is late once its day is sealed there, and counts in no other
+    /// month.
     fn admits(self, day: u8, file: &SourceFile) -> Result<(), Reason> {
         let is_in = |days: DaySet| days >> day & 1 == 1;
         if let Some(replaced) = self.replaced {
@@ -88,13 +89,14 @@ impl SealedSet {
         }
     }
 
-    /// Why a row of no day of the period is out: a file that is read for some hours of it has the other month's too.
+    /// Why a row outside the period is rejected: a file that is read for a few hours of the period also has rows of the
+    /// other month.
     const fn beyond(file: &SourceFile) -> Reason {
         if file.is_of_other_month { Reason::OtherDay } else { Reason::OutsidePeriod }
     }
 }
 
-/// Rows as sortable numbers, each with what stands beside it.
+/// Rows as sortable numbers, each with its payload.
 pub struct Packed {
     /// The rows ([`Key`]).
     pub keys: Vec<u64>,
@@ -103,7 +105,7 @@ pub struct Packed {
 }
 
 impl Packed {
-    /// Empty, with room for so many rows.
+    /// Empty, with capacity for the given number of rows.
     #[must_use]
     pub fn with_capacity(rows: usize) -> Self {
         Self { keys: Vec::with_capacity(rows), beside: Vec::with_capacity(rows) }
@@ -111,7 +113,7 @@ impl Packed {
 }
 
 impl Intake {
-    /// Adds a chunk of a file to `packed`. A web record without a host goes on as a mark, and is counted among the
+    /// Adds a chunk of a file to `packed`. A web record without a host is kept as a marker, and is counted among the
     /// dropped: its host is not in the vault.
     pub fn pack(
         &self,
@@ -172,8 +174,8 @@ impl Intake {
         tally.take_back(Reason::HostNotVisible, marks);
     }
 
-    /// Who stands behind the ids of some rows, and where their cells stand. Each lookup has a loop of its own, so that the
-    /// processor waits for the memory of several rows at once.
+    /// Looks up the people and the cell locations of some rows. Each lookup has its own loop, so that the processor
+    /// fetches the memory of several rows at once.
     fn meet(&self, columns: Columns<'_>, class: Class, rows: &[(usize, u64)]) -> Vec<Known> {
         let mut last = (None, Err(Reason::NullId));
         let read = rows.iter().map(|it| {
@@ -186,7 +188,7 @@ impl Intake {
             last.1
         });
         let read: Vec<Result<u128, Reason>> = read.collect();
-        // A row without an id is refused before anybody asks who it is.
+        // A row without an id is refused before any lookup.
         let pseudonyms: Vec<u128> = read.iter().map(|it| it.unwrap_or_default()).collect();
         let mut statuses = Vec::with_capacity(rows.len());
         self.register.find_all(&pseudonyms, &mut statuses);
@@ -247,7 +249,7 @@ impl Intake {
         Ok((admitted.key(admitted.device), beside))
     }
 
-    /// A visitor instead of somebody unknown, where the mapping tells them by numbers of other countries.
+    /// Treats an unknown subscriber as a visitor, if the mapping identifies visitors by foreign numbers.
     fn or_visitor(
         &self,
         reason: Reason,
@@ -263,7 +265,7 @@ impl Intake {
         if is_visitor { Reason::VisitorFromAbroad } else { reason }
     }
 
-    /// Notes the cell that an event names in vain.
+    /// Records the cell of an event that could not be located.
     fn miss(
         &self,
         columns: Columns<'_>,

@@ -1,8 +1,8 @@
 //! A row as one sortable number: day, person, then what the table needs.
 //!
-//! presence: `day:6 person:27 device:14 second:17`, with the cell's place beside it;
-//! visit: `day:6 person:27 site:14 second:17`, with the seconds that it lasted beside it.
-//! Sorting the number sorts the table, so a sort touches one plain column.
+//! presence: `day:6 person:27 device:14 second:17`, with the cell's place as payload; visit:
+//! `day:6 person:27 site:14 second:17`, with the duration in seconds as payload. Sorting the number sorts the table, so
+//! a sort touches one plain column.
 
 use arrow::datatypes::DataType;
 
@@ -68,7 +68,7 @@ impl Key {
         }
     }
 
-    /// Whether the other is of the same person on the same day.
+    /// Whether the other belongs to the same person on the same day.
     #[must_use]
     pub const fn same_day(self, other: Self) -> bool {
         self.day == other.day && self.person == other.person

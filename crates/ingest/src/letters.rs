@@ -1,11 +1,12 @@
-//! Letters as programs mean them, whatever keyboard, telephone or spreadsheet wrote them.
+//! Normalises characters, whatever keyboard, telephone or spreadsheet wrote them.
 
 use std::borrow::Cow;
 
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
-/// A character as values hold it: blanks of all kinds are one, as are hyphens and digits; none when nobody sees it.
+/// The normal form of a character: all kinds of blanks become one, as do hyphens and digits; none for an invisible
+/// character.
 #[must_use]
 pub fn plain(letter: char) -> Option<char> {
     let digit = |zero: u32| {
@@ -13,7 +14,7 @@ pub fn plain(letter: char) -> Option<char> {
         value.and_then(|it| char::from_digit(it, 10))
     };
     match letter {
-        // Directions, joiners and marks of byte order, which telephones and editors leave in what is copied.
+        // Direction marks, joiners and byte order marks, which telephones and editors leave in what is copied.
         '\u{ad}'
         | '\u{200b}'..='\u{200f}'
         | '\u{202a}'..='\u{202e}'
@@ -30,7 +31,7 @@ pub fn plain(letter: char) -> Option<char> {
     }
 }
 
-/// A text in such letters.
+/// A text with normalised characters.
 #[must_use]
 pub fn in_plain_letters(text: &str) -> Cow<'_, str> {
     if text.is_ascii() {
@@ -40,17 +41,18 @@ pub fn in_plain_letters(text: &str) -> Cow<'_, str> {
     Cow::Owned(plain.trim().to_owned())
 }
 
-/// Whether two texts have the same letters: é may be one character, or an e with its accent behind it, as macOS writes it.
+/// Whether two texts have the same letters: é may be one character, or an e followed by a combining accent, as macOS
+/// writes it.
 #[must_use]
 pub fn is_same(one: &str, other: &str) -> bool {
     one == other || (!one.is_ascii() && !other.is_ascii() && one.nfc().eq(other.nfc()))
 }
 
-/// Whether two words are one in capitals and small letters: KADIN is Kadın, whatever language reads them.
+/// Whether two words are equal when case is ignored: KADIN is Kadın, whatever language reads them.
 #[must_use]
 pub fn is_same_word(one: &str, other: &str) -> bool {
     let folded = |text: &str| -> String {
-        // İ becomes an i with a point above it, and I one without.
+        // İ becomes an i with a dot above it, and I one without.
         let small = text.to_lowercase();
         small
             .nfc()
@@ -62,13 +64,14 @@ pub fn is_same_word(one: &str, other: &str) -> bool {
     one.eq_ignore_ascii_case(other) || (!is_ascii && folded(one) == folded(other))
 }
 
-/// A word in small letters and without accents, as names of months are compared.
+/// A word in lower case and without accents, as names of months are compared.
 #[must_use]
 pub fn bare(word: &str) -> String {
     word.to_lowercase().nfd().filter(|it| !is_combining_mark(*it)).collect()
 }
 
-/// The name of a place as it is compared: with its accents in one way, single blanks of one kind, and nothing that nobody sees.
+/// The name of a place as it is compared: with normalised accents, single blanks of one kind, and no invisible
+/// characters.
 #[must_use]
 pub fn as_name(text: &str) -> String {
     let seen = text.nfc().filter_map(|it| if plain(it)? == ' ' { Some(' ') } else { Some(it) });

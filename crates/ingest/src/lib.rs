@@ -103,9 +103,9 @@ pub use tally::Examples;
 
 /// Loads `sources` (folders with `_SUCCESS`, or single files) into the vault.
 ///
-/// Guarantee: either everything is in when this returns, or nothing; loading the same files again
-/// changes nothing; a plan reads and checks everything and leaves the instance as it was. The raw ids of
-/// the files are nowhere in the instance.
+/// Guarantee: when this returns, either everything is loaded or nothing is; loading the same files again changes
+/// nothing; a plan reads and checks everything and leaves the instance as it was. The raw ids of the files are nowhere
+/// in the instance.
 ///
 /// # Errors
 /// An input error (`I…`) naming the file and the mapping, before anything is loaded; a fault
@@ -120,13 +120,14 @@ pub fn ingest(
     take_in(instance, sources, options, Scope::Whole, clock, progress)
 }
 
-/// Loads `sources` as [`ingest`] does, month by month where the names of their files say several; `hear` gets the report of
-/// each as soon as it is loaded.
+/// Loads `sources` as [`ingest`] does, month by month where the names of their files indicate several; `hear` gets the
+/// report of each as soon as it is loaded.
 ///
-/// A month of which all files of days are in is passed over, unless it is the last: what else the sources hold is of that.
+/// A month whose daily files are all loaded is skipped, unless it is the last: the other files of the sources belong to
+/// that one.
 ///
 /// # Errors
-/// As [`ingest`], and whatever `hear` says; the months before are loaded then.
+/// As [`ingest`], and any error of `hear`; the months before are loaded then.
 pub fn ingest_months(
     instance: &Instance,
     sources: &[PathBuf],
@@ -160,25 +161,25 @@ fn months_of(instance: &Instance, sources: &[PathBuf]) -> Result<Vec<Period>> {
 
 /// What a load takes of its sources.
 enum Scope {
-    /// All that is of its month, whatever else is there.
+    /// Everything that belongs to its month, whatever else is there.
     Whole,
     /// The files of one of several months, when any of them is new.
     Earlier,
     /// Those of the last month.
     Last,
-    /// The rows that wait of a batch.
+    /// The quarantined rows of a batch.
     Waiting(Quarantine),
 }
 
-/// Reads again the rows of `batch` that did not get in, in the files as they were loaded.
+/// Reads again the rows of `batch` that were not loaded, in the files as they were loaded.
 ///
-/// Rows of a day that is sealed by now get into it: the day is sealed anew, what was published stands, and what is
-/// measured from then on is charged as ever. With the next period in `options` they are late rows of that. No other day
-/// is sealed unless `options` say so. Guarantee: as [`ingest`]; rows that still do not get in wait on, under the same
-/// batch.
+/// Rows of a day that has since been sealed are added to it: the day is sealed again, existing publications remain
+/// valid, and later measurements are charged as usual. With the next period in `options` they are late rows of that
+/// period. No other day is sealed unless `options` say so. Guarantee: as [`ingest`]; rows that are still rejected stay
+/// in quarantine, under the same batch.
 ///
 /// # Errors
-/// As [`ingest`]; `I55` when nothing waits of that batch, or in none of these files.
+/// As [`ingest`]; `I55` when that batch has no quarantined rows, or none in these files.
 pub fn replay(
     instance: &Instance,
     batch: &str,
@@ -243,7 +244,7 @@ fn take_in(
     }
     report.people.total = record.persons;
     if !new.is_empty() {
-        // Without anybody loaded it is not objections that are missing first.
+        // If nobody is loaded, missing objections are not the first problem to report.
         let brings_people = new.iter().any(|it| it.mapping.class == Class::Customers);
         if as_of.is_some() || record.persons > 0 || brings_people {
             objections::check_fresh(&new, as_of, started)?;
@@ -267,7 +268,7 @@ fn take_in(
         };
         let (manifest, book) = Load::begin(setting, progress)?.run(&new, &mut report)?;
         if purpose == Purpose::Load {
-            // Before the commit: a crash in between leaves places of rows that the next load writes again.
+            // Before the commit: a crash in between leaves row locations that the next load writes again.
             let folder = instance.quarantine_dir().join(report.name());
             let period = waiting.as_ref().map_or(&report.period, |it| &it.period);
             book.write_quarantine(&folder, &report.batch, period)?;
@@ -287,7 +288,7 @@ fn take_in(
     Ok(report)
 }
 
-/// Parts files in those that a load reads and those that are in already.
+/// Splits files into those that a load reads and those that are already loaded.
 ///
 /// # Errors
 /// `I27`, `I52` when some cannot be read together, or not for what is declared.
@@ -301,7 +302,7 @@ fn choose(
     let record = vault.record(period);
     let mut seen = loaded_before(&record);
     if declaration.replaces {
-        // Days are read anew from whatever files they are in.
+        // Days are read again from whatever files they are in.
         let of_days = mappings.iter().filter(|it| it.class.is_of_days());
         let of_days: BTreeSet<&str> = of_days.map(|it| it.name.as_str()).collect();
         seen.retain(|it| !of_days.contains(it.mapping.as_str()));
@@ -315,7 +316,7 @@ fn choose(
     versions::check(&new)?;
     replace::check(declaration, &new, &record)?;
     let before = loaded_before(&vault.record(period.before()?));
-    // Rows that wait have never got in.
+    // Quarantined rows have never been loaded.
     for file in new.iter_mut().filter(|it| it.only.is_none()) {
         file.in_period_before = before.contains(&FileId::new(&file.mapping.name, &file.hash));
         file.is_of_other_month = Months::of(&file.mapping, &file.label).is_beside(period);
@@ -330,8 +331,8 @@ fn choose(
     Ok((new, already))
 }
 
-/// The files that a load reads, and the names of those that are of other months alone: of later ones, or, where each month is
-/// loaded by itself, of any.
+/// The files that a load reads, and the names of those that belong only to other months: to later ones, or, where each
+/// month is loaded by itself, to any.
 fn of_month(
     all: Vec<Claimed>,
     options: &IngestOptions,
@@ -351,15 +352,15 @@ fn of_month(
     (own, others.collect())
 }
 
-/// What the engineer says of source files, by name.
+/// The engineer's mappings of source files, by name.
 ///
 /// # Errors
-/// `I21` when nothing is said, `I30` when something is wrong, a fault when a file cannot be read.
+/// `I21` when there is none, `I30` when one is invalid, a fault when a file cannot be read.
 fn mappings(instance: &Instance) -> Result<Vec<Arc<mapping::Mapping>>> {
     mapping::load(&instance.mapping_dir(), &instance.zone())
 }
 
-/// Inspects files; those without a row are passed over where another of their mapping has one, and are named.
+/// Inspects files; those without a row are skipped where another of their mapping has one, and are named.
 ///
 /// # Errors
 /// As [`rows::inspect`]; `I23` when no file of a mapping holds a row. An empty list of objections is a list.
@@ -393,7 +394,7 @@ fn loaded_before(record: &PeriodRecord) -> BTreeSet<FileId> {
     record.loaded.iter().map(|it| FileId::new(&it.mapping, &it.hash)).collect()
 }
 
-/// Refuses a file that names days, and has the bytes of a file of other days: its export stood still, and the rows of its
+/// Refuses a file that names days, and has the bytes of a file of other days: its export stalled, and the rows of its
 /// days are missing.
 ///
 /// # Errors

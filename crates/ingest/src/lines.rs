@@ -3,7 +3,7 @@
 //! As in the CSV reader, a row ends with `\n`, `\r` or both, and an empty line is not a row. A file that contains a
 //! quote gets no marks, because a quoted field may contain a line break.
 
-/// 1 MiB from mark to mark: parts of any file of some size, and a few bytes for each.
+/// 1 MiB between marks: any sizeable file gets several parts, at a few bytes each.
 const STEP_BYTES: u64 = 1 << 20;
 
 /// The first byte of a row.
@@ -27,7 +27,7 @@ pub struct LineMarks {
     between: bool,
     /// The last byte so far.
     last: u8,
-    /// Whether one was nought.
+    /// Whether one was zero.
     empty: bool,
 }
 
@@ -47,7 +47,7 @@ impl Default for LineMarks {
 }
 
 impl LineMarks {
-    /// Goes on with the next bytes of the file.
+    /// Continues with the next bytes of the file.
     pub fn take(&mut self, bytes: &[u8]) {
         self.quoted |= memchr::memchr(b'"', bytes).is_some();
         self.empty |= memchr::memchr(0, bytes).is_some();
@@ -67,13 +67,13 @@ impl LineMarks {
         }
     }
 
-    /// Whether the last line has its end: one that has none may be cut off.
+    /// Whether the last line is terminated: an unterminated one may be cut off.
     #[must_use]
     pub const fn has_end(&self) -> bool {
         ends_row(self.last)
     }
 
-    /// Whether a byte is nought: no text has one, and a file has them where its room was taken and never written to.
+    /// Whether any byte is zero: text has none, but a file has them where space was allocated and never written.
     #[must_use]
     pub const fn has_empty(&self) -> bool {
         self.empty
@@ -85,7 +85,7 @@ impl LineMarks {
         if self.quoted { Vec::new() } else { self.marks }
     }
 
-    /// Marks the first row that begins in `bytes`; what is left behind it.
+    /// Marks the first row that begins in `bytes`; returns the bytes after it.
     fn mark<'bytes>(&mut self, bytes: &'bytes [u8]) -> &'bytes [u8] {
         let mut between = self.between;
         let start = bytes.iter().position(|byte| {
@@ -124,7 +124,7 @@ const fn ends_row(byte: u8) -> bool {
 mod tests {
     use super::*;
 
-    /// The marks of `text` at every `step` bytes, whatever pieces it comes in, beside those of a slow reader.
+    /// The marks of `text` at every `step` bytes, whatever pieces it comes in, compared with those of a slow reader.
     fn check(text: &str, step: u64) -> Vec<Mark> {
         let bytes = text.as_bytes();
         let whole = || LineMarks { step, ..LineMarks::default() };

@@ -1,8 +1,8 @@
-//! Whether lists of objections find their customers.
+//! Checks that lists of objections match their customers.
 //!
-//! An id that no record has may be of somebody who left long ago, or be written as no other file writes it: then people
-//! who objected would be counted. So a list of which too many are unknown refuses its batch. While nobody is loaded
-//! yet nobody can tell; the batch that brings the first customers does.
+//! An unmatched id may belong to somebody who left long ago, or be spelt differently from all other files: in that case
+//! people who objected would be counted. A list with too many unknown ids therefore fails its batch. The check needs
+//! customers, so it is deferred to the batch that brings the first ones.
 
 use std::collections::BTreeSet;
 
@@ -28,7 +28,7 @@ pub struct Listed {
     misspelt: Vec<(u128, u64)>,
     /// Lines with a landline.
     landlines: Vec<(u128, u64)>,
-    /// Lines with what is no phone number at all, such as an account, a SIM or a span of numbers.
+    /// Lines with something other than a phone number, such as an account, a SIM or a span of numbers.
     foreign: Vec<(u128, u64)>,
     /// Lines with a phone number of another country, or of any when ids are read for none.
     elsewhere: Vec<Foreign>,
@@ -36,7 +36,7 @@ pub struct Listed {
     numbers: Share,
     /// The row of each, by pseudonym after [`Self::settle`].
     rows: Vec<(u128, u64)>,
-    /// Other ways to write ids that are no phone numbers.
+    /// Other ways to write ids that are not phone numbers.
     variants: Vec<Variant>,
 }
 
@@ -51,15 +51,15 @@ struct Variant {
     is_known: bool,
 }
 
-/// Whether a line of a list may be a number that something else stands in: a name behind it, two numbers in one field,
-/// a letter for a digit, a prefix that no country has.
+/// Whether a line of a list may be a number mixed with something else: a trailing name, two numbers in one field, a
+/// letter for a digit, a prefix that no country has.
 fn is_odd(text: &str) -> bool {
     let digits = text.chars().filter(char::is_ascii_digit).count();
     let is_hash = |it: char| it.is_ascii_hexdigit() || it == '-';
     digits >= 9 && (text.starts_with('0') || !text.chars().all(is_hash))
 }
 
-/// A phone number that is none of the operator's country, by its length and first digits.
+/// A phone number that does not belong to the operator's country, by its length and first digits.
 struct Foreign {
     pseudonym: u128,
     row: u64,
@@ -68,12 +68,12 @@ struct Foreign {
 }
 
 impl Listed {
-    /// Notes somebody on a list.
+    /// Records somebody on a list.
     pub fn add(&mut self, pseudonym: u128, is_known: bool) {
         self.all.push((pseudonym, is_known));
     }
 
-    /// Notes how a line writes somebody, as it was read.
+    /// Records how a line spells an id, as it was read.
     pub fn written(&mut self, pseudonym: u128, id: &SubscriberId<'_>, row: u64, ids: &IdReader) {
         self.numbers.of += 1;
         self.rows.push((pseudonym, row));
@@ -98,7 +98,7 @@ impl Listed {
         }
     }
 
-    /// Notes another way to write the id that has the pseudonym `own`.
+    /// Records another way to write the id that has the pseudonym `own`.
     pub fn may_be(&mut self, pseudonym: u128, own: u128, is_known: bool) {
         if self.variants.len() < VARIANTS_MOST {
             self.variants.push(Variant { pseudonym, own, is_known });
@@ -110,13 +110,13 @@ impl Listed {
         self.variants.sort_unstable_by_key(|it| it.pseudonym);
         self.rows.sort_unstable();
         self.all.sort_unstable();
-        // Known is the greater word.
+        // Known takes precedence over unknown.
         self.all.reverse();
         self.all.dedup_by_key(|it| it.0);
         self.all.reverse();
     }
 
-    /// Notes that a record has `pseudonym`; whether somebody objected under it.
+    /// Marks `pseudonym` as found in a record; returns whether somebody objected under it.
     pub fn meet(&mut self, pseudonym: u128) -> bool {
         let from = self.variants.partition_point(|it| it.pseudonym < pseudonym);
         let variants = self.variants.iter_mut().skip(from);
@@ -148,7 +148,7 @@ impl Listed {
         at.and_then(|it| self.all.get(it)).is_some_and(|it| !it.1)
     }
 
-    /// What the operator must know of those who are in no record; nothing when all are in one.
+    /// The warning about listed ids that are in no record; nothing when all are matched.
     #[must_use]
     pub fn unknown(&self) -> Option<String> {
         let Share { part, of } = self.known()?;
@@ -167,7 +167,7 @@ impl Listed {
     /// Refuses rows of people in a month without a list of objections, where the month before had one.
     ///
     /// # Errors
-    /// `I59` then.
+    /// `I59` in that case.
     pub fn missing(month: Period) -> Error {
         Error::input(Code::I59, format!("there is no list of objections for {month}, but there was one for the month \
                                      before"))
@@ -177,7 +177,7 @@ impl Listed {
                      this batch was loaded")
     }
 
-    /// Lets a list pass of which at most the share `unknown_max` matches nobody.
+    /// Accepts a list if at most the share `unknown_max` of it matches nobody.
     ///
     /// # Errors
     /// `I59` when more are unknown.
@@ -198,8 +198,8 @@ impl Listed {
             ))
     }
 
-    /// Refuses the first list of a month that is much shorter than that of the month before: whoever is missing would be
-    /// counted again.
+    /// Refuses the first list of a month that is much shorter than that of the month before: the missing people would
+    /// be counted again.
     ///
     /// # Errors
     /// `I59` when it has less than the share `least` of those `before`.
@@ -223,21 +223,21 @@ impl Listed {
     /// Refuses a list with misspelt numbers while nobody is loaded whom it could match.
     ///
     /// # Errors
-    /// `I59` then.
+    /// `I59` in that case.
     pub fn check_spelling(&self) -> Result<()> {
         self.refuse(&self.misspelt().map(|it| it.1).collect())
     }
 
-    /// Lines with a misspelt number or none; in a list of customer numbers, one of eight digits is no phone number.
+    /// Lines with a misspelt number or none; in a list of customer numbers, one of eight digits is not a phone number.
     fn misspelt(&self) -> impl Iterator<Item = &(u128, u64)> {
         let is_of_numbers = 2 * self.numbers.part >= self.numbers.of && self.numbers.part > 0;
         let plain = self.misspelt.iter().chain(&self.foreign).filter(move |_| is_of_numbers);
-        // Whoever objects with a landline has no SIM under it; but without one mobile number of the country the list is of
-        // another one, and what looks like a landline here is a mobile number there.
+        // A person who objects with a landline has no SIM under that number. But a list without any mobile number of
+        // the country is from another country, where what looks like a landline here is a mobile number.
         plain.chain(self.landlines.iter().filter(|_| self.numbers.part == 0))
     }
 
-    /// Refuses lines that match nobody and are no plain ids: whoever they are of would be counted.
+    /// Refuses lines that match nobody and are not plain ids: the people they refer to would be counted.
     fn check_odd(&self) -> Result<()> {
         let is_unknown = |id: &u128| self.is_unknown(*id);
         let otherwise = self.variants.iter().filter(|it| it.is_known && is_unknown(&it.own));

@@ -1,7 +1,7 @@
-//! One batch on its way in, step by step.
+//! Loads one batch, step by step.
 //!
-//! Places and cells first; then objections, so that nobody who objected is ever loaded; then people,
-//! then what people did. Each step stages its files and notes them in the period's record.
+//! Places and cells first; then objections, so that nobody who objected is ever loaded; then people, then what people
+//! did. Each step stages its files and records them in the period's record.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -75,8 +75,8 @@ pub struct Load<'door> {
     day_rows: BTreeMap<&'static str, Vec<(String, u64)>>,
 }
 
-/// Refuses files that were written to while they were read: of what came later nothing would be in, and their days would
-/// be sealed without it.
+/// Refuses files that were written to while they were read: their days would be sealed without the data that was added
+/// later.
 fn check_unchanged(files: &[SourceFile]) -> Result<()> {
     for file in files {
         let is_same = file.object.is_unchanged();
@@ -138,7 +138,7 @@ impl<'door> Load<'door> {
             Purpose::Plan => PseudonymKey::or_passing(instance, period),
         };
         let calendar = Calendar::new(period, &instance.zone())?;
-        // Days that are replaced now are read under what is said now.
+        // Days that are replaced now are read under the current records.
         let again = declaration.days.filter(|_| declaration.replaces);
         let is_again =
             |it: Date| again.is_some_and(|range| (range.first..=range.last).contains(&it));
@@ -166,10 +166,10 @@ impl<'door> Load<'door> {
         })
     }
 
-    /// Stages all files; returns what is to exist from now on, and the places of wrong rows.
+    /// Stages all files; returns what is to exist from now on, and the locations of invalid rows.
     ///
     /// # Errors
-    /// `I41` when too many rows are wrong, and whatever a step says.
+    /// `I41` when too many rows are wrong, and any error of a step.
     pub fn run(
         mut self,
         files: &[SourceFile],
@@ -192,11 +192,11 @@ impl<'door> Load<'door> {
         self.people_of_rows(of(Class::Events).chain(of(Class::Web)))?;
         let objections = self.check_objections(files, report);
         if self.purpose == Purpose::Load {
-            // A record that cannot be read makes every objection unknown: it is what is told.
+            // A record that cannot be read makes every objection unknown: report that cause.
             self.book.check_shares()?;
             objections.clone()?;
         }
-        // After the people are judged: a topology without a usable cell has an error of its own.
+        // After the people are checked: a topology without a usable cell has an error of its own.
         of(Class::Cells).zip(of_cells).for_each(|(file, tally)| self.book.add(file, tally));
         let has_events = of(Class::Events).next().is_some();
         let places = self.sensitive_places(of(Class::SensitivePlaces), has_events, report)?;
@@ -230,21 +230,21 @@ impl<'door> Load<'door> {
     }
 
     fn finish(mut self, files: &[SourceFile], batch: &str) -> Result<(Manifest, Book)> {
-        // What no scan reads leaves the snapshot as it is, and what was released of it paid for.
+        // Data that no scan reads leaves the snapshot unchanged, so its releases remain paid for.
         let is_reference = |it: &SourceFile| it.mapping.class.is_reference();
         let holidays_before = self.vault.record(self.period).holidays;
         let same = files.iter().all(is_reference) && self.record.holidays == holidays_before;
         if !same || self.record.snapshot.is_empty() {
             self.record.snapshot = random_name()?;
         }
-        // Whether or not anybody moved, so that no budget tells of a person.
+        // Whether or not anybody moved, so that no budget reveals anything about a person.
         if self.record.homes.is_empty()
             || files.iter().any(|it| it.mapping.class == Class::Customers)
         {
             self.record.homes = random_name()?;
         }
         self.record.batches.push(batch.to_owned());
-        // A file whose days were read anew is there once.
+        // A file whose days were read again is recorded once.
         let is_known = |it: &&SourceFile| {
             let mut loaded = self.record.loaded.iter();
             loaded.any(|own| (&own.mapping, &own.hash) == (&it.mapping.name, &it.hash))
@@ -325,7 +325,7 @@ impl<'door> Load<'door> {
         let first = days.iter().flatten().min().copied();
         let mut tallies = Vec::new();
         for ((at, file), day) in files.iter().enumerate().zip(&days) {
-            // What the first snapshot has stood there before.
+            // Cells of the first snapshot are assumed to have been there before.
             let since = day.filter(|it| Some(*it) != first);
             tallies.push(self.read("cells", file, |_, chunk, tally| {
                 new.take(chunk, tally, (at, since));
@@ -407,7 +407,7 @@ impl<'door> Load<'door> {
             let what = format!("{what} for {} yet", self.period);
             let source =
                 if class == Class::Cells { "topology of cells" } else { "customer record" };
-            // A source that is there and lets nobody in is not missing: it says why.
+            // A source that is present but loads nobody is not missing: the error says why.
             Err(match self.book.all_out(class, out) {
                 Some(AllOut { why, place }) => {
                     Error::input(code, format!("{what}: {why}")).at(place).remedy(
@@ -431,7 +431,7 @@ impl<'door> Load<'door> {
         }
     }
 
-    /// What rows are held against; the register moves in, since people are settled now.
+    /// What rows are checked against; the register moves in, since people are final now.
     fn intake(
         &mut self,
         cells: Cells,

@@ -1,4 +1,4 @@
-//! Coordinates as a source has them: a place, or one of the usual mistakes.
+//! Validates source coordinates, and recognises the usual mistakes.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,7 @@ use reference::{Atlas, Geography, place_errors};
 
 use crate::reason::Reason;
 
-/// Tells places of an operator's geography from mistakes.
+/// Distinguishes locations in an operator's geography from mistakes.
 pub struct Locator<'land> {
     geography: &'land Geography,
     atlas: Atlas,
@@ -32,7 +32,7 @@ impl<'land> Locator<'land> {
         }
     }
 
-    /// How far people who are counted at masts may be from those who were there, by the number of the district.
+    /// The location error of counting people at masts, by district number.
     #[must_use]
     pub fn place_errors(
         &self,
@@ -41,7 +41,8 @@ impl<'land> Locator<'land> {
         place_errors(self.geography, &self.atlas, masts)
     }
 
-    /// A place anywhere on the globe that has not lost its sign: beyond the geography, and in it once east is west or north south.
+    /// A location anywhere on the globe that has not lost a sign. A lost sign puts it outside the geography, but inside
+    /// once east and west, or north and south, are swapped.
     ///
     /// # Errors
     /// What is wrong with it.

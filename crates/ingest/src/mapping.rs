@@ -39,7 +39,7 @@ use spelling::{OneOrMore, SpellingKeys, Values};
 use time_format::offset_of;
 pub use time_format::{TimeFormat, Written};
 
-/// 5 %: what may be unusable before a batch is refused whole.
+/// 5 %: the share of rows that may be unusable before the whole batch is refused.
 const BAD_SHARE_MAX: f64 = 0.05;
 
 /// The lawful bases of GDPR Article 6, and data that is public already.
@@ -72,18 +72,17 @@ pub struct Mapping {
     pub constants: BTreeMap<String, String>,
     /// How values are written.
     pub spelling: Spelling,
-    /// The encoding of texts, where a file has no mark; UTF-8 when absent.
+    /// The encoding of texts, where a file has no byte order mark; UTF-8 when absent.
     pub encoding: Option<&'static Encoding>,
-    /// How many digits a postcode has whose noughts in front a program took away; `None` when none did.
+    /// How many digits a postcode has, if a program stripped its leading zeros; `None` otherwise.
     pub postcode_digits: Option<usize>,
     /// At whose midnight files of a day are cut, when it is not the operator's own.
     pub cut: Option<TimeZone>,
-    /// Country codes of the operator's own network; rows of others without a customer record are of
-    /// visitors.
+    /// Country codes of the operator's own network; rows of others without a customer record belong to visitors.
     pub home_mcc: Vec<i64>,
-    /// Whether rows without a customer record are of visitors where their number is of another country.
+    /// Whether rows without a customer record belong to visitors if their number is foreign.
     pub has_visitors_by_number: bool,
-    /// Whether instants are cut to more than a few minutes, so that nobody's speed follows from them.
+    /// Whether instants are truncated to more than a few minutes, so that no speed can be derived from them.
     pub is_coarse: bool,
     /// Why the rows may be used at all.
     pub basis: Basis,
@@ -95,7 +94,7 @@ pub struct Mapping {
     pub sites: Option<SitesFrom>,
     /// What accounts of customers are.
     pub accounts: Accounts,
-    /// What becomes of columns that were never there.
+    /// What becomes of columns that earlier files did not have.
     pub contract: ContractMode,
     /// Quarantined share of rows above which the batch is refused.
     pub bad_share_max: f64,
@@ -107,7 +106,7 @@ pub struct Mapping {
 pub enum Format {
     /// Comma-separated values, plain, gzip or Zstandard.
     Csv,
-    /// One JSON object a line, plain, gzip or Zstandard.
+    /// One JSON object per line, plain, gzip or Zstandard.
     Jsonl,
     /// Apache Parquet.
     Parquet,
@@ -126,9 +125,9 @@ pub struct CsvOptions {
     pub header: bool,
     /// Lines before the header, or before the first row.
     pub skip: usize,
-    /// Rows at the end that are none, such as a count of rows.
+    /// Rows at the end that are not data, such as a count of rows.
     pub footer: usize,
-    /// The ASCII character that begins a line which is no row.
+    /// The ASCII character that begins a comment line.
     pub comment: Option<char>,
     /// The ASCII character before a quote that is part of a text; quotes may be doubled all the same.
     pub escape: Option<char>,
@@ -159,7 +158,7 @@ impl Default for CsvOptions {
     }
 }
 
-/// A public list of sites beside the mapping.
+/// A public list of sites stored next to the mapping.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SitesFrom {
@@ -230,7 +229,7 @@ struct Keys {
     max_bad_share: Option<f64>,
 }
 
-/// What tells visitors from abroad, beside `mcc`.
+/// What identifies visitors from abroad, in addition to `mcc`.
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Visitors {
@@ -299,7 +298,7 @@ impl Mapping {
         Self::parse(&text, path, home).map_err(|error| error.at(path.display()))
     }
 
-    /// The mapping that `text` says; `path` names it.
+    /// The mapping that `text` defines; `path` names it.
     ///
     /// # Errors
     /// `I30`, `I31` when it is wrong.
@@ -359,7 +358,8 @@ impl Mapping {
             sites: keys.sites,
             accounts: keys.accounts.unwrap_or_default(),
             contract: keys.contract,
-            // Whoever cannot be read on a list of objections would be counted, and whoever is at a place of such a list.
+            // A person whose line in a list of objections is unreadable would be counted, as would anybody at an
+            // unreadable sensitive place.
             bad_share_max: keys.max_bad_share.unwrap_or(match keys.class {
                 Class::OptOut | Class::SensitivePlaces => 0.0,
                 _ => BAD_SHARE_MAX,
@@ -507,13 +507,13 @@ fn check_polarity(keys: &Keys) -> Result<()> {
     Ok(())
 }
 
-/// The unit that the name of the column of durations tells.
+/// The unit that the name of the column of durations implies.
 fn unit_of_name(keys: &Keys) -> Option<DurationUnit> {
     let Some(OneOrMore::One(name)) = keys.columns.get("duration_s") else { return None };
     DurationUnit::of_name(name)
 }
 
-/// Refuses a column that is called as one of milliseconds or minutes, and would be read as seconds.
+/// Refuses a column that is named as if it held milliseconds or minutes, and would be read as seconds.
 fn check_duration(keys: &Keys) -> Result<()> {
     let unit = unit_of_name(keys).filter(|it| *it != DurationUnit::Seconds);
     let (Some(unit), None, Some(OneOrMore::One(name))) =
@@ -529,7 +529,7 @@ fn check_duration(keys: &Keys) -> Result<()> {
     .remedy(format!("set duration = \"{unit}\" in the mapping")))
 }
 
-/// Refuses a column of radii that is called as one of kilometres: they are read as metres.
+/// Refuses a column of radii that is named as if it held kilometres: they are read as metres.
 fn check_radius(keys: &Keys) -> Result<()> {
     let Some(OneOrMore::One(name)) = keys.columns.get("radius_m") else { return Ok(()) };
     let mut words = name.split(|it: char| !it.is_alphanumeric());
@@ -545,10 +545,10 @@ fn check_radius(keys: &Keys) -> Result<()> {
     .remedy("export metres, or rename the column if it already has metres"))
 }
 
-/// 3 minutes: nobody travels 10 km in less, so that instants cut to more say nothing of speed.
+/// 3 minutes: nobody travels 10 km in less, so that instants truncated to more say nothing of speed.
 const EXACT: SignedDuration = SignedDuration::from_mins(3);
 
-/// To what instants are cut.
+/// The resolution to which instants are truncated.
 fn resolution(text: &str) -> Result<SignedDuration> {
     let length = text.parse().ok().filter(|it: &SignedDuration| it.is_positive());
     length.filter(|it| *it <= SignedDuration::from_hours(1)).ok_or_else(|| {

@@ -15,10 +15,10 @@ use crate::reason::Reason;
 /// 10 people: a name that so many share is a place.
 const PEOPLE_MIN: usize = 10;
 
-/// 10,000 cells are told apart; the events of others are counted together.
+/// 10,000 cells are counted separately; the events of others are counted together.
 const CELLS_MAX: usize = 10_000;
 
-/// 64 letters: longer is no name of a cell.
+/// 64 characters: the longest plausible name of a cell.
 const NAME_MAX: usize = 64;
 
 /// 20 cells are shown, those most missed.
@@ -54,7 +54,7 @@ pub struct MissedCell {
 /// An event without a place.
 #[derive(Clone, Copy)]
 pub struct Event {
-    /// Why: the topology does not have its cell, or nowhere on that day.
+    /// Why: the topology does not have its cell, or has no location for it on that day.
     pub reason: Reason,
     /// The day, by number.
     pub day: u8,
@@ -68,7 +68,7 @@ pub struct Event {
 #[derive(Clone, Debug, Default)]
 pub struct Missed {
     cells: BTreeMap<Box<str>, Cell>,
-    /// Events of no cell, or of one too many.
+    /// Events of no cell, or of cells beyond the limit.
     others: u64,
 }
 
@@ -80,7 +80,7 @@ struct Cell {
     last_day: u8,
     /// File and row of the first event.
     place: (usize, u64),
-    /// Whether a subscriber is called so.
+    /// Whether a subscriber has this id.
     is_subscriber: bool,
     /// Ten of the people, ascending.
     people: Vec<u32>,
@@ -130,7 +130,7 @@ impl Missed {
         }
     }
 
-    /// The cells most missed, for the operator; `files` are called so.
+    /// The cells most missed, for the operator; `files` are the file names.
     #[must_use]
     pub fn report(&self, files: &[&str], calendar: &Calendar, is_refused: bool) -> MissedCells {
         let mut cells: Vec<(&Box<str>, &Cell)> = self.cells.iter().collect();

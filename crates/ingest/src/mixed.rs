@@ -1,4 +1,4 @@
-//! What one source writes in two ways: each is read well alone, and one of them is read wrongly beside the other.
+//! Detects sources that mix two conventions: each is read correctly alone, but one is misread when they are combined.
 
 use error::Code;
 use jiff::Timestamp;
@@ -12,25 +12,25 @@ use crate::source::SourceFile;
 use crate::tally::Tally;
 use error::{Error, Result};
 
-/// 20 visits tell how long they usually are.
+/// 20 visits are enough to estimate their typical length.
 const VISITS: u64 = 20;
 
-/// Eight binary digits: 256 times as long, as thousandths of a second are beside seconds.
+/// Eight binary digits: 256 times as long, as with milliseconds compared with seconds.
 const DIGITS: u32 = 8;
 
-/// Half an hour behind midnight: later than rows of a day come late.
+/// Half an hour after midnight: more than the rows of a day can be late.
 const OVER_MS: i64 = 1_800_000;
 
 /// One row in a hundred: an hour of a night is more.
 const OFF: u64 = 100;
 
-/// Ten minutes: what rows of a day may come late.
+/// Ten minutes: how late the rows of a day may be.
 const LATE_MS: i64 = 600_000;
 
 const HOUR_MS: i64 = 3_600_000;
 
-/// Refuses codes of two systems in one column: where `M` was said to be a woman, an `F` is of another system, and so are
-/// some of the `M`.
+/// Refuses codes of two systems in one column: where `M` is mapped to a woman, an `F` belongs to another system, and so
+/// are some of the `M`.
 ///
 /// # Errors
 /// `I33` naming the column and both words.
@@ -92,8 +92,8 @@ const NIGHT: u64 = 1_000;
 /// Hours around which a night may be quietest.
 const DEEP_NIGHT: std::ops::RangeInclusive<i64> = 1..=6;
 
-/// What is doubtful of the clocks of some files: where most people seem to be up all night, they may stand in another zone. Each
-/// mapping is told once.
+/// Warnings about the clocks of some files: if most people seem to be awake all night, the times may be in another
+/// zone. Each mapping is reported once.
 pub fn doubtful_nights<'file>(
     files: impl Iterator<Item = (&'file SourceFile, &'file Tally)>,
 ) -> Vec<String> {
@@ -121,11 +121,11 @@ pub fn doubtful_nights<'file>(
     doubts
 }
 
-/// Refuses a file of one day whose clocks stood elsewhere than its mapping says: its rows reach into another day, and
-/// all of them are of the day in its name once they are read as UTC, or as local.
+/// Refuses a one-day file whose time zone differs from its mapping's: its rows reach into another day, but all fall on
+/// the day in its name when read as UTC, or as local time.
 ///
-/// Files that are cut at midnight of another zone look the same. Where rows are many, the hours in which people sleep tell them
-/// apart: then a file whose clocks are right is taken, if nothing of it is of a day before its own.
+/// Files that are cut at midnight of another zone look the same. With enough rows, the hours in which people sleep
+/// distinguish the two: a file with correct clocks is then accepted, if it has no row of an earlier day.
 ///
 /// # Errors
 /// `I33` naming the file and what fits.

@@ -1,6 +1,7 @@
-//! Which months a source is of, by the names of its files: one that spans several is loaded month by month.
+//! The months that a source covers, from its file names: a source that spans several is loaded month by month.
 //!
-//! Where files are cut at midnight of another zone, the one beside a month holds some of its hours, and is read for both.
+//! If files are cut at midnight of another zone, the file adjacent to a month holds some of its hours, and is read for
+//! both.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +14,7 @@ use crate::mapping::Mapping;
 use crate::name_dates::dates;
 use crate::source::Claimed;
 
-/// The months of a file of days; none where its name says none.
+/// The months of a file of days; none if its name has none.
 #[derive(Default)]
 pub struct Months {
     /// Those in its name.
@@ -41,7 +42,7 @@ impl Months {
         self.named.is_empty() || self.held.contains(&period) || (late && is_earlier())
     }
 
-    /// Whether it holds some hours of `period` and is called after another month.
+    /// Whether it holds some hours of `period` and is named after another month.
     #[must_use]
     pub fn is_beside(&self, period: Period) -> bool {
         self.held.contains(&period) && !self.named.contains(&period)
@@ -69,8 +70,8 @@ fn ends(day: Date, of: &TimeZone, other: &TimeZone) -> [Date; 2] {
     [date(day, Span::new()).unwrap_or(day), last.unwrap_or(day)]
 }
 
-/// The months to load of `files`, ascending: those in their names, and those beside them that are there already and of which
-/// some file holds hours.
+/// The months to load of `files`, ascending: those in their names, and adjacent ones that are already loaded and of
+/// which some file holds hours.
 pub fn of_all(files: &[Claimed], is_there: impl Fn(Period) -> bool) -> Vec<Period> {
     let all = files.iter().map(|(file, mapping)| Months::of(mapping, &file.label));
     let (mut named, mut held) = (BTreeSet::new(), BTreeSet::new());

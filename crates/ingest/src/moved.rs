@@ -1,35 +1,35 @@
-//! Numbers of which a record says now that they were somebody else's, or nobody's, on days that are loaded.
+//! Numbers that a new record assigns to somebody else, or to nobody, on days that are already loaded.
 //!
-//! A loaded day keeps its rows with whom they were of by the record of then: it holds people and no numbers, so that
-//! nothing tells which of a person's rows came from which. What can be told is who has rows on such days; reading these days
-//! again puts it right.
+//! A loaded day keeps its rows with the person that the record named at the time. It stores people and not numbers, so
+//! it is unknown which of a person's rows came from which number. It is only known who has rows on such days; reloading
+//! these days corrects them.
 
 use std::collections::BTreeMap;
 
 use crate::calendar::DaySet;
 use crate::register::{Entry, Status, Tenure};
 
-/// What a batch says otherwise than those before it, of days that are loaded.
+/// How a batch contradicts earlier ones about days that are loaded.
 #[derive(Default)]
 pub struct Moved {
     /// The days that are loaded.
     loaded: DaySet,
     /// The days on which a person's number was another's, or nobody's.
     pub left: BTreeMap<u32, DaySet>,
-    /// The days on which a number is of somebody who was left out then.
+    /// The days on which a number belongs to somebody who was excluded at the time.
     pub came: DaySet,
     /// How many such numbers there are.
     pub numbers: u64,
 }
 
 impl Moved {
-    /// Nothing is said yet of days that are `loaded`.
+    /// No changes yet to the days that are `loaded`.
     #[must_use]
     pub fn new(loaded: DaySet) -> Self {
         Self { loaded, ..Self::default() }
     }
 
-    /// Notes what is said `now` of one pseudonym, and what was said `before`.
+    /// Records the status of one pseudonym `now` and `before`.
     pub fn note(&mut self, before: &[(Tenure, Status)], now: &[Entry]) {
         if before.is_empty() || self.loaded == 0 {
             return;
@@ -41,11 +41,11 @@ impl Moved {
             let is = now.iter().find(|it| on(it.1)).map_or(Status::BETWEEN, |it| it.2);
             match (was.ordinal(), is.ordinal()) {
                 (Some(was), Some(is)) if was == is => {}
-                // Whoever is left out as a whole is counted on no day.
+                // A person who is excluded entirely is counted on no day.
                 (Some(was), other) if other.is_some() || is == Status::BETWEEN => {
                     left.get_or_insert((was, 0)).1 |= 1 << day;
                 }
-                // Rows of numbers that crowd wait, and come in by a replay.
+                // Rows of numbers in oversized accounts are quarantined, and loaded by a replay.
                 (None, Some(_)) if was.crowd().is_none() => came |= 1 << day,
                 _ => {}
             }

@@ -8,12 +8,12 @@ use jiff::civil::Date;
 pub fn dates(text: &str) -> Vec<Date> {
     let lower = text.to_ascii_lowercase();
     let cut = OF_EXPORTS.iter().filter_map(|it| text.get(..lower.find(it)?));
-    // A date behind such a word is that of the export, when the rows have one of their own.
+    // A date after such a word is that of the export, when the rows have one of their own.
     let own = cut.map(dates_in).find(|it| !it.is_empty());
     own.unwrap_or_else(|| dates_in(text))
 }
 
-/// What stands in names before the day on which a file was written.
+/// Words in file names that precede the day on which a file was written.
 const OF_EXPORTS: [&str; 10] = [
     "created",
     "made",
@@ -27,7 +27,7 @@ const OF_EXPORTS: [&str; 10] = [
     "genere",
 ];
 
-/// The same, whatever words stand between.
+/// The same, whatever words come between.
 fn dates_in(text: &str) -> Vec<Date> {
     let numbers = numbers(text);
     let plain = numbers.iter().filter(|it| it.1.len() == 8).map(|it| {
@@ -53,7 +53,7 @@ fn dates_in(text: &str) -> Vec<Date> {
     dates
 }
 
-/// Whether a name has a date whose year stands last, `05102026` or `05-10-2026`: of which nobody knows which is the month.
+/// Whether a name has a date whose year comes last, `05102026` or `05-10-2026`: its day and month are ambiguous.
 pub fn has_date_backwards(text: &str) -> bool {
     let is_year = |it: &str| it.parse().is_ok_and(|it: i16| YEARS.contains(&it));
     let is_part = |it: &str| it.len() == 2 && it.parse().is_ok_and(|it: u8| (1..=31).contains(&it));
@@ -64,10 +64,11 @@ pub fn has_date_backwards(text: &str) -> bool {
         || numbers.windows(3).any(|it| is_part(it[0].1) && is_part(it[1].1) && is_year(it[2].1))
 }
 
-/// Years that files are of.
+/// Plausible years of files.
 const YEARS: std::ops::RangeInclusive<i16> = 1990..=2100;
 
-/// The numbers in a name, each with the mark that parts it from the one before: none when something else stands there.
+/// The numbers in a name, each with the character that separates it from the one before: none when something else is
+/// between them.
 fn numbers(text: &str) -> Vec<(Option<char>, &str)> {
     let mut numbers = Vec::new();
     let mut rest = text;

@@ -1,12 +1,12 @@
 //! Codes of mobile networks (ITU-T E.212).
 
-/// The country of a code, also where that of a network or a whole SIM (IMSI) stands behind it: 26001 is in 260.
+/// The country of a code, even if it is followed by a network code or the rest of an IMSI: 26001 is in 260.
 #[must_use]
 pub const fn country_of(code: i64) -> i64 {
     match code {
         10_000..=99_999 => code / 100,
         100_000..=999_999 => code / 1_000,
-        // 15 digits, of which those in front may be noughts.
+        // 15 digits, possibly with leading zeros.
         1_000_000_000_000.. => code / 1_000_000_000_000,
         code => code,
     }

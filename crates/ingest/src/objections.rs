@@ -1,9 +1,8 @@
-//! Who objects must have been asked today: the age of what says so.
+//! Freshness of objections: their source must be at most a day old.
 //!
-//! Every file of class `opt_out`, and every customer record, says who objects as of when it was
-//! written. Rows of people are taken only while the newest is 24 hours old or younger. Rows whose ids
-//! have no customer record (public data) are not of customers and need none.
-//! Source: inputs §4; PECR regulation 14(4).
+//! Every file of class `opt_out`, and every customer record, says who objects as of when it was written. Rows of people
+//! are loaded only while the newest is 24 hours old or younger. Rows whose ids have no customer record (public data) do
+//! not belong to customers and need none. Source: inputs §4; PECR regulation 14(4).
 
 use error::Code;
 use jiff::tz::TimeZone;
@@ -14,13 +13,13 @@ use crate::schema::Class;
 use crate::source::SourceFile;
 use error::{Error, Result};
 
-/// How old the newest word about objections may be.
+/// The maximum age of the newest source of objections.
 const AGE_MAX: SignedDuration = SignedDuration::from_hours(24);
 
 /// When the newest source among `files` that says who objects was written, or `before` if later.
 #[must_use]
 pub fn as_of(files: &[SourceFile], before: Option<Timestamp>) -> Option<Timestamp> {
-    // A value that all rows have was not asked of anybody.
+    // A constant for all rows is not anybody's answer.
     let says = |it: &&SourceFile| match it.mapping.class {
         Class::OptOut => true,
         Class::Customers => it.mapping.columns.contains_key("opt_out"),
@@ -29,7 +28,8 @@ pub fn as_of(files: &[SourceFile], before: Option<Timestamp>) -> Option<Timestam
     files.iter().filter(says).map(|it| it.modified).chain(before).max()
 }
 
-/// Lists of objections that were written in the last 24 hours, and whose names say an older day: a copy is as new as its making.
+/// Lists of objections that were written in the last 24 hours, and whose names have an older date: copying a file
+/// renews its time.
 pub fn named_of_old(files: &[SourceFile], now: Timestamp) -> impl Iterator<Item = String> + '_ {
     let lists = files.iter().filter(|it| it.mapping.class == Class::OptOut);
     lists.filter_map(move |file| {
@@ -47,7 +47,7 @@ pub fn named_of_old(files: &[SourceFile], now: Timestamp) -> impl Iterator<Item 
     })
 }
 
-/// Lets `new` files in only while the word about objections is fresh.
+/// Accepts `new` files only while the source of objections is fresh.
 ///
 /// # Errors
 /// `I51` when there is none, or it is more than 24 hours old.

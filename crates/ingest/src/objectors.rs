@@ -1,7 +1,8 @@
-//! Who objected for good: keyed hashes under a key of their own, asked for every customer of every period.
+//! Permanent objections: keyed hashes under a separate key, checked for every customer in every period.
 //!
-//! A person may have more numbers than the one that was named, and get another. So the other numbers and the account that led
-//! to the person in a month are kept too, as that month's pseudonyms: they hold as long as its key is there.
+//! A person may have more numbers than the one that was named, and get another. So the other numbers and the account
+//! that led to the person in a month are kept too, as that month's pseudonyms: they remain valid as long as its key
+//! exists.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -32,7 +33,7 @@ pub struct Objectors {
     beside: BTreeMap<Period, Beside>,
 }
 
-/// What led to people who objected in one month.
+/// The pseudonyms that referred to objectors in one month.
 struct Beside {
     pseudonymiser: Pseudonymiser,
     /// Ascending.
@@ -57,7 +58,7 @@ impl Objectors {
                 let hashes: &FixedSizeBinaryArray = table::column(batch, 0, &path)?;
                 let hash = |it: &[u8]| u128::from_be_bytes(it.try_into().unwrap_or_default());
                 let hashes = hashes.iter().flatten().map(hash);
-                // Lists of before had no months.
+                // Older lists had no months.
                 if batch.num_columns() == 1 {
                     list.hashes.extend(hashes);
                     return Ok(());

@@ -13,11 +13,10 @@ use error::{Error, Result};
 pub struct IngestOptions {
     /// The period; without it the month of the days, or of the dates in the names of files.
     pub period: Option<Period>,
-    /// The days that events and web records are of; without it the dates in the names of their files,
-    /// else the whole period.
+    /// The days that events and web records cover; without it the dates in the names of their files, else the whole
+    /// period.
     pub days: Option<DayRange>,
-    /// Days that are loaded and whose files were wrong: rows of them, and no others, are read and take the place of
-    /// those that are there.
+    /// Days that are loaded and whose files were wrong: only their rows are read, and replace the stored ones.
     pub replace: Option<DayRange>,
     /// Whether anything is to be stored.
     pub purpose: Purpose,
@@ -29,7 +28,7 @@ pub enum Purpose {
     /// To load: all of it or nothing.
     #[default]
     Load,
-    /// To tell what a load would do; nothing stays behind, not even a key.
+    /// To report what a load would do; nothing is stored, not even a key.
     Plan,
 }
 
@@ -46,7 +45,7 @@ pub struct Progress<'stage> {
     pub bytes_total: u64,
 }
 
-/// Days from one to another, both in, written `2026-10-01..2026-10-07` or `2026-10-01`.
+/// An inclusive range of days, written `2026-10-01..2026-10-07` or `2026-10-01`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DayRange {
     /// The first.

@@ -35,13 +35,13 @@ const BATCH_ROWS: usize = 1 << 17;
 /// Two batches: a reader is never far ahead of the sort.
 const BATCHES_AHEAD: usize = 2;
 
-/// What a reader tells while it reads.
+/// What a reader reports while it reads.
 pub enum News {
     /// More was read.
     Read {
-        /// So many more rows.
+        /// The number of additional rows.
         rows: u64,
-        /// So many more bytes, about.
+        /// The approximate number of additional bytes.
         bytes: u64,
     },
     /// A file is read; this is what became of its rows.
@@ -128,7 +128,7 @@ fn read(
 }
 
 fn batch(schema: &SchemaRef, mut packed: Packed) -> Result<RecordBatch> {
-    // The sort counts the room of a batch, and not its rows.
+    // The sort counts the capacity of a batch, and not its rows.
     packed.keys.shrink_to_fit();
     packed.beside.shrink_to_fit();
     let columns: Vec<ArrayRef> =

@@ -26,7 +26,7 @@ use error::{Error, Result};
 /// Where a pseudonym is to point.
 #[derive(Clone, Copy, Debug)]
 pub enum Target {
-    /// At what is known already.
+    /// At an existing status.
     Known(Status),
     /// At the fresh person with this position.
     Fresh {
@@ -35,7 +35,7 @@ pub enum Target {
         /// Whether the person consented.
         consent: bool,
     },
-    /// Beside the fresh person with this position, see [`Status::beside`].
+    /// At a number that belongs to the fresh person with this position but is not loaded, see [`Status::beside`].
     Beside {
         /// Position in [`Changes::fresh`].
         position: usize,
@@ -47,9 +47,9 @@ pub enum Target {
 pub struct Changes {
     /// New persons by the pseudonym that names each.
     pub fresh: Vec<(u128, Attributes)>,
-    /// Where pseudonyms are to point, and on which days; the last word about the same days counts.
+    /// Where pseudonyms are to point, and on which days; the last entry for the same days wins.
     pub targets: Vec<(u128, Tenure, Target)>,
-    /// What is said of persons who are loaded already.
+    /// The new attributes of persons who are already loaded.
     pub told: Vec<Word>,
     /// Persons whom every later scan drops.
     pub excluded: Vec<u32>,
@@ -59,11 +59,11 @@ pub struct Changes {
 pub struct People<'batch> {
     batch: &'batch Batch,
     period: Period,
-    /// Who stands behind each pseudonym.
+    /// The person that each pseudonym refers to.
     pub register: Register,
     excluded: Vec<u32>,
     excluded_before: usize,
-    /// What is said otherwise now of days that are loaded.
+    /// Changes of ownership on days that are already loaded.
     pub moved: Moved,
 }
 
@@ -104,8 +104,8 @@ impl<'batch> People<'batch> {
         }
     }
 
-    /// Lets pseudonyms point where `arrivals` say; writes what is new. Returns what was said of persons who were there
-    /// before.
+    /// Lets pseudonyms point where `arrivals` say; writes what is new. Returns the new attributes of persons who were
+    /// there before.
     ///
     /// # Errors
     /// A fault when a table cannot be written.
@@ -167,7 +167,7 @@ impl<'batch> People<'batch> {
     }
 }
 
-/// Changes on their way in: fresh persons are written at once, where pseudonyms point is put in order.
+/// Pending changes: fresh persons are written at once, and the targets of pseudonyms are sorted.
 pub struct Arrivals<'batch> {
     batch: &'batch Batch,
     file: String,
@@ -179,10 +179,10 @@ pub struct Arrivals<'batch> {
 }
 
 impl Arrivals<'_> {
-    /// Gives fresh persons their ordinals and notes what points at them.
+    /// Gives fresh persons their ordinals and records what points at them.
     ///
     /// # Errors
-    /// `I46` when there are too many people, a fault when the disk takes no more.
+    /// `I46` when there are too many people, a fault when the disk is full.
     pub fn add(&mut self, changes: Changes) -> Result<()> {
         let Changes { fresh, targets, told, excluded } = changes;
         self.excluded.extend(excluded);
@@ -212,8 +212,7 @@ impl Arrivals<'_> {
     }
 }
 
-/// What is new of some entries, by pseudonym and days: the last word about the same days, where `before` does
-/// not say the same.
+/// The new entries, by pseudonym and days: the last one for the same days, unless `before` already has it.
 fn settled(mut run: Vec<Entry>, before: &Register, moved: &mut Moved) -> Vec<Entry> {
     run.reverse();
     run.sort_by_key(|it| (it.0, it.1));
@@ -224,7 +223,7 @@ fn settled(mut run: Vec<Entry>, before: &Register, moved: &mut Moved) -> Vec<Ent
         let known = before.find(pseudonym);
         let first = all.len();
         all.extend_from_slice(own);
-        // Before the first day of which anything is said now, whoever stood there stands there still: rows of then are theirs.
+        // Before the first day of the new entries the previous holder remains: earlier rows are theirs.
         let days = own.iter().map(|it| it.1).filter(|it| it.0 <= it.1);
         if let Some(last) = days.map(|it| it.0).min().and_then(|it| it.checked_sub(1)) {
             let before = known.iter().filter(|it| it.0.0 <= last && it.0.0 <= it.0.1);
@@ -242,7 +241,7 @@ fn settled(mut run: Vec<Entry>, before: &Register, moved: &mut Moved) -> Vec<Ent
     all
 }
 
-/// The ordinals of fresh persons: by ascending pseudonym, so that they tell nothing of the file.
+/// The ordinals of fresh persons: by ascending pseudonym, so that they reveal nothing about the file.
 fn ordinals(fresh: &[(u128, Attributes)], first: u32) -> Result<Vec<u32>> {
     let capacity = usize::try_from(PERSONS_MAX - first).unwrap_or_default();
     if fresh.len() > capacity {

@@ -32,7 +32,7 @@ pub struct Postcodes {
     bare: HashMap<String, Option<u16>>,
     /// How many digits all of those codes have, if they are numbers of one length: longer postcodes begin with one.
     digits: Option<usize>,
-    /// What may stand before a postcode for the operator's own country, as in `HR-10000`.
+    /// The prefixes that a postcode may have for the operator's own country, as in `HR-10000`.
     signs: Vec<String>,
 }
 
@@ -87,7 +87,8 @@ impl Postcodes {
         Self { geography, list, bare, digits: None, signs: Vec::new() }
     }
 
-    /// The same for customers of a country: its sign may stand before a postcode, and that of another makes it one of none.
+    /// The same for customers of a country: a postcode may have its country prefix, and has no sector with a foreign
+    /// one.
     #[must_use]
     pub fn of_country(self, country: Option<&str>) -> Self {
         let sign = SIGNS.iter().find(|it| Some(it.0) == country).map(|it| it.1);
@@ -153,7 +154,7 @@ impl Postcodes {
                 let postcode = self.whole(postcode);
                 let own = || self.geography.sector_index(postcode);
                 let bare = |text: &str| self.bare.get(&compact(text)).copied().flatten();
-                // The name of a town or the number of a street may stand behind it.
+                // The name of a town or the number of a street may follow it.
                 let first = || bare(postcode.split([' ', '-']).next()?);
                 self.geography
                     .sector_of_postcode(postcode)
@@ -176,8 +177,8 @@ impl Postcodes {
         self.bare.get(start).copied().flatten()
     }
 
-    /// The sector of a postcode of so many digits, which may have lost its noughts in front; a longer number is of another
-    /// country, and so of none.
+    /// The sector of a postcode with the given number of digits, which may have lost leading zeros; a longer number is
+    /// foreign and has no sector.
     #[must_use]
     pub fn sector_of_digits(&self, postcode: &str, digits: usize) -> Option<u16> {
         let postcode = self.whole(postcode);
@@ -193,8 +194,7 @@ impl Postcodes {
         (is_long_enough && digits.bytes().all(|it| it.is_ascii_digit())).then_some(digits.len())
     }
 
-    /// How many digits a postcode of no sector would have with the noughts in front that it lost; `None` where they would
-    /// not help.
+    /// How many digits an unmatched postcode would have with its leading zeros restored; `None` if that would not help.
     #[must_use]
     pub fn digits_of(&self, postcode: &str) -> Option<usize> {
         let digits = self.whole(postcode);

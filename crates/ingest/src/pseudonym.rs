@@ -1,9 +1,9 @@
-//! Where the raw identifier dies.
+//! Pseudonymisation: the last place that sees the raw identifier.
 //!
-//! Takes an id as the operator knows it; returns 128 bits that mean nothing without the period's
-//! key. Guarantee: [`Pseudonymiser::digest`] is the only function that sees raw bytes, and it
-//! keeps none. Destroying the key makes the period unlinkable.
-//! Source: BLAKE3 keyed hash (O'Connor et al. 2020, §2.3), cut to its first 128 bits.
+//! Takes an id as the operator knows it; returns 128 bits that mean nothing without the period's key.
+//! Guarantee: [`Pseudonymiser::digest`] is the only function that sees raw bytes, and it keeps none. Destroying the key
+//! makes the period unlinkable. Source: BLAKE3 keyed hash (O'Connor et al. 2020, §2.3), truncated to its first 128
+//! bits.
 
 use crate::subscriber_id::SubscriberId;
 use engine::keys::PseudonymKey;

@@ -1,4 +1,4 @@
-//! How good a batch is: what could be read, placed and seen, and how its days compare with earlier ones.
+//! The quality of a batch: what could be read, located and seen, and how its days compare with earlier ones.
 //!
 //! Exact figures for the operator alone; they never leave (interfaces §6).
 
@@ -27,13 +27,13 @@ pub struct Quality {
     pub listed: Option<f64>,
     /// Rows of visitors from abroad, by country.
     pub visitors: BTreeMap<String, u64>,
-    /// People of the period beside the census, by region.
+    /// People of the period compared with the census, by region.
     pub coverage: Vec<Coverage>,
-    /// Rows of each sealed day beside the days before it, by table.
+    /// Rows of each sealed day compared with the days before it, by table.
     pub days: BTreeMap<&'static str, Vec<Day>>,
 }
 
-/// A sealed day beside the days before it.
+/// A sealed day compared with the days before it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Day {
     /// ISO date.
@@ -46,7 +46,7 @@ pub struct Day {
     pub change: Option<f64>,
 }
 
-/// The people of a region beside its adult residents.
+/// The people of a region compared with its adult residents.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Coverage {
     /// The code of the region.
@@ -55,12 +55,12 @@ pub struct Coverage {
     pub people: u64,
     /// Adult residents by the census.
     pub residents: u64,
-    /// People of one resident; above 1 something is wrong.
+    /// People per resident; above 1 something is wrong.
     pub share: Option<f64>,
 }
 
 impl Coverage {
-    /// Of one region.
+    /// The coverage of one region.
     #[must_use]
     pub fn new(region: String, people: u64, residents: u64) -> Self {
         Self { region, people, residents, share: share(people, residents) }
@@ -68,7 +68,7 @@ impl Coverage {
 }
 
 impl Quality {
-    /// What the tallies of a batch tell.
+    /// The quality figures from the tallies of a batch.
     #[must_use]
     pub fn of(classes: &BTreeMap<Class, Tally>, countries: &Countries) -> Self {
         let nulls = classes.iter().map(|(class, tally)| {

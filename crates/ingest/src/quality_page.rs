@@ -138,7 +138,7 @@ fn days(page: Html, report: &IngestReport) -> Html {
     ))
 }
 
-/// Cells that events name in vain, where there are any.
+/// Cells of events that could not be located, if there are any.
 fn missed(page: Html, report: &IngestReport) -> Html {
     let missed = &report.cells_missed;
     if missed.cells.is_empty() && missed.others == 0 {
@@ -158,7 +158,7 @@ fn missed(page: Html, report: &IngestReport) -> Html {
     close(page.raw("<tr>").head("all others").cell("").figure(&missed.others.to_string()))
 }
 
-/// Who came from abroad, and people beside the census, where there are any.
+/// Who came from abroad, and people compared with the census, where there are any.
 fn coverage(page: Html, report: &IngestReport) -> Html {
     let quality = &report.quality;
     let visitors: Vec<_> = quality.visitors.iter().collect();

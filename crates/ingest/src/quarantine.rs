@@ -1,9 +1,9 @@
-//! Rows that did not get in and may yet: which rows of which files, never what they say.
+//! The quarantine: rejected rows that may still be loaded, recorded by file and row number, never by content.
 //!
-//! `quarantine/<batch>/index.json` names files by their digest and points at bitmaps of row numbers;
-//! `<reason>.csv` beside it holds the first places for people. The rows stay in the operator's files: a
-//! replay reads them there again, once the customer record, the topology or the mapping was mended. What still does
-//! not get in waits on under the same batch, in `quarantine/<batch>.<n>/` of the n-th replay.
+//! `quarantine/<batch>/index.json` names files by their digest and points at bitmaps of row numbers; `<reason>.csv` in
+//! the same folder lists the first locations for human readers. The rows stay in the operator's files: a replay reads
+//! them there again, once the customer record, the topology or the mapping was corrected. Rows that are still rejected
+//! stay under the same batch, in `quarantine/<batch>.<n>/` of the n-th replay.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -23,7 +23,7 @@ use error::{Error, Result, io_error};
 
 const INDEX: &str = "index.json";
 
-/// The rows of one batch that wait.
+/// The quarantined rows of one batch.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Quarantine {
@@ -35,7 +35,7 @@ pub struct Quarantine {
     pub files: Vec<WaitingFile>,
 }
 
-/// The rows of one file that wait.
+/// The quarantined rows of one file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct WaitingFile {
@@ -45,19 +45,19 @@ pub struct WaitingFile {
     pub mapping: String,
     /// BLAKE3 of its bytes, in hexadecimal.
     pub hash: String,
-    /// How many rows wait, by reason.
+    /// How many rows are quarantined, by reason.
     pub rows: BTreeMap<String, u64>,
     /// How many rows the file has.
     pub read: u64,
     /// The bitmap of their numbers, from 1.
     bitmap: String,
-    /// The folder that says so.
+    /// The folder that records them.
     #[serde(skip)]
     folder: String,
 }
 
 impl Quarantine {
-    /// What waits in every batch that is in the vault, oldest first.
+    /// The quarantined rows of every batch that is in the vault, oldest first.
     ///
     /// # Errors
     /// A fault when the quarantine cannot be read.
@@ -70,7 +70,7 @@ impl Quarantine {
                 all.push(own);
                 continue;
             };
-            // The last word about a file counts: an earlier one is left when a replay was cut short.
+            // The last entry for a file wins: an earlier one is left when a replay was cut short.
             let same = |it: &WaitingFile| own.files.iter().any(|own| own.is(&it.mapping, &it.hash));
             batch.files.retain(|it| !same(it));
             batch.files.extend(own.files);
@@ -78,7 +78,7 @@ impl Quarantine {
         Ok(all)
     }
 
-    /// What waits of one batch; `None` when nothing does.
+    /// The quarantined rows of one batch; `None` when there are none.
     ///
     /// # Errors
     /// A fault when it cannot be read.
@@ -97,10 +97,10 @@ impl Quarantine {
         Ok(Some(whole))
     }
 
-    /// Gives each of `files` whose rows wait here those rows to read, and leaves the others out.
+    /// Restricts each of `files` to its quarantined rows, and drops the files that have none.
     ///
     /// # Errors
-    /// `I55` when none of them is one; a fault when a bitmap is damaged.
+    /// `I55` when none of them has quarantined rows; a fault when a bitmap is damaged.
     pub fn choose(&self, instance: &Instance, files: Vec<SourceFile>) -> Result<Vec<SourceFile>> {
         let folder = instance.quarantine_dir();
         let mut chosen = Vec::new();
@@ -121,8 +121,8 @@ impl Quarantine {
         Ok(chosen)
     }
 
-    /// Forgets the rows of files that were read again, by mapping and digest; those that still do not get in wait in
-    /// the folder of their replay.
+    /// Forgets the rows of files that were read again, by mapping and digest; those that are still rejected stay in the
+    /// folder of their replay.
     ///
     /// # Errors
     /// A fault when an index cannot be written.
@@ -162,7 +162,7 @@ impl Quarantine {
         Ok(())
     }
 
-    /// Writes what waits of a batch; nothing when nothing does.
+    /// Writes the quarantine of a batch, unless it is empty.
     ///
     /// # Errors
     /// A fault when the folder cannot be written.

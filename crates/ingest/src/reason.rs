@@ -12,13 +12,13 @@ pub enum Reason {
     RoundedId,
     /// The account has more SIMs than one person can have.
     CrowdedAccount,
-    /// Holders of one account who were born in different years: a placeholder, or users who are no holders.
+    /// Holders of one account who were born in different years: a placeholder, or users who are not holders.
     SeveralHolders,
-    /// The subscriber's account is of no one person, or the number was rounded.
+    /// The subscriber's account does not belong to a single person, or the number was rounded.
     CrowdedSubscriber,
     /// No customer record has this subscriber.
     UnknownSubscriber,
-    /// The subscriber is known and out: objected, a child, a machine.
+    /// The subscriber is known and excluded: objected, a child, a machine.
     ExcludedSubscriber,
     /// The instant cannot be read.
     BadTime,
@@ -26,45 +26,45 @@ pub enum Reason {
     OutsidePeriod,
     /// The number was nobody's on that day: between two contracts.
     NoContract,
-    /// No customer record, and of a network abroad.
+    /// No customer record, and from a network abroad.
     VisitorFromAbroad,
     /// The day was sealed by an earlier batch.
     LateRow,
-    /// Of a day that this load is not about: another one is replaced, or the month of this day reads the file too.
+    /// The day is outside this load: another day is being replaced, or this day's own month also reads the file.
     OtherDay,
-    /// Of a day whose rows were replaced after this one began to wait.
+    /// The day's rows were replaced after this row was quarantined.
     ReplacedDay,
     /// No topology has this cell.
     UnknownCell,
-    /// The cell did not stand there on that day.
+    /// The cell was not deployed there on that day.
     CellNotValid,
-    /// The topology has the cell at a place that cannot be.
+    /// The topology has the cell at an impossible location.
     MisplacedCell,
     /// A place cannot be read or is not on the globe.
     BadPlace,
     /// A place of latitude 0 and longitude 0: what an empty value becomes on its way.
     ZeroPlace,
-    /// A place that is in the geography once latitude and longitude change places.
+    /// A place that is in the geography once latitude and longitude are swapped.
     SwappedPlace,
     /// A cell in no zone, and over 50 km from the nearest.
     OutsideGeography,
-    /// The cell stands at two places on one day: an id that several areas use.
+    /// The cell is at two places on one day: an id that several areas use.
     AmbiguousCell,
     /// A place that reaches less than 10 m, or more than 100 km.
     BadRadius,
-    /// The cell sees a place where nobody is to be counted.
+    /// The cell covers a place where nobody is to be counted.
     SensitivePlace,
     /// In the same second at places over 10 km apart.
     SameTimeElsewhere,
     /// Away over 10 km and back at over 55 m/s.
     SuspiciousJump,
-    /// A column that was never there has a value.
+    /// A column outside the schema contract has a value.
     OffContract,
     /// The same row again.
     Duplicate,
-    /// A newer row of the same number says something else of its user.
+    /// A newer row of the same number describes its user differently.
     Superseded,
-    /// The number has a contract of another account on the same days: both accounts are of one person.
+    /// The number has a contract of another account on the same days: both accounts belong to one person.
     TwoAccounts,
     /// The host carries a path or a query.
     HostWithPath,
@@ -84,17 +84,17 @@ pub enum Reason {
     UnknownZone,
     /// No country has this code.
     UnknownCountry,
-    /// Not a number of people, or of no age band.
+    /// Not a number of people, or not a known age band.
     BadCount,
     /// Residents under 18.
     UnderAge,
     /// A value is there and cannot be read.
     UnreadableValue,
-    /// A line with another number of fields, or without an object.
+    /// A line with the wrong number of fields, or without an object.
     MalformedRow,
     /// A line without any value.
     EmptyRow,
-    /// The postcode is in another zone by a row before.
+    /// An earlier row puts the postcode in another zone.
     TwoZones,
     /// A birth after the month that is loaded.
     BornLater,
@@ -240,7 +240,7 @@ impl Reason {
         )
     }
 
-    /// Whether the row may get in later: when something was mended, or into the next period.
+    /// Whether the row may be loaded later: after a correction, or into the next period.
     #[must_use]
     pub const fn waits(self) -> bool {
         self.is_quarantined() || matches!(self, Self::LateRow)

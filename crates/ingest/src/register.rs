@@ -27,36 +27,37 @@ pub struct Status(u32);
 
 const CONSENT: u32 = 1 << 31;
 
-/// Beside a person: a machine or an ended contract of the same holder, whose rows are nobody's.
+/// Linked to a person but not loaded: a machine or an ended contract of the same holder.
 const BESIDE: u32 = 1 << 30;
 const _: () = assert!(PERSONS_MAX < BESIDE && CONSENT | PERSONS_MAX < Status::LEAST.0);
 
-/// The days on which a status holds, by number, both ends in; none when the first is after the last.
+/// The days on which a status holds, by number, inclusive; none when the first is after the last.
 pub type Tenure = (u8, u8);
 
 /// Every day.
 pub const ALWAYS: Tenure = (0, u8::MAX);
 
 impl Status {
-    /// Known, and out: a child, a machine, an ended contract.
+    /// Known, and excluded: a child, a machine, an ended contract.
     pub const EXCLUDED: Self = Self(u32::MAX - 1);
     /// Objected; stays so for the period.
     pub const OUT: Self = Self(u32::MAX);
     /// Nobody's on that day: between two contracts.
     pub const BETWEEN: Self = Self(u32::MAX - 2);
-    /// Whoever stands there by the day, see [`Register::find`].
+    /// The holder depends on the day, see [`Register::find`].
     const BY_DAY: Self = Self(u32::MAX - 3);
     /// Objected, and no record ever had this number: it may come yet.
     pub const FORETOLD: Self = Self(u32::MAX - 4);
-    /// Was loaded as a person, and was found to be none; stays so for the period.
+    /// Was loaded as a person, and was found not to be one; stays so for the period.
     pub const GONE: Self = Self(u32::MAX - 5);
-    /// Less the number of SIMs an account has, where one person cannot have so many: one or more.
+    /// The base from which an account's number of SIMs (one or more) is subtracted, if one person cannot have so many.
     const CROWDED: Self = Self(u32::MAX - 5);
 
-    /// The least that is no person.
+    /// The smallest value that is not a person.
     const LEAST: Self = Self(Self::CROWDED.0 - 0xffff);
 
-    /// Of more SIMs than one person can have, so many in all: of nobody until the record is mended.
+    /// The status of an account with more SIMs than one person can have, given their total: nobody's until the record
+    /// is corrected.
     #[must_use]
     pub fn crowded(sims: usize) -> Self {
         Self(Self::CROWDED.0 - u32::from(u16::try_from(sims).unwrap_or(u16::MAX).max(1)))
@@ -75,7 +76,7 @@ impl Status {
         Self(if consent { ordinal | CONSENT } else { ordinal })
     }
 
-    /// Known, and out, with a person behind it who is not: whoever objects with this number means that person.
+    /// Known and excluded, but linked to a person who is not: an objection with this number applies to that person.
     #[must_use]
     pub const fn beside(ordinal: u32) -> Self {
         Self(ordinal | BESIDE)
@@ -87,7 +88,7 @@ impl Status {
         if self.0 >= Self::LEAST.0 || self.0 & BESIDE != 0 { None } else { Some(self.0 & !CONSENT) }
     }
 
-    /// The person who is meant by the number, also where its rows are not loaded.
+    /// The person who holds the number, even if its rows are not loaded.
     #[must_use]
     pub const fn holder(self) -> Option<u32> {
         if self.0 >= Self::LEAST.0 { None } else { Some(self.0 & !(CONSENT | BESIDE)) }
@@ -116,7 +117,7 @@ pub struct Register {
     by_day: BTreeMap<u128, Vec<(Tenure, Status)>>,
 }
 
-/// What a source says of a pseudonym: who stands there, and when.
+/// What a source says of a pseudonym: whom it refers to, and when.
 pub type Entry = (u128, Tenure, Status);
 
 impl Register {
@@ -125,7 +126,7 @@ impl Register {
     /// # Errors
     /// `F10` when a table is damaged.
     pub fn read(paths: &[PathBuf]) -> Result<Self> {
-        // The newest first: what it says overrules the older ones, which pass by it part by part.
+        // The newest first: it overrides the older ones, which are merged in part by part.
         let mut register = Self::default();
         for path in paths.iter().rev() {
             let mut growing = register.growing();
@@ -133,7 +134,7 @@ impl Register {
             let mut run = Vec::new();
             table::read(path, |batch| {
                 rows(batch, path, &mut run)?;
-                // The last pseudonym may go on in the next part.
+                // The last pseudonym may continue in the next part.
                 let last = run.last().map(|it: &Entry| it.0);
                 let whole = run.partition_point(|it| Some(it.0) != last);
                 growing.add_older(&run[..whole]);
@@ -160,7 +161,7 @@ impl Register {
         all.chain(by_day).filter(own).map(|it| it.0).collect()
     }
 
-    /// How many pseudonyms lead to each of so many persons: 2 bytes a person.
+    /// How many pseudonyms lead to each of the given number of persons: 2 bytes per person.
     #[must_use]
     pub fn names_of(&self, persons: u32) -> Vec<u16> {
         let mut names = vec![0_u16; usize::try_from(persons).unwrap_or_default()];
@@ -181,18 +182,18 @@ impl Register {
         u64::try_from(entries).unwrap_or(u64::MAX)
     }
 
-    /// The status of a pseudonym on a day, the obvious way; `None` when nobody ever heard of it.
+    /// The status of a pseudonym on a day, the obvious way; `None` when it is unknown.
     #[cfg(test)]
     fn find_on(&self, pseudonym: u128, day: u8) -> Option<Status> {
         Some(self.on(day, pseudonym, self.whole(pseudonym)?))
     }
 
-    /// What stands behind each of many pseudonyms, for [`Self::on`]; `None` where nobody ever heard of it.
+    /// The statuses of many pseudonyms, for [`Self::on`]; `None` for an unknown one.
     ///
-    /// Step by step for all of them, so that what memory takes to answer is waited for once and not for each.
+    /// Each step runs for all of them, so that memory latency is paid once and not for each.
     pub fn find_all(&self, pseudonyms: &[u128], found: &mut Vec<Option<Status>>) {
         let runs: Vec<_> = pseudonyms.iter().map(|it| self.run(*it).unwrap_or_default()).collect();
-        // A loop without a branch has many reads on their way at once; those below find them in the cache.
+        // A loop without a branch has many reads in flight at once; those below find them in the cache.
         let read = |at: usize| self.pseudonyms.get(at).copied().unwrap_or_default();
         black_box(runs.iter().fold(0, |all, run| {
             let status = self.statuses.get(run.start).map_or(0, |it| it.0);
@@ -200,7 +201,7 @@ impl Register {
             all ^ edges ^ read(run.start.midpoint(run.end)) ^ u128::from(status)
         }));
         let smaller = |(run, sought): (&Range<usize>, &u128)| {
-            // Counting has no branch to guess, and a run is short.
+            // Counting has no branch to predict, and a run is short.
             let run = self.pseudonyms.get(run.clone()).unwrap_or_default();
             run.iter().map(|it| usize::from(it < sought)).sum::<usize>()
         };
@@ -212,7 +213,7 @@ impl Register {
         }));
     }
 
-    /// The status on a day of a pseudonym with `status` behind it.
+    /// The status on a day of a pseudonym whose entry is `status`.
     #[must_use]
     pub fn on(&self, day: u8, pseudonym: u128, status: Status) -> Status {
         if status != Status::BY_DAY {
@@ -223,7 +224,7 @@ impl Register {
         then.map_or(Status::BETWEEN, |it| it.1)
     }
 
-    /// Everybody who ever stands behind a pseudonym, with the days.
+    /// Everybody whom a pseudonym ever refers to, with the days.
     #[must_use]
     pub fn find(&self, pseudonym: u128) -> Vec<(Tenure, Status)> {
         match self.whole(pseudonym) {
@@ -250,7 +251,7 @@ impl Register {
         Some(edge(bucket)?..edge(bucket + 1)?)
     }
 
-    /// Adds `run`, sorted by pseudonym; what it says of a pseudonym overrules all that was said before.
+    /// Adds `run`, sorted by pseudonym; its entries for a pseudonym override all earlier ones.
     #[cfg(test)]
     fn merge(&mut self, run: &[Entry]) {
         let mut growing = std::mem::take(self).growing();
@@ -270,7 +271,7 @@ impl Register {
         self.statuses.push(status);
     }
 
-    /// Notes where each run of equal first bits starts.
+    /// Records where each run of equal first bits starts.
     fn index(&mut self) {
         self.bits = (self.pseudonyms.len() / 2).max(1).ilog2();
         let buckets = 1_usize << self.bits;
@@ -291,7 +292,7 @@ impl Register {
     }
 }
 
-/// A register on its way from what was said to what is said now.
+/// A register that is being merged with new entries.
 pub struct Growing {
     before: Register,
     /// Entries of `before` that are taken over.
@@ -300,13 +301,13 @@ pub struct Growing {
 }
 
 impl Growing {
-    /// What was said before.
+    /// The previous register.
     #[must_use]
     pub const fn before(&self) -> &Register {
         &self.before
     }
 
-    /// Makes room for so many entries beside those of before, and no more.
+    /// Reserves exactly the given number of entries in addition to the previous ones.
     fn make_room(&mut self, entries: u64) {
         let more = usize::try_from(entries).unwrap_or_default();
         let all = self.before.pseudonyms.len().saturating_add(more);
@@ -314,7 +315,7 @@ impl Growing {
         self.grown.statuses.reserve_exact(all);
     }
 
-    /// Adds `run`, sorted by pseudonym, and behind those before it; it overrules what was said before.
+    /// Adds `run`, sorted by pseudonym and following earlier runs; it overrides the previous register.
     pub fn add(&mut self, run: &[Entry]) {
         self.grown.pseudonyms.reserve(run.len());
         self.grown.statuses.reserve(run.len());
@@ -326,7 +327,7 @@ impl Growing {
         }
     }
 
-    /// Adds `run`, sorted by pseudonym, and behind those before it; what was said before overrules it.
+    /// Adds `run`, sorted by pseudonym and following earlier runs; the previous register overrides it.
     fn add_older(&mut self, run: &[Entry]) {
         for own in run.chunk_by(|left, right| left.0 == right.0) {
             let Some(&(pseudonym, ..)) = own.first() else { continue };
@@ -338,7 +339,7 @@ impl Growing {
         }
     }
 
-    /// Says what all entries of one pseudonym say.
+    /// Records all entries of one pseudonym.
     fn say(&mut self, own: &[Entry]) {
         match own {
             [(pseudonym, ALWAYS, status)] => self.grown.push(*pseudonym, *status),
@@ -351,7 +352,7 @@ impl Growing {
         }
     }
 
-    /// Everything that is said now.
+    /// The merged register.
     #[must_use]
     pub fn finish(mut self) -> Register {
         if self.at == 0 && self.grown.pseudonyms.is_empty() {
@@ -362,7 +363,7 @@ impl Growing {
         self.grown
     }
 
-    /// Passes entries of before `while_` they are meant, and keeps those that still hold.
+    /// Advances over previous entries while `while_` is true, and keeps those that are still valid.
     fn take_over(&mut self, while_: impl Fn(u128) -> bool, keep: impl Fn(u128) -> bool) {
         while let Some(&pseudonym) = self.before.pseudonyms.get(self.at).filter(|it| while_(**it)) {
             if keep(pseudonym)
@@ -390,7 +391,7 @@ impl Run {
     /// Appends entries; all are sorted by pseudonym.
     ///
     /// # Errors
-    /// A fault when the disk takes no more.
+    /// A fault when the disk is full.
     pub fn write(&mut self, run: &[Entry]) -> Result<()> {
         for part in run.chunks(1 << 16) {
             let bytes = part.iter().map(|it| it.0.to_be_bytes());
@@ -412,7 +413,7 @@ impl Run {
     /// Closes the table; its bytes are durable when this returns.
     ///
     /// # Errors
-    /// A fault when the disk takes no more.
+    /// A fault when the disk is full.
     pub fn finish(self) -> Result<Stored> {
         self.0.finish()
     }

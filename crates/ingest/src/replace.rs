@@ -1,8 +1,8 @@
-//! A day that is loaded and whose files were wrong, or who was who by then: its rows are read again, whole, in place of those
-//! that are there.
+//! Replaces a loaded day whose files, or whose assignment of numbers to people, were wrong: all its rows are read
+//! again.
 //!
-//! Guarantee: the day is sealed anew at once with the batch or stays as it was; what was published stands, and what is
-//! measured from then on is charged as ever. Rows that waited for the day since before do not come back.
+//! Guarantee: the day is sealed again atomically with the batch, or stays as it was. Existing publications remain
+//! valid, and later measurements are charged as usual. Rows that were already waiting for the day are discarded.
 
 use std::collections::BTreeSet;
 
@@ -20,7 +20,7 @@ use error::{Error, Result};
 /// Refuses to replace days that are not loaded, and days of which some file is missing.
 ///
 /// # Errors
-/// `I52` then.
+/// `I52` in that case.
 pub fn check(declaration: &Declaration, files: &[SourceFile], record: &PeriodRecord) -> Result<()> {
     let Some(range) = declaration.days.filter(|_| declaration.replaces) else { return Ok(()) };
     let wanted = |day: &Date| (range.first..=range.last).contains(day);
@@ -44,7 +44,7 @@ pub fn check(declaration: &Declaration, files: &[SourceFile], record: &PeriodRec
                 .allowed("days that `quorate vault show` lists")
                 .remedy("load the files without --replace"));
         }
-        // Of a day that stands in two files one alone would take the other's hours away.
+        // If a day spans two files, replacing it from one would lose the other's hours.
         let named: BTreeSet<Date> = own.iter().flat_map(|it| dates(&it.label)).collect();
         let is_there = |it: &Date| named.is_empty() || named.contains(it);
         let missing = days.iter().find_map(|day| {

@@ -30,11 +30,11 @@ pub struct IngestReport {
     pub warnings: Vec<String>,
     /// Files that were loaded.
     pub files_loaded: Vec<String>,
-    /// Files without a row, which were passed over.
+    /// Files without a row, which were skipped.
     pub files_empty: Vec<String>,
-    /// Files of other months alone, which were passed over.
+    /// Files of other months alone, which were skipped.
     pub files_of_other_months: Vec<String>,
-    /// Files that were in already; loading them again changed nothing.
+    /// Files that were already loaded; loading them again changed nothing.
     pub files_already_loaded: Vec<String>,
     /// People.
     pub people: PeopleCount,
@@ -42,23 +42,23 @@ pub struct IngestReport {
     pub rows: BTreeMap<&'static str, RowCount>,
     /// How many of those on the lists of objections any record has; none without a list, or while nobody is loaded.
     pub objections_known: Option<Share>,
-    /// Whether the customer record is older than the one that is in: then it corrects nobody.
+    /// Whether the customer record is older than the loaded one: it then corrects nobody.
     pub older_record: bool,
-    /// SIMs of the customer record that are nobody's to load, by reason.
+    /// SIMs of the customer record that are not loaded for anybody, by reason.
     pub sims_excluded: BTreeMap<&'static str, u64>,
     /// Days that were sealed, by table.
     pub days_sealed: BTreeMap<&'static str, Vec<String>>,
-    /// Days that were sealed before and are now with rows that were read again, by table.
+    /// Days that were sealed before and now also have replayed rows, by table.
     pub days_sealed_anew: BTreeMap<&'static str, Vec<String>>,
     /// Days that were sealed before and hold other rows now, by table.
     pub days_replaced: BTreeMap<&'static str, Vec<ReplacedDay>>,
     /// Rows that wait for a batch that declares their day, by table.
     pub rows_held: BTreeMap<&'static str, u64>,
-    /// Districts in which nobody is counted, since most of their cells see sensitive places.
+    /// Districts in which nobody is counted, since most of their cells cover sensitive places.
     pub areas_left_out: Vec<String>,
-    /// Cells that events name and that place none of them.
+    /// Cells that events name but that have no location for them.
     pub cells_missed: MissedCells,
-    /// What became of each file that was not in already.
+    /// What became of each file that was not already loaded.
     pub files: Vec<FileReport>,
     /// How good the batch is.
     pub quality: Quality,
@@ -138,16 +138,16 @@ impl PeopleCount {
 /// What became of the rows of one class, or of one file.
 ///
 /// Guarantee: read + waited = kept + the sum of dropped + the sum of quarantined. The files of a class kept as many
-/// rows as the class, less those that waited, and those that only sorting all files showed to be out.
+/// rows as the class, minus those that waited and those that were rejected only when all files were sorted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct RowCount {
     /// Rows read.
     pub read: u64,
-    /// Rows that earlier batches held back for days that this one brings, or that wait on.
+    /// Rows that earlier batches held back for days that this one brings, or that are still waiting.
     pub waited: u64,
     /// Rows kept, with those that wait for their day.
     pub kept: u64,
-    /// Of the dropped, by reason: rows that only sorting all files showed to be out.
+    /// Of the dropped, by reason: rows that were rejected only when all files were sorted.
     pub sorted_out: BTreeMap<&'static str, u64>,
     /// Rows dropped by rule, by reason.
     pub dropped: BTreeMap<&'static str, u64>,
@@ -184,7 +184,7 @@ impl RowCount {
 }
 
 impl IngestReport {
-    /// Whether every file was in already.
+    /// Whether every file was already loaded.
     #[must_use]
     pub const fn nothing_changed(&self) -> bool {
         self.files_loaded.is_empty()
@@ -201,7 +201,7 @@ impl IngestReport {
         }
     }
 
-    /// Notes the rows of one class, and those that sorting showed to be out.
+    /// Records the rows of one class, and those that were rejected during sorting.
     pub(super) fn add_rows(
         &mut self,
         class: Class,

@@ -1,9 +1,9 @@
-//! The end of stored data: what is past its time goes, and so do the rows of people who left.
+//! Retention: removes expired data, and the rows of people who objected or were erased.
 //!
-//! Each table is kept for a purpose and so long: rows of what people did (`rows`) for corrections
-//! and charged questions, people and their pseudonyms (`people`) for late rows and for requests of
-//! people, reports, places of wrong rows and the trail (`reports`) for audits. After that a purge
-//! removes them; the ledger and the releases stay. Days count from the end of the period.
+//! Each table is kept only as long as its purpose requires: rows of what people did (`rows`) for corrections and
+//! charged questions; people and their pseudonyms (`people`) for late rows and for data subject requests; reports,
+//! locations of invalid rows and the trail (`reports`) for audits. After that a purge removes them; the ledger and the
+//! releases stay. Days count from the end of the period.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -30,15 +30,15 @@ use error::{Error, Result, io_error};
 /// What a purge removed, or would remove.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Purged {
-    /// Tables past their time, by period.
+    /// Expired tables, by period.
     pub tables: BTreeMap<String, Vec<&'static str>>,
     /// Periods of which nothing is left; their keys are destroyed.
     pub periods: Vec<String>,
     /// Rows of people who objected or were erased, by period.
     pub rows: BTreeMap<String, u64>,
-    /// Reports, places of wrong rows and months of the trail past their time.
+    /// Expired reports, locations of invalid rows and months of the trail.
     pub files: Vec<String>,
-    /// Periods whose bounding secrets went, as nothing of them is left.
+    /// Periods whose bounding secrets were removed, as nothing of them is left.
     pub secrets: Vec<String>,
 }
 
@@ -58,16 +58,16 @@ impl Purged {
     }
 }
 
-/// Whether a purge only tells.
+/// Whether a purge is a dry run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
     /// It removes.
     Remove,
-    /// It tells what it would remove.
+    /// It reports what it would remove.
     DryRun,
 }
 
-/// Removes what is past its time, and every row of people who objected or were erased.
+/// Removes expired data, and every row of people who objected or were erased.
 ///
 /// Guarantee: when this returns, no file of the instance holds what it names; it waits for a count that still reads one.
 ///
@@ -128,7 +128,7 @@ pub fn purge(instance: &Instance, on: Today, mode: Mode) -> Result<Purged> {
     Ok(purged)
 }
 
-/// Reports and places of wrong rows that were written too long ago, relative to the instance.
+/// Reports and locations of invalid rows that were written too long ago, relative to the instance.
 fn old_files(instance: &Instance, today: Date) -> Result<Vec<String>> {
     let days = i64::from(instance.config.retention.reports);
     let since = today.checked_sub(days.days());

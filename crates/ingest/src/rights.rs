@@ -1,4 +1,4 @@
-//! What a person may ask of the operator: to be left out, erased, told what is stored, and how it stands.
+//! Data subject rights: objection, erasure, access to stored data, and status.
 //!
 //! Objecting and being erased take effect at once: every later scan drops the person, no later load
 //! brings the person in, in this period or another, and the rows go with the next purge. The raw id is
@@ -39,26 +39,27 @@ pub enum Request {
     Erase,
 }
 
-/// What was done for somebody who asked; it names nobody.
+/// What was done for somebody who made a request; it identifies nobody.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct SubjectReceipt {
-    /// Whether anything was ever held of this number.
+    /// Whether anything was ever held about this number.
     pub held: bool,
-    /// A random name, proof that the request was done; none when there was nothing to do it to.
+    /// A random name, proof that the request was done; none when there was no data to apply it to.
     pub receipt: Option<String>,
     /// What was asked for.
     pub request: Request,
     /// When it took effect.
     pub at: String,
-    /// The periods from whose every later scan the person is left out.
+    /// The periods in which every later scan excludes the person.
     pub periods: Vec<String>,
-    /// Periods whose key is destroyed: nobody's rows can be told there any more, so none were left out or removed.
+    /// Periods whose key is destroyed: nobody's rows can be identified there any more, so none were left out or
+    /// removed.
     pub unlinkable: Vec<String>,
     /// What remains to be done, or what becomes of the request.
     pub remaining: String,
 }
 
-/// How a person stands in one period.
+/// A person's state in one period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SubjectState {
@@ -70,14 +71,14 @@ pub enum SubjectState {
     Excluded,
     /// Objected: left out of every scan.
     LeftOut,
-    /// The key is destroyed: nobody can tell.
+    /// The key is destroyed: the state is unknown.
     Unlinkable,
 }
 
-/// How a person stands.
+/// A person's status.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct SubjectStatus {
-    /// Whether anything is held of this number.
+    /// Whether anything is held about this number.
     pub held: bool,
     /// Whether the person objected: by name here, or on the newest of the operator's lists and records that has this number.
     pub objected: bool,
@@ -88,7 +89,7 @@ pub struct SubjectStatus {
 /// Everything that is stored about a person.
 #[derive(Clone, Debug, Serialize)]
 pub struct SubjectCopy {
-    /// Whether anything is held of this number.
+    /// Whether anything is held about this number.
     pub held: bool,
     /// Whether the person objected: by name here, or on the newest of the operator's lists and records that has this number.
     pub objected: bool,
@@ -118,14 +119,14 @@ pub struct StoredCopy {
     pub waiting: Vec<WaitingRow>,
 }
 
-/// Leaves subscribers out of everything from now on; `text` has one id a line, in any spelling that the door reads.
+/// Leaves subscribers out of everything from now on; `text` has one id per line, in any spelling that the door reads.
 ///
-/// Who is not known yet is kept on the list of objectors all the same: no later load brings that person in. A
-/// snapshot of which nobody leaves keeps its name, and with it what was released.
+/// A person who is not known yet is still added to the list of objectors, so that no later load brings them in. A
+/// snapshot from which nobody is removed keeps its name, and with it its releases.
 ///
 /// # Errors
-/// `I54` when a line is no id, after which nothing changed; `I43` while an ingest runs; a fault of the machine, after
-/// which nothing changed.
+/// `I54` when a line is not a valid id, after which nothing changed; `I43` while an ingest runs; a fault of the
+/// machine, after which nothing changed.
 pub fn leave_out(
     instance: &Instance,
     text: &str,
@@ -202,7 +203,7 @@ pub fn leave_out(
     held.into_iter().map(receipt).collect()
 }
 
-/// Refuses lines that nobody has and that may be no id, or none that is whole: whoever they are of would be counted.
+/// Refuses unmatched lines that may be invalid or incomplete ids: the people they refer to would be counted.
 fn check_lines(reader: &IdReader, ids: &[SubscriberId<'_>], held: &[bool]) -> Result<()> {
     let mut lines = (1..).zip(ids.iter().zip(held));
     let Some((number, _)) = lines.find(|(_, (id, held))| !**held && reader.is_doubtful(id)) else {
@@ -216,10 +217,10 @@ fn check_lines(reader: &IdReader, ids: &[SubscriberId<'_>], held: &[bool]) -> Re
     .remedy("correct the line; no request was carried out"))
 }
 
-/// How subscribers stand; `text` has one id a line.
+/// The status of subscribers; `text` has one id per line.
 ///
 /// # Errors
-/// `I54` when a line is no id; a fault of the machine.
+/// `I54` when a line is not a valid id; a fault of the machine.
 pub fn status(instance: &Instance, text: &str) -> Result<Vec<SubjectStatus>> {
     let vault = Vault::open(instance)?;
     let (_, ids) = read(instance, &vault, text)?;
@@ -252,10 +253,10 @@ fn remaining(instance: &Instance, rows: &str, unlinkable: &[String]) -> Result<S
     ))
 }
 
-/// Everything that is stored about subscribers, each of the whole person, with all SIMs; `text` has one id a line.
+/// Everything that is stored about subscribers, covering all SIMs of each person; `text` has one id per line.
 ///
 /// # Errors
-/// `I54` when a line is no id; a fault of the machine.
+/// `I54` when a line is not a valid id; a fault of the machine.
 pub fn export(instance: &Instance, text: &str) -> Result<Vec<SubjectCopy>> {
     let vault = Vault::open(instance)?;
     let (_, ids) = read(instance, &vault, text)?;
@@ -295,7 +296,7 @@ pub fn export(instance: &Instance, text: &str) -> Result<Vec<SubjectCopy>> {
     Ok(all)
 }
 
-/// The ids in the lines of `text`; blank lines are none.
+/// The ids in the lines of `text`; blank lines are ignored.
 fn read<'text>(
     instance: &Instance,
     vault: &Vault,
@@ -341,13 +342,13 @@ impl Month {
         Ok(Some(Self { pseudonymiser: Pseudonymiser::new(&key), record, register, excluded }))
     }
 
-    /// The pseudonym of a subscriber, and who stands behind it.
+    /// The pseudonym of a subscriber, and whom it refers to.
     fn find(&self, id: &SubscriberId<'_>) -> (u128, Vec<Status>) {
         let pseudonym = self.pseudonymiser.subscriber(id);
         (pseudonym, self.register.find(pseudonym).into_iter().map(|it| it.1).collect())
     }
 
-    /// Whether who has this number now objected; nothing where nobody ever heard of it.
+    /// Whether the current holder of this number objected; nothing if the number is unknown.
     fn objected(&self, id: &SubscriberId<'_>) -> Option<bool> {
         self.find(id).1.last().map(|it| it.objected())
     }

@@ -1,7 +1,7 @@
 //! Opens a source file and yields its rows in canonical columns, a chunk at a time.
 //!
-//! CSV, JSON lines and Parquet meet here: what comes out has the columns of the class, in their order and
-//! kinds. A row with a value that cannot be read is refused, and the value counted by its column.
+//! CSV, JSON lines and Parquet are unified here: the output has the columns of the class, in their order and kinds. A
+//! row with a value that cannot be read is refused, and the value counted by its column.
 //! Guarantee: never more than one chunk of one file in memory, each of a limited size.
 
 use std::collections::BTreeMap;
@@ -204,7 +204,7 @@ impl<'file> SourceRows<'file> {
         }))
     }
 
-    /// Refuses to pass over a row of somebody: the title or footer that the mapping speaks of is not there today.
+    /// Refuses to skip a person's row: the title or footer that the mapping declares is missing from this file.
     fn check_passed(&self, batch: &Batch, key: &str) -> Result<()> {
         let SourceFile { mapping, path, .. } = self.file;
         let columns = mapping.class.columns();
@@ -241,7 +241,7 @@ impl<'file> SourceRows<'file> {
         if self.first_row > 1 { error.at(place) } else { error }
     }
 
-    /// How many bytes of the file are behind, about.
+    /// How many bytes of the file have been read, approximately.
     pub fn bytes_done(&self) -> u64 {
         let bytes = self.file.bytes;
         match &self.progress {
@@ -280,7 +280,7 @@ impl Place {
 /// Several columns as one text; where a part is missing, all of it is.
 ///
 /// Date and time have a space between them. The parts of an id have a hyphen, and are the same however they are
-/// written: 07 is 7, lte is LTE. So do those of a code, where one that is missing says something too: `yes-`.
+/// written: 07 is 7, lte is LTE. So do those of a code, where one that is missing is significant too: `yes-`.
 fn joined(parts: &[Part], batch: &RecordBatch, kind: Kind) -> Result<StringArray, ArrowError> {
     let mut texts: Vec<Result<StringArray, &str>> = Vec::new();
     for own in parts {
@@ -326,13 +326,13 @@ fn joined(parts: &[Part], batch: &RecordBatch, kind: Kind) -> Result<StringArray
     Ok(all.finish())
 }
 
-/// Whether a text may be the id of somebody, and no count of rows or date as titles and footers have them.
+/// Whether a text may be the id of somebody, rather than a row count or date of a title or footer.
 fn is_id(text: &str) -> bool {
     let digits = text.chars().filter(char::is_ascii_digit).count();
     digits >= 7 && !text.starts_with("000") && dates(text).is_empty()
 }
 
-/// A part as text; midnight is no part of a date.
+/// A part as text; midnight is not part of a date.
 fn as_part(values: &ArrayRef) -> Result<StringArray, ArrowError> {
     match values.data_type() {
         DataType::Timestamp(_, None) => column::as_texts(&cast(values, &DataType::Date32)?, '.'),
@@ -390,7 +390,7 @@ pub fn sample(file: &SourceFile, rows: usize) -> Result<Vec<(String, StringArray
 /// The names of a file's columns.
 ///
 /// Guarantee: none is a person's value. Files whose columns are known by name were found to have those of their
-/// mapping, so their first row is one of names; long numbers in a name are not told all the same.
+/// mapping, so their first row is one of names; long numbers in a name are masked all the same.
 ///
 /// # Errors
 /// `I24` when the file is damaged.
@@ -410,7 +410,7 @@ pub fn column_names(file: &SourceFile) -> Result<Vec<String>> {
     Ok(names)
 }
 
-/// A file whose bytes are not what its name says; `why` is what a library said of it.
+/// A file whose bytes are not what its name says; `why` is the library's message.
 fn damaged(path: &Path, why: &str) -> Error {
     let told = without_values(why);
     let error = Error::input(Code::I24, format!("the file cannot be read to its end: {told}"))
@@ -437,7 +437,7 @@ fn damaged(path: &Path, why: &str) -> Error {
     error.remedy("deliver the file again; nothing of this batch was loaded")
 }
 
-/// Lets a library read bytes that may be damaged; one that gives up in a panic has found damage.
+/// Lets a library read bytes that may be damaged; a panic counts as damage.
 fn guarded<T>(path: &Path, read: impl FnOnce() -> Result<T>) -> Result<T> {
     catch_unwind(AssertUnwindSafe(read)).unwrap_or_else(|_| Err(damaged(path, "it is damaged")))
 }

@@ -12,7 +12,7 @@ pub enum Class {
     OptOut,
     /// The customer record.
     Customers,
-    /// Places of cells and the days on which they stood there.
+    /// Places of cells and the days on which they were deployed there.
     Cells,
     /// Places where nobody is to be counted.
     SensitivePlaces,
@@ -212,7 +212,7 @@ impl Class {
         self.columns().iter().find(|it| it.name == name)
     }
 
-    /// Whether its rows are of days, which are sealed.
+    /// Whether its rows belong to days, which are sealed.
     #[must_use]
     pub const fn is_of_days(self) -> bool {
         matches!(self, Self::Events | Self::Web)
@@ -278,7 +278,7 @@ impl Kind {
     }
 }
 
-/// The columns of all classes and what may stand in them, as a table in Markdown.
+/// The columns of all classes and their accepted values, as a table in Markdown.
 #[must_use]
 pub fn accepted_values() -> String {
     let mut text =

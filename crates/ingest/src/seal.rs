@@ -121,7 +121,7 @@ pub struct PresenceSealer<'batch> {
     events: Vec<(u32, u32)>,
     /// Where that person was on that day: district and hour.
     hours: Vec<(u16, u8)>,
-    /// Events that sorting showed to be wrong.
+    /// Events that were rejected after sorting.
     pub dropped: Dropped,
 }
 
@@ -148,7 +148,7 @@ impl<'batch> PresenceSealer<'batch> {
     /// Takes sorted events with the number of the deployment of each one's cell.
     ///
     /// # Errors
-    /// A fault when the disk takes no more.
+    /// A fault when the disk is full.
     pub fn take(&mut self, keys: &[u64], deployments: &[u32]) -> Result<()> {
         // Reads without a branch wait for memory together; `sift` finds the points in the cache.
         let points =
@@ -172,7 +172,7 @@ impl<'batch> PresenceSealer<'batch> {
     /// Ends the last day.
     ///
     /// # Errors
-    /// A fault when the disk takes no more.
+    /// A fault when the disk is full.
     pub fn finish(&mut self) -> Result<()> {
         self.end_device();
         self.end_day()
@@ -181,7 +181,7 @@ impl<'batch> PresenceSealer<'batch> {
     /// What was sealed.
     ///
     /// # Errors
-    /// A fault when the disk takes no more.
+    /// A fault when the disk is full.
     pub fn sealed(self) -> Result<SealedDays> {
         self.writer.finish()
     }
@@ -227,7 +227,7 @@ impl<'batch> VisitSealer<'batch> {
     /// Takes sorted rows with the seconds that each lasted.
     ///
     /// # Errors
-    /// A fault when the disk takes no more.
+    /// A fault when the disk is full.
     pub fn take(&mut self, keys: &[u64], seconds: &[u32]) -> Result<()> {
         for (key, lasted) in keys.iter().zip(seconds) {
             let hit = Key::unpack(*key);
@@ -248,7 +248,7 @@ impl<'batch> VisitSealer<'batch> {
     /// Ends the last visit and the last day.
     ///
     /// # Errors
-    /// A fault when the disk takes no more.
+    /// A fault when the disk is full.
     pub fn finish(mut self) -> Result<SealedDays> {
         self.emit()?;
         self.writer.finish()

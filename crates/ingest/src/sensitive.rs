@@ -1,8 +1,8 @@
 //! Places where nobody is counted: clinics, worship, refuges, prisons, barracks.
 //!
-//! The operator lists them; a cell that stands within a place's radius sees nobody from then on. An
-//! area most of whose cells see nobody is left out whole. Kept per period as
-//! `vault/<period>/sensitive-<n>.csv`; lists add up, none is ever taken back.
+//! The operator lists them; a cell within a place's radius is disabled from then on. An area in which most cells are
+//! disabled is left out entirely. Kept per period as `vault/<period>/sensitive-<n>.csv`; lists accumulate and are never
+//! revoked.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -23,7 +23,7 @@ use error::{Error, Result, io_error};
 /// 300 m: how far a place reaches when its list does not say.
 const RADIUS_M: f64 = 300.0;
 
-/// 10 m to 100 km: a list that says 0.3 is in kilometres, and would shut nothing.
+/// 10 m to 100 km: a list that says 0.3 is in kilometres, and would disable nothing.
 const RADII: std::ops::Range<f64> = 10.0..1e5;
 
 /// The sensitive places of a period: latitude, longitude, radius in metres.
@@ -32,12 +32,12 @@ pub struct SensitivePlaces {
     places: Vec<(f64, f64, f64)>,
 }
 
-/// What the sensitive places shut.
+/// What the sensitive places disable.
 #[derive(Clone, Debug, Default)]
 pub struct Shut {
-    /// For each deployment of a cell, whether it sees nobody.
+    /// For each deployment of a cell, whether it is disabled.
     pub deployments: Vec<bool>,
-    /// Districts that are left out whole.
+    /// Districts that are left out entirely.
     pub districts: BTreeSet<u16>,
 }
 
@@ -84,14 +84,14 @@ impl SensitivePlaces {
         Ok(Stored { file, hash: blake3::hash(text.as_bytes()).to_hex().to_string() })
     }
 
-    /// Which of `deployments` see nobody.
+    /// Which of `deployments` are disabled.
     #[must_use]
     pub fn shut(&self, deployments: &[Deployment]) -> Shut {
         let places: Vec<_> =
             self.places.iter().map(|it| (it.0, Point::new(it.0, it.1), it.2)).collect();
         let near = |deployment: &Deployment| {
             let here = deployment.point();
-            // A degree of latitude is 111 km anywhere: most places are ruled out without a root.
+            // A degree of latitude is 111 km anywhere: most places are ruled out without a square root.
             places.iter().any(|(lat, there, radius)| {
                 (lat - deployment.lat).abs() * 111_000.0 <= radius + 1_000.0
                     && here.distance_m(*there) <= *radius

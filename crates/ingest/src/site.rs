@@ -1,8 +1,8 @@
-//! From a host to a site of the public list, or to the reason why not.
+//! Maps a host to a site of the public list, or gives the reason for rejecting it.
 //!
-//! Lower case, then the longest entry that the host is or lies under; the Public Suffix List tells hosts that are
-//! not listed from what is no host. What is not listed is dropped and nothing of it is stored; an encrypted host has
-//! the number of no site. A mapping may have its own list matched letter by letter.
+//! Lower case, then the longest entry that the host is or lies under; the Public Suffix List distinguishes unlisted
+//! hosts from invalid ones. What is not listed is dropped and nothing of it is stored; an encrypted host has a number
+//! that no site has. A mapping may have its own list matched exactly.
 
 use hashbrown::HashMap;
 use reference::SiteList;
@@ -10,7 +10,7 @@ use reference::SiteList;
 use crate::reason::Reason;
 use engine::vault::HIDDEN_SITE;
 
-/// 65,536 hosts: a few megabytes; beyond, the memory starts afresh.
+/// 65,536 hosts: a few megabytes; beyond that, the cache is cleared.
 const REMEMBERED_MAX: usize = 1 << 16;
 
 /// Looks hosts up, remembering what it found.
@@ -56,7 +56,7 @@ impl<'list> SiteFinder<'list> {
             self.list.index_of(host).ok_or(Reason::UnlistedSite)?
         } else {
             let host = plain(host)?;
-            // A wide entry of an own list holds no host that is sensitive by itself.
+            // A broad entry of an operator's list does not cover a host that is itself sensitive.
             let known = SiteList::built_in();
             if known.site_of(&host).is_some_and(|it| is_sensitive(known, it)) {
                 return Err(Reason::SensitiveSite);
@@ -69,7 +69,7 @@ impl<'list> SiteFinder<'list> {
     }
 }
 
-/// Whether a probe saw no name: it writes nothing much, or where the packets went.
+/// Whether a probe saw no name: it writes a placeholder, or the destination address.
 fn is_no_name(host: &str) -> bool {
     let bare = host.trim_start_matches('[').split(']').next().unwrap_or_default();
     let without_port = host.rsplit_once(':').map_or(host, |it| it.0);
@@ -79,7 +79,7 @@ fn is_no_name(host: &str) -> bool {
 /// The bare name of a host, in lower case, without port and final dot.
 ///
 /// # Errors
-/// The reason why it is none.
+/// The reason why it is not a host name.
 pub fn plain(host: &str) -> Result<String, Reason> {
     if host.contains(['/', '?', '#', '@', '\\']) {
         return Err(Reason::HostWithPath);

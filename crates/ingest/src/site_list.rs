@@ -1,4 +1,4 @@
-//! The public list of sites that a batch is held to, frozen in the vault by the first one.
+//! The public list of sites that a batch is checked against, frozen in the vault by the first one.
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
@@ -37,7 +37,7 @@ pub fn of(mapping: &Mapping) -> Result<SiteList> {
     Ok(list)
 }
 
-/// Holds a batch to the frozen list.
+/// Checks a batch against the frozen list.
 ///
 /// # Errors
 /// `I44` when the batch comes with another list.
@@ -100,7 +100,7 @@ fn read(from: &SitesFrom, mapping: &Path) -> Result<SiteList> {
                         "a host such as shop.example, which includes its subdomains; or match = \"exact\"",
                     )
                 })?;
-                // The site is all that lies beside it too.
+                // A `www.` key stands for the whole domain, including its other hosts.
                 host.strip_prefix("www.").map_or(host.clone(), str::to_owned)
             }
         };

@@ -41,13 +41,13 @@ pub struct SortLimits<'path> {
     pub spill: &'path Path,
 }
 
-/// Takes sorted rows: keys, and what stands beside each.
+/// Takes sorted rows: keys, and the payload of each.
 pub type TakeRows<'seal> = dyn FnMut(&[u64], &[u32]) -> Result<()> + 'seal;
 
 /// Runs `pack`, hands its rows in order to `rows` and its news to `news`.
 ///
 /// # Errors
-/// Whatever a reader or a callback says; `F12` when the sort itself fails.
+/// Any error of a reader or a callback; `F12` when the sort itself fails.
 pub fn run(
     pack: PackExec,
     limits: SortLimits<'_>,
@@ -62,7 +62,7 @@ pub fn run(
     let context = context(limits).map_err(|cause| own(&cause))?;
     let plan = plan(pack).map_err(|cause| own(&cause))?;
     runtime.block_on(async {
-        // The last merge runs on a worker, beside the thread that takes the rows.
+        // The last merge runs on a worker, in parallel with the thread that takes the rows.
         let mut merged = RecordBatchReceiverStreamBuilder::new(plan.schema(), MERGED_AHEAD);
         let (mut sorted, out) =
             (plan.execute(0, context).map_err(|cause| own(&cause))?, merged.tx());

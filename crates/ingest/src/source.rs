@@ -34,7 +34,7 @@ pub struct SourceFile {
     pub mapping: Arc<Mapping>,
     /// Its size, bytes.
     pub bytes: u64,
-    /// How it is packed, where it is text.
+    /// How it is compressed, where it is text.
     pub packing: Packing,
     /// What reading it may hold, bytes.
     pub memory: u64,
@@ -44,7 +44,7 @@ pub struct SourceFile {
     pub modified: Timestamp,
     /// Whether the period before has loaded it: its rows of that period are not late then.
     pub in_period_before: bool,
-    /// Whether its name is of another month: files that are cut at midnight of another zone hold some hours of this one.
+    /// Whether its name has another month: files that are cut at midnight of another zone hold some hours of this one.
     pub is_of_other_month: bool,
     /// The rows to read when it is read again; all when absent.
     pub only: Option<Arc<RoaringTreemap>>,
@@ -54,7 +54,7 @@ pub struct SourceFile {
     pub deleted: Option<Arc<RoaringTreemap>>,
     /// New columns; rows with a value there are dropped.
     pub off_contract: Vec<String>,
-    /// Whether its last line has its end, where that can be seen.
+    /// Whether its last line is terminated, where that can be seen.
     pub has_end: bool,
     /// Where rows of plain CSV begin, here and there.
     pub marks: Arc<[Mark]>,
@@ -62,7 +62,7 @@ pub struct SourceFile {
     pub part: Option<Part>,
 }
 
-/// A part of a file that can be read beside the others.
+/// A part of a file that can be read in parallel with the others.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Part {
     /// Where it is.
@@ -90,7 +90,7 @@ impl SourceFile {
         midnight.unwrap_or(self.modified)
     }
 
-    /// Reads only these rows, which did not get in before, of so many in all; they are a file of their own.
+    /// Reads only these rows, which were rejected before, out of the given total; they count as a separate file.
     pub fn replay(&mut self, rows: RoaringTreemap, rows_before: u64) {
         let mut bytes = Vec::with_capacity(rows.serialized_size());
         // Writing to memory cannot fail.
@@ -144,7 +144,7 @@ pub fn discover(
         let file = if below.is_empty() { place.file()? } else { None };
         let (listed, single) = if let Some(object) = file {
             let whole = slashed(&std::path::absolute(source).unwrap_or_else(|_| source.clone()));
-            // What its folders say of it goes with it.
+            // The values in its folder names go with it.
             let parts: Vec<&str> = whole.split('/').collect();
             let first = parts.iter().position(|it| it.contains('=')).unwrap_or(parts.len() - 1);
             let label = parts.get(first..).unwrap_or_default().join("/");
@@ -166,10 +166,10 @@ pub fn discover(
     Ok(claimed)
 }
 
-/// Digests files, to be read with `memory` bytes; tells `hear` the bytes done and all bytes.
+/// Digests files, to be read with `memory` bytes; reports the bytes done and the total to `hear`.
 ///
 /// # Errors
-/// `I24` when lines of text have bytes that are nought; a fault when something cannot be read.
+/// `I24` when lines of text have zero bytes; a fault when something cannot be read.
 pub fn digested(
     claimed: Vec<Claimed>,
     memory: u64,
@@ -242,8 +242,7 @@ fn complete(source: &Path, mut files: Vec<Listed>) -> Result<Vec<Listed>> {
     Ok(files)
 }
 
-/// Whether a file that is passed over has data by its name: what programs leave beside their data has none, or begins with
-/// `._` as those of macOS do.
+/// Whether the name of a skipped file suggests data: auxiliary files have no such name, or begin with `._` as on macOS.
 fn is_hidden_data(label: &str) -> bool {
     const DATA: [&str; 8] = ["csv", "tsv", "txt", "json", "jsonl", "ndjson", "parquet", "dat"];
     let (folders, name) = label.rsplit_once('/').unwrap_or(("", label));
@@ -253,7 +252,7 @@ fn is_hidden_data(label: &str) -> bool {
     is_hidden(name) && !name.starts_with("._") && !folders.split('/').any(is_hidden) && is_data
 }
 
-/// Whether a file says something of another beside it, such as its digest, or was left by a program that shows folders.
+/// Whether a file describes a neighbouring file, such as its digest, or was left by a file browser.
 fn is_beside_data(label: &str, all: &BTreeSet<String>) -> bool {
     const SAY: [&str; 7] = ["md5", "sha1", "sha256", "sha512", "crc", "ok", "done"];
     const LEFT: [&str; 2] = ["thumbs.db", "desktop.ini"];
@@ -272,7 +271,7 @@ fn claim(
 ) -> Result<Arc<Mapping>> {
     let whole = slashed(&std::path::absolute(path).unwrap_or_else(|_| path.to_owned()));
     let name = if single { &whole } else { label };
-    // Folders such as `day=2026-10-01` part a table, and may be named or not.
+    // Folders such as `day=2026-10-01` partition a table, and may be named or not.
     let parts: Vec<&str> = name.split('/').filter(|it| !it.contains('=')).collect();
     let bare = parts.join("/");
     let claimed = |names: &[&str]| -> Vec<&Arc<Mapping>> {
@@ -321,10 +320,10 @@ struct Digest {
     has_end: bool,
 }
 
-/// Digests a file, and notes where its rows begin when they stand in lines.
+/// Digests a file, and records where its rows begin if it is line-based.
 ///
 /// # Errors
-/// `I24` when lines of text have bytes that are nought; a fault when it cannot be read.
+/// `I24` when lines of text have zero bytes; a fault when it cannot be read.
 fn digest(object: &Object, path: &Path, mut lined: bool) -> Result<Digest> {
     let (mut hasher, mut lines) = (blake3::Hasher::new(), LineMarks::default());
     let mut packing = Packing::Plain;

@@ -60,7 +60,7 @@ impl<R: Row> SpillPartitions<R> {
     /// Puts a row in the partition of `pseudonym`.
     ///
     /// # Errors
-    /// A fault when the disk takes no more.
+    /// A fault when the disk is full.
     pub fn put(&mut self, pseudonym: u128, row: R) -> Result<()> {
         if let Some(partition) = self.all.get_mut(Self::of(pseudonym)) {
             partition.rows.push(row);

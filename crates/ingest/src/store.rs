@@ -1,8 +1,8 @@
 //! Where source files are: folders of this machine and S3-compatible stores, read by one code path.
 //!
-//! `s3://bucket/prefix` is reached with the keys, region and endpoint that the usual variables say
-//! (`AWS_ACCESS_KEY_ID`, `AWS_SECRET_ACCESS_KEY`, `AWS_REGION`, `AWS_ENDPOINT_URL`). Reading is in whole
-//! ranges of a few megabytes, and never more than one a reader waits in memory.
+//! `s3://bucket/prefix` is reached with the keys, region and endpoint that the usual variables give
+//! (`AWS_ACCESS_KEY_ID`, `AWS_SECRET_ACCESS_KEY`, `AWS_REGION`, `AWS_ENDPOINT_URL`). Reading is in whole ranges of a
+//! few megabytes, and at most one per reader waits in memory.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt::Display;
@@ -67,16 +67,16 @@ pub struct Listed {
     pub path: PathBuf,
     /// The file.
     pub object: Object,
-    /// What its table says of it.
+    /// Its table's metadata about it.
     pub beside: Beside,
 }
 
-/// What stands about a file outside of it.
+/// Metadata about a file that is stored outside it.
 #[derive(Clone, Default)]
 pub struct Beside {
     /// Values that all its rows have, by column of the file.
     pub constants: BTreeMap<String, String>,
-    /// Columns that the file calls otherwise than their table does, by the table's name.
+    /// Columns that the file names differently from their table does, by the table's name.
     pub names: BTreeMap<String, String>,
     /// Rows that were deleted, by number from 1.
     pub deleted: Option<Arc<RoaringTreemap>>,
@@ -117,7 +117,7 @@ impl Stores {
     /// The place that a user named.
     ///
     /// # Errors
-    /// `I20` when there is no such path, `I25` when an address is none.
+    /// `I20` when there is no such path, `I25` when an address is invalid.
     pub fn open(&self, name: &Path) -> Result<Place> {
         let (store, key): (Arc<dyn ObjectStore>, Key) =
             if let Some(S3Address { bucket, prefix }) = s3_address(name) {
@@ -208,7 +208,7 @@ impl Object {
     /// The bytes of a range.
     ///
     /// # Errors
-    /// What the store says.
+    /// An error of the store.
     pub fn range(&self, range: Range<u64>) -> io::Result<Bytes> {
         if range.is_empty() {
             return Ok(Bytes::new());
@@ -219,10 +219,10 @@ impl Object {
     /// Whether the file is as it was when it was found.
     ///
     /// # Errors
-    /// What the store says.
+    /// An error of the store.
     pub fn is_unchanged(&self) -> io::Result<bool> {
         let meta = self.runtime.block_on(self.store.head(&self.key)).map_err(io::Error::other)?;
-        // Of one file a store tells whole seconds, and thousandths in a list.
+        // A store reports whole seconds for a single file, and milliseconds in a listing.
         Ok(meta.size == self.bytes && meta.last_modified.timestamp() == self.modified.as_second())
     }
 
@@ -271,7 +271,7 @@ pub struct Windows {
     held: Arc<Mutex<VecDeque<(u64, Bytes)>>>,
 }
 
-/// 1 MiB a range.
+/// 1 MiB per range.
 const WINDOW_BYTES: u64 = 1 << 20;
 
 /// 12 ranges: more than a source has columns that are read.
@@ -336,7 +336,7 @@ fn s3_address(name: &Path) -> Option<S3Address<'_>> {
 }
 
 fn s3(name: &Path, bucket: &str) -> Result<impl ObjectStore + use<>> {
-    // A store that is not there is told of within half a minute.
+    // An unreachable store is reported within half a minute.
     let retry = RetryConfig {
         max_retries: 3,
         retry_timeout: Duration::from_secs(30),

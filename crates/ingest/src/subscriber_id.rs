@@ -1,19 +1,19 @@
-//! What a subscriber id is, however a file, a list or a person writes it.
+//! Normalises subscriber ids, however a file, a list or a person writes them.
 //!
 //! One number has many spellings: `447700900001`, `+44 (0)7700 900001`, `07700 900001`, `'447700900001` and
 //! `447700900001.0` of a spreadsheet. All of them become the first, so that an objection finds its customer. Ids that
-//! are no such number stay as they are, but for blanks and quotes around them.
+//! are not such a number stay as they are, except for blanks and quotes around them.
 //!
-//! Guarantee: two ids become one only when they spell one mobile number of the operator's country, or differ in
-//! nothing but a plus before digits, blanks among them, a fraction of zeros, quotes around, what nobody sees, and the
-//! case of a hexadecimal number of 64 bits or more, which is a hash or a UUID and means the same in either.
-//! *Proof.* Whatever else is changed becomes the number that it spells, as [`Numbering`] says; that number's whole form
-//! stays as it is, and no other id becomes it. ∎ So hashes, numbers of SIMs (IMSI, ICCID), names and customer numbers
-//! with leading zeros are never joined (`ids_that_are_no_phone_numbers_are_never_joined`). An account that is a number is read
-//! without noughts in front: files pad them to one length, so that no two differ by those alone; one with letters beside its
-//! digits is the same in capitals and small letters, with points or without.
+//! Guarantee: two ids become one only when they spell one mobile number of the operator's country, or differ in nothing
+//! but a plus before digits, blanks among them, a fraction of zeros, quotes around, invisible characters, and the case
+//! of a hexadecimal number of 64 bits or more, which is a hash or a UUID and means the same in either. *Proof.*
+//! Whatever else is changed becomes the number that it spells, as [`Numbering`] says; that number's full form stays as
+//! it is, and no other id becomes it. ∎ So hashes, numbers of SIMs (IMSI, ICCID), names and customer numbers with
+//! leading zeros are never joined (`ids_that_are_no_phone_numbers_are_never_joined`). An account that is a number is
+//! read without leading zeros: files pad them to one length, so that no two differ by those alone; one with letters as
+//! well as digits is the same in upper and lower case, with points or without.
 //!
-//! Speed: an id that is whole already is looked at once, byte by byte, and not copied.
+//! Speed: an id that is already in full form is scanned once, byte by byte, and not copied.
 
 use std::borrow::Cow;
 
@@ -43,7 +43,8 @@ impl SubscriberId<'_> {
         is_number(&self.0) && self.0.len() < 15
     }
 
-    /// What else may mean the same id, as another program writes it: with fewer noughts in front or with more, or in other capitals.
+    /// What else may mean the same id, as another program writes it: with fewer or more leading zeros, or in another
+    /// case.
     pub fn variants(&self) -> impl Iterator<Item = SubscriberId<'static>> + '_ {
         let bare = self.0.trim_start_matches('0');
         let is_number = !bare.is_empty() && self.0.bytes().all(|it| it.is_ascii_digit());
@@ -54,8 +55,8 @@ impl SubscriberId<'_> {
         all.map(|it| SubscriberId(Cow::Owned(it)))
     }
 
-    /// Whether a spreadsheet may have made it out of many others: it keeps six digits where it writes powers of ten, and fifteen
-    /// of any number; what was behind them is nought.
+    /// Whether a spreadsheet may have rounded many ids to this one: it keeps six digits where it writes powers of ten,
+    /// and fifteen of any number; the remaining digits are zero.
     #[must_use]
     pub fn is_round(&self) -> bool {
         let kept = self.0.trim_end_matches('0').len();
@@ -67,12 +68,12 @@ impl SubscriberId<'_> {
 /// Reads subscriber ids and the ids of accounts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct IdReader {
-    /// How the operator's country writes its numbers; none when ids are no phone numbers.
+    /// How the operator's country writes its numbers; none when ids are not phone numbers.
     numbering: Option<Numbering>,
 }
 
 impl IdReader {
-    /// The reader of an instance. The first load freezes it: ids that were read otherwise would be others.
+    /// The reader of an instance. The first load freezes it: reading ids differently would change them.
     ///
     /// # Errors
     /// `I45` when `[numbers] country` is not that of the vault.
@@ -126,7 +127,8 @@ impl IdReader {
         }
     }
 
-    /// The id of the account that `text` writes, a number without noughts in front; `None` when it writes none, as `0` does.
+    /// The id of the account that `text` writes, a number without leading zeros; `None` when it writes none, as `0`
+    /// does.
     ///
     /// # Errors
     /// [`Reason::RoundedId`] when digits were lost.
@@ -137,7 +139,7 @@ impl IdReader {
         match self.read(text) {
             Err(Reason::NullId) => Ok(None),
             Ok(zero) if zero.as_bytes().iter().all(|it| *it == b'0') => Ok(None),
-            // One file pads them with noughts, and the next, which a spreadsheet wrote, does not.
+            // One file pads them with zeros, and the next, which a spreadsheet wrote, does not.
             Ok(padded)
                 if padded.0.starts_with('0') && padded.0.bytes().all(|it| it.is_ascii_digit()) =>
             {
@@ -146,7 +148,7 @@ impl IdReader {
             // 16.327.485-K is 16327485-k, whoever wrote it.
             Ok(other) if other.0.bytes().any(|it| it.is_ascii_digit()) => {
                 let plain = without_thousands(&other.0);
-                // Where capitals and small letters stand together, they are told apart.
+                // An id in mixed case is case-sensitive.
                 let is_mixed = plain.bytes().any(|it| it.is_ascii_uppercase())
                     && plain.bytes().any(|it| it.is_ascii_lowercase());
                 let plain = if is_mixed { plain } else { plain.to_lowercase() };
@@ -156,7 +158,7 @@ impl IdReader {
         }
     }
 
-    /// Whether an id is a whole mobile number of the operator's country.
+    /// Whether an id is a complete mobile number of the operator's country.
     #[must_use]
     pub fn is_whole_number(&self, id: &SubscriberId<'_>) -> bool {
         let own = self.numbering.as_ref().and_then(|it| it.mobile_from_abroad(&id.0));
@@ -167,8 +169,8 @@ impl IdReader {
             && !is_former()
     }
 
-    /// Whether a phone number is a mobile one of the operator's country; `None` when ids are read for no country, or this
-    /// one is no phone number.
+    /// Whether a phone number is a mobile one of the operator's country; `None` when ids are read for no country, or
+    /// this one is not a phone number.
     #[must_use]
     pub fn is_of_country(&self, id: &SubscriberId<'_>) -> Option<bool> {
         (self.numbering.is_some() && id.is_phone_number()).then(|| self.is_whole_number(id))
@@ -194,13 +196,13 @@ impl IdReader {
         is_digits && self.numbering.as_ref().is_some_and(|it| it.is_landline(&digits))
     }
 
-    /// Whether a whole number is given to nobody, and would be with a digit more or less.
+    /// Whether a whole number is unassigned, but would be valid with a digit more or less.
     #[must_use]
     pub fn has_slipped(&self, id: &SubscriberId<'_>) -> bool {
         self.numbering.as_ref().is_some_and(|it| it.has_slipped(&id.0))
     }
 
-    /// Whether an id that nobody has may be no id, or none that is whole: a name beside it, two in one line, a digit too few.
+    /// Whether an unmatched id may be invalid or incomplete: a name next to it, two in one line, a missing digit.
     #[must_use]
     pub fn is_doubtful(&self, id: &SubscriberId<'_>) -> bool {
         let text = &*id.0;
@@ -226,12 +228,12 @@ impl IdReader {
         is_digits && self.numbering.as_ref().is_some_and(|it| it.is_misspelt(&id.0))
     }
 
-    /// The whole number that some digits write; the digits themselves when they are no number of the country.
+    /// The whole number that some digits write; the digits themselves when they are not a number of the country.
     fn whole<'digits>(&self, digits: &'digits str) -> Cow<'digits, str> {
         joined(digits, self.numbering.as_ref().and_then(|it| it.mobile(digits)))
     }
 
-    /// The same for digits behind a plus.
+    /// The same for digits after a plus.
     fn whole_from_abroad<'digits>(&self, digits: &'digits str) -> Cow<'digits, str> {
         joined(digits, self.numbering.as_ref().and_then(|it| it.mobile_from_abroad(digits)))
     }
@@ -260,7 +262,7 @@ impl IdReader {
     /// The number that a text writes with blanks, separators, a plus or a fraction of zeros.
     fn number(&self, text: &str) -> Option<String> {
         let text = text.strip_prefix("tel:").unwrap_or(text);
-        // A plus stands before all digits, and may be in brackets with its code.
+        // A plus comes before all digits, and may be in brackets with its code.
         let (has_plus, text) = match text.split_once('+') {
             Some((before, behind)) if before.chars().all(|it| SEPARATORS.contains(&it)) => {
                 (true, behind)
@@ -279,20 +281,20 @@ impl IdReader {
         }
         let digits: String = text.chars().filter(char::is_ascii_digit).collect();
         let blanks_alone = text.chars().all(|it| it.is_ascii_digit() || it == ' ');
-        // Other separators may part a customer number from its line: 1234-5 is not 123-45.
+        // Other separators may separate a customer number from its line: 1234-5 is not 123-45.
         let own = self.numbering.as_ref().and_then(|it| it.mobile(&digits));
         let own = own.map(|(code, rest)| [code, rest].concat());
         own.or_else(|| blanks_alone.then_some(digits))
     }
 }
 
-/// 8 noughts in front: more are in no customer number.
+/// 8 leading zeros: no customer number has more.
 const NOUGHTS: usize = 8;
 
 /// 7 digits: the fewest that a phone number has.
 const DIGITS_LEAST: usize = 7;
 
-/// Whether a text behind a plus is a phone number.
+/// Whether a text after a plus is a phone number.
 fn is_number(text: &str) -> bool {
     text.len() >= DIGITS_LEAST && text.bytes().all(|it| it.is_ascii_digit())
 }
@@ -310,7 +312,7 @@ fn joined<'digits>(digits: &'digits str, number: Option<(&str, &str)>) -> Cow<'d
 /// 16 hexadecimal digits, 64 bits: the shortest hash that tells an operator's customers apart.
 const HASH_LEAST: usize = 16;
 
-/// An id with a hash or a UUID in small letters: programs write either case for the same bytes.
+/// An id with a hash or a UUID in lower case: programs write either case for the same bytes.
 fn in_one_case(text: &str) -> Cow<'_, str> {
     let is_hash = text.len() >= HASH_LEAST
         && text.bytes().all(|it| it.is_ascii_hexdigit() || it == b'-')
@@ -349,7 +351,7 @@ const QUOTES: [char; 9] = ['\'', '"', '`', '´', '‘', '’', '“', '”', '�
 
 const SEPARATORS: [char; 9] = [' ', '-', '.', ',', '/', '(', ')', '\'', '’'];
 
-/// What programs write where nothing is known, in small letters and without what stands around it.
+/// What programs write where nothing is known, in lower case and without surrounding characters.
 const NOTHING: [&str; 11] = [
     "n/a",
     "n.a",
@@ -391,7 +393,7 @@ fn is_formula_error(text: &str) -> bool {
     word.ends_with(['!', '?']) || !word.contains(|it: char| it.is_ascii_digit())
 }
 
-/// An id without the points or blanks that part its thousands: 5.11.2 has none.
+/// An id without the points or blanks that separate its thousands: 5.11.2 has none.
 fn without_thousands(id: &str) -> String {
     let is_mark = |it: char| matches!(it, '.' | ' ');
     let end = id.find(|it: char| !it.is_ascii_digit() && !is_mark(it)).unwrap_or(id.len());
@@ -414,7 +416,7 @@ fn whole_power(text: &str) -> Option<String> {
     is_whole.then(|| [whole, fraction, &"0".repeat(noughts)].concat())
 }
 
-/// Whether a text is a number such as 4.477E+11, whose digits are lost. A hash such as 12e45 is none: a program
+/// Whether a text is a number such as 4.477E+11, whose digits are lost. A hash such as 12e45 is not one: a program
 /// writes a point or a sign.
 fn is_scientific(text: &str) -> bool {
     let Some((mantissa, exponent)) = text.split_once(['e', 'E']) else { return false };

@@ -22,7 +22,7 @@ use error::{Error, Result, io_error};
 /// Where to look for the cause of one reason.
 #[derive(Clone, Debug, Serialize)]
 pub struct Examples {
-    /// The column that shows it, empty when it is no single one.
+    /// The column that shows it, empty when no single column does.
     pub column: &'static str,
     /// Row numbers, from 1.
     pub rows: Vec<u64>,
@@ -33,7 +33,7 @@ pub struct Examples {
 pub struct Tally {
     /// Rows read.
     pub read: u64,
-    /// Rows that went on.
+    /// Rows that were accepted.
     pub kept: u64,
     /// Rows that earlier batches held back and that come in with this one.
     pub waited: u64,
@@ -44,20 +44,21 @@ pub struct Tally {
     nulls: BTreeMap<&'static str, u64>,
     visitors: BTreeMap<i64, u64>,
     unreadable: BTreeMap<&'static str, Unreadable>,
-    /// Instants that name no zone, where the mapping says none either.
+    /// Instants that name no zone, where the mapping gives none either.
     pub without_zone: u64,
     /// Durations that are plain numbers, where neither the mapping nor the column's name says a unit.
     pub without_unit: u64,
     /// The hours that clocks without a zone showed, bit by bit.
     pub hours: u32,
-    /// Phone numbers among the first ids of customers, and how many of them are of the country that ids are read for.
+    /// Phone numbers among the first ids of customers, and how many of them belong to the country that ids are read
+    /// for.
     pub phone_numbers: Share,
     /// Customers with a postcode that lies in no zone.
     pub homes_unknown: u64,
-    /// How many digits such a postcode would have with its noughts in front, where that would find its zone.
+    /// How many digits such a postcode would have with its leading zeros, where that would find its zone.
     pub postcode_digits: Option<usize>,
-    /// Customers by the digits of their postcodes, where zones are numbers that postcodes begin with: of two lengths one has
-    /// lost its noughts, or is of another country.
+    /// Customers by the digits of their postcodes, where zones are numbers that postcodes begin with: if there are two
+    /// lengths, one has lost its leading zeros or is foreign.
     pub postcode_lengths: BTreeMap<usize, u64>,
     /// Kept events and web records at midnight, of UTC or where the operator is.
     pub midnights: u64,
@@ -74,7 +75,7 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// Counts a row that goes on, or one that does not.
+    /// Counts an accepted or a rejected row.
     pub fn add<T>(&mut self, row: u64, outcome: Result<T, Reason>) -> Option<T> {
         self.read += 1;
         match outcome {
@@ -126,7 +127,7 @@ impl Tally {
         self.by_day.keys().fold(0, |set, day| set | 1 << day)
     }
 
-    /// Notes kept rows of a day.
+    /// Records kept rows of a day.
     pub fn add_day(&mut self, day: u8, rows: u64) {
         *self.by_day.entry(day).or_default() += rows;
     }
@@ -149,7 +150,7 @@ impl Tally {
         quietest.filter(|it| all >= least && 16 * around(it) < all)
     }
 
-    /// The middle of how long visits lasted, by binary digits of their seconds; `None` below `least` visits.
+    /// The median duration of visits, by binary digits of their seconds; `None` below `least` visits.
     #[must_use]
     pub fn usual_length(&self, least: u64) -> Option<u32> {
         let all: u64 = self.lasted.values().sum();
@@ -161,20 +162,20 @@ impl Tally {
         reaches.find(|it| 2 * it.1 >= all).map(|it| it.0).filter(|_| all >= least)
     }
 
-    /// The counts of one fate, by name.
+    /// The counts of one outcome, by name.
     #[must_use]
     pub fn counts(&self, quarantined: bool) -> BTreeMap<&'static str, u64> {
         let chosen = self.counts.iter().filter(|it| it.0.is_quarantined() == quarantined);
         chosen.map(|(reason, count)| (reason.name(), *count)).collect()
     }
 
-    /// The numbers of rows that may get in later, by reason.
+    /// The numbers of rows that may be loaded later, by reason.
     #[must_use]
     pub const fn waiting(&self) -> &BTreeMap<Reason, RoaringTreemap> {
         &self.waiting
     }
 
-    /// Notes a value that is there and cannot be read.
+    /// Records a value that is there and cannot be read.
     pub fn add_unreadable(&mut self, column: &'static Column, row: u64, value: &str) {
         self.unreadable.entry(column.name).or_default().add(column.kind, row, value);
     }
@@ -194,7 +195,7 @@ impl Tally {
         own.map_or(reason.column(), |it| it.0)
     }
 
-    /// Notes how many values of a column are absent.
+    /// Records how many values of a column are absent.
     pub fn add_nulls(&mut self, column: &'static str, nulls: u64) {
         *self.nulls.entry(column).or_default() += nulls;
     }
@@ -205,7 +206,7 @@ impl Tally {
         &self.nulls
     }
 
-    /// Notes a row of a visitor from the country with this network code.
+    /// Records a row of a visitor from the country with this network code.
     pub fn add_visitor(&mut self, mcc: i64) {
         *self.visitors.entry(mcc).or_default() += 1;
     }
@@ -277,7 +278,7 @@ impl Tally {
         }
     }
 
-    /// How many rows are out for a reason.
+    /// How many rows are rejected for a reason.
     #[must_use]
     pub fn count(&self, reason: Reason) -> u64 {
         self.counts.get(&reason).copied().unwrap_or_default()
@@ -360,7 +361,7 @@ impl Tally {
     }
 }
 
-/// Writes the places of wrong rows, `<reason>.csv` each.
+/// Writes the locations of invalid rows, `<reason>.csv` each.
 ///
 /// # Errors
 /// A fault when the folder cannot be written.

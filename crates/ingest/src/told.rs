@@ -18,7 +18,7 @@ use engine::vault::manifest::Stored;
 use engine::vault::table::{self, column};
 use error::Result;
 
-/// What is said of a person, and whether the number came with an account that nobody knew.
+/// The new attributes of a person, and whether the number came with an unknown account.
 pub type Word = (u32, Attributes, bool);
 
 /// What a record changes of people who are loaded already.
@@ -26,36 +26,36 @@ pub type Word = (u32, Attributes, bool);
 pub struct Corrected {
     /// How many have another gender, age or home.
     pub people: usize,
-    /// Who has another account, and another gender or age too: somebody else, since a day that nothing says.
+    /// People with another account, and another gender or age too: they are somebody else, since an unknown day.
     pub replaced: Vec<u32>,
 }
 
-/// What is said of people by their ordinals.
+/// The new attributes of people, by ordinal.
 pub struct Told {
     words: SpillPartitions<Word>,
-    /// The partition that is being read, and its words, ascending.
+    /// The partition that is being read, and its entries, ascending.
     open: Option<(usize, Vec<Word>)>,
 }
 
 impl Told {
-    /// Nothing is said yet; holds at most `memory` bytes, the rest goes below `folder`.
+    /// Starts empty; holds at most `memory` bytes, the rest goes below `folder`.
     #[must_use]
     pub fn new(folder: &std::path::Path, memory: u64) -> Self {
         Self { words: SpillPartitions::new(folder, "told", memory), open: None }
     }
 
-    /// Notes what is said of a person.
+    /// Records the new attributes of a person.
     ///
     /// # Errors
-    /// A fault when the disk takes no more.
+    /// A fault when the disk is full.
     pub fn add(&mut self, word: Word) -> Result<()> {
         self.words.put(place(word.0), word)
     }
 
-    /// Writes the tables of `people` anew in which anybody changed, told apart by `name`; returns who did.
+    /// Rewrites the tables of `people` in which anybody changed, to files distinguished by `name`; returns who changed.
     ///
     /// # Errors
-    /// `F10` when a table is damaged; a fault when the disk takes no more.
+    /// `F10` when a table is damaged; a fault when the disk is full.
     pub fn correct(
         mut self,
         people: &mut [Stored],
@@ -106,7 +106,7 @@ impl Told {
         Ok(all)
     }
 
-    /// What is said of a person; persons are asked for in order. The last word counts.
+    /// The new attributes of a person; persons are requested in order. The last entry wins.
     fn of(&mut self, person: u32) -> Result<Option<Word>> {
         let partition = SpillPartitions::<Word>::of(place(person));
         if self.open.as_ref().is_none_or(|it| it.0 != partition) {
@@ -125,7 +125,7 @@ fn place(person: u32) -> u128 {
     u128::from(person) << (u128::BITS - PERSONS_MAX.ilog2())
 }
 
-/// What a table of people says of each.
+/// The attributes of each person in a table of people.
 fn attributes(batch: &RecordBatch, path: &std::path::Path) -> Result<Vec<Attributes>> {
     let (genders, bands): (&UInt8Array, &UInt8Array) =
         (column(batch, 2, path)?, column(batch, 3, path)?);

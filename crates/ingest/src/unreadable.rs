@@ -7,13 +7,13 @@ use std::collections::BTreeMap;
 
 use crate::schema::Kind;
 
-/// 1,000 places a reason: enough to find the cause.
+/// 1,000 locations per reason: enough to find the cause.
 pub const EXAMPLES_MAX: usize = 1_000;
 
-/// How a date or time is told that lies where none can be meant.
+/// The description of a date or time outside the plausible range.
 pub const BEYOND: &str = "a time beyond the calendar";
 
-/// How a time is told that no clock of the zone showed.
+/// The description of a time that no clock of the zone showed.
 pub const NO_HOUR: &str = "an hour that summer time left out";
 
 /// 64 different words or shapes of a column are kept apart.
@@ -42,7 +42,7 @@ impl Unreadable {
             && value.chars().count() <= 16
             && digits <= 2;
         let look = match value {
-            // Said in words of ours.
+            // Described in our own words.
             NO_HOUR | BEYOND => value.to_owned(),
             value if is_word => format!("\"{}\"", value.trim()),
             value => shape(value),

@@ -1,4 +1,4 @@
-//! Two versions of one file: a corrected one beside the first, whose rows would count twice.
+//! Detects two versions of one file: a correction delivered together with the original, whose rows would count twice.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,7 @@ use crate::source::SourceFile;
 use error::Code;
 use error::{Error, Result};
 
-/// What names of later or earlier versions have more than the others.
+/// Words that mark a file name as a later or earlier version.
 const MARKS: [&str; 34] = [
     "corrected",
     "correction",

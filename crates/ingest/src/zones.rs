@@ -22,13 +22,13 @@ use engine::vault::manifest::Stored;
 use engine::vault::zones::write;
 use error::{Error, Result};
 
-/// 1 MB: an outline finer than that is no outline for a map.
+/// 1 MB: an outline finer than that is too detailed for a map.
 const GEOMETRY_MAX: usize = 1_000_000;
 
 /// Takes the rows of a list of zones.
 ///
 /// # Errors
-/// `I58` naming the first row that is no zone.
+/// `I58` naming the first row that is not a valid zone.
 pub fn take(
     zones: &mut Vec<Zone>,
     chunk: &Chunk,
@@ -149,9 +149,9 @@ struct Shape {
     outline: Vec<Ring>,
 }
 
-/// Reads a geometry; `None` when it is none, or of another kind.
+/// Reads a geometry; `None` when it is invalid, or of another kind.
 fn shape(text: &str) -> Option<Shape> {
-    // Kinds that nest are not looked at: their depth would be the reader's.
+    // Nested kinds are not parsed: their depth would become the parser's recursion depth.
     let nests = text.to_ascii_uppercase().contains("COLLECTION");
     if nests || text.len() > GEOMETRY_MAX {
         return None;

@@ -1,12 +1,12 @@
 //! One SIM, several rows: contracts of one number that hold on the same days.
 //!
 //! On its last day a number may be somebody else's already, so a contract holds to the day before, unless the same
-//! account goes on with the SIM or that day is its only one. That follows from the account's own rows: a number that changes
-//! hands joins nobody, and whoever had it has the same days with or without the next one.
+//! account goes on with the SIM or that day is its only one. That follows from the account's own rows: a number that
+//! changes hands joins nobody, and its previous holder has the same days with or without the next one.
 //!
-//! Contracts that still share a day are one SIM, used by one person. Where the holders of two accounts claim it, both are that person: else the
-//! row that comes first would decide whether the other person exists (privacy model §1, row locality). A unit is then
-//! all accounts that are joined so, and without it nobody else's rows change.
+//! Contracts that still share a day are one SIM, used by one person. Where the holders of two accounts claim it, both
+//! are that person: otherwise the row that comes first would decide whether the other person exists (privacy model §1,
+//! row locality). A unit is then all accounts that are joined so, and without it nobody else's rows change.
 
 use std::collections::BTreeMap;
 
@@ -62,7 +62,7 @@ pub struct Folded {
 
 /// Makes one row of all that one SIM has on the same days, and joins the accounts of its holders.
 ///
-/// Rows stay apart, and are marked, where no person can be behind them: more than `accounts_max` accounts claim the
+/// Rows stay apart, and are marked, where they cannot belong to one person: more than `accounts_max` accounts claim the
 /// SIM, or its id is round and two do, as when a spreadsheet made one number of many.
 pub fn fold(
     sims: Vec<Sim>,
@@ -114,7 +114,7 @@ fn end_before_last(own: &mut [Sim], days: &Calendar) {
     }
 }
 
-/// Settles rows of one SIM that overlap, which hold on `days` together.
+/// Reconciles rows of one SIM that overlap, which hold on `days` together.
 fn one(
     rows: &mut [Sim],
     days: (u8, u8),
@@ -144,7 +144,7 @@ fn one(
     }
     // Whatever one row says against loading counts.
     let apart = |it: &&Sim| matches!(it.role, Role::Machine | Role::Business | Role::Unknown);
-    // A child is never taken for an adult; else the newest row counts that knows an age, as a whole.
+    // A child is never taken for an adult; otherwise the newest row that has an age wins, with all its values.
     let is_child = |it: &&Sim| it.birth_year > adults;
     let has_holder = is_holder(&&first);
     let users = || rows.iter().rev().filter(|it| !has_holder || is_holder(it));
@@ -171,7 +171,7 @@ fn one(
     }
 }
 
-/// Whether two accounts among these tell different years of birth.
+/// Whether two accounts among these give different years of birth.
 fn have_other_births<'sim>(mut holders: impl Iterator<Item = &'sim Sim> + Clone) -> bool {
     let rest = holders.clone();
     holders.any(|one| {
@@ -249,7 +249,7 @@ mod tests {
             let (kept, _) = fold(rows.to_vec(), (10, &october()), &mut Joined::default());
             let kept: Vec<Tenure> = kept.iter().map(|it| it.tenure).collect();
             assert_eq!(kept, expected, "{left:?} {right:?}");
-            // Whoever has a number has the same days without the other.
+            // The holder of a number has the same days without the other holder.
             for row in rows {
                 let (alone, _) = fold(vec![row], (10, &october()), &mut Joined::default());
                 assert!(kept.len() == 1 || kept.contains(&alone[0].tenure));
@@ -261,7 +261,7 @@ mod tests {
         // The first of October follows the last of September.
         check((0, 32), (32, u8::MAX), &[(0, 29), (32, u8::MAX)]);
         check((41, 41), (42, u8::MAX), &[(41, 41), (42, u8::MAX)]);
-        // A new contract of the same account goes on with the number.
+        // A new contract of the same account keeps the number.
         let rows = [(0, 40), (41, u8::MAX)].map(|it| Sim { tenure: it, ..sim(1, 7, 0) });
         let (kept, _) = fold(rows.to_vec(), (10, &october()), &mut Joined::default());
         assert_eq!(kept[0].tenure, (0, 40));

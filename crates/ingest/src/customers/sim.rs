@@ -16,7 +16,7 @@ pub enum Role {
     Machine,
     /// A firm's fleet.
     Business,
-    /// Nobody's: its contract does not hold in the period.
+    /// None: its contract is not active in the period.
     Ended,
     /// Not said, or not known here.
     Unknown,
@@ -66,16 +66,17 @@ pub struct Sim {
     pub opt_out: bool,
     /// Whether its user consented to value-added services.
     pub consent: bool,
-    /// What speaks against a person behind it.
+    /// Why it may not belong to a single person.
     pub doubt: Doubt,
 }
 
-/// What speaks against a person behind a SIM.
+/// Why a SIM may not belong to a single person.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Doubt {
     /// Nothing.
     None,
-    /// Its id ends as one does that a spreadsheet rounded; once contracts are settled: it was.
+    /// Its id ends like one that a spreadsheet rounded; after contracts are reconciled, it means that the id was
+    /// rounded.
     Round,
     /// More accounts claim it than one person can have.
     Crowded,
@@ -88,7 +89,7 @@ impl Doubt {
 }
 
 impl Sim {
-    /// Why this SIM is nobody's, whatever its user.
+    /// Why this SIM is excluded, whatever its user.
     #[must_use]
     pub fn exclusion(&self) -> Option<&'static str> {
         match self.role {

@@ -25,7 +25,7 @@ pub struct Draft {
     pub paths: Vec<PathBuf>,
     written: Written,
     columns: Vec<Profile>,
-    /// All languages, those that the file's own names are in first.
+    /// All languages, starting with those of the file's column names.
     languages: Vec<&'static Language>,
     class: Option<Class>,
     /// The names of subscribers' columns that all files of people have; empty when there is none.
@@ -41,7 +41,7 @@ pub fn common_cell_parts(drafts: &[Draft]) -> BTreeSet<usize> {
     parts.reduce(|all, own| &all & &own).unwrap_or_default()
 }
 
-/// Whether dates of these files are seen to have the day first: one that has it is like the others of an operator.
+/// Whether dates in these files are seen to have the day first: an operator's other files probably do the same.
 pub fn has_day_first(drafts: &[Draft]) -> bool {
     let all = || drafts.iter().flat_map(|it| &it.columns);
     let proven = |first: &str| {
@@ -57,11 +57,11 @@ pub fn has_day_first(drafts: &[Draft]) -> bool {
 pub struct Common {
     /// The parts that every id of a cell has.
     pub parts: BTreeSet<usize>,
-    /// Whether the day stands before the month.
+    /// Whether the day comes before the month.
     pub has_day_first: bool,
 }
 
-/// The lines of a mapping, and what is left to say.
+/// The lines of a mapping, and what remains to be filled in.
 #[derive(Default)]
 struct Lines {
     columns: Vec<String>,
@@ -76,7 +76,8 @@ struct Lines {
 }
 
 impl Lines {
-    /// Adds a key with a pattern of dates; it is a question, and no setting, where a column `is_open` to both orders.
+    /// Adds a key with a pattern of dates; it becomes a question instead of a setting if a column `is_open` to both
+    /// orders.
     fn key_of_dates(&mut self, key: String, is_open: Option<&Profile>) {
         self.open.extend(is_open.map(|it| ask_for_order(&it.name)));
         self.keys.push(if is_open.is_some() { to_confirm(&key) } else { key });
@@ -189,7 +190,7 @@ impl Draft {
         if !unread.is_empty() {
             text += &format!("\n# Not read: {}.\n", unread.join(", "));
         }
-        // What is proposed must be a mapping, or say what it lacks.
+        // A proposal must be a valid mapping, or say what it lacks.
         if let Err(cause) = Mapping::parse(&text, Path::new("proposal"), home)
             && lines.open.is_empty()
         {
@@ -296,7 +297,7 @@ impl Draft {
         }
     }
 
-    /// How the instants of a column are written, and of which zone they are.
+    /// How the instants of a column are written, and their time zone.
     fn instants(&self, found: &Profile, common: &Common, lines: &mut Lines) {
         let Some(instants) = found.instants() else { return };
         if instants.format != "epoch_ms" {
@@ -351,7 +352,7 @@ impl Draft {
         if others.is_empty() { others } else { format!("; or whether it does, in {others}") }
     }
 
-    /// A column of a list of places with all their levels; whether it was one.
+    /// Proposes a column of a list of places with all their levels; returns whether it was such a column.
     fn zone(&self, column: &Column, lines: &mut Lines) -> bool {
         let is_level = ["district", "area", "region", "country"].contains(&column.name);
         match column.name {
@@ -403,7 +404,7 @@ fn to_confirm(key: &str) -> String {
     format!("# {key}   # remove the first # to confirm; swap %d and %m if the month is first")
 }
 
-/// A text as TOML has it: with its letters as they are, whatever language they are of.
+/// A text as a TOML string, with its characters unchanged in any language.
 fn quoted(text: &str) -> String {
     toml::Value::from(text).to_string()
 }
@@ -414,7 +415,7 @@ struct Placeholder {
     question: &'static str,
 }
 
-/// What may stand for a column that no file has, and what to ask.
+/// The placeholder for a column that no file has, and the question to ask.
 fn missing(column: &str) -> Placeholder {
     let (constant, question) = match column {
         "account_id" => (

@@ -36,7 +36,7 @@ const DATES: [&str; 23] = [
     "%Y年%m月%d日",
 ];
 
-/// Times of day behind a date.
+/// Times of day after a date.
 const HOURS: [&str; 11] = [
     "%H:%M:%S",
     "%H:%M:%S%.f",
@@ -55,11 +55,11 @@ const HOURS: [&str; 11] = [
 pub struct Profile {
     /// What the file calls it.
     pub name: String,
-    /// Rows that were looked at.
+    /// Rows that were sampled.
     pub rows: usize,
     /// Those with a value.
     pub values: Vec<String>,
-    /// How the source calls months, where English does not.
+    /// The source's month names, if they are not English.
     pub months: Option<&'static [String]>,
     instants: OnceCell<Option<Instants>>,
     dates: OnceCell<Option<(&'static str, bool)>>,
@@ -70,9 +70,9 @@ pub struct Profile {
 pub struct Instants {
     /// As a mapping says it.
     pub format: String,
-    /// Whether they say of which zone they are.
+    /// Whether they include their time zone.
     pub with_zone: bool,
-    /// Whether the month may stand before the day instead.
+    /// Whether the month may come before the day instead.
     pub is_ambiguous: bool,
 }
 
@@ -93,7 +93,7 @@ impl Profile {
         !self.values.is_empty() && self.values.iter().all(|it| are(it))
     }
 
-    /// Whether its values may tell accounts apart: no names, dates or kinds of something.
+    /// Whether its values may identify accounts: they are not names, dates or categories.
     #[must_use]
     pub fn has_ids(&self) -> bool {
         let is_id = |it: &&String| it.contains(|it: char| it.is_ascii_digit()) && !it.contains(' ');
@@ -110,7 +110,7 @@ impl Profile {
         self.values.iter().collect::<BTreeSet<_>>().len()
     }
 
-    /// The number in the middle of its numbers, rounded down.
+    /// The median of its numbers, rounded down.
     #[must_use]
     pub fn median(&self) -> String {
         let mut all: Vec<f64> = self.numbers().collect();
@@ -170,14 +170,14 @@ impl Profile {
         patterns.copied().find(|it| self.fits(&format!("%Y-%m-%d {it}"), "2005-03-04 "))
     }
 
-    /// Whether all values, each behind `before`, are in a pattern.
+    /// Whether all values, each prefixed with `before`, are in a pattern.
     fn fits(&self, pattern: &str, before: &str) -> bool {
         let months = self.months.and_then(|it| MonthNames::new(it).ok()).unwrap_or_default();
         let format = TimeFormat::pattern(pattern).with_months(&months);
         self.all(|it| format.read(&format!("{before}{it}"), '.').is_some())
     }
 
-    /// How its instants are written, if it has any; a date alone is none.
+    /// How its instants are written, if it has any; a date alone is not an instant.
     #[must_use]
     pub fn instants(&self) -> Option<Instants> {
         self.instants.get_or_init(|| self.find_instants()).clone()
@@ -240,7 +240,7 @@ impl Profile {
         seconds.len() > 1 && seconds.iter().all(|it| it.is_some_and(|it| it % 3_600 == 0))
     }
 
-    /// What a person would say of it, without a value of anybody.
+    /// A description of the column that contains nobody's value.
     #[must_use]
     pub fn describe(&self) -> String {
         let filled = if self.values.len() == self.rows {
@@ -280,7 +280,7 @@ fn month_words(values: &[String]) -> Option<BTreeSet<&str>> {
     Some(all).filter(|it| !it.is_empty())
 }
 
-/// The pattern with the month in place of the day, where nothing else tells them apart.
+/// The pattern with the month in place of the day, if nothing else distinguishes them.
 fn month_first(pattern: &str) -> Option<String> {
     let is_doubtful = pattern.starts_with("%d/%m") || pattern.starts_with("%d-%m");
     is_doubtful.then(|| pattern.replace("%d", "%_").replace("%m", "%d").replace("%_", "%m"))

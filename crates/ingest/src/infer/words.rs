@@ -1,7 +1,7 @@
 //! What operators call columns, and the words that they write for codes: `words.toml`, language by language.
 //!
-//! A name or word is compared without case, accents, blanks and signs. One letter is another word in another language, so
-//! letters count in pairs, and those of the language that a file's own names are in come first.
+//! A name or word is compared without case, accents, blanks and signs. A single letter means different things in
+//! different languages, so letters count in pairs, and the language of a file's column names comes first.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -50,8 +50,8 @@ pub fn names(of: &str) -> impl Iterator<Item = &'static str> {
     ALL.iter().flat_map(move |it| it.names(of))
 }
 
-/// The languages in the order in which `names` of columns speak them; those that speak as many stand together. English
-/// names tell nothing of others: every operator has some.
+/// The languages, ordered by how many of the column `names` they match; ties are grouped. English names are no
+/// evidence, because every operator has some.
 #[must_use]
 pub fn spoken(names: &[String]) -> Vec<Vec<&'static Language>> {
     let mut by_count = BTreeMap::<usize, Vec<&Language>>::new();
@@ -67,20 +67,20 @@ pub fn spoken(names: &[String]) -> Vec<Vec<&'static Language>> {
     by_count.into_values().rev().collect()
 }
 
-/// What is in the names of columns of whom a subscriber called.
+/// Name fragments of columns that hold the called party.
 pub const OTHER_PARTY: [&str; 7] =
     ["called", "callee", "dialled", "dialed", "destin", "receiver", "recipient"];
 
-/// What is in the names of ids that networks themselves give to subscribers.
+/// Name fragments of ids that networks assign to subscribers.
 const OF_NETWORKS: [&str; 3] = ["msisdn", "imsi", "subscriber"];
 
-/// Whether a column of some name holds what the network calls a subscriber, and no number to reach somebody at.
+/// Whether a column of this name holds a network's subscriber id rather than a phone number.
 #[must_use]
 pub fn is_of_network(name: &str) -> bool {
     OF_NETWORKS.iter().any(|it| plain(name).contains(it))
 }
 
-/// What is in the names of columns that say when something began, and not when it was noted or over.
+/// Name fragments of columns that say when something began, rather than when it was recorded or ended.
 const OF_STARTS: [&str; 12] = [
     "start", "begin", "event", "call", "setup", "inicio", "debut", "inizio", "zacat", "kezd",
     "poczat", "seizure",
@@ -100,7 +100,7 @@ pub fn is_of_time_zone(name: &str) -> bool {
     words.any(|it| it.eq_ignore_ascii_case("tz")) || parts.iter().any(|it| plain(name).contains(it))
 }
 
-/// What is in the names of columns that may say who objects, or who agrees, to something that may be this use.
+/// Name fragments of columns that may record an objection or consent that applies to this use.
 const OF_OBJECTIONS: [&str; 12] = [
     "optout",
     "optin",
@@ -130,7 +130,7 @@ pub fn says_objection(name: &str) -> bool {
     of_all.chain(["donot", "dnc", "dnd", "suppress", "oposic"]).any(|it| name.contains(it))
 }
 
-/// What is in the names of columns that say until when a customer is bound, and not when a contract ended.
+/// Name fragments of columns that hold the end of a customer's commitment, rather than the end of a contract.
 const OF_COMMITMENTS: [&str; 12] = [
     "commit",
     "engagement",
@@ -152,7 +152,7 @@ pub fn is_of_commitment(name: &str) -> bool {
     OF_COMMITMENTS.iter().any(|it| plain(name).contains(it))
 }
 
-/// Words for calls that a subscriber received, in columns that say which way a row goes.
+/// Words for calls that a subscriber received, in columns that say the direction of a call.
 const RECEIVED: [&str; 16] = [
     "e",
     "entrada",
@@ -178,7 +178,8 @@ pub fn is_received(word: &str) -> bool {
     RECEIVED.contains(&plain(word).as_str())
 }
 
-/// How far a column of some name is from what somebody is and does now: a home comes before a bill and what was before.
+/// How far a column of this name is from a person's current data: a home address ranks before a billing or former
+/// address.
 #[must_use]
 pub fn distance(name: &str) -> usize {
     let name = plain(name);
@@ -192,8 +193,8 @@ pub fn distance(name: &str) -> usize {
     }
 }
 
-/// The names of months that some words are of, by how they begin; none where English has them all, or where languages call
-/// different months so: LIS is October in Croatia and November in Poland.
+/// The month names that some words belong to, by prefix; none if English has them all, or if languages disagree: LIS is
+/// October in Croatia and November in Poland.
 #[must_use]
 pub fn months_of(words: &BTreeSet<&str>) -> Option<&'static [String]> {
     let english = MonthNames::default();
@@ -240,7 +241,7 @@ pub fn meanings(
         };
         let of_group = |group: &Vec<&'static Language>| {
             let all = group.iter().filter_map(|it| it.texts.get(key)).flatten();
-            // `f/m` has lost its stroke.
+            // `f/m` has lost its slash.
             let pairs = all.filter_map(|it| it.char_indices().nth(1).map(|at| it.split_at(at.0)));
             let fitting: Vec<(&str, &str)> = pairs.filter(fits).collect();
             (!fitting.is_empty()).then_some(fitting)
@@ -389,7 +390,7 @@ mod tests {
         check(&["neme", "irányítószám"], "gender", &["F", "N"], &["M", "F"]);
         check(&["płeć"], "gender", &["K", "M"], &["F", "M"]);
         check(&["пол", "дата рождения"], "gender", &["Ж", "М"], &["F", "M"]);
-        // Nothing tells Dutch from Lithuanian.
+        // Nothing distinguishes Dutch from Lithuanian.
         check(&["gender"], "gender", &["V", "M"], &["F|M", "F|M"]);
         check(&["jenis kelamin", "tanggal lahir"], "consent_vas", &["Y", "T"], &["true", "false"]);
         check(&["telefon"], "opt_out", &["Igen", "Nem", "1", "7"], &["true", "false", "", ""]);

@@ -11,10 +11,10 @@ use crate::formats::Packing;
 use crate::store::Object;
 use error::{Result, io_error};
 
-/// 256 KB of the file are looked at.
+/// The first 256 KB of the file are sampled.
 const BYTES: u64 = 1 << 18;
 
-/// What texts are in that are not UTF-8, the most usual first.
+/// Encodings other than UTF-8, the most common first.
 const OTHERS: [&Encoding; 8] = [
     encoding_rs::WINDOWS_1252,
     encoding_rs::WINDOWS_1250,
@@ -33,9 +33,9 @@ pub struct Written {
     keys: Vec<(String, String)>,
     /// Whether its columns have names.
     pub has_names: bool,
-    /// Whether it has lines with marks between fields.
+    /// Whether it has lines with delimiters.
     pub is_csv: bool,
-    /// Whether it is Parquet, whose instants may be of UTC without saying so.
+    /// Whether it is Parquet, whose instants may be in UTC without saying so.
     pub is_parquet: bool,
 }
 
@@ -49,7 +49,7 @@ impl Written {
         let packed = packed.map_err(|cause| io_error("read", path, &cause))?;
         Packing::of(&packed).check(path)?;
         let mut first = Vec::new();
-        // The end is cut off, so that unpacking it ends in an error.
+        // The end is cut off, so that decompressing it ends in an error.
         let _ = match Packing::of(&packed) {
             Packing::Plain | Packing::Archive => Cursor::new(&packed).read_to_end(&mut first),
             Packing::Gzip => {
@@ -87,7 +87,7 @@ impl Written {
         self.keys.push((key.to_owned(), why.to_owned()));
     }
 
-    /// Notes that the last row is not data.
+    /// Records that the last row is not data.
     pub fn add_footer(&mut self) {
         match self.keys.iter_mut().find(|it| it.0.starts_with("csv = {")) {
             Some((key, _)) => *key = key.replace(" }", ", footer = 1 }"),
@@ -110,8 +110,8 @@ impl Written {
             Some((encoding, _)) => encoding,
             None if is_utf8 => encoding_rs::UTF_8,
             None => {
-                // The one in which most columns have names that are known; where they tell nothing, as letters follow each
-                // other.
+                // The encoding in which most column names are known; if names do not help, the one with the most
+                // plausible letter sequences.
                 let known = |it: &'static Encoding| {
                     let text = it.decode(first).0;
                     let names = text.lines().take(5).flat_map(|it| it.split([',', ';', '\t', '|']));
@@ -147,10 +147,10 @@ impl Written {
         if comments > 0 {
             options.push("comment = \"#\"".to_owned());
         }
-        // A spreadsheet may name its mark in a line of its own.
+        // A spreadsheet may name its delimiter in a line of its own.
         let named = lines.first().and_then(|it| it.strip_prefix("sep=")?.chars().next());
         let lines = &lines[usize::from(named.is_some())..];
-        // The mark that most lines have equally often.
+        // The delimiter that most lines have equally often.
         let usual = |mark: char| {
             let mut counts: Vec<usize> = lines.iter().map(|it| marks(it, mark)).collect();
             counts.sort_unstable();
@@ -200,7 +200,7 @@ impl Written {
     }
 }
 
-/// How many marks between fields a line has: those in quotes are none, and `\"` closes them only where a field ends.
+/// How many delimiters a line has: those in quotes do not count, and `\"` closes a quote only where a field ends.
 fn marks(line: &str, mark: char) -> usize {
     let line = line.replace(&format!("\\\"{mark}"), &format!("\"{mark}")).replace("\\\"", "");
     line.split('"').step_by(2).map(|it| it.matches(mark).count()).sum()

@@ -1,4 +1,4 @@
-//! The two tables of what people did: read, sort, hold back, seal by day.
+//! The two tables of activity (presence and visits): read, sort, hold back, seal by day.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -33,7 +33,7 @@ use error::{Error, Result};
 /// 48 MB: the program and its tables of reference.
 const PROGRAM_BYTES: u64 = 48_000_000;
 
-/// A day with a twentieth of another's rows may be the first minutes behind it, and not a day of the file.
+/// A day with a twentieth of another's rows may be the first minutes after it, and not a day of the file.
 const FEW_ROWS: u64 = 20;
 
 /// 16 MB: what one sorted stream needs to hold a few batches, twice each.
@@ -103,8 +103,8 @@ impl Load<'_> {
 
     /// The days that this batch seals: those declared and not sealed yet; none without a file.
     ///
-    /// Where files are cut at midnight of another zone, a day is sealed once every file is in that holds some of it. The
-    /// first month has none of the month before.
+    /// Where files are cut at midnight of another zone, a day is sealed once every file that holds part of it is
+    /// loaded. The first month has none of the month before.
     fn declared(
         &mut self,
         files: &[SourceFile],
@@ -132,7 +132,7 @@ impl Load<'_> {
             let is_sealed = self.calendar.number(it).is_some_and(|it| sealed.days >> it & 1 == 1);
             self.period.contains(it) && !is_sealed
         };
-        // Of a day at the edge of the month one file is of the month beside it.
+        // For a day at the edge of the month, one file belongs to the adjacent month.
         let edges = self.period.days().filter(|it| open(*it)).filter_map(|day| {
             let (there, missing): (Vec<Date>, Vec<Date>) = parts(day).into_iter().partition(is_there);
             let other = missing.first().filter(|it| !there.is_empty() && !self.period.contains(**it))?;
@@ -159,7 +159,7 @@ impl Load<'_> {
         Self: 'door,
     {
         let before = record.days.iter().map(|(day, stored)| {
-            // Of a day that is replaced nothing is taken over.
+            // Nothing is carried over from a day that is replaced.
             let path =
                 (!self.declaration.replaces).then(|| self.vault.present(stored)).transpose()?;
             Ok((day.clone(), (stored.clone(), path)))
@@ -251,7 +251,8 @@ impl Load<'_> {
     /// Refuses a file whose name says the day on which it was delivered: that day would be sealed without a row.
     ///
     /// # Errors
-    /// `I52` when no file that names a day has a row of it, and its rows are of others; `I33` as [`check_clock`].
+    /// `I52` when no file that names a day has a row of it, and its rows belong to other days; `I33` as
+    /// [`check_clock`].
     fn check_names(
         &self,
         files: &[SourceFile],
@@ -317,7 +318,7 @@ impl Load<'_> {
         self.refuse(error, report)
     }
 
-    /// The first and the last day in a name that has two, where rows are of days between them.
+    /// The first and the last day in a name that has two, where rows belong to days between them.
     fn span_of(&self, file: &SourceFile, tally: &Tally) -> Option<(Date, Date)> {
         let named = dates(&file.label);
         let [first, last] = named[..] else { return None };
@@ -326,7 +327,7 @@ impl Load<'_> {
         tally.by_day.keys().any(is_between).then_some((first, last))
     }
 
-    /// Ends a load; a plan goes on, and tells it.
+    /// Fails a load; a plan continues and reports the error.
     pub(super) fn refuse(&self, error: Error, report: &mut IngestReport) -> Result<()> {
         if self.purpose == Purpose::Load {
             return Err(error);
@@ -335,7 +336,7 @@ impl Load<'_> {
         Ok(())
     }
 
-    /// Tells days that are sealed without a row.
+    /// Reports days that are sealed without a row.
     ///
     /// # Errors
     /// `I52` when a day with no or few rows comes from a name with several dates, of which one may be that of the export.
@@ -382,7 +383,7 @@ impl Load<'_> {
         Ok(())
     }
 
-    /// Notes what was sealed, beside the days that were there.
+    /// Records the newly sealed days in addition to the existing ones.
     fn note(
         &mut self,
         record: &mut TableRecord,
@@ -411,11 +412,11 @@ impl Load<'_> {
     }
 }
 
-/// A table on its way.
+/// A table that is being loaded.
 struct Table {
     class: Class,
     name: &'static str,
-    /// The days whose rows go on; the others wait.
+    /// The days whose rows are loaded; the others are held back.
     taken: DaySet,
     record: TableRecord,
 }

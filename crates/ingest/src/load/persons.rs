@@ -27,7 +27,7 @@ use crate::tally::Tally;
 use engine::vault::table;
 use error::Result;
 
-/// 20 customers under 18 are no chance, where they are a quarter of all.
+/// 20 customers under 18 are not a coincidence if they are a quarter of all.
 const YOUNG: u64 = 20;
 
 /// The warning for a record of `of` customers in which so many are children that their dates may be misread.
@@ -40,7 +40,7 @@ fn too_young(out: &Exclusions, of: u64) -> Option<String> {
 }
 
 impl Load<'_> {
-    /// Whoever objects is never loaded from now on, and excluded when loaded already.
+    /// A person who objects is never loaded from now on, and is excluded if already loaded.
     pub(super) fn objections<'file>(
         &mut self,
         files: impl Iterator<Item = &'file SourceFile>,
@@ -48,7 +48,7 @@ impl Load<'_> {
         for file in files {
             let (ids, tally) = self.objectors_of(file)?;
             self.book.add(file, tally);
-            // Rows that are read again are a few of a list that was judged.
+            // Rows that are read again are a few of a list that was already checked.
             let is_list = file.only.is_none();
             if is_list {
                 self.listed.is_there = true;
@@ -73,7 +73,7 @@ impl Load<'_> {
             self.record.objected += u64::try_from(first.len()).unwrap_or_default();
             self.people.apply(changes, &mut self.record)?;
         }
-        // Lists that came before any customer are judged with the first ones.
+        // Lists that came before any customer are checked with the first ones.
         if self.record.persons == 0 {
             if self.listed.place.is_empty() {
                 "the lists of earlier batches".clone_into(&mut self.listed.place);
@@ -92,7 +92,7 @@ impl Load<'_> {
         let is_list = file.only.is_none();
         let mut tally = self.read("objections", file, |load, chunk, tally| {
             for (row, number) in chunk.numbered() {
-                // A list may keep those who think otherwise now; who says nothing objects.
+                // A list may keep people who withdrew their objection; a row without that flag is an objection.
                 let id = if flag_of(chunk.flag(opt_out::OPT_OUT), row) == Some(false) {
                     Err(Reason::NoObjection)
                 } else {
@@ -238,7 +238,7 @@ impl Load<'_> {
         Ok(())
     }
 
-    /// Excludes the people behind these numbers and accounts for the month.
+    /// Excludes the people with these numbers and accounts for the month.
     fn leave_out(&mut self, names: Vec<u128>) -> Result<()> {
         if names.is_empty() {
             return Ok(());
@@ -324,7 +324,7 @@ impl Load<'_> {
         }
     }
 
-    /// Every id is a person where a mapping says so, but for visitors from abroad; such rows are read twice.
+    /// Every id is a person where a mapping says so, except for visitors from abroad; such rows are read twice.
     pub(super) fn people_of_rows<'file>(
         &mut self,
         files: impl Iterator<Item = &'file SourceFile>,
@@ -383,7 +383,7 @@ impl Load<'_> {
         self.people.apply(changes, &mut self.record)
     }
 
-    /// Holds the lists of objections against everybody who is known now; while nobody is, nobody can tell.
+    /// Checks the lists of objections against everybody who is known now; the check is deferred while nobody is.
     pub(super) fn check_objections(
         &mut self,
         files: &[SourceFile],

@@ -165,7 +165,7 @@ impl Load<'_> {
         Ok(population)
     }
 
-    /// People of the period beside adult residents, region by region; empty without a census.
+    /// People of the period compared with adult residents, region by region; empty without a census.
     pub(super) fn coverage(&self, population: &Population) -> Result<Vec<Coverage>> {
         let residents = population.by_region(&self.geography);
         if residents.is_empty() {
@@ -199,7 +199,7 @@ impl Load<'_> {
     }
 }
 
-/// Whether a file is read again for rows that waited: they belong to the list that is in already.
+/// Whether a file is read again for quarantined rows: they belong to the list that is already loaded.
 const fn adds_to_what_is_known(file: &SourceFile) -> bool {
     file.only.is_some()
 }

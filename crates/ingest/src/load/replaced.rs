@@ -9,7 +9,7 @@ use error::Code;
 use error::{Error, Result};
 
 impl Load<'_> {
-    /// Notes which days of a table hold other rows now, and how many.
+    /// Records which days of a table hold other rows now, and how many.
     ///
     /// # Errors
     /// `I52` when one would be emptied.

@@ -1,17 +1,17 @@
-//! What the accounts of a customer record are: which of them are none, and how many SIMs one person can have.
+//! The accounts of a customer record: which values mean no account, and how many SIMs one person can have.
 
 use serde::Deserialize;
 
-/// 10: what laws that limit it allow one person, and a family's tariff.
+/// 10: what laws with a limit allow one person, and the size of a family tariff.
 const SIMS_MAX: u16 = 10;
 
 /// `[accounts]` of a mapping of customers.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Accounts {
-    /// What the source writes where there is no account, beside `0`, `-`, `N/A` and the like.
+    /// What the source writes where there is no account, in addition to `0`, `-`, `N/A` and the like.
     pub none: Vec<String>,
-    /// More SIMs of one holder are of no person.
+    /// A holder with more SIMs is not treated as a person.
     pub max_sims: u16,
 }
 

@@ -13,6 +13,6 @@ pub enum ContractMode {
     Evolve,
     /// Rows with a value there are dropped and counted.
     DiscardRow,
-    /// It is passed over.
+    /// It is ignored.
     DiscardValue,
 }

@@ -11,7 +11,7 @@ use error::{Error, Result};
 const ENGLISH: [&str; 12] =
     ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
-/// How a source calls the months, from January on: in full or as they begin, in any letters. Empty where it says nothing.
+/// A source's month names, from January on: in full or as prefixes, in any case. Empty if the mapping gives none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MonthNames(Arc<[String]>);
 
@@ -19,7 +19,7 @@ impl MonthNames {
     /// The months of a mapping's `months`.
     ///
     /// # Errors
-    /// `I30` when they are not twelve, or two are one.
+    /// `I30` when they are not twelve, or two are equal.
     pub fn new(names: &[String]) -> Result<Self> {
         let own: Vec<String> =
             names.iter().map(|it| bare(it.trim().trim_end_matches('.'))).collect();
@@ -43,13 +43,13 @@ impl MonthNames {
             return Cow::Borrowed(text);
         };
         let (before, behind) = text.split_once(word).unwrap_or((text, ""));
-        // Short names end with a point in some languages, and `déc.` is the same as `déc`.
+        // Short names end with a full stop in some languages, and `déc.` is the same as `déc`.
         let behind = behind.strip_prefix('.').unwrap_or(behind);
         Cow::Owned([before, month, behind].concat())
     }
 
-    /// The number of a month, from 0, by how a word begins; where another month begins so too, only the whole name counts:
-    /// June and July are `červen` and `červenec`, and `července` is none of the two.
+    /// The number of a month, from 0, by how a word begins; where another month has the same prefix, only the whole
+    /// name counts: June and July are `červen` and `červenec`, and `července` is neither.
     #[must_use]
     pub fn number(&self, word: &str) -> Option<usize> {
         let word = bare(word);

@@ -30,8 +30,7 @@ impl Pattern {
         }
     }
 
-    /// Whether a file is claimed by the end of its path: a file given by itself stands in no
-    /// source folder.
+    /// Whether a file is claimed by the end of its path: a file given by itself has no source folder.
     #[must_use]
     pub fn claims_end_of(&self, path: &str) -> bool {
         let depth = self.0.split('/').count();

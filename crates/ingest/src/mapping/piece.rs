@@ -1,4 +1,4 @@
-//! A canonical column may stand in several columns of a file: date and time, or the parts of a cell's id.
+//! A canonical column may be spread over several columns of a file: date and time, or the parts of a cell's id.
 
 use std::fmt;
 

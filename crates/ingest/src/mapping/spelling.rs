@@ -14,7 +14,7 @@ use crate::schema::{Class, Column, Kind};
 use error::choices;
 use error::{Error, Result};
 
-/// The key of `[values]` for words that stand for no value.
+/// The key of `[values]` for words that mean no value.
 const ABSENT: &str = "absent";
 
 /// How values are written.
@@ -22,21 +22,21 @@ const ABSENT: &str = "absent";
 pub struct Spelling {
     /// How instants are written; the first that fits counts.
     pub times: Vec<TimeFormat>,
-    /// Where clocks stand that instants without a zone were read from; `None` when nothing says so.
+    /// The time zone of instants that state none; `None` when the mapping does not say.
     pub zone: Option<TimeZone>,
     /// Where the operator's days begin.
     pub home: TimeZone,
     /// How dates are written; the first that fits counts.
     pub dates: Vec<TimeFormat>,
-    /// What stands between a number and its fraction.
+    /// The decimal separator.
     pub decimal: char,
-    /// What stands between the thousands of a number; `None` when nothing does.
+    /// The thousands separator; `None` when there is none.
     pub thousands: Option<char>,
-    /// Whether the mapping says either: else 1.200 may be twelve hundred.
+    /// Whether the mapping sets either: otherwise 1.200 may be twelve hundred.
     pub says_marks: bool,
     /// The unit of durations that are plain numbers; seconds when nothing says so.
     pub duration: Option<DurationUnit>,
-    /// Whether the column of durations is called as one of seconds.
+    /// Whether the column of durations has a name that implies seconds.
     pub has_seconds: bool,
     /// The source's words, by canonical column.
     words: BTreeMap<String, Vec<Word>>,
@@ -147,7 +147,7 @@ pub struct SpellingKeys {
     pub thousands: Option<char>,
     /// `duration`.
     pub duration: Option<DurationUnit>,
-    /// Whether the column of durations is called as one of seconds.
+    /// Whether the column of durations has a name that implies seconds.
     pub has_seconds: bool,
     /// `[values]`.
     pub values: Values,
@@ -178,7 +178,7 @@ impl<T> OneOrMore<T> {
 
 impl<'de, T: DeserializeOwned> Deserialize<'de> for OneOrMore<T> {
     fn deserialize<D: Deserializer<'de>>(from: D) -> std::result::Result<Self, D::Error> {
-        // Whoever wrote a wrong value is told what is wrong with it.
+        // The error says what is wrong with the value.
         let read = |it: toml::Value| {
             it.try_into().map_err(|it: toml::de::Error| D::Error::custom(it.message()))
         };
@@ -195,7 +195,7 @@ impl SpellingKeys {
     /// The spelling that they say, for an operator whose days begin in `home`.
     ///
     /// # Errors
-    /// `I30` when one cannot be meant.
+    /// `I30` when one is invalid.
     pub fn read(self, class: Class, home: &TimeZone) -> Result<Spelling> {
         let times = self.time.map_or_else(|| vec![TimeFormat::Epoch(1_000_000)], OneOrMore::all);
         let dates = self.date.map_or_else(|| vec![TimeFormat::Rfc3339], OneOrMore::all);
@@ -271,7 +271,7 @@ impl Spelling {
         self.dates.iter().any(TimeFormat::has_short_years)
     }
 
-    /// The words of a column beside those that are always known: each with what it means, `None` for no value.
+    /// The words of a column in addition to the built-in ones: each with what it means, `None` for no value.
     pub fn words<'it>(
         &'it self,
         column: &str,
@@ -301,7 +301,7 @@ fn read_words(column: &Column, words: BTreeMap<String, Vec<toml::Value>>) -> Res
             };
             let known = all.iter().find(|it: &&Word| is_same_word(&it.word, &word));
             if let Some(known) = known {
-                // The same word in other letters means the same.
+                // The same word in another case means the same.
                 if known.word != word && known.meaning.as_ref() == Some(&meaning) {
                     continue;
                 }

@@ -1,7 +1,7 @@
 //! How a source writes instants and dates, and how one is read.
 //!
-//! Guarantee: a value is read in full or not at all. Two formats of one mapping never read one value as two moments, and
-//! numbers get back the noughts in front that a program took from them: 83000 is 08:30:00.
+//! Guarantee: a value is read in full or not at all. Two formats of one mapping never read one value as two moments,
+//! and numbers get back the leading zeros that a program stripped: 83000 is 08:30:00.
 
 use std::borrow::Cow;
 
@@ -15,13 +15,13 @@ use serde::{Deserialize, Deserializer};
 use super::month_names::MonthNames;
 use error::{Error, Result};
 
-/// No contract, mast or birth is from before; `%Y` reads 55 as the year 55.
+/// No contract, mast or birth is earlier; `%Y` reads 55 as the year 55.
 pub const EARLIEST: i16 = 1880;
 
 /// How instants or dates are written.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TimeFormat {
-    /// So many of a thousand-millionth of a second since 1970: 1, 1,000, 1,000,000 or 1,000,000,000.
+    /// Units since 1970, of this many nanoseconds each: 1, 1,000, 1,000,000 or 1,000,000,000.
     Epoch(i64),
     /// RFC 3339, with a space or a `T`; a date alone is one of ISO 8601.
     Rfc3339,
@@ -36,7 +36,7 @@ pub enum TimeFormat {
 pub enum Written {
     /// An instant with its zone.
     Instant(Timestamp),
-    /// What a clock showed, nobody says where.
+    /// A local time without a zone.
     Clock(DateTime),
     /// A day without an hour.
     Day(Date),
@@ -52,7 +52,7 @@ pub struct Pattern {
     end: End,
     /// Whether it has the half of the day: AM or PM.
     has_halves: bool,
-    /// How months are called, where it has their names.
+    /// The names of the months, if it has them.
     months: Option<MonthNames>,
 }
 
@@ -66,7 +66,7 @@ enum End {
     Utc,
     /// An offset such as +0200, +02:00 or -03.
     Offset,
-    /// An offset letter by letter, which no value but those of one zone and season has.
+    /// A literal offset, which matches only values of one zone and season.
     OneOffset,
     /// Anything else.
     Other,
@@ -77,14 +77,14 @@ enum End {
 struct Run {
     /// How many there are, of all parts.
     width: usize,
-    /// How many parts they are of: day, month, hour.
+    /// How many parts they contain: day, month, hour.
     parts: usize,
-    /// Whether the year comes first, of which no nought is taken.
+    /// Whether the year comes first, which has no leading zero to lose.
     is_of_year: bool,
 }
 
 impl Run {
-    /// Whether a number that lost its noughts may be read: the year shows no more which part is missing.
+    /// Whether a number that lost its leading zeros may be read: the year no longer shows which part is missing.
     const fn may_be_short(&self) -> bool {
         self.parts > 1 && !self.is_of_year
     }
@@ -140,13 +140,13 @@ impl TimeFormat {
         }
     }
 
-    /// Whether it has digits of several parts together, of which a program may take the first noughts.
+    /// Whether it has digits of several parts together, of which a program may strip the leading zeros.
     #[must_use]
     pub fn may_lose_noughts(&self) -> bool {
         matches!(self, Self::Pattern(it) if it.runs.iter().any(Run::may_be_short))
     }
 
-    /// Whether `text` has a nought in front of such digits (`true`) or lost some (`false`); `None` when it shows neither.
+    /// Whether `text` has a leading zero in such digits (`true`) or lost some (`false`); `None` when it shows neither.
     #[must_use]
     pub fn noughts(&self, text: &str) -> Option<bool> {
         let Self::Pattern(pattern) = self else { return None };
@@ -189,10 +189,11 @@ impl TimeFormat {
     }
 }
 
-/// Holds the formats of a mapping's `key` to what can be read, each in one way.
+/// Checks that the formats of a mapping's `key` are readable and unambiguous.
 ///
 /// # Errors
-/// `I30` when one is no pattern, has twelve hours and no half of the day, or reads what another writes otherwise.
+/// `I30` when one is not a valid pattern, has twelve hours and no AM or PM, or reads a value differently from another
+/// format.
 pub fn check(key: &str, formats: &[TimeFormat]) -> Result<()> {
     for format in formats {
         let name = format.name();
@@ -270,7 +271,7 @@ impl Pattern {
                 Some('j') => 3,
                 Some('d' | 'm' | 'y' | 'H' | 'I' | 'M' | 'S') => 2,
                 None | Some('a' | 'A' | 'b' | 'B' | 'h' | 'p' | 'P') => 0,
-                // Nobody knows how long others are, nor what stands behind them.
+                // The length of other parts is unknown, and so is what follows them.
                 Some(_) => break,
             };
             if width > 0 {
@@ -323,8 +324,7 @@ impl Pattern {
         }
     }
 
-    /// The text with the noughts that numbers lose: where parts have nothing between them, one that is missing would
-    /// move all others.
+    /// The text with its leading zeros restored: without separators, one missing zero would shift all other parts.
     fn with_noughts<'text>(&self, text: &'text str) -> Option<Cow<'text, str>> {
         if self.runs.is_empty() {
             return Some(Cow::Borrowed(text));
@@ -335,7 +335,7 @@ impl Pattern {
             let end = digits.find(|it: char| !it.is_ascii_digit()).unwrap_or(digits.len());
             let (own, behind) = digits.split_at(end);
             let lost = if run.parts > 1 { run.width.saturating_sub(own.len()) } else { 0 };
-            // A number that lost its noughts begins with none.
+            // A number that lost its leading zeros does not begin with one.
             if lost > 0 && (run.is_of_year || own.starts_with('0') && own.len() > 1) {
                 return None;
             }
@@ -419,7 +419,7 @@ pub fn offset_of(text: &str) -> Option<Offset> {
     Offset::from_seconds(seconds).ok().filter(|_| is_known)
 }
 
-/// So many units of `unit` nanoseconds since 1970, with a fraction or without.
+/// A number of units of `unit` nanoseconds since 1970, with a fraction or without.
 fn since_1970(text: &str, decimal: char, unit: i64) -> Option<Timestamp> {
     let (whole, fraction) = text.split_once(decimal).unwrap_or((text, "0"));
     if fraction.is_empty() || !fraction.bytes().all(|it| it.is_ascii_digit()) {
@@ -459,7 +459,7 @@ fn iso(text: &str) -> Option<Written> {
         return Some(Written::Instant(at));
     }
     if time.contains(['Z', 'z', '+', '-']) {
-        // An open end is often the last day of the calendar, which is no instant any more.
+        // An open end is often the last day of the calendar, which is beyond the range of instants.
         let last = || date.parse().ok().filter(|it: &Date| it.year() == 9999).map(Written::Day);
         text.parse().ok().map(Written::Instant).or_else(last)
     } else {

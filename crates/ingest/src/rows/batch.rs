@@ -8,11 +8,11 @@ use arrow::error::ArrowError;
 pub struct Batch {
     /// The columns that were asked for.
     pub rows: RecordBatch,
-    /// Those that are none, by position, ascending: with another number of fields, or no object.
+    /// Malformed rows, by position, ascending: with the wrong number of fields, or not an object.
     pub malformed: Vec<usize>,
-    /// Those without any value, by position, ascending, as spreadsheets leave them behind the last.
+    /// Those without any value, by position, ascending, as spreadsheets leave them after the last row.
     pub empty: Vec<usize>,
-    /// The key of the mapping that passes over these lines, such as `footer`; `None` of rows that are to be read.
+    /// The key of the mapping that skips these lines, such as `footer`; `None` for rows that are to be read.
     pub passed: Option<&'static str>,
 }
 
@@ -23,10 +23,10 @@ impl From<RecordBatch> for Batch {
 }
 
 impl Batch {
-    /// These rows behind those `before`.
+    /// These rows appended to those `before`.
     ///
     /// # Errors
-    /// What Arrow says of columns that are too long together.
+    /// Arrow's error for columns that are too long together.
     pub fn behind(self, before: Option<Self>) -> Result<Self, ArrowError> {
         let Some(before) = before else { return Ok(self) };
         let first = before.rows.num_rows();

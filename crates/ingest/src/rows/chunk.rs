@@ -22,7 +22,7 @@ pub struct Chunk {
     pub(super) columns: Vec<ArrayRef>,
     /// Columns off the contract: rows with a value there are not to be taken.
     pub(super) off: Vec<ArrayRef>,
-    /// Rows that are none, or have a value that cannot be read.
+    /// Rows that are malformed, or have a value that cannot be read.
     pub(super) refused: BTreeMap<usize, Reason>,
     /// Values that cannot be read, by column.
     pub(super) unreadable: Vec<(&'static Column, Vec<Unreadable>)>,
@@ -38,7 +38,7 @@ pub struct Chunk {
     pub first_row: u64,
     /// The rows to take; all when absent.
     pub(super) only: Option<Arc<RoaringTreemap>>,
-    /// The rows that are no rows any more.
+    /// The rows that were deleted.
     pub(super) deleted: Option<Arc<RoaringTreemap>>,
 }
 

@@ -29,10 +29,10 @@ const GEOMETRY_MOST: usize = 16_000_000;
 
 const DAY_MS: i64 = 86_400_000;
 
-/// The first of January 2200, in days since 1970: later dates are looked at one by one.
+/// The first of January 2200, in days since 1970: later dates are checked one by one.
 const FAR: i32 = 84_006;
 
-/// 10 letters: 2026-10-01.
+/// 10 characters: 2026-10-01.
 const ISO_DATE: usize = 10;
 
 /// The values of a column.
@@ -41,7 +41,7 @@ pub struct Column {
     pub values: ArrayRef,
     /// Those that cannot be read.
     pub unreadable: Vec<Unreadable>,
-    /// Instants that name no zone and durations that name no unit, where the mapping says none either.
+    /// Instants that name no zone and durations that name no unit, where the mapping gives none either.
     pub unsaid: u64,
     /// The hours that clocks showed, bit by bit.
     pub hours: u32,
@@ -52,7 +52,7 @@ pub struct Column {
 pub struct Unreadable {
     /// The row in its batch.
     pub row: usize,
-    /// The value itself; whoever shows it decides how much of it.
+    /// The value itself; the caller decides how much of it to show.
     pub value: Box<str>,
 }
 
@@ -74,7 +74,7 @@ pub const fn canonical_type(kind: Kind) -> DataType {
     }
 }
 
-/// Whether values of a stored type can be meant as a kind at all, or as a part of an instant that stands in several.
+/// Whether values of a stored type can be read as a kind at all, or as a part of an instant that spans several columns.
 #[must_use]
 pub fn can_hold(stored: &DataType, kind: Kind, is_part: bool) -> bool {
     match stored {
@@ -101,7 +101,7 @@ pub fn can_hold(stored: &DataType, kind: Kind, is_part: bool) -> bool {
 /// Reads a column.
 ///
 /// # Errors
-/// What Arrow says of an array that cannot be cast at all.
+/// Arrow's error for an array that cannot be cast at all.
 pub fn read(values: &ArrayRef, reading: &Reading<'_>) -> Result<Column, ArrowError> {
     let texts_of_bytes: ArrayRef;
     let values = if values.data_type().is_binary() {
@@ -128,7 +128,7 @@ pub fn read(values: &ArrayRef, reading: &Reading<'_>) -> Result<Column, ArrowErr
             let is_text = reading.kind == Kind::Length && !values.data_type().is_numeric();
             let read = if is_text { Reading::length } else { Reading::real };
             numbers::<Float64Type>(values, reading, read).map(|mut column| {
-                // A cast lets through what has no end.
+                // A cast accepts infinite values.
                 let all = column.values.as_primitive::<Float64Type>();
                 if all.values().iter().any(|it| !it.is_finite()) {
                     let endless = |row: &usize| all.is_valid(*row) && !all.value(*row).is_finite();
@@ -168,7 +168,7 @@ pub fn read(values: &ArrayRef, reading: &Reading<'_>) -> Result<Column, ArrowErr
     }
 }
 
-/// Bytes as texts, with a mark in the place of those that are none: no text with it can be read.
+/// Bytes as texts, with a replacement character for invalid bytes: a text that contains it is unreadable.
 fn garbled(bytes: &ArrayRef) -> Result<StringArray, ArrowError> {
     let bytes = cast(bytes, &DataType::BinaryView)?;
     Ok(bytes.as_binary_view().iter().map(|it| it.map(String::from_utf8_lossy)).collect())
@@ -232,11 +232,11 @@ fn cast(values: &ArrayRef, to: &DataType) -> Result<ArrayRef, ArrowError> {
 
 /// Values as texts, with `decimal` before fractions.
 ///
-/// A whole number is one in any type: programs turn whole numbers into others where one is missing. One that has more
-/// digits than its type keeps is written so that nobody takes it for whole.
+/// A whole number stays whole in any type: programs convert integer columns to floating point when a value is missing.
+/// A number with more digits than its type keeps is written so that it is not mistaken for an integer.
 ///
 /// # Errors
-/// What Arrow says of an array that cannot be cast at all.
+/// Arrow's error for an array that cannot be cast at all.
 pub fn as_texts(values: &ArrayRef, decimal: char) -> Result<StringArray, ArrowError> {
     // The same as the cast, which is compiled with less optimisation (decision 3): every text of Parquet comes this way.
     if let Some(views) = values.as_string_view_opt()
@@ -345,7 +345,7 @@ fn flags(values: &ArrayRef, reading: &Reading<'_>) -> Result<Column, ArrowError>
     Ok(Column { values: Arc::new(read), unreadable, unsaid: 0, hours: 0 })
 }
 
-/// The value, if there is one; one that cannot be read is noted.
+/// The value, if there is one; one that cannot be read is recorded.
 fn note<T>(
     row: usize,
     text: Option<&str>,
@@ -412,7 +412,7 @@ fn days(values: &ArrayRef, reading: &Reading<'_>) -> Result<Column, ArrowError> 
             let is_of_a_clock = zone.is_none();
             let instants = cast(values, &DataType::Timestamp(TimeUnit::Millisecond, None))?;
             let date = |at: i64| {
-                // Midnight of UTC is a date as it stands; the last one of the calendar is no instant any more.
+                // Midnight of UTC is a date as it is; the last one of the calendar is beyond the range of instants.
                 if at.rem_euclid(DAY_MS) == 0 {
                     return i32::try_from(at / DAY_MS).ok();
                 }
@@ -450,7 +450,7 @@ fn days(values: &ArrayRef, reading: &Reading<'_>) -> Result<Column, ArrowError> 
     }
 }
 
-/// Days without those that are of another calendar, which are noted.
+/// Days without those that belong to another calendar, which are recorded.
 fn of_calendar(column: Column) -> Column {
     let days = column.values.as_primitive::<Date32Type>();
     if days.iter().flatten().all(|it| it <= FAR) {
@@ -470,7 +470,7 @@ fn of_calendar(column: Column) -> Column {
     Column { values: Arc::new(days), unreadable, ..column }
 }
 
-/// Days of a typed column without those that stand for none, such as 1900-01-01 where the mapping says so.
+/// Days of a typed column without those that mean no date, such as 1900-01-01 where the mapping says so.
 fn without_absent(column: Column, reading: &Reading<'_>) -> Result<Column, ArrowError> {
     if !reading.has_own_words() {
         return Ok(column);
@@ -541,7 +541,8 @@ fn times(values: &ArrayRef, reading: &Reading<'_>) -> Result<Column, ArrowError>
     }
 }
 
-/// Milliseconds since 1970 of what a clock in `zone` showed, as milliseconds on that clock; none of an hour that it left out.
+/// Milliseconds since 1970 of what a clock in `zone` showed, as milliseconds on that clock; none for an hour that it
+/// skipped.
 fn from_clock(shown: i64, zone: &TimeZone) -> Option<i64> {
     if *zone == TimeZone::UTC {
         return Some(shown);

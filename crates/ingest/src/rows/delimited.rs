@@ -1,7 +1,8 @@
-//! Rows of CSV: `csv-core` splits them, and what it would pass over in silence is found here.
+//! Rows of CSV: `csv-core` splits them, and this module detects the errors that it would silently accept.
 //!
-//! A row with another number of fields is no row, and is counted; a quote that never closes, or takes in the rows
-//! behind it, ends the file with its place, and so does a second header with other columns. Guarantee: memory holds one row and one batch, each of a limited length.
+//! A row with the wrong number of fields is malformed, and is counted. A quote that never closes or that swallows the
+//! following rows fails the file with its location, as does a second header with different columns.
+//! Guarantee: memory holds one row and one batch, each of a limited length.
 
 use std::io::{BufRead, Read};
 use std::sync::Arc;
@@ -15,7 +16,7 @@ use csv_core::{ReadRecordResult, Reader, ReaderBuilder};
 use super::Batch;
 use crate::mapping::CsvOptions;
 
-/// 1 MB: the longest row; 64 MB where outlines of places stand.
+/// 1 MB: the longest row; 64 MB for files with outlines of places.
 pub const ROW_MOST: usize = 1_000_000;
 
 /// 8 MB: a batch ends earlier when its values are long.
@@ -35,7 +36,7 @@ pub struct Delimited<R> {
     rows_most: usize,
     row_most: usize,
     has_comments: bool,
-    /// Rows at the end that are none, and the last ones read, which may be those.
+    /// Rows at the end that are not data, and the last ones read, which may be those.
     footer: usize,
     held: Option<Batch>,
     /// The row that is being read: its fields without quotes, and where each ends.
@@ -53,7 +54,7 @@ pub struct Extent {
     pub wanted: Vec<usize>,
     /// Those columns alone.
     pub schema: SchemaRef,
-    /// The names of all columns, when the file has them: a line that repeats them is no row.
+    /// The names of all columns, when the file has them: a line that repeats them is not a row.
     pub names: Vec<String>,
     /// How many fields a row may have.
     pub width: std::ops::RangeInclusive<usize>,
@@ -79,7 +80,7 @@ fn parser(options: &CsvOptions) -> Reader {
 /// The fields of the first row; none when there is no row.
 ///
 /// # Errors
-/// What is wrong with it, without a word of it.
+/// What is wrong with it, without quoting it.
 pub fn first_row(input: impl BufRead, options: &CsvOptions) -> Result<Vec<String>, ArrowError> {
     let extent = Extent {
         wanted: Vec::new(),
@@ -100,7 +101,7 @@ pub fn first_row(input: impl BufRead, options: &CsvOptions) -> Result<Vec<String
 }
 
 impl<R: BufRead> Delimited<R> {
-    /// Reads `input` from where it stands.
+    /// Reads `input` from its current position.
     pub fn new(input: R, options: &CsvOptions, extent: Extent) -> Self {
         let Extent { wanted, schema, names, width, rows_most, row_most } = extent;
         Self {
@@ -123,10 +124,10 @@ impl<R: BufRead> Delimited<R> {
         }
     }
 
-    /// Passes lines that are before the header; what they say, as far as a row may be long.
+    /// Skips the lines before the header; returns their text, up to the length of a row.
     ///
     /// # Errors
-    /// What the source says.
+    /// An error of the source.
     pub fn skip_lines(&mut self, lines: usize) -> Result<Vec<u8>, ArrowError> {
         let (mut passed, most) = (Vec::new(), u64::try_from(self.row_most).unwrap_or(u64::MAX));
         for _ in 0..lines {
@@ -138,7 +139,7 @@ impl<R: BufRead> Delimited<R> {
         Ok(passed)
     }
 
-    /// Passes a row, such as the header.
+    /// Skips a row, such as the header.
     ///
     /// # Errors
     /// As [`Self::next_row`].
@@ -158,7 +159,7 @@ impl<R: BufRead> Delimited<R> {
         let line = self.reader.line();
         let mut is_begun = false;
         self.row += 1;
-        // Room for as many fields as the row before had, and one more.
+        // Capacity for as many fields as the row before had, and one more.
         self.ends.push(0);
         loop {
             let input = self.input.fill_buf()?;
@@ -214,8 +215,8 @@ impl<R: BufRead> Delimited<R> {
         self.fields.get(start..end(number)).unwrap_or_default()
     }
 
-    /// A field of several lines may be an address; one whose parts look like the columns that would stand there has a
-    /// quote too many.
+    /// A field of several lines may be an address; one whose parts look like the columns that would follow has a quote
+    /// too many.
     fn check_lines(&self) -> Result<(), ArrowError> {
         if (0..self.ends.len()).any(|it| self.holds_rows(it)) {
             return Err(self.wrong("a quote opens and takes in the rows behind it"));
@@ -223,7 +224,7 @@ impl<R: BufRead> Delimited<R> {
         Ok(())
     }
 
-    /// Whether a field of several lines, parted where its marks are, has values such as the row itself has there.
+    /// Whether a field of several lines, split at its delimiters, has values such as the row itself has there.
     fn holds_rows(&self, number: usize) -> bool {
         let field = self.field(number);
         let marks = memchr::memchr_iter(self.delimiter, field).count();
@@ -250,7 +251,7 @@ impl<R: BufRead> Delimited<R> {
                 }
             }
         }
-        // Nothing to compare with is no proof that all is well.
+        // Having nothing to compare with does not prove that the field is valid.
         alike >= other
     }
 
@@ -261,7 +262,7 @@ impl<R: BufRead> Delimited<R> {
             && self.names.iter().enumerate().all(|(at, name)| named(at, name))
     }
 
-    /// Refuses a header that comes again with other columns, or in another order: rows behind it would be misread.
+    /// Refuses a header that comes again with other columns, or in another order: rows after it would be misread.
     fn check_names(&self) -> Result<(), ArrowError> {
         let is_name = |at: usize| self.names.iter().any(|it| it.as_bytes() == self.field(at));
         if self.field(0).is_empty() || !is_name(0) || self.repeats_header() {
@@ -274,7 +275,7 @@ impl<R: BufRead> Delimited<R> {
         Ok(())
     }
 
-    /// Whether the row that was read has its fields: empty ones behind the last column say nothing.
+    /// Whether the row that was read has its fields: empty ones after the last column are ignored.
     fn is_whole(&self) -> bool {
         let most = *self.width.end();
         self.ends.len() >= *self.width.start()
@@ -344,7 +345,8 @@ impl<R: BufRead> Iterator for Delimited<R> {
     }
 }
 
-/// Whether two values may be of one column: of about the same length, and both with digits, letters and blanks or without.
+/// Whether two values may belong to one column: of about the same length, and both with digits, letters and blanks or
+/// without.
 fn are_alike(one: &[u8], other: &[u8]) -> bool {
     let kinds = |text: &[u8]| {
         let has = |is: fn(&u8) -> bool| text.iter().any(is);
@@ -360,7 +362,7 @@ fn are_numbers(one: &[u8], other: &[u8]) -> bool {
     is_number(one) && is_number(other) && one.len().abs_diff(other.len()) <= 1
 }
 
-/// A column of texts that grows; an empty one is none.
+/// A column of texts that grows; an empty one is null.
 struct Texts {
     bytes: Vec<u8>,
     ends: Vec<i32>,

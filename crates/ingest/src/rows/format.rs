@@ -39,17 +39,17 @@ pub struct StoredColumns {
     stored: Stored,
 }
 
-/// What is known about a file beside the names of its columns.
+/// What is known about a file in addition to the names of its columns.
 enum Stored {
     /// Everything is text.
     Csv,
     /// Everything is text; a column is known when one of the first lines has it.
     Jsonl,
-    /// Columns have types, and may stand in others.
+    /// Columns have types, and may be nested.
     Parquet(ArrowReaderMetadata, Vec<Way>),
 }
 
-/// How many lines of a JSON file are asked which columns there are.
+/// How many lines of a JSON file are sampled to find its columns.
 const SAMPLE_LINES: usize = 1 << 10;
 
 /// 64 MB: the longest row of a list of zones, whose outlines are long.
@@ -127,7 +127,7 @@ fn row_most(file: &SourceFile) -> usize {
     if file.mapping.class == Class::Zones { OUTLINE_ROW_MOST } else { delimited::ROW_MOST }
 }
 
-/// Cuts a file into about `count` parts that can be read side by side; one where it has no parts.
+/// Cuts a file into about `count` parts that can be read in parallel; one where it has no parts.
 ///
 /// # Errors
 /// `I24` when it is damaged.
@@ -180,10 +180,10 @@ fn plain_types() -> ArrowReaderOptions {
 /// The same columns in types that hold what files hold: years up to 9999 in the old timestamps of Spark, Hive and Impala,
 /// and texts as views, so that one that is repeated a million times is in memory once.
 ///
-/// Those timestamps name no zone: they are of a clock, whose zone the mapping says. Where it says none, dates are
-/// of UTC, as Spark and Hive write them; those of Impala are of a clock where it runs.
+/// Those timestamps name no zone: they are local times in the mapping's zone. Without one, dates are in UTC, as Spark
+/// and Hive write them; Impala writes the local time of its host.
 ///
-/// Lengths of time are whole numbers to Parquet; their unit stands in the writer's note alone, which is `noted`.
+/// Lengths of time are whole numbers to Parquet; their unit is only in the writer's metadata, which is `noted`.
 fn wide_types(
     (schema, metadata): (&Schema, &ParquetMetaData),
     noted: &(Schema, Vec<Way>),
@@ -212,7 +212,7 @@ fn wide_types(
         }
         DataType::Int64 => noted(way).unwrap_or(DataType::Int64),
         DataType::Utf8 => DataType::Utf8View,
-        // Nobody has said that these are texts: each is looked at.
+        // These are not declared as texts: each is validated.
         DataType::Binary => DataType::BinaryView,
         other => other.clone(),
     };
@@ -406,7 +406,7 @@ pub fn batches(
                 return Ok((Box::new(rows), ReadProgress::Bytes(done)));
             }
             let options = CsvOptions { footer: 0, ..file.mapping.csv };
-            // A title may be written in any way; what is no row is nobody's.
+            // A title may be written in any way; a line that is not a row belongs to nobody.
             let passed =
                 Delimited::new(Cursor::new(passed), &options, extent).map_while(Result::ok);
             let passed = passed.map(|it| Ok(Batch { passed: Some("skip"), ..it }));
@@ -422,7 +422,8 @@ pub fn batches(
     }
 }
 
-/// Refuses a column that is far longer than what holds it, and than the memory for it: it would be unpacked whole.
+/// Refuses a column that is far longer than what holds it, and than the memory for it: it would be decompressed all at
+/// once.
 fn check_size(file: &SourceFile, metadata: &ParquetMetaData, read: &ProjectionMask) -> Result<()> {
     for group in metadata.row_groups() {
         for (leaf, chunk) in group.columns().iter().enumerate() {

@@ -1,4 +1,4 @@
-//! Looks at the first rows of a file, so that a wrong mapping is found before anything is loaded.
+//! Inspects the first rows of a file, so that a wrong mapping is found before anything is loaded.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,10 +16,10 @@ use error::{Error, Result};
 /// 1,024: enough to see that a whole column is of another kind.
 const SAMPLE_ROWS: usize = 1 << 10;
 
-/// 100 values tell how a column is written.
+/// 100 values are enough to show how a column is written.
 const ENOUGH: usize = 100;
 
-/// 10 different years of birth tell how many people are of each.
+/// 10 different years of birth are enough to compare how many people each has.
 const YEARS: usize = 10;
 
 /// How many customers have each date or year of birth.
@@ -28,10 +28,10 @@ type Births<'file> = BTreeMap<&'file str, usize>;
 /// A day: nobody is on one site for as long.
 const DAY_S: i64 = 86_400;
 
-/// 10 durations below a second are no chance.
+/// 10 durations below a second are not a coincidence.
 const FEW: usize = 10;
 
-/// 20 places in whole degrees are no chance.
+/// 20 places in whole degrees are not a coincidence.
 const SOME: usize = 20;
 
 /// Two hours: half of all visits to sites are never longer.
@@ -40,7 +40,7 @@ const LONG_S: i64 = 7_200;
 /// Ten minutes: where no name says that they are seconds, so long visits may be short ones in milliseconds.
 const LONG_UNSAID_S: i64 = 600;
 
-/// Checks a file against its mapping on its header, schema and first rows; whether it has any row.
+/// Checks a file against its mapping on its header, schema and first rows; returns whether it has any row.
 ///
 /// # Errors
 /// `I24`, `I32`, `I33`, `I35` as [`SourceRows::open`]; `I33` too when none of the first values of a column can be
@@ -79,7 +79,7 @@ pub fn inspect(file: &SourceFile) -> Result<bool> {
 
 /// Refuses a list of objections whose first line has phone numbers: its line ends were lost, and nobody would object.
 fn check_header(file: &SourceFile) -> Result<()> {
-    // Long numbers are told as nines.
+    // Long numbers are shown as nines.
     let is_number = |it: &String| it.matches('9').count() > 6;
     if file.mapping.class != Class::OptOut || !column_names(file)?.iter().any(is_number) {
         return Ok(());
@@ -91,7 +91,7 @@ fn check_header(file: &SourceFile) -> Result<()> {
                  of this batch was loaded"))
 }
 
-/// Where a mapping and a file do not meet.
+/// Where a mapping and a file disagree.
 fn place(file: &SourceFile, column: &Column) -> String {
     let name = file.mapping.columns.get(column.name).map(|it| together(it)).unwrap_or_default();
     let (mapping, path) = (file.mapping.path.display(), file.path.display());
@@ -131,7 +131,8 @@ fn unreadable(file: &SourceFile, column: &Column, values: &[Unreadable]) -> Erro
     error.allowed(column.kind.accepts()).remedy(remedy)
 }
 
-/// Refuses T beside Y and F beside N: one of the two means the other thing in some language, as T does in Indonesian.
+/// Refuses T together with Y, and F together with N: one of the two means the opposite in some language, as T does in
+/// Indonesian.
 fn check_flags(file: &SourceFile) -> Result<()> {
     let is_flag = |it: &&Column| {
         it.kind == Kind::Flag
@@ -172,7 +173,7 @@ fn check_degrees(file: &SourceFile) -> Result<()> {
     let all = sample(file, SAMPLE_ROWS)?;
     let values = all.iter().find(|it| it.0 == name).into_iter().flat_map(|it| it.1.iter());
     let places: Vec<f64> = values.flatten().filter_map(|it| it.trim().parse().ok()).collect();
-    // Masts stand together, and some files round to a kilometre.
+    // Masts are clustered, and some files round to a kilometre.
     let apart: BTreeSet<String> =
         places.iter().map(|it| format!("{:.4}", it.abs().fract())).collect();
     let apart: Vec<&String> = apart.iter().filter(|it| !it.ends_with("00")).collect();
@@ -196,7 +197,7 @@ fn check_degrees(file: &SourceFile) -> Result<()> {
         .remedy("export them in this form, with all digits"))
 }
 
-/// Refuses a date of birth that one in twenty has: it stands for none, and would make all of them one age.
+/// Refuses a date of birth that one in twenty has: it is a placeholder, and would make all of them one age.
 fn check_births(file: &SourceFile) -> Result<()> {
     let columns = file.mapping.class.columns();
     let Some(column) = columns.iter().find(|it| it.kind == Kind::BirthYear) else { return Ok(()) };
@@ -276,7 +277,7 @@ fn check_parts(file: &SourceFile, column: &Column) -> Result<()> {
         .remedy("a spreadsheet wrote them as parts of a day: export them as texts or in seconds"))
 }
 
-/// Refuses hours and minutes where seconds are wanted too: as a number that lost its noughts, 1430 is 00:14:30.
+/// Refuses hours and minutes where seconds are wanted too: as a number that lost its leading zeros, 1430 is 00:14:30.
 fn check_seconds(file: &SourceFile, column: &Column) -> Result<()> {
     let Some(Piece::Column(name)) = file.mapping.columns.get(column.name).and_then(|it| it.last())
     else {

@@ -1,8 +1,8 @@
-//! Rows of JSON lines: one object a line, of which the wanted keys are read.
+//! Rows of JSON lines: one object per line, of which the wanted keys are read.
 //!
-//! Numbers and flags become their own text, as it stands there; what stands in an object within is named by the way to it,
-//! `subscriber.msisdn`, and a list is kept as text, so that it is seen to be unreadable. A line that holds no object, or
-//! in which a wanted key is unclear, is no row, and is counted.
+//! Numbers and flags become their literal text. A value in a nested object is named by its path, `subscriber.msisdn`,
+//! and a list is kept as text, so that it is reported as unreadable. A line that holds no object, or in which a wanted
+//! key is ambiguous, is malformed, and is counted.
 
 use std::borrow::Cow;
 use std::io::{BufRead, Read};
@@ -128,10 +128,11 @@ pub fn keys(input: impl BufRead, lines: usize, row_most: usize) -> Result<Vec<St
     Ok(names)
 }
 
-/// Nobody knows which value is meant: a key is there twice or in other capitals, or the way to it leads through no object.
+/// The value is ambiguous: a key occurs twice or in another case, or its path leads through something that is not an
+/// object.
 struct Unclear;
 
-/// The value of a key, or of one in an object within, if there is any.
+/// The value of a key, or of one in a nested object, if there is any.
 fn find<'line>(object: &Object<'line>, name: &str) -> Result<Option<&'line RawValue>, Unclear> {
     let (mut found, mut is_other) = (None, false);
     for (key, value) in &object.0 {
@@ -206,7 +207,7 @@ impl<'de> Deserialize<'de> for Object<'de> {
 #[derive(Deserialize)]
 struct Key<'line>(#[serde(borrow)] Cow<'line, str>);
 
-/// A value as text; null is none.
+/// A value as text; none for null.
 fn text(value: &RawValue) -> Option<Cow<'_, str>> {
     let written = value.get();
     match written.as_bytes() {

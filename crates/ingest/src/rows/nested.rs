@@ -1,4 +1,4 @@
-//! Columns within columns of Parquet, by the way that leads to them: `subscriber.msisdn`.
+//! Nested Parquet columns, named by their path: `subscriber.msisdn`.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use parquet::schema::types::SchemaDescriptor;
 /// The names that lead to a column.
 pub type Way = Vec<String>;
 
-/// The columns of a file that hold values themselves, with their types, and the way to each.
+/// The columns of a file that hold values themselves, with their types, and the path of each.
 #[must_use]
 pub fn flat(schema: &Schema) -> (Schema, Vec<Way>) {
     let (mut fields, mut ways) = (Vec::new(), Vec::new());
@@ -33,7 +33,7 @@ fn walk(fields: &Fields, before: &[String], take: &mut dyn FnMut(Way, &FieldRef)
     }
 }
 
-/// The same fields in the types that `kind` says, by the way that leads to each.
+/// The same fields in the types that `kind` says, by the path of each.
 pub fn with_types(
     fields: &Fields,
     before: &[String],
@@ -75,7 +75,7 @@ pub fn pick(
         within.iter().try_fold(ArrayRef::clone(column), |outer, name| {
             let outer = outer.as_struct_opt()?;
             let inner = outer.column_by_name(name)?;
-            // Where the outer one is none, so is what it holds.
+            // If the outer value is null, so are its contents.
             let nulls = NullBuffer::union(outer.nulls(), inner.nulls());
             Some(make_array(inner.to_data().into_builder().nulls(nulls).build().ok()?))
         })

@@ -14,10 +14,10 @@ use crate::letters::{in_plain_letters, is_same_word};
 use crate::mapping::{Spelling, TimeFormat, Written};
 use crate::schema::{Column, Kind};
 
-/// What databases write for no value, beside nothing at all.
+/// What databases write for no value, other than an empty field.
 const ABSENT: [&str; 2] = ["\\N", "NULL"];
 
-/// What the mapping says of all values that it does not name.
+/// What the mapping says about all values that it does not name.
 const ANY_OTHER: &str = "*";
 
 /// Years in which somebody may have been born.
@@ -31,9 +31,9 @@ pub struct Reading<'mapping> {
     spelling: &'mapping Spelling,
     /// Words with their meanings; `None` for no value.
     words: Vec<(&'mapping str, Option<&'mapping str>)>,
-    /// Whether some are of the mapping.
+    /// Whether some come from the mapping.
     has_own_words: bool,
-    /// Whether the texts that are read have noughts in front: then none has lost any, and what is too short is no
+    /// Whether the texts being read have leading zeros: then none has lost any, and a value that is too short is not an
     /// earlier hour.
     has_noughts: bool,
 }
@@ -56,8 +56,8 @@ impl<'mapping> Reading<'mapping> {
         let mut words: Vec<_> = spelling.words(column.name).collect();
         let has_own_words = !words.is_empty();
         if column.kind == Kind::Flag {
-            // T is "no" in Indonesian, and N is "yes" in Greek: who has words of his own says those too, and where a letter of
-            // his means yes or no, no other letter does.
+            // T is "no" in Indonesian, and N is "yes" in Greek: a mapping with its own words must list these too, and
+            // if one of its letters means yes or no, no other letter does.
             let is_letter =
                 |it: &str| it.chars().count() == 1 && it.chars().all(char::is_alphabetic);
             let own = words.iter().filter(|it| is_letter(it.0)).map(|it| it.1).collect::<Vec<_>>();
@@ -69,7 +69,7 @@ impl<'mapping> Reading<'mapping> {
         }
         if let Kind::Code(codes) = column.kind {
             for code in codes {
-                // A single letter is another word in another language: F is a man in Hungarian.
+                // A single letter means different things in different languages: F is a man in Hungarian.
                 if !has_own_words || code.name.len() > 1 {
                     words.push((code.name, Some(code.name)));
                 }
@@ -85,7 +85,7 @@ impl<'mapping> Reading<'mapping> {
         !self.words.is_empty()
     }
 
-    /// Whether the mapping says what a value means that is not there.
+    /// Whether the mapping gives a meaning to a missing value.
     #[must_use]
     pub fn has_word_for_nothing(&self) -> bool {
         self.has_own_words && self.words.iter().any(|it| it.0.is_empty() && it.1.is_some())
@@ -110,13 +110,13 @@ impl<'mapping> Reading<'mapping> {
         Self { has_noughts, ..self.clone() }
     }
 
-    /// What a text says in a format, with its noughts or without, as all others have them.
+    /// What a text says in a format, with or without leading zeros, like all the others.
     fn written(&self, format: &TimeFormat, text: &str) -> Option<Written> {
         let is_short = self.has_noughts && format.noughts(text) == Some(false);
         format.read(text, self.spelling.decimal).filter(|_| !is_short)
     }
 
-    /// What stands between a number and its fraction.
+    /// The decimal separator.
     #[must_use]
     pub const fn decimal(&self) -> char {
         self.spelling.decimal
@@ -134,13 +134,13 @@ impl<'mapping> Reading<'mapping> {
         &self.spelling.times
     }
 
-    /// Where clocks stand that instants without a zone were read from: UTC when nothing says so.
+    /// The time zone of instants that state none: UTC unless the mapping gives one.
     #[must_use]
     pub fn zone(&self) -> TimeZone {
         self.spelling.zone.clone().unwrap_or(TimeZone::UTC)
     }
 
-    /// Whether the mapping says where those clocks stand.
+    /// Whether the mapping gives that time zone.
     #[must_use]
     pub const fn says_zone(&self) -> bool {
         self.spelling.zone.is_some()
@@ -158,7 +158,7 @@ impl<'mapping> Reading<'mapping> {
         self.spelling.dates == [TimeFormat::Rfc3339]
     }
 
-    /// A text as it is meant: blanks around it say nothing, and some words stand for no value.
+    /// A text as it is meant: blanks around it are ignored, and some words mean no value.
     #[must_use]
     pub fn text<'text>(&'text self, text: &'text str) -> Value<&'text str> {
         let text = text.trim();
@@ -178,7 +178,7 @@ impl<'mapping> Reading<'mapping> {
         }
     }
 
-    /// What is said by a word that the mapping or the program knows.
+    /// The meaning of a word that the mapping or the program knows.
     fn meaning(&self, text: &str) -> Option<Value<&'mapping str>> {
         let mut words = self.words.iter();
         let known = words.find(|it| is_same_word(it.0, text));
@@ -201,11 +201,11 @@ impl<'mapping> Reading<'mapping> {
         text.parse().ok()
     }
 
-    /// A whole number; a fraction of nought is none.
+    /// A whole number; a zero fraction is ignored.
     pub fn integer(&self, text: &str) -> Option<i64> {
         let text = self.without_thousands(text)?;
         let (whole, fraction) = text.split_once(self.spelling.decimal).unwrap_or((&text, ""));
-        // Where nobody says how thousands are written, 12.000 may be twelve of them.
+        // If the mapping gives no thousands separator, 12.000 may be twelve thousand.
         let may_be_thousands = fraction.len() == 3
             && self.spelling.thousands.is_none()
             && (1..=3).contains(&whole.trim_start_matches(['-', '0']).len());
@@ -213,7 +213,7 @@ impl<'mapping> Reading<'mapping> {
         is_whole.then(|| whole.parse().ok()).flatten()
     }
 
-    /// A number that has an end.
+    /// A finite number.
     pub fn real(&self, text: &str) -> Option<f64> {
         let text = self.without_thousands(text)?;
         let number: f64 = match self.spelling.decimal {
@@ -224,7 +224,7 @@ impl<'mapping> Reading<'mapping> {
         number.is_finite().then_some(number)
     }
 
-    /// A number without the marks between its thousands; `None` when they stand elsewhere.
+    /// A number without its thousands separators; `None` when they are misplaced.
     fn without_thousands<'text>(&self, text: &'text str) -> Option<Cow<'text, str>> {
         let Some(mark) = self.spelling.thousands.filter(|it| text.contains(*it)) else {
             return Some(Cow::Borrowed(text));
@@ -237,7 +237,7 @@ impl<'mapping> Reading<'mapping> {
         (is_grouped && is_whole).then(|| Cow::Owned(text.replace(mark, "")))
     }
 
-    /// Whether nobody says if a mark parts thousands or a fraction: 1.200 may be twelve hundred.
+    /// Whether a separator could mark either thousands or a fraction: 1.200 may be twelve hundred.
     fn is_doubtful(&self, text: &str) -> bool {
         let Some((whole, fraction)) = text.split_once(self.spelling.decimal) else { return false };
         let digits = |it: &str| it.bytes().all(|it| it.is_ascii_digit());
@@ -256,7 +256,7 @@ impl<'mapping> Reading<'mapping> {
         if self.is_doubtful(text) { None } else { self.seconds(text) }
     }
 
-    /// The same where a point can only part a fraction.
+    /// The same where a point can only be a decimal separator.
     pub fn seconds(&self, text: &str) -> Option<i64> {
         let seconds = match text.split(':').collect::<Vec<_>>().as_slice() {
             [hours, minutes, seconds] => {
@@ -287,10 +287,10 @@ impl<'mapping> Reading<'mapping> {
         self.spelling.duration.unwrap_or_default().seconds()
     }
 
-    /// A length of time in whole seconds; `None` beyond a day, which no visit lasts, and below nought.
+    /// A length of time in whole seconds; `None` beyond a day, which no visit lasts, and below zero.
     #[must_use]
     pub fn whole_seconds(seconds: f64) -> Option<i64> {
-        // A mark such as -1 is no length that rounds to nothing.
+        // A placeholder such as -1 is not a duration that rounds to zero.
         let whole = if seconds < 0.0 { seconds.floor() } else { seconds.round() };
         #[expect(
             clippy::cast_possible_truncation,
@@ -362,7 +362,7 @@ impl<'mapping> Reading<'mapping> {
         clocks.into_iter().any(|it| shown_in(&zone, it).is_none())
     }
 
-    /// The same so many days later.
+    /// The same, the given number of days later.
     fn time_on(&self, text: &str, later: i64) -> Option<(i64, Option<i8>)> {
         let read = |format: &TimeFormat| match self.written(format, text)? {
             Written::Instant(at) => Some((at.as_millisecond() + later * DAY_MS, None)),
@@ -372,7 +372,7 @@ impl<'mapping> Reading<'mapping> {
                 let at = shown_in(&self.zone(), at)?;
                 Some((at.as_millisecond(), Some(hour)))
             }
-            // Without hours it is no instant.
+            // Without hours it is not an instant.
             Written::Day(_) => None,
         };
         self.spelling.times.iter().find_map(read)
@@ -389,15 +389,16 @@ fn without_24(text: &str) -> Option<String> {
     (is_hour && !seconds.starts_with([':', '.', ','])).then(|| format!("{before}00:00{behind}"))
 }
 
-/// Whether a date can be meant in this calendar: 2568 is 2025 in Thailand, and stands for no end as 9999-12-31 does. Years
-/// that are written for "never" are round, or end with their last days.
+/// Whether a date is plausible in this calendar: 2568 is 2025 in Thailand, and would otherwise mean no end, as
+/// 9999-12-31 does. Years that are written for "never" are round, or end with their last days.
 #[must_use]
 pub fn is_of_calendar(date: Date) -> bool {
     let is_last = date.month() == 12 && date.day() >= 30 || date.month() == 1 && date.day() == 1;
     !(2_200..2_900).contains(&date.year()) || is_last
 }
 
-/// When clocks of a zone showed a time, the first of two; never where they left it out: then it is of another zone.
+/// The instant at which a zone's clocks showed a time, the first if there are two; none if they skipped it, since it
+/// then belongs to another zone.
 #[must_use]
 pub fn shown_in(zone: &TimeZone, clock: DateTime) -> Option<Timestamp> {
     let at = zone.to_ambiguous_timestamp(clock);
@@ -405,7 +406,7 @@ pub fn shown_in(zone: &TimeZone, clock: DateTime) -> Option<Timestamp> {
     at.compatible().ok().filter(|_| !is_left_out)
 }
 
-/// What is true and false without anybody saying so.
+/// The built-in words for true and false.
 const FLAGS: [(&str, Option<&str>); 10] = [
     ("true", Some("true")),
     ("t", Some("true")),

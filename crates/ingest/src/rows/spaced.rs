@@ -1,5 +1,5 @@
-//! Blanks between a delimiter and a quote, as in `"a", "b"`: without this the quote would be a letter of its value, and a
-//! delimiter inside it would part the row.
+//! Removes blanks between a delimiter and a quote, as in `"a", "b"`: without this the quote would be a character of its
+//! value, and a delimiter inside it would split the field.
 //!
 //! Guarantee: nothing changes but those blanks; a file without any at its beginning is read as it is.
 
@@ -13,7 +13,7 @@ const LOOKED_AT: u64 = 1 << 16;
 /// The text of a file from its beginning, without such blanks.
 ///
 /// # Errors
-/// What the source says.
+/// An error of the source.
 pub fn without_blanks(
     mut text: Box<dyn BufRead + Send>,
     options: &CsvOptions,
@@ -49,11 +49,11 @@ pub fn without_blanks(
 enum Place {
     /// In front of a field.
     Start,
-    /// In one without quotes, or behind its last one.
+    /// In one without quotes, or after its closing quote.
     Plain,
     /// Between quotes.
     Quoted,
-    /// Behind an escape between quotes.
+    /// After an escape between quotes.
     Escaped,
     /// At a quote that may be the last, or the first of two.
     Ended,
@@ -66,7 +66,7 @@ struct Unspaced<R> {
     delimiter: u8,
     escape: Option<u8>,
     place: Place,
-    /// Blanks that were read and may be some of a value.
+    /// Blanks that were read and may be part of a value.
     blanks: usize,
     out: Vec<u8>,
     /// How much of `out` was taken.

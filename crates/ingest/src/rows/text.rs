@@ -1,6 +1,6 @@
-//! The plain bytes of a file of text: unpacked, and in UTF-8 whatever it was written in.
+//! The plain bytes of a file of text: decompressed, and in UTF-8 whatever it was written in.
 //!
-//! How a file is packed is told by its first bytes; its name may say otherwise.
+//! The first bytes determine a file's compression, whatever its name says.
 
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 use std::ops::Range;
@@ -19,7 +19,7 @@ use error::{Error, Result, io_error};
 /// 2^27 bytes: the window of `zstd` unless it is told otherwise; 2^31 is the longest that there is.
 const WINDOW_LOG: std::ops::RangeInclusive<u32> = 27..=31;
 
-/// The marks of Unicode's encodings.
+/// The byte order marks of Unicode's encodings.
 const MARKS: [&[u8]; 3] = [b"\xef\xbb\xbf", b"\xff\xfe", b"\xfe\xff"];
 
 /// The plain bytes of a `range` of a file of text; `done` counts those of the file itself.
@@ -74,10 +74,10 @@ pub fn plain(
     Ok(Box::new(BufReader::with_capacity(1 << 18, builder.build(whole))))
 }
 
-/// Where `tar` has its mark.
+/// Where `tar` has its magic number.
 const TAR_MARK: Range<u64> = 257..262;
 
-/// Refuses text that is packed once more below its packing, or is an archive of files.
+/// Refuses text that is compressed twice, or is an archive of files.
 fn check_once(file: &SourceFile, first: &[u8]) -> Result<()> {
     let begins = usize::try_from(TAR_MARK.start).unwrap_or_default();
     let what = if first.get(begins..).is_some_and(|it| it.starts_with(b"ustar")) {
@@ -93,7 +93,7 @@ fn check_once(file: &SourceFile, first: &[u8]) -> Result<()> {
         .remedy("unpack it, and deliver what is in it"))
 }
 
-/// 64 kB: where no letter of another alphabet stands, it matters little how the rest is read.
+/// 64 kB: if these contain no letter of another alphabet, it matters little how the rest is read.
 const LOOKED_AT: u64 = 1 << 16;
 
 /// Whether the beginning of a text has letters outside of ASCII, all of them as UTF-8 writes them: in no other encoding
@@ -110,7 +110,7 @@ fn is_utf8(text: &[u8]) -> bool {
     !whole.is_ascii()
 }
 
-/// All members of a gzip file; noughts behind the last one fill a block of a tape or disk, and say nothing.
+/// All members of a gzip file; zeros after the last one are padding to a tape or disk block.
 struct Members<R>(Option<GzDecoder<R>>);
 
 impl<R: BufRead> Read for Members<R> {
@@ -127,7 +127,7 @@ impl<R: BufRead> Read for Members<R> {
     }
 }
 
-/// The member that begins in `input`, behind noughts or none.
+/// The member that begins in `input`, after any zero padding.
 fn next_member<R: BufRead>(mut input: R) -> io::Result<Option<GzDecoder<R>>> {
     loop {
         let bytes = input.fill_buf()?;

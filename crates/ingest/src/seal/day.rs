@@ -1,4 +1,4 @@
-//! One table a day: written as its rows come, and anew when more rows of a sealed day do.
+//! One table per day: written as its rows arrive, and rewritten when a sealed day gets more rows.
 
 use std::collections::BTreeMap;
 use std::iter::Peekable;
@@ -37,7 +37,7 @@ pub trait DayTable {
     fn rows(batch: &RecordBatch, path: &Path) -> Result<Vec<Self::Row>>;
     /// What rows of a day are sorted by.
     fn order(row: &Self::Row) -> (u32, u32, u8);
-    /// Makes of a row that is there, and of another in the same place of the order, one.
+    /// Merges an existing row with a new row that has the same sort key.
     fn join(_known: &mut Self::Row, _other: &Self::Row) {}
 }
 
@@ -48,7 +48,7 @@ pub struct SealedDays {
     pub days: Days,
     /// Rows of each day of the period.
     pub rows: Vec<(String, u64)>,
-    /// Rows that were read again and are one with a row that was there.
+    /// Rows that were read again and merged with an existing row.
     pub known: u64,
 }
 
@@ -62,13 +62,13 @@ pub struct DayWriter<'batch, T: DayTable> {
     period: Period,
     calendar: &'batch Calendar,
     declared: DaySet,
-    /// The days that were sealed before, with where their tables are; nowhere of those whose rows are replaced.
+    /// The days that were sealed before, with where their tables are; no location for those whose rows are replaced.
     before: BTreeMap<String, (Stored, Option<PathBuf>)>,
     number: usize,
     open: Option<(u8, TableWriter)>,
     /// What the table of the open day held before.
     earlier: Option<Earlier<T>>,
-    /// The place in the order of the last row that it held before.
+    /// The sort key of the last row that it held before.
     was: Option<(u32, u32, u8)>,
     rows: Vec<T::Row>,
     written: u64,
@@ -76,7 +76,7 @@ pub struct DayWriter<'batch, T: DayTable> {
 }
 
 impl<'batch, T: DayTable> DayWriter<'batch, T> {
-    /// No day yet; tables of days that other batches have too are told apart by `number`.
+    /// No day yet; tables of days that other batches have too are distinguished by `number`.
     #[must_use]
     pub fn new(
         batch: &'batch Batch,
@@ -104,7 +104,7 @@ impl<'batch, T: DayTable> DayWriter<'batch, T> {
     /// Appends a row of `day`; days come in order.
     ///
     /// # Errors
-    /// A fault when the disk takes no more.
+    /// A fault when the disk is full.
     pub fn push(&mut self, day: u8, row: T::Row) -> Result<()> {
         if self.open.as_ref().is_none_or(|it| it.0 != day) {
             self.close()?;
@@ -118,7 +118,7 @@ impl<'batch, T: DayTable> DayWriter<'batch, T> {
             self.was = Some(T::order(&before));
             self.write(before)?;
         }
-        // A file that was delivered again has rows that are in: whoever was there in that hour was there once.
+        // A file that was delivered again repeats loaded rows: a person present in that hour counts once.
         if self.was != Some(place) {
             return self.write(row);
         }
@@ -136,7 +136,7 @@ impl<'batch, T: DayTable> DayWriter<'batch, T> {
         Ok(())
     }
 
-    /// The next row that the day held before, up to a place in the order.
+    /// The next row that the day held before, up to a sort key.
     fn next_earlier(&mut self, until: Option<(u32, u32, u8)>) -> Result<Option<T::Row>> {
         self.earlier.as_mut().map_or(Ok(None), |it| it.next(until))
     }
@@ -150,7 +150,7 @@ impl<'batch, T: DayTable> DayWriter<'batch, T> {
     /// Ends the last day, seals those without rows, and returns all.
     ///
     /// # Errors
-    /// A fault when the disk takes no more.
+    /// A fault when the disk is full.
     pub fn finish(mut self) -> Result<SealedDays> {
         self.close()?;
         for (day, date) in self.calendar.days() {
@@ -213,7 +213,7 @@ impl<T: DayTable> Earlier<T> {
         Ok(Self { path: path.to_owned(), batches, rows: Vec::new().into_iter().peekable() })
     }
 
-    /// The next row, when it is not behind `until` in the order.
+    /// The next row, when it is not after `until` in the order.
     fn next(&mut self, until: Option<(u32, u32, u8)>) -> Result<Option<T::Row>> {
         while self.rows.peek().is_none() {
             let Some(batch) = self.batches.next() else { return Ok(None) };

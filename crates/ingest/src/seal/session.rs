@@ -1,8 +1,8 @@
 //! Visits: hits of one person at one site on one day, no more than half an hour apart.
 //!
-//! A visit lasts from its first hit to the end of its last, and 30 seconds more for reading where the last says no duration;
-//! minutes are rounded to the nearest, the hour is that of the start. Nothing crosses local midnight. Records whose
-//! hosts were encrypted are hits of one site.
+//! A visit lasts from its first hit to the end of its last, and 30 seconds more for reading where the last has no
+//! duration; minutes are rounded to the nearest, the hour is that of the start. Nothing crosses local midnight. Records
+//! whose hosts were encrypted count as hits of one site.
 
 use crate::calendar::Calendar;
 use crate::key::Key;
@@ -10,7 +10,7 @@ use crate::key::Key;
 /// 30 minutes: the gap after which a visit is another one.
 const GAP_SECONDS_MAX: u32 = 30 * 60;
 
-/// 30 seconds: what is read after the last hit, where nothing tells how long it took.
+/// 30 seconds: the reading time after the last hit, if its duration is unknown.
 const TAIL_SECONDS: u32 = 30;
 
 /// One visit as stored.
@@ -26,7 +26,7 @@ pub struct Visit {
     pub minutes: u16,
 }
 
-/// A visit that may go on.
+/// A visit that may continue.
 #[derive(Clone, Copy, Debug)]
 pub struct Session {
     first: Key,
@@ -44,7 +44,7 @@ impl Session {
         Self { first, last: first, end, is_open: lasted == 0 }
     }
 
-    /// Goes on with a hit when it belongs here; `false` when it begins another visit.
+    /// Extends the visit by a hit that belongs to it; `false` when it begins another visit.
     pub fn extend(&mut self, hit: Key, lasted: u32) -> bool {
         let same = Key { second: self.first.second, ..hit } == self.first;
         if !same || hit.second > self.end.saturating_add(GAP_SECONDS_MAX) {

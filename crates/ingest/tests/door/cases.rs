@@ -1,4 +1,4 @@
-//! Inputs that went wrong for those who tried the door, where the folder of them is there.
+//! Inputs that failed for users of the loader; the tests run if their folder exists.
 
 use std::fs;
 use std::path::Path;
@@ -8,7 +8,7 @@ use ingest::IngestReport;
 
 use super::fixture::{World, shared};
 
-/// Loads a case: its mappings beside those of a new instance, and its files.
+/// Loads a case: its mappings added to those of a new instance, and its files.
 fn load(case: &Path) -> Result<IngestReport> {
     let world = World::new();
     copy(&case.join("mapping"), &world.instance.mapping_dir());

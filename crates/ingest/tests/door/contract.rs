@@ -1,4 +1,4 @@
-//! A column that was never there stops the batch, unless the mapping says what becomes of it.
+//! A new column stops the batch, unless the mapping says what becomes of it.
 
 use engine::Result;
 use ingest::IngestReport;

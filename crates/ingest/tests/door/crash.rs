@@ -1,4 +1,4 @@
-//! A batch that was killed leaves nothing; two at once are one too many.
+//! A killed batch leaves nothing behind; a second concurrent batch is refused.
 
 use std::fs;
 

@@ -85,7 +85,7 @@ fn rows_of_a_month_that_is_closed_get_into_no_other() {
     );
     world.tolerate_wrong_rows();
     let report = world.ingest_as("2026-11", None).unwrap();
-    // The first file was October's: its rows are in already, and it is passed over.
+    // The first file was October's: its rows are already loaded, and it is skipped.
     let rows = &report.rows["events"];
     assert_eq!(
         (rows.quarantined["outside_period"], rows.dropped["late_row"], rows.kept),

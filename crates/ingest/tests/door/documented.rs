@@ -1,4 +1,4 @@
-//! What documents say of mappings is what the program reads.
+//! The program reads mappings as the documents describe them.
 
 use std::fs;
 use std::path::Path;

@@ -52,7 +52,7 @@ impl World {
         twin
     }
 
-    /// One adult with consent, one cell that always stood.
+    /// One adult with consent, one cell that is always deployed.
     pub fn with_one_of_each() -> Self {
         let world = Self::new();
         world.write("customers.csv", CUSTOMERS, &[adult("test-000001")]);
@@ -162,7 +162,7 @@ impl World {
         rows.collect()
     }
 
-    /// Every file below the vault with its bytes, but for the lock and the manifest.
+    /// Every file below the vault with its bytes, except for the lock and the manifest.
     pub fn vault_files(&self) -> BTreeMap<PathBuf, Vec<u8>> {
         let vault = self.instance.vault_dir();
         let mut files = files_below(&vault);
@@ -196,7 +196,7 @@ pub fn files_below(folder: &Path) -> Vec<PathBuf> {
     files
 }
 
-/// A folder of what is shared beside the project; it may not be there.
+/// A folder of shared files outside the project; it may not be there.
 pub fn shared(folder: &str) -> PathBuf {
     let beside = || PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../../shared");
     std::env::var_os("QUORATE_SHARED").map_or_else(beside, PathBuf::from).join(folder)

@@ -13,7 +13,7 @@ use parquet::file::properties::WriterProperties;
 
 use super::fixture::{CELLS, CUSTOMERS, EVENTS, WEB, World, adult, cell, event, web};
 
-/// Two days of thirty people; one file of each kind a day.
+/// Two days of thirty people; one file of each kind per day.
 fn plain() -> World {
     let world = World::new();
     let ids: Vec<String> = (1..=30).map(|it| format!("test-{it:06}")).collect();
@@ -67,7 +67,7 @@ fn zstandard(path: &Path) {
     fs::remove_file(path).unwrap();
 }
 
-/// One object a line; numbers and flags bare, as programs write them, and no key for what is empty.
+/// One object per line; numbers and flags bare, as programs write them, and no key for what is empty.
 pub fn json_lines(path: &Path) {
     let mut reader = csv::Reader::from_path(path).unwrap();
     let names: Vec<String> = reader.headers().unwrap().iter().map(str::to_owned).collect();
@@ -103,7 +103,7 @@ pub fn parquet(path: &Path) {
     };
     let batch = RecordBatch::try_from_iter(names.iter().enumerate().map(column)).unwrap();
     let out = fs::File::create(path.with_extension("parquet")).unwrap();
-    // Many small row groups: one file is read in parts, side by side.
+    // Many small row groups: one file is read in parts, in parallel.
     let groups = WriterProperties::builder().set_max_row_group_row_count(Some(64)).build();
     let mut writer = ArrowWriter::try_new(out, batch.schema(), Some(groups)).unwrap();
     writer.write(&batch).unwrap();
@@ -148,7 +148,7 @@ fn rows_keep_their_numbers_when_a_file_is_read_in_parts() {
 fn a_long_csv_is_read_in_parts_with_the_numbers_of_its_rows() {
     let world = World::with_one_of_each();
     world.tolerate_wrong_rows();
-    // Empty lines are no rows; both kinds of line ends.
+    // Empty lines are not rows; both kinds of line ends.
     let mut text = format!("{EVENTS}\n\n");
     for at in 0..60_000 {
         let cell = if at == 59_000 { "nowhere" } else { "north-1" };

@@ -1,4 +1,5 @@
-//! Files as programs, spreadsheets and other time zones leave them: read as they were meant, or refused with a word.
+//! Files as programs, spreadsheets and other time zones leave them: read as they were meant, or refused with an
+//! explanation.
 
 use std::fs;
 use std::sync::Arc;
@@ -78,7 +79,7 @@ fn columns_within_columns_are_found_by_the_way_to_them() {
     fs::write(world.raw.join("events/2026-10-05.jsonl"), line).unwrap();
     let report = load(&world).unwrap();
     assert_eq!((report.rows["events"].read, report.rows["events"].dropped["duplicate"]), (2, 1));
-    // One long list is no rows, and the error says what to do.
+    // One long list has no rows, and the error says what to do.
     let world = World::with_one_of_each();
     fs::create_dir_all(world.raw.join("events")).unwrap();
     fs::write(world.raw.join("events/2026-10-05.jsonl"), "[{\"subscriber_id\":\"a\"},\n{}]\n")
@@ -187,7 +188,7 @@ fn stays_and_visits_are_the_same_however_files_are_cut_by_day() {
     let presence: Vec<_> = cut.presence().into_iter().filter(|it| own(&it.0)).collect();
     let visits: Vec<_> = cut.visits().into_iter().filter(|it| own(&it.0)).collect();
     assert_eq!((presence, visits), expected);
-    // Without a word about it the evening is late, and the report says what to do.
+    // Without that setting the evening is late, and the report says what to do.
     let world = in_new_york(&["2026-10-04"], "");
     let evening = event(ONE, "2026-10-06T01:10:00Z", "north-1");
     let next = event(ONE, "2026-10-06T12:10:00Z", "north-1");
@@ -235,7 +236,7 @@ fn dates_radii_and_postcodes_that_cannot_be_meant_are_told() {
         let told = report.rows["customers"].quarantined.contains_key("ends_too_early");
         assert_eq!((report.people.new, told), (people, date < "2019-12-31"), "{date}");
     }
-    // A list in kilometres would shut nothing.
+    // A list in kilometres would disable nothing.
     let place = "53.7965,-1.5479,0.3".to_owned();
     world.write("sensitive_places.csv", "latitude,longitude,radius_m", &[place]);
     let report = world.ingest().unwrap();

@@ -1,4 +1,4 @@
-//! The raw id dies at the door: no file of the instance holds one.
+//! Loading discards the raw id: no file of the instance holds one.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
@@ -47,7 +47,7 @@ fn keys_live_apart_and_are_readable_by_their_owner_alone() {
     assert_eq!(mode(&folder), 0o700);
     let key = folder.join("pseudonym-2026-10.key");
     assert_eq!((mode(&key), fs::read(&key).unwrap().len()), (0o600, 32));
-    // Beside it lies what keeps two loads apart.
+    // The vault's lock file is in the same folder.
     assert_eq!(files_below(&folder), [key.clone(), folder.join("vault.lock")]);
     assert_eq!(mode(&folder.join("vault.lock")), 0o600);
     let before = fs::read(&key).unwrap();

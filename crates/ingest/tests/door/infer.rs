@@ -47,7 +47,7 @@ fn customers_of_many_countries_are_understood() {
         "date = [\"%Y.%m.%d.\"]",
         "postcode = \"Irányítószám\"",
     ];
-    // Who holds the contract, what SIMs are for and who objects: no column tells.
+    // Who holds the contract, what SIMs are for and who objects: no column has this.
     check("ugyfelek.csv", &hungarian, "customers", &lines, 3);
     check("ugyfelek.csv", &hungarian, "customers", &["F = [\"N\"]", "M = [\"F\"]"], 3);
     let dutch = rows("telefoonnummer,klantnummer,geslacht,geboortedatum,postcode", |it| {
@@ -63,7 +63,7 @@ fn customers_of_many_countries_are_understood() {
     });
     let lines = ["F = [\"P\"]", "M = [\"L\"]", "consent_vas = { false = [\"T\"], true = [\"Y\"] }"];
     check("pelanggan.csv", &indonesian, "customers", &lines, 3);
-    // Nothing tells whether V is a woman, as in Dutch, or a man, as in Lithuanian.
+    // It is unknown whether V is a woman, as in Dutch, or a man, as in Lithuanian.
     let unknown = rows("msisdn,account,gender,dob,zip", |it| {
         format!("3161234567{it},K{it},{},198{it}-03-01,1011", ["V", "M"][it % 2])
     });
@@ -81,7 +81,7 @@ fn events_of_many_countries_are_understood() {
         format!("8190123456{it:02},2026/10/05 1{it}:05:00,T{it}")
     });
     check("cdr.csv", &japanese, "events", &["time = \"%Y/%m/%d %H:%M:%S\""], 0);
-    // Clocks of twelve hours with the blank that nobody sees, and numbers for hours.
+    // Clocks of twelve hours with an invisible blank, and numbers for hours.
     let american = rows("phone,call date,cell id", |it| {
         format!("2015550{it:03},10/1{it}/2026 {}:05\u{202f}PM,T{it}", it + 1)
     });
@@ -191,7 +191,7 @@ fn what_joins_people_is_never_a_date_a_name_or_a_guess() {
     // A customer has several contracts.
     let contracts = people("contract_no;customer_no", |it| format!("C{it}1;K{}", it / 2));
     check("customers.csv", &contracts, "customers", &["account_id = \"customer_no\""], 3);
-    // Neither is called as accounts are, and either may be one.
+    // Neither is named like an account, and either may be one.
     let unknown = people("smlouva_kod;klic_platce", |it| format!("S{it}1;K{it}2"));
     let question =
         "# SAY: whether smlouva_kod or klic_platce is what joins the SIMs of one customer";

@@ -89,7 +89,7 @@ fn a_folder_without_its_keys_takes_nobody_a_second_time() {
     let told = again(&world).to_string();
     assert!(told.contains("F19") && told.contains("keys_dir"), "{told}");
     assert!(engine::keys::check(&world.instance).is_err());
-    // A key that another instance left there is none either.
+    // A key that another instance left there is not accepted either.
     let other = World::with_one_of_each();
     other.ingest().unwrap();
     world.instance.config.keys_dir.clone_from(&other.instance.config.keys_dir);

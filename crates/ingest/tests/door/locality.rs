@@ -1,5 +1,5 @@
-//! Row locality (privacy model §1): without any one person, every other person's rows are the same
-//! bit for bit, in every registered view; and an excluded person is as good as one who never was.
+//! Row locality (privacy model §1): without any one person, every other person's rows are the same bit for bit, in
+//! every registered view; and an excluded person is equivalent to one who never existed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,7 +57,7 @@ fn person(number: usize, rng: &mut Rng) -> Person {
 fn load(people: &[Person], without: &[usize]) -> World {
     let world = World::new();
     world.tolerate_wrong_rows();
-    // The same keys, so that people can be told to be the same.
+    // The same keys, so that people can be matched.
     let keys = world.instance.config.keys_dir.clone();
     std::fs::create_dir_all(&keys).unwrap();
     for name in ["pseudonym-2026-10.key", "objectors.key"] {

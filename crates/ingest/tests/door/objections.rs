@@ -1,4 +1,4 @@
-//! Nobody is loaded on yesterday's word about who objects.
+//! Nobody is loaded with an outdated source of objections.
 
 use std::fs::{self, File};
 use std::time::{Duration, SystemTime};
@@ -61,7 +61,7 @@ fn an_empty_list_of_objections_is_a_fresh_word() {
     assert_eq!(load(&world, 0).unwrap_err().code(), "I51");
     fs::write(world.raw.join("objections.csv"), "id\n").unwrap();
     load(&world, 0).unwrap();
-    // The next day's rows need the next day's word.
+    // The next day's rows need the next day's objections.
     world.write(
         "events/2026-10-03.csv",
         EVENTS,
@@ -230,7 +230,7 @@ fn a_list_of_changes_does_not_bring_objectors_back_with_a_new_month() {
             .unwrap();
         world.ingest_as("2026-11", None)
     };
-    // One that was cut off behind its header as little.
+    // A list that was cut off after its header is refused too.
     let error = deliver(&[]).unwrap_err();
     assert!(error.code() == "I59" && error.to_string().contains("has 0 ids"), "{error}");
     let error = deliver(&numbers[3..]).unwrap_err();
@@ -270,7 +270,7 @@ fn whoever_is_in_no_record_is_told_and_one_who_is_written_otherwise_there_is_ref
         told.iter().any(|it| it.starts_with("1 of 2 entries of the list") && it.contains("rows 2")),
         "{told:?}"
     );
-    // An object or a list of JSON is no id.
+    // An object or a list of JSON is not an id.
     let refused = of("C-9", "\"{\"\"id\"\":\"\"C-9\"\"}\"").unwrap_err();
     assert!(refused.to_string().contains("unreadable_value"), "{refused}");
 }
@@ -293,7 +293,7 @@ fn an_account_is_one_however_its_letters_and_points_are_written() {
     assert_eq!(world.ingest().unwrap().people.new, 1);
 }
 
-/// Partners can read the metrics, so that an exact share would tell them of each objection.
+/// Partners can read the metrics, so that an exact share would reveal each objection.
 #[test]
 fn the_match_rate_of_the_metrics_is_in_tenths_and_of_fifty_or_more() {
     let customers: Vec<u64> = (1..=100).map(|it| 447_700_900_000 + it).collect();

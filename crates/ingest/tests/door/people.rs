@@ -1,4 +1,4 @@
-//! Who is one person, who is out, and that a pseudonym keeps its ordinal.
+//! Who is one person, who is excluded, and that a pseudonym keeps its ordinal.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -165,7 +165,7 @@ fn a_crowd_that_comes_load_by_load_is_a_crowd() {
     assert_eq!(report.rows["events"].kept, 1);
     // One more is of the same crowd.
     assert_eq!(load(13..14, 4).rows["customers"].quarantined["crowded_account"], 1);
-    // Once the mapping says that it is no account, each is somebody.
+    // Once the mapping says that it is not an account, each is a person.
     world.map("customers", "[columns]", "[accounts]\nnone = [\"prepaid\"]\n\n[columns]");
     assert_eq!(load(7..14, 5).people.new, 7);
 }

@@ -33,7 +33,7 @@ fn every_id_of_the_rows_is_a_person_of_whom_nothing_is_known() {
     assert_eq!((report.period.as_str(), report.people.new), ("1998-02", 3));
     assert_eq!(report.rows["web"].dropped["unlisted_site"], 1);
     assert_eq!(report.rows["web"].dropped["duplicate"], 1);
-    // Gender X, which is also whoever does not state it; no age band, no home.
+    // Gender X, which is also anybody who states none; no age band, no home.
     let unknown = |person| (person, Gender::X.index(), 255, 65_535);
     assert_eq!(world.people(), [unknown(0), unknown(1), unknown(2)]);
     assert_eq!(world.visits().len(), 3);

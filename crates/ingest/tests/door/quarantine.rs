@@ -1,4 +1,4 @@
-//! Rows that did not get in wait by number, and are read again where they are.
+//! Rejected rows are quarantined by number, and are read again where they are.
 
 use std::fs;
 
@@ -62,11 +62,11 @@ fn mended_rows_get_into_their_day_though_it_is_sealed_and_the_others_wait_on() {
         (&report.rows, &report.days_sealed_anew)
     );
     assert_eq!((&planned.refused, planned.files.len()), (&None, 1));
-    // Beside what was there, sorted, in a snapshot of its own.
+    // Merged with the existing rows, sorted, in a snapshot of its own.
     let after = world.presence();
     assert!(after.len() == 2 && after.is_sorted() && after.contains(&before.1[0]), "{after:?}");
     assert_ne!(world.snapshot().id, before.0);
-    // The batch keeps its id for what still waits; mended too, that gets in as well, and once.
+    // The batch keeps its id for what still waits; once corrected, that is loaded too, exactly once.
     assert_eq!(report.batch, batch);
     assert_eq!(waiting(&world), [("unknown_cell".to_owned(), 1)]);
     world.write("cells.csv", CELLS, &[cell("nowhere", 1, "", "")]);

@@ -139,7 +139,7 @@ fn a_folder_of_two_months_is_loaded_month_by_month() {
     let month = |name: &str, rows| (name.to_owned(), rows);
     assert_eq!(by_month(&world), [month("2026-10", 2), month("2026-11", 1)]);
     assert_eq!(by_month(&world), [month("2026-11", 0)], "nothing is new");
-    // Whoever says the month has the files of the next one passed over.
+    // If the month is given, the files of the next one are skipped.
     day(&world, "2026-10-30", "north-1", &TWO);
     day(&world, "2026-11-02", "north-1", &TWO);
     let report = world.ingest().unwrap();

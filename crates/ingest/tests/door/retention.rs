@@ -1,4 +1,4 @@
-//! After its time nothing can be read of a period.
+//! Nothing of an expired period can be read.
 
 use engine::vault::Vault;
 use engine::{Clock, SystemClock, Today};

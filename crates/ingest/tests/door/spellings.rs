@@ -311,7 +311,8 @@ fn counts(report: &IngestReport) -> String {
 #[test]
 fn any_one_damaged_value_changes_a_count() {
     let mut tables = operator(&mut Rng::with_seed(5));
-    // Whoever is left out is left out whatever the rows say: all are phones of adults but one, who objects and has no rows.
+    // Excluded people stay excluded whatever the rows say: all are phones of adults but one, who objects and has no
+    // rows.
     for (column, to) in
         [("sim_role", "phone"), ("birth_year", "1980"), ("end_date", "2026-12-31"), ("gender", "F")]
     {

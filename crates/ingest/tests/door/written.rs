@@ -123,7 +123,7 @@ fn a_few_unreadable_values_are_counted_by_column_and_said_first() {
     assert_eq!((customers.kept, customers.quarantined["unreadable_value"]), (39, 1));
     let file = report.files.iter().find(|it| it.class == "customers").unwrap();
     let gender = &file.unreadable["gender"];
-    // A word that comes once may be a name: its shape is told.
+    // A word that comes once may be a name: its shape is reported.
     assert_eq!(
         (gender.count, &gender.rows[..], &gender.looks_like[..]),
         (1, &[8][..], &["Aaaa".to_owned()][..])
@@ -181,7 +181,7 @@ fn instants_are_read_where_their_clocks_stood() {
         noon("02/10/2026 17:30:00", "time = \"%d/%m/%Y %H:%M:%S\"\nzone = \"Asia/Kolkata\""),
         0
     );
-    // A date is no instant.
+    // A date is not an instant.
     assert_eq!(hour("2026-10-02", "time = \"rfc3339\"").unwrap_err().code(), "I33");
     assert_eq!(hour("02/10/2026", "time = \"%d/%m/%Y\"").unwrap_err().code(), "I33");
 }
@@ -259,7 +259,7 @@ fn a_quote_too_many_is_found_with_its_row() {
         &["test-000001", "\"", "test-000002"].map(str::to_owned),
     );
     refused(&world, "I24", &["opt_out.csv", "never closes"]);
-    // An address in two lines is no fault.
+    // An address in two lines is not an error.
     let world = forty();
     world.write(
         "events/2026-10-02.csv",
@@ -267,7 +267,7 @@ fn a_quote_too_many_is_found_with_its_row() {
         &events().iter().map(|it| it.replace("data_start", "\"two\nlines\"")).collect::<Vec<_>>(),
     );
     assert_eq!(load(&world).unwrap().rows["events"].kept, 40);
-    // Nor is a note in two lines that has as many marks as a row.
+    // Nor is a note in two lines that has as many delimiters as a row.
     let world = forty();
     let marks = ",".repeat(EVENTS.matches(',').count());
     let note = format!("\"called; refuses{marks}\ncalls \"\"again\"\"\"");
@@ -383,7 +383,7 @@ fn encodings_marks_and_names_of_files_change_nothing() {
         ("2026-10-02.csv", utf16),
         ("2026-10-02.csv", marked),
         ("2026-10-02.CSV", marked),
-        // A name that does not say how the file is packed, and one that says what it is not.
+        // A name that does not say how the file is compressed, and one that says what it is not.
         ("2026-10-02.csv", zipped),
         ("2026-10-02.CSV.GZ", String::into_bytes),
         ("2026-10-02.csv", latin),
@@ -443,7 +443,7 @@ fn a_second_date_in_a_name_seals_no_day_by_itself() {
     };
     let error = named("CDR_20261002_20261003", None).unwrap_err();
     assert!(error.code() == "I52" && error.to_string().contains("2026-10-03"), "{error}");
-    // Nor does one that the first minutes behind midnight are of.
+    // A day with only the first minutes after midnight is refused too.
     let world = forty();
     let mut rows = events();
     rows.push(event("test-000001", "2026-10-03T00:00:04Z", "north-1"));
@@ -458,7 +458,7 @@ fn a_second_date_in_a_name_seals_no_day_by_itself() {
     assert_eq!(report.rows_held["presence"], 1);
     let report = named("CDR_20261002_20261003", Some("2026-10-02")).unwrap();
     assert_eq!(report.days_sealed["presence"], ["2026-10-02"]);
-    // A day that somebody says is sealed without a row, and told.
+    // A declared day is sealed without a row, and reported.
     let report = named("CDR_20261002", Some("2026-10-02..2026-10-04")).unwrap();
     assert!(
         report.warnings.iter().any(|it| it.contains("2 days from 2026-10-03")),

@@ -15,7 +15,8 @@ impl Draft {
 
     /// The public list of which the file has every mandatory column.
     ///
-    /// Columns that other files have too do not suffice: then the file's name, a radius or the words of levels must tell.
+    /// Columns that other files have too do not suffice: then the file's name, a radius or the words of levels must
+    /// confirm it.
     pub(super) fn documented(&self) -> Option<Class> {
         let file = self.paths.first().map(|it| plain(&super::name(it))).unwrap_or_default();
         let named = |class: Class, name| class.column(name).and_then(|it| self.as_documented(it));

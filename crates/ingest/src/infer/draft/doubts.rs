@@ -1,4 +1,4 @@
-//! Columns that several of a file may be: whoever knows the file is asked, since a wrong guess would join or miss people.
+//! Ambiguous columns: if several could match, the operator is asked, since a wrong guess would merge or miss people.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use crate::infer::profile::Profile;
 use crate::infer::words::{self, plain};
 use crate::schema::{Class, Column, Kind};
 
-/// Words in names of flags that turn nothing round.
+/// Words in flag names that do not invert the meaning.
 const SAY_NOTHING: [&str; 14] = [
     "flag",
     "ind",
@@ -26,7 +26,7 @@ const SAY_NOTHING: [&str; 14] = [
     "value",
 ];
 
-/// What a mapping says where a flag is true of the others.
+/// What a mapping says for a flag with the opposite meaning.
 fn inverted(column: &Column, found: &Profile) -> String {
     let words = found.words();
     let word = |at: usize| words.get(at).map_or("…", |it| it.0);
@@ -78,7 +78,7 @@ pub fn unread_doubt(class: Class, column: &Profile) -> Option<String> {
     }
 }
 
-/// Whether a column is called exactly so.
+/// Whether a column has exactly this name.
 fn is_same(own: &str, name: &str) -> bool {
     own == name
 }
@@ -90,7 +90,7 @@ impl Draft {
         exact.into_iter().find(|it| self.common_ids.contains(&plain(&it.name)))
     }
 
-    /// Of columns that are called as accounts are, the one that joins the most SIMs: a customer has several contracts.
+    /// Among the columns named like accounts, the one that joins the most SIMs: a customer has several contracts.
     pub(super) fn coarsest_account(&self, column: &Column) -> Option<&Profile> {
         let exact = self.named(column.name, Profile::has_ids, is_same);
         let in_part = self.named(column.name, |it| Self::fits(column, it), in_part(column.name));
@@ -116,7 +116,7 @@ impl Draft {
                  the opposite, say so: {}",
                 inverted(column, found)
             ),
-            // `no_objection`, `not_holder`: a word more may turn all of it round.
+            // `no_objection`, `not_holder`: one extra word may invert the meaning.
             _ if column.kind == Kind::Flag
                 && names.is_empty()
                 && !self.is_plainly(column, found) =>
@@ -151,7 +151,7 @@ impl Draft {
         true
     }
 
-    /// Whether a column is called so but for words that say nothing.
+    /// Whether a column has this name, apart from neutral words.
     fn is_plainly(&self, column: &Column, found: &Profile) -> bool {
         let words = found.name.split(|it: char| !it.is_alphanumeric()).map(plain);
         let own: String = words.filter(|it| !SAY_NOTHING.contains(&it.as_str())).collect();
@@ -165,12 +165,12 @@ impl Draft {
         exact.iter().any(|it| it.name == found.name)
     }
 
-    /// Whether rows of received calls name who called as `found`: beside the number of the other party, some column says
-    /// which way they went.
+    /// Whether `found` holds the caller in rows of received calls: the file has the other party's number and a column
+    /// for the direction.
     fn has_received(&self, found: &Profile) -> bool {
         let says = |it: &Profile| it.words().iter().any(|it| words::is_received(it.0));
         let others = || self.columns.iter().filter(|it| self.is_of_other_party(it));
-        // `msisdn` beside `msisdn_destino` is who called too.
+        // `msisdn` is the caller too, if the file also has `msisdn_destino`.
         let is_served =
             words::is_of_network(&found.name) && !others().any(|it| words::is_of_network(&it.name));
         !is_served
@@ -179,13 +179,13 @@ impl Draft {
             && self.columns.iter().any(says)
     }
 
-    /// The other columns that may as well be a canonical one as the one that was found.
+    /// The other columns that match a canonical column as well as the one that was found.
     fn rivals(&self, column: &Column, found: &Profile) -> Vec<&Profile> {
         let is_exact = self.is_exact(column, found);
         let in_part = || self.named(column.name, |it| Self::fits(column, it), in_part(column.name));
         let of_network = words::is_of_network(&found.name);
         let others: Vec<&Profile> = match column.name {
-            // On a list, `msisdn_2` may be a second number of whoever objects.
+            // On a list, `msisdn_2` may be a second number of the person who objects.
             "subscriber_id" if of_network && is_exact => {
                 let is_second = |it: &&Profile| plain(&it.name).starts_with(&plain(&found.name));
                 let on_list = self.columns.iter().filter(|_| self.class == Some(Class::OptOut));
@@ -231,7 +231,7 @@ impl Draft {
         others.into_iter().filter(|it| it.name != found.name).collect()
     }
 
-    /// Whether a column holds ids that no name tells to be something else.
+    /// Whether a column holds ids that its name does not identify as something else.
     fn may_be_account(&self, column: &Profile) -> bool {
         let is_other = |of: &str| self.called(of, |it| it.name == column.name).is_some();
         !column.values.is_empty()

@@ -11,8 +11,8 @@ use crate::schema::Column;
 const OPEN: &str = "true_or_false";
 
 impl Draft {
-    /// Proposes the column of a list of objections that says who thinks otherwise now; one about consent says it the
-    /// other way round.
+    /// Proposes the column of a list of objections that marks withdrawn objections; a column about consent has the
+    /// opposite meaning.
     pub(super) fn objections(&self, column: &Column, lines: &mut Lines) {
         let consents = self.called("consent_vas", |it| !it.words().is_empty());
         let is_opt_in = |it: &&Profile| ["optin", "optedin"].contains(&plain(&it.name).as_str());

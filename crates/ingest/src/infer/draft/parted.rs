@@ -1,4 +1,4 @@
-//! Flags and codes that a record says in its own way: by the day since when, or in two columns of yes and no.
+//! Flags and codes that a record encodes in its own way: as a start date, or as two yes/no columns.
 
 use super::{Draft, Lines, quoted};
 use crate::infer::profile::Profile;
@@ -6,7 +6,7 @@ use crate::infer::words::{self, plain};
 use crate::schema::Column;
 
 impl Draft {
-    /// Proposes what stands so; whether there was any.
+    /// Proposes columns that are encoded this way; returns whether there were any.
     pub(super) fn parted(&self, column: &Column, lines: &mut Lines) -> bool {
         match column.name {
             "opt_out" => self.since(column, lines),
@@ -15,7 +15,7 @@ impl Draft {
         }
     }
 
-    /// `opted_out_at`: whoever has a day there objected, and who has none did not.
+    /// `opted_out_at`: a person with a date there objected, and a person without one did not.
     fn since(&self, column: &Column, lines: &mut Lines) -> bool {
         let is_day = |it: &Profile| {
             (it.dates().is_some() || it.instants().is_some()) && it.values.len() < it.rows
@@ -40,7 +40,7 @@ impl Draft {
         let Some(flag) = crate::schema::Class::Customers.column("opt_out") else {
             return false;
         };
-        // A flag that is called after one of the codes, and its words for yes and no.
+        // A flag that is named after one of the codes, and its words for yes and no.
         let of_code = |code: &str| {
             self.columns.iter().filter(|it| !lines.used.contains(&it.name)).find_map(|it| {
                 let is_called = words::names(code)

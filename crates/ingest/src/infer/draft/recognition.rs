@@ -6,7 +6,7 @@ use crate::infer::words::{self, CELL_PARTS, plain};
 use crate::schema::{Class, Column, Kind};
 
 impl Draft {
-    /// The column that fits and is called as columns of a kind are, in any language: exactly, else as a part of its name.
+    /// The column that fits and has a name of this kind, in any language: an exact match, or else a partial one.
     pub(super) fn called(&self, of: &str, fits: impl Fn(&Profile) -> bool) -> Option<&Profile> {
         let exact = self.named(of, &fits, |own, name| own == name);
         // `hucre_no` is the number of a cell.
@@ -45,7 +45,7 @@ impl Draft {
         all
     }
 
-    /// Whether a column is of whom the subscriber called: `callee`, or `numero_b` beside `numero_a`.
+    /// Whether a column holds the called party: `callee`, or `numero_b` together with `numero_a`.
     pub(super) fn is_of_other_party(&self, column: &Profile) -> bool {
         if words::OTHER_PARTY.iter().any(|it| plain(&column.name).contains(it)) {
             return true;
@@ -76,10 +76,10 @@ impl Draft {
         {
             return Some(found);
         }
-        // Without a name that is known, one column alone may have such values.
+        // Without a known name, only one column may have such values.
         let mut own = self.columns.iter().filter(|it| match column.name {
             "subscriber_id" => it.all(is_subscriber) && !self.is_of_other_party(it),
-            // Phone numbers may be as many seconds since 1970.
+            // Phone numbers can look like seconds since 1970.
             "time" => {
                 it.instants().is_some()
                     && !words::names("subscriber_id").any(|name| name == plain(&it.name))
@@ -133,7 +133,7 @@ impl Draft {
             found.map(|it| (at, it))
         };
         let mut parts: Vec<_> = CELL_PARTS.iter().enumerate().filter_map(part).collect();
-        // A number of 16 bits beside a location area is used again in the next one, whatever it is called.
+        // A number of 16 bits that comes with a location area is reused in the next one, whatever it is called.
         if parts.last().is_some_and(|it| it.0 == 3 && it.1.all(|it| it.parse::<u32>().is_ok())) {
             let is_short = |it: &Profile| it.all(|it| it.parse::<u16>().is_ok());
             parts.extend(self.called("cell_id", is_short).map(|it| (4, it)));
@@ -199,7 +199,7 @@ impl Draft {
     }
 }
 
-/// Whether a column's own name has one of a kind in it; short ones are in too many others.
+/// Whether a column's own name contains a name of this kind; short names would match too many others.
 pub(super) fn in_part(of: &str) -> impl Fn(&str, &str) -> bool {
     let least = if of == "subscriber_id" { 5 } else { 6 };
     move |own, name| own.contains(name) && name.chars().count() >= least

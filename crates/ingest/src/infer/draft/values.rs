@@ -6,14 +6,14 @@ use crate::infer::words;
 use crate::mapping::DurationUnit;
 use crate::schema::{Column, Kind};
 
-/// The unit of durations, as the column is called, or a question.
+/// The unit of durations, from the column's name, or a question.
 pub(super) fn duration(found: &Profile, lines: &mut Lines) {
     let parts = |it: &str| {
         let (first, last) = it.split_once(':')?;
         last.parse::<u8>().ok().filter(|it| *it < 60).and(first.parse::<u32>().ok())
     };
     if found.all(|it| parts(it).is_some()) {
-        // 90:00 are no hours.
+        // 90:00 cannot be hours.
         if found.values.iter().filter_map(|it| parts(it)).any(|it| it > 24) {
             lines
                 .keys
@@ -40,13 +40,13 @@ pub(super) fn duration(found: &Profile, lines: &mut Lines) {
     lines.keys.extend(unit.map(|it| format!("duration = \"{}\"   # by its name", it.name())));
 }
 
-/// The words of a column that are not known without being said, in a file whose columns have these `names`.
+/// The words of a column that are not built in, in a file whose columns have these `names`.
 pub(super) fn words(column: &Column, found: &Profile, names: &[String], lines: &mut Lines) {
     let words = found.words();
     let texts: Vec<&str> = words.iter().map(|it| it.0).collect();
     let meanings = words::meanings(column, &texts, &words::spoken(names));
     let mut own: Vec<(&str, Vec<String>)> = Vec::new();
-    // Single letters count no more once there are words of one's own.
+    // Single letters count no more once there are custom words.
     let mut letters: Vec<(&str, String)> = Vec::new();
     for ((word, count), meanings) in words.iter().zip(meanings) {
         let mut meanings = meanings.into_iter();
@@ -69,7 +69,7 @@ pub(super) fn words(column: &Column, found: &Profile, names: &[String], lines: &
         && found.values.len() < found.rows
         && own.iter().map(|it| it.0).chain(letters.iter().map(|it| it.0)).all(|it| it == "true");
     if is_marked_alone && !words.is_empty() {
-        // Who is not marked is the other: else nothing said counts against loading.
+        // An unmarked row has the other value: otherwise a missing value would count against loading.
         own.push(("false", vec!["\"\"".to_owned()]));
     }
     if !own.is_empty() {
@@ -87,7 +87,7 @@ pub(super) fn words(column: &Column, found: &Profile, names: &[String], lines: &
     }
 }
 
-/// Whether a word is read so without being said.
+/// Whether a word has this meaning by default.
 fn is_built_in(column: &Column, word: &str, meaning: &str) -> bool {
     if let Kind::Code(codes) = column.kind {
         return codes.iter().any(|it| {

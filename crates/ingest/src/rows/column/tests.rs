@@ -72,7 +72,7 @@ fn arrays_of_any_type_are_read_as_texts_would_be() {
         Arc::new(Float64Array::from(vec![Some(1985.0), None, Some(1985.5)])),
         &["1985", "-", "?"],
     );
-    // Programs make other numbers of whole ones where one is missing; a short type loses digits of long ones.
+    // Programs convert integers to floating point when a value is missing; a narrow type loses digits of long ones.
     let whole = || Float64Array::from(vec![Some(447_700_900_001.0), None]);
     check("subscriber_id", Arc::new(whole()), &["447700900001", "-"]);
     let cut = Float32Array::from(vec![447_700_900_001.0, 77.0]);
@@ -88,7 +88,7 @@ fn arrays_of_any_type_are_read_as_texts_would_be() {
     let far = Date32Array::from(vec![218_749, 376_199]);
     check("end_date", Arc::new(far), &["?", "2999-12-31"]);
     check("end_date", strings(&["2568-11-30", "2999-12-31"]), &["?", "2999-12-31"]);
-    // The same as texts, whatever stands beside it.
+    // The same as texts, whatever the other values are.
     check("end_date", strings(&["2026-09-29T22:00:00Z"]), &["2026-09-30"]);
     check("end_date", strings(&["2026-09-29T22:00:00Z", "soon"]), &["2026-09-30", "?"]);
 }

@@ -228,7 +228,7 @@ fn a_mapping_says_what_an_operator_writes() {
             ("2026-10-02T12:30:00[Asia/Kolkata]", "2026-10-02T07:00:00Z"),
             ("02/10/2026 12:30:00", "2026-10-02T10:30:00Z"),
             ("1790944200", "2026-10-02T12:30:00Z"),
-            // A date is no instant.
+            // A date is not an instant.
             ("2026-10-02", "?"),
             ("02/10/2026", "?"),
         ],

@@ -1,4 +1,4 @@
-//! Files that are right in a way of their own: each is read as it stands, or once the mapping says what it has.
+//! Valid but unusual files: each is read as it is, or once the mapping describes it.
 
 use std::fs;
 

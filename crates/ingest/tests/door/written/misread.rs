@@ -1,4 +1,4 @@
-//! Files that could be read as what they are not, in silence: each is read as it was meant, or refused.
+//! Files that could be silently misread: each is read as it was meant, or refused.
 
 use std::io::Write;
 use std::sync::Arc;
@@ -114,7 +114,7 @@ fn of_two_rows_about_one_number_the_newest_counts_as_a_whole() {
     let (found, dropped) = load(&[&old, &new, &new]);
     assert_eq!(found, expected);
     assert_eq!(dropped, [("duplicate", 1), ("superseded", 1)].into_iter().collect());
-    // Whoever may be a child is none of them.
+    // Anybody who may be a child is excluded.
     let child = old.replace(",1980,", ",2015,");
     assert!(load(&[&child, &new, &adult("test-000002")]).0.len() == 1);
 }
@@ -213,7 +213,7 @@ fn a_duration_of_no_unit_is_told_or_asked_for() {
     assert!(told.contains("100 durations have no unit and were read as seconds"), "{told}");
     let told = load_with(60, "duration = \"seconds\"").unwrap().warnings.join(" ");
     assert!(!told.contains("unit"), "{told}");
-    // A visit of 2.4 seconds is none of forty minutes.
+    // A visit of 2.4 seconds is not one of forty minutes.
     assert_eq!(load_with(2_400, "").unwrap_err().code(), "I33");
     load_with(2_400, "duration = \"milliseconds\"").unwrap();
 }
@@ -330,7 +330,7 @@ fn hours_and_minutes_are_no_minutes_and_seconds() {
     };
     let whole = day(&|hour, minute| format!("{hour:02}{minute:02}30"));
     assert_eq!(at_times(&whole).unwrap(), 120);
-    // Numbers that lost their noughts.
+    // Numbers that lost their leading zeros.
     let short = day(&|hour, minute| (hour * 10_000 + minute * 100 + 30).to_string());
     assert_eq!(at_times(&short).unwrap(), 120);
     for wrong in [
@@ -532,7 +532,7 @@ fn a_file_that_was_never_written_to_its_end_is_refused() {
     fs::write(&path, bytes).unwrap();
     let refused = load(&world).unwrap_err();
     assert!(refused.code() == "I24" && refused.to_string().contains("zero bytes"), "{refused}");
-    // A list without a last line end may be one that was cut off, and so may a file beside others that have one.
+    // A list without a last line end may be one that was cut off, and so may a file among others that have one.
     let world = with_numbers();
     fs::write(world.raw.join("opt_out.csv"), "subscriber_id\n447700900001").unwrap();
     let report = load(&world).unwrap();
@@ -555,7 +555,7 @@ fn a_file_that_was_never_written_to_its_end_is_refused() {
     );
     end(&["events/2026-10-03.csv"]);
     assert_eq!(open(&world.plan().unwrap()), 1);
-    // Whose program ends no file is told nothing.
+    // There is no warning if the program terminates none of its files.
     end(&["events/2026-10-02.csv"]);
     assert_eq!(open(&world.plan().unwrap()), 0);
 }
@@ -571,7 +571,7 @@ fn a_name_is_the_same_however_its_accents_are_written() {
 
 #[test]
 fn what_stands_for_nothing_or_lost_a_part_is_refused() {
-    // A year that stands for none, among years as people have them.
+    // A placeholder year among realistic ones.
     let world = forty();
     let born = |at: usize| if at.is_multiple_of(4) { 1970 } else { 1940 + at % 60 };
     let rows = (0..200)
@@ -583,7 +583,7 @@ fn what_stands_for_nothing_or_lost_a_part_is_refused() {
     let cells: Vec<String> = (0..40).map(|at| format!("c{at},53,-2,4G,,")).collect();
     world.write("cells.csv", CELLS, &cells);
     refused(&world, "I33", &["whole degrees"]);
-    // Degrees, minutes and seconds behind one point.
+    // Degrees, minutes and seconds after one point.
     let cells: Vec<String> = (0..60)
         .map(|at| format!("c{at},53.{:02}{:02},-2.1530,4G,,", at % 60, at * 7 % 60))
         .collect();
@@ -595,7 +595,7 @@ fn what_stands_for_nothing_or_lost_a_part_is_refused() {
     let rows: Vec<String> = rows.iter().map(|it| it.replace(",300,", ",0.003472,")).collect();
     world.write("web/2026-10-02.csv", WEB, &rows);
     refused(&world, "I33", &["below 1"]);
-    // Data that a folder passes over.
+    // Data that a folder skips.
     let world = forty();
     world.write("_opt_out.csv", "subscriber_id", &["test-000001".to_owned()]);
     refused(&world, "I21", &["ignored"]);

@@ -69,7 +69,7 @@ fn rows_without_any_value_are_none() {
     );
     let report = load(&world).unwrap();
     assert_eq!((report.people.new, report.rows["customers"].dropped["empty_row"]), (39, 30));
-    // Somebody stands there.
+    // This row names somebody, but has no id.
     world.write(
         "opt_out.csv",
         "subscriber_id,name",
