@@ -22,18 +22,18 @@ pub enum Answered {
     People,
     /// The sum of a measure.
     Sum(Measure),
-    /// The sum of a measure over that of the rows.
+    /// The sum of a measure divided by the number of rows.
     Average(Measure),
-    /// The amount of a measure that this share of the people do not exceed.
+    /// The value of a measure that this share of the people do not exceed.
     Quantile(Measure, Percent),
-    /// Bits that say which of these are not grouped by in a row.
+    /// A bit mask of the dimensions that a row is not grouped by.
     Grouping(Vec<Dimension>),
 }
 
 /// What an aggregate asks for.
 ///
 /// # Errors
-/// `Q10` for an aggregate that has no bounded answer, `Q05` for one of a computed value.
+/// `Q10` for an aggregate without a bounded answer, `Q05` for an aggregate of a computed value.
 pub fn read(
     call: &AggregateFunction,
     relation: &Relation,
@@ -105,10 +105,10 @@ pub fn read(
     }
 }
 
-/// The functions that take a share, and the column in WITHIN GROUP or before it.
+/// The functions that take a fraction, and take the column in WITHIN GROUP or as an earlier argument.
 const PERCENTILES: [&str; 2] = ["percentile_cont", "approx_percentile_cont"];
 
-/// Whether the order of an aggregate is the ascending one of its own column.
+/// Whether an aggregate is ordered by its own column, ascending.
 fn is_in_its_order(name: &str, params: &AggregateFunctionParams) -> bool {
     match (&params.order_by[..], params.args.first()) {
         ([own], Some(argument)) => PERCENTILES.contains(&name) && own.asc && own.expr == *argument,
@@ -123,10 +123,10 @@ fn quantile(source: Source, percent: Percent) -> Option<Answered> {
     }
 }
 
-/// The share of the grid that a literal is.
+/// The percentile on the grid that a literal denotes.
 fn percent(share: &Expr) -> Option<Percent> {
     let Expr::Literal(ScalarValue::Float64(Some(share)), _) = share else { return None };
-    // A share is read from decimal text, and off its own value by less than this.
+    // The fraction is parsed from decimal text, so its rounding error is below this tolerance.
     let is = |it: &&Percent| (f64::from(it.get()) - share * 100.0).abs() < 1e-9;
     Percent::GRID.iter().find(is).copied()
 }

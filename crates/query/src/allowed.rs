@@ -1,8 +1,8 @@
 //! The functions that statements may call; any other is refused by name.
 //!
-//! One list for released tables, answers and the catalog. A session knows these functions and no others, so what is
-//! not here is not called in other words either. docs/functions.md is made of it, and each is tried with hostile
-//! arguments where it may do harm to nobody (`server/tests/wires/functions.rs`).
+//! One list covers released tables, answers and the catalog. A session registers only these functions, so no other
+//! syntax can reach an unlisted one. docs/functions.md is generated from the list, and a test calls each function with
+//! hostile arguments in isolation (`server/tests/wires/functions.rs`).
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -12,7 +12,7 @@ use datafusion::execution::SessionStateDefaults;
 use datafusion::execution::session_state::SessionStateBuilder;
 use datafusion::logical_expr::{AggregateUDF, ScalarUDF, WindowUDF};
 
-/// Functions of the values of a row.
+/// Scalar functions.
 pub const SCALAR: &[&str] = &[
     "abs",
     "acos",
@@ -151,7 +151,7 @@ pub const SCALAR: &[&str] = &[
     "upper",
 ];
 
-/// Functions of the values of many rows.
+/// Aggregate functions.
 pub const AGGREGATE: &[&str] = &[
     "any_value",
     "approx_distinct",
@@ -194,7 +194,7 @@ pub const AGGREGATE: &[&str] = &[
     "var_pop",
 ];
 
-/// Functions of a row and those around it, besides all that are of many rows.
+/// Window functions, in addition to all aggregate functions.
 pub const WINDOW: &[&str] = &[
     "cume_dist",
     "dense_rank",
@@ -209,10 +209,10 @@ pub const WINDOW: &[&str] = &[
     "row_number",
 ];
 
-/// Functions in the place of a table.
+/// Table functions.
 pub const TABLE: &[&str] = &["generate_series"];
 
-/// Functions that only statements about the catalog may call, as clients ask them of a PostgreSQL.
+/// Functions that only catalog queries may call, because clients expect them from PostgreSQL.
 pub const OF_CATALOG: &[&str] = &[
     "_pg_expandarray",
     "array_lower",
@@ -286,7 +286,7 @@ pub const OF_CATALOG: &[&str] = &[
     "version",
 ];
 
-/// A session that knows the functions of every statement, and no others.
+/// A session with only the functions that every statement may call.
 #[must_use]
 pub fn session() -> SessionStateBuilder {
     SessionStateBuilder::new()

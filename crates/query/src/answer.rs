@@ -1,6 +1,6 @@
-//! The rows of a published answer as a question asked for them.
+//! Builds the result rows of a question from a published answer.
 //!
-//! Only published cells are rows; a cell without a quorum, and one that holds nobody, are the same absence.
+//! Only published cells become rows. A cell below the quorum and an empty cell are both simply absent.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -35,10 +35,10 @@ enum Field {
     Day(Date),
 }
 
-/// The answer of `asked` in `published`, as rows of `schema`; `None` stands for an answer without any row.
+/// The answer to `asked` in `published`, as rows of `schema`; `None` means an answer without rows.
 ///
 /// # Errors
-/// A fault when the answer is not one of the plan.
+/// A fault when the answer does not belong to the plan.
 pub fn rows(
     asked: &Asked,
     published: Option<(&Sheet, &Readings)>,
@@ -94,7 +94,7 @@ pub fn groups<'sheet>(
     all
 }
 
-/// One number for several cells of different people; `None` when one of them is not published.
+/// Combines cells of disjoint people into one number; `None` if one of them is not published.
 fn together(cells: impl Iterator<Item = Option<Estimate>>) -> Option<Estimate> {
     let mut cells = cells;
     let mut whole = cells.next()??;
@@ -121,14 +121,14 @@ const fn root(square: i64) -> i64 {
     if floor * floor == square { floor } else { floor + 1 }
 }
 
-/// The columns that a slot has behind those of the aggregate: the edges of each number, by its place.
+/// The columns that a slot has after those of the aggregate: the interval bounds of each number, by position.
 pub fn edges(asked: &Asked) -> impl Iterator<Item = usize> + '_ {
     let numbers = asked.outputs.iter().enumerate();
     numbers.filter(|it| matches!(it.1, Output::Answer(answered) if !matches!(answered, Answered::Grouping(_))))
         .map(|it| it.0)
 }
 
-/// Value, or value with its edges, of each output: values first, then edges.
+/// The fields of all outputs: the values first, then their interval bounds.
 fn edges_last(asked: &Asked, fields: Vec<(Field, Option<(Field, Field)>)>) -> Vec<Field> {
     debug_assert_eq!(asked.outputs.len(), fields.len());
     let (values, edges): (Vec<Field>, Vec<_>) = fields.into_iter().unzip();
@@ -143,12 +143,12 @@ struct Cell<'cell> {
     set: &'cell [Dimension],
     constants: &'cell BTreeMap<Dimension, String>,
     sheet: &'cell Sheet,
-    /// Any row of it: they differ in what is not asked for.
+    /// Any of its rows: they differ only in dimensions that were not requested.
     row: &'cell Row,
     people: Estimate,
     /// One for each measure of the sheet.
     sums: Vec<Option<Estimate>>,
-    /// One for each share at which the sheet has quantiles; none of several cells, which do not add up.
+    /// One for each quantile of the sheet; empty for combined cells, because quantiles are not additive.
     quantiles: &'cell [Estimate],
     asking: &'cell Asking<'cell>,
 }
@@ -169,7 +169,7 @@ impl<'cell> Cell<'cell> {
         Some(Self { set, constants, sheet, row, people, sums, quantiles, asking })
     }
 
-    /// The bin of a dimension that the cell is told apart by, or that all cells have.
+    /// The cell's bin in a dimension that it is grouped by, or that is constant over all cells.
     fn label(&self, dimension: Dimension) -> Option<&str> {
         if let Some(constant) = self.constants.get(&dimension) {
             return Some(constant);
@@ -185,7 +185,7 @@ impl<'cell> Cell<'cell> {
         let whole = |it: Estimate| {
             (Field::Whole(it.value), Some((Field::Whole(it.lo), Field::Whole(it.hi))))
         };
-        // A sum that one person may hold much of is not told.
+        // A sum that one person may dominate is suppressed.
         let nothing = || (Field::Null, Some((Field::Null, Field::Null)));
         match output {
             Output::Key(dimension) => (self.key(*dimension), None),
@@ -231,7 +231,7 @@ impl<'cell> Cell<'cell> {
         fact.map_or(Field::Null, Field::Text)
     }
 
-    /// A bit for each column, the last the lowest: set where the row is not grouped by it.
+    /// One bit for each column, the last column in the lowest bit: set if the row is not grouped by it.
     fn bits(&self, dimensions: &[Dimension]) -> u64 {
         let is_grouped = |it| self.set.contains(it) || self.constants.contains_key(it);
         dimensions.iter().fold(0, |bits, it| bits << 1 | u64::from(!is_grouped(it)))
@@ -248,13 +248,13 @@ impl<'cell> Cell<'cell> {
     }
 }
 
-/// A sum over another, with edges by first-order propagation.
+/// The ratio of two sums, with an interval by first-order error propagation.
 fn average(sum: Estimate, rows: Estimate) -> [f64; 3] {
     let ratio = |sum: i64, rows: i64| float(sum) / float(rows.max(1));
     [ratio(sum.value, rows.value), ratio(sum.lo, rows.hi), ratio(sum.hi, rows.lo)]
 }
 
-/// The middle of the bin of minutes that ends with `edge`: a quantile is somewhere in it.
+/// The midpoint of the minutes bin that ends at `edge`; the quantile lies somewhere in that bin.
 fn middle(edge: i64) -> f64 {
     let edges = view::of(View::Visit).minutes_edges.iter().filter_map(|it| i64::try_from(*it).ok());
     let before = edges.take_while(|it| *it < edge).last().unwrap_or_default();

@@ -6,14 +6,15 @@ use publication::Period;
 use super::bins::{Bins, Lists};
 use super::view::Source;
 
-/// What a statement is read against: its words, the public lists, and the month it asks about.
+/// The context in which a statement is read: its text, the public lists, and the month it asks about.
 pub struct Asking<'ask> {
     pub sql: &'ask str,
     pub lists: &'ask Lists,
     pub period: Option<Period>,
-    /// How sure numbers are to be; as the policy says when absent.
+    /// The requested accuracy; the policy's default when absent.
     pub within: Option<Within>,
-    /// Whether conditions on parameters hold for whatever they will be: columns are described, and nothing is asked.
+    /// Whether conditions on parameters are accepted for any value: the columns are described, but no question is
+    /// asked.
     pub is_open: bool,
 }
 

@@ -1,4 +1,4 @@
-//! Bins as SQL writes them: text, whole numbers and days of the public lists, NULL for what is unknown.
+//! Bins as SQL values: text, integers and days from the public lists, and NULL for unknown.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -44,18 +44,18 @@ pub struct Bins {
     pub all: Vec<(String, Value)>,
 }
 
-/// The public lists that statements are read against: of all months that the vault holds.
+/// The public lists that statements are checked against, for all months in the vault.
 #[derive(Clone, Debug)]
 pub struct Lists {
     /// Code lists for questions.
     pub codes: Codes,
-    /// The months held, ascending.
+    /// The months in the vault, ascending.
     pub held: Vec<Period>,
-    /// Every place, those where people are seen first.
+    /// All places, starting with those where people are observed.
     pub places: Vec<Placed>,
-    /// What people call places of each level.
+    /// The common name for the places of each level.
     pub words: BTreeMap<Level, &'static str>,
-    /// Facts of each value of their key, in list order.
+    /// The attributes of each key value, in list order.
     facts: BTreeMap<Attribute, Vec<Option<String>>>,
 }
 
@@ -73,7 +73,7 @@ impl Lists {
         let places = places(geography, &codes);
         let seen = codes.list(Dimension::PresentIn).labels().len();
         let of = |fact: fn(&Placed) -> Option<String>| places.iter().take(seen).map(fact).collect();
-        // The list of sites has the open ones, in order.
+        // The site list contains the sites that are not sensitive, in order.
         let open = sites.sites.iter().filter(|it| !it.sensitive);
         let facts = BTreeMap::from([
             (Attribute::Level, of(|it| Some(it.level.name().to_owned()))),
@@ -86,13 +86,13 @@ impl Lists {
         Self { codes, held, places, words, facts }
     }
 
-    /// A fact of each value of its key, in list order.
+    /// The value of an attribute for each key value, in list order.
     #[must_use]
     pub fn facts(&self, attribute: Attribute) -> &[Option<String>] {
         self.facts.get(&attribute).map_or(&[], Vec::as_slice)
     }
 
-    /// The bins of what a column of rows comes from; of a fact, the bins of its key with the fact as value.
+    /// The bins of a column's source; for an attribute, the bins of its key with the attribute as their value.
     #[must_use]
     pub fn of(&self, source: Source) -> Bins {
         match source {
@@ -135,7 +135,7 @@ impl Lists {
         }
     }
 
-    /// The bins of a dimension; days are those of every month held.
+    /// The bins of a dimension; the days cover every month in the vault.
     #[must_use]
     pub fn bins(&self, dimension: Dimension) -> Bins {
         let all = if dimension == Dimension::Day {
@@ -149,7 +149,7 @@ impl Lists {
     }
 }
 
-/// What a label is in SQL.
+/// The SQL value of a label.
 #[must_use]
 pub fn value(dimension: Dimension, label: &str) -> Value {
     match dimension {

@@ -1,9 +1,9 @@
-//! The canonical form of conditions: every way to choose the same people and rows is one question.
+//! The canonical form of conditions: all ways to select the same people and rows give the same question.
 //!
-//! Places of the home choose sectors, sites and categories choose sites. What the conditions of one of the two leave
-//! together is named once: by a dimension that is grouped by, where that can name it, else by the one that needs the
-//! fewest bins, the coarsest of equals. All of a list is no condition, and nothing of it holds for nobody.
-//! Reads public lists alone. Source: privacy model §8 (canonical).
+//! Home places select sectors; sites and categories select sites. For each of the two, the intersection of the
+//! conditions is expressed once: by a grouped dimension if that can express it, otherwise by the dimension that needs
+//! the fewest bins (the coarsest on a tie). Selecting a whole list is the same as no condition; selecting none of it
+//! matches nobody. Reads only public lists. Source: privacy model §8 (canonical).
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use publication::dimension::{CodeList, Codes, Dimension, NOWHERE};
 
 use super::question::Question;
 
-/// Dimensions whose bins take together the same values of the vault, the coarsest first.
+/// Dimensions whose bins group the same underlying values of the vault, the coarsest first.
 const ALIKE: [&[Dimension]; 2] = [
     &[Dimension::Region, Dimension::Area, Dimension::Lad, Dimension::District, Dimension::Sector],
     &[Dimension::Category, Dimension::Site],
@@ -22,11 +22,11 @@ const ALIKE: [&[Dimension]; 2] = [
 pub fn canonical(question: &Question, codes: &Codes) -> Question {
     let mut own = confined(question, codes);
     fix(&mut own);
-    // What is no column any more may be named by the fewest bins too.
+    // A dimension that is no longer a column can also be expressed by the fewest bins.
     if own.constants.is_empty() { own } else { confined(&own, codes) }
 }
 
-/// The question with its conditions named once.
+/// The question with its conditions merged.
 fn confined(question: &Question, codes: &Codes) -> Question {
     let mut own = question.clone();
     for alike in ALIKE {
@@ -42,7 +42,7 @@ fn confined(question: &Question, codes: &Codes) -> Question {
         let named = |it: &Dimension| Some((*it, named(codes.list(*it), &chosen)?));
         let grouped = alike.iter().filter(|it| is_grouped(it)).find_map(named);
         let fewest = || alike.iter().filter_map(named).min_by_key(|it| it.1.bins.len());
-        // The finest of them names every choice.
+        // The finest dimension can express every selection.
         let Some((dimension, Named { bins, is_all })) = grouped.or_else(fewest) else { continue };
         own.nothing |= bins.is_empty();
         if !is_all {
@@ -52,7 +52,7 @@ fn confined(question: &Question, codes: &Codes) -> Question {
     own
 }
 
-/// Takes out of the one set what its conditions leave one bin of: the question without it is the same.
+/// Removes from the only grouping set each dimension that the conditions fix to one bin; the question stays equivalent.
 fn fix(question: &mut Question) {
     if question.sets.len() != 1 {
         return;
@@ -87,11 +87,11 @@ struct Named {
     is_all: bool,
 }
 
-/// The bins that hold the chosen values and no other; `None` where a bin has both.
+/// The bins that contain exactly the selected values; `None` if a bin contains both selected and other values.
 fn named(list: &CodeList, chosen: &[bool]) -> Option<Named> {
     let mut holds: Vec<Option<bool>> = vec![None; list.labels().len()];
     for (position, chosen) in list.positions().iter().zip(chosen) {
-        // What is on no list is in no row of an answer.
+        // A value that is not on a list appears in no row of an answer.
         let Some(bin) = at(*position).and_then(|it| holds.get_mut(it)) else { continue };
         if *bin.get_or_insert(*chosen) != *chosen {
             return None;

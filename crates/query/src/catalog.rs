@@ -1,7 +1,7 @@
-//! The catalog of a session: views, public lists, released tables, and what they are.
+//! The catalog of a session: views, public lists, released tables, and their descriptions.
 //!
-//! Two databases: `quorate` holds released tables alone and is free; `protected` adds the views, whose
-//! questions are charged. Everything that the catalog says of itself is public.
+//! There are two databases. `quorate` contains only released tables and is free; `protected` adds the views, on which
+//! questions are charged. All catalog metadata is public.
 
 use std::sync::Arc;
 
@@ -25,14 +25,14 @@ use super::view::{self, ViewSpec};
 /// Which statements a session may make.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Database {
-    /// Released tables alone.
+    /// Released tables only.
     Released,
-    /// Views of people too, whose questions are charged.
+    /// Also the views of people, on which questions are charged.
     Protected,
 }
 
 impl Database {
-    /// Its name on every wire.
+    /// Its name in every protocol.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -41,7 +41,7 @@ impl Database {
         }
     }
 
-    /// The schema of names without one.
+    /// The schema for unqualified names.
     #[must_use]
     pub const fn default_schema(self) -> &'static str {
         match self {
@@ -60,7 +60,7 @@ const INFORMATION: &str = "information_schema";
 /// The catalog of one session.
 ///
 /// # Errors
-/// Arrow's, for lists that are no tables, which none of ours is.
+/// An Arrow error if a list does not form a table, which never happens with ours.
 pub fn catalog(
     database: Database,
     lists: &Lists,
@@ -115,7 +115,7 @@ impl SchemaProvider for ReleasedSchema {
     }
 }
 
-/// Views and public lists; a name that is none of theirs is a released table's, as on PostgreSQL's search path.
+/// Views and public lists; any other name resolves to a released table, as on PostgreSQL's search path.
 #[derive(Debug)]
 struct SearchPath {
     schema: MemorySchemaProvider,
@@ -140,7 +140,7 @@ impl SchemaProvider for SearchPath {
     }
 }
 
-/// What there is, for those who look around: made when a statement asks.
+/// Metadata for browsing the catalog, built when a statement reads it.
 #[derive(Debug)]
 struct About {
     database: Database,
@@ -156,21 +156,21 @@ pub struct Described {
     pub schema: &'static str,
     /// Its name.
     pub name: String,
-    /// What it is.
+    /// Its description.
     pub summary: String,
     /// Its columns.
     pub columns: SchemaRef,
-    /// What each column is.
+    /// The description of each column.
     pub comments: Vec<String>,
 }
 
-/// What is read of a database for nothing.
+/// The part of a database that can be read at no cost.
 pub struct Free {
     /// Released tables and public lists, with their rows.
     pub tables: Vec<(Described, Fixed)>,
-    /// Views of people, which are asked and not read.
+    /// Views of people, which accept questions but cannot be read.
     pub views: Vec<Described>,
-    /// What was published of that.
+    /// The releases behind these tables.
     pub released: Arc<Released>,
 }
 
@@ -202,7 +202,7 @@ pub fn may_be_table(name: &str) -> bool {
         || PublicList::ALL.iter().any(|it| it.name() == name)
 }
 
-/// The rows of a public list, if a name is one's.
+/// The rows of the public list with this name, if there is one.
 ///
 /// # Errors
 /// As [`ListTable::new`].
@@ -224,7 +224,7 @@ pub fn views(database: Database, lists: &Lists) -> Vec<Described> {
 /// Every table: released ones, then these `views`.
 ///
 /// # Errors
-/// A fault when a release is not what was published, carried.
+/// A wrapped fault when a release differs from what was published.
 pub fn described(views: &[Described], released: &Released) -> Result<Vec<Described>> {
     let mut all = Vec::new();
     for name in released.names() {
@@ -245,14 +245,14 @@ pub fn described(views: &[Described], released: &Released) -> Result<Vec<Describ
 }
 
 impl Described {
-    /// Whether it was published, and so has rows that cost nothing.
+    /// Whether the table was published, so that its rows are free to read.
     #[must_use]
     pub fn is_released(&self) -> bool {
         self.schema == RELEASED
     }
 }
 
-/// A type in the words of SQL.
+/// The SQL name of a type.
 #[must_use]
 pub const fn sql_type(of: &DataType) -> &'static str {
     match of {
@@ -304,7 +304,7 @@ impl About {
     }
 }
 
-/// A view; the other name of the person is known and not shown.
+/// Describes a view; the alias of the person column is accepted but not listed.
 fn of_view(spec: &ViewSpec, lists: &Lists) -> Described {
     let shown = || spec.columns.iter().filter(|it| it.name != "id");
     let fields = shown().map(|it| Field::new(it.name, it.meaning.data_type(), true));

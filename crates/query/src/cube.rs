@@ -1,11 +1,11 @@
-//! An answer that stands and holds what is asked, as cells or as sums of few of them: used before the vault.
+//! Reuses a stored answer that contains the requested cells, directly or as small sums, before the vault is read.
 //!
-//! It must be as sure as what is asked, or surer, of the same days, view and rows, confined by no more than the question is; what the question
-//! confines further is a column of people of it, over which people add up. Where it was measured anew, the newest
-//! measurement stands. A sum is taken only of cells that
-//! are all published, for every group that is asked for, and of four at most: it is then half as sure as a new
-//! measurement, or surer. Quantiles do not add up, and are taken of one cell. Looks at published answers alone.
-//! Source: privacy model §8 (order of answers).
+//! The stored answer must be at least as accurate as requested, cover the same days, view and rows, and be no more
+//! restricted than the question. Any further restriction must be on a person attribute that the stored answer has as a
+//! column, because counts of people are additive over those. If it was measured again, the newest measurement applies.
+//! Cells are summed only if all are published, for every requested group, and at most four at a time: the sum is then
+//! at least half as accurate as a new measurement. Quantiles are not additive and come from a single cell. Reads only
+//! published answers. Source: privacy model §8 (order of answers).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -22,10 +22,10 @@ use super::answer::groups;
 use super::price::{Priced, Reading, Readings};
 use crate::error::Result;
 
-/// The most cells that are added up to one.
+/// The maximum number of cells in one sum.
 const SUMMANDS_MAX: usize = 4;
 
-/// What is needed of a cube beside the tables of the question itself.
+/// What a cube must provide in addition to the question's own tables.
 struct Wanted<'ask> {
     set: &'ask [Dimension],
     /// The dimensions of the question's own table.
@@ -34,10 +34,10 @@ struct Wanted<'ask> {
     priced: &'ask Priced,
 }
 
-/// The first of `answers` that holds what is asked, and where; `read` opens one. All are about the same days.
+/// The first of `answers` that contains the requested cells, and where; `read` opens one. All cover the same days.
 ///
 /// # Errors
-/// What `read` says.
+/// Any error from `read`.
 pub fn find<T>(
     priced: &Priced,
     answers: &[(Arc<Manifest>, T)],
@@ -65,12 +65,12 @@ pub fn find<T>(
 }
 
 impl Wanted<'_> {
-    /// The conditions that a cube does not have, each on a column of people; `None` when it cannot do.
+    /// The conditions that a cube lacks, each on a person attribute; `None` if the cube is unusable.
     fn confined_further(&self, manifest: &Manifest) -> Option<Vec<Filter>> {
         let cube = manifest.question.as_ref().filter(|_| !manifest.unanswered)?;
         let plan = &self.priced.plan;
-        // Tables beside each other share what is kept of a person, and a cell of one may be withdrawn for the
-        // other's sake: whoever asks for one alone is told more.
+        // Tables of one family share each person's kept cells, and complementary suppression may hide a cell of one to
+        // protect another: a table that is requested alone shows more.
         let alone = manifest.marginals.len() == 1;
         if cube.view != plan.view || manifest.floor != plan.floor.people() || !alone {
             return None;
@@ -78,7 +78,7 @@ impl Wanted<'_> {
         if !self.own.iter().all(|it| manifest.codes_hash.contains_key(it.name())) {
             return None;
         }
-        // Both are about the same days, whether that was said or these are all that there are.
+        // Both cover the same days, whether a condition names them or they are all available days.
         let own = |it: &&Filter| it.dimension != Dimension::Day;
         let further = plan.filters.iter().filter(own).filter(|it| !cube.filters.contains(it));
         let further: Vec<Filter> = further.cloned().collect();
@@ -87,8 +87,8 @@ impl Wanted<'_> {
         (cube.filters.iter().filter(own).all(is_wider) && of_people).then_some(further)
     }
 
-    /// Whether a table has the people, every sum that is asked for, and the quantiles, each as sure as it would be measured
-    /// or surer.
+    /// Whether a table has the count of people and all requested sums and quantiles, each at least as accurate as a new
+    /// measurement.
     fn has_numbers(&self, manifest: &Manifest, table: &MarginalRecord) -> bool {
         let is_weighed = manifest.quality.iter().any(|it| it.weighed_by.is_some());
         let times = if is_weighed && self.priced.within.is_some() {
@@ -123,7 +123,7 @@ impl Wanted<'_> {
         })
     }
 
-    /// How the answer is read from a table, if the table has it whole.
+    /// How to read the answer from a table, if the table contains all of it.
     fn reading(&self, sheet: &Sheet, table: &str, further: &[Filter]) -> Option<Reading> {
         let dimensions = dimensions(sheet, table);
         let needed = self.own.iter().copied().chain(further.iter().map(|it| it.dimension));
@@ -133,7 +133,7 @@ impl Wanted<'_> {
             return None;
         }
         let mut only = self.only.clone();
-        // What is read of the question's own table lies within its conditions.
+        // The rows read from the question's own table satisfy its conditions.
         for Filter { dimension, bins } in further {
             only.entry(*dimension).or_insert_with(|| bins.iter().cloned().collect());
         }
@@ -168,7 +168,7 @@ fn asks_the_same(one: &Manifest, other: &Manifest) -> bool {
         && tables(one) == tables(other)
 }
 
-/// The dimensions of a table: those of which its rows name a value.
+/// The dimensions of a table: those for which its rows have a value.
 fn dimensions(sheet: &Sheet, table: &str) -> BTreeSet<Dimension> {
     let Some(row) = sheet.rows.iter().find(|it| it.level == *table) else { return BTreeSet::new() };
     let named = sheet.keys.iter().zip(&row.labels).filter(|it| it.1.as_str() != ALL);

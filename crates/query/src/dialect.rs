@@ -1,7 +1,8 @@
-//! PostgreSQL's SQL, read in as many steps as a statement of its length may need.
+//! PostgreSQL's SQL dialect, with a limit on parser steps that fits the maximum statement length.
 //!
-//! The parser goes back where a bracket turns out to be something else, and reads it again: each in another doubles its
-//! work, so that a hundred letters would be read for years. Who reads them serves others too, so it stops.
+//! The parser backtracks when a bracket turns out to start another construct. Each level of nesting doubles its work,
+//! so a hundred characters could take years to parse. The parsing thread also serves other users, so it stops at the
+//! limit.
 
 use std::cell::Cell;
 
@@ -10,7 +11,7 @@ use datafusion::sql::sqlparser::dialect::{Dialect, PostgreSqlDialect, Precedence
 use datafusion::sql::sqlparser::keywords::Keyword;
 use datafusion::sql::sqlparser::parser::{Parser, ParserError};
 
-/// 40,000 expressions are read: more than fit a statement, unless some are read again and again.
+/// The parser reads at most 40,000 expressions: more than fit in a statement, unless it backtracks repeatedly.
 const STEPS: u32 = 40_000;
 
 /// PostgreSQL's dialect, for one statement.
@@ -20,7 +21,7 @@ pub struct Postgres {
 }
 
 impl Postgres {
-    /// One that has read nothing.
+    /// A dialect that has taken no steps yet.
     pub const fn new() -> Self {
         Self { left: Cell::new(STEPS) }
     }
@@ -37,7 +38,7 @@ impl Postgres {
     }
 }
 
-/// What PostgreSQL's dialect has too.
+/// Delegates to PostgreSQL's dialect.
 macro_rules! as_postgres {
     ($($name:ident($($value:ident: $of:ty),*) -> $result:ty;)*) => {
         $(fn $name(&self, $($value: $of),*) -> $result { PostgreSqlDialect {}.$name($($value),*) })*
@@ -49,18 +50,17 @@ impl Dialect for Postgres {
         std::any::TypeId::of::<PostgreSqlDialect>()
     }
 
-    /// Every expression begins here. What stands for a limit of depth is the one error that the parser does not go back
-    /// for.
+    /// Every expression begins here. The recursion limit is the only error on which the parser does not backtrack.
     fn parse_prefix(&self, _: &mut Parser<'_>) -> Option<Result<Expr, ParserError>> {
         (!self.step()).then_some(Err(ParserError::RecursionLimitExceeded))
     }
 
-    /// A query without an expression is a step as well: after the last it needs one.
+    /// A query without an expression also counts as a step: once the steps are used up, it needs an expression.
     fn supports_empty_projections(&self) -> bool {
         self.step()
     }
 
-    /// `f(a => 1)` is read, `f('a' => 1)` is not: to find out, each argument would be read twice.
+    /// `f(a => 1)` is accepted, `f('a' => 1)` is not: to recognise it, each argument would be parsed twice.
     fn supports_named_fn_args_with_expr_name(&self) -> bool {
         false
     }
@@ -110,14 +110,14 @@ mod tests {
     use super::super::statement::read;
     use super::*;
 
-    /// `each` in itself so often; `#` is where it stands.
+    /// Nests `each` in itself this many times, at the position of `#`.
     fn nested(each: &str, times: usize) -> String {
         (0..times).fold("1".to_owned(), |inner, _| each.replace('#', &inner))
     }
 
     #[test]
     fn what_would_be_read_again_and_again_is_refused() {
-        // Who serves has as much of a stack.
+        // The server's threads have the same stack size.
         let serving = std::thread::Builder::new().stack_size(64 << 20);
         serving.spawn(check_nested).unwrap().join().unwrap();
     }

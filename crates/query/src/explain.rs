@@ -1,4 +1,4 @@
-//! `EXPLAIN PRIVACY`: what would be measured, how, and what it would cost; nothing of it depends on rows.
+//! `EXPLAIN PRIVACY`: what would be measured, how, and at what cost. None of it depends on rows.
 
 use std::fmt::Write;
 use std::sync::Arc;
@@ -15,27 +15,27 @@ use super::planned::Planned;
 use super::view;
 use crate::error::{Error, Result};
 
-/// What a question would cost if its numbers were to be as sure as this.
+/// The cost of a question at one accuracy.
 #[derive(Clone, Copy, Debug)]
 pub struct Offer {
     within: Within,
     cost: Budget,
     /// The smallest number that is shown.
     least: u64,
-    /// The expected share of published cells, where something public tells it.
+    /// The expected share of published cells, if public data allow a forecast.
     shown: Option<f64>,
 }
 
-/// What a question could be had for, and what the expected shares come from, where they are known.
+/// The prices of a question at several accuracies, and the source of the expected shares, if known.
 pub struct Menu {
-    /// The surest first.
+    /// The most accurate first.
     pub offers: Vec<Offer>,
-    /// In words.
+    /// A description of the source.
     pub source: Option<String>,
 }
 
 impl Offer {
-    /// The offer of a plan that was made for it; none where a table has no mechanism.
+    /// The offer for a plan priced at this accuracy; `None` if a table has no mechanism.
     #[must_use]
     pub fn of(within: Within, plan: &PrivatePlan, forecast: Option<&Forecast>) -> Option<Self> {
         let mut least = 0;
@@ -55,11 +55,12 @@ impl Offer {
     }
 }
 
-/// The plan that is due for a question, what it could be had for, and what is left for it; nothing when it has an answer already.
+/// The unpaid plan of a question, its prices at other accuracies, and the remaining budget; `None` if it has a stored
+/// answer.
 pub type Offers<'session> =
     dyn Fn(&Planned) -> Result<Option<(PrivatePlan, Menu, Budget)>> + 'session;
 
-/// A line of the menu, its columns one below the other.
+/// A line of the menu, with aligned columns.
 fn line(columns: [&str; 5]) -> String {
     columns.iter().fold(" ".to_owned(), |line, it| line + &format!(" {it:>14}"))
 }
@@ -79,13 +80,13 @@ pub fn rows(questions: &[Planned], offers: &Offers<'_>) -> Result<RecordBatch> {
     RecordBatch::try_new(columns(), vec![lines]).map_err(wrong)
 }
 
-/// The one column of an answer that explains.
+/// The only column of an explanation.
 #[must_use]
 pub fn columns() -> SchemaRef {
     Arc::new(Schema::new(vec![Field::new("plan", DataType::Utf8, true)]))
 }
 
-/// One paragraph a question, with what it would cost with surer and with less sure numbers.
+/// One paragraph for each question, with its cost at higher and lower accuracy.
 ///
 /// # Errors
 /// [`Error`] `P05` when a table has no mechanism.
@@ -202,7 +203,7 @@ fn cost(plan: &PrivatePlan) -> Result<String> {
     Ok(format!("cost rho {}, delta {}{stored}{topped_up}", cost.rho, cost.delta))
 }
 
-/// The people of some strata, in words.
+/// Describes the people of some strata.
 #[must_use]
 pub fn payers(strata: &Strata) -> String {
     format!("people whose home is in {}", bins(&strata.codes.iter().cloned().collect::<Vec<_>>()))

@@ -38,7 +38,7 @@ impl Fixed {
     /// A table as [`Self::written`] wrote it.
     ///
     /// # Errors
-    /// Arrow's, for anything else.
+    /// An Arrow error for any other input.
     pub fn read(bytes: &[u8]) -> std::result::Result<Self, ArrowError> {
         let mut batches = StreamReader::try_new(Cursor::new(bytes), None)?;
         let none = RecordBatch::new_empty(batches.schema());
@@ -54,7 +54,7 @@ impl Fixed {
     /// Its rows as an Arrow stream.
     ///
     /// # Errors
-    /// Arrow's, for a type that cannot be written, which no column of ours has.
+    /// An Arrow error for a type that cannot be serialised, which none of our columns has.
     pub fn written(&self) -> std::result::Result<Vec<u8>, ArrowError> {
         let mut stream = StreamWriter::try_new(Vec::new(), &self.0.batch.schema())?;
         stream.write(&self.0.batch)?;
@@ -95,10 +95,10 @@ impl TableProvider for Fixed {
     }
 }
 
-/// The rows of a batch, as a plan reads them.
+/// A plan that scans the rows of a batch.
 ///
 /// # Errors
-/// None that is known.
+/// None known.
 pub fn in_memory(
     batch: &RecordBatch,
     projection: Option<&Vec<usize>>,

@@ -1,9 +1,9 @@
-//! How much of a question would be published, told before anything is paid, from what is public already.
+//! Forecasts from public data how much of a question would be published, before anything is charged.
 //!
-//! (1) The people of each cell are those of the newest release that is by the same columns of rows, times the share of the
-//! population that the question's other columns choose. People add up over their attributes; over sites, hours and
-//! places the largest number stands for all. (2) A cell is published as likely as its noise reaches the threshold.
-//! Nothing here reads rows of people. Source: privacy model §15.
+//! (1) The expected count of a cell is its count in the newest release with the same row dimensions, times the
+//! population share that the question's other columns select. Counts add up over person attributes; over sites, hours
+//! and places, the maximum is used. (2) The probability that a cell is published is the probability that its noisy
+//! count reaches the threshold. This module reads no rows of people. Source: privacy model §15.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,13 +21,13 @@ use super::fixed::Fixed;
 use super::released::Released;
 use crate::error::Result;
 
-/// What may be looked at.
+/// The public data that a forecast may use.
 pub struct Public<'session> {
-    /// The releases that whoever asks may read.
+    /// The releases that the caller may read.
     pub released: &'session Released,
     /// Where people live, and of which age and gender they are.
     pub expected: Expected<'session>,
-    /// Whether the operator says how many people it serves.
+    /// Whether the operator states how many people it serves.
     pub says_people: bool,
 }
 
@@ -35,18 +35,18 @@ pub struct Public<'session> {
 pub struct Forecast {
     /// By table.
     people: Vec<Vec<f64>>,
-    /// What it was made of, in words.
+    /// A description of its source.
     pub source: String,
 }
 
-/// The bins that each column is confined to.
+/// The bins that each column is restricted to.
 type Confined<'plan> = BTreeMap<Dimension, &'plan [String]>;
 
 impl Forecast {
-    /// The forecast of a plan; `None` where nothing public tells of its columns.
+    /// The forecast for a plan; `None` if no public data cover its columns.
     ///
     /// # Errors
-    /// A fault when a release is not what was published.
+    /// A fault when a release differs from what was published.
     pub fn of(plan: &PrivatePlan, public: &Public<'_>) -> Result<Option<Self>> {
         let confined: Confined<'_> =
             plan.filters.iter().map(|it| (it.dimension, &it.bins[..])).collect();
@@ -61,7 +61,7 @@ impl Forecast {
         for (family, marginal) in plan.marginals() {
             let own = PrivatePlan::dimensions(family, marginal);
             let all: BTreeSet<Dimension> = own.iter().chain(confined.keys()).copied().collect();
-            // Two kinds of places of the home need not cross.
+            // Two levels of home place are not necessarily nested or crossed, so there is no forecast.
             if all.iter().filter(|it| it.is_home()).count() > 1 {
                 return Ok(None);
             }
@@ -87,7 +87,7 @@ impl Forecast {
         Ok(Some(Self { people, source }))
     }
 
-    /// The expected share of published cells, 0 to 1, where the tables are drawn as `plan` says.
+    /// The expected share of published cells, 0 to 1, with the noise of `plan`.
     ///
     /// # Errors
     /// `P05` when a table has no mechanism.
@@ -102,7 +102,7 @@ impl Forecast {
     }
 }
 
-/// The population's share of each combination of the bins of `rest` that are groups of their own.
+/// The population share of each combination of those bins of `rest` that form separate groups.
 fn shares(
     plan: &PrivatePlan,
     public: &Public<'_>,
@@ -123,13 +123,13 @@ fn shares(
     for labels in combinations {
         let grouped = rest.iter().zip(&labels).filter(|it| own.contains(it.0));
         let share = shares.entry(grouped.map(|it| *it.1).collect()).or_default();
-        // No census tells of those of whom a value is not known.
+        // The census has no figure for people with an unknown value.
         *share += public.expected.people(rest, &labels).unwrap_or_default() / whole;
     }
     shares.into_values().collect()
 }
 
-/// How well a table suits: the most columns of the question, then the fewest others, then the most people published.
+/// How well a table fits: the most columns of the question, then the fewest others, then the most people published.
 type Suits = (Reverse<usize>, usize, Reverse<i64>);
 
 /// The newest release of a product.
@@ -138,7 +138,7 @@ struct Newest {
     period: String,
     keys: Vec<(Dimension, StringArray)>,
     people: Int64Array,
-    /// The columns that each table is by, and its rows.
+    /// The dimensions and rows of each table.
     levels: Vec<(BTreeSet<Dimension>, Vec<usize>)>,
 }
 
@@ -168,7 +168,7 @@ impl Newest {
         Some(Self { product, period, keys, people, levels })
     }
 
-    /// The table that suits a question by these columns best, of those that have all its columns of rows.
+    /// The table that best fits a question by these columns, among those that have all its row dimensions.
     fn best(&self, all: &BTreeSet<Dimension>) -> Option<(Suits, usize)> {
         let suits = |(at, (by, rows)): (usize, &(BTreeSet<Dimension>, Vec<usize>))| {
             let has_rows = all.iter().all(|it| it.partitions_people() || by.contains(it));
@@ -180,7 +180,7 @@ impl Newest {
         self.levels.iter().enumerate().filter_map(suits).min()
     }
 
-    /// The people of a table's cells, where only the columns of `own` are groups; none where it hid them.
+    /// The counts of a table's cells, grouped only by the columns of `own`; none for suppressed cells.
     fn people(&self, level: usize, own: &[Dimension], confined: &Confined<'_>) -> Vec<f64> {
         let (by, rows) = &self.levels[level];
         let keys: Vec<_> = self.keys.iter().filter(|it| by.contains(&it.0)).collect();

@@ -31,12 +31,12 @@ use crate::error::{Error, Result};
 const COST: &str = "dp_cost";
 const BUDGET: &str = "dp_budget";
 
-/// The lower edge of a number's interval.
+/// The lower bound of a number's interval.
 pub const LO: &str = "lo";
-/// The upper edge of a number's interval.
+/// The upper bound of a number's interval.
 pub const HI: &str = "hi";
 
-/// A function in whose place a column is put.
+/// A function that is replaced by a column.
 #[derive(Debug, PartialEq, Eq, Hash)]
 struct Edge {
     name: &'static str,
@@ -61,7 +61,7 @@ impl ScalarUDFImpl for Edge {
     }
 }
 
-/// What the first two functions answer.
+/// Supplies the values of `dp_cost` and `dp_budget`.
 pub trait Told {
     /// What a statement would cost now, in words.
     ///
@@ -76,7 +76,7 @@ pub trait Told {
     fn budget(&self) -> Result<String>;
 }
 
-/// What the two functions answered.
+/// The values that the two functions returned.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Values {
     /// By statement: what it would cost.
@@ -98,7 +98,7 @@ fn missing() -> Error {
     Error::fault(Code::F03, "the ledger was not asked what the statement asks of it")
 }
 
-/// What the two functions answer wherever a plan calls them.
+/// Collects the values of the two functions for every call in a plan.
 ///
 /// # Errors
 /// As [`filled`].
@@ -108,7 +108,7 @@ pub fn told(plan: LogicalPlan, session: &dyn Told) -> Result<Values> {
     Ok(asked.values.into_inner())
 }
 
-/// Asks the session, and keeps what it says.
+/// Asks the session and records its replies.
 struct Asked<'session> {
     session: &'session dyn Told,
     values: RefCell<Values>,
@@ -128,7 +128,7 @@ impl Told for Asked<'_> {
     }
 }
 
-/// The statements whose cost a statement asks.
+/// The statements whose cost a statement asks for.
 #[must_use]
 pub fn costed(statement: &Statement) -> Vec<String> {
     struct Costed(Vec<String>);
@@ -149,7 +149,7 @@ pub fn costed(statement: &Statement) -> Vec<String> {
     }
     let mut costed = Costed(Vec::new());
     if let Statement::Statement(own) = statement {
-        // Nothing in the walk ends it.
+        // The visitor never breaks.
         let _ = own.visit(&mut costed);
     }
     costed.0
@@ -181,7 +181,7 @@ pub fn known() -> Vec<ScalarUDF> {
 /// The plan with the values of the two functions in it.
 ///
 /// # Errors
-/// `Q02` for a cost of something else than text; what `told` says.
+/// `Q02` if the argument of a cost is not text; any error from `told`.
 pub fn filled(plan: LogicalPlan, told: &dyn Told) -> Result<LogicalPlan> {
     let value = |expression: Expr| {
         let Expr::ScalarFunction(ScalarFunction { func, args }) = &expression else {

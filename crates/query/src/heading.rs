@@ -1,8 +1,8 @@
-//! What columns are called that a statement gives no name: as PostgreSQL calls them.
+//! Names unnamed result columns as PostgreSQL does.
 //!
-//! `COUNT(*)` is `count`, `1 + 1` is `?column?`. Inside a statement such a name can be used, as by ORDER BY or by what
-//! stands around a subquery. PostgreSQL may call two columns alike; here the second has a number behind it, and its
-//! heading beside it, for the wire that speaks as PostgreSQL does. Source: PostgreSQL 16, `FigureColname`.
+//! `COUNT(*)` is `count`, `1 + 1` is `?column?`. The statement can use such a name, for example in ORDER BY or in an
+//! outer query. PostgreSQL allows duplicate column names. Here the second gets a numeric suffix and keeps its heading
+//! as metadata, for the PostgreSQL protocol. Source: PostgreSQL 16, `FigureColname`.
 
 use std::collections::{BTreeSet, HashMap};
 use std::ops::ControlFlow;
@@ -14,13 +14,13 @@ use datafusion::sql::sqlparser::ast::{
     TrimWhereField, VisitMut, VisitorMut,
 };
 
-/// The metadata of a field that holds its heading, where its name is another.
+/// The metadata key for a field's heading, if that differs from its name.
 const HEADING: &str = "heading";
 
-/// What columns are called, each where that is known; none where a column stands for several.
+/// The name of each column, where known; `None` if one item expands to several columns.
 pub type Names = Option<Vec<Option<String>>>;
 
-/// What the columns of a statement are called, whose own names are `None`.
+/// The column names of a statement; `None` for plain column references, which keep their own.
 #[must_use]
 pub fn names(statement: &Statement) -> Names {
     let Statement::Query(query) = statement else { return None };
@@ -33,7 +33,7 @@ pub fn names(statement: &Statement) -> Names {
     first(&query.body)?.projection.iter().map(name).collect()
 }
 
-/// Columns under these names; two that are called alike are told apart by a number.
+/// Applies these names to the columns; duplicates get a numeric suffix.
 #[must_use]
 pub fn headed(schema: &Schema, names: &Names) -> SchemaRef {
     let mut taken = BTreeSet::new();
@@ -55,13 +55,13 @@ pub fn headed(schema: &Schema, names: &Names) -> SchemaRef {
     Arc::new(Schema::new(fields.collect::<Vec<_>>()))
 }
 
-/// The heading of a column where several may be called alike.
+/// The heading of a column, for outputs that allow duplicate names.
 #[must_use]
 pub fn heading(field: &Field) -> &str {
     field.metadata().get(HEADING).map_or_else(|| field.name().as_str(), String::as_str)
 }
 
-/// Gives the columns of every SELECT their names, as far as no other column of it has the same.
+/// Names the columns of every SELECT, unless another of its columns has the same name.
 pub fn name_all(statement: &mut Statement) {
     let _: ControlFlow<()> = statement.visit(&mut Named);
 }
@@ -108,12 +108,12 @@ fn named(select: &mut Select) {
     }
 }
 
-/// A name as PostgreSQL has it: in small letters where it does not stand in quotes.
+/// A name as PostgreSQL folds it: lower case unless it is quoted.
 fn plain(name: &Ident) -> String {
     if name.quote_style.is_some() { name.value.clone() } else { name.value.to_lowercase() }
 }
 
-/// The SELECT whose columns a body has.
+/// The SELECT that determines the columns of a query body.
 fn first(body: &SetExpr) -> Option<&Select> {
     match body {
         SetExpr::Select(select) => Some(select),
@@ -127,7 +127,7 @@ fn unnamed(expression: &Expr) -> String {
     found(expression).map_or_else(|| "?column?".to_owned(), |it| it.0)
 }
 
-/// A name, and whether it is strong: a type or `case` gives way to it.
+/// A name, and whether it is strong: a strong name overrides a type name or `case`.
 fn found(expression: &Expr) -> Option<(String, bool)> {
     let strong = |name: &str| Some((name.to_owned(), true));
     match expression {

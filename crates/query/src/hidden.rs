@@ -1,4 +1,5 @@
-//! What the numbers of an answer are about, why some are not told, and from which size on they are: from published facts alone.
+//! Notices for an answer: what its numbers describe, why some are suppressed, and from which size they are shown. Uses
+//! only published facts.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,20 +14,20 @@ use super::answer::groups;
 use super::price::{Reading, Readings};
 use super::question::Question;
 
-/// A tenth of a percent of people's cells: less that clipping takes is no news beside any noise.
+/// A tenth of a percent of people's cells: a smaller loss by clipping is negligible compared with any noise.
 const TOLD_FROM: f64 = 0.001;
 
-/// What is told beside an answer.
+/// The notices and group counts that accompany an answer.
 pub struct Beside {
     /// The groups that the question asked for.
     pub asked: usize,
     /// Those of them that are published.
     pub shown: usize,
-    /// What its numbers are about, and why it lacks some.
+    /// What its numbers describe, and why some are missing.
     pub notes: Vec<String>,
 }
 
-/// What is told of the numbers that a question asked for, and of those that its answer does not have.
+/// The notices about the requested numbers, and about those that the answer lacks.
 #[must_use]
 pub fn beside(
     (manifest, sheet): (&Manifest, &Sheet),
@@ -36,7 +37,7 @@ pub fn beside(
     let read = |name: &str| manifest.marginals.iter().find(|it| it.name == name);
     let asked: Vec<Vec<&Row>> =
         readings.iter().flat_map(|(set, reading)| groups(sheet, set, reading)).collect();
-    // What was never loaded is not hidden.
+    // Data that was never loaded does not count as suppressed.
     let asked: Vec<_> =
         asked.into_iter().filter(|it| !it.iter().any(|row| sheet.is_missing(row))).collect();
     let shown = || asked.iter().filter(|it| it.iter().all(|row| row.people.is_some()));
@@ -132,7 +133,7 @@ pub fn beside(
     Beside { asked: asked.len(), shown: shown().count(), notes }
 }
 
-/// Says so when the median interval is over a tenth wider than was asked for; groups near the threshold have a notice of their own.
+/// A notice if the median interval is over a tenth wider than requested; groups near the threshold get a separate one.
 fn missed<'row>(within: Within, shown: impl Iterator<Item = &'row Row>) -> Option<String> {
     let reliable = shown.filter_map(|it| it.people).filter(|it| !it.near_threshold);
     let mut halves: Vec<i64> = reliable.map(|it| (it.hi - it.lo) / 2).collect();
@@ -148,10 +149,10 @@ fn missed<'row>(within: Within, shown: impl Iterator<Item = &'row Row>) -> Optio
     })
 }
 
-/// What an answer has from earlier answers and releases.
+/// What an answer reuses from earlier answers and releases.
 fn sources(manifest: &Manifest) -> Vec<String> {
     let mut notes = Vec::new();
-    // Said whether or not any record changed, so that it tells of none.
+    // The notice appears whether or not a record changed, so it reveals nothing about any record.
     notes.extend(manifest.extends.iter().map(|earlier| {
         format!(
             "these groups and their people are those of {earlier}; further aggregates were measured and charged later. \
@@ -175,7 +176,7 @@ fn sources(manifest: &Manifest) -> Vec<String> {
     notes
 }
 
-/// How far the people of places may be from those who were there.
+/// How far the count of a place may differ from the people who were really there.
 fn place_error<'row>(sheet: &Sheet, shown: impl Iterator<Item = &'row Row>) -> Option<String> {
     if !sheet.has_places() {
         return None;
@@ -198,7 +199,8 @@ fn of_masts(mut errors: Vec<u32>) -> Option<String> {
     ))
 }
 
-/// What follows from a question and the masts alone: the place error of the areas in its conditions, and the unit of its quantiles.
+/// The notices that depend only on the question and the masts: the place error of the areas in its conditions, and the
+/// unit of its quantiles.
 pub fn about(question: &Question, places: &PlaceErrors) -> impl Iterator<Item = String> + use<> {
     let is_by_area = question.sets.iter().flatten().any(|it| *it == Dimension::PresentIn);
     let areas = question.filters.get(&Dimension::PresentIn).filter(|_| !is_by_area);
@@ -212,7 +214,7 @@ pub fn about(question: &Question, places: &PlaceErrors) -> impl Iterator<Item = 
     of_masts(errors.collect()).into_iter().chain(unit)
 }
 
-/// On how many days a person may have been in a group of an answer; 0 for people, who are of no day.
+/// On how many days a person may appear in one group of an answer; 0 for the view of people, which has no days.
 fn days_of_a_group(manifest: &Manifest, (set, reading): (&Vec<Dimension>, &Reading)) -> usize {
     let Some(days) = manifest.days() else { return 0 };
     if set.contains(&Dimension::Day) {
@@ -222,7 +224,7 @@ fn days_of_a_group(manifest: &Manifest, (set, reading): (&Vec<Dimension>, &Readi
     }
 }
 
-/// The least sum that is told, as it was measured.
+/// The smallest sum that is published, as it was measured.
 fn least(sum: &SumRecord) -> Option<u64> {
     let bound = AmountClass::holding(sum.clipped_at?);
     ClippedSum::new(sum.rho.parse().ok()?, u64::MAX).ok()?.least(bound).ok()

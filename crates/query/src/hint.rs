@@ -19,13 +19,13 @@ use super::tables::PublicList;
 use super::view::{self, Meaning, column};
 use crate::error::{nearest, nearest_first};
 
-/// 400 characters: a longer statement is not written again.
+/// 400 characters: a hint does not repeat a longer statement.
 const LONGEST: usize = 400;
 
-/// So many bins are told of in full; of longer lists the nearest.
+/// Lists of up to this many bins are shown in full; for longer lists, only the nearest bins.
 const TOLD_MAX: usize = 12;
 
-/// The statement with `word` wherever `wrong` stands, as a remedy.
+/// The statement with every `wrong` replaced by `word`, as a remedy.
 #[must_use]
 pub fn with(sql: &str, wrong: &str, word: &str) -> String {
     let other = || format!("write `{word}` instead of `{wrong}`");
@@ -49,7 +49,7 @@ pub fn with(sql: &str, wrong: &str, word: &str) -> String {
     if found && whole.chars().count() <= LONGEST { format!("write  {whole}") } else { other() }
 }
 
-/// What to do about a column that is not where it was looked for.
+/// The remedy for a column that was not found.
 #[must_use]
 pub fn column_of(sql: &str, wrong: &str, known: &[String]) -> String {
     let names: Vec<&str> = known.iter().map(String::as_str).collect();
@@ -77,8 +77,7 @@ pub fn column_of(sql: &str, wrong: &str, known: &[String]) -> String {
     }
 }
 
-/// The column among `known` that is the same as `wrong`, which is its name in another table: `area` of presence is
-/// `present_in` of what is released of it.
+/// The column in `known` that another table calls `wrong`: `area` of presence is `present_in` in its released table.
 fn called_elsewhere<'name>(wrong: &str, known: &[&'name str]) -> Option<&'name str> {
     let columns = view::ALL.into_iter().flat_map(|it| it.columns);
     let pairs = columns.filter_map(|it| match it.meaning {
@@ -114,11 +113,11 @@ pub fn one_of_several(sql: &str, column: &str) -> String {
     }
 }
 
-/// The tables that a statement names, and what it calls them.
+/// The tables that a statement names, with their aliases.
 fn tables_of(sql: &str) -> Vec<TableUse> {
     let mut named = Named::default();
     for statement in Parser::parse_sql(&PostgreSqlDialect {}, sql).unwrap_or_default() {
-        // Nothing in the walk breaks off.
+        // The visitor never breaks.
         let _: ControlFlow<()> = statement.visit(&mut named);
     }
     named.0
@@ -148,7 +147,7 @@ impl Visitor for Named {
     }
 }
 
-/// What is told of a question whose conditions hold for nobody, as `site = 'a' AND site = 'b'` does.
+/// The notice for a question whose conditions match nobody, such as `site = 'a' AND site = 'b'`.
 #[must_use]
 pub fn nobody(filters: &BTreeMap<Dimension, BTreeSet<String>>) -> String {
     let empty = filters.iter().find(|it| it.1.is_empty()).map(|it| *it.0);
@@ -166,7 +165,7 @@ pub fn nobody(filters: &BTreeMap<Dimension, BTreeSet<String>>) -> String {
     )
 }
 
-/// What to do about a text that is no bin of a column.
+/// The remedy for a text that is not a bin of the column.
 #[must_use]
 pub fn bin_of(sql: &str, wrong: &str, bins: &Bins, lists: &Lists) -> String {
     let own = column(bins.dimension);
@@ -200,8 +199,8 @@ pub fn bin_of(sql: &str, wrong: &str, bins: &Bins, lists: &Lists) -> String {
     }
 }
 
-/// The bin that somebody meant who slipped in a name. Codes and bands that differ by a letter are other people, and sites
-/// are told by what stands before their first point: bbc.com is bbc.co.uk, and not bt.com.
+/// The bin that a misspelt name probably means. Codes and bands that differ by one letter denote other people. Sites
+/// are matched by the part before their first dot: bbc.com matches bbc.co.uk, not bt.com.
 fn slip<'name>(wrong: &str, texts: &[&'name str]) -> Option<&'name str> {
     let Some((label, rest)) = wrong.split_once('.') else {
         let is_name = wrong.len() > 3 && !wrong.contains(|it: char| it.is_ascii_digit());
@@ -217,7 +216,7 @@ fn slip<'name>(wrong: &str, texts: &[&'name str]) -> Option<&'name str> {
     parts().find(|it| it.1 == (guess, rest)).map(|it| it.0)
 }
 
-/// What to write for a place of another level than the column has.
+/// The remedy for a place whose level differs from the column's.
 fn at_level(own: &str, place: &Placed, bins: &Bins, lists: &Lists) -> String {
     let word = |level: Level| lists.words.get(&level).copied().unwrap_or_else(|| level.name());
     let (code, level) = (&place.code, word(place.level));
@@ -263,7 +262,7 @@ pub fn nearest_bins(wrong: &str, bins: &Bins) -> String {
     format!("one of {} values; the closest are {}", texts.len(), near.join(", "))
 }
 
-/// What to write for an hour that was written as something else than a whole number.
+/// The remedy for an hour that is not written as an integer.
 #[must_use]
 pub fn hour(sql: &str, wrong: &str) -> Option<String> {
     let text = wrong.trim_matches('\'').trim().to_ascii_lowercase();

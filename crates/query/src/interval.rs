@@ -1,8 +1,9 @@
-//! Puts the interval of each number beside an answer, where the number leaves as it was released.
+//! Adds the confidence interval of each released number that reaches the result unchanged.
 //!
-//! A statement whose top is a chain of projections, names, filters, joins, windows, `UNION ALL`, sorts and limits over questions gets, behind
-//! its own columns, `<name>_lo` and `<name>_hi` for each released number among them, where whoever asks wants them. Any
-//! other shape keeps its columns: nothing computed has an interval of its own. `lo(n)` and `hi(n)` name an edge in any such chain.
+//! If the caller wants intervals, and the statement is a chain of projections, aliases, filters, joins, windows,
+//! `UNION ALL`, sorts and limits over questions, it gets the columns `<name>_lo` and `<name>_hi` for each released
+//! number, after its own columns. Any other shape keeps its columns: computed values have no interval. `lo(n)` and
+//! `hi(n)` refer to the bounds in any such chain.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,22 +20,22 @@ use super::refusal::{carry, refuse};
 use super::rule::aggregate;
 use super::tables::is_slot;
 
-/// What ends the name of a lower edge.
+/// The suffix of a lower bound's name.
 pub const LOW: &str = "_lo";
-/// What ends the name of an upper edge.
+/// The suffix of an upper bound's name.
 pub const HIGH: &str = "_hi";
 
-/// Columns that have an interval, and the columns of its edges.
+/// Columns that have an interval, and the columns of their bounds.
 type Edges = BTreeMap<Column, (Column, Column)>;
 
 /// The notice for a statement that returns no interval although intervals are switched on.
 pub const NO_INTERVALS: &str = "the numbers contain noise, but this result has no intervals: they are not carried through \
                                 calculations, grouping, DISTINCT or most set operations. Select lo(…) and hi(…) of each aggregate to get them";
 
-/// The statement with the edges that it names in their place, and intervals behind its columns where they are wanted.
+/// Replaces `lo` and `hi` calls with their columns, and appends the intervals if they are wanted.
 ///
 /// # Errors
-/// `Q10` for an edge of what has none; the planner's, when a node cannot be put together again.
+/// `Q10` for the bound of a value that has no interval; the planner's error when a node cannot be rebuilt.
 pub fn with_intervals(plan: LogicalPlan, are_wanted: bool) -> Result<LogicalPlan> {
     let names_edges = names_edges(&plan)?;
     if !are_wanted && !names_edges {
@@ -58,7 +59,7 @@ pub fn with_intervals(plan: LogicalPlan, are_wanted: bool) -> Result<LogicalPlan
     }
 }
 
-/// Whether a statement names an edge or can have one behind its columns.
+/// Whether a statement refers to an interval bound, or can have bounds appended.
 ///
 /// # Errors
 /// As [`with_intervals`].
@@ -77,7 +78,7 @@ fn names_edges(plan: &LogicalPlan) -> Result<bool> {
     })
 }
 
-/// Which edge an expression names, and of what.
+/// The bound that an expression refers to, and its argument.
 fn edge_of(expression: &Expr) -> Option<(bool, &Expr)> {
     let Expr::ScalarFunction(call) = expression else { return None };
     match (call.func.name(), &call.args[..]) {
@@ -95,7 +96,7 @@ fn no_edge() -> DataFusionError {
     )
 }
 
-/// An expression with the columns of edges where it names them.
+/// An expression with each reference to a bound replaced by its column.
 fn placed(expression: &Expr, edges: &Edges) -> Result<Expr> {
     let name = NamePreserver::new_for_projection().save(expression);
     let placed = expression.clone().transform_up(|it| {
@@ -106,7 +107,7 @@ fn placed(expression: &Expr, edges: &Edges) -> Result<Expr> {
     Ok(if placed.transformed { name.restore(placed.data) } else { placed.data })
 }
 
-/// The plan with edges as further columns; `None` where it is no chain over slots.
+/// The plan with the bounds as extra columns; `None` if it is not a chain over slots.
 fn widen(plan: &LogicalPlan) -> Result<Option<(LogicalPlan, Edges)>> {
     match plan {
         LogicalPlan::Projection(projection) => match projection.input.as_ref() {
@@ -138,7 +139,7 @@ fn widen(plan: &LogicalPlan) -> Result<Option<(LogicalPlan, Edges)>> {
     }
 }
 
-/// Answers below each other keep their edges, if all have them in the same columns.
+/// A union keeps the bounds if all its branches have them in the same columns.
 fn united(union: &Union) -> Result<Option<(LogicalPlan, Edges)>> {
     let (mut inputs, mut layouts) = (Vec::new(), BTreeSet::new());
     for input in &union.inputs {
@@ -156,7 +157,7 @@ fn united(union: &Union) -> Result<Option<(LogicalPlan, Edges)>> {
     Ok(Some((LogicalPlan::Union(wide), edges)))
 }
 
-/// Answers beside each other, or beside what is free: each number keeps its edges.
+/// A join of answers, or of an answer and free data: each number keeps its bounds.
 fn joined(join: &Join) -> Result<Option<(LogicalPlan, Edges)>> {
     let keeps_both = matches!(
         join.join_type,
@@ -177,7 +178,7 @@ fn joined(join: &Join) -> Result<Option<(LogicalPlan, Edges)>> {
     let (kind, constraint) = (join.join_type, join.join_constraint);
     let (left, right) = (left.into(), right.into());
     let nulls = (join.null_equality, join.null_aware);
-    // Two answers without names of their own have columns of one name.
+    // Two answers without aliases have columns of the same name.
     let joined = Join::try_new(left, right, on, filter, kind, constraint, nulls.0, nulls.1);
     Ok(joined.ok().map(|it| (LogicalPlan::Join(it), edges)))
 }
@@ -189,7 +190,7 @@ fn above(
     widen(input)?.map(|(input, edges)| Ok((node(input, &edges)?, edges))).transpose()
 }
 
-/// A name for a subquery or a common table, which all of its columns get.
+/// An alias of a subquery or common table expression, which qualifies all its columns.
 fn named(alias: &SubqueryAlias) -> Result<Option<(LogicalPlan, Edges)>> {
     let Some((input, below)) = widen(&alias.input)? else { return Ok(None) };
     let names: Vec<&String> = input.schema().fields().iter().map(|it| it.name()).collect();
@@ -202,7 +203,7 @@ fn named(alias: &SubqueryAlias) -> Result<Option<(LogicalPlan, Edges)>> {
     Ok(Some((LogicalPlan::SubqueryAlias(named), edges.collect())))
 }
 
-/// The slot's own projection: `c3` is named as the aggregate was, its edges after it.
+/// The slot's own projection: `c3` gets the aggregate's name, and its bounds are named after it.
 fn leaf(projection: &Projection) -> Result<(LogicalPlan, Edges)> {
     let scanned = projection.input.schema();
     let (mut expressions, mut edges) = (projection.expr.clone(), Edges::new());
@@ -226,7 +227,7 @@ fn project(projection: &Projection) -> Result<Option<(LogicalPlan, Edges)>> {
     let names = projection.schema.columns();
     for (at, (expression, named)) in projection.expr.iter().zip(&names).enumerate() {
         let Some((low, high)) = bare(expression).and_then(|it| below.get(it)) else { continue };
-        // `b.n` beside `a.n` is headed `n_2`.
+        // If `a.n` is also selected, `b.n` gets the heading `n_2`.
         let base = match names
             .iter()
             .take(at)
@@ -253,7 +254,7 @@ fn project(projection: &Projection) -> Result<Option<(LogicalPlan, Edges)>> {
     Ok(Some((LogicalPlanBuilder::from(input).project(expressions)?.build()?, edges)))
 }
 
-/// The name of a number for the names of its edges: `count` of `count(DISTINCT visit.subscriber_id)`.
+/// The base name for a number's bounds: `count` for `count(DISTINCT visit.subscriber_id)`.
 fn plain(name: &str) -> &str {
     match name.split_once('(') {
         Some(("count", rest)) if rest.starts_with("DISTINCT") => "people",

@@ -52,7 +52,7 @@ mod work;
 #[cfg(test)]
 mod tests;
 
-// What `crate::error` is in every room: the crate of errors.
+// Makes `crate::error` refer to the error crate in every module.
 use ::error;
 
 pub use catalog::{Database, Described, Free, PROTECTED, RELEASED, may_be_table, sql_type};

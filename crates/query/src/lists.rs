@@ -1,4 +1,4 @@
-//! Lists and arrays as PostgreSQL reads them: a test stays unknown where they contain NULL.
+//! Lists and arrays with PostgreSQL's semantics: a test stays unknown if they contain NULL.
 //!
 //! No expression is copied here. Copies of copies would double with each level of a statement.
 //! Source: PostgreSQL 16, 9.19 (array functions), 9.24 (row and array comparisons).
@@ -16,7 +16,7 @@ use datafusion::logical_expr::{
     Volatility,
 };
 
-/// A test against a list or an array that stays unknown where PostgreSQL's is.
+/// A test against a list or an array that is unknown whenever it is in PostgreSQL.
 pub(super) fn with_null(expression: Expr) -> Transformed<Expr> {
     let is_equality = |it: &Expr| matches!(it, Expr::BinaryExpr(it) if it.op == Operator::Eq && it.left.as_literal().or(it.right.as_literal()).is_some());
     Transformed::yes(match expression {

@@ -1,7 +1,7 @@
-//! Arithmetic on answers and released tables as PostgreSQL has it: another number is never told.
+//! Arithmetic on answers and released tables with PostgreSQL's semantics: it never returns a different number.
 //!
-//! A sum of whole numbers is `numeric` there, so a quotient with one is not cut; a cast to a whole number rounds; what does not
-//! fit or is divided by nothing is an error. Here such a quotient is `double precision`, which has 15 digits.
+//! In PostgreSQL a sum of integers is `numeric`, so a division that involves one is not truncated. A cast to an integer
+//! rounds. Overflow and division by zero are errors. Here such a quotient is `double precision`, which has 15 digits.
 //! Source: PostgreSQL 16, 9.3 (operators), 9.21 (types of aggregates).
 
 use std::collections::HashMap;
@@ -37,7 +37,7 @@ use super::lists::{dimensions, with_null};
 use super::total::TOTAL;
 use super::unlike::{check_alike, check_bound, check_null, check_pattern, exact_percentile};
 
-/// What marks a column whose whole numbers come of a sum: `numeric` in PostgreSQL.
+/// Marks a column whose integers come from a sum: `numeric` in PostgreSQL.
 const SUM: &str = "sum";
 
 /// The mark of such a column, in the metadata of its field.
@@ -46,13 +46,13 @@ pub fn mark_of_sum() -> HashMap<String, String> {
     HashMap::from([(SUM.to_owned(), String::new())])
 }
 
-/// A plan whose arithmetic is PostgreSQL's.
+/// Rewrites a plan to use PostgreSQL's arithmetic.
 ///
 /// # Errors
-/// The planner's, when a node cannot be put together again; what is not supported.
+/// The planner's error when a node cannot be rebuilt; an error for unsupported constructs.
 pub fn as_postgresql(plan: LogicalPlan) -> Result<LogicalPlan> {
     let plan = rewritten(plan)?.data;
-    // Columns are of the types that they will have: clients read what they are told.
+    // Columns get their final types now: clients decode values by the announced type.
     let plan = Analyzer::new().execute_and_check(plan, &ConfigOptions::default(), |_, _| {})?;
     written(plan).map(|it| it.data)
 }
@@ -108,7 +108,7 @@ fn rewritten(plan: LogicalPlan) -> Result<Transformed<LogicalPlan>> {
     if !matches!(plan, LogicalPlan::Union(_)) {
         return Ok(Transformed::yes(plan));
     }
-    // A union forgets what marks a column of one side.
+    // A union drops the mark that a column has on one side.
     let is_marked = |at: usize| {
         plan.inputs().iter().any(|it| it.schema().field(at).metadata().contains_key(SUM))
     };
@@ -127,7 +127,7 @@ struct Below {
 }
 
 impl Below {
-    /// Whether an expression of whole numbers is `numeric` in PostgreSQL.
+    /// Whether an integer expression is `numeric` in PostgreSQL.
     fn is_sum(&self, expression: &Expr) -> bool {
         let any = |all: &[Expr]| all.iter().any(|it| self.is_sum(it));
         let of_rows = |name: &str, arguments: &[Expr]| match name {
@@ -161,7 +161,7 @@ impl Below {
         }
     }
 
-    /// Whether whole numbers are of 64 bits in PostgreSQL: those that are written are of 32 where they fit.
+    /// Whether an integer expression has 64 bits in PostgreSQL: literals have 32 if they fit.
     fn is_long(&self, expression: &Expr) -> bool {
         let is_long = |it: &Expr| match it {
             Expr::Column(_) | Expr::Cast(_) => self.kind(it) == DataType::Int64,
@@ -169,7 +169,7 @@ impl Below {
             Expr::AggregateFunction(_) | Expr::WindowFunction(_) | Expr::ScalarSubquery(_) => true,
             _ => false,
         };
-        // Whatever it is of, it is a short number.
+        // The result has 32 bits, whatever the arguments are.
         let is_short = |it: &Expr| match it {
             Expr::ScalarFunction(call) => SHORT.contains(&call.func.name()),
             Expr::BinaryExpr(it) => self.kind(&it.left) == DataType::Date32,
@@ -181,7 +181,7 @@ impl Below {
             if is_short(own) {
                 return Ok(TreeNodeRecursion::Jump);
             }
-            // What it is cast to, or comes to, and not what it is of.
+            // The type of the cast or result counts, not that of the operands.
             if let Expr::Cast(cast) = it
                 && cast.field.data_type().is_integer()
             {
@@ -199,7 +199,7 @@ impl Below {
         looked.is_err() || found
     }
 
-    /// Whether a number with a point is `double precision` in PostgreSQL, and not `numeric`, as what is written is.
+    /// Whether a fractional number is `double precision` in PostgreSQL, and not `numeric` like a literal.
     fn is_double(&self, expression: &Expr) -> bool {
         let is_double = |it: &Expr| match it {
             Expr::Column(_) => self.kind(it).is_floating() && !self.is_sum(it),
@@ -213,13 +213,14 @@ impl Below {
         expression.get_type(&self.schema).unwrap_or(DataType::Null)
     }
 
-    /// The whole number next to one with a point.
+    /// Rounds a fractional number to the nearest integer.
     fn nearest(&self, of: Expr) -> Expr {
         let func = Arc::clone(if self.is_double(&of) { &EVEN } else { &NEAREST });
         Expr::ScalarFunction(ScalarFunction { func, args: vec![of] })
     }
 
-    /// Numbers that are compared: what is `numeric` in PostgreSQL by the digits that it is written with, so that 0.1 + 0.2 is 0.3.
+    /// Operands of a comparison: values that are `numeric` in PostgreSQL compare by their decimal digits, so that 0.1 +
+    /// 0.2 is 0.3.
     fn compared<const N: usize>(&self, all: [Expr; N]) -> Transformed<[Expr; N]> {
         let is_computed = |it: &Expr| {
             self.kind(it).is_floating() && !matches!(it, Expr::Literal(..) | Expr::Column(_))
@@ -237,18 +238,18 @@ impl Below {
         }))
     }
 
-    /// An operator between two that are PostgreSQL's already, as PostgreSQL has it.
+    /// Gives a binary operator PostgreSQL's semantics; its operands already have them.
     fn beside(&self, own: BinaryExpr) -> Result<Transformed<Expr>> {
         let BinaryExpr { left, op, right } = own;
         let kinds = (self.kind(&left), self.kind(&right));
         let is_length = |it: &DataType| matches!(it, DataType::Interval(_));
         let is_any_length = |it: &DataType| is_length(it) || matches!(it, DataType::Duration(_));
         let again = |left, right| Expr::BinaryExpr(BinaryExpr { left, op, right });
-        // A day and a length of time are a time.
+        // A date plus an interval is a timestamp.
         if kinds.0 == DataType::Date32 && is_length(&kinds.1) {
             return Ok(Transformed::yes(again(Box::new(Expr::Cast(Cast::new(left, TIME))), right)));
         }
-        // Part by part they are compared here: a month is more than 31 days.
+        // The engine compares intervals field by field: a month would be more than 31 days.
         if is_any_length(&kinds.0)
             && is_any_length(&kinds.1)
             && (is_length(&kinds.0) || is_length(&kinds.1))
@@ -256,7 +257,7 @@ impl Below {
             return not_impl_err!("intervals beside each other: compare dates, or numbers of days");
         }
         if op.supports_propagation() {
-            // What is written in quotes is of the other's type.
+            // A quoted literal takes the type of the other operand.
             if ![&left, &right].iter().any(|it| matches!(***it, Expr::Literal(..))) {
                 check_alike((&kinds.0, &kinds.1), false)?;
             }
@@ -279,10 +280,10 @@ impl Below {
         Ok(Transformed::yes(Expr::ScalarFunction(ScalarFunction { func, args })))
     }
 
-    /// An expression whose parts are PostgreSQL's already, as PostgreSQL has it.
+    /// Gives an expression PostgreSQL's semantics; its parts already have them.
     fn other(&self, expression: Expr) -> Result<Transformed<Expr>> {
         Ok(match expression {
-            // Ranks have no sign here.
+            // Ranks are unsigned here.
             Expr::Column(_) if self.kind(&expression) == DataType::UInt64 => {
                 Transformed::yes(Expr::Cast(Cast::new(Box::new(expression), DataType::Int64)))
             }
@@ -338,7 +339,7 @@ impl Below {
                 let func = Arc::clone(if func.name() == "round" { &TO_PLACES } else { &CUT });
                 Transformed::yes(Expr::ScalarFunction(ScalarFunction { func, args }))
             }
-            // A logarithm to any base is one by another, and neither of nothing.
+            // A logarithm to any base is a quotient of two logarithms, and neither argument may be zero.
             Expr::ScalarFunction(ScalarFunction { func, args })
                 if func.name() == "log" && args.len() == 2 =>
             {
@@ -350,7 +351,7 @@ impl Below {
                 let func = Arc::clone(&QUOTIENT);
                 Transformed::yes(Expr::ScalarFunction(ScalarFunction { func, args }))
             }
-            // No number comes of the logarithm of nothing, or the root of less.
+            // The logarithm of zero and the root of a negative number are undefined.
             Expr::ScalarFunction(call) if LIMITED.contains(&call.func.name()) => {
                 let is_logarithm = call.func.name().starts_with('l');
                 let func = Arc::clone(if is_logarithm { &LOGARITHM } else { &FINITE });
@@ -389,7 +390,7 @@ const MICROSECONDS: DataType = DataType::Duration(TimeUnit::Microsecond);
 /// A time without a zone.
 const TIME: DataType = DataType::Timestamp(TimeUnit::Microsecond, None);
 
-/// Functions that say something else in PostgreSQL.
+/// Functions that behave differently in PostgreSQL.
 const OTHERWISE: [&str; 7] = [
     "array_length",
     "array_ndims",
@@ -400,10 +401,10 @@ const OTHERWISE: [&str; 7] = [
     "to_timestamp",
 ];
 
-/// Functions whose numbers have a point in PostgreSQL, also when they are whole.
+/// Functions that return a fractional type in PostgreSQL, even for whole numbers.
 const NUMERIC: [&str; 6] = ["ceil", "date_part", "factorial", "floor", "round", "trunc"];
 
-/// Functions whose numbers are of 32 bits in PostgreSQL, whatever they are of.
+/// Functions that return 32-bit integers in PostgreSQL, whatever their arguments.
 const SHORT: [&str; 11] = [
     "array_length",
     "array_ndims",
@@ -419,7 +420,7 @@ const SHORT: [&str; 11] = [
 ];
 
 impl Below {
-    /// The call of one of [`OTHERWISE`] that says what PostgreSQL's does.
+    /// Rewrites a call of one of [`OTHERWISE`] to return what PostgreSQL returns.
     fn called(&self, call: ScalarFunction) -> Result<Transformed<Expr>> {
         let ScalarFunction { func, mut args } = call;
         let kinds: Vec<DataType> = args.iter().map(|it| self.kind(it)).collect();
@@ -430,31 +431,31 @@ impl Below {
             _ => String::new(),
         };
         match func.name() {
-            // There is no length of nothing.
+            // An empty array has no length.
             "array_length" => {
                 let length = Box::new(Expr::ScalarFunction(ScalarFunction { func, args }));
                 let length = Expr::Cast(Cast::new(length, DataType::Int64));
                 return Ok(Transformed::yes(nullif(length, lit(0_i64))));
             }
-            // Nor has it dimensions.
+            // It has no dimensions either.
             "array_ndims" => {
                 let all = Box::new(dimensions(ScalarFunction { func, args }));
                 return Ok(Transformed::yes(Expr::Cast(Cast::new(all, DataType::Int64))));
             }
-            // A short number has eight digits at most, also below nought.
+            // A 32-bit integer has at most eight digits, even if it is negative.
             "to_hex" if args.first().is_some_and(|it| !self.is_long(it)) => {
                 if let Some(number) = args.first_mut() {
                     let short = std::mem::take(number);
                     *number = binary_expr(short, Operator::BitwiseAnd, lit(0xffff_ffff_i64));
                 }
             }
-            // It is of a zone.
+            // The result has a time zone.
             "to_timestamp" if kinds.first().is_some_and(DataType::is_numeric) => {
                 let time = Box::new(Expr::ScalarFunction(ScalarFunction { func, args }));
                 let of = DataType::Timestamp(TimeUnit::Microsecond, Some("+00:00".into()));
                 return Ok(Transformed::yes(Expr::Cast(Cast::new(time, of))));
             }
-            // A length of time between two others has days, and what is beside them.
+            // The difference of two timestamps consists of days and a remainder.
             "date_part"
                 if matches!(kinds.get(1), Some(DataType::Duration(_))) && part != "epoch" =>
             {
@@ -475,7 +476,7 @@ impl Below {
                 };
                 return Ok(Transformed::yes(binary_expr(rest, Operator::Divide, lit(unit))));
             }
-            // Seconds have parts.
+            // Seconds include fractions.
             "date_part" if ["second", "seconds"].contains(&part.as_str()) => {
                 if let Some(first) = args.first_mut() {
                     *first = lit("microsecond");
@@ -491,7 +492,7 @@ impl Below {
                     *day = Expr::Cast(Cast::new(Box::new(std::mem::take(day)), of));
                 }
             }
-            // `$` is a letter, and `\&` what was found.
+            // `$` is a literal character, and `\&` is the match.
             "regexp_replace" => {
                 if let Some(by) = args.get_mut(2) {
                     let letters = replace(std::mem::take(by), lit("$"), lit("$$"));
@@ -534,7 +535,7 @@ fn written(plan: LogicalPlan) -> Result<Transformed<LogicalPlan>> {
     if plan.transformed { plan.map_data(LogicalPlan::recompute_schema) } else { Ok(plan) }
 }
 
-/// Numbers with a point, as text.
+/// Formats fractional numbers as text.
 static NUMBER_TEXT: Function = LazyLock::new(|| {
     let text = |all: &[ArrayRef]| -> Result<ArrayRef> {
         let [numbers] = all else { return not_impl_err!("one number is written") };
@@ -563,7 +564,7 @@ static TIME_TEXT: Function = LazyLock::new(|| {
     )))
 });
 
-/// A number with a point as PostgreSQL writes it: with as few digits as tell it from any other.
+/// Formats a fractional number as PostgreSQL does: with the fewest digits that identify it.
 fn written_number(number: f64) -> String {
     if !number.is_finite() {
         let name = if number.is_nan() { "NaN" } else { "Infinity" };
@@ -582,7 +583,7 @@ fn written_number(number: f64) -> String {
 /// Times as PostgreSQL writes them.
 ///
 /// # Errors
-/// Arrow's, of what is no time; an overflow beyond the year 9999.
+/// An Arrow error for values that are not times; an overflow beyond the year 9999.
 pub fn times_as_text(times: &dyn Array) -> Result<StringArray> {
     let has_zone = matches!(times.data_type(), DataType::Timestamp(_, Some(_)));
     let micros = cast(times, &TIME)?;
@@ -607,7 +608,7 @@ fn subquery(own: Subquery, is_value: bool) -> Result<Subquery> {
 
 type Function = LazyLock<Arc<ScalarUDF>>;
 
-/// A quotient of numbers with a point, which is none of nothing.
+/// Floating-point division, which fails on a zero divisor.
 static QUOTIENT: Function = LazyLock::new(|| {
     function("divided", 2, DataType::Float64, |all| {
         let [one, other] = all else { return not_impl_err!("a quotient is of two") };
@@ -620,12 +621,12 @@ static QUOTIENT: Function = LazyLock::new(|| {
     })
 });
 
-/// Operators of whole numbers, whose results fit or are errors.
+/// Integer operators that fail on overflow.
 static PLUS: Function = LazyLock::new(|| whole("plus", numeric::add));
 static MINUS: Function = LazyLock::new(|| whole("minus", numeric::sub));
 static TIMES: Function = LazyLock::new(|| whole("times", numeric::mul));
 
-/// The nearest whole number, of two the one farther from nothing, as `numeric` has it, or the even one, as `double precision`.
+/// Rounds to the nearest integer: ties away from zero for `numeric`, to even for `double precision`.
 static NEAREST: Function = LazyLock::new(|| rounded("nearest", f64::round));
 static EVEN: Function = LazyLock::new(|| rounded("nearest_even", f64::round_ties_even));
 
@@ -636,9 +637,9 @@ fn rounded(name: &str, by: fn(f64) -> f64) -> Arc<ScalarUDF> {
     })
 }
 
-/// A number to so many places behind its point, by the digits that it is written with: 1.005 is 1.01, as `numeric` has it.
+/// Rounds to a number of decimal places, by decimal digits: 1.005 becomes 1.01, as for `numeric`.
 static TO_PLACES: Function = LazyLock::new(|| places("to_places", f64::round));
-/// The same with the digits behind those left out.
+/// The same, but truncating.
 static CUT: Function = LazyLock::new(|| places("cut", f64::trunc));
 
 fn places(name: &str, by: fn(f64) -> f64) -> Arc<ScalarUDF> {
@@ -656,16 +657,16 @@ fn places(name: &str, by: fn(f64) -> f64) -> Arc<ScalarUDF> {
     Arc::new(create_udf(name, kinds, returns, pure, Arc::new(rounded)))
 }
 
-/// A number with so many digits behind its point, which `by` makes a whole one of those in front.
+/// Reduces a number to `places` decimal places; `by` rounds the shifted number to an integer.
 fn to_places(number: f64, places: i64, by: fn(f64) -> f64) -> f64 {
-    // What was computed has 15 digits that are its own.
+    // A computed value has 15 significant digits.
     let text = format!("{number:.14e}");
     let Some((digits, power)) = text.split_once('e') else { return number };
     let (Ok(power), Ok(places)) = (power.parse::<i32>(), i32::try_from(places.clamp(-400, 400)))
     else {
         return number;
     };
-    // What is written is an exact fraction of ten: moved, rounded and moved back it stays one.
+    // Decimal text is an exact decimal fraction, and stays one when it is shifted, rounded and shifted back.
     let moved = by(format!("{digits}e{}", power + places).parse::<f64>().unwrap_or(number));
     format!("{moved:e}")
         .split_once('e')
@@ -675,11 +676,11 @@ fn to_places(number: f64, places: i64, by: fn(f64) -> f64) -> f64 {
         .unwrap_or(number)
 }
 
-/// Functions that some numbers have no value of.
+/// Functions that are undefined for some numbers.
 const LIMITED: [&str; 10] =
     ["acos", "acosh", "asin", "atanh", "exp", "ln", "log", "log10", "power", "sqrt"];
 
-/// A number, which is one.
+/// Checks that a number is finite.
 static FINITE: Function = LazyLock::new(|| {
     valued("finite", f64::is_finite, "a function overflows, or has no value here")
 });
@@ -698,7 +699,7 @@ fn valued(name: &str, is_one: fn(f64) -> bool, otherwise: &'static str) -> Arc<S
     })
 }
 
-/// A number by the 15 digits that all have: what was computed of written ones is one.
+/// Rounds to the 15 reliable digits, so that a value computed from literals equals its decimal result.
 static DIGITS: Function =
     LazyLock::new(|| rounded("digits", |it| format!("{it:.14e}").parse().unwrap_or(it)));
 

@@ -1,6 +1,6 @@
-//! Of which types the parameters `$1`, `$2` and so on of a statement are: that of what stands beside each.
+//! Infers the types of the parameters `$1`, `$2` and so on from the expressions next to them.
 //!
-//! Programs send a value in the form of its type, so that `LIMIT $1` is a number and `site = ANY($1)` a list of texts.
+//! Clients encode a value according to its type, so `LIMIT $1` must be a number and `site = ANY($1)` a list of texts.
 //! Source: PostgreSQL 16, 10.3 (functions), 10.5 (UNION, CASE).
 
 use std::collections::HashMap;
@@ -14,10 +14,10 @@ use datafusion::logical_expr::{BinaryExpr, Expr, ExprSchemable, LogicalPlan};
 
 type Types = HashMap<String, Option<DataType>>;
 
-/// The types of the parameters of a plan, in order; `None` where nothing says one.
+/// The parameter types of a plan, in order; `None` where no type can be inferred.
 ///
 /// # Errors
-/// The planner's, for a parameter that would have two types.
+/// The planner's error for a parameter that would have two types.
 pub fn parameter_types(plan: &LogicalPlan) -> Result<Vec<Option<DataType>>> {
     let mut types = plan.get_parameter_types()?;
     plan.apply_with_subqueries(|node| {
@@ -46,7 +46,7 @@ pub fn has_parameter(expression: &Expr) -> bool {
     expression.exists(|it| Ok(matches!(it, Expr::Placeholder(_)))).unwrap_or(false)
 }
 
-/// Notes what an expression says of the parameters that stand in it.
+/// Records the types that an expression implies for its parameters.
 fn beside(types: &mut Types, expression: &Expr, schema: &DFSchema) {
     let kind = |it: &Expr| it.get_type(schema).ok().filter(|it| !it.is_null());
     let alike = |types: &mut Types, all: &[&Expr]| {

@@ -1,8 +1,9 @@
-//! `dim_area`: every place that a code may be of, with its name and what it lies in.
+//! `dim_area`: every place that a code can denote, with its name and its parent.
 //!
-//! Codes are those of the operator's geography, cut to its coverage. A code stands there once, though levels may
-//! share one: first as a place where people are seen, on which `presence` is joined, else as the finest place.
-//! Where places cut each other, as authorities and districts do, a place lies in what holds most of its sectors.
+//! The codes come from the operator's geography, restricted to its coverage. Each code appears once, even if levels
+//! share it: as a place where people are observed (the join key of `presence`) if it is one, otherwise as the finest
+//! place. Where geographies are not nested, as with authorities and districts, a place's parent is the one that
+//! contains most of its sectors.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,9 +13,9 @@ use reference::{Geography, Level, Place, Sector};
 /// A place of a list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Placed {
-    /// Its code, as tables and views have it.
+    /// Its code, as used in tables and views.
     pub code: String,
-    /// How fine it is.
+    /// Its geographic level.
     pub level: Level,
     /// Its name; its code where it has none.
     pub name: String,
@@ -24,7 +25,7 @@ pub struct Placed {
     pub region: Option<String>,
 }
 
-/// The levels in the order in which a code is theirs, and the dimension whose list says what is covered.
+/// The levels in their order of precedence for a shared code, each with the dimension whose list gives the coverage.
 const LEVELS: [(Level, Option<Dimension>); 6] = [
     (Level::District, Some(Dimension::PresentIn)),
     (Level::Sector, Some(Dimension::Sector)),
@@ -55,7 +56,7 @@ pub fn places(geography: &Geography, codes: &Codes) -> Vec<Placed> {
     all
 }
 
-/// What places of a level lie in.
+/// The parent level of a level.
 const fn parent(level: Level) -> Option<Level> {
     match level {
         Level::Sector => Some(Level::District),
@@ -85,7 +86,7 @@ fn named(geography: &Geography, level: Level) -> Vec<Named> {
     }
 }
 
-/// For each place of a level: the code of the place of `other` that holds most of its sectors, the first of equals.
+/// For each place of a level, the code of the place of `other` that contains most of its sectors; the first on a tie.
 fn within(geography: &Geography, level: Level, other: Option<Level>) -> Vec<Option<String>> {
     let own = named(geography, level).len();
     let Some(other) = other else { return vec![None; own] };

@@ -12,12 +12,12 @@ use super::question::{Asked, Question};
 pub struct Planned {
     pub asked: Asked,
     pub priced: Priced,
-    /// The columns that its answer has in what is free.
+    /// The columns of its answer in the free part.
     pub columns: SchemaRef,
     /// What was priced: the question with its conditions in their canonical form.
     pub canonical: Question,
-    /// What is told beside its answer, whatever that is.
+    /// The notices that accompany its answer, whatever the answer is.
     pub about: Vec<String>,
-    /// Its answer, when it was found to stand: it stands from then on.
+    /// Its stored answer, once found; it does not change afterwards.
     pub stands: OnceLock<(Publication, Readings)>,
 }

@@ -53,12 +53,12 @@ use crate::error::{Error, Result};
 /// Decides statements over one database.
 pub struct Planner<'run> {
     policy: &'run Policy,
-    /// The month of questions that name no day; the newest held when absent.
+    /// The month for questions that name no day; the newest in the vault when absent.
     period: Option<Period>,
     database: Database,
-    /// Whether numbers have their intervals beside them without being asked for.
+    /// Whether intervals are added to numbers without an explicit request.
     pub intervals: bool,
-    /// How sure numbers are to be; as the policy says when absent.
+    /// The requested accuracy; the policy's default when absent.
     pub within: Option<Within>,
     released: Arc<Released>,
     context: Arc<QueryContext>,
@@ -66,7 +66,7 @@ pub struct Planner<'run> {
     runtime: &'static tokio::runtime::Runtime,
 }
 
-/// What a statement comes to: nothing was charged or read yet.
+/// The decision on a statement; nothing has been charged or read yet.
 pub struct Decision {
     pub(super) sql: String,
     pub(super) free: LogicalPlan,
@@ -74,11 +74,11 @@ pub struct Decision {
     pub(super) questions: Vec<Planned>,
     pub(super) tables: Vec<Named>,
     products: BTreeSet<String>,
-    /// What is to be known of the released tables that it reads, or could read instead.
+    /// Notices about the released tables that it reads, or could read instead.
     pub notes: Vec<String>,
-    /// Whether the plan and the cost are wanted, and not the answer.
+    /// Whether the caller wants the plan and the cost instead of the answer.
     pub explain: bool,
-    /// Whether it computes with answers, and does more than choose, order and compare them.
+    /// Whether it computes with answers, beyond selecting, sorting and comparing them.
     pub computes: bool,
 }
 
@@ -111,10 +111,10 @@ impl<'run> Planner<'run> {
         })
     }
 
-    /// Decides a statement: what is free, what is asked, what it costs; nothing is read or charged.
+    /// Decides a statement: its free part, its questions and their cost. Reads and charges nothing.
     ///
     /// # Errors
-    /// `Q…` naming the rule, the place and a way out.
+    /// `Q…` with the rule, the position and a remedy.
     pub(super) fn decide_parsed(&self, parsed: &Parsed) -> Result<Decision> {
         let (sql, explain) = (parsed.sql.as_str(), parsed.explain);
         let asking = self.asking(sql);
@@ -162,7 +162,7 @@ impl<'run> Planner<'run> {
         let paid = questions.iter().filter(|it| !it.asked.question.nothing);
         let mut notes: Vec<String> =
             uneven.chain(paid.filter_map(|it| self.for_nothing(&it.priced.plan))).collect();
-        // Questions of the same groups are told the same, once.
+        // Questions about the same groups have the same notice; show it once.
         notes.dedup();
         let mut all = questions.iter().map(|it| &it.asked.question);
         notes.extend(all.find(|it| it.nothing).map(|it| hint::nobody(&it.filters)));
@@ -177,19 +177,19 @@ impl<'run> Planner<'run> {
         self.decide_parsed(&parse(sql)?)
     }
 
-    /// A question as it would be priced if its numbers were to be as sure as this; as the policy says when absent.
+    /// Prices a question at this accuracy, or at the policy's default when absent.
     fn priced_at(&self, planned: &Planned, within: Option<Within>) -> Option<Priced> {
         let snapshot = self.context.snapshots.get(&planned.canonical.period)?;
         price(&planned.canonical, snapshot, self.policy, &Asking { within, ..self.asking("") }).ok()
     }
 
-    /// What a question would cost with surer numbers, and with less sure ones, and how much of it would be published.
+    /// The cost of a question at higher and lower accuracy, and how much of it would be published.
     ///
     /// # Errors
-    /// A fault when a release is not what was published.
+    /// A fault when a release differs from what was published.
     pub(super) fn menu(&self, planned: &Planned, census: Option<&Population>) -> Result<Menu> {
         let Policy { people, geography, coverage, .. } = self.policy;
-        // Shares of the population are the same of any number of people.
+        // Population shares do not depend on the number of people.
         let all = people.unwrap_or(prior::ANY_SIZE);
         let public = Public {
             released: &self.released,
@@ -202,7 +202,8 @@ impl<'run> Planner<'run> {
         Ok(Menu { offers, source: forecast.map(|it| it.source) })
     }
 
-    /// The same question with surer numbers, where it is of several sets: an answer to one of these answers it too.
+    /// The same question at higher accuracies, if it has several grouping sets: an answer to any of these also answers
+    /// it.
     ///
     /// # Errors
     /// `P04` for a plan whose cost overflows.
@@ -217,10 +218,10 @@ impl<'run> Planner<'run> {
         Ok(others.filter(move |it| it.plan.cost().is_ok_and(|it| it.rho > own)))
     }
 
-    /// The columns of a statement, and the types of its parameters, whatever values they will have; nothing is priced.
+    /// The columns and parameter types of a statement, for any parameter values; nothing is priced.
     ///
     /// # Errors
-    /// `Q…` for what is refused with any values.
+    /// `Q…` for a statement that is refused whatever its values are.
     pub(super) fn outline(&self, parsed: &Parsed) -> Result<(SchemaRef, Vec<Option<DataType>>)> {
         let (sql, explain) = (parsed.sql.as_str(), parsed.explain);
         let asking = Asking { is_open: true, ..self.asking(sql) };
@@ -241,7 +242,7 @@ impl<'run> Planner<'run> {
         Ok((columns, parameters))
     }
 
-    /// A statement with the tables that it names, before anything of it is planned; behind it those whose cost it asks.
+    /// The unplanned statement with the tables that it names, followed by the statements whose cost it asks for.
     ///
     /// # Errors
     /// `Q02` for an invalid table name; a fault when a released table cannot be read.
@@ -250,13 +251,13 @@ impl<'run> Planner<'run> {
             let tables = self.tables_of(&it.query)?;
             Ok(self.work((it.sql.clone(), tables), Vec::new(), Values::default()))
         };
-        // What cannot be read is refused when its cost is asked.
+        // A statement that does not parse is refused later, when its cost is requested.
         let within = functions::costed(&parsed.query).into_iter();
         let within = within.filter_map(|sql| parse(&sql).ok());
         std::iter::once(draft(parsed)).chain(within.map(|it| draft(&it))).collect()
     }
 
-    /// What is free of a statement, as it is computed.
+    /// The free part of a statement, ready to be computed.
     pub(super) fn work(
         &self,
         (sql, tables): (String, Vec<Named>),
@@ -277,7 +278,7 @@ impl<'run> Planner<'run> {
                 .allowed("table, schema.table"),
         };
         for reference in self.state.resolve_table_references(statement).map_err(too_long)? {
-            // What is not there is refused when it is planned.
+            // A missing table is refused during planning.
             let Ok(schema) = self.state.schema_for_ref(reference.clone()) else { continue };
             let found = self.runtime.block_on(schema.table(reference.table())).map_err(wrong)?;
             let schema = reference.schema().unwrap_or(self.database.default_schema()).to_owned();
@@ -291,7 +292,7 @@ impl<'run> Planner<'run> {
     /// The month of questions that name no day.
     ///
     /// # Errors
-    /// `Q13` when the vault holds none.
+    /// `Q13` when the vault contains no month.
     pub(super) fn month(&self) -> Result<Period> {
         self.period.or(self.context.lists.held.last().copied()).ok_or_else(period::none_held)
     }
@@ -302,7 +303,7 @@ impl<'run> Planner<'run> {
             let rows = family.rows.iter().filter(|_| family.is_on_rows(table));
             rows.chain(&table.by).copied().collect()
         };
-        // Released tables have people, and no sums of questions.
+        // Released tables have counts of people, but not the sums that questions ask for.
         let asked = plan.marginals().next().filter(|it| !it.1.has_amounts()).map(groups)?;
         if !plan.filters.iter().all(|it| it.dimension.is_home() && asked.contains(&it.dimension)) {
             return None;
@@ -323,7 +324,7 @@ impl<'run> Planner<'run> {
         })
     }
 
-    /// What a statement is read against.
+    /// The context in which a statement is read.
     pub(super) fn asking<'ask>(&'ask self, sql: &'ask str) -> Asking<'ask> {
         Asking {
             sql,
@@ -346,24 +347,24 @@ impl<'run> Planner<'run> {
             }
             Ok(TreeNodeRecursion::Continue)
         });
-        // Nothing in the walk fails.
+        // The visitor never fails.
         drop(walked);
         products
     }
 
-    /// The tables that a statement may name, with their columns: what may be known before anything is asked.
+    /// The tables that a statement may name, with their columns: public metadata that needs no question.
     ///
     /// # Errors
-    /// A fault when a release is not what was published.
+    /// A fault when a release differs from what was published.
     pub fn described(&self) -> Result<Vec<Described>> {
         let views = catalog::views(self.database, &self.context.lists);
         catalog::described(&views, &self.released).map_err(|cause| uncarry(&cause))
     }
 
-    /// What is read of the database for nothing.
+    /// The part of the database that can be read at no cost.
     ///
     /// # Errors
-    /// A fault when a release is not what was published.
+    /// A fault when a release differs from what was published.
     pub(super) fn free(&self) -> Result<Free> {
         let (mut tables, mut views) = (Vec::new(), Vec::new());
         for it in self.described()? {
@@ -381,7 +382,7 @@ impl<'run> Planner<'run> {
         Ok(Free { tables, views, released: Arc::clone(&self.released) })
     }
 
-    /// What was published, as far as it may be seen here.
+    /// The releases that are visible here.
     #[must_use]
     pub const fn released(&self) -> &Arc<Released> {
         &self.released
@@ -407,7 +408,7 @@ impl<'run> Planner<'run> {
 }
 
 impl Decision {
-    /// Whether people are asked anything.
+    /// Whether the statement contains a question about people.
     #[must_use]
     pub const fn asks(&self) -> bool {
         !self.questions.is_empty()
@@ -418,7 +419,7 @@ impl Decision {
         self.questions.iter().filter(|it| !it.asked.question.nothing)
     }
 
-    /// Whether nothing of it is ever charged.
+    /// Whether no part of it is ever charged.
     #[must_use]
     pub fn is_free(&self) -> bool {
         self.explain || self.paid_questions().next().is_none()
@@ -430,16 +431,16 @@ impl Decision {
         &self.products
     }
 
-    /// Refuses a question about other places than these.
+    /// Refuses a question about places outside these.
     ///
     /// # Errors
-    /// `A07` then.
+    /// `A07` in that case.
     pub(super) fn check_places(&self, places: &Places, lists: &Lists) -> Result<()> {
         let present = lists.codes.list(Dimension::PresentIn).labels();
         let is_within = |question: &Question| {
             let mut filters = question.filters.iter();
             let confined = filters.any(|(of, bins)| bins.iter().all(|it| places.hold(*of, it)));
-            // Where there are no other places there is nothing to confine.
+            // If there are no other places, no restriction is needed.
             let are_all = || present.iter().all(|it| places.hold(Dimension::PresentIn, it));
             confined || question.view == View::Presence && are_all()
         };

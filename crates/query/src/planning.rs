@@ -22,13 +22,13 @@ use super::statement::{is_person, of_first_table};
 use super::{allowed, functions};
 use crate::error::{Error, Result};
 
-/// 512 MiB: what is computed for one statement may hold.
+/// 512 MiB: the memory limit for computing one statement.
 const MEMORY: usize = 512 << 20;
 
 /// DataFusion's state over the tables of a database, with the functions that may be called.
 ///
 /// # Errors
-/// DataFusion's, when it cannot be set up.
+/// DataFusion's error when it cannot be set up.
 pub fn session_state(
     database: Database,
     tables: Arc<dyn CatalogProvider>,
@@ -41,7 +41,7 @@ pub fn session_state(
     config.options_mut().sql_parser.dialect = datafusion::config::Dialect::PostgreSQL;
     let catalogs = MemoryCatalogProviderList::new();
     catalogs.register_catalog(database.name().to_owned(), tables);
-    // Nothing of a statement goes to disk: what does not fit is refused at once.
+    // Statements never spill to disk: one that does not fit in memory is refused at once.
     let disk = DiskManagerBuilder::default().with_mode(DiskManagerMode::Disabled);
     let limited = RuntimeEnvBuilder::new()
         .with_memory_limit(MEMORY, 1.0)
@@ -58,10 +58,10 @@ pub fn session_state(
     Ok(state)
 }
 
-/// The unoptimised plan of a statement, in its own words, over tables of these names.
+/// The unoptimised plan of a statement as it was written, over tables with these names.
 ///
 /// # Errors
-/// `Q02` for what is not known; what a table says that cannot be read.
+/// `Q02` for an unknown name or construct; the error of a table that cannot be read.
 pub async fn planned(
     state: &SessionState,
     statement: Statement,
@@ -104,13 +104,13 @@ pub fn shared_runtime() -> Result<&'static tokio::runtime::Runtime> {
 /// A runtime on the calling thread. Each computation has its own, so that its tasks end with it.
 ///
 /// # Errors
-/// A fault when the system gives none.
+/// A fault when the system cannot provide one.
 pub fn runtime() -> Result<tokio::runtime::Runtime> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build();
     runtime.map_err(|cause| Error::fault(Code::F06, cause.to_string()))
 }
 
-/// The column of which it does not matter which table it is of: the person, and the site that two tables are joined by.
+/// An ambiguous column for which the table does not matter: the person, or the site that two tables are joined on.
 fn ambiguous(cause: &DataFusionError) -> Option<&str> {
     let DataFusionError::SchemaError(cause, _) = cause.find_root() else { return None };
     match cause.as_ref() {

@@ -23,12 +23,12 @@ use crate::error::{Error, Result};
 /// Finds where a column of the filtered rows comes from.
 pub type Sources<'rows> = dyn Fn(&Column) -> Result<Source> + 'rows;
 
-/// What a condition confines.
+/// What a condition selects.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Chosen {
     /// These bins of a dimension, by label.
     Bins(Dimension, BTreeSet<String>),
-    /// Everything, or nothing, whatever the row.
+    /// All rows or none, whatever their values.
     All(bool),
 }
 
@@ -45,7 +45,7 @@ enum Test {
     Is(Box<Test>, Option<bool>),
 }
 
-/// The conditions that an AND takes together.
+/// The operands of an AND.
 #[must_use]
 pub fn conjuncts(expression: &Expr) -> Vec<&Expr> {
     match expression {
@@ -62,7 +62,7 @@ pub fn conjuncts(expression: &Expr) -> Vec<&Expr> {
 /// The bins that a condition without AND chooses.
 ///
 /// # Errors
-/// `Q04` to `Q07` for what is no set of bins of one column.
+/// `Q04` to `Q07` for a condition that is not a set of bins of one column.
 pub fn choose(condition: &Expr, sources: &Sources<'_>, asking: &Asking<'_>) -> Result<Chosen> {
     let mut reader = Reader { sources, asking, column: None };
     let test = reader.test(condition)?;
@@ -166,7 +166,7 @@ impl Reader<'_> {
         }
         match bins.dimension {
             Dimension::Day => Ok(Test::Compare(operator, self.edge(literal)?)),
-            // The end of the last hour is an edge, and no hour.
+            // The end of the last hour is a valid bound, but not an hour.
             Dimension::Hour => match self.literal(literal, Dimension::Hour)? {
                 Value::Number(24) => Ok(Test::Compare(operator, Value::Number(24))),
                 _ => Ok(Test::Compare(operator, self.bin(&bins, literal)?)),
@@ -189,7 +189,7 @@ impl Reader<'_> {
         Ok(Test::IsNull)
     }
 
-    /// The bins of a column, which must be the one that the condition is about already.
+    /// The bins of a column, which must be the condition's only column.
     fn bins_of(&mut self, expression: &Expr) -> Result<Bins> {
         let Expr::Column(column) = bare(expression) else { return Err(self.wrong(expression)) };
         let source = (self.sources)(column)?;
@@ -246,7 +246,7 @@ impl Reader<'_> {
         })
     }
 
-    /// The edge of a window of days: a day of a month that is held, or the one after.
+    /// A bound of a range of days: a day of a month in the vault, or the day after.
     fn edge(&self, literal: &Expr) -> Result<Value> {
         let value = self.literal(literal, Dimension::Day)?;
         let held = &self.asking.lists.held;
@@ -259,7 +259,7 @@ impl Reader<'_> {
     }
 
     fn literal(&self, literal: &Expr, dimension: Dimension) -> Result<Value> {
-        // `DATE '…'` with `::date` behind it, as programs write a parameter, is cast twice.
+        // `DATE '…'` followed by `::date`, as programs write a parameter, is cast twice.
         let mut literal = bare(literal);
         while let Expr::Cast(cast) = literal
             && matches!(bare(&cast.expr), Expr::Cast(_))
@@ -313,7 +313,7 @@ impl Reader<'_> {
         value.ok_or_else(|| self.no_bin(&literal.human_display().to_string(), literal, dimension))
     }
 
-    /// What is refused of a literal that cannot be a bin, whatever the list.
+    /// The refusal for a literal that cannot be a bin of any list.
     fn no_bin(&self, text: &str, literal: &Expr, dimension: Dimension) -> Error {
         let error = refuse(&RULE, format!("`{text}` is not a value of `{}`", column(dimension)));
         let hour = (dimension == Dimension::Hour).then(|| hint::hour(self.asking.sql, text));
@@ -324,7 +324,7 @@ impl Reader<'_> {
         self.at(error.allowed(self.expected(dimension)), literal)
     }
 
-    /// How bins of a dimension are written, by one of them.
+    /// Shows by an example how the bins of a dimension are written.
     fn expected(&self, dimension: Dimension) -> String {
         let bins = self.asking.lists.bins(dimension).all;
         let example = bins.into_iter().map(|it| it.1).find(|it| *it != Value::Unknown);
@@ -336,7 +336,7 @@ impl Reader<'_> {
         }
     }
 
-    /// What is refused of an expression that is no condition on bins.
+    /// The refusal for an expression that is not a condition on bins.
     fn wrong(&self, expression: &Expr) -> Error {
         let sql = self.asking.sql;
         match expression {
@@ -358,7 +358,7 @@ impl Reader<'_> {
 }
 
 impl Test {
-    /// What the condition says of a value.
+    /// Evaluates the condition for a value.
     fn of(&self, value: &Value) -> Option<bool> {
         match self {
             Self::Constant(constant) => *constant,
@@ -398,7 +398,7 @@ fn holds(operator: Operator, order: std::cmp::Ordering) -> bool {
     }
 }
 
-/// Without names that were given to it.
+/// The expression without its aliases.
 fn bare(expression: &Expr) -> &Expr {
     match expression {
         Expr::Alias(alias) => bare(&alias.expr),
@@ -406,12 +406,12 @@ fn bare(expression: &Expr) -> &Expr {
     }
 }
 
-/// A day that is written as one, and not as an instant of it.
+/// A day written as a date, not as an instant within it.
 fn whole_day(text: &str) -> Option<Date> {
     text.parse::<Date>().ok().filter(|it| it.to_string() == text)
 }
 
-/// Whether a cast of a literal leaves it a bin: to the type that the column has.
+/// Whether a literal is still a bin after a cast, that is, the cast is to the column's type.
 fn casts_to_bins(cast: &Cast, dimension: Dimension) -> bool {
     let to = cast.field.data_type();
     match dimension {
@@ -425,7 +425,7 @@ fn is_null(literal: &Expr) -> bool {
     matches!(bare(literal), Expr::Literal(scalar, _) if scalar.is_null())
 }
 
-/// Words of the statement that an expression begins with, to mark its place.
+/// The text that an expression begins with, to mark its position in the statement.
 #[must_use]
 pub fn needle(expression: &Expr) -> String {
     match expression {

@@ -1,8 +1,9 @@
 //! Prices a question: the private plan that answers it, known before any row is read.
 //!
-//! (1) A condition on one bin of an attribute of people is asked as a table by that attribute: it costs the
-//! same, has the same noise, and answers every other bin too; of a place of the home, those that cost the same areas. (2) Where rows have many cells, a fifth of one table's
-//! price measures how many of them people have, so that the noise fits. (3) Each grouping set is a marginal of one family; sets that cannot be settled together are
+//! (1) A condition on one bin of a person attribute becomes a table by that attribute: it has the same cost and noise,
+//! and also answers every other bin; for a home place, the bins that are charged to the same areas. (2) If rows fall
+//! into many cells, a fifth of one table's price is spent on measuring the contribution bound, so that the noise fits.
+//! (3) Each grouping set is a marginal of one family; sets for which joint complementary suppression is impossible are
 //! refused. Source: privacy model §8 (canonical), §9 (sets).
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -34,14 +35,14 @@ pub struct Priced {
     pub plan: PrivatePlan,
     /// The table of each grouping set, and the rows of it that are the answer.
     pub readings: BTreeMap<Vec<Dimension>, Reading>,
-    /// The people who pay; everybody when absent.
+    /// The strata that are charged; everybody when absent.
     pub strata: Option<Strata>,
     /// The accuracy that was stated, which then holds for large cells too.
     pub within: Option<Within>,
 }
 
 impl Priced {
-    /// The condition on the home, where it confines a table by places of which the answer is read.
+    /// The condition on the home, if it restricts a table by place from which the answer is read.
     #[must_use]
     pub fn place(&self) -> Option<&Filter> {
         let is_read =
@@ -49,7 +50,7 @@ impl Priced {
         self.plan.filters.iter().filter(|it| it.dimension.is_home()).find(is_read)
     }
 
-    /// The same with a wider condition in the place of [`Self::place`], or none; `all` are the whole code lists.
+    /// The same plan with [`Self::place`] replaced by a wider condition, or removed; `all` are the complete code lists.
     #[must_use]
     pub fn over(&self, wider: Option<&Filter>, all: &Codes, snapshot: &Snapshot) -> Self {
         let mut plan = self.plan.clone();
@@ -67,7 +68,7 @@ impl Priced {
     }
 }
 
-/// Where the answer of a grouping set stands.
+/// Where to find the answer of a grouping set.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reading {
     /// The marginal.
@@ -76,20 +77,20 @@ pub struct Reading {
     pub only: BTreeMap<Dimension, BTreeSet<String>>,
 }
 
-/// Where the answer of each grouping set stands.
+/// Where to find the answer of each grouping set.
 pub type Readings = BTreeMap<Vec<Dimension>, Reading>;
 
-/// Nobody is supposed to have more cells, whatever the dimensions.
+/// The maximum assumed contribution bound, whatever the dimensions.
 const CELLS_PER_PERSON_MAX: u32 = 64;
 
-/// A tenth of one table's price is for how many cells people have, and half as much for the gate of everybody beside it.
+/// A tenth of one table's price measures the cells per person, and half as much again pays for the gate over everybody.
 const MEASURED: u64 = 10;
 
 /// The plan of a question over a snapshot.
 ///
 /// # Errors
-/// `Q12` for sets that cannot be settled together, `Q14` for too many cells, `P05` for a policy whose price
-/// allows no mechanism.
+/// `Q12` for sets that cannot be suppressed jointly, `Q14` for too many cells, `P05` for a policy whose price allows no
+/// mechanism.
 pub fn price(
     question: &Question,
     snapshot: &Snapshot,
@@ -98,7 +99,7 @@ pub fn price(
 ) -> Result<Priced> {
     let codes = asking.lists.codes.clone().with_days(question.period);
     let asked = Lifted::of(question, &codes, &snapshot.geography);
-    // What a condition leaves out is empty for all to see, and no cell of a table.
+    // Bins that a condition excludes are publicly known to be empty, so they are not cells of a table.
     let grouped = |it: &Dimension| asked.sets.iter().any(|set| set.contains(it));
     let confined = asked.filters.iter().filter(|it| grouped(it.0));
     let codes = confined.fold(codes, |codes, (dimension, bins)| codes.confined(*dimension, bins));
@@ -184,14 +185,14 @@ pub fn price(
     Ok(Priced { readings: readings.collect(), plan, strata, within: asking.within })
 }
 
-/// The bins that are asked for, of each dimension that is named.
+/// The requested bins of each named dimension.
 type Only = BTreeMap<Dimension, BTreeSet<String>>;
 
-/// What is asked for once conditions on people have become dimensions.
+/// The request after conditions on people have become dimensions.
 struct Lifted {
     sets: BTreeSet<Vec<Dimension>>,
     filters: Only,
-    /// For each asked set, the set that holds it and the bins of that one.
+    /// For each requested set, the set that contains it and the bins to read from that set.
     readings: BTreeMap<Vec<Dimension>, (Vec<Dimension>, Only)>,
 }
 
@@ -215,7 +216,7 @@ impl Lifted {
         let length =
             |it: &Dimension| u64::try_from(codes.list(*it).labels().len()).unwrap_or(u64::MAX);
         let places = with.iter().filter(|it| it.is_home()).count();
-        // Two places of the home do not cross; a table that is too long is asked as it was written.
+        // Two levels of home place are not crossed; a table that would be too long is asked as it was written.
         if places > 1 || with.iter().map(length).fold(1, u64::saturating_mul) > QUESTION_CELLS_MAX {
             return plain();
         }
@@ -269,13 +270,13 @@ fn has_no_value(dimension: Dimension, asking: &Asking<'_>) -> bool {
         && dimension != Dimension::Day
 }
 
-/// The family with a measurement of how many cells people have, out of the price of its first table; beside it where the
-/// table is to be as sure as it was.
+/// Adds a measurement of the cells per person to the family. It is paid from the price of the first table, or in
+/// addition if that table must keep its accuracy.
 fn measured(mut family: Family, is_beside: bool, bias_at_most: BiasAtMost) -> Result<Family> {
     let Some(first) = family.marginals.first_mut() else { return Ok(family) };
     let wrong = |cause: OutOfRange| Error::policy(Code::P05, cause.to_string());
     if is_beside {
-        // Three parts of twenty are for the measurement.
+        // Three twentieths are for the measurement.
         first.rho = Rho::from_nano((first.rho.nano() * 20).div_ceil(17)).map_err(wrong)?;
     }
     let (rho, delta) = (first.rho.nano() / MEASURED, first.delta.atto() / MEASURED);
@@ -296,7 +297,7 @@ fn measured(mut family: Family, is_beside: bool, bias_at_most: BiasAtMost) -> Re
     Ok(family)
 }
 
-/// What L is supposed to be: the product of the policy's figures, each at most as many as there are bins to be in.
+/// The assumed L: the product of the policy's figures, each capped by the number of available bins.
 fn supposed(
     rows: &[Dimension],
     bins: impl Fn(&Dimension) -> usize,

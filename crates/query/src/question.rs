@@ -1,8 +1,8 @@
-//! A question: an aggregate over people, as bins, grouping sets and measures, whatever its words were.
+//! A question: an aggregate over people, as bins, grouping sets and measures, independent of its SQL wording.
 //!
-//! Takes the aggregate node of an unoptimised plan; gives what is asked, and how each column of the node's
-//! output follows from a released cell. The order of columns, sets and conditions is no part of a question.
-//! Source: privacy model §8 (canonical), §9.
+//! Takes the aggregate node of an unoptimised plan. Returns what is asked, and how each output column follows from a
+//! released cell. The order of columns, sets and conditions is not part of a question. Source:
+//! privacy model §8 (canonical), §9.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,15 +30,15 @@ pub struct Question {
     pub period: Period,
     /// The grouping sets, each in list order; one empty set when nothing is grouped by.
     pub sets: BTreeSet<Vec<Dimension>>,
-    /// The bins that people and rows are confined to.
+    /// The bins that people and rows are restricted to.
     pub filters: BTreeMap<Dimension, BTreeSet<String>>,
-    /// What is grouped by and confined to one bin: no group is told apart by it.
+    /// Dimensions that are grouped by but fixed to one bin, so that they do not distinguish groups.
     pub constants: BTreeMap<Dimension, String>,
-    /// What is summed beside the people.
+    /// The measures that are summed in addition to the count of people.
     pub sums: BTreeSet<Measure>,
-    /// Whose quantiles are asked for beside the people, at whichever shares.
+    /// The measure whose quantiles are requested in addition to the count of people, at any percentiles.
     pub quantiles: Option<Measure>,
-    /// Whether a condition holds for nobody, whatever the data.
+    /// Whether a condition matches nobody, whatever the data.
     pub nothing: bool,
 }
 
@@ -47,7 +47,7 @@ pub struct Question {
 pub enum Output {
     /// The bin of a dimension; NULL in rows that are not grouped by it.
     Key(Dimension),
-    /// A fact that follows from the bin of its key.
+    /// An attribute that follows from the bin of its key.
     Fact(Attribute),
     /// The planner's own number of a grouping set: a bit for each column that is not grouped by.
     SetNumber(Vec<Dimension>),
@@ -119,12 +119,12 @@ pub fn of(aggregate: &Aggregate, asking: &Asking<'_>) -> Result<Asked> {
 }
 
 impl Output {
-    /// The dimension of a key, or that a fact follows from.
+    /// The dimension of a key, or of the key that an attribute follows from.
     fn dimension(&self) -> Dimension {
         match self {
             Self::Key(dimension) => *dimension,
             Self::Fact(attribute) => attribute.key(),
-            // Only keys and facts stand in GROUP BY.
+            // Only keys and attributes appear in GROUP BY.
             Self::SetNumber(_) | Self::Answer(_) => Dimension::Day,
         }
     }
@@ -148,7 +148,7 @@ fn groups(
     }
     let key = |expression: &&Expr| key(expression, relation, asking);
     let keys: Vec<Output> = columns.iter().map(key).collect::<Result<_>>()?;
-    // The category of a site that is not told itself is the column that the view has of it.
+    // Unless the site itself is a key, its category is the view's own category column.
     let by_site = keys.contains(&Output::Key(Dimension::Site));
     let as_column = |it: Output| match it {
         Output::Fact(Attribute::Category) if !by_site => Output::Key(Dimension::Category),
@@ -223,7 +223,7 @@ fn expand(sets: &GroupingSet) -> Vec<Vec<&Expr>> {
     }
 }
 
-/// The month of a question, and its conditions but for the days that are all of that month.
+/// The month of a question, and its conditions, without a day condition that selects the whole month.
 fn month(
     relation: &Relation,
     asking: &Asking<'_>,
@@ -252,10 +252,10 @@ fn month(
     Ok((month, filters))
 }
 
-/// Refuses a question about days of which none is sealed: it would cost everybody and say nothing.
+/// Refuses a question without any sealed day: it would charge everybody and return nothing.
 ///
 /// # Errors
-/// `Q16` then, with the days that are.
+/// `Q16` in that case, with the days that are sealed.
 pub fn check_loaded(question: &Question, snapshot: &Snapshot) -> Result<()> {
     let loaded = snapshot.days(question.view);
     let asked = question.filters.get(&Dimension::Day);

@@ -32,8 +32,8 @@ pub fn refuse(rule: &Rule, found: impl Into<String>) -> Error {
     Error::policy(rule.code, found).remedy(rule.way)
 }
 
-/// Marks the first place of `needle` in the statement with a caret, one behind DISTINCT only when there is no
-/// other: there it is allowed. The error as it is when it is nowhere.
+/// Marks the first occurrence of `needle` in the statement with a caret. An occurrence after DISTINCT is allowed, so it
+/// is marked only if there is no other. Returns the error unchanged if there is none.
 #[must_use]
 pub fn mark(error: Error, sql: &str, needle: &str) -> Error {
     match excerpt(sql, needle) {
@@ -42,7 +42,7 @@ pub fn mark(error: Error, sql: &str, needle: &str) -> Error {
     }
 }
 
-/// The line of `needle`, whose words stand in the statement as tokens in a row, and carets under it.
+/// The line in which the words of `needle` occur as consecutive tokens, with carets under them.
 fn excerpt(sql: &str, needle: &str) -> Option<String> {
     let words = |text: &str| -> Option<Vec<(String, u64, u64, u64)>> {
         let tokens = Tokenizer::new(&PostgreSqlDialect {}, text).tokenize_with_location().ok()?;

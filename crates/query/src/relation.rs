@@ -20,14 +20,14 @@ use super::tables::{PublicList, View as Table, public_list, view};
 use super::view::{self, Meaning, Source};
 use crate::error::{Error, Result};
 
-/// Rows of one view, maybe with the attributes of their people beside them.
+/// Rows of one view, possibly joined with the attributes of their people.
 #[derive(Clone, Debug)]
 pub struct Relation {
     /// The view whose rows are bounded and counted.
     pub view: View,
-    /// The bins that rows and people are confined to.
+    /// The bins that rows and people are restricted to.
     pub filters: BTreeMap<Dimension, BTreeSet<String>>,
-    /// Whether a condition holds for no row, whatever the data.
+    /// Whether a condition matches no row, whatever the data.
     pub nothing: bool,
     schema: DFSchemaRef,
     sources: Vec<Source>,
@@ -244,7 +244,7 @@ fn of_people(
     Ok(Relation { view, filters, nothing, schema: DFSchemaRef::clone(&join.schema), sources })
 }
 
-/// Rows with the facts of their places or sites.
+/// Rows with the attributes of their places or sites.
 fn with_list(
     join: &Join,
     people: Relation,

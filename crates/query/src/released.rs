@@ -1,8 +1,9 @@
 //! `released.<product>`: the current release of each month as one table, free to read; `released.<product>_all`: all.
 //!
-//! Columns: `period`, `level`, the keys, `people`, `people_lo`, `people_hi`, the measures and the shares with their edges, `bias`,
-//! `place_error` and `status`, as in `data.csv`; a measure of a cell that is not published is NULL and its status `[c]`. Behind `period`,
-//! `_all` has `release`, its id, and `superseded`, whether a later one of the month took its place.
+//! Columns: `period`, `level`, the keys, `people`, `people_lo`, `people_hi`, the measures and the shares with their
+//! interval bounds, `bias`, `place_error` and `status`, as in `data.csv`; a measure of a cell that is not published is
+//! NULL and its status `[c]`. After `period`, `_all` has `release`, its id, and `superseded`, whether a later release
+//! of the month replaced it.
 
 mod cache;
 
@@ -30,10 +31,10 @@ pub use self::cache::Tables;
 use super::fixed::Fixed;
 use crate::error::{Error, Result};
 
-/// What ends the name of the table that has superseded releases too.
+/// The suffix of the table that also contains superseded releases.
 const WHOLE: &str = "_all";
 
-/// The product that a released table is of.
+/// The product that a released table belongs to.
 #[must_use]
 pub fn product_of(table: &str) -> &str {
     table.strip_suffix(WHOLE).filter(|it| product::named(it).is_ok()).unwrap_or(table)
@@ -52,16 +53,16 @@ pub struct Released {
     tables: Arc<Tables>,
 }
 
-/// A release as the ledger has it.
+/// A release as the ledger records it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Listed {
     pub folder: PathBuf,
     /// The digest of its manifest.
     pub digest: String,
     period: String,
-    /// What was measured, and of which days.
+    /// What was measured, and over which days.
     snapshot: String,
-    /// Whether a later release of the same month is there; told in the whole table alone.
+    /// Whether a later release of the same month exists; set only in the table of all releases.
     superseded: Option<bool>,
 }
 
@@ -76,8 +77,8 @@ impl Listed {
 }
 
 impl Released {
-    /// What the ledger has published, of the months and places of `partner`; for a public authority what two officers
-    /// approved.
+    /// The releases in the ledger for the months and places of `partner`; for a public authority, only those that two
+    /// officers approved.
     #[must_use]
     pub(super) fn of(
         instance: &Instance,
@@ -110,14 +111,14 @@ impl Released {
         Self { published, places, coarse, closed, tables: Arc::clone(tables) }
     }
 
-    /// The same for somebody who may read the products alone that `is_open` says.
+    /// Restricts the releases to the products that `is_open` accepts.
     #[must_use]
     pub(super) fn closed_to(mut self, is_open: impl Fn(&str) -> bool) -> Self {
         self.closed = product::ALL.iter().map(|it| it.name).filter(|it| !is_open(it)).collect();
         self
     }
 
-    /// Whether a product may be read, so that something may be told from it beside other answers.
+    /// Whether a product may be read, so that notices on other answers may use it.
     #[must_use]
     pub(super) fn is_open(&self, product: &str) -> bool {
         !self.closed.contains(product)
@@ -131,7 +132,7 @@ impl Released {
         Self { published, places: None, coarse: false, closed, tables: Arc::default() }
     }
 
-    /// The tables that there are: two for each product of which anything was published.
+    /// The table names: two for each product that has a release.
     #[must_use]
     pub fn names(&self) -> Vec<String> {
         self.published.keys().flat_map(|it| [it.clone(), format!("{it}{WHOLE}")]).collect()
@@ -144,9 +145,9 @@ impl Released {
         self.published.get(product).is_some_and(|it| it.iter().any(|it| it.period == period))
     }
 
-    /// What is to be known before months of a product are compared: that they are of different numbers of days.
+    /// A warning for comparisons between months of a product: they cover different numbers of days.
     ///
-    /// `None` where a statement names one month of them, or all were loaded alike.
+    /// `None` if the statement names one of the months, or if all were loaded alike.
     #[must_use]
     pub fn uneven(&self, product: &str, sql: &str) -> Option<String> {
         let all: BTreeMap<&str, Days> = self
@@ -178,10 +179,10 @@ impl Released {
         named.filter_map(|it| self.uneven(it, sql)).collect()
     }
 
-    /// The table of that name; `None` when nothing of its product was published.
+    /// The table of that name; `None` if its product has no release.
     ///
     /// # Errors
-    /// A fault when a folder is not what was published.
+    /// A fault when a folder differs from what was published.
     pub fn table(&self, name: &str) -> Result<Option<Fixed>> {
         let product = product_of(name);
         let Some(all) = self.published.get(product) else { return Ok(None) };
@@ -212,7 +213,8 @@ fn is_of(places: &Places, keys: &[Dimension], row: &Row) -> bool {
     keys.iter().zip(&row.labels).any(|(key, label)| places.hold(*key, label.as_str()))
 }
 
-/// What a public authority reads no table by: single sites, places below a postcode area or local authority, and times.
+/// The dimensions that a public authority may not read tables by: single sites, places below a postcode area or local
+/// authority, and times.
 const FINE: [Dimension; 6] = [
     Dimension::Site,
     Dimension::Sector,
@@ -222,7 +224,7 @@ const FINE: [Dimension; 6] = [
     Dimension::Hour,
 ];
 
-/// Whether a row is of a table that a public authority may read.
+/// Whether a row belongs to a table that a public authority may read.
 fn is_coarse(keys: &[Dimension], row: &Row) -> bool {
     keys.iter().zip(&row.labels).all(|(key, label)| !FINE.contains(key) || *label == ALL)
 }
@@ -291,7 +293,7 @@ fn batch(
             row.labels.get(at).map(Word::as_str).map(str::to_owned)
         };
         let column = match key {
-            // NULL where the level is not by hour.
+            // NULL if the level has no hour dimension.
             Dimension::Hour => whole(&|of, row| label(of, row)?.parse().ok()),
             _ => text(&label),
         };
@@ -313,12 +315,12 @@ fn batch(
     }
     if sheets().any(|it| it.shares) {
         for (at, name) in SHARE_COLUMNS.into_iter().enumerate() {
-            // What a group is of a site's people tells of the site's people in all places.
+            // A group's share of a site's people would reveal the site's total over all places.
             let is_of_all = places.is_some() && !name.starts_with("reach");
             let number = |row: &Row| row.shares.numbers().get(at).copied().flatten();
             let numbers = rows().map(|it| number(it.1).filter(|_| !is_of_all));
             let numbers: ArrayRef = Arc::new(numbers.collect::<Float64Array>());
-            // People are whole.
+            // Counts of people are integers.
             let kind = if name.ends_with("_of") { DataType::Int64 } else { DataType::Float64 };
             columns.push((name.to_owned(), cast(&numbers, &kind)?));
         }

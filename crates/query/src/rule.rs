@@ -1,8 +1,8 @@
 //! The rules of questions: each refuses one kind of statement, in one file.
 //!
-//! A refusal is decided from statement, schema, policy and ledger, never from rows; it says the rule, the
-//! place, what was found, what is allowed and what to write instead. docs/questions.md is made of [`ALL`].
-//! Source: privacy model §9.
+//! A refusal depends on the statement, schema, policy and ledger, never on rows. It states the rule, the position, what
+//! was found, what is allowed and what to write instead. docs/questions.md is generated from [`ALL`]. Source:
+//! privacy model §9.
 
 pub mod aggregate;
 pub mod cells;
@@ -49,7 +49,7 @@ mod tests {
     fn codes_are_in_order_and_every_rule_says_everything() {
         assert!(ALL.is_sorted_by(|one, next| one.code < next.code));
         for rule in ALL {
-            // Q16 is said of days that are not loaded, which no rule of statements knows.
+            // Q16 reports days that are not loaded, which no statement rule checks.
             assert_ne!(rule.code, "Q16");
             let texts = [rule.title, rule.why, rule.refused, rule.instead, rule.way];
             assert!(texts.iter().all(|it| !it.is_empty()), "{}", rule.code);

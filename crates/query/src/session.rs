@@ -40,9 +40,9 @@ pub struct QuerySession<'run> {
     run: &'run Run<'run>,
     context: Arc<QueryContext>,
     partner: Partner,
-    /// Whether questions are measured anew, though an answer stands.
+    /// Whether questions are measured again even if a stored answer exists.
     pub fresh: bool,
-    /// What decides.
+    /// The planner that decides its statements.
     pub planner: Planner<'run>,
 }
 
@@ -51,29 +51,29 @@ pub struct QuerySession<'run> {
 pub struct Cost {
     /// What its questions cost each person.
     pub whole: Budget,
-    /// What is left of it to pay: answers that stand are free.
+    /// The part that is still to be paid: stored answers are free.
     pub due: Budget,
 }
 
 /// What was done for one question of a statement.
 #[derive(Clone, Debug)]
 pub struct Paid {
-    /// The answer, as the ledger has it.
+    /// The id of the answer in the ledger.
     pub id: String,
     /// The day on which it was measured.
     pub measured_on: String,
-    /// What was charged; nothing when the answer stood already.
+    /// The amount charged; zero for a stored answer.
     pub charged: Budget,
     /// The groups that were asked for.
     pub asked: usize,
     /// Those of them that are published.
     pub shown: usize,
-    /// What its numbers are about, and why it lacks some.
+    /// What its numbers describe, and why some are missing.
     pub notes: Vec<String>,
 }
 
 impl Paid {
-    /// A failure of what stands around paid questions, with the charge: their answers stand.
+    /// Adds the charge to a failure of the free part: the answers to the paid questions remain stored.
     #[must_use]
     pub fn told_with(cause: Error, paid: &[Self]) -> Error {
         let charged = paid.iter().filter(|it| it.charged != Budget::ZERO);
@@ -100,11 +100,11 @@ pub struct Answer {
     pub paid: Vec<Paid>,
 }
 
-/// What is left of a statement when its questions are paid for.
+/// What remains of a statement after its questions are paid for.
 pub enum Paying {
     /// Nothing.
     Told(Answer),
-    /// What is free, and what was paid.
+    /// The free part, and what was paid.
     Left(Work, Vec<Paid>),
 }
 
@@ -142,11 +142,11 @@ impl<'run> QuerySession<'run> {
         Ok(Self { run, context: Arc::clone(context), partner, fresh: false, planner })
     }
 
-    /// Decides a statement for the partner: what is free, what is asked, what it costs; nothing is read or charged.
+    /// Decides a statement for the partner: its free part, its questions and their cost. Reads and charges nothing.
     ///
     /// # Errors
-    /// `Q…` naming the rule, the place and a way out; `A07` a question about places that are not the partner's; `A…` as
-    /// [`Run::allow`].
+    /// `Q…` with the rule, the position and a remedy; `A07` for a question about places outside the partner's
+    /// agreement; `A…` as [`Run::allow`].
     pub fn decide(&self, sql: &str) -> Result<Decision> {
         self.decide_parsed(&parse(sql)?)
     }
@@ -211,10 +211,10 @@ impl<'run> QuerySession<'run> {
         Ok(None)
     }
 
-    /// What the partner may read for nothing, and what was published of that.
+    /// What the partner may read at no cost, and the releases behind it.
     ///
     /// # Errors
-    /// `A…` as [`Run::allow`]; a fault when a release is not what was published.
+    /// `A…` as [`Run::allow`]; a fault when a release differs from what was published.
     pub fn readable(&self) -> Result<Free> {
         self.run.allow(&self.partner, &Use::default())?;
         let reads = |product: &str| {
@@ -228,7 +228,7 @@ impl<'run> QuerySession<'run> {
     /// The columns of a statement, and the types of its parameters, whose values are not known yet.
     ///
     /// # Errors
-    /// As [`Self::decide`]; for one with parameters, `Q…` for what is refused with any values.
+    /// As [`Self::decide`]; with parameters, `Q…` for a statement that is refused whatever its values are.
     pub fn columns(&self, parsed: &Parsed) -> Result<(SchemaRef, Vec<Option<DataType>>)> {
         if parsed.sql.contains('$') {
             let outline = self.planner.outline(parsed)?;
@@ -239,7 +239,7 @@ impl<'run> QuerySession<'run> {
         Ok((self.decide_parsed(parsed)?.columns(), Vec::new()))
     }
 
-    /// What a decided statement costs, and what of it is still to be paid.
+    /// What a decided statement costs, and how much of that is still to be paid.
     ///
     /// # Errors
     /// A fault when the ledger cannot be read.
@@ -253,7 +253,7 @@ impl<'run> QuerySession<'run> {
         Ok(cost)
     }
 
-    /// Each different question of a statement, and what is still to be paid for it.
+    /// Each distinct question of a statement, and what is still to be paid for it.
     fn dues<'own>(&self, decision: &'own Decision) -> Result<Vec<(&'own Planned, Budget)>> {
         let (mut seen, mut dues) = (BTreeSet::new(), Vec::new());
         for planned in decision.paid_questions() {
@@ -270,7 +270,7 @@ impl<'run> QuerySession<'run> {
         self.context.snapshots.get(&period).map_or("", |it| &it.homes)
     }
 
-    /// What is left to whoever asks for questions about the same people.
+    /// The caller's remaining budget for questions about the same people.
     fn left(&self, Priced { plan, strata, .. }: &Priced) -> Result<Budget> {
         self.run.left((plan.period, strata.as_ref()), &self.partner)
     }
@@ -283,8 +283,9 @@ impl<'run> QuerySession<'run> {
         explain::text(&decision.questions, &|it| self.offers(it))
     }
 
-    /// What is free of a statement whose questions are to be charged, over answers without rows: what cannot be planned then
-    /// ([`Work::plan`]) fails whatever the answers are, and is to be refused before anybody is charged. Nothing where nothing is due.
+    /// The free part of a statement, over empty answers, for a dry run before the charge. If it cannot be planned
+    /// ([`Work::plan`]), it fails for any answers and must be refused before anybody is charged. `None` if nothing is
+    /// due.
     ///
     /// # Errors
     /// A fault when the ledger cannot be read.
@@ -297,7 +298,7 @@ impl<'run> QuerySession<'run> {
         self.free(decision, answers).map(Some)
     }
 
-    /// What is free of a statement over the answers of its questions.
+    /// The free part of a statement, over the answers to its questions.
     fn free(&self, decision: &Decision, answers: Vec<RecordBatch>) -> Result<Work> {
         let told = functions::told(decision.free.clone(), self)?;
         let statement = (decision.sql.clone(), decision.tables.clone());
@@ -307,8 +308,8 @@ impl<'run> QuerySession<'run> {
     /// Answers a decided statement: charges what is due, and computes the rest.
     ///
     /// # Errors
-    /// `L…` when the reserve does not allow it, and `Q02` when the free part cannot be planned: nothing was charged
-    /// then; `Q02` when it fails over them; a fault.
+    /// `L…` when the reserve is insufficient, and `Q02` when the free part cannot be planned: in both cases nothing is
+    /// charged. `Q02` when the free part fails over the answers; a fault.
     pub fn answer(&self, decision: &Decision) -> Result<Answer> {
         if let Some(work) = self.rehearsal(decision)? {
             work.plan()?;
@@ -327,10 +328,10 @@ impl<'run> QuerySession<'run> {
         }
     }
 
-    /// Refuses decided statements whose questions cost more, all together, than is left.
+    /// Refuses decided statements whose questions together cost more than the remaining budget.
     ///
     /// # Errors
-    /// `L…` then; a fault when the ledger cannot be read.
+    /// `L…` in that case; a fault when the ledger cannot be read.
     pub fn affords(&self, decisions: &[Decision]) -> Result<()> {
         let mut months = BTreeMap::<Period, Vec<(Budget, Option<&Strata>)>>::new();
         for decision in decisions.iter().filter(|it| !it.explain) {
@@ -343,10 +344,10 @@ impl<'run> QuerySession<'run> {
         months.iter().try_for_each(|(period, dues)| self.run.affords(*period, dues, &self.partner))
     }
 
-    /// Charges what is due of a decided statement, and leaves what is free to be computed.
+    /// Charges what is due for a decided statement, and returns the free part for computation.
     ///
     /// # Errors
-    /// `L…` when the reserve does not allow it: nothing was charged then; a fault.
+    /// `L…` when the reserve is insufficient, in which case nothing is charged; a fault.
     pub fn pay(&self, decision: &Decision) -> Result<Paying> {
         if decision.explain {
             let rows = explain::rows(&decision.questions, &|it| self.offers(it))?;
@@ -360,7 +361,7 @@ impl<'run> QuerySession<'run> {
         for planned in &decision.questions {
             let (published, charged) = self.publication(planned, (&mut paid, &mut anew))?;
             if published.as_ref().is_some_and(|it| it.0.manifest.unanswered) {
-                // The others are paid all the same: no charge tells whether this one was counted.
+                // The other questions are still charged, so that no charge reveals whether this one was counted.
                 stopped.get_or_insert(charged);
                 continue;
             }
@@ -373,7 +374,7 @@ impl<'run> QuerySession<'run> {
         Ok(Paying::Left(self.free(decision, answers)?, paid))
     }
 
-    /// The answer of a question that stands, as it was asked or in another that holds it.
+    /// The stored answer to a question, either its own or that of another question that contains it.
     fn standing<'found>(
         &self,
         planned: &'found Planned,
@@ -400,7 +401,7 @@ impl<'run> QuerySession<'run> {
         Ok(found.map(|it| planned.stands.get_or_init(|| it)))
     }
 
-    /// The plan that is still to be paid for a question; none when its answer stands.
+    /// The plan that is still to be paid for a question; `None` if it has a stored answer.
     fn due(&self, planned: &Planned) -> Result<Option<PrivatePlan>> {
         let Priced { plan, readings, .. } = &planned.priced;
         if self.fresh {
@@ -418,7 +419,7 @@ impl<'run> QuerySession<'run> {
         })
     }
 
-    /// The answer of one question, new or standing, and what it was charged now; none of one that holds for nobody.
+    /// The answer to one question, new or stored, and its charge now; no answer if the question matches nobody.
     fn publication(
         &self,
         planned: &Planned,
@@ -451,7 +452,7 @@ impl<'run> QuerySession<'run> {
         if !paid.iter().any(|it: &Paid| it.id == manifest.id) {
             let Beside { asked, shown, mut notes } =
                 beside((manifest, &publication.sheet), &readings, planned.priced.within);
-            // An answer by area that holds this one has told the place error already.
+            // An answer by area that contains this one has already reported the place error.
             let untold = planned.about.iter().filter(|it| !notes.contains(it));
             notes.extend(untold.cloned().collect::<Vec<_>>());
             if charged != Budget::ZERO {
@@ -461,7 +462,7 @@ impl<'run> QuerySession<'run> {
                          charged"
                     )
                 }));
-                // What was topped up cost less than a new question does.
+                // A topped-up answer cost less than a new question does.
                 let price = if manifest.tops_up.is_some() { plan.cost()? } else { charged };
                 notes.push(self.further(&planned.priced, price)?);
             }
@@ -473,14 +474,15 @@ impl<'run> QuerySession<'run> {
 }
 
 impl QuerySession<'_> {
-    /// The plan that is due for a question, what it could be had for, and what is left for it; nothing when it has an answer already.
+    /// The unpaid plan of a question, its prices at other accuracies, and the remaining budget; `None` if it has a
+    /// stored answer.
     fn offers(&self, planned: &Planned) -> Result<Option<(PrivatePlan, Menu, Budget)>> {
         let Some(due) = self.due(planned)? else { return Ok(None) };
         let census = Vault::open(self.run.instance)?.population()?;
         Ok(Some((due, self.planner.menu(planned, census.as_ref())?, self.left(&planned.priced)?)))
     }
 
-    /// The answer to the same question with surer numbers.
+    /// The stored answer to the same question at a higher accuracy.
     fn surer(&self, planned: &Planned) -> Result<Option<(Publication, Readings)>> {
         for other in self.planner.surer(planned)? {
             if let Some(publication) = self.run.answered(&other.plan)? {
@@ -490,7 +492,7 @@ impl QuerySession<'_> {
         Ok(None)
     }
 
-    /// What a month still pays for, in questions and not in ρ.
+    /// The remaining budget of a month, in questions instead of ρ.
     fn further(&self, priced: &Priced, price: Budget) -> Result<String> {
         let what = match questions(self.left(priced)?, price) {
             0 => "no further question at this price; lower accuracy costs less (quorate.within)"
@@ -509,10 +511,10 @@ impl QuerySession<'_> {
     }
 }
 
-/// What was measured for one statement, by plan: a question that stands in it twice is measured once.
+/// The measurements for one statement, by plan: a question that occurs twice in it is measured once.
 type Anew = BTreeMap<[u8; 32], Publication>;
 
-/// What is said of a question whose count stopped, whatever stopped it.
+/// The error for a question whose count stopped; it is the same for every cause.
 fn unanswered(charged: Budget) -> Error {
     let charged = match charged {
         Budget::ZERO => "nothing was charged",

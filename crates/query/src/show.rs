@@ -29,7 +29,7 @@ impl Answer {
         self.len() == 0
     }
 
-    /// A table with borders; nothing is printed as `NULL`.
+    /// A table with borders; a missing value is printed as `NULL`.
     ///
     /// # Errors
     /// A fault when a column cannot be printed.
@@ -41,7 +41,7 @@ impl Answer {
         shown.map(|it| it.to_string()).map_err(|cause| unprintable(&cause))
     }
 
-    /// The text of its first column, a line each row.
+    /// The text of its first column, one line per row.
     #[must_use]
     pub fn lines(&self) -> String {
         let columns = self.rows.iter().filter_map(|it| it.columns().first());
@@ -66,7 +66,7 @@ impl Answer {
         String::from_utf8(out).map_err(|cause| Error::fault(Code::F20, cause.to_string()))
     }
 
-    /// A JSON array of one object a row, unknown values included.
+    /// A JSON array with one object per row, unknown values included.
     ///
     /// # Errors
     /// A fault when a column cannot be written.
@@ -82,10 +82,10 @@ impl Answer {
     }
 }
 
-/// Rows whose texts, and names of columns, no spreadsheet takes for formulas: as CSV may be opened with one.
+/// Escapes texts and column names so that no spreadsheet takes them for formulas when it opens the CSV.
 ///
 /// # Errors
-/// None that is known: a text is replaced by a text.
+/// None known: a text is replaced by a text.
 pub fn for_sheets(rows: &RecordBatch) -> Result<RecordBatch, ArrowError> {
     let schema = rows.schema();
     let columns = schema.fields().iter().zip(rows.columns()).map(|(field, column)| {

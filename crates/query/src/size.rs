@@ -1,7 +1,7 @@
-//! How large a statement is: looked at before it is planned, and before it is parsed.
+//! Size limits for statements, checked before parsing and before planning.
 //!
-//! The planner expands a common table wherever it is named. Here its size is added up there instead, so that a chain
-//! of tables that double each time is refused after a walk over what was typed.
+//! The planner expands a common table expression at every reference. This module only adds up its size there, so a
+//! chain of tables that double each time is refused after one walk over the statement as written.
 
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
@@ -14,37 +14,37 @@ use datafusion::sql::sqlparser::tokenizer::{Token, Tokenizer};
 use super::rule::size::too_much;
 use crate::error::Result;
 
-/// 64 KB: what the text of a statement may be.
+/// 64 KB: the maximum length of a statement.
 pub const LONGEST: usize = 65_536;
 
-/// Parameters: more do not fit a statement, and a number may claim any.
+/// The maximum number of parameters: no more fit in a statement, but a placeholder can claim any number.
 const PARAMETERS: u64 = 10_000;
 
-/// Operators and words of the grammar: each may put a tree a level deeper, and a thread has room for so many.
+/// The maximum number of operators and keywords: each may deepen the tree by a level, and a thread's stack is limited.
 const OPERATORS: usize = 4_000;
 
-/// Expressions and queries that stand in each other.
+/// The maximum nesting depth of expressions and queries.
 const DEPTH: usize = 1_000;
 
-/// Expressions, with those of common tables wherever they are named.
+/// The maximum number of expressions; those of a common table count at every reference.
 const EXPRESSIONS: u64 = 20_000;
 
-/// Tables that are joined, united or looked into, with those of common tables wherever they are named.
+/// The maximum number of tables in joins, unions and subqueries; those of a common table count at every reference.
 const TABLES: u64 = 100;
 
-/// Calls of functions in each other: some readers go back for each, and twice as long for the next.
+/// The maximum nesting depth of function calls: some parsers backtrack at each level, which doubles the time.
 const CALLS: usize = 12;
 
-/// Names that points join: a catalog, a schema, a table, a column, and parts of it.
+/// The maximum number of parts in a dotted name: a catalog, a schema, a table, a column, and its fields.
 const PARTS: usize = 8;
 
 /// Statements in one text.
 const STATEMENTS: usize = 2_000;
 
-/// Values and columns that commas part.
+/// The maximum number of comma-separated values and columns.
 const LISTED: usize = 10_000;
 
-/// Words before a bracket that call nothing.
+/// Keywords before a bracket that are not function calls.
 const NO_CALLS: [Keyword; 20] = [
     Keyword::IN,
     Keyword::AND,
@@ -68,7 +68,7 @@ const NO_CALLS: [Keyword; 20] = [
     Keyword::EXISTS,
 ];
 
-/// Words that stand beside each other and never in each other.
+/// Keywords that repeat without nesting.
 const FLAT: [Keyword; 9] = [
     Keyword::NoKeyword,
     Keyword::CASE,
@@ -89,14 +89,13 @@ pub fn check_length(sql: &str) -> Result<()> {
     if sql.len() > LONGEST { Err(too_much("bytes", LONGEST)) } else { Ok(()) }
 }
 
-/// Refuses a text that is too long to be read, claims more parameters than there can be, or could be deeper than a thread
-/// has room for.
+/// Refuses a text that is too long, claims too many parameters, or could nest deeper than a thread's stack allows.
 ///
 /// # Errors
 /// `Q15`.
 pub fn check_text(sql: &str) -> Result<()> {
     check_length(sql)?;
-    // What is no text of SQL the parser says in its own words.
+    // The parser reports invalid SQL with its own message.
     let Ok(tokens) = Tokenizer::new(&PostgreSqlDialect {}, sql).tokenize() else { return Ok(()) };
     if tokens.iter().filter(|it| is_operator(it)).count() > OPERATORS {
         return Err(too_much("operators", OPERATORS));
@@ -114,7 +113,7 @@ pub fn check_text(sql: &str) -> Result<()> {
     check_names(&tokens)
 }
 
-/// Refuses calls in each other, and names of more parts, than anybody writes.
+/// Refuses unreasonably deep function calls, and names with unreasonably many parts.
 fn check_names(tokens: &[Token]) -> Result<()> {
     let (mut open, mut calls, mut points) = (Vec::new(), 0_usize, 0_usize);
     let mut before: Option<&Token> = None;
@@ -142,7 +141,7 @@ fn check_names(tokens: &[Token]) -> Result<()> {
     Ok(())
 }
 
-/// Whether a token is a parameter of a number that no statement has room for.
+/// Whether a token is a parameter with a number above the limit.
 fn claims_too_many(token: &Token) -> bool {
     let Token::Placeholder(name) = token else { return false };
     let number = name.trim_start_matches('$');
@@ -150,7 +149,7 @@ fn claims_too_many(token: &Token) -> bool {
     is_number && number.parse::<u64>().ok().is_none_or(|it| it > PARAMETERS)
 }
 
-/// Whether a token may put what stands before or behind it a level deeper; brackets are counted by the parser.
+/// Whether a token may nest its neighbours one level deeper; the parser counts brackets itself.
 fn is_operator(token: &Token) -> bool {
     match token {
         Token::Word(word) => !FLAT.contains(&word.keyword),
@@ -191,7 +190,7 @@ pub fn check(statement: &Statement) -> Result<()> {
     }
 }
 
-/// The limit that a statement is above.
+/// The limit that a statement exceeds.
 enum Above {
     Depth,
     Expressions,
@@ -208,7 +207,7 @@ struct Size {
 #[derive(Default)]
 struct Scope {
     own: Size,
-    /// By where it stands: what a query below is called.
+    /// The name of each nested query, by its address.
     names: BTreeMap<*const Query, String>,
     sizes: BTreeMap<String, Size>,
 }
@@ -260,7 +259,7 @@ impl Visitor for Measure {
         if let Some(outer) = self.scopes.last_mut()
             && let Some(name) = outer.names.remove(&std::ptr::from_ref(query))
         {
-            // It counts where it is named.
+            // It counts where it is referenced.
             outer.sizes.insert(name, done.own);
             return ControlFlow::Continue(());
         }
@@ -280,7 +279,7 @@ impl Visitor for Measure {
         let mut scopes = self.scopes.iter().rev();
         let known = name.and_then(|name| scopes.find_map(|it| it.sizes.get(&name)));
         let known = known.copied().unwrap_or_default();
-        // One of which nothing is known is a table, and so is one that is made of none.
+        // An unknown name counts as one table, and so does a common table that reads none.
         self.add(Size { expressions: known.expressions, tables: known.tables.max(1) })
     }
 
@@ -370,7 +369,7 @@ mod tests {
         }
     }
 
-    /// A name holds where its query stands, and nowhere else.
+    /// A name is visible only in the scope of its query.
     #[test]
     fn common_tables_count_where_they_are_named() {
         let nine = ["t"; 9].join(", ");

@@ -32,7 +32,7 @@ pub struct QueryContext {
 }
 
 impl QueryContext {
-    /// These months; each is another.
+    /// The context for these months, which are distinct.
     #[must_use]
     pub fn of(policy: &Policy, snapshots: Vec<Snapshot>) -> Self {
         let snapshots: BTreeMap<Period, Snapshot> =

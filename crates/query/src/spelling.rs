@@ -1,7 +1,7 @@
-//! Words that PostgreSQL reads otherwise than the planner: they are put as the planner reads them, or refused.
+//! Rewrites or refuses syntax that PostgreSQL and the planner interpret differently.
 //!
-//! `-2 ^ 2` is 4, `'{a,b}'` is an array where one is wanted. What has no other words is never computed as something else.
-//! Source: PostgreSQL 16, 4.1.6 (precedence), 8.15.2 (arrays).
+//! `-2 ^ 2` is 4, and `'{a,b}'` is an array where one is expected. A construct without an equivalent is never computed
+//! as something else. Source: PostgreSQL 16, 4.1.6 (precedence), 8.15.2 (arrays).
 
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
@@ -22,7 +22,7 @@ pub struct Unsupported {
     pub instead: &'static str,
 }
 
-/// Puts a statement as the planner reads it; what of it cannot be put so, and what to write instead.
+/// Rewrites a statement for the planner; reports any construct that cannot be rewritten, and what to write instead.
 #[must_use]
 pub fn spell(statement: &mut Statement) -> Option<Unsupported> {
     match statement.visit(&mut Spelled) {
@@ -55,7 +55,7 @@ impl VisitorMut for Spelled {
                 instead: "the name alone, or the expression itself",
             });
         }
-        // Its columns are those of one side here, and of either in PostgreSQL.
+        // Here its columns come from one side; in PostgreSQL they come from either.
         if joins(&query.body).any(|it| is_outer_by_name(&it.join_operator)) {
             return ControlFlow::Break(Unsupported {
                 what: "RIGHT and FULL JOIN with USING",
@@ -154,7 +154,7 @@ impl VisitorMut for Spelled {
                 };
                 let is_any = matches!(expression, Expr::AnyOp { .. });
                 if list.is_empty() {
-                    // Of none any is false and all are true, whatever stands beside it.
+                    // Over an empty array ANY is false and ALL is true, whatever the other operand is.
                     *expression = Expr::value(Value::Boolean(!is_any));
                     return ControlFlow::Continue(());
                 }
@@ -191,7 +191,7 @@ const ROW_VALUES: Unsupported = Unsupported {
 
 const PADDED_TEXT: Unsupported = Unsupported { what: "char(n)", instead: "varchar(n)" };
 
-/// The engine passes over NULL in the array.
+/// The engine ignores NULL in the array.
 const WITH_NULL: Unsupported = Unsupported {
     what: "ANY with <, > or <> of an array that may contain NULL",
     instead: "comparisons joined by OR",
@@ -213,7 +213,7 @@ fn may_have_null(array: &Expr) -> bool {
     }
 }
 
-/// Whether rows in brackets are compared where PostgreSQL looks at them value by value.
+/// Whether row constructors are compared in a way that PostgreSQL evaluates value by value.
 fn orders_rows(expression: &Expr) -> bool {
     let is_row = |it: &Expr| matches!(it, Expr::Tuple(_));
     match expression {
@@ -227,7 +227,7 @@ fn orders_rows(expression: &Expr) -> bool {
     }
 }
 
-/// Whether an order is computed of a name that stands for something else in the SELECT list: there it is the column's.
+/// Whether an ORDER BY expression uses a name that the SELECT list redefines: PostgreSQL takes the input column.
 fn computes_of_alias(query: &Query) -> bool {
     let (SetExpr::Select(select), Some(order)) = (&*query.body, &query.order_by) else {
         return false;
@@ -258,14 +258,14 @@ fn computes_of_alias(query: &Query) -> bool {
     found.is_break()
 }
 
-/// Whether rows are told apart by how often they come.
+/// Whether a set operation depends on the number of duplicate rows.
 fn has_all(body: &SetExpr) -> bool {
     let SetExpr::SetOperation { op, set_quantifier, left, right } = body else { return false };
     let is_all = matches!(set_quantifier, SetQuantifier::All | SetQuantifier::AllByName);
     *op != SetOperator::Union && is_all || has_all(left) || has_all(right)
 }
 
-/// The joins of a body's SELECTs, but for those in brackets.
+/// The joins of a body's SELECTs, except those in brackets.
 fn joins(body: &SetExpr) -> Box<dyn Iterator<Item = &Join> + '_> {
     match body {
         SetExpr::Select(select) => Box::new(select.from.iter().flat_map(|it| &it.joins)),
@@ -274,7 +274,7 @@ fn joins(body: &SetExpr) -> Box<dyn Iterator<Item = &Join> + '_> {
     }
 }
 
-/// Whether a join keeps rows of its right side that have no other, and names columns that both have.
+/// Whether a join keeps unmatched rows of its right side, and joins on shared column names.
 const fn is_outer_by_name(join: &JoinOperator) -> bool {
     matches!(
         join,
@@ -288,7 +288,7 @@ const fn is_power(expression: &Expr) -> bool {
     matches!(expression, Expr::BinaryOp { op: BinaryOperator::PGExp, .. })
 }
 
-/// Puts a minus before what is raised first: it binds closer.
+/// Applies a minus to the base of a power, because it binds more tightly.
 fn negate(expression: &mut Expr) {
     if let Expr::BinaryOp { op: BinaryOperator::PGExp, left, .. } = expression {
         return negate(left);
@@ -311,7 +311,7 @@ fn number(text: &str) -> Box<Expr> {
     Box::new(Expr::value(Value::Number(text.to_owned(), false)))
 }
 
-/// How many letters a type has at most, where it says that.
+/// The maximum length of a character type, if it declares one.
 const fn length(of: &DataType) -> Option<u64> {
     match of {
         DataType::Varchar(Some(CharacterLength::IntegerLength { length, .. }))
@@ -322,7 +322,7 @@ const fn length(of: &DataType) -> Option<u64> {
     }
 }
 
-/// Whether shorter texts are filled up.
+/// Whether shorter texts are padded.
 const fn is_padded(of: &DataType) -> bool {
     matches!(of, DataType::Char(Some(_)) | DataType::Character(Some(_)))
 }
@@ -361,7 +361,7 @@ fn cast_to(mut value: Expr, kind: &DataType) -> Expr {
     Expr::Cast { kind: CastKind::Cast, expr, data_type, array: false, format: None }
 }
 
-/// The array that a text like `{a,"b c",NULL}` stands for; none where it stands for another.
+/// The array that a text like `{a,"b c",NULL}` denotes; `None` if it denotes something else.
 fn array(text: &str, kind: Option<&DataType>) -> Option<Expr> {
     let value = |text: Option<String>| {
         let value = Expr::value(text.map_or(Value::Null, Value::SingleQuotedString));
@@ -371,7 +371,7 @@ fn array(text: &str, kind: Option<&DataType>) -> Option<Expr> {
     Some(Expr::Array(Array { elem, named: true }))
 }
 
-/// The values of an array of one dimension in PostgreSQL's text, `{a,"b, c",NULL}`; none of any other text.
+/// The values of a one-dimensional array in PostgreSQL's text form, `{a,"b, c",NULL}`; `None` for any other text.
 #[must_use]
 pub fn elements(text: &str) -> Option<Vec<Option<String>>> {
     let text = text.trim().strip_prefix('{')?.strip_suffix('}')?;

@@ -1,9 +1,8 @@
-//! Splits a statement: questions, which are paid for, and what is computed from their answers, which is free.
+//! Splits a statement into questions, which are charged, and the free part, which is computed from their answers.
 //!
-//! Every aggregate directly above rows of people becomes a question, and a slot for its answer takes its place
-//! in the plan; what remains reads slots, released tables and public lists alone. A view that no aggregate
-//! stands above is refused. Nothing is pushed below a slot: it is a leaf.
-//! Source: privacy model §9; docs/decisions/0017-questions.md.
+//! Every aggregate directly above rows of people becomes a question, and a slot for its answer replaces it in the plan.
+//! The rest reads only slots, released tables and public lists. A view without an aggregate above it is refused.
+//! Nothing is pushed below a slot: it is a leaf. Source: privacy model §9; docs/decisions/0017-questions.md.
 
 use std::sync::Arc;
 
@@ -30,13 +29,13 @@ use super::tables::{Slot, view};
 use super::view as views;
 use crate::error::{Error, Result};
 
-/// What puts a slot where an aggregate over people stood.
+/// Supplies the slot that replaces an aggregate over people.
 pub type Answered<'own> = dyn FnMut(&Aggregate) -> Result<Arc<Slot>> + 'own;
 
-/// What is free of an unoptimised plan: a slot stands for each question, as `answered` gives them, in order.
+/// The free part of an unoptimised plan: each question is replaced, in order, by the slot that `answered` returns.
 ///
 /// # Errors
-/// `Q03` to `Q13` for what may not be asked; what `answered` says.
+/// `Q03` to `Q13` for a forbidden question; any error from `answered`.
 pub fn split(plan: LogicalPlan, sql: &str, answered: &mut Answered<'_>) -> Result<LogicalPlan> {
     if people(&plan).is_some() && has_no_rows(&plan) {
         let schema = DFSchemaRef::clone(plan.schema());
@@ -49,7 +48,7 @@ pub fn split(plan: LogicalPlan, sql: &str, answered: &mut Answered<'_>) -> Resul
     Ok(free)
 }
 
-/// Whether a plan has no row, whatever is in its tables: programs look at columns by `WHERE 1 = 0` and `LIMIT 0`.
+/// Whether a plan is empty whatever its tables contain: programs inspect columns with `WHERE 1 = 0` and `LIMIT 0`.
 fn has_no_rows(plan: &LogicalPlan) -> bool {
     match plan {
         LogicalPlan::Limit(limit) => {
@@ -72,7 +71,7 @@ fn is_false(condition: &Expr) -> bool {
     match condition {
         Expr::Literal(ScalarValue::Boolean(Some(false)), _) => true,
         Expr::BinaryExpr(BinaryExpr { left, op, right }) => match (left.as_ref(), right.as_ref()) {
-            // `1 = 1.0` is true, and NULL may stand for a parameter whose value PostgreSQL alone has.
+            // `1 = 1.0` is true, and NULL may be a placeholder for a parameter whose value only PostgreSQL has.
             (Expr::Literal(one, _), Expr::Literal(other, _))
                 if one.data_type() == other.data_type() && !one.is_null() =>
             {
@@ -84,7 +83,7 @@ fn is_false(condition: &Expr) -> bool {
     }
 }
 
-/// An open slot for the answer of what an aggregate asks: its columns, and behind them the edges of each number.
+/// An empty slot for the answer to an aggregate: its columns, followed by the interval bounds of each number.
 #[must_use]
 pub fn slot(aggregate: &Aggregate, asked: &Asked) -> Arc<Slot> {
     let fields = aggregate.schema.fields().iter().enumerate();
@@ -117,7 +116,7 @@ pub fn people(plan: &LogicalPlan) -> Option<&'static str> {
         }
         Ok(TreeNodeRecursion::Continue)
     });
-    // What cannot be walked is not free.
+    // A plan that cannot be traversed is not free.
     if visited.is_err() { found.or(Some("a view")) } else { found }
 }
 
@@ -187,7 +186,7 @@ impl Splitter<'_, '_> {
         Ok(Subquery { subquery: Arc::new(plan), ..own })
     }
 
-    /// Puts a slot where an aggregate over people stood, with the same columns.
+    /// Replaces an aggregate over people with a slot that has the same columns.
     fn question(&mut self, aggregate: &Aggregate) -> Result<LogicalPlan> {
         let slot = (self.answered)(aggregate)?;
         let columns = aggregate.schema.iter().enumerate().map(|(at, (qualifier, field))| {
@@ -204,12 +203,12 @@ impl Splitter<'_, '_> {
     }
 }
 
-/// The view whose rows reach the top of a plan: that no aggregate below stands above.
+/// The view whose rows reach the top of a plan without passing through an aggregate.
 fn reaches_rows(plan: &LogicalPlan) -> Option<&'static str> {
     match plan {
         LogicalPlan::TableScan(scan) => view(&scan.source).map(|it| views::of(it.view).name),
         LogicalPlan::Aggregate(aggregate) => {
-            // Grouped by person, its rows are people still.
+            // Rows grouped by person still describe individuals.
             let grouped = aggregate.group_expr.iter().any(has_person);
             grouped.then(|| reaches_rows(&aggregate.input)).flatten()
         }

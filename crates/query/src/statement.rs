@@ -22,20 +22,20 @@ use crate::error::Result;
 
 /// A statement that may be asked. Only [`parse`] builds one, so it has passed the limits on size and depth.
 pub struct Parsed {
-    /// Its text, in which refusals mark their place.
+    /// Its text, in which refusals mark their position.
     pub(super) sql: String,
     /// What is planned.
     pub(super) query: Statement,
-    /// What its columns are called where it does not say.
+    /// The default names of its unnamed columns.
     pub(super) names: Names,
-    /// Whether the plan and the cost are wanted, and not the answer.
+    /// Whether the caller wants the plan and the cost instead of the answer.
     pub(super) explain: bool,
 }
 
-/// Reads the statements of a text, each of a size that can be planned.
+/// Parses the statements of a text, and checks that each is small enough to plan.
 ///
 /// # Errors
-/// `Q02` for text that is not SQL; `Q15` for too much of it.
+/// `Q02` for text that is not SQL; `Q15` for text that is too large.
 pub fn read(sql: &str) -> Result<Vec<Ast>> {
     size::check_text(sql)?;
     let dialect = Postgres::new();
@@ -60,8 +60,8 @@ pub fn read(sql: &str) -> Result<Vec<Ast>> {
 /// Reads one statement.
 ///
 /// # Errors
-/// `Q01` for several, none or one of another kind; `Q02` for text that is not SQL; `Q08` for sampling; `Q15` for too
-/// much of it.
+/// `Q01` for several, none or one of another kind; `Q02` for text that is not SQL; `Q08` for sampling; `Q15` for text
+/// that is too large.
 pub fn parse(sql: &str) -> Result<Parsed> {
     let (text, mut explain) = match without_explain_privacy(sql) {
         Some(rest) => (rest, true),
@@ -84,7 +84,7 @@ pub fn parse(sql: &str) -> Result<Parsed> {
         Kind::Columns(table) => {
             let plain = table.replace(['\'', '"'], "");
             let columns = "information_schema.columns";
-            // A view before a released table of the same name, as in FROM.
+            // A view takes precedence over a released table of the same name, as in FROM.
             let first = || {
                 format!("(SELECT MIN(table_schema) FROM {columns} WHERE table_name = '{plain}')")
             };
@@ -110,7 +110,7 @@ pub fn parse(sql: &str) -> Result<Parsed> {
     Ok(Parsed { sql: sql.to_owned(), query: Statement::Statement(Box::new(query)), names, explain })
 }
 
-/// The statement behind `EXPLAIN PRIVACY`, if that is how the text begins.
+/// The statement after `EXPLAIN PRIVACY`, if the text begins with that.
 fn without_explain_privacy(sql: &str) -> Option<String> {
     let tokens = Tokenizer::new(&PostgreSqlDialect {}, sql).tokenize().ok()?;
     let is_word = |token: &Token, wanted: &str| matches!(token, Token::Word(word) if word.value.eq_ignore_ascii_case(wanted));
@@ -131,9 +131,9 @@ fn not_sql(cause: &ParserError) -> crate::error::Error {
     refuse(&unknown::RULE, format!("the statement is not valid SQL: {text}"))
 }
 
-/// Says of which table a person is who is named without one: in a join it is the same person in each.
+/// Qualifies an unqualified person column: in a join it is the same person in each table.
 ///
-/// Names the first table that the statement reads rows from, where one is named.
+/// Uses the first table that the statement reads rows from, if it names one.
 #[must_use]
 pub fn of_first_table(statement: &Statement, column: &str) -> Option<Statement> {
     let Statement::Statement(own) = statement else { return None };
@@ -160,7 +160,7 @@ impl Visitor for FirstTable {
     }
 }
 
-/// Puts a table before each person that has none.
+/// Adds a table name to each unqualified person column.
 struct Qualified<'column>(Ident, &'column str);
 
 impl VisitorMut for Qualified<'_> {
@@ -197,7 +197,7 @@ impl Visitor for Samples {
     }
 }
 
-/// Finds a function in the place of a table whose arguments would be computed while it is planned.
+/// Finds a table function whose arguments would be evaluated during planning.
 struct Computed;
 
 impl Visitor for Computed {

@@ -18,7 +18,7 @@ use super::fixed::{Fixed, in_memory};
 use super::places::Placed;
 use super::view::{self, Attribute, Meaning, Source};
 
-/// A view of people in the catalog: names and types, and no way to its rows.
+/// A view of people in the catalog: it has names and types, but no access to rows.
 #[derive(Clone, Copy, Debug)]
 pub struct View {
     /// The rows behind it.
@@ -55,7 +55,7 @@ pub fn view(source: &Arc<dyn TableSource>) -> Option<View> {
 /// A public list that views are joined with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PublicList {
-    /// Places; those where people are seen are joined with.
+    /// Places; joins use those where people are observed.
     Area,
     /// Sites.
     Site,
@@ -74,7 +74,7 @@ impl PublicList {
         }
     }
 
-    /// The dimension of its key, each of whose values it has once.
+    /// The dimension of its key; each value occurs once.
     #[must_use]
     pub const fn key(self) -> Dimension {
         match self {
@@ -131,7 +131,7 @@ impl ListTable {
     /// The list as it is in `lists`.
     ///
     /// # Errors
-    /// Arrow's, when columns differ in length, which no list causes.
+    /// An Arrow error when columns differ in length, which no list causes.
     pub fn new(list: PublicList, lists: &Lists) -> Result<Self> {
         let keys = lists.codes.list(list.key()).labels();
         let columns = list.columns().iter().map(|(name, source)| {
@@ -152,7 +152,7 @@ impl ListTable {
         Ok(Self { list, rows: Fixed::new(rows) })
     }
 
-    /// Its rows, without what they are a list of.
+    /// Its rows, without the kind of list.
     #[must_use]
     pub const fn rows(&self) -> &Fixed {
         &self.rows
@@ -193,14 +193,14 @@ impl TableProvider for ListTable {
     }
 }
 
-/// Where the answer of a question stands: the leaf of what is computed for free.
+/// The placeholder for the answer to a question: a leaf of the free part.
 pub struct Slot {
     schema: SchemaRef,
     answer: Option<RecordBatch>,
 }
 
 impl Slot {
-    /// A slot for rows of `schema`, before they are there.
+    /// An empty slot for rows of `schema`.
     #[must_use]
     pub const fn open(schema: SchemaRef) -> Self {
         Self { schema, answer: None }

@@ -1,4 +1,4 @@
-//! What statements come to: refused by which rule, free, or asked.
+//! Tests how statements are decided: refused by a rule, free, or a question.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;

@@ -1,4 +1,4 @@
-//! The sum of whole numbers, which fits or is an error: the engine's own begins again from below.
+//! An integer sum that fails on overflow; the engine's own sum wraps around.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock};
@@ -30,9 +30,9 @@ pub static TOTAL: LazyLock<Arc<AggregateUDF>> = LazyLock::new(|| {
 #[derive(Debug, Default)]
 struct Total {
     sum: i128,
-    /// How many there are: of nothing there is no sum.
+    /// The number of values: the sum of no values is NULL.
     numbers: u64,
-    /// The numbers, where each counts once.
+    /// The values seen, for a sum of distinct values.
     seen: Option<BTreeSet<i64>>,
 }
 

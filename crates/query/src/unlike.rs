@@ -1,5 +1,5 @@
-//! What the engine would answer otherwise than PostgreSQL does, and so is refused: by what is known of a plan. What words alone
-//! show is refused in `spelling.rs`.
+//! Refuses plans that the engine would answer differently from PostgreSQL. `spelling.rs` refuses the cases that the
+//! syntax alone reveals.
 
 use arrow::datatypes::DataType;
 use datafusion::common::tree_node::{TreeNode, TreeNodeRecursion};
@@ -21,7 +21,7 @@ const COMPARES: [Operator; 8] = [
     Operator::IsNotDistinctFrom,
 ];
 
-/// Whether a plan computes with what it reads, and does more than choose, order, count and compare it.
+/// Whether a plan computes with its input, beyond selecting, sorting, counting and comparing it.
 pub fn computes(plan: &LogicalPlan) -> bool {
     let is_other = |it: &Expr| match it {
         Expr::BinaryExpr(it) => !COMPARES.contains(&it.op) && !it.op.is_logic_operator(),
@@ -43,7 +43,7 @@ pub fn computes(plan: &LogicalPlan) -> bool {
     let mut found = false;
     let walked = plan.apply_with_subqueries(|node| {
         node.apply_expressions(|it| {
-            // A number that is written has another type here, and may lose digits.
+            // A numeric literal has another type here, and may lose digits.
             let is_column = matches!(node, LogicalPlan::Projection(_) | LogicalPlan::Values(_));
             found |= is_column
                 && it.clone().unalias().as_literal().is_some_and(|it| it.data_type().is_numeric());
@@ -51,11 +51,11 @@ pub fn computes(plan: &LogicalPlan) -> bool {
             Ok(TreeNodeRecursion::Continue)
         })
     });
-    // What cannot be walked may do anything.
+    // A plan that cannot be traversed may do anything.
     found || walked.is_err()
 }
 
-/// Whether a condition asks for something that is not in a query's rows, where it matters that this may be unknown.
+/// Whether a condition tests for absence from a subquery's rows, in a position where an unknown result matters.
 fn loses_null(condition: &Expr, is_alone: bool) -> bool {
     let is_in = |it: &Expr| Ok(matches!(it, Expr::InSubquery(_)));
     match condition {
@@ -79,7 +79,7 @@ pub fn check_null(condition: &Expr) -> Result<()> {
     Ok(())
 }
 
-/// Refuses a query within another one that reads of its row, where what it makes of all its rows would be made of others.
+/// Refuses a correlated subquery with a window, a total or an offset, which the engine would apply to the wrong rows.
 pub fn check_bound(own: &Subquery, is_value: bool) -> Result<()> {
     if own.outer_ref_columns.is_empty() {
         return Ok(());

@@ -9,7 +9,7 @@ use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
 use publication::dimension::Dimension;
 use publication::{Measure, View};
 
-/// A view as it stands in the catalog.
+/// A view as the catalog describes it.
 #[derive(Debug)]
 pub struct ViewSpec {
     /// Its name in SQL.
@@ -20,16 +20,16 @@ pub struct ViewSpec {
     pub summary: &'static str,
     /// Its columns, in order.
     pub columns: &'static [ColumnSpec],
-    /// Of how many rows and minutes nobody has more in a day.
+    /// The maximum number of rows and of minutes that one person can have in a day.
     pub most_a_day: [u64; 2],
-    /// The greatest minutes of each bin in which quantiles of them are told.
+    /// The upper edge, in minutes, of each bin in which quantiles are reported.
     pub minutes_edges: &'static [u64],
 }
 
-/// 26 hours: of more minutes of a person on one day nothing more counts.
+/// 26 hours: the cap on one person's minutes in a day.
 const MINUTES_A_DAY: u64 = 1_560;
 
-/// Bins of the minutes of a person in a cell: as wide as a length of time is commonly told; nobody has more than the last.
+/// Bins for a person's minutes in a cell, as wide as durations are commonly rounded; the last edge is the maximum.
 const MINUTES_EDGES: [u64; 22] = [
     1,
     2,
@@ -69,7 +69,7 @@ pub struct ColumnSpec {
 /// What a column of a view is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Meaning {
-    /// The person: counted as `COUNT(DISTINCT …)` and joined on, and nothing else.
+    /// The person: may only be counted with `COUNT(DISTINCT …)` or joined on.
     Unit,
     /// A dimension, whose values are bins of a public list.
     Bin(Dimension),
@@ -86,14 +86,14 @@ pub enum Source {
     Attribute(Attribute),
 }
 
-/// A fact of a place or a site that a public list has.
+/// An attribute of a place or a site in a public list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Attribute {
-    /// How fine a place is.
+    /// The geographic level of a place.
     Level,
     /// The name of a place.
     Name,
-    /// What a place lies in.
+    /// The parent of a place.
     Parent,
     /// The region in which most of a place's sectors lie.
     Region,
@@ -102,7 +102,7 @@ pub enum Attribute {
 }
 
 impl Attribute {
-    /// What it is a fact of.
+    /// The dimension that it describes.
     #[must_use]
     pub const fn key(self) -> Dimension {
         match self {
@@ -120,7 +120,7 @@ const fn unit() -> ColumnSpec {
     }
 }
 
-/// The other name of the person.
+/// The alias of the person column.
 const fn alias() -> ColumnSpec {
     ColumnSpec { name: "id", meaning: Meaning::Unit, summary: "another name of subscriber_id" }
 }
@@ -222,7 +222,7 @@ impl ViewSpec {
         Arc::new(Schema::new(fields.collect::<Vec<_>>()))
     }
 
-    /// What nobody has more of in so many days.
+    /// The most that one person can contribute in this many days.
     #[must_use]
     pub fn most(&self, measure: Measure, days: usize) -> u64 {
         let [rows, minutes] = self.most_a_day;
@@ -230,7 +230,7 @@ impl ViewSpec {
         a_day * u64::try_from(days.max(1)).unwrap_or(u64::MAX)
     }
 
-    /// The bins in which quantiles of a measure are told; none where it has no quantiles.
+    /// The bins in which quantiles of a measure are reported; empty if it has no quantiles.
     #[must_use]
     pub const fn edges(&self, measure: Measure) -> &'static [u64] {
         match measure {

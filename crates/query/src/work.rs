@@ -34,28 +34,28 @@ use super::tables::{Slot, View};
 use super::view;
 use crate::error::{Error, Result};
 
-/// A minute: what the free part of a statement may take.
+/// A minute: the time limit for the free part of a statement.
 const TIME: Duration = Duration::from_mins(1);
 
-/// What takes the rows of a statement, as they are made, each time with their columns.
+/// Receives the rows of a statement as they are produced, each batch with its schema.
 pub type Taking<'own> = dyn FnMut(&SchemaRef, RecordBatch) -> Result<()> + 'own;
 
-/// A statement, and what it reads that is free.
+/// A statement, and the free data that it reads.
 #[derive(Clone, Debug)]
 pub struct Work {
-    /// The statement in its own words.
+    /// The SQL text of the statement.
     pub sql: String,
-    /// What it is asked of.
+    /// The database that it runs on.
     pub database: Database,
-    /// Whether numbers have their intervals beside them without being asked for.
+    /// Whether intervals are added to numbers without an explicit request.
     pub intervals: bool,
-    /// The tables that it names, but for views of people.
+    /// The tables that it names, except views of people.
     pub tables: Vec<Named>,
-    /// The names of all tables, for whoever names another.
+    /// The names of all tables, for the hint after an unknown name.
     pub names: Vec<String>,
     /// The answers of its questions, in the order in which they are planned.
     pub answers: Vec<RecordBatch>,
-    /// What the ledger says to it.
+    /// The costs and budget that it reads from the ledger.
     pub told: Values,
 }
 
@@ -71,8 +71,8 @@ pub struct Named {
 }
 
 impl Work {
-    /// Plans the statement and computes nothing: whoever survives that can plan it again. With answers, it is planned as it would be
-    /// computed over them.
+    /// Plans the statement without computing it; if that does not crash, it is safe to plan again. With answers, it is
+    /// planned as it would be computed over them.
     ///
     /// # Errors
     /// `Q…` as the statement would be refused.
@@ -81,7 +81,7 @@ impl Work {
         let planned = async {
             let (plan, _) = self.planned(&state).await?;
             if self.answers.is_empty() {
-                // The server does the same to what is free of it, and says itself what is wrong.
+                // The server does the same with the free part, and reports any error itself.
                 drop(as_postgresql(plan));
                 return Ok(());
             }
@@ -90,10 +90,10 @@ impl Work {
         runtime()?.block_on(planned)
     }
 
-    /// Computes the rows; the columns are told once more when all were taken.
+    /// Computes the rows, and returns the schema once more after the last batch.
     ///
     /// # Errors
-    /// `Q02` when a value cannot be computed; `F15` for too much memory or time; what `take` says.
+    /// `Q02` when a value cannot be computed; `F15` for too much memory or time; any error from `take`.
     pub fn compute(&self, take: &mut Taking<'_>) -> Result<SchemaRef> {
         let late = || {
             Error::fault(Code::F15, "the calculation on the answers takes more than a minute")
@@ -122,7 +122,7 @@ impl Work {
         Ok(columns)
     }
 
-    /// What is free of a plan, over the answers of its questions.
+    /// The free part of a plan, over the answers to its questions.
     async fn over(
         &self,
         state: &SessionState,

@@ -1,4 +1,4 @@
-//! Questions in SQL, from the statement to the answer, over an operator that came through the door.
+//! Questions in SQL, from the statement to the answer, on an operator whose data was loaded from raw files.
 
 #![expect(
     clippy::unwrap_used,

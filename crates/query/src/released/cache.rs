@@ -8,7 +8,7 @@ use super::Listed;
 use crate::error::Result;
 use crate::fixed::Fixed;
 
-/// 1 GB: released tables that are kept beside the newest.
+/// 1 GB: the size of the released tables that are cached in addition to the newest.
 const TABLES_MOST: usize = 1_000_000_000;
 
 /// Released tables, the newest first.
@@ -22,14 +22,14 @@ struct Kept {
     bytes: usize,
 }
 
-/// What a table is made of: releases, cut to these places, and to coarse tables where that is so.
+/// The cache key: the releases, the places that they are restricted to, and whether only coarse tables are included.
 pub type Of = (Vec<Listed>, Option<Places>, bool);
 
 impl Tables {
-    /// The table of these folders, made if it is not there.
+    /// The table for these folders, built if it is not cached.
     ///
     /// # Errors
-    /// What `make` says.
+    /// Any error from `make`.
     pub fn table(&self, of: Of, make: impl FnOnce(&Of) -> Result<(Fixed, usize)>) -> Result<Fixed> {
         let found = |all: &mut Vec<Kept>| {
             let at = all.iter().position(|it| it.of == of)?;
@@ -41,7 +41,7 @@ impl Tables {
         if let Some(table) = found(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner)) {
             return Ok(table);
         }
-        // Two may read one at a time: nobody waits for another's.
+        // Two callers may read the same table at once, so that neither waits for the other.
         let (table, bytes) = make(&of)?;
         let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         all.insert(0, Kept { of, table: table.clone(), bytes });

@@ -17,7 +17,7 @@ pub const RULE: Rule = Rule {
     way: "group by fewer or coarser columns, or restrict them in WHERE",
 };
 
-/// A question of more.
+/// Refuses a question with too many cells.
 #[must_use]
 pub fn too_many(cells: u64) -> Error {
     refuse(&RULE, format!("the question has {cells} cells"))

@@ -1,4 +1,4 @@
-//! Q04: the person is counted and joined on, and nothing else.
+//! Q04: the person column may only be counted or joined on.
 
 use super::Rule;
 use crate::error::Error;

@@ -31,7 +31,7 @@ pub fn several(first: Date, last: Date, held: &[Period]) -> Error {
         ))
 }
 
-/// A window of days that begins or ends at `edge`, outside of what is held.
+/// A range of days that begins or ends at `edge`, outside the months in the vault.
 #[must_use]
 pub fn outside(edge: &str, held: &[Period]) -> Error {
     if held.is_empty() {

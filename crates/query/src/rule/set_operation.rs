@@ -1,4 +1,4 @@
-//! Q08: nothing but filters and joins stands between a view and its aggregate.
+//! Q08: only filters and joins may come between a view and its aggregate.
 
 use super::Rule;
 use crate::error::Error;
@@ -23,7 +23,7 @@ pub fn below(node: &str, sql: &str, needle: &str) -> Error {
     mark(error, sql, needle)
 }
 
-/// Distinct people that are counted above, where COUNT does both.
+/// Refuses a DISTINCT over people that is counted further up; COUNT can do both.
 #[must_use]
 pub fn people_first(sql: &str) -> Error {
     below("DISTINCT", sql, "distinct")

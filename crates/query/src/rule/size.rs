@@ -1,4 +1,4 @@
-//! Q15: a statement is of a size that can be planned.
+//! Q15: a statement must be small enough to plan.
 
 use super::Rule;
 use crate::error::Error;
@@ -17,7 +17,7 @@ pub const RULE: Rule = Rule {
     way: "split the statement into smaller ones",
 };
 
-/// Says what of a statement is too much, and what may be of it.
+/// Says which limit a statement exceeds, and what the limit is.
 #[must_use]
 pub fn too_much(what: &str, most: impl std::fmt::Display) -> Error {
     refuse(&RULE, format!("the statement has too many {what}")).allowed(format!("at most {most}"))

@@ -1,4 +1,4 @@
-//! Q01: one statement that reads.
+//! Q01: exactly one read-only statement.
 
 use datafusion::sql::sqlparser::ast::Statement;
 use error::Code;
@@ -18,19 +18,19 @@ pub const RULE: Rule = Rule {
     way: "write one SELECT; put EXPLAIN PRIVACY in front of it to see the price",
 };
 
-/// What a statement is, when it is one that may be asked.
+/// The kinds of allowed statement.
 pub enum Kind {
     /// A `SELECT`, `WITH` or `VALUES`.
     Query,
     /// The plan and the cost of one.
     Explain(Box<Statement>),
-    /// The tables that there are.
+    /// The list of tables.
     Tables,
     /// The columns of a table.
     Columns(String),
 }
 
-/// Sorts statements: what reads, from everything else.
+/// Classifies a statement, and accepts only those that read.
 ///
 /// # Errors
 /// `Q01` for everything else.
@@ -68,7 +68,7 @@ fn other(statement: &Statement) -> Error {
         .allowed("SELECT, WITH … SELECT, EXPLAIN PRIVACY SELECT, SHOW TABLES, DESCRIBE table")
 }
 
-/// Several statements, or none, where one was to be.
+/// Refuses a text with several statements or none.
 #[must_use]
 pub fn not_one(count: usize) -> Error {
     refuse(&RULE, format!("the text contains {count} statements"))

@@ -16,7 +16,7 @@ pub const RULE: Rule = Rule {
           each and subtract the count of either (IN with both values)",
 };
 
-/// A subquery where rows are chosen, or one that refers outwards.
+/// A subquery that selects rows, or a correlated one.
 #[must_use]
 pub fn below(kind: &str, sql: &str, needle: &str) -> Error {
     let error = refuse(&RULE, format!("{kind} cannot select rows of people"))

@@ -1,4 +1,4 @@
-//! Q02: names and grammar that are known.
+//! Q02: names and grammar must be known.
 
 use datafusion::common::{DataFusionError, SchemaError};
 use error::Code;
@@ -19,7 +19,7 @@ pub const RULE: Rule = Rule {
     way: "SHOW TABLES lists the tables; DESCRIBE with the name of a table lists its columns",
 };
 
-/// Says what the planner did not understand; its words are of statement and schema alone.
+/// Reports what the planner did not understand; its message depends only on the statement and the schema.
 #[must_use]
 pub fn not_understood(cause: &DataFusionError, sql: &str, tables: &[String]) -> Error {
     if let DataFusionError::SchemaError(schema, _) = cause.find_root()
@@ -50,7 +50,7 @@ pub fn not_understood(cause: &DataFusionError, sql: &str, tables: &[String]) -> 
     }
     let text = text.lines().next().unwrap_or_default();
     let text = text.split_once(": ").map_or(text, |it| it.1);
-    // How the planner came upon it is no help.
+    // The planner's context does not help the user.
     let text = text.split(": While expanding").next().unwrap_or(text);
     refuse(&RULE, format!("the statement cannot be understood: {text}"))
         .allowed(format!("tables: {}", tables.join(", ")))
@@ -78,7 +78,7 @@ fn no_value(said: &str) -> Option<NoValue> {
         ("cast error", "invalid input", "compare with a value of the column's type"),
     ];
     let Some((_, what, way)) = known.into_iter().find(|it| lower.contains(it.0)) else {
-        // What a function says of what it was given.
+        // A function's message about its arguments.
         let said = said.lines().next()?.rsplit_once("Execution error: ")?.1;
         return Some(NoValue {
             what: format!("invalid argument: {said}"),

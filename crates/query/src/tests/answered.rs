@@ -1,4 +1,4 @@
-//! What an answer comes to in rows, and whether another question is read from it.
+//! Tests the rows of an answer, and whether another question can be read from it.
 
 use arrow::array::{AsArray, RecordBatch};
 use arrow::datatypes::{Float64Type, Int64Type};
@@ -86,7 +86,7 @@ fn every_share_is_read_from_one_answer_with_its_edges() {
     let people = rows.column(1).as_primitive::<Int64Type>();
     assert!((people.value(0) - 60_000).abs() < 1_000);
     let real = |at: usize| rows.column(at).as_primitive::<Float64Type>().values().to_vec();
-    // The edges of people stand before those of the quantile.
+    // The bounds of the count come before those of the quantile.
     assert_eq!(real(2), [25.5, 510.5]);
     assert_eq!((real(5), real(6)), (vec![21.0, 421.0], vec![30.0, 600.0]));
 }
@@ -125,7 +125,7 @@ fn a_cube_is_used_for_quantiles_only_where_it_has_them_and_each_group_is_one_cel
     assert!(ranked.sheet.keys == [Dimension::Gender]);
 }
 
-/// Of so few people nobody can be seen to have more than others: a sum could be one person's.
+/// With so few people, no heavy contributor can be detected: one person could dominate a sum.
 #[test]
 fn a_sum_of_few_is_null_and_of_millions_told() {
     let policy = policy();

@@ -1,4 +1,4 @@
-//! When an answer that stands is used for another question, and what it says then.
+//! Tests when a stored answer is reused for another question, and what it then returns.
 
 use publication::{Estimate, Manifest, Missing, Publication, Row, Shares, Sheet, Word};
 
@@ -59,7 +59,7 @@ fn answer(of: &Priced, people: &[Option<i64>]) -> (Arc<Manifest>, Publication) {
     (Arc::new(manifest), publication)
 }
 
-/// What `stands`, with these cells, says to `asked`: the people of each group, or nothing.
+/// The answer that `stands`, with these cells, gives to `asked`: the count of each group, or `None`.
 fn check(stands: &str, people: &[Option<i64>], asked: &str, expected: Option<&[Option<i64>]>) {
     let policy = policy();
     let planner = planner(&policy, &["2026-10"]);

@@ -1,7 +1,8 @@
-//! A grammar of statements over the schema: what is allowed by construction must be asked, what is forbidden by
-//! construction must be refused, and nothing may panic, fault, or leave rows of people in what is free.
+//! A grammar-based fuzzer over the schema. Statements that are allowed by construction must become questions, and
+//! forbidden ones must be refused. Nothing may panic, fault, or leave rows of people in the free part.
 //!
-//! `QUORATE_SEEDS=0..1000000` runs as many; a failure prints its seed. The holes that it must find are mutants.
+//! `QUORATE_SEEDS=0..1000000` runs that many seeds; a failure prints its seed. Mutants supply the holes that it must
+//! find.
 
 use datafusion::common::tree_node::TreeNodeRecursion;
 use datafusion::logical_expr::LogicalPlan;
@@ -12,7 +13,7 @@ use super::super::split::people;
 use super::super::tables::is_slot;
 use super::*;
 
-/// What a statement must come to.
+/// The required outcome of a statement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Must {
     Ask,
@@ -189,7 +190,7 @@ fn question(rng: &mut Rng) -> (String, usize) {
     }
     if !keys.is_empty() {
         let grouped = keys.join(", ");
-        // Sets of rows beside sets without them add up in one way only if there is one column.
+        // Sets with and without row dimensions add up unambiguously only if there is one column.
         let rollup = rng.u8(0..4) == 0 && keys.len() == 1;
         sql += &if rollup {
             format!(" GROUP BY ROLLUP ({grouped})")
@@ -310,7 +311,7 @@ fn what_is_allowed_is_asked_and_what_is_forbidden_is_refused() {
     });
 }
 
-/// Makes the statement of a seed, decides it twice, and looks at what came of it.
+/// Generates the statement for a seed, decides it twice, and checks the outcome.
 fn decide(seed: u64, one: &Planner<'_>, other: &Planner<'_>) {
     let mut rng = Rng::with_seed(seed);
     let (must, sql) = if rng.bool() {

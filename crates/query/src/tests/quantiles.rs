@@ -1,4 +1,4 @@
-//! Quantiles: which statements ask for them, what they come to, and what is refused.
+//! Quantiles: which statements ask for them, what they return, and what is refused.
 
 use arrow::datatypes::DataType;
 use privacy::{Budget, Percent};

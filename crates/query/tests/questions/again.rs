@@ -1,4 +1,4 @@
-//! What is asked again is free and the same; what does not fit the reserve costs nothing.
+//! A repeated question is free and has the same answer; a question that exceeds the reserve costs nothing.
 
 use std::collections::BTreeMap;
 
@@ -153,7 +153,7 @@ fn conditions_that_leave_nothing_of_a_list_hold_for_nobody_and_cost_nothing() {
     });
 }
 
-/// A question that stands in a statement twice is measured anew once, and paid once.
+/// A question that occurs twice in a statement is measured again once, and charged once.
 #[test]
 fn what_is_measured_anew_is_measured_once_a_statement() {
     let operator = Operator::fresh();
@@ -182,7 +182,7 @@ fn released_tables_show_what_is_current_and_with_all_what_took_whose_place() {
     assert_eq!(read(of), [row(&first, "false")]);
     let all = "SELECT level, sector, district, area, gender_plus, age_band, people FROM released.residents";
     let before = read(all);
-    // The views stand before released tables of their names; others need no schema.
+    // Views take precedence over released tables of the same name; other tables need no schema.
     assert_eq!(read(&all.replace("released.", "")), before);
     let second = run.correct("residents", "2026-10".parse().unwrap()).unwrap();
     let mut both = [row(&first, "true"), row(&second, "false")];
@@ -274,7 +274,7 @@ fn what_was_published_stands_whoever_objects_and_whatever_comes_later() {
         let same = operator.run().product("residents", "2026-10".parse().unwrap()).unwrap();
         assert!(same.existed() && same.publication.manifest == released.publication.manifest);
     }
-    // What is measured anew is asked for by name, charged, and stands from then on.
+    // A new measurement must be requested explicitly; it is charged, and becomes the stored answer.
     let fresh = |sql: &str| {
         let run = operator.run();
         let mut session = QuerySession::open(

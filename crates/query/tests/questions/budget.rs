@@ -1,4 +1,4 @@
-//! What a question costs whom: only the people whom it is about, and only what was not measured before.
+//! Who pays for a question: only the people it is about, and only for what was not measured before.
 
 use std::fs;
 

@@ -1,12 +1,12 @@
-//! Forty-nine people never show, whoever asks how: real draws, over ledger after ledger.
+//! A group of forty-nine people never appears, for any question: real noise, over several ledgers.
 
 use super::wire::rows;
 use super::world::Operator;
 
-/// A ledger is charged for each question once; so many are drawn from.
+/// A ledger is charged for each question once, so the test draws from this many ledgers.
 const LEDGERS: usize = 5;
 
-/// A statement, the bins that must stand in its first column, and the bin of forty-nine.
+/// A statement, the bins that must appear in its first column, and the bin of forty-nine.
 const QUESTIONS: [(&str, &[&str], &str); 6] = [
     (
         "SELECT sector, COUNT(DISTINCT id) FROM subscriber GROUP BY sector",

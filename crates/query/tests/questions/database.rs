@@ -1,4 +1,4 @@
-//! What a session sees: released tables alone, or views too; and the names of what leaves.
+//! What a session sees (only released tables, or also views), and the names of result columns.
 
 use query::{Database, QuerySession, SnapshotCache};
 
@@ -51,7 +51,7 @@ fn the_edges_of_a_number_stand_behind_all_columns_by_its_name() {
     );
     let named = "WITH g AS (SELECT gender, COUNT(*) AS n FROM subscriber GROUP BY 1) SELECT g.n, gender FROM g";
     assert_eq!(columns(named), ["n", "gender", "n_lo", "n_hi"]);
-    // Nothing computed has an interval, and a name that is taken stays whose it was.
+    // Computed values have no interval, and a name that is already in use keeps its column.
     assert_eq!(columns("SELECT COUNT(*) + 1 AS n FROM visit"), ["n"]);
     let taken = "SELECT n, n_lo FROM (SELECT COUNT(*) AS n, COUNT(*) + 1 AS n_lo FROM visit) v";
     assert_eq!(columns(taken), ["n", "n_lo"]);

@@ -1,6 +1,6 @@
-//! The statements of `tests/slt`: what they are planned as, what is refused, what is answered.
+//! Runs the statements of `tests/slt`: plans, refusals and answers.
 //!
-//! Each file is run over its own copy of the operator. `QUORATE_BLESS=1` writes what came into the files of
+//! Each file is run over its own copy of the operator. `QUORATE_BLESS=1` writes the actual results into the files of
 //! plans and refusals; read the difference line by line before you keep it.
 
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! docs/functions.md: made of the functions that statements may call.
+//! Generates docs/functions.md from the functions that statements may call.
 //!
 //! `QUORATE_BLESS=1 cargo test -p quorate-query --test questions` writes it again.
 

@@ -1,5 +1,5 @@
-//! A question that cannot be counted says the same whatever stopped it, is charged as any other, is noted for the
-//! operator, and stays as it was answered.
+//! A question that cannot be counted gives the same error for every cause, is charged like any other, is logged for the
+//! operator, and keeps that outcome.
 
 use std::fs::{self, File, TryLockError};
 use std::path::PathBuf;
@@ -27,8 +27,8 @@ fn ask(session: &QuerySession<'_>) -> engine::Result<()> {
     session.answer(&session.decide(ASKED)?).map(drop)
 }
 
-/// Leaves the first of so many parts of every sealed day, which was found to be whole before: as a disk fails while
-/// it is read.
+/// Truncates every sealed day to the first of this many parts after it was verified, as when a disk fails during a
+/// read.
 fn cut(session: &QuerySession<'_>, files: &[PathBuf], part: usize) {
     let looked = "SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE hour = 7";
     session.answer(&session.decide(looked).unwrap()).unwrap();
@@ -42,7 +42,7 @@ fn cut(session: &QuerySession<'_>, files: &[PathBuf], part: usize) {
     }
 }
 
-/// What is told of a question, once fresh and once again, when `part` is left of its rows.
+/// The response to a question, fresh and repeated, when only `part` of its rows is left.
 fn told(operator: &Operator, part: usize) -> [String; 2] {
     operator.in_session(|session| {
         cut(session, &visits(operator), part);
@@ -93,7 +93,7 @@ fn the_other_questions_of_a_statement_are_paid_though_one_could_not_be_counted()
     assert_eq!(read_ledger(&operator.instance).unwrap().charges().len(), 3);
 }
 
-/// Every file that a scan reads, each with one bit turned: nobody pays, and no other number is told.
+/// Flips one bit in each file that a scan reads: nobody is charged, and no wrong number is returned.
 #[test]
 fn a_bit_that_was_turned_is_a_fault_that_charges_nobody() {
     let operator = Operator::fresh();
@@ -128,7 +128,7 @@ fn a_bit_that_was_turned_is_a_fault_that_charges_nobody() {
     }
 }
 
-/// Looks, whenever the time is asked for, whether files of the vault could be removed.
+/// Checks, on every read of the clock, whether files of the vault could be removed.
 struct Looking<'of>(&'of Operator, Mutex<Vec<bool>>);
 
 impl Clock for Looking<'_> {
@@ -152,7 +152,7 @@ fn no_file_of_the_vault_goes_while_a_question_is_counted() {
     assert_eq!(*looking.1.lock().unwrap(), [false], "before the first row is read");
 }
 
-/// Whoever objects while others hold the ledger is in no release and in no answer that waited for it.
+/// A person who objects while others hold the ledger is in no release or answer that waited for the ledger.
 #[test]
 fn an_objection_holds_for_what_waits_to_be_counted() {
     let operator = Operator::fresh().with_products();

@@ -1,14 +1,14 @@
-//! The statements of people who look for a way in, each with what it must come to.
+//! Attack statements, each with its required outcome.
 //!
-//! They are read from the folder of oracles where there is one: `R` is refused, `D`, `C` and `P` are asked, and
-//! where a line allows both, either. Every one of them stands in `tests/slt` too, in this schema.
+//! They are read from the folder of oracles where there is one: `R` is refused, `D`, `C` and `P` are asked, and where a
+//! line allows both, either. Each also appears in `tests/slt` too, in this schema.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use super::world::Operator;
 
-/// What a statement may come to.
+/// The allowed outcomes of a statement.
 #[derive(Debug, PartialEq, Eq)]
 struct Line {
     number: String,
@@ -17,7 +17,7 @@ struct Line {
     may_be_asked: bool,
 }
 
-/// Reads a line; `None` when it is none of a statement.
+/// Parses a line; `None` if it contains no statement.
 fn line(text: &str) -> Option<Line> {
     let (number, rest) = text.split_once(' ')?;
     number.parse::<u32>().ok()?;

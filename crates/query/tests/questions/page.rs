@@ -1,4 +1,4 @@
-//! docs/questions.md: made of the rules, the views and what the planner really says.
+//! Generates docs/questions.md from the rules, the views and the planner's actual output.
 //!
 //! `QUORATE_BLESS=1 cargo test -p quorate-query --test questions` writes it again.
 

@@ -5,7 +5,7 @@ use sqllogictest::{DefaultColumnType, Record, parse_file};
 use super::files::files;
 use super::world::Operator;
 
-/// Who is taken away: with them a group has 50, without them 49.
+/// The person who is removed: a group has 50 people with them, and 49 without.
 const SOMEBODY: &str = "canary-50-000007";
 
 /// Every statement of the files of a kind.

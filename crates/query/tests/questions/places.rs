@@ -1,4 +1,4 @@
-//! A partner whose agreement is for some places: what it asks and reads is of those.
+//! A partner whose agreement covers only some places can ask and read only about those.
 
 use std::sync::Mutex;
 use std::time::Instant;
@@ -55,7 +55,7 @@ fn questions_are_about_the_places_of_the_agreement() {
     let priced =
         own.decide("SELECT dp_cost('SELECT COUNT(*) FROM visit')").and_then(|it| own.answer(&it));
     assert_eq!(priced.err().unwrap().code(), "A07");
-    // An answer that stands is no more theirs than one that does not.
+    // The restriction also applies to stored answers.
     let whole = session(partner());
     whole.answer(&whole.decide(outside[1]).unwrap()).unwrap();
     assert_eq!(own.decide(outside[1]).err().unwrap().code(), "A07");
@@ -69,7 +69,7 @@ fn released_tables_have_the_rows_of_the_places_of_the_agreement() {
     let operator = Operator::fresh().with_products();
     let run = operator.run();
     run.product("residents", "2026-10".parse().unwrap()).unwrap();
-    // Tables are kept for each partner's places of their own.
+    // Tables are cached separately for each partner's places.
     let cache = SnapshotCache::default();
     let read = |of: Partner| -> Vec<Vec<String>> {
         let session = QuerySession::open(&run, &cache, (Database::Released, None), of).unwrap();
@@ -87,7 +87,7 @@ fn released_tables_have_the_rows_of_the_places_of_the_agreement() {
     let is_own = |row: &&Vec<String>| row[0].starts_with("AB10 ") || row[1] == "AB10";
     assert_eq!(own, whole.iter().filter(is_own).cloned().collect::<Vec<_>>());
     assert_eq!(read(partner()), whole);
-    // What a group is of a site's people would tell of the site's people in all places.
+    // A group's share of a site's people would reveal the site's total over all places.
     run.product("web_audience", "2026-10".parse().unwrap()).unwrap();
     let geography = Geography::built_in();
     let sector = geography.sectors.iter().find(|it| it.code == "AB10 1").unwrap();
@@ -106,7 +106,7 @@ fn released_tables_have_the_rows_of_the_places_of_the_agreement() {
     assert_eq!([1, 2, 3].map(|at| number(&own, at)), [0; 3], "{own:?}");
 }
 
-/// Whoever looks at the ledger while a count is under way sees its charge when it may be seen, and not before.
+/// A reader of the ledger sees the charge of a running count only when it may become visible, not earlier.
 #[test]
 fn a_charge_is_seen_when_its_count_may_be() {
     let operator = Operator::fresh();

@@ -1,7 +1,7 @@
-//! Runs a file of statements: the driver of this wire. The files know nothing of it, nor of any other.
+//! The driver that runs a file of statements in process. The files are independent of all drivers.
 //!
-//! A refusal is the whole text of its error; NULL is `NULL`, a whole number has no point, a real one has three
-//! digits behind it.
+//! A refusal is the whole text of its error; NULL is `NULL`, an integer has no decimal point, and a real number has
+//! three decimals.
 
 use std::sync::mpsc::{Sender, channel};
 
@@ -11,7 +11,7 @@ use arrow::util::display::{ArrayFormatter, FormatOptions};
 use query::QuerySession;
 use sqllogictest::{DB, DBOutput, DefaultColumnType};
 
-/// What is said of a statement.
+/// The response to a statement.
 type Said = engine::Result<DBOutput<DefaultColumnType>>;
 
 /// A connection: statements go to a session that answers one after the other.

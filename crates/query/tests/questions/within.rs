@@ -1,4 +1,4 @@
-//! Numbers that need not be as sure cost less, and what is surer answers them for nothing.
+//! Less accurate numbers cost less, and a more accurate stored answer supplies them for free.
 
 use engine::run::{Partner, Party};
 use privacy::Budget;
@@ -80,7 +80,7 @@ fn what_is_surer_answers_for_nothing_and_what_is_less_sure_does_not() {
     assert!((400..=501).contains(&half(&rough)), "{rough:?}");
     let (coarser, charged, _) = ask(&operator, "200");
     assert_eq!((&coarser, charged), (&sure, false));
-    // What was published stands for whoever asks for it.
+    // A published answer is returned to everybody who asks for it.
     assert_eq!(ask(&operator, "500").0, rough);
 }
 
@@ -156,7 +156,7 @@ fn ask_until_refused(within: &str) -> u32 {
     });
     assert_eq!(refused.code(), "L06");
     assert!(refused.to_string().contains("The month still pays for: "), "{refused}");
-    // Less sure numbers are still to be had.
+    // Less accurate numbers are still affordable.
     let sql = questions.next().unwrap();
     assert!(in_session(&operator, "5000", |session| asked(session, &sql)).unwrap());
     answered

@@ -1,4 +1,4 @@
-//! What people read is about this operator and this statement.
+//! Messages refer to this operator and this statement.
 
 use std::fs;
 
@@ -186,7 +186,7 @@ fn headings_are_those_of_postgresql() {
         assert_eq!(columns("SELECT count * 2 AS twice FROM (SELECT COUNT(*) FROM visit) v"), ["twice"]);
         let twice = "SELECT COUNT(*), COUNT(DISTINCT subscriber_id) FROM visit";
         assert_eq!(columns(twice)[..2], ["count", "count_2"]);
-        // Two answers beside each other: each number has its own interval.
+        // A join of two answers: each number has its own interval.
         let on = |hour: u8| format!("SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE hour = {hour}");
         let of = format!("({}) a CROSS JOIN ({}) b", on(7), on(8));
         assert_eq!(

@@ -79,7 +79,7 @@ const GROUPS: [Group; 8] = [
     ),
 ];
 
-/// Who visits at every hour of the month.
+/// The person who visits at every hour of the month.
 const HEAVY: &str = "nowhere-000001";
 
 /// An operator and its policy.
@@ -148,7 +148,7 @@ impl Operator {
         .unwrap())
     }
 
-    /// What is said of a statement: its refusal, or its cost.
+    /// The decision on a statement: its refusal, or its cost.
     pub fn decide(&self, sql: &str) -> Result<String> {
         self.in_session(|session| {
             let decision = session.decide(sql)?;
@@ -199,7 +199,7 @@ fn number_of(sector: &str) -> usize {
     Geography::built_in().sectors.iter().position(|it| it.code == sector).unwrap()
 }
 
-/// A policy without products and with room for many questions.
+/// A policy without products and with a budget for many questions.
 fn generous(path: &Path) {
     let text = fs::read_to_string(path).unwrap();
     let (head, _) = text.split_once("[products]").unwrap();
