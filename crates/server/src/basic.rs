@@ -1,4 +1,4 @@
-//! Basic credentials as clients write them. Source: RFC 7617; Arrow's Go client leaves the padding out.
+//! Parses Basic credentials as clients send them. Source: RFC 7617; Arrow's Go client omits the padding.
 
 use base64::Engine;
 use base64::alphabet::STANDARD;

@@ -1,4 +1,4 @@
-//! The body of a request: read whole and in time, into memory that counts as its user's.
+//! Reads a request body completely and within a time limit, into memory that is accounted to its user.
 
 use std::time::Duration;
 
@@ -8,18 +8,18 @@ use futures::StreamExt;
 
 use crate::limits::{Held, Limits};
 
-/// 1 MB: what one request may be, on every wire.
+/// 1 MB: the maximum size of a request, in every protocol.
 pub const MOST: usize = 1_000_000;
 
-/// 30 s: what it may take to come.
+/// 30 s: the time limit for receiving it.
 pub const TIME: Duration = Duration::from_secs(30);
 
 /// Why a body was not read.
 #[derive(Debug)]
 pub enum Unread {
-    /// It did not come in time.
+    /// It did not arrive in time.
     Late,
-    /// It is longer than it may be.
+    /// It exceeds the size limit.
     Long,
     /// It was cut short.
     Broken(String),
@@ -27,16 +27,16 @@ pub enum Unread {
     Full(Error),
 }
 
-/// Reads a body of a user's; it has its memory until the other part is dropped.
+/// Reads a user's request body; its memory stays reserved until the returned guard is dropped.
 ///
 /// # Errors
 /// [`Unread`].
 pub async fn whole(limits: &Limits, user: &str, body: Body) -> Result<(Bytes, Held), Unread> {
-    // Whoever says so is told before sending it.
+    // A client that announces too long a body is refused before it sends it.
     if usize::try_from(body.size_hint().lower()).is_ok_and(|it| it > MOST) {
         return Err(Unread::Long);
     }
-    // As much as may come: who sends half of it and waits has no more than what was taken for it.
+    // Reserve the maximum: a client that sends half and then waits holds no more than was reserved.
     let mut held = limits.keep(user, MOST).map_err(Unread::Full)?;
     let read = async {
         let (mut whole, mut parts) = (Vec::new(), body.into_data_stream());

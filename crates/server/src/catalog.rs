@@ -1,8 +1,8 @@
-//! What client programs read of a database before they ask: `pg_catalog` and `information_schema`.
+//! The metadata that clients read before they query a database: `pg_catalog` and `information_schema`.
 //!
-//! It holds names, types and comments of tables and no row of anybody; no table of people can be reached from here,
-//! so statements about the catalog cost nothing and need no planner. It lives in workers ([`crate::worker`]) alone.
-//! Source: interfaces §9.
+//! It contains the names, types and comments of tables, but no personal data. No table of people is reachable from it,
+//! so catalog queries are free and need no planner. It exists only in workers ([`crate::worker`]). Source:
+//! interfaces §9.
 
 mod functions;
 mod nothing;
@@ -43,7 +43,7 @@ pub use self::settings::{FRESH, INTERVALS, SETTINGS, WITHIN, flag};
 /// 16: the version that the protocol and the catalog follow.
 pub const SERVER_VERSION: &str = "16.6";
 
-/// 64 MB: what one statement about the catalog may hold.
+/// 64 MB: the memory limit for one catalog query.
 const MEMORY: usize = 64_000_000;
 
 /// The catalog of one database.
@@ -54,14 +54,14 @@ pub struct Catalog {
     parser: PostgresCompatibilityParser,
 }
 
-/// A statement that was understood.
+/// A planned catalog query.
 struct Planned {
     plan: LogicalPlan,
     names: Names,
 }
 
 impl Catalog {
-    /// A catalog that shows nothing yet.
+    /// An empty catalog.
     ///
     /// # Errors
     /// A fault when it cannot be set up.
@@ -76,7 +76,7 @@ impl Catalog {
             .with_information_schema(false)
             .with_target_partitions(1);
         config.options_mut().sql_parser.dialect = datafusion::config::Dialect::PostgreSQL;
-        // Nothing of a statement goes to disk: what does not fit is refused at once.
+        // Statements never spill to disk: one that does not fit in memory is refused at once.
         let disk = DiskManagerBuilder::default().with_mode(DiskManagerMode::Disabled);
         let limited = RuntimeEnvBuilder::new()
             .with_memory_limit(MEMORY, 1.0)
@@ -99,7 +99,7 @@ impl Catalog {
         for function in functions::all(database, &relations.known) {
             context.register_udf(function);
         }
-        // The catalog's library may bring more than is allowed.
+        // The catalog library may register more functions than are allowed.
         let is_allowed =
             |name: &str| allowed::SCALAR.contains(&name) || allowed::OF_CATALOG.contains(&name);
         let state = context.state();
@@ -134,15 +134,15 @@ impl Catalog {
         Ok(Self { database, context, relations, parser })
     }
 
-    /// Shows what these rows tell of, as [`Shown`] has them.
+    /// Shows the tables that these rows describe, in the format of [`Shown`].
     pub async fn show(&self, relations: &RecordBatch, columns: &RecordBatch) {
         self.relations.show(self.database, relations, columns).await;
     }
 
-    /// The columns of a statement about the catalog, and the types of its parameters where it says them.
+    /// The columns of a catalog query, and its parameter types where it determines them.
     ///
     /// # Errors
-    /// What of it is not understood.
+    /// An error for any part that is not understood.
     pub async fn describe(
         &self,
         sql: &str,
@@ -153,10 +153,10 @@ impl Catalog {
         Ok((planned.columns(), parameters))
     }
 
-    /// Computes the rows of a statement about the catalog; its columns are told once more when all were taken.
+    /// Computes the rows of a catalog query, and returns the schema once more after the last batch.
     ///
     /// # Errors
-    /// What of it is not understood or cannot be computed; what `take` says.
+    /// An error for any part that is not understood or cannot be computed; any error from `take`.
     pub async fn read(
         &self,
         sql: &str,
@@ -171,7 +171,7 @@ impl Catalog {
         let mut is_first = true;
         while let Some(batch) = rows.next().await {
             let batch = batch.map_err(wrong)?;
-            // A text may be kept in another way than was planned.
+            // A text column may have another representation than was planned.
             if std::mem::take(&mut is_first) {
                 columns = renamed(batch.schema_ref(), &columns);
             }
@@ -195,7 +195,7 @@ impl Catalog {
             .ok_or_else(|| DataFusionError::Plan("one statement at a time".to_owned()))?;
         let statement = datafusion::sql::parser::Statement::Statement(Box::new(statement));
         let plan = self.context.state().statement_to_plan(statement).await?;
-        // It is looked at and nothing else: no table is made of it.
+        // The catalog is read-only: no statement creates a table from it.
         let looks = SQLOptions::new().with_allow_ddl(false).with_allow_dml(false);
         looks.with_allow_statements(false).verify_plan(&plan)?;
         let plan = as_postgresql(nothing::cut(plan)?)?;
@@ -204,7 +204,7 @@ impl Catalog {
 }
 
 impl Planned {
-    /// Its columns, called as PostgreSQL calls them.
+    /// Its columns, named as PostgreSQL names them.
     fn columns(&self) -> SchemaRef {
         let schema = self.plan.schema().as_arrow();
         let names = self.names.as_ref().filter(|it| it.len() == schema.fields().len());
@@ -227,7 +227,7 @@ fn renamed(schema: &Schema, names: &Schema) -> SchemaRef {
     Arc::new(Schema::new(fields.collect::<Vec<_>>()))
 }
 
-/// A type as PostgreSQL has it: its whole numbers have signs.
+/// The matching PostgreSQL type: its integers are signed.
 pub fn signed(of: &DataType) -> DataType {
     match of {
         DataType::UInt64 => DataType::Int64,
@@ -235,7 +235,7 @@ pub fn signed(of: &DataType) -> DataType {
     }
 }
 
-/// A schema with tables of its own before those of another.
+/// A schema whose own tables take precedence over those of another.
 #[derive(Debug)]
 struct Overlaid {
     known: BTreeMap<String, Arc<dyn TableProvider>>,
@@ -264,10 +264,10 @@ impl SchemaProvider for Overlaid {
     }
 }
 
-/// How a refusal begins of what cannot be read as SQL at all.
+/// The start of the refusal for text that does not parse as SQL.
 pub const NO_SQL: &str = "the statement is not valid SQL";
 
-/// What the catalog does not understand, as a refusal of the planner's.
+/// Converts an error of the catalog into a planner refusal.
 fn not_understood(cause: &DataFusionError) -> Error {
     let root = cause.find_root();
     let said = root.strip_backtrace();

@@ -1,7 +1,8 @@
-//! Arrow Flight SQL: statements, prepared statements and what clients look up first.
+//! Arrow Flight SQL: statements, prepared statements and metadata calls.
 //!
-//! Nothing is kept between calls but logins: a handle is the statement itself, with the values that were bound. The
-//! database, the purpose and whether to measure anew are call headers (`database`, `purpose`, `fresh`, `intervals`, `within`). Source: interfaces §9; Arrow Flight SQL.
+//! Only logins are kept between calls: a handle is the statement itself, with its bound values. The database, the
+//! purpose and the options are call headers (`database`, `purpose`, `fresh`, `intervals`, `within`). Source:
+//! interfaces §9; Arrow Flight SQL.
 
 mod admission;
 mod framing;
@@ -61,10 +62,10 @@ use crate::{body, statuses, web};
 type Got = Response<<Answers as FlightService>::DoGetStream>;
 type Answered<T> = std::result::Result<T, Status>;
 
-/// Answers a port until `stop` is done, then finishes what was begun.
+/// Serves a port until `stop` completes, then finishes the requests in progress.
 ///
 /// # Errors
-/// The system's, when the socket fails.
+/// An I/O error when the socket fails.
 pub async fn run(port: Port, stop: impl Future<Output = ()> + Send) -> io::Result<()> {
     let answers = Answers { service: port.service, logins: Arc::new(Logins::default()) };
     let calls =
@@ -81,12 +82,12 @@ pub struct Answers {
     logins: Arc<Logins>,
 }
 
-/// A statement with the values that were bound, as a handle.
+/// A statement with its bound values, as a handle.
 #[derive(Debug, Default, serde::Deserialize, serde::Serialize)]
 struct Handle {
     sql: String,
     bound: bool,
-    /// Its columns as they were told, Arrow IPC in Base64: whoever changes them tells itself wrong ones.
+    /// Its announced columns, Arrow IPC in Base64: a client that changes them misleads only itself.
     columns: String,
 }
 
@@ -122,7 +123,7 @@ impl Answers {
             Ok(rows_with_doubles(&rows)?)
         });
         let mut got = sent(schema, rows);
-        // What was charged, and what is hidden, comes before the rows.
+        // Notices about charges and suppressed groups come before the rows.
         for notice in notices {
             if let Ok(value) = notice.parse() {
                 got.metadata_mut().append("notice", value);
@@ -132,7 +133,7 @@ impl Answers {
     }
 }
 
-/// Who asks of which database and what for, as the call says.
+/// The caller, database and purpose that a call states.
 fn asker<T>(request: &Request<T>) -> Answered<Asker> {
     let header = |name: &str| {
         let value =
@@ -162,7 +163,7 @@ fn asker<T>(request: &Request<T>) -> Answered<Asker> {
     Ok(Asker { fresh, intervals, within, ..login.asker(database, header("purpose")) })
 }
 
-/// What fetches something that clients look up.
+/// The flight information for a metadata call.
 fn found<T: ProstMessageExt>(
     request: &Request<FlightDescriptor>,
     schema: &Schema,
@@ -180,7 +181,7 @@ fn described(
     Ok(informed(descriptor, ipc(schema)?, ticket))
 }
 
-/// What fetches rows, and their columns in Arrow IPC.
+/// The flight information for fetching rows, with their schema in Arrow IPC.
 fn informed(descriptor: &FlightDescriptor, columns: Bytes, ticket: &Any) -> Response<FlightInfo> {
     let endpoint = FlightEndpoint::new().with_ticket(Ticket::new(ticket.encode_to_vec()));
     let info = FlightInfo { schema: columns, ..FlightInfo::new() };
@@ -209,7 +210,7 @@ fn ipc(schema: &Schema) -> Answered<Bytes> {
     Ok(bytes)
 }
 
-/// An error of the product on this wire: its own words in the message, its code in the header `code`.
+/// Converts one of our errors to a gRPC status: its text in the message, its code in the header `code`.
 fn status(cause: &Error) -> Status {
     let mut status = Status::new(statuses::of_error(cause).grpc, told(cause));
     if let Ok(code) = cause.code().as_str().parse() {
@@ -218,7 +219,7 @@ fn status(cause: &Error) -> Status {
     status
 }
 
-/// Why a statement is not answered, on this wire.
+/// Converts the reason why a statement is not answered to a gRPC status.
 fn refused(cause: &Wrong) -> Status {
     let said = match cause {
         Wrong::Ours(cause) => return status(cause),
@@ -243,7 +244,7 @@ fn refused(cause: &Wrong) -> Status {
     status
 }
 
-/// What a client is told: what failed, and where, is for the operator.
+/// The message for a client; what failed, and where, goes only to the operator.
 fn told(cause: &Error) -> String {
     if cause.is_for_clients() {
         cause.to_string()

@@ -1,4 +1,4 @@
-//! A connection that is let go when its client sends too much, or takes too long.
+//! A connection that is closed when its client sends too much or takes too long.
 
 use std::io;
 use std::pin::Pin;
@@ -14,45 +14,45 @@ use tokio::time::{Sleep, sleep};
 use crate::limits::places::Visitor;
 use crate::limits::{Held, Limits};
 
-/// A minute for a client to say anything, and one for its login from then on.
+/// A minute for a client to send its first byte, and another to log in.
 pub const LOGIN_TIME: Duration = Duration::from_mins(1);
 
-/// A minute: a client that takes nothing of what it is told for so long is let go.
+/// A minute: a client that reads nothing for this long is disconnected.
 pub const STALLED: Duration = Duration::from_mins(1);
 
-/// 256 kB: what a client may send before anybody has logged in.
+/// 256 kB: the most that a client may send before a login.
 const BEFORE_LOGIN_MOST: usize = 256_000;
 
-/// 64 kB: a message that is longer takes memory of its user's until it is whole and done.
+/// 64 kB: a longer message counts against its user's memory until it is complete and processed.
 pub const SHORT: usize = 64_000;
 
-/// A stream with its limits: until a login a minute and 256 kB, then so many bytes a message; a minute for each write.
+/// A stream with limits: a minute and 256 kB until the login, then a maximum message size; a minute for each write.
 pub struct Guarded<S> {
     stream: S,
     visitor: Visitor,
-    /// The end of the time for a login.
+    /// The deadline for the login.
     until: Pin<Box<Sleep>>,
-    /// Bytes that came since the last message was whole, or since the client did.
+    /// Bytes received since the last complete message, or since the client connected.
     read: usize,
-    /// What a message may have.
+    /// The maximum message size.
     message_most: usize,
-    /// Where long messages have their memory, if they do here.
+    /// The limits that long messages reserve their memory from, if any.
     memory: Option<&'static Limits>,
-    /// That of the present one.
+    /// The memory reserved for the current message.
     held: Option<Held>,
-    /// The end of the time for a write that waits.
+    /// The deadline for a blocked write.
     stalled: Option<Pin<Box<Sleep>>>,
 }
 
 impl<S> Guarded<S> {
-    /// Guards a stream of whatever is sent over it.
+    /// Guards a stream with any content.
     pub fn new(stream: S, visitor: Visitor) -> Self {
         let until = Box::pin(sleep(LOGIN_TIME));
         let (message_most, memory) = (usize::MAX, None);
         Self { stream, visitor, until, read: 0, message_most, memory, held: None, stalled: None }
     }
 
-    /// Guards a stream of messages of some length, the long ones in memory that counts as their user's.
+    /// Guards a stream of messages with a maximum size; long ones count against their user's memory.
     pub fn of_messages(
         stream: S,
         visitor: Visitor,
@@ -62,23 +62,23 @@ impl<S> Guarded<S> {
         Self { message_most, memory: Some(memory), ..Self::new(stream, visitor) }
     }
 
-    /// What is guarded.
+    /// The guarded stream.
     pub const fn stream(&self) -> &S {
         &self.stream
     }
 
-    /// What was guarded, without its limits.
+    /// The stream without its limits.
     pub fn into_stream(self) -> S {
         self.stream
     }
 
-    /// A message is whole, and done: the next may be as long.
+    /// Marks a message as complete and processed, which resets the size limit for the next.
     pub fn next_message(&mut self) {
         self.read = 0;
         self.held = None;
     }
 
-    /// Takes memory for a message that turns out to be long.
+    /// Reserves memory for a message that turns out to be long.
     fn hold(&mut self) -> io::Result<()> {
         if self.read > SHORT
             && self.held.is_none()
@@ -91,12 +91,12 @@ impl<S> Guarded<S> {
         Ok(())
     }
 
-    /// What may come before the connection ends.
+    /// How many bytes may arrive before the connection is closed.
     fn most(&self) -> usize {
         if self.visitor.is_in() { self.message_most } else { BEFORE_LOGIN_MOST }
     }
 
-    /// Gives a write its time.
+    /// Applies the time limit to a write.
     fn in_time<T>(
         &mut self,
         context: &mut Context<'_>,
@@ -158,9 +158,9 @@ impl<S: AsyncWrite + Unpin> AsyncWrite for Guarded<S> {
     }
 }
 
-/// Items that wait to be taken, each for a minute; then they are let go, and the end is `late`.
+/// Offers items to a reader, each for a minute; after that they are dropped, and the stream ends with `late`.
 ///
-/// Where many streams share a connection a write does not wait for any of them.
+/// When many streams share a connection, a write does not block on any single one.
 pub fn taken<T: Send + 'static, E: Send + 'static>(
     items: impl Stream<Item = Result<T, E>> + Send + 'static,
     late: impl FnOnce() -> E + Send + 'static,
@@ -172,7 +172,7 @@ pub fn taken<T: Send + 'static, E: Send + 'static>(
             match send.send_timeout(item, STALLED).await {
                 Ok(()) => {}
                 Err(SendTimeoutError::Timeout(_)) => return true,
-                // Nobody wants more.
+                // The reader has gone.
                 Err(SendTimeoutError::Closed(_)) => return false,
             }
         }
@@ -192,7 +192,7 @@ mod tests {
     use super::*;
     use crate::limits::places::{Places, tests::user};
 
-    /// Somebody who came, logged in or not.
+    /// A connected client, logged in or not.
     fn visitor(is_in: bool) -> Visitor {
         let visitor = Arc::<Places>::default().enter([127, 0, 0, 1].into());
         if is_in {
@@ -201,7 +201,7 @@ mod tests {
         visitor
     }
 
-    /// Time that passes by itself when all wait.
+    /// A runtime whose clock advances automatically when all tasks wait.
     fn paused() -> tokio::runtime::Runtime {
         tokio::runtime::Builder::new_current_thread()
             .enable_time()
@@ -244,7 +244,7 @@ mod tests {
             let visitor = visitor(false);
             let mut server = Guarded::of_messages(server, visitor.clone(), SHORT + 3, memory);
             let mut came = vec![0; 2 * BEFORE_LOGIN_MOST];
-            // Told by the message and not by the login: it may go on in smaller ones.
+            // The limit depends on the message, not on the login: the client may continue with smaller messages.
             server.read_exact(&mut came[..BEFORE_LOGIN_MOST]).await.unwrap();
             let much = server.read_u8().await.unwrap_err();
             assert_eq!(much.kind(), io::ErrorKind::QuotaExceeded);
@@ -286,7 +286,7 @@ mod tests {
             let late = server.write_all(&[0; 1]).await.unwrap_err();
             assert_eq!(late.kind(), io::ErrorKind::TimedOut);
             assert_eq!(begun.elapsed().as_secs(), STALLED.as_secs());
-            // A slow one is not: each byte that it takes gives it a minute more.
+            // A slow client stays connected: each byte that it reads gives it another minute.
             let (mut client, server) = duplex(16);
             let mut server = Guarded::new(server, visitor(false));
             server.write_all(&[0; 16]).await.unwrap();

@@ -1,4 +1,4 @@
-//! What browsers are told of every page and answer: what may run in it, that nobody frames it, and what it is.
+//! Security headers for every page and response: what may run in it, that it must not be framed, and its content type.
 //!
 //! Source: Content Security Policy Level 3; OWASP Secure Headers.
 
@@ -8,22 +8,22 @@ use axum::middleware::map_response;
 use axum::response::Response;
 use tower_http::set_header::SetResponseHeaderLayer;
 
-/// Of published pages: they bring their own style and script, load nothing and send nothing, and are of no origin, so
-/// that a script in one could ask nothing in the name of who reads it.
+/// The policy for published pages: they contain their own style and script, load and send nothing, and have no origin,
+/// so a script in one cannot make requests on behalf of the reader.
 pub const PAGE: &str = "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:; \
      base-uri 'none'; form-action 'none'; frame-ancestors 'none'; sandbox allow-scripts allow-downloads";
 
-/// Of everything else, as the description of the service: scripts are files of this server, and ask nobody else.
+/// The policy for everything else, such as the API description: scripts are files of this server and contact no other.
 pub const SERVICE: &str = "default-src 'none'; style-src 'self' 'unsafe-inline'; script-src 'self'; \
      img-src 'self' data:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-/// A file is known by its digest, and not by when it was written.
+/// A file is identified by its digest, not by its modification time.
 async fn undated(mut response: Response) -> Response {
     response.headers_mut().remove(header::LAST_MODIFIED);
     response
 }
 
-/// Routes whose answers all have these headers: a policy, where an answer brings none of its own, and how long it is kept.
+/// Adds these headers to all responses of the routes: a policy, unless a response has its own, and the cache lifetime.
 pub fn with(routes: Router, policy: &'static str, kept: &'static str) -> Router {
     let always = |name: HeaderName, value: &'static str| {
         SetResponseHeaderLayer::overriding(name, HeaderValue::from_static(value))

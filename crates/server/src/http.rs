@@ -1,4 +1,4 @@
-//! HTTP: statements, tables, releases and their files; health and metrics; the description of itself.
+//! HTTP: statements, tables, releases and their files; health and metrics; the API description.
 //!
 //! Source: interfaces §10; governance §7; OpenAPI 3.1; RFC 7617, RFC 6750, RFC 9457.
 
@@ -31,10 +31,10 @@ use crate::postgres::client;
 use crate::service::{PublishedRelease, Service};
 use crate::{body, headers, web};
 
-/// Answers a port until `stop` is done, then finishes what was begun.
+/// Serves a port until `stop` completes, then finishes the requests in progress.
 ///
 /// # Errors
-/// The system's, when the socket fails.
+/// An I/O error when the socket fails.
 pub async fn run(port: Port, stop: impl Future<Output = ()> + Send) -> io::Result<()> {
     let routes = routes(port.service);
     web::run(port, "http", routes, stop).await
@@ -174,7 +174,7 @@ async fn query(State(service): Served, caller: Caller, request: Request) -> Answ
 }
 
 impl Asked {
-    /// What is asked, and the statement with its values, which are kept no longer than that.
+    /// Parses the request and writes the values into the statement; they are not kept afterwards.
     fn read(body: &[u8]) -> std::result::Result<(Self, String), Problem> {
         let mut asked: Self =
             serde_json::from_slice(body).map_err(|cause| Problem::body(&cause))?;
@@ -256,12 +256,12 @@ async fn release_file(
     let asker = caller.asker(login::partner(service, &caller).await?, Said::default())?;
     let known = service.releases(&asker).await?;
     let missing = || Problem::not_found("there is no such release or file for this login");
-    // Only names that the ledger and the folder have are ever opened.
+    // Only names that are in both the ledger and the folder are ever opened.
     let release = known.iter().find(|it| it.id == id).ok_or_else(missing)?;
     let folder = service.releases_dir().join(&release.id);
     let files = service.files(&release.id).await?;
     let name = files.into_iter().find(|it| *it == file).ok_or_else(missing)?;
-    // Part by part: a file may be larger than what many clients together should hold in memory.
+    // Stream in parts: many clients together should not hold whole files in memory.
     let tag = answer::tag(&folder, &name);
     let said = |name| headers.get(name).filter(|it| Some(*it) == tag.as_ref());
     if let Some(tag) = said(header::IF_NONE_MATCH) {
@@ -269,7 +269,7 @@ async fn release_file(
     }
     let mut file = ServeFile::new(folder.join(&name));
     let mut asked = Request::new(axum::body::Body::empty());
-    // A part of another file than the client has the rest of is of no use.
+    // A range is useless if the client has the rest of a different file.
     let is_same = !headers.contains_key(header::IF_RANGE) || said(header::IF_RANGE).is_some();
     if let Some(range) = headers.get(header::RANGE).filter(|_| is_same) {
         asked.headers_mut().insert(header::RANGE, range.clone());
@@ -288,7 +288,7 @@ async fn release_file(
     if let Some(tag) = tag {
         response.headers_mut().insert(header::ETAG, tag);
     }
-    // A page is of no origin: a script in it asks nothing in the name of who reads it.
+    // A page has no origin, so a script in it cannot make requests on behalf of the reader.
     let policy = HeaderValue::from_static(headers::PAGE);
     response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, policy);
     Ok(response)

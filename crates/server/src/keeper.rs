@@ -1,7 +1,7 @@
-//! A process that keeps a PostgreSQL for one user: it makes its folder, starts it, and takes both away when the server that
-//! wanted it is gone, or when it takes too much of the disk.
+//! A process that supervises one user's PostgreSQL. It creates the data folder and starts the database, and removes
+//! both when the server is gone or when the database uses too much disk space.
 //!
-//! The folder has what was published and that user may read. Source: PostgreSQL 15, chapters 19 and 20.
+//! The folder contains the published tables that this user may read. Source: PostgreSQL 15, chapters 19 and 20.
 
 use std::fs::{self, DirBuilder};
 use std::io::{self, Write};
@@ -22,43 +22,42 @@ use rustix::process::{Pid, Signal, kill_process, set_parent_process_death_signal
 
 use crate::limits::process::{held, yields};
 
-/// Who owns the database, and speaks for the server: no user may be called so.
+/// The role that owns the database and acts for the server; no user may have this name.
 pub const OWNER: &str = "_quorate";
 
-/// 512 MB: what one of its processes may hold; one has a session.
+/// 512 MB: the memory limit for one of its processes; each session has one process.
 const MEMORY: u64 = 512_000_000;
 
-/// 1 GB: what they may hold together.
+/// 1 GB: the memory limit for all its processes together.
 const TOGETHER: u64 = 1_000_000_000;
 
-/// 1 GB: what one file may have.
+/// 1 GB: the maximum size of one file.
 const FILE: u64 = 1_000_000_000;
 
-/// 2 GB: what its folder may have, which begins with 17 MB and what was published.
+/// 2 GB: the maximum size of its folder, which starts at 17 MB plus the published tables.
 const FOLDER: u64 = 2_000_000_000;
 
-/// 1 GB is left free on the disk: what has grown over 200 MB ends before.
+/// 1 GB stays free on the disk: a database that has grown over 200 MB is stopped first.
 const FREE: u64 = 1_000_000_000;
 const GROWN: u64 = 200_000_000;
 
-/// 100 MB: so much less has to be free on the disk at least before the folder is looked at again.
+/// 100 MB: free disk space must shrink by at least this much before the folder is measured again.
 const STEP: u64 = 100_000_000;
 
-/// A quarter of a second: how often it is looked at; and how often at its end, before force is used.
+/// A quarter of a second: the interval between checks; and the number of checks at shutdown before it is killed.
 const LOOK: u16 = 250;
 const PATIENCE: usize = 12;
 
-/// At the second look its user is let in.
+/// Its user has been admitted by the second check.
 const BEGUN: u32 = 2;
 
-/// Every minute its folder is looked at anyway: many small files take little room.
+/// Its folder is measured every minute in any case: many small files take little space.
 const MINUTE: u32 = 240;
 
-/// So many files it may have, of which it begins with seven hundred.
+/// The maximum number of files; it starts with seven hundred.
 const FILES: u64 = 20_000;
 
-/// What it is told at its start: one socket, nothing on the network, nothing kept for after a crash, and no processes beside
-/// those of sessions.
+/// Its start-up settings: one socket, no network, no crash recovery, and no processes other than those of sessions.
 const SETTINGS: [&str; 24] = [
     "listen_addresses=",
     "unix_socket_permissions=0700",
@@ -86,8 +85,8 @@ const SETTINGS: [&str; 24] = [
     "log_timezone=UTC",
 ];
 
-/// What a new one is made of, each in the database where its lines are said: two databases that nobody may enter who is not
-/// let in, and no others, as all is copied for each user.
+/// The scripts that set up a new instance, each with the database that it runs in. They leave two databases that only
+/// admitted users may enter, and no others, because everything is copied for each user.
 const MADE: [(&str, &str); 2] = [
     (
         "template1",
@@ -110,14 +109,14 @@ COMMENT ON DATABASE protected IS 'views of people: questions are charged'
     ),
 ];
 
-/// What is made from here on is of users: pgAdmin and others hide databases with lower numbers. Source: PostgreSQL 15,
+/// Objects from this OID on belong to users: pgAdmin and others hide databases with lower OIDs. Source: PostgreSQL 15,
 /// `FirstNormalObjectId`.
 const FIRST_OF_USERS: &str = "16384";
 
-/// What is in the folder of a first one when it is whole.
+/// The file that marks the template's folder as complete.
 pub const READY: &str = "ready";
 
-/// Keeps a PostgreSQL that nobody has used in a new `folder` until standard input ends: others begin as a copy of it.
+/// Keeps an unused PostgreSQL in a new `folder` until standard input ends, as the template that others are copied from.
 ///
 /// # Errors
 /// `F18` when it cannot be made.
@@ -142,7 +141,7 @@ pub fn first(programs: &Path, folder: &Path) -> Result<()> {
     }
     for (database, lines) in MADE {
         let mut alone = kept.command(&programs.join("postgres"));
-        // Little of its log is left to be copied.
+        // This leaves little of its log to be copied.
         let settings = ["fsync=off", "min_wal_size=2MB", "max_wal_size=2MB", "exit_on_error=on"];
         alone.args(["--single", "-D", "data"]).args(settings.iter().flat_map(|it| ["-c", it]));
         let made = (|| {
@@ -178,7 +177,7 @@ pub fn run(programs: &Path, folder: &Path, first: &Path) -> Result<()> {
     if !copied.map_err(|cause| unstarted(&cause))?.success() {
         return Err(unstarted(&"what it begins as cannot be copied"));
     }
-    // It ends with this process, however that ends: only what it becomes itself can say so.
+    // It must end with this process, however that ends; only the child process itself can request that.
     let mut own = kept.command(Path::new("/proc/self/exe"));
     let own = own.arg("keeper").args([programs, folder]).arg("--started").spawn();
     let mut postgres = own.map_err(|cause| unstarted(&cause))?;
@@ -187,7 +186,7 @@ pub fn run(programs: &Path, folder: &Path, first: &Path) -> Result<()> {
     watched.map_err(|cause| unstarted(&cause))
 }
 
-/// Becomes the PostgreSQL of a folder, which ends with the process that started this one.
+/// Replaces this process with the PostgreSQL of a folder, which ends with the parent process.
 ///
 /// # Errors
 /// `F18` when it does not start.
@@ -200,7 +199,7 @@ pub fn start(programs: &Path, folder: &Path) -> Result<()> {
     Err(unstarted(postgres.exec()))
 }
 
-/// Ends it at once, as nothing in it is to be kept, and by force whatever does not hear that.
+/// Stops it at once, because nothing in it needs to be kept, and kills any process that does not respond.
 fn end(postgres: &mut Child) {
     let process = postgres.id();
     let all = children(process);
@@ -215,7 +214,7 @@ fn end(postgres: &mut Child) {
     drop(postgres.wait());
 }
 
-/// The processes that one has started: of a PostgreSQL its sessions, and those beside them.
+/// The children of a process: for PostgreSQL, its sessions and auxiliary processes.
 #[must_use]
 pub fn children(process: u32) -> Vec<u32> {
     let told = fs::read_to_string(format!("/proc/{process}/task/{process}/children"));
@@ -224,18 +223,18 @@ pub fn children(process: u32) -> Vec<u32> {
 
 fn signal(process: u32, signal: Signal) {
     if let Some(process) = i32::try_from(process).ok().and_then(Pid::from_raw) {
-        // One that has ended needs none.
+        // A process that has ended needs no signal.
         kill_process(process, signal).unwrap_or_default();
     }
 }
 
-/// Whose session was told to end, and how often.
+/// The session that was asked to end, and how often.
 #[derive(Default)]
 pub struct Share(u32, usize);
 
 impl Share {
-    /// Ends the session that holds most when those of some PostgreSQLs hold more than `most` bytes together; by force when it is
-    /// told that again and again.
+    /// Ends the largest session when the sessions of these instances together hold more than `most` bytes; kills it
+    /// after repeated requests.
     pub fn look(&mut self, postgres: impl IntoIterator<Item = u32>, most: u64) {
         let held = |it: u32| Some((held(it)?, it));
         let all: Vec<(u64, u32)> =
@@ -249,20 +248,20 @@ impl Share {
     }
 }
 
-/// Limits what each of its processes may take.
+/// Sets the resource limits for each of its processes.
 fn limit() -> io::Result<()> {
     setrlimit(Resource::RLIMIT_DATA, MEMORY, MEMORY)?;
     setrlimit(Resource::RLIMIT_FSIZE, FILE, FILE)?;
     setrlimit(Resource::RLIMIT_CORE, 0, 0)?;
-    // Before anything else on a machine that is out of memory; where that cannot be said, it is as all are.
+    // Be the first to be killed when the machine runs out of memory; if that cannot be set, the default applies.
     drop(fs::write("/proc/self/oom_score_adj", "800"));
     Ok(())
 }
 
-/// A folder that is there as long as this is.
+/// A folder that is removed when this value is dropped.
 struct Kept<'folder> {
     folder: &'folder Path,
-    /// Whom it is of, where this is root: PostgreSQL does not run as root.
+    /// Its owner, if this process is root: PostgreSQL does not run as root.
     owner: Option<User>,
 }
 
@@ -297,12 +296,12 @@ impl<'folder> Kept<'folder> {
 
 impl Drop for Kept<'_> {
     fn drop(&mut self) {
-        // A server that starts looks for what was left.
+        // A starting server cleans up any leftovers.
         drop(fs::remove_dir_all(self.folder));
     }
 }
 
-/// Whether the server still wants this after so many milliseconds; it waits until it does not where none are said.
+/// Whether the server still needs this instance after so many milliseconds; without a timeout, waits until it does not.
 fn wanted(within: Option<u16>) -> io::Result<bool> {
     loop {
         let stdin = io::stdin();
@@ -316,7 +315,7 @@ fn wanted(within: Option<u16>) -> io::Result<bool> {
     }
 }
 
-/// Waits until nobody wants it any more, it has ended, or it takes too much.
+/// Waits until the instance is no longer needed, has ended, or exceeds a limit.
 fn watch(folder: &Path, postgres: &mut Child) -> io::Result<()> {
     let (mut free_then, mut bytes, mut share) = (free(folder), 0, Share::default());
     for look in 1_u32.. {
@@ -324,7 +323,7 @@ fn watch(folder: &Path, postgres: &mut Child) -> io::Result<()> {
             return Ok(());
         }
         if look == BEGUN {
-            // Somebody has waited for it until now. The sessions that it has from now on let others go first.
+            // Until now a user was waiting for it. Its future sessions run at a lower priority.
             yields(postgres.id());
         }
         if let Some(ended) = postgres.try_wait()? {
@@ -334,7 +333,8 @@ fn watch(folder: &Path, postgres: &mut Child) -> io::Result<()> {
         let now = free(folder);
         // The disk may be the one that the ledger is written to.
         let most = if now < FREE { GROWN } else { FOLDER };
-        // It cannot have grown by more than the disk has less; where others write much, each would look for nothing.
+        // It cannot have grown by more than the free space has shrunk; if others write a lot, every keeper would
+        // measure in vain.
         let room = most.saturating_sub(bytes).max(STEP);
         if now.saturating_add(room) < free_then || look.is_multiple_of(MINUTE) {
             let files;
@@ -349,12 +349,12 @@ fn watch(folder: &Path, postgres: &mut Child) -> io::Result<()> {
     Ok(())
 }
 
-/// The bytes that are free where the folder is.
+/// The free bytes on the folder's file system.
 fn free(folder: &Path) -> u64 {
     rustix::fs::statvfs(folder).map_or(0, |it| it.f_bavail.saturating_mul(it.f_frsize))
 }
 
-/// How many files are below a folder, and their bytes; what goes while it is looked at is none.
+/// The number and total size of the files below a folder; files that vanish during the scan do not count.
 fn size(folder: &Path) -> (u64, u64) {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
     let of = |it: fs::DirEntry| match it.metadata() {

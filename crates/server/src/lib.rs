@@ -1,7 +1,7 @@
-//! What others connect to: published pages, and statements over the PostgreSQL protocol, Arrow Flight SQL and HTTP.
+//! The network interfaces: published pages, and statements over the PostgreSQL protocol, Arrow Flight SQL and HTTP.
 //!
-//! A wire says what it was asked and how to write the answer down; what a statement comes to is decided in one
-//! place for all of them (`service`). The catalog that client programs read holds no table of people.
+//! Each protocol only decodes requests and encodes answers; one module (`service`) decides the outcome of a statement
+//! for all of them. The catalog that client programs read contains no table of people.
 
 mod agreed;
 mod basic;

@@ -1,9 +1,9 @@
-//! What is done at a time: of all, and of each user, so that nobody takes it from others.
+//! Concurrency and memory limits, in total and per user, so that no user can starve the others.
 //!
-//! A statement has its turn while it is answered, at a tick where there is one, and a worker while one computes for it; its
-//! rows have their memory until they are taken. What else a user sends or has open counts in the same memory: requests until they are answered,
-//! prepared statements, portals and cursors until they are closed. Connections have their places ([`places`]), wrong
-//! logins their pauses ([`guesses`]), all of it the files that it opens ([`files`]).
+//! A statement holds a turn while it is answered (until its tick, if it has one), and a worker while it is computed.
+//! Its rows hold memory until the client reads them. Everything else that a user sends or keeps open counts against the
+//! same memory: requests until they are answered; prepared statements, portals and cursors until they are closed. See
+//! also the limits on connections ([`places`]), failed logins ([`guesses`]) and open files ([`files`]).
 
 pub mod guesses;
 pub mod places;
@@ -23,25 +23,25 @@ use self::guesses::Guesses;
 /// Statements that are answered at a time; more wait.
 pub const STATEMENTS: usize = 64;
 
-/// Those of one user; as many sessions he has for statements that came over Flight SQL or HTTP.
+/// The same limit per user; also a user's number of sessions for statements that arrive over Flight SQL or HTTP.
 pub const STATEMENTS_OF_ONE: usize = 16;
 
 /// Statements that workers compute at a time; more wait.
 pub const WORKERS: usize = 8;
 
-/// Those of one user: others have theirs whatever he asks.
+/// The same limit per user, so that others still get workers whatever one user asks.
 const WORKERS_OF_ONE: usize = 2;
 
-/// Statements that take long and go on beside those.
+/// Long-running statements that continue in addition to those.
 const LONG: usize = 16;
 
-/// 2 GB, in kB: rows that wait to be taken, and whatever else is kept for users; more is refused.
+/// 2 GB, in kB: the limit for unread rows and everything else that is kept for users; more is refused.
 const MEMORY: usize = 2_000_000;
 
-/// 1 GB, in kB: that of one user.
+/// 1 GB, in kB: the same limit per user.
 const MEMORY_OF_ONE: usize = 1_000_000;
 
-/// 4 kB: the least that anything takes, with its names and where it is found.
+/// 4 kB: the minimum that any object counts for, including its names and index entries.
 const LEAST: usize = 4_000;
 
 /// The limits of a service.
@@ -49,14 +49,14 @@ pub struct Limits {
     all: Own,
     of_one: Mutex<BTreeMap<String, Own>>,
     long: Arc<Semaphore>,
-    /// Who guesses.
+    /// The failed logins.
     pub guesses: Guesses,
 }
 
-/// The limits of all, or of one user.
+/// The global limits, or those of one user.
 #[derive(Clone)]
 struct Own {
-    /// One: whose text is read, one after the other.
+    /// One permit, so that a user's texts are parsed one at a time.
     texts: Arc<Semaphore>,
     statements: Arc<Semaphore>,
     sessions: Arc<Semaphore>,
@@ -64,17 +64,17 @@ struct Own {
     memory: Arc<Semaphore>,
 }
 
-/// While a text of a user is read.
+/// Held while a user's text is parsed.
 pub type Reading = Option<OwnedSemaphorePermit>;
 
-/// While a statement of another wire has a session in the PostgreSQL of its user.
+/// Held while a statement from another protocol has a session in its user's PostgreSQL.
 pub type Session = Option<OwnedSemaphorePermit>;
 
-/// One place of a user's own, and one of all.
+/// One slot from the user's limit, and one from the global limit.
 pub struct Turn {
     own: Mutex<Option<OwnedSemaphorePermit>>,
     of_all: Mutex<Option<OwnedSemaphorePermit>>,
-    /// The places of those who take long.
+    /// The slots for long-running statements.
     long: Arc<Semaphore>,
 }
 
@@ -86,13 +86,14 @@ impl Turn {
         Self { own, of_all, long: Arc::clone(long) }
     }
 
-    /// Lets everybody have the place, the same user too: what waits for a lock or a client computes nothing.
+    /// Releases the slot to everybody, including the same user: a statement that waits for a lock or a client computes
+    /// nothing.
     pub fn waits(&self) {
         drop(self.own.lock().unwrap_or_else(PoisonError::into_inner).take());
         drop(self.of_all.lock().unwrap_or_else(PoisonError::into_inner).take());
     }
 
-    /// Lets others have the place, and goes on beside them; `false` when too many do already.
+    /// Releases the slot to others and continues as a long-running statement; `false` if there are too many of those.
     pub fn goes_on_beside(&self) -> bool {
         let Ok(beside) = Arc::clone(&self.long).try_acquire_owned() else { return false };
         *self.of_all.lock().unwrap_or_else(PoisonError::into_inner) = Some(beside);
@@ -100,22 +101,22 @@ impl Turn {
     }
 }
 
-/// Memory that is kept for a user as long as this lives.
+/// Memory that is reserved for a user until this value is dropped.
 #[derive(Debug)]
 pub struct Held {
-    /// Of the user's own, and of all.
+    /// From the user's limit, and from the global limit.
     memory: [OwnedSemaphorePermit; 2],
 }
 
 impl Held {
-    /// Keeps more memory of the same user's with this.
+    /// Merges another reservation of the same user into this one.
     pub fn join(&mut self, more: Self) {
         for (memory, more) in self.memory.iter_mut().zip(more.memory) {
             memory.merge(more);
         }
     }
 
-    /// Gives back what is more than so many bytes.
+    /// Releases everything above this many bytes.
     pub fn shrink(&mut self, bytes: usize) {
         for memory in &mut self.memory {
             drop(memory.split(memory.num_permits().saturating_sub(kilobytes(bytes))));
@@ -146,7 +147,7 @@ impl Limits {
         all.entry(user.to_owned()).or_insert_with(new).clone()
     }
 
-    /// Waits until a text of a user may be read: it takes the server's own time.
+    /// Waits until a user's text may be parsed, which takes the server's own processor time.
     pub async fn text(&self, user: &str) -> Reading {
         self.of(user).texts.acquire_owned().await.ok()
     }
@@ -156,10 +157,10 @@ impl Limits {
         Turn::wait(self.of(user).statements, &self.all.statements, &self.long).await
     }
 
-    /// Waits until this server may have a session in the PostgreSQL of a user, for a statement that came over another wire. Its
-    /// questions take turns of their own, and so does what it computes.
+    /// Waits until this server may open a session in a user's PostgreSQL, for a statement from another protocol. Its
+    /// questions and its computation take their own turns.
     ///
-    /// Only the user's own are counted: one may wait for a clock as long as its client wants, and would keep others out.
+    /// There is only a per-user limit: a session may sleep as long as its client wants, and would block other users.
     pub async fn session(&self, user: &str) -> Session {
         // Never closed, so there is always a permit to wait for.
         self.of(user).sessions.acquire_owned().await.ok()
@@ -170,32 +171,32 @@ impl Limits {
         Turn::wait(self.of(user).workers, &self.all.workers, &self.long).await
     }
 
-    /// The bytes that are kept for users now.
+    /// The bytes that are currently reserved for users.
     pub fn kept(&self) -> i64 {
         let kept = MEMORY.saturating_sub(self.all.memory.available_permits());
         i64::try_from(kept).unwrap_or(i64::MAX).saturating_mul(1_000)
     }
 
-    /// The statements that have their turn now.
+    /// The number of statements that currently hold a turn.
     pub fn answering(&self) -> i64 {
         let answering = STATEMENTS.saturating_sub(self.all.statements.available_permits());
         i64::try_from(answering).unwrap_or(i64::MAX)
     }
 
-    /// Rows for a user, and their memory until they are taken.
+    /// Reserves memory for a user's rows until they are read.
     ///
     /// # Errors
-    /// `F15` when too much is kept already.
+    /// `F15` when too much memory is reserved already.
     pub fn hold(&self, user: &str, rows: Vec<RecordBatch>) -> Result<(Vec<RecordBatch>, Held)> {
         let rows: Vec<RecordBatch> = rows.into_iter().map(alone).collect::<Result<_>>()?;
         let held = self.keep(user, rows.iter().map(bytes).sum::<usize>())?;
         Ok((rows, held))
     }
 
-    /// Memory for what a user sends or has open.
+    /// Reserves memory for what a user sends or keeps open.
     ///
     /// # Errors
-    /// `F15` when too much is kept already.
+    /// `F15` when too much memory is reserved already.
     pub fn keep(&self, user: &str, bytes: usize) -> Result<Held> {
         let size = u32::try_from(kilobytes(bytes)).unwrap_or(u32::MAX);
         let take = |from: &Own| Arc::clone(&from.memory).try_acquire_many_owned(size);
@@ -214,16 +215,16 @@ fn kilobytes(bytes: usize) -> usize {
     bytes.max(LEAST).div_ceil(1_000)
 }
 
-/// What the rows of a batch take, without what they were cut from.
+/// The size of a batch's rows, without the larger buffers that they were sliced from.
 fn bytes(rows: &RecordBatch) -> usize {
-    // An array that cannot be sized is as large as what holds it.
+    // An array that cannot be sized counts as large as its buffers.
     let of = |it: &ArrayRef| {
         it.to_data().get_slice_memory_size().unwrap_or_else(|_| it.get_array_memory_size())
     };
     rows.columns().iter().map(of).sum()
 }
 
-/// Rows without what they were cut from: a few rows of many would hold all of them.
+/// Detaches rows from the buffers that they were sliced from: a few rows would keep all the others in memory.
 fn alone(rows: RecordBatch) -> Result<RecordBatch> {
     if bytes(&rows).saturating_mul(2) >= rows.get_array_memory_size() {
         return Ok(rows);
@@ -294,7 +295,7 @@ mod tests {
         assert!(!eve.goes_on_beside(), "sixteen go on beside already");
     }
 
-    /// 100 MB: ten of them are all that one user may have waiting, twenty what all may.
+    /// 100 MB each: one user may have ten of them waiting, and all users twenty.
     #[test]
     fn rows_that_nobody_takes_are_limited_for_one_and_for_all() {
         let limits = Limits::default();
@@ -304,13 +305,13 @@ mod tests {
         assert_eq!(hold("ada").unwrap_err().code(), "F15");
         let ben: Vec<Held> = (0..10).map(|_| hold("ben").unwrap()).collect();
         assert_eq!(hold("cem").unwrap_err().code(), "F15");
-        // What is taken makes room, and what was refused has taken none.
+        // Reading rows frees memory, and a refused request reserves none.
         drop((ada.pop(), ben));
         hold("ada").unwrap();
         hold("cem").unwrap();
     }
 
-    /// A thing costs something however small it is, and gives back what it turns out not to need.
+    /// Every object has a minimum cost, and releases the memory that it turns out not to need.
     #[test]
     fn what_is_open_counts_with_rows() {
         let limits = Limits::default();

@@ -1,4 +1,4 @@
-//! Ports and TLS, the same for every wire.
+//! Ports and TLS, shared by all protocols.
 //!
 //! Without TLS only loopback is served; a TLS set-up that fails stops the program, it never falls back. Source:
 //! interfaces §8.
@@ -21,10 +21,10 @@ use crate::guarded::LOGIN_TIME;
 use crate::limits::places::{Places, Visitor};
 use crate::service::Service;
 
-/// 50 ms: how long nobody is let in when the system has no more files to open.
+/// 50 ms: how long accepting pauses when the system runs out of file descriptors.
 const BUSY: Duration = Duration::from_millis(50);
 
-/// Who comes at once and was not let in yet: where a crowd fills that, everybody else waits for seconds to come again.
+/// The listen backlog: if a burst fills it, all other clients wait seconds before they retry.
 const AT_THE_DOOR: u32 = 1_024;
 
 /// 10 s for a handshake.
@@ -41,7 +41,7 @@ impl Tls {
     /// From PEM.
     ///
     /// # Errors
-    /// What is no certificate, no key, or no pair.
+    /// An invalid certificate or key, or two that do not match.
     pub fn new(certificate: Vec<u8>, key: &[u8]) -> io::Result<Self> {
         let chain = CertificateDer::pem_slice_iter(&certificate).collect::<Result<Vec<_>, _>>();
         let chain = chain.map_err(io::Error::other)?;
@@ -63,7 +63,7 @@ impl Tls {
         Ok(Self { acceptor: TlsAcceptor::from(Arc::new(config)), certificate })
     }
 
-    /// What takes handshakes.
+    /// The acceptor for TLS handshakes.
     #[must_use]
     pub fn acceptor(&self) -> TlsAcceptor {
         self.acceptor.clone()
@@ -76,21 +76,21 @@ impl Tls {
     }
 }
 
-/// A port that was taken and is not yet answered.
+/// A bound port that is not served yet.
 pub struct Port {
-    /// Where connections come.
+    /// The listening socket.
     pub listener: TcpListener,
-    /// Who answers.
+    /// The service that answers.
     pub service: &'static Service,
-    /// With what, where there is a certificate.
+    /// The TLS set-up, if there is a certificate.
     pub tls: Option<Tls>,
 }
 
 impl Port {
-    /// Takes a port, on a runtime.
+    /// Binds a port, on a runtime.
     ///
     /// # Errors
-    /// The system's, when the port is taken; an address off loopback without TLS.
+    /// An I/O error when the port is in use, or for a non-loopback address without TLS.
     pub fn take(
         service: &'static Service,
         address: SocketAddr,
@@ -107,18 +107,18 @@ impl Port {
         Ok(Self { listener, service, tls })
     }
 
-    /// The address that it will answer.
+    /// The address that it listens on.
     ///
     /// # Errors
-    /// The system's, when the socket is gone.
+    /// An I/O error when the socket is gone.
     pub fn address(&self) -> io::Result<SocketAddr> {
         self.listener.local_addr()
     }
 
-    /// Answers connection after connection until `stop` is done; those that are open are told to end, and waited for.
+    /// Accepts connections until `stop` completes, then asks the open ones to end and waits for them.
     ///
     /// # Errors
-    /// The system's, when the socket is gone.
+    /// An I/O error when the socket is gone.
     pub async fn answer<A: Future<Output = ()> + Send + 'static>(
         self,
         wire: &'static str,
@@ -137,14 +137,14 @@ impl Port {
                 accepted = listener.accept() => accepted,
             };
             let Ok((socket, from)) = accepted else {
-                // A connection that is gone is nobody's fault; no more files to open, everybody's.
+                // A dropped connection is harmless; running out of file descriptors affects everybody.
                 tokio::time::sleep(BUSY).await;
                 continue;
             };
             let visitor = places.enter(from.ip());
             let (answer, mut stopping, own) = (answer.clone(), stopping.clone(), visitor.clone());
             let answered = async move {
-                // Who says nothing costs no more than a place in the hall.
+                // A silent client costs only a pre-login slot.
                 let speaks = tokio::select! {
                     _ = stopping.wait_for(|it| *it) => return,
                     said = tokio::time::timeout(LOGIN_TIME, socket.readable()) => matches!(said, Ok(Ok(()))),
@@ -173,7 +173,7 @@ impl Port {
 struct Counted(Gauge);
 
 impl Counted {
-    /// One more.
+    /// Counts one more connection.
     fn new(open: Gauge) -> Self {
         open.inc();
         Self(open)

@@ -1,4 +1,4 @@
-//! Bound parameters as literals: the same question in other words, on every wire.
+//! Writes bound parameters as literals, so that a question is the same with or without them, in every protocol.
 
 use arrow::array::Array;
 use arrow::datatypes::{DataType, TimeUnit};
@@ -12,9 +12,9 @@ use serde_json::value::RawValue;
 
 use crate::pieces::pieces;
 
-/// A statement with each `?` that stands for a value as `$1`, `$2` and so on.
+/// Replaces each `?` placeholder with `$1`, `$2` and so on.
 pub fn numbered(sql: &str) -> String {
-    // What is no SQL the planner says in its own words.
+    // The planner reports invalid SQL with its own message.
     let Ok(pieces) = pieces(sql) else { return sql.to_owned() };
     let (mut text, mut next) = (String::new(), 0);
     for (token, place) in pieces {
@@ -28,10 +28,10 @@ pub fn numbered(sql: &str) -> String {
     text
 }
 
-/// A statement with the values of `$1`, `$2` and so on as literals; every other letter of it is kept.
+/// Replaces `$1`, `$2` and so on with their values as literals; every other character is kept.
 ///
 /// # Errors
-/// `I68` for a parameter without a value, or a value that is no literal of a question; as [`pieces`].
+/// `I68` for a parameter without a value, or a value that cannot be a literal in a question; as [`pieces`].
 pub fn written_into(sql: &str, values: &[impl Parameter]) -> Result<String> {
     if values.is_empty() {
         return Ok(sql.to_owned());
@@ -50,9 +50,9 @@ pub fn written_into(sql: &str, values: &[impl Parameter]) -> Result<String> {
             if is_position && literal.trim_matches(['(', ')']).parse::<i64>().is_ok() {
                 literal = format!("({literal} + 0)");
             }
-            // Apart from what stands beside it, so that the two are never read as one.
+            // The spaces keep it from merging with a neighbouring token.
             text.push_str(&format!(" {literal} "));
-            // A long value may stand in many places: it is not written into all of them to find out.
+            // A long value may occur many times, so check the length before all occurrences are written.
             check_length(&text)?;
         } else {
             text.push_str(sql.get(place).unwrap_or_default());
@@ -64,7 +64,7 @@ pub fn written_into(sql: &str, values: &[impl Parameter]) -> Result<String> {
 /// Finds where a number is the position of a column, as in `ORDER BY 2`; a parameter is a value there.
 #[derive(Default)]
 struct Positions {
-    /// Whether the list that is read may have positions, and the same for the lists around its brackets.
+    /// Whether the current list may contain positions, and the same for the enclosing lists.
     is_list: bool,
     around: Vec<bool>,
     is_next: bool,
@@ -95,7 +95,7 @@ impl Positions {
     }
 }
 
-/// A statement with a type beside each parameter that has one, for what it makes of its columns.
+/// Adds its type to each parameter that has one, so that the column types can be derived.
 ///
 /// # Errors
 /// As [`pieces`].
@@ -151,7 +151,7 @@ impl Parameter for Box<RawValue> {
             b'{' => Err(wrong("an object")),
             b'"' => Ok(quoted(&serde_json::from_str::<String>(json).map_err(unread)?)),
             b'[' => {
-                // A list that cannot fit a statement is not taken apart.
+                // A list that cannot fit in a statement is not parsed.
                 check_length(json)?;
                 let all: Vec<Self> = serde_json::from_str(json).map_err(unread)?;
                 let mut kinds = all.iter().map(|it| kind_of(it.get())).filter(|it| *it != b'n');
@@ -179,7 +179,7 @@ fn quoted(text: &str) -> String {
     format!("'{}'", text.replace('\'', "''"))
 }
 
-/// An empty array takes its type from what stands beside it.
+/// An empty array takes its type from its context.
 fn array(elements: &[String]) -> String {
     if elements.is_empty() { "'{}'".to_owned() } else { format!("ARRAY[{}]", elements.join(", ")) }
 }
@@ -217,7 +217,7 @@ pub fn written(value: &ScalarValue) -> Option<String> {
         | ScalarValue::TimestampMicrosecond(..)
         | ScalarValue::TimestampNanosecond(..) => {
             let text = time(value)?;
-            // Midnight is a day to whoever compares with days.
+            // Midnight is written as a date, for comparisons with days.
             Some(match text.strip_suffix("T00:00:00") {
                 Some(day) => format!("DATE '{day}'"),
                 None => format!("TIMESTAMP '{text}'"),
@@ -225,13 +225,13 @@ pub fn written(value: &ScalarValue) -> Option<String> {
         }
         ScalarValue::Float32(Some(it)) if !it.is_finite() => None,
         ScalarValue::Float64(Some(it)) if !it.is_finite() => None,
-        // A number keeps its kind, and its sign to itself.
+        // A number keeps its type, and its sign does not merge with an operator.
         ScalarValue::Float32(Some(it)) => Some(format!("({it:?})")),
         ScalarValue::Float64(Some(it)) => Some(format!("({it:?})")),
         ScalarValue::Boolean(_) => Some(value.to_string()),
         ScalarValue::Decimal128(..) => {
             let text = value.cast_to(&DataType::Utf8).ok()?.to_string();
-            // Without a point it would be a whole number, which divides otherwise.
+            // Without a decimal point it would be an integer, which divides differently.
             Some(signed(&if text.contains('.') { text } else { text + ".0" }))
         }
         ScalarValue::Int8(_)
@@ -267,7 +267,7 @@ mod tests {
         assert!(written_into("SELECT $4", &values).is_err());
         assert!(written_into("SELECT $1", &[ScalarValue::Float64(Some(f64::NAN))]).is_err());
         assert_eq!(written_into("SELECT $1", &values[..0]).unwrap(), "SELECT $1");
-        // What stands in quotes of any kind stays as it was typed.
+        // Quoted text of any kind stays as it was typed.
         let quoted = r"SELECT E'\\', U&'\0041', $$a;$1$$, $1, 'é' -- ü";
         let kept = r"SELECT E'\\', U&'\0041', $$a;$1$$,  'it''s' , 'é' -- ü";
         assert_eq!(written_into(quoted, &values).unwrap(), kept);

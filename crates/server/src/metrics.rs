@@ -1,8 +1,8 @@
-//! What the service has done, counted, and how well objections find their customers: nothing in it is about anybody's
-//! rows.
+//! Counters of the service's activity, and the share of objections that match a customer. None of it describes
+//! anybody's rows.
 //!
-//! Statements are counted by what became of them, never by who asked, what was asked or what was found; how much of the
-//! budget is spent is public, in the ledger. Source: governance §7; privacy model §12.
+//! Statements are counted by outcome, never by user, text or result. The spent budget is public, in the ledger. Source:
+//! governance §7; privacy model §12.
 
 use std::sync::atomic::AtomicU64;
 
@@ -23,15 +23,15 @@ pub struct Metrics {
     registry: Registry,
     statements: By,
     connections: Family<Vec<(String, String)>, Gauge>,
-    /// How much of the newest list of objections some customer has, in tenths; 1 while there is none.
+    /// The share of the newest list of objections that matches a customer, in tenths; 1 while there is no list.
     pub objections_known: Ratio,
     /// Logins that were refused.
     pub logins_refused: Counter,
     /// Connections that were turned away because there were too many.
     pub turned_away: Counter,
-    /// The bytes that are kept for users.
+    /// The bytes that are reserved for users.
     pub kept: Gauge,
-    /// The statements that have their turn.
+    /// The statements that hold a turn.
     pub answering: Gauge,
 }
 
@@ -90,7 +90,7 @@ impl Metrics {
         tracing::info!(outcome, code, "statement");
     }
 
-    /// The connections of a wire that are open.
+    /// The open connections of a protocol.
     #[must_use]
     pub fn open(&self, wire: &'static str) -> Gauge {
         self.connections.get_or_create(&vec![("wire".to_owned(), wire.to_owned())]).clone()

@@ -18,23 +18,23 @@ use tokio_postgres_rustls::MakeRustlsConnect;
 pub use self::maps::{Drawn, places};
 use self::maps::{draw, drop_views, is_drawn, is_there, kind};
 
-/// What the comment of each schema begins with that a copy made; others are never touched.
+/// The comment prefix of each schema that a copy created; other schemas are never touched.
 const MARK: &str = "Published by Quorate";
 
-/// NULL in what is sent: no label is written so.
+/// NULL in the transferred data; no label is spelt like this.
 const NULL: &str = r"\N";
 
-/// A schema as it is to be.
+/// The desired state of a schema.
 pub struct Schema {
     /// Its name.
     pub name: String,
-    /// The role that may read it; none but its owner when absent.
+    /// The role that may read it; only its owner when absent.
     pub reader: Option<String>,
     /// Its tables.
     pub tables: Vec<Table>,
 }
 
-/// A table as it is to be.
+/// The desired state of a table.
 pub struct Table {
     /// Its name, columns and comments.
     pub about: Described,
@@ -42,19 +42,19 @@ pub struct Table {
     pub rows: Vec<RecordBatch>,
 }
 
-/// What became of a table.
+/// The outcome for a table.
 pub struct Copied {
     /// Its schema and name.
     pub name: String,
     /// Its rows.
     pub rows: u64,
-    /// Whether it was not as it was published.
+    /// Whether it differed from what was published.
     pub differs: bool,
-    /// What it is now.
+    /// Its current state.
     pub state: State,
 }
 
-/// What a run leaves of a table.
+/// The state of a table after a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum State {
@@ -71,7 +71,7 @@ pub enum State {
 /// Connects; off loopback with TLS, by the certificates that the system trusts.
 ///
 /// # Errors
-/// `I69` when the address is none or the database does not answer.
+/// `I69` when the address is invalid or the database does not answer.
 pub async fn connect(address: &str) -> Result<Client> {
     let wrong = |cause: &dyn std::error::Error| {
         Error::input(Code::I69, format!("the database cannot be used: {}", chain(cause)))
@@ -108,10 +108,10 @@ pub async fn connect(address: &str) -> Result<Client> {
     Ok(client)
 }
 
-/// Makes the database hold `schemas` and nothing else that a copy left there; a check changes nothing.
+/// Makes the database contain `schemas`, and removes whatever else earlier copies left there; a check changes nothing.
 ///
 /// # Errors
-/// `M02` when a schema of another's stands in the way, or the database refuses.
+/// `M02` when somebody else's schema has the same name, or the database refuses.
 pub async fn copy(client: &mut Client, schemas: &[Schema], is_check: bool) -> Result<Vec<Copied>> {
     let work = client.transaction().await.map_err(|it| refused(&it))?;
     let has_maps = is_there(&work).await?;
@@ -151,7 +151,7 @@ pub async fn copy(client: &mut Client, schemas: &[Schema], is_check: bool) -> Re
     Ok(copied)
 }
 
-/// Makes a schema, or finds it to be one of ours.
+/// Creates a schema, or verifies that it is one of ours.
 async fn begin(work: &Transaction<'_>, schema: &Schema) -> Result<()> {
     let known = "SELECT coalesce(obj_description(oid, 'pg_namespace'), '') FROM pg_namespace WHERE nspname = $1";
     let known = work.query_opt(known, &[&schema.name]).await.map_err(|it| refused(&it))?;
@@ -173,7 +173,7 @@ async fn begin(work: &Transaction<'_>, schema: &Schema) -> Result<()> {
     }
 }
 
-/// Makes a table what was published, and leaves one alone that is.
+/// Makes a table match what was published; a table that already matches is left alone.
 async fn table_into(
     work: &Transaction<'_>,
     schema: &Schema,
@@ -183,7 +183,7 @@ async fn table_into(
     let whole = format!("{}.{}", quoted(&schema.name), quoted(name));
     let list: Vec<String> =
         columns.fields().iter().map(|it| format!("{} {}", quoted(it.name()), kind(it))).collect();
-    // In a name of PostgreSQL's there is no room for that of a schema.
+    // PostgreSQL's names are too short to include the schema name.
     let fresh = format!("fresh_{number}");
     run(
         work,
@@ -195,7 +195,7 @@ async fn table_into(
     let is_there = "SELECT string_agg(attname || ' ' || format_type(atttypid, atttypmod) \
                     || CASE WHEN attnotnull THEN ' NOT NULL' ELSE '' END, ', ' ORDER BY attnum) FROM pg_attribute WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped";
     let stored = work.query_one(is_there, &[&whole]).await.map_err(|it| refused(&it))?;
-    // What tells rows apart stands before what was measured; it has no value where a level is not by it.
+    // Key columns come before measures; a key is null in levels that lack its dimension.
     let keys = columns.fields().iter().take_while(|it| it.name() != "people" && !is_drawn(it));
     let keys: Vec<&str> = keys.map(|it| it.name().as_str()).collect();
     let is_null =
@@ -246,7 +246,7 @@ async fn table_into(
     Ok(copied(true))
 }
 
-/// Sends rows into an empty table; how many there were.
+/// Sends rows into an empty table, and returns their number.
 async fn send(work: &Transaction<'_>, table: &str, rows: &[RecordBatch]) -> Result<u64> {
     let into = format!("COPY {} FROM STDIN (FORMAT csv, NULL '{NULL}')", quoted(table));
     let sink = work.copy_in::<_, Cursor<Vec<u8>>>(&into).await.map_err(|it| refused(&it))?;
@@ -262,7 +262,7 @@ async fn send(work: &Transaction<'_>, table: &str, rows: &[RecordBatch]) -> Resu
     sink.as_mut().finish().await.map_err(|it| refused(&it))
 }
 
-/// Takes away tables that nobody published, or that a partner may not read any more.
+/// Removes tables that are not published, or that a partner may no longer read.
 async fn withdraw(work: &Transaction<'_>, schema: &Schema) -> Result<Vec<Copied>> {
     let names: Vec<&str> = schema.tables.iter().map(|it| it.about.name.as_str()).collect();
     let others = "SELECT relname::text FROM pg_class WHERE relnamespace = to_regnamespace($1) \
@@ -341,7 +341,7 @@ fn refused(cause: &tokio_postgres::Error) -> Error {
         .remedy("nothing was changed; correct what it reports, and copy again")
 }
 
-/// An error with what lies behind it.
+/// An error with its chain of causes.
 fn chain(cause: &dyn std::error::Error) -> String {
     let all = std::iter::successors(Some(cause), |it| it.source());
     all.map(ToString::to_string).collect::<Vec<_>>().join(": ")

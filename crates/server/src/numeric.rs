@@ -1,5 +1,5 @@
-//! PostgreSQL's `numeric`, a number of any length: an answer keeps the digits that it was told, and a format without such a type
-//! has the nearest `double precision`.
+//! PostgreSQL's arbitrary-precision `numeric`. An answer keeps all the digits that it received; a format without such a
+//! type gets the nearest `double precision`.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -10,7 +10,7 @@ use arrow::datatypes::{DataType, Field, FieldRef, Schema, SchemaRef};
 use arrow::error::ArrowError;
 use arrow_json::writer::{Encoder, EncoderFactory, EncoderOptions, NullableEncoder};
 
-/// What marks a column of such numbers, which are texts here.
+/// Marks a column of such numbers, which are stored as text here.
 const NUMERIC: &str = "numeric";
 
 /// A column of such numbers.
@@ -38,7 +38,7 @@ pub fn with_doubles(columns: &SchemaRef) -> SchemaRef {
 /// Rows with `double precision` for `numeric`.
 ///
 /// # Errors
-/// A text that is no number.
+/// A text that is not a number.
 pub fn rows_with_doubles(rows: &RecordBatch) -> Result<RecordBatch, ArrowError> {
     let schema = with_doubles(&rows.schema());
     let columns = rows.columns().iter().zip(schema.fields());
@@ -48,10 +48,10 @@ pub fn rows_with_doubles(rows: &RecordBatch) -> Result<RecordBatch, ArrowError> 
     RecordBatch::try_new_with_options(schema, columns, &count)
 }
 
-/// Values as those of another type, each of which has to be one.
+/// Casts values to another type; every value must convert.
 ///
 /// # Errors
-/// A value that is none.
+/// A value that does not convert.
 pub fn exactly(values: &ArrayRef, of: &DataType) -> Result<ArrayRef, ArrowError> {
     if values.data_type() == of {
         return Ok(Arc::clone(values));
@@ -92,7 +92,7 @@ impl Encoder for Texts {
             "-inf" => "-Infinity",
             text => text,
         };
-        // JSON has no number that is none, or without end.
+        // JSON has no NaN or infinity.
         let is_number = text.ends_with(|it: char| it.is_ascii_digit());
         let quote: &[u8] = if is_number { b"" } else { b"\"" };
         out.extend([quote, text.as_bytes(), quote].concat());

@@ -7,40 +7,40 @@ use nix::sys::resource::{RLIM_INFINITY, Resource, getrlimit, setrlimit};
 use crate::limits::{STATEMENTS_OF_ONE, places};
 use crate::postmasters;
 
-/// Wires that are answered.
+/// The number of protocols that are served.
 const WIRES: usize = 3;
 
-/// 400: what is open beside connections, as accounts, the ledger, workers and what 64 statements read.
+/// 400: open files other than connections, such as accounts, the ledger, workers and what 64 statements read.
 const BESIDE: usize = 400;
 
-/// What one user's PostgreSQL is spoken to over: by the process that keeps it, and by this one in each of its databases.
+/// The connections to one user's PostgreSQL: from its keeper process, and from this process to each of its databases.
 const OF_POSTGRESQL: usize = 4;
 
 /// A statement of Flight SQL or HTTP that a PostgreSQL answers: two ends of a stream, and one to the database.
 const OF_SESSION: usize = 3;
 
-/// Open files that the program must be allowed: every connection of every wire, those that are passed on to a PostgreSQL, and
-/// what is open beside them.
+/// The number of open files that the program needs: every connection of every protocol, those that are relayed to a
+/// PostgreSQL, and all other files.
 pub const NEEDED: usize = WIRES * places::MOST
     + places::PLACES
     + postmasters::ALL * OF_POSTGRESQL
     + postmasters::MOST * STATEMENTS_OF_ONE * OF_SESSION
     + BESIDE;
 
-/// Allows this program as many open files as the system lets it have.
+/// Raises this program's limit on open files to the system's maximum.
 ///
 /// # Errors
-/// `F09` when they are fewer than [`NEEDED`]: connections would take those of vault and ledger.
+/// `F09` when the limit is below [`NEEDED`]: connections would use up the files that vault and ledger need.
 pub fn allow() -> Result<()> {
-    // What cannot be asked for is no limit that is known.
+    // If the limit cannot be read, none is known.
     let Ok((current, most)) = getrlimit(Resource::RLIMIT_NOFILE) else { return Ok(()) };
-    // Where the system does not let it be raised it stays what it was.
+    // If the system refuses to raise the limit, it stays unchanged.
     let raised = setrlimit(Resource::RLIMIT_NOFILE, most, most);
     let allowed = if raised.is_ok() { most } else { current };
     check(Some(allowed).filter(|it| *it != RLIM_INFINITY))
 }
 
-/// Refuses a limit that is too low; none is no limit.
+/// Refuses a limit that is too low; `None` means unlimited.
 fn check(allowed: Option<u64>) -> Result<()> {
     let needed = u64::try_from(NEEDED).unwrap_or(u64::MAX);
     let Some(allowed) = allowed.filter(|it| *it < needed) else { return Ok(()) };

@@ -9,7 +9,7 @@ use tower_http::services::{ServeDir, ServeFile};
 
 use crate::headers;
 
-/// A server that has a port and is not yet answering.
+/// A server that has bound its port but is not serving yet.
 pub struct Pages {
     listener: tokio::net::TcpListener,
     routes: Router,
@@ -20,7 +20,7 @@ impl Pages {
     /// `releases` below it.
     ///
     /// # Errors
-    /// The system's, when the port is taken.
+    /// An I/O error when the port is in use.
     pub async fn bind(home: &Path, releases: &Path, port: u16) -> io::Result<Self> {
         let listener = tokio::net::TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await?;
         let routes = Router::new()
@@ -30,18 +30,18 @@ impl Pages {
         Ok(Self { listener, routes })
     }
 
-    /// The address that it will answer.
+    /// The address that it listens on.
     ///
     /// # Errors
-    /// The system's, when the socket is gone.
+    /// An I/O error when the socket is gone.
     pub fn address(&self) -> io::Result<SocketAddr> {
         self.listener.local_addr()
     }
 
-    /// Answers until `stop` is done, then finishes what was begun.
+    /// Serves until `stop` completes, then finishes the requests in progress.
     ///
     /// # Errors
-    /// The system's, when the socket fails.
+    /// An I/O error when the socket fails.
     pub async fn run(self, stop: impl Future<Output = ()> + Send + 'static) -> io::Result<()> {
         axum::serve(self.listener, self.routes).with_graceful_shutdown(stop).await
     }

@@ -1,4 +1,4 @@
-//! The words of a statement, and where each stands in what the client wrote.
+//! The tokens of a statement, with their positions in the client's text.
 
 use std::ops::Range;
 
@@ -10,16 +10,16 @@ use query::check_text;
 
 use crate::catalog::NO_SQL;
 
-/// The tokens of a statement, each with the bytes where it stands.
+/// The tokens of a statement, each with its byte range.
 ///
 /// # Errors
-/// `Q02` for no SQL, `Q15` for too much of it.
+/// `Q02` for invalid SQL, `Q15` for text that is too large.
 pub fn pieces(sql: &str) -> Result<Vec<(Token, Range<usize>)>> {
     check_text(sql)?;
     let dialect = PostgreSqlDialect {};
     let tokens = Tokenizer::new(&dialect, sql).with_unescape(false).tokenize_with_location();
     let tokens = tokens.map_err(|cause| Error::policy(Code::Q02, format!("{NO_SQL}: {cause}")))?;
-    // Tokens come in order, so one walk over the letters finds the bytes of all of them.
+    // Tokens come in order, so one pass over the characters finds all byte offsets.
     let mut letters = sql.char_indices().peekable();
     let (mut line, mut column) = (1, 1);
     let mut at = |place: Location| {

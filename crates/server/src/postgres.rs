@@ -1,4 +1,4 @@
-//! The PostgreSQL protocol: connections, TLS, login, and what each of them is limited to.
+//! The PostgreSQL protocol: connections, TLS, login, and their limits.
 //!
 //! Source: interfaces §8, PostgreSQL 16, chapter 55.
 
@@ -39,7 +39,7 @@ use crate::limits::places::Visitor;
 use crate::listen::{Port, Tls};
 use crate::service::Service;
 
-/// Numbers of connections that tell nobody how many there are.
+/// Connection ids that do not reveal how many connections there are.
 #[derive(Debug, Default)]
 struct Numbers(RandomPidSecretKeyGenerator);
 
@@ -50,27 +50,27 @@ impl PidSecretKeyGenerator for Numbers {
     }
 }
 
-/// What answers every connection of a port.
+/// The state that all connections of a port share.
 struct Server {
     service: &'static Service,
     tls: Option<Tls>,
     handler: Arc<Handler>,
     connections: Arc<ConnectionManager>,
-    /// Numbers of connections, and what cancels them.
+    /// Connection ids and their cancel keys.
     keys: Arc<Numbers>,
     ends: Arc<Ends>,
 }
 
-/// Answers a port until `stop` is done; connections end with it, after what they are being told.
+/// Serves a port until `stop` completes; connections then end after their current response.
 ///
 /// # Errors
-/// What a login cannot be set up with.
+/// An error when the login cannot be set up.
 pub async fn run(port: Port, stop: impl Future<Output = ()> + Send) -> io::Result<()> {
     let (service, tls) = (port.service, port.tls.clone());
     let handler = Arc::new(Handler::new(service));
     let (connections, keys, ends) = (Arc::default(), Arc::default(), Ends::new()?);
     let server = Arc::new(Server { service, tls, handler, connections, keys, ends });
-    // Whatever a login cannot be set up with is told now, and not to the first who comes.
+    // Report an invalid login set-up now, not to the first client.
     drop(server.login(&Arc::new(Accounts::new(service)), server.tls.as_ref())?);
     port.answer("postgres", stop, move |socket, visitor, stopping| {
         let server = Arc::clone(&server);

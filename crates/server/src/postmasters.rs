@@ -1,7 +1,8 @@
-//! A PostgreSQL for each user who reads released tables over its protocol: it has what that user may read, and nothing else.
+//! One PostgreSQL instance for each user who reads released tables over its protocol. It contains only what that user
+//! may read.
 //!
-//! Whatever a statement does there it does to its asker. One waits for whoever comes next; one that nobody has used for a
-//! while ends. Each is kept by a process of its own (`keeper.rs`). docs/decisions/0025.
+//! A statement there can affect only its own user. A spare instance waits for the next user; an instance that stays
+//! unused for a while ends. Each has its own supervising process (`keeper.rs`). docs/decisions/0025.
 
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
@@ -25,45 +26,45 @@ use crate::keeper::{OWNER, READY, Share, children};
 use crate::mirror::{Schema, State, Table, copy, literal, quoted};
 use crate::workers::Launch;
 
-/// The oldest that has all that it is told at its start.
+/// The oldest version that supports all the start-up settings.
 const OLDEST: u32 = 13;
 
 /// 30 s: for one to start.
 const START: Duration = Duration::from_secs(30);
 
-/// 20 ms: how often it is asked whether it has.
+/// 20 ms: how often it is polled while it starts.
 const ASK: Duration = Duration::from_millis(20);
 
-/// 5 min: how long one that nobody uses stays for whoever comes again.
+/// 5 min: how long an unused instance is kept for a returning user.
 const LINGER: Duration = Duration::from_mins(5);
 
-/// 30 s: for so long one whose user has left is for that user alone. Where more come and go than can have one, each would else
-/// take that of another, who comes again a moment later.
+/// 30 s: how long an instance stays reserved for a user who has left. Otherwise, with more users than instances, each
+/// would take the instance of another who returns a moment later.
 const RETURN: Duration = Duration::from_secs(30);
 
-/// 30 s: how often it is looked for those.
+/// 30 s: how often unused instances are looked for.
 const SWEEP: Duration = Duration::from_secs(30);
 
-/// As many users have one at a time; to others this server speaks itself.
+/// The maximum number of users with an instance; this server answers the others itself.
 pub const MOST: usize = 64;
 
-/// As many are ready for those who come next.
+/// The number of spare instances for new users.
 const SPARES: usize = 2;
 
-/// As many run at a time, with the first that all others begin as.
+/// The maximum number of instances, including the template that the others are copied from.
 pub const ALL: usize = MOST + SPARES + 1;
 
-/// 2 GB: what the sessions of all may hold together.
+/// 2 GB: the memory limit for the sessions of all instances together.
 const TOGETHER: u64 = 2_000_000_000;
 
-/// A second: how often it is looked at what they hold.
+/// A second: how often their memory is checked.
 const LOOK: Duration = Duration::from_secs(1);
 
-/// As many begin at a time, until their user can read: of many that began at once each would take as long as all, and keep others
-/// from the processor.
+/// The number of instances that start at a time, until their user can read. If many started at once, each would take as
+/// long as all together, and they would starve other work.
 const STARTS: usize = 2;
 
-/// 2 s: so old may be what one has.
+/// 2 s: the maximum age of an instance's contents.
 const AGE: Duration = Duration::from_secs(2);
 
 /// The programs of a PostgreSQL.
@@ -71,12 +72,12 @@ const AGE: Duration = Duration::from_secs(2);
 pub struct Programs {
     /// Where they are.
     pub folder: PathBuf,
-    /// The version, in its own words.
+    /// The version, as it reports it.
     pub version: String,
 }
 
 impl Programs {
-    /// The newest that is installed: on the path, or where Debian has them.
+    /// The newest installed version: on the path, or in Debian's location.
     #[must_use]
     pub fn find() -> Option<Self> {
         let of_debian = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
@@ -85,8 +86,8 @@ impl Programs {
         all.filter_map(|it| Self::of(&it)).max_by_key(Self::major)
     }
 
-    /// Those of a folder, if they are there and new enough. Links are followed: they may stand where whoever runs them for root
-    /// may not look.
+    /// The programs in a folder, if they exist and are new enough. Links are resolved: they may be in a folder that the
+    /// user who runs them for root cannot read.
     #[must_use]
     pub fn of(folder: &Path) -> Option<Self> {
         let program = folder.join("postgres").canonicalize().ok()?;
@@ -103,29 +104,29 @@ impl Programs {
     }
 }
 
-/// The one of a user, once it has started; whoever holds this uses it.
+/// A user's instance, once it has started; holding this value marks it as in use.
 pub type Kept = Arc<OnceCell<Postmaster>>;
 
-/// As many others have one as may.
+/// All instances are in use by others.
 #[derive(Clone, Copy, Debug)]
 pub struct Crowded;
 
-/// All of a server.
+/// All instances of a server.
 pub struct Postmasters {
     launch: Launch,
     /// What they are started with.
     pub programs: Programs,
     of_users: Mutex<BTreeMap<String, Kept>>,
-    /// For those who come next.
+    /// Spare instances for new users.
     spares: Mutex<Vec<Postmaster>>,
     filling: tokio::sync::Mutex<()>,
-    /// The one that all others begin as, which never runs.
+    /// The template that all others are copied from; it never runs.
     first: tokio::sync::Mutex<Option<(PathBuf, Keeper)>>,
     starts: Semaphore,
 }
 
 impl Postmasters {
-    /// None yet; `launch` starts the processes that keep them.
+    /// An empty pool; `launch` starts the supervising processes.
     #[must_use]
     pub fn new(launch: Launch, programs: Programs) -> Self {
         // Others are let in meanwhile.
@@ -136,10 +137,10 @@ impl Postmasters {
         Self { launch, programs, of_users, spares, filling, first, starts }
     }
 
-    /// Has some ready for those who come first, for which a server that starts waits 5 s, and lets those end that nobody uses.
+    /// Starts the spare instances, for which a starting server waits 5 s, and ends instances that nobody uses.
     pub async fn run(&'static self) {
         let filled = tokio::spawn(self.fill());
-        // Whoever comes before that waits for his own.
+        // A user who connects earlier waits for an instance.
         drop(tokio::time::timeout(Duration::from_secs(5), filled).await);
         tokio::spawn(async move {
             loop {
@@ -156,7 +157,7 @@ impl Postmasters {
         });
     }
 
-    /// The processes of those that users have.
+    /// The processes of the instances that are assigned to users.
     fn processes(&self) -> Vec<u32> {
         self.lock().values().filter_map(|it| it.get()?.process()).collect()
     }
@@ -172,14 +173,14 @@ impl Postmasters {
         });
     }
 
-    /// The one of a user; nothing when as many others have one as may, or none starts.
+    /// A user's instance; `None` if all are in use by others, or if none starts.
     pub async fn of(&'static self, user: &str) -> Option<Kept> {
         let kept = {
             let mut all = self.lock();
-            // One that has ended is no one's.
+            // An instance that has ended belongs to nobody.
             all.retain(|_, it| it.get().is_none_or(Postmaster::lives));
             if !all.contains_key(user) && all.len() >= MOST {
-                // Who has used none for longest has none any more.
+                // Evict the instance that has been idle longest.
                 let idle = all.iter().filter(|it| !is_taken(it.1));
                 let idle = idle.max_by_key(|it| it.1.get().map(Postmaster::idle));
                 if let Some(user) = idle.map(|it| it.0.clone()) {
@@ -200,7 +201,7 @@ impl Postmasters {
         }
     }
 
-    /// Waits for the turn of a user to begin; whoever has begun, or waits on another connection, needs none.
+    /// Waits for a user's turn to start an instance; a user who has one, or waits on another connection, needs no turn.
     ///
     /// # Errors
     /// At once when all are in use.
@@ -223,7 +224,7 @@ impl Postmasters {
         Ok(if begins()? { None } else { turn })
     }
 
-    /// One that lets a user in.
+    /// An instance that admits a user.
     async fn started(&'static self, user: &str) -> Result<Postmaster> {
         let spare = self.spares().pop();
         let own = match spare.filter(Postmaster::lives) {
@@ -239,9 +240,9 @@ impl Postmasters {
         self.spares.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Has some ready.
+    /// Starts the missing spare instances.
     async fn fill(&'static self) {
-        // Whoever is at it sees what is missing.
+        // The task that holds the lock sees what is missing.
         let Ok(_filling) = self.filling.try_lock() else { return };
         while self.spares().len() < SPARES {
             let turn = self.starts.acquire().await;
@@ -259,7 +260,7 @@ impl Postmasters {
 
     /// A process that keeps a folder, and the folder.
     fn keeper(&self, first: Option<&Path>) -> Result<(PathBuf, Keeper)> {
-        // Nobody else on the machine can have made one of this name, with a database of his own in it.
+        // No other user of the machine can have created a folder of this name, with their own database in it.
         let name =
             format!("{PREFIX}{}-{:016x}", std::process::id(), RandomState::new().hash_one(0_u8));
         let folder = std::env::temp_dir().join(name);
@@ -290,7 +291,7 @@ impl Postmasters {
         found.await.map_err(|_| unstarted(&"it does not answer"))?
     }
 
-    /// The folder of the one that all others begin as.
+    /// The folder of the template.
     async fn first(&self) -> Result<PathBuf> {
         let mut first = self.first.lock().await;
         if let Some((folder, keeper)) = &mut *first
@@ -312,7 +313,7 @@ impl Postmasters {
         let own = match Self::until((&folder, &mut keeper), own).await {
             Ok(own) => own,
             Err(cause) => {
-                // What it began as may be at fault.
+                // The template may be at fault.
                 *self.first.lock().await = None;
                 return Err(cause);
             }
@@ -326,26 +327,26 @@ impl Postmasters {
     }
 }
 
-/// Whether its user is there, or left a moment ago.
+/// Whether its user is connected, or left a moment ago.
 fn is_taken(own: &Kept) -> bool {
     Arc::strong_count(own) > 1 || own.get().is_some_and(|it| it.idle() < RETURN)
 }
 
-/// What the folders of all are called, before the number of the server's process.
+/// The prefix of all instance folders, before the server's process id.
 const PREFIX: &str = "quorate-postgresql-";
 
-/// Takes away what servers left that were ended by force with all of their processes.
+/// Removes the leftovers of servers that were killed with all their processes.
 fn clear() {
     for entry in fs::read_dir(std::env::temp_dir()).into_iter().flatten().flatten() {
         let name = entry.file_name();
         let of = name
             .to_str()
             .and_then(|it| it.strip_prefix(PREFIX)?.split('-').next()?.parse::<u32>().ok());
-        // One that has ended has no program any more, also while nobody has taken note of its end.
+        // A process that has ended has no executable, even before it is reaped.
         let has_ended =
             |it| fs::read_link(format!("/proc/{it}/exe")).is_err_and(|it| it.kind() == NotFound);
         if of.is_some_and(has_ended) {
-            // Another's is the other's to take away.
+            // Another user's folder is left for that user to remove.
             drop(fs::remove_dir_all(entry.path()));
         }
     }
@@ -367,7 +368,7 @@ fn unstarted(cause: &dyn std::fmt::Display) -> Error {
         .remedy("see its message, or run without PostgreSQL: --postgres-programs off")
 }
 
-/// The process that keeps one; both end with this.
+/// The process that supervises an instance; both end when this value is dropped.
 struct Keeper(Option<Child>);
 
 impl Keeper {
@@ -375,11 +376,11 @@ impl Keeper {
         self.0.as_mut().is_some_and(|it| matches!(it.try_wait(), Ok(None)))
     }
 
-    /// What it said at its end.
+    /// Its output when it ended.
     fn said(&mut self) -> String {
         let mut said = String::new();
         if let Some(told) = self.0.as_mut().and_then(|it| it.stderr.as_mut()) {
-            // What cannot be read was not said.
+            // Unreadable output is ignored.
             drop(told.read_to_string(&mut said));
         }
         said.trim().to_owned()
@@ -389,7 +390,7 @@ impl Keeper {
 impl Drop for Keeper {
     fn drop(&mut self) {
         let Some(mut process) = self.0.take() else { return };
-        // Its sign to leave.
+        // This signals it to exit.
         drop(process.stdin.take());
         std::thread::spawn(move || process.wait());
     }
@@ -399,7 +400,7 @@ impl Drop for Keeper {
 pub struct Postmaster {
     folder: PathBuf,
     keeper: Mutex<Keeper>,
-    /// By the names of its databases; one is there when it is read first.
+    /// By database name; each entry is created on the first read.
     own: tokio::sync::Mutex<BTreeMap<&'static str, Own>>,
     used: Mutex<Instant>,
 }
@@ -411,7 +412,7 @@ struct Own {
     /// Digests of the tables that it has.
     has: BTreeMap<String, String>,
     released: Option<Arc<Released>>,
-    /// Under what its user could read that.
+    /// The agreement under which its user could read them.
     agreed: Agreed,
 }
 
@@ -421,13 +422,13 @@ impl Own {
         database: Database,
     ) -> std::result::Result<Self, tokio_postgres::Error> {
         let client = connect(folder, database.name()).await?;
-        // Who reads in an open transaction is not waited for.
+        // Do not wait for a reader in an open transaction.
         let begun = "SET lock_timeout = '1s'; REVOKE CREATE ON SCHEMA public FROM PUBLIC";
         client.batch_execute(begun).await?;
         Ok(Self { client, looked: None, has: BTreeMap::new(), released: None, agreed: None })
     }
 
-    /// Has it show views of people, whose rows nobody reads: what is asked of them never comes here.
+    /// Creates the views of people, whose rows nobody reads: questions on them never reach this database.
     async fn show(
         &self,
         views: &[Described],
@@ -459,7 +460,7 @@ impl Own {
     }
 }
 
-/// What reads rows of people in a database: an error; and what reads a text without doing any of it.
+/// A function that raises an error when rows of people are read, and one that parses a text without executing it.
 const PEOPLE: &str = "CREATE SCHEMA IF NOT EXISTS people; GRANT USAGE ON SCHEMA people TO PUBLIC;
 CREATE OR REPLACE FUNCTION people.rows() RETURNS SETOF integer LANGUAGE plpgsql AS $$
 BEGIN
@@ -477,7 +478,7 @@ EXCEPTION
     WHEN OTHERS THEN RAISE EXCEPTION USING ERRCODE = SQLSTATE, MESSAGE = SQLERRM;
 END $$;";
 
-/// The name of a user's role: some are PostgreSQL's own.
+/// The name of a user's role; PostgreSQL reserves some names.
 #[must_use]
 pub fn role(user: &str) -> String {
     let is_taken = ["public", "none"].contains(&user) || user.starts_with("pg_");
@@ -491,14 +492,14 @@ impl Postmaster {
         self.folder.join(".s.PGSQL.5432")
     }
 
-    /// Whether it runs: who keeps it may be busy taking its folder away.
+    /// Whether it is running: its keeper may be busy removing its folder.
     pub fn lives(&self) -> bool {
         let is_closed =
             self.own.try_lock().is_ok_and(|it| it.values().any(|it| it.client.is_closed()));
         !is_closed && self.keeper.lock().unwrap_or_else(PoisonError::into_inner).lives()
     }
 
-    /// Its first process, whose others are its sessions.
+    /// Its main process, whose children are its sessions.
     fn process(&self) -> Option<u32> {
         let keeper = self.keeper.lock().unwrap_or_else(PoisonError::into_inner).0.as_ref()?.id();
         children(keeper).first().copied()
@@ -509,7 +510,7 @@ impl Postmaster {
         *self.used.lock().unwrap_or_else(PoisonError::into_inner) = Instant::now();
     }
 
-    /// Since when nobody has used it.
+    /// How long it has been unused.
     fn idle(&self) -> Duration {
         self.used.lock().unwrap_or_else(PoisonError::into_inner).elapsed()
     }
@@ -526,11 +527,11 @@ impl Postmaster {
         any.client.batch_execute(&made).await.map_err(|cause| unstarted(&cause))
     }
 
-    /// Has it hold what its user may read now, which `read` tells; what was published of that. Sessions but that of `process`
-    /// end where they keep it from that.
+    /// Updates it to what its user may read now, as `read` returns it, and returns the releases behind that. Sessions
+    /// that block the update are ended, except that of `process`.
     ///
     /// # Errors
-    /// What `read` says; `M02` when the copy is refused.
+    /// Any error from `read`; `M02` when the copy is refused.
     pub async fn follow(
         &self,
         (user, agreed, process): (&str, &Agreed, i32),
@@ -587,7 +588,7 @@ impl Postmaster {
             if !views.is_empty() {
                 own.show(&views, &role(user)).await.map_err(|it| unstarted(&it))?;
             }
-            // Of the catalog's own tables it knows enough, and they are most of them.
+            // It has enough statistics on the catalog's own tables, which are the majority.
             let names = schemas.iter().flat_map(|schema| {
                 let of = quoted(&schema.name);
                 schema

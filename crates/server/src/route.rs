@@ -1,6 +1,6 @@
-//! Where a statement goes: to the catalog or to the planner, by the relations that it names and not by its text.
+//! Routes a statement to the catalog or to the planner, by the relations that it names and not by its text.
 //!
-//! Going wrong gives an empty answer and nobody's row: the catalog holds none. Source: interfaces §9.
+//! A wrong route gives an empty answer, never a person's row: the catalog contains none. Source: interfaces §9.
 
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
@@ -13,20 +13,21 @@ use query::{PROTECTED, RELEASED, may_be_table, read, view};
 
 use crate::pieces::pieces;
 
-/// Whether a text is one statement that reads of the catalog alone, or of nothing.
+/// Whether a text is one statement that reads only the catalog, or nothing.
 pub fn is_of_catalog(sql: &str) -> bool {
-    // What is no statement the planner says in its own words.
+    // The planner reports invalid SQL with its own message.
     let parsed = read(sql);
     let Ok([statement]) = parsed.as_deref() else { return false };
     let asks = matches!(statement, Statement::Query(_));
     let mut others = Others::default();
-    // Without a relation of the catalog a function that makes rows is no look at the catalog.
+    // A table function is not a catalog query unless the statement also reads a catalog relation.
     asks && !statement.visit(&mut others).is_break() && (others.of_catalog || !others.makes_rows)
 }
 
-/// Whether a text asks people, or a function of ours: what no PostgreSQL can answer that has what was published.
+/// Whether a text reads people or calls one of our functions, which a PostgreSQL with only published data cannot
+/// answer.
 ///
-/// Going wrong gives an error: there nobody's rows can be read.
+/// A wrong route gives an error: no person's rows can be read there.
 pub fn is_of_people(sql: &str) -> bool {
     let lower = sql.to_ascii_lowercase();
     let mut words = lower.split_whitespace();
@@ -47,7 +48,7 @@ pub fn is_of_people(sql: &str) -> bool {
     {
         return statement.visit(&mut People).is_break();
     }
-    // Words that the parser does not know; names are names in them too.
+    // The parser rejects this syntax, but its tokens still show the names.
     let Ok(pieces) = pieces(sql) else { return false };
     let names = pieces.iter().filter(|it| !matches!(it.0, Token::Whitespace(_) | Token::Period));
     let names: Vec<String> = names.map(|it| it.0.to_string().to_ascii_lowercase()).collect();
@@ -56,7 +57,7 @@ pub fn is_of_people(sql: &str) -> bool {
     before.zip(&names).any(|(before, it)| is_view(it) && before != RELEASED)
 }
 
-/// What names of functions of ours begin with.
+/// The prefix of our function names.
 const OURS: &str = "dp_";
 
 /// Finds views of people and functions of ours.
@@ -88,7 +89,7 @@ impl Visitor for People {
 
 /// Finds what the planner is for: a relation outside the catalog, or a function of its own.
 ///
-/// A name that WITH gives is of neither, unless a table could be meant: where it holds is for the planner to say.
+/// A name defined by WITH is neither, unless it could also be a table: the planner decides its scope.
 #[derive(Default)]
 struct Others {
     given: BTreeSet<String>,
@@ -125,7 +126,7 @@ impl Visitor for Others {
             .map(|it| it.value.to_ascii_lowercase())
             .collect();
         let of_catalog = match parts.as_slice() {
-            // The settings of the engine are nobody's business.
+            // The engine's settings are not exposed.
             [.., schema, name] if schema == "information_schema" => !name.starts_with("df_"),
             [.., schema, _] => schema == "pg_catalog",
             [name] => name.starts_with("pg_"),

@@ -44,10 +44,10 @@ use crate::workers::{Launch, Look, Said, Task, Workers};
 /// Passwords that are checked at a time.
 const LOGINS: usize = 2;
 
-/// 2 s: how often it is looked whether somebody has changed a rule.
+/// 2 s: how often the service checks whether a rule has changed.
 const RULES: Duration = Duration::from_secs(2);
 
-/// 2 s: so old may be what a catalog says of released tables.
+/// 2 s: the maximum age of a catalog's information about released tables.
 const CATALOG_AGE: Duration = Duration::from_secs(2);
 
 /// The service: lives as long as the program.
@@ -55,46 +55,46 @@ pub struct Service {
     run: &'static Run<'static>,
     accounts: Accounts,
     agreements: Agreements,
-    /// What was agreed when somebody last looked, by partner.
+    /// Each partner's agreement at the last check.
     agreed: Mutex<BTreeMap<String, Option<Agreement>>>,
-    /// What catalogs show, and when it was looked at.
+    /// The contents of the catalogs, and when they were refreshed.
     shown: [tokio::sync::Mutex<Option<(Instant, Shown)>>; 2],
     workers: Workers,
     /// Where released tables are read over PostgreSQL's protocol, if one is installed.
     pub postmasters: Option<Postmasters>,
     logins: Arc<Semaphore>,
-    /// What is done and kept at a time.
+    /// The limits on concurrency and memory.
     pub limits: Limits,
     cache: SnapshotCache,
     ready: tokio::sync::Mutex<Option<Instant>>,
-    /// What it has done.
+    /// The activity counters.
     pub metrics: Metrics,
 }
 
-/// Who asks, of which database, and what for.
+/// The caller, the database and the purpose.
 #[derive(Clone, Debug)]
 pub struct Asker {
     /// Who is logged in.
     pub user: User,
-    /// What is asked.
+    /// The database that is queried.
     pub database: Database,
     /// The purpose that was declared; empty when none was.
     pub purpose: String,
-    /// Whether this login is for charged questions at all.
+    /// Whether this login may ask charged questions at all.
     pub questions: bool,
-    /// The id of the token that was shown; none for a password.
+    /// The id of the token that was presented; `None` for a password.
     pub token: Option<String>,
-    /// Whether questions are measured anew, each as a new charge, though an answer stands.
+    /// Whether questions are measured again, each as a new charge, even if a stored answer exists.
     pub fresh: bool,
-    /// Whether numbers have their intervals beside them without being asked for.
+    /// Whether intervals are added to numbers without an explicit request.
     pub intervals: bool,
-    /// How sure numbers are to be; as the policy says when absent.
+    /// The requested accuracy; the policy's default when absent.
     pub within: Option<Within>,
 }
 
 /// A statement that a worker has planned without failing, so the server may plan it too.
 struct Checked {
-    /// Who asks, as the accounts say after the wait for the worker.
+    /// The caller, as the accounts describe it after the wait for the worker.
     asker: Asker,
     partner: Partner,
     parsed: Arc<Parsed>,
@@ -103,13 +103,13 @@ struct Checked {
 /// What statements ask.
 #[derive(Clone, Copy, Debug)]
 pub struct Asks {
-    /// Whether they ask anybody anything.
+    /// Whether they contain any question about people.
     pub anybody: bool,
-    /// Whether one computes with its answers, and does more than choose, order and compare them.
+    /// Whether one computes with its answers, beyond selecting, sorting and comparing them.
     pub computes: bool,
 }
 
-/// What a session of a wire says of itself, where nothing else is set.
+/// The default session values of a protocol.
 impl Surroundings for Asker {
     fn user(&self) -> String {
         self.user.name.to_string()
@@ -128,8 +128,8 @@ impl Surroundings for Asker {
 }
 
 impl Service {
-    /// A service over an instance and its accounts, for the life of the program; `launch` starts its workers, and what
-    /// keeps a PostgreSQL for each user, of `programs`.
+    /// A service over an instance and its accounts, for the life of the program; `launch` starts its workers, and the
+    /// supervisor of each user's PostgreSQL, which runs `programs`.
     ///
     /// # Errors
     /// `F17` when no worker starts.
@@ -163,7 +163,7 @@ impl Service {
         std::thread::spawn(|| {
             loop {
                 std::thread::sleep(RULES);
-                // A trail that cannot be written is told by `/readyz`.
+                // `/readyz` reports an audit log that cannot be written.
                 drop(service.accounts.trail().look());
             }
         });
@@ -197,7 +197,7 @@ impl Service {
         Ok(seen)
     }
 
-    /// The tables of a database, with what they are.
+    /// The tables of a database, with their descriptions.
     ///
     /// # Errors
     /// A fault when vault or ledger cannot be read.
@@ -205,10 +205,10 @@ impl Service {
         self.in_session(database, Partner::nobody(), |session| session.planner.described()).await
     }
 
-    /// What somebody may read of a database for nothing, and what was published of that.
+    /// What a user may read from a database at no cost, and the releases behind it.
     ///
     /// # Errors
-    /// `A…` when the login has ended or the agreement does not hold; a fault when ledger or releases cannot be read.
+    /// `A…` when the login has ended or the agreement is not valid; a fault when ledger or releases cannot be read.
     pub async fn free_to(&'static self, asker: &Asker) -> Result<Free> {
         let asker = self.still(asker)?;
         // It is kept for all sessions of a user, whatever purpose each declares.
@@ -243,10 +243,10 @@ impl Service {
         .await
     }
 
-    /// What statements ask, whose questions can be paid for all together; nothing is charged.
+    /// What these statements ask, if all their questions are affordable together; nothing is charged.
     ///
     /// # Errors
-    /// As the first would be refused that is.
+    /// The refusal of the first statement that is refused.
     pub async fn asks(&'static self, asker: &Asker, all: Vec<String>) -> Result<Asks> {
         let _turn = self.limits.turn(asker.user.name.as_str()).await;
         let mut asker = self.still(asker)?;
@@ -271,7 +271,7 @@ impl Service {
         .await
     }
 
-    /// The rows of a statement: of the catalog, or an answer; a fresh answer, or a failure, at the next tick.
+    /// The rows of a catalog query or an answer. A fresh answer, or a failure, is delayed to the next tick.
     ///
     /// # Errors
     /// `Q…`, `A…`, `L…`, or a fault.
@@ -304,20 +304,20 @@ impl Service {
         self.answer(asker, sql, turn).await
     }
 
-    /// Waits until a text of a user may be read: one at a time, so that many long ones hold up nobody else.
+    /// Waits until a user's text may be parsed: one at a time, so that many long ones delay nobody else.
     pub async fn text(&self, asker: &Asker) -> Reading {
         self.limits.text(asker.user.name.as_str()).await
     }
 
-    /// Whether a statement is of the catalog.
+    /// Whether a statement is a catalog query.
     async fn is_of_catalog(&self, asker: &Asker, sql: &str) -> Result<bool> {
         let _text = self.limits.text(asker.user.name.as_str()).await;
         check_text(sql)?;
         Ok(is_of_catalog(sql))
     }
 
-    /// Has a statement planned where it can harm nobody, before it is planned here; then says who asks and for whom, as
-    /// it is by then: workers may have been waited for.
+    /// Plans a statement in an isolated worker before it is planned here. Then looks up the caller and the partner
+    /// again, because it may have waited for a worker.
     async fn plan(&'static self, asker: Asker, sql: &str) -> Result<Checked> {
         let sql = sql.to_owned();
         let drafts = self.in_session(asker.database, self.partner(&asker)?, move |session| {
@@ -335,7 +335,7 @@ impl Service {
             let turn = self.limits.worker(asker.user.name.as_str()).await;
             match self.workers.ask(turn, &Task::Plan(draft), &mut |_| Ok(())).await {
                 Err(cause) if cause.kind() == Kind::Fault => return Err(cause),
-                // What is refused is refused here in the same words, behind what the agreement says.
+                // The same refusal is raised here later, after the agreement is checked.
                 _ => {}
             }
         }
@@ -348,7 +348,7 @@ impl Service {
         self.run.instance.zone().to_datetime(self.run.clock.now()).date()
     }
 
-    /// What is charged for a statement, and what is left of it; whether that is told at ticks.
+    /// The charge for a statement, what remains to be computed, and whether the response is delayed to a tick.
     async fn pay(
         &'static self,
         asker: Asker,
@@ -358,7 +358,7 @@ impl Service {
         let paid = self.in_session(asker.database, partner, move |session| {
             let session = with_settings(session, &asker);
             let decision = session.decide_parsed(&parsed)?;
-            // Whatever it comes to, it came to it after counting.
+            // Whatever the outcome is, it comes after counting.
             let counts = session.cost(&decision)?.due != Budget::ZERO;
             let paid = session.pay(&decision);
             self.note_charge(&asker.user, counts, &paid);
@@ -370,7 +370,7 @@ impl Service {
         }
     }
 
-    /// Refuses what would be charged and then fail, whatever the answers are; a worker finds out.
+    /// Refuses a statement that would be charged and then fail for any answers; a worker does the dry run.
     pub(super) async fn rehearsed(
         &'static self,
         asker: &Asker,
@@ -391,7 +391,7 @@ impl Service {
         Ok(())
     }
 
-    /// Notes in the trail for whom people were charged; the ledger has the charge itself.
+    /// Records in the audit log for whom people were charged; the ledger has the charge itself.
     fn note_charge(&self, user: &User, counts: bool, paid: &Result<Paying>) {
         let (trail, name) = (self.accounts.trail(), Some(user.name.as_str()));
         let noted = match paid {
@@ -407,7 +407,7 @@ impl Service {
         told_of_trail(noted);
     }
 
-    /// For whom the ledger has a charge, and by what whoever asks is bound.
+    /// The partner that the ledger charges, with the restrictions that bind the caller.
     fn partner(&self, asker: &Asker) -> Result<Partner> {
         let party = Party {
             role: asker.user.role,
@@ -417,7 +417,7 @@ impl Service {
         };
         Partner::of(self.run.instance, self.run.policy, party).inspect_err(|cause| {
             if !cause.is_for_clients() {
-                // Partners learn the code alone: what is wrong is for who can mend it.
+                // Partners learn only the code; the details are for the operator, who can fix the problem.
                 tracing::error!(code = cause.code().as_str(), what = %cause, "agreement");
             }
         })
@@ -438,7 +438,7 @@ impl Service {
     }
 }
 
-/// Whoever asks is answered also where the trail cannot be written; the service is not ready then.
+/// The caller is answered even if the audit log cannot be written; the service then reports that it is not ready.
 fn told_of_trail(noted: access::Result<()>) {
     if let Err(cause) = noted {
         tracing::error!(code = cause.code.as_str(), "the trail cannot be written");
@@ -449,7 +449,7 @@ fn stopped() -> Error {
     Error::fault(Code::F03, "a statement stopped the thread that it ran on")
 }
 
-/// What is said of rows that no worker can be given.
+/// The error for rows that cannot be sent to a worker.
 fn unwritten(cause: impl std::fmt::Display) -> Error {
     Error::fault(Code::F03, format!("rows cannot be handed over: {cause}"))
 }

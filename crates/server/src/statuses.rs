@@ -70,9 +70,9 @@ pub fn of_sqlstate(sqlstate: &str) -> Statuses {
 const INSUFFICIENT_PRIVILEGE: &str = "42501";
 /// The budget is spent.
 const CONFIGURATION_LIMIT_EXCEEDED: &str = "53400";
-/// Known, and not done here.
+/// It is recognised, but not supported here.
 pub const FEATURE_NOT_SUPPORTED: &str = "0A000";
-/// It takes more than one may.
+/// A resource limit is exceeded.
 pub const INSUFFICIENT_RESOURCES: &str = "53000";
 /// The text is not valid SQL.
 pub const SYNTAX_ERROR: &str = "42601";

@@ -1,7 +1,7 @@
-//! HTTP/1 and HTTP/2 for whatever is asked over them: the same limits of connections, streams and buffers.
+//! HTTP/1 and HTTP/2 for all protocols on top of them, with the same limits on connections, streams and buffers.
 //!
-//! The loop is ours, as axum's and tonic's let a client keep what they allow by default: windows of a megabyte on two
-//! hundred streams of every connection. Source: RFC 9113, 5.2 and 6.5.2.
+//! We use our own loop, because those of axum and tonic let a client hold their default limits: windows of a megabyte
+//! on two hundred streams of every connection. Source: RFC 9113, 5.2 and 6.5.2.
 
 use std::io;
 use std::time::Duration;
@@ -18,7 +18,7 @@ use crate::guarded::Guarded;
 use crate::limits::places::Visitor;
 use crate::listen::{HANDSHAKE, Port, Tls};
 
-/// 64 kB: what a client may send of a request before it is read, of one or of all over its connection.
+/// 64 kB: the flow-control window, for one request and for the whole connection.
 const WINDOW: u32 = 65_535;
 
 /// Requests over one connection at a time.
@@ -30,15 +30,15 @@ const HEADERS: u32 = 16_384;
 /// 64 kB: what is written ahead of a client.
 const AHEAD: usize = 65_536;
 
-/// A minute: then a client that says nothing is asked whether it is there.
+/// A minute: the idle time after which a client is pinged.
 const QUIET: Duration = Duration::from_mins(1);
 
-/// Answers a port by these routes until `stop` is done, then finishes what was begun.
+/// Serves these routes on a port until `stop` completes, then finishes the requests in progress.
 ///
-/// Each request has an [`Extension`] that tells over which connection it came: a [`Visitor`].
+/// Each request has an [`Extension`] that identifies its connection: a [`Visitor`].
 ///
 /// # Errors
-/// The system's, when the socket is gone.
+/// An I/O error when the socket is gone.
 pub async fn run(
     port: Port,
     wire: &'static str,
@@ -76,7 +76,7 @@ async fn serve(
             _ => return,
         },
     };
-    // Requests have limits of their own on these wires.
+    // Requests have their own limits in these protocols.
     let stream = TokioIo::new(Guarded::new(stream, visitor));
     let mut builder = Builder::new(TokioExecutor::new());
     builder.http1().timer(TokioTimer::new()).max_buf_size(AHEAD);
@@ -92,7 +92,7 @@ async fn serve(
     let connection = builder.serve_connection(stream, TowerToHyperService::new(routes));
     let mut connection = std::pin::pin!(connection);
     let stopped = async { drop(stopping.wait_for(|it| *it).await) };
-    // What a client does to its own connection is its own affair.
+    // Errors that a client causes on its own connection are ignored.
     tokio::select! {
         ended = connection.as_mut() => drop(ended),
         () = stopped => {

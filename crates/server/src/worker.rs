@@ -1,7 +1,7 @@
-//! A process that computes statements, so that the worst of them ends it and nothing else.
+//! A process that computes statements in isolation, so that the worst statement can end only this process.
 //!
-//! It has no vault, ledger or key open, no folder and no environment: it knows what it is told over its standard input,
-//! a socket of `workers.rs`. The system ends it when it takes more memory or processor time than a statement may.
+//! It has no vault, ledger or key open, no folder and no environment. It knows only what it receives on its standard
+//! input, a socket of `workers.rs`. The system ends it when it exceeds a statement's limit on memory or processor time.
 
 mod catalogs;
 pub(crate) mod message;
@@ -26,10 +26,10 @@ use self::catalogs::Catalogs;
 use self::message::{Asked, Free, Head, Kind, receive, send};
 use crate::limits::process;
 
-/// 1.5 GB: what the process may hold, the tables that it keeps included.
+/// 1.5 GB: the memory limit of the process, including its cached tables.
 const MEMORY: u64 = 1_500_000_000;
 
-/// 256 MB: what planning a statement may take.
+/// 256 MB: the memory limit for planning a statement.
 const PLANNING: u64 = 256_000_000;
 
 /// A minute: the processor time of a statement; planning has two seconds.
@@ -39,7 +39,7 @@ const SECONDS_TO_PLAN: u64 = 2;
 /// 64 MB: the stack that statements are planned on.
 const STACK: usize = 64 << 20;
 
-/// Computes what it is asked until nobody asks any more.
+/// Computes requests until its input ends.
 ///
 /// # Errors
 /// A fault when it was not started by a server.
@@ -54,11 +54,11 @@ pub fn run() -> Result<()> {
     let server = socket.try_clone().map_err(wrong)?;
     thread::spawn(move || end_with(&server));
     let serving = thread::Builder::new().stack_size(STACK).spawn(move || serve(&socket));
-    // Whatever stopped the thread has ended the statement: the server sees that nothing follows.
+    // Whatever stopped the thread has ended the statement: the server sees that no reply follows.
     serving.map_err(wrong)?.join().unwrap_or(Ok(())).map_err(wrong)
 }
 
-/// Limits what the process may take, before it is told anything.
+/// Sets the resource limits of the process, before it receives anything.
 fn limit() -> std::io::Result<()> {
     setrlimit(Resource::RLIMIT_DATA, MEMORY, MEMORY)?;
     setrlimit(Resource::RLIMIT_FSIZE, 0, 0)?;
@@ -193,17 +193,17 @@ fn spend(seconds: u64) -> std::io::Result<()> {
     let used = getrusage(UsageWho::RUSAGE_SELF)?;
     let used = used.user_time().tv_sec() + used.system_time().tv_sec();
     let (_, most) = getrlimit(Resource::RLIMIT_CPU)?;
-    // Counted in whole seconds, of which one has begun.
+    // The limit counts whole seconds, and the current one has already begun.
     let limit = u64::try_from(used).unwrap_or_default() + seconds + 2;
     Ok(setrlimit(Resource::RLIMIT_CPU, limit.min(most), most)?)
 }
 
-/// The bytes that count against the limit of memory, where the system tells them.
+/// The bytes that count against the memory limit, where the system reports them.
 fn held() -> Option<u64> {
     process::asked_for(std::process::id())
 }
 
-/// Whether so much is held between statements that the next had less than it may have.
+/// Whether the process holds so much memory between statements that the next one would get less than its limit.
 fn is_full() -> bool {
     held().is_some_and(|it| it > MEMORY / 2)
 }

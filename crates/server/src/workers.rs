@@ -1,7 +1,7 @@
-//! The workers of a server: few processes for all wires, in which statements are computed.
+//! The worker pool of a server: a few processes that compute the statements of all protocols.
 //!
-//! A statement has a worker to itself while it is computed. Who leaves, cancels or is out of time ends the worker with it,
-//! and so does a statement that takes what no statement may; another worker takes its place.
+//! A statement has a worker to itself while it is computed. If its client leaves or cancels, or if it times out or
+//! exceeds a resource limit, the worker is ended and replaced.
 
 mod together;
 
@@ -39,8 +39,8 @@ const READY: usize = 2;
 /// A minute: for a worker to start.
 const START: Duration = Duration::from_mins(1);
 
-/// What a statement may take by the clock, a sleep of its own and a busy machine included: 30 s to be planned, 90 s to be
-/// computed.
+/// Wall-clock limits for a statement, including its own sleeps and a busy machine: 30 s for planning, 90 s for
+/// computing.
 const TIME_TO_PLAN: Duration = Duration::from_secs(30);
 const TIME: Duration = Duration::from_secs(90);
 
@@ -52,7 +52,7 @@ const KEPT: usize = 256_000_000;
 pub struct Launch {
     /// The program.
     pub program: PathBuf,
-    /// What makes it a worker: it has to call [`crate::worker::run`].
+    /// The arguments that make it a worker: it has to call [`crate::worker::run`].
     pub arguments: Vec<String>,
 }
 
@@ -63,7 +63,7 @@ pub struct Workers {
     together: Together,
 }
 
-/// Ends the workers that wait, when the runtime that they are spoken to on does.
+/// Ends the idle workers when the runtime that communicates with them ends.
 struct Ending(Arc<Mutex<Vec<Worker>>>);
 
 impl Drop for Ending {
@@ -76,7 +76,7 @@ impl Drop for Ending {
 pub enum Task {
     /// Say whether a statement can be planned.
     Plan(Work),
-    /// Compute what is free of a statement.
+    /// Compute the free part of a statement.
     Compute(Work),
     /// Describe a statement about the catalog.
     Describe(Look),
@@ -86,11 +86,11 @@ pub enum Task {
 
 /// A statement about the catalog.
 pub struct Look {
-    /// The statement in its own words.
+    /// The SQL text of the statement.
     pub sql: String,
-    /// What it is asked of.
+    /// The database that it runs on.
     pub database: Database,
-    /// What is there to be seen.
+    /// The visible relations.
     pub shown: Shown,
     around: Around,
 }
@@ -102,9 +102,9 @@ impl Look {
     }
 }
 
-/// What a worker said: columns of rows that were taken, and types of parameters of a statement that was described.
+/// A worker's reply: the schema of the rows that it sent, and the parameter types of a described statement.
 pub struct Said {
-    /// None of a statement that was planned alone.
+    /// `None` for a statement that was only planned.
     pub columns: Option<SchemaRef>,
     /// See above.
     pub parameters: Vec<Option<DataType>>,
@@ -133,15 +133,15 @@ impl From<ArrowError> for Undone {
 /// A process, and what it was given.
 struct Worker {
     socket: Framed<UnixStream, LengthDelimitedCodec>,
-    /// Digests and sizes of the tables that it keeps, the newest use first.
+    /// Digests and sizes of its cached tables, the most recently used first.
     tables: Vec<(String, usize)>,
     has_started: bool,
-    /// What it holds of what all may.
+    /// Its share of the workers' common memory limit.
     part: Arc<Part>,
     process: Process,
 }
 
-/// A process that ends with this.
+/// A process that ends when this value is dropped.
 struct Process(Option<Child>);
 
 impl Process {
@@ -153,13 +153,13 @@ impl Process {
 impl Drop for Process {
     fn drop(&mut self) {
         let Some(mut process) = self.0.take() else { return };
-        // One that has ended already is as good; the system gives back its memory while nobody waits for that.
+        // It may have ended already; the system frees its memory without anybody waiting for that.
         drop(process.kill());
         std::thread::spawn(move || process.wait());
     }
 }
 
-/// A worker while it has a task: when this is let go before the task is done, the worker ends.
+/// A worker with a task: if this value is dropped before the task is done, the worker ends.
 struct Busy<'workers> {
     workers: &'workers Workers,
     worker: Option<Worker>,
@@ -203,11 +203,11 @@ impl Workers {
             .remedy("allow this user more processes, or memory")
     }
 
-    /// Has a task done in the [turn](crate::limits::Limits::worker) of a user; rows are taken as they come. Who lets go of
-    /// this ends what is done for it.
+    /// Runs a task in the [turn](crate::limits::Limits::worker) of a user, and passes on rows as they arrive. Dropping
+    /// the future ends the task.
     ///
     /// # Errors
-    /// What the worker refuses, and what `take` says; `F15` when the task took more than it may.
+    /// The worker's refusal, or any error from `take`; `F15` when the task exceeded a limit.
     pub async fn ask(
         &self,
         turn: Turn,
@@ -247,13 +247,13 @@ impl Workers {
         self.ready.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// A worker that waits for a statement, and has not been ended by somebody else meanwhile.
+    /// An idle worker that has not been killed meanwhile.
     fn waiting(&self) -> Option<Worker> {
         let mut ready = self.ready();
         std::iter::from_fn(|| ready.pop()).find_map(|mut it| it.process.lives().then_some(it))
     }
 
-    /// Starts as many as are to wait for statements.
+    /// Starts workers until enough are idle.
     fn fill(&self) {
         // A server that stops needs none.
         if tokio::runtime::Handle::try_current().is_err() {
@@ -262,9 +262,9 @@ impl Workers {
         let mut ready = self.ready();
         while ready.len() < READY {
             match self.launch() {
-                // Behind those that have started.
+                // It is used after those that have finished starting.
                 Ok(worker) => ready.insert(0, worker),
-                // Whoever asks next tries again, and is told.
+                // The next caller tries again, and gets the error.
                 Err(_) => return,
             }
         }
@@ -300,7 +300,7 @@ fn ended(cause: Error) -> Error {
     cause
 }
 
-/// What is said of a statement that ended its worker.
+/// The error for a statement that ended its worker.
 fn spent() -> Error {
     Error::fault(Code::F15, "the statement needed too much memory or time")
         .allowed("1 GB, one minute of processor time, 90 s")
@@ -308,7 +308,7 @@ fn spent() -> Error {
 }
 
 impl Worker {
-    /// Waits until it can be asked.
+    /// Waits until the worker is ready.
     async fn started(&mut self) -> Result<(), Undone> {
         if !self.has_started {
             self.frame().await?;
@@ -322,7 +322,7 @@ impl Worker {
         Ok(self.socket.next().await.ok_or_else(ended)??.freeze())
     }
 
-    /// Has a task done; whether it is the last that it can do.
+    /// Runs a task; returns whether it is the last that this worker can run.
     async fn does(
         &mut self,
         task: &Task,
@@ -352,7 +352,7 @@ impl Worker {
         }
     }
 
-    /// Tells it what to do, with the tables that it does not have.
+    /// Sends it a task, with the tables that it lacks.
     async fn tell(&mut self, task: &Task) -> Result<(), Undone> {
         let (asked, tables, answers) = task.parts()?;
         let mut new = Vec::new();

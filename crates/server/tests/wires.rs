@@ -1,4 +1,4 @@
-//! Every wire, from a client's side, over an operator that came through the door.
+//! Tests every protocol from the client's side, on an operator whose data was loaded from raw files.
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "a test may fail and say why")]
 

@@ -1,4 +1,4 @@
-//! Functions that clients call of a server, as far as the catalog's library has none or another one.
+//! Server functions that clients call, where the catalog library lacks them or implements them differently.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -17,10 +17,10 @@ use query::Database;
 use super::SERVER_VERSION;
 use super::relations::Known;
 
-/// No statement sleeps longer, whatever it asks for.
+/// The longest time that a statement sleeps, whatever it requests.
 const SLEEP_MOST: f64 = 60.0;
 
-/// Whose everything is that is shown.
+/// The owner of every object in the catalog.
 const OWNER: &str = "quorate";
 
 type Of = dyn Fn(&[ArrayRef], usize) -> Result<ArrayRef> + Send + Sync;
@@ -93,7 +93,7 @@ fn always(name: &'static str, value: ScalarValue) -> ScalarUDF {
     plain(name, value.data_type(), Volatility::Stable, move |_, rows| value.to_array_of_size(rows))
 }
 
-/// What stands for something that no row here has; a row that asks for it is told so.
+/// A stub for a feature that no row here has; it fails if it is called on any row.
 fn never(name: &'static str, returns: DataType) -> ScalarUDF {
     let kind = returns.clone();
     plain(name, returns, Volatility::Stable, move |_, rows| {
@@ -199,7 +199,7 @@ fn sleep(of: &[ArrayRef], rows: usize) -> Result<ArrayRef> {
     let Some(seconds) = of.first() else { return exec_err!("pg_sleep takes seconds") };
     let seconds = cast(seconds, &DataType::Float64)?;
     let seconds: Option<&Float64Array> = seconds.as_any().downcast_ref();
-    // Once for all rows, so that no statement sleeps longer than this says.
+    // Sleep once for all rows, so that no statement exceeds the limit.
     let longest = seconds.into_iter().flatten().flatten().fold(0.0, f64::max);
     let wait = Duration::try_from_secs_f64(longest.clamp(0.0, SLEEP_MOST))
         .map_err(|cause| DataFusionError::Execution(cause.to_string()))?;

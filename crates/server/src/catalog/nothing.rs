@@ -1,8 +1,7 @@
-//! What has no rows in any catalog of ours: a plan over it is cut short before it is run.
+//! Prunes the parts of a plan that read relations which are always empty in our catalog, before the plan runs.
 //!
-//! Clients ask for keys, indexes, rules and defaults in ways that PostgreSQL runs and DataFusion does not. Over
-//! relations without rows such parts are known beforehand: EXISTS is false, a scalar is null, an inner join has no
-//! rows.
+//! Clients ask for keys, indexes, rules and defaults with queries that PostgreSQL can run and DataFusion cannot. Over
+//! empty relations the results are known in advance: EXISTS is false, a scalar is null, an inner join has no rows.
 
 use datafusion::common::tree_node::{Transformed, TreeNode, TreeNodeRewriter};
 use datafusion::common::{DFSchema, Result, ScalarValue};
@@ -12,7 +11,7 @@ use datafusion::logical_expr::{EmptyRelation, Expr, JoinType, LogicalPlan, lit};
 /// A plan without the parts that have no rows.
 ///
 /// # Errors
-/// None that is known.
+/// None known.
 pub fn cut(plan: LogicalPlan) -> Result<LogicalPlan> {
     plan.rewrite_with_subqueries(&mut Cut).map(|it| it.data)
 }
@@ -54,7 +53,7 @@ fn nothing(plan: &LogicalPlan) -> bool {
     matches!(plan, LogicalPlan::EmptyRelation(it) if !it.produce_one_row)
 }
 
-/// Whether a scalar of this plan is null: it has no rows, or aggregates none and counts nothing.
+/// Whether a scalar subquery of this plan is null: it has no rows, or aggregates no rows without counting.
 fn is_null(plan: &LogicalPlan) -> bool {
     match plan {
         LogicalPlan::Projection(it) => is_null(&it.input),
@@ -72,7 +71,7 @@ fn none(node: &LogicalPlan) -> LogicalPlan {
     LogicalPlan::EmptyRelation(EmptyRelation { produce_one_row: false, schema })
 }
 
-/// What an expression over a subquery without rows comes to.
+/// The value of an expression over an empty subquery.
 fn known(expression: Expr) -> Transformed<Expr> {
     match &expression {
         Expr::Exists(Exists { subquery, negated }) if nothing(&subquery.subquery) => {

@@ -1,5 +1,5 @@
-//! What is shown, as two tables of numbers and names: relations and their columns. The views of [`super::views`]
-//! are made of these.
+//! The visible relations and their columns, as two tables of OIDs and names. The views of [`super::views`] are built on
+//! them.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, PoisonError, RwLock};
@@ -25,7 +25,7 @@ pub struct Relations {
     pub known: Arc<Known>,
 }
 
-/// Numbers by name, and comments by number and column (0 for the table).
+/// OIDs by name, and comments by OID and column (0 for the table).
 #[derive(Debug, Default)]
 pub struct Known(RwLock<Index>);
 
@@ -36,7 +36,7 @@ struct Index {
 }
 
 impl Known {
-    /// The number of a relation by its name, with or without its schema.
+    /// The OID of a relation by its name, with or without its schema.
     pub fn number(&self, name: &str) -> Option<i32> {
         let index = self.0.read().unwrap_or_else(PoisonError::into_inner);
         index.numbers.get(&name.replace('"', "")).copied()
@@ -50,10 +50,10 @@ impl Known {
 }
 
 impl Relations {
-    /// None yet.
+    /// Creates empty tables.
     ///
     /// # Errors
-    /// None that is known.
+    /// None known.
     pub fn new() -> Result<Self> {
         let empty = |schema: SchemaRef| MemTable::try_new(schema, vec![Vec::new()]).map(Arc::new);
         Ok(Self {
@@ -63,7 +63,7 @@ impl Relations {
         })
     }
 
-    /// Shows what these rows tell of, and nothing else.
+    /// Shows exactly the relations that these rows describe.
     pub async fn show(&self, database: Database, relations: &RecordBatch, columns: &RecordBatch) {
         if let Some(partition) = self.tables.batches.first() {
             *partition.write().await = vec![relations.clone()];
@@ -112,7 +112,7 @@ fn text<'rows>(rows: &'rows RecordBatch, name: &str) -> Vec<&'rows str> {
     texts.into_iter().flatten().flatten().collect()
 }
 
-/// What is shown, as the rows of the two tables.
+/// The visible relations, as the rows of the two tables.
 #[derive(Clone, Debug)]
 pub struct Shown {
     /// A row for each table.
@@ -125,7 +125,7 @@ impl Shown {
     /// These tables and no others.
     ///
     /// # Errors
-    /// A column of a type that PostgreSQL has not.
+    /// A column of a type that PostgreSQL does not have.
     pub fn of(tables: &[Described]) -> Result<Self> {
         let mut columns = Columns::default();
         for table in tables {
@@ -136,7 +136,7 @@ impl Shown {
     }
 }
 
-/// Relations of the system whose numbers clients compare with. Source: PostgreSQL 16, `pg_class.dat`.
+/// System relations whose OIDs clients compare with. Source: PostgreSQL 16, `pg_class.dat`.
 const SYSTEM: [(&str, i32); 10] = [
     ("pg_attrdef", 2604),
     ("pg_authid", 1260),
@@ -150,10 +150,10 @@ const SYSTEM: [(&str, i32); 10] = [
     ("pg_type", 1247),
 ];
 
-/// A number that is the same in every session and after every start: of the name alone.
+/// An OID that depends only on the name, so it is the same in every session and after every restart.
 fn number(schema: &str, name: &str) -> i32 {
     let bytes = schema.bytes().chain([b'.']).chain(name.bytes());
-    // FNV-1a, 32 bits, folded into the numbers of what users make: from 16,384 on.
+    // FNV-1a, 32 bits, folded into the OID range of user objects: from 16,384 on.
     let hash = bytes
         .fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));
     16_384 + i32::try_from(hash % 1_000_000_000).unwrap_or_default()
@@ -184,7 +184,7 @@ fn relations(tables: &[Described]) -> Result<RecordBatch> {
         numbers(&|it| number(it.schema, "")),
         texts(&|it| it.schema.to_owned()),
         texts(&|it| it.name.clone()),
-        // What was published is a table; what is asked is a view.
+        // Released data is a table; what accepts questions is a view.
         texts(&|it| if it.is_released() { "r" } else { "v" }.to_owned()),
         Arc::new(Int16Array::from_iter_values(tables.iter().map(width))),
         texts(&|it| it.summary.clone()),
@@ -264,7 +264,7 @@ impl Columns {
     }
 }
 
-/// Bytes of a value, -1 when they differ.
+/// The size of a value in bytes; -1 if it varies.
 fn length(of: &DataType) -> i16 {
     of.primitive_width().and_then(|it| i16::try_from(it).ok()).unwrap_or(match of {
         DataType::Boolean => 1,

@@ -1,6 +1,6 @@
-//! Statements about the catalog in words that DataFusion plans, beside what the catalog's library rewrites.
+//! Rewrites catalog queries into SQL that DataFusion can plan, in addition to the catalog library's own rewrites.
 //!
-//! Nothing here is for a statement about people or released tables: those go to the planner as they are typed.
+//! Statements about people or released tables are never rewritten here: they go to the planner as typed.
 
 use std::ops::ControlFlow;
 
@@ -15,18 +15,18 @@ use datafusion::sql::sqlparser::dialect::PostgreSqlDialect;
 use datafusion::sql::sqlparser::parser::{Parser, ParserError};
 use query::{Names, name_all, names, spell};
 
-/// What a statement may ask of the session that it is made in.
+/// What a statement can read from its session.
 pub trait Surroundings {
-    /// Who asks.
+    /// The current user.
     fn user(&self) -> String;
     /// A setting; none when it is not known.
     fn setting(&self, name: &str) -> Option<String>;
 }
 
-/// A statement in other words, and what PostgreSQL calls its columns where the statement does not say.
+/// The rewritten statement, and PostgreSQL's names for its unnamed columns.
 ///
 /// # Errors
-/// A text that is no SQL; what is not supported.
+/// Invalid SQL, or an unsupported construct.
 pub fn rewrite(sql: &str, around: &dyn Surroundings) -> Result<(String, Names)> {
     let said = |cause| DataFusionError::SQL(Box::new(cause), None);
     let mut statements = Parser::parse_sql(&PostgreSqlDialect {}, sql).map_err(said)?;
@@ -45,7 +45,7 @@ pub fn rewrite(sql: &str, around: &dyn Surroundings) -> Result<(String, Names)> 
     Ok((statement.to_string(), names))
 }
 
-/// Whether a statement is of values alone, which may be there twice.
+/// Whether a statement selects only values, which may repeat.
 fn reads_nothing(statement: &Statement) -> bool {
     let Statement::Query(query) = statement else { return false };
     matches!(query.body.as_ref(), SetExpr::Select(select) if select.from.is_empty())
@@ -75,7 +75,7 @@ impl VisitorMut for Words<'_> {
     }
 
     fn pre_visit_table_factor(&mut self, factor: &mut TableFactor) -> ControlFlow<()> {
-        // The one column of a list that is spread out is called as the list is.
+        // The only column of an unnested list has the name of the list.
         if let TableFactor::UNNEST { alias: Some(alias), .. } = factor
             && alias.columns.is_empty()
         {
@@ -88,7 +88,7 @@ impl VisitorMut for Words<'_> {
             let name = alias.name.clone();
             alias.columns.push(TableAliasColumnDef { name, data_type: None });
         }
-        // A plain function in the place of a relation is a relation of its one value.
+        // A scalar function in FROM is a relation with one value.
         if let TableFactor::Table { name, args: Some(arguments), alias, .. } = factor
             && let Some(last) = name.0.last().and_then(|it| it.as_ident())
             && !["generate_series", "unnest", "pg_get_keywords"].contains(&last.value.as_str())
@@ -101,7 +101,7 @@ impl VisitorMut for Words<'_> {
                 return ControlFlow::Continue(());
             }
         }
-        // Counted by a column, which stands in a relation without rows wherever clients write it.
+        // The bound is a column, which in client queries always belongs to an empty relation.
         if let TableFactor::Table { name, args: Some(arguments), .. } = factor
             && name.to_string().ends_with("generate_series")
             && arguments.args.iter().any(has_column)
@@ -118,7 +118,7 @@ impl VisitorMut for Words<'_> {
     }
 }
 
-/// Gives literals that stand for columns names of their own.
+/// Gives distinct names to literals that are selected as columns.
 fn apart(body: &mut SetExpr) {
     match body {
         SetExpr::Select(select) => {
@@ -151,7 +151,7 @@ impl Words<'_> {
                 }
                 None
             }
-            // The functions of a type are told by name.
+            // The functions of a type are identified by name.
             Expr::Cast { expr, data_type, .. } if is_named(data_type, "regproc") => {
                 let name = text_of_expression(expr)?;
                 Some(text(name.rsplit('.').next().unwrap_or(&name)))
@@ -199,7 +199,7 @@ impl Words<'_> {
         let name = function.name.0.last()?.as_ident()?.value.to_ascii_lowercase();
         match name.as_str() {
             "array" if matches!(function.args, FunctionArguments::Subquery(_)) => {
-                // Over relations without rows, wherever clients write it.
+                // Clients use it only over empty relations.
                 Some(parsed("CAST(NULL AS TEXT[])"))
             }
             "current_user" | "session_user" | "user" | "current_role" => {
@@ -209,14 +209,14 @@ impl Words<'_> {
                 let setting = argument(function, 0).and_then(|it| self.around.setting(&it));
                 Some(setting.map_or_else(|| parsed("CAST(NULL AS TEXT)"), |it| text(&it)))
             }
-            // What is set for good is set by SET.
+            // Only SET changes a setting permanently.
             "set_config" => Some(text(&argument(function, 1).unwrap_or_default())),
             _ => None,
         }
     }
 }
 
-/// Subqueries that a value is looked up in, where columns are computed: as lists.
+/// Rewrites membership subqueries in computed columns as lists.
 struct Lists;
 
 impl VisitorMut for Lists {
@@ -240,7 +240,7 @@ impl VisitorMut for Lists {
     }
 }
 
-/// A scalar of one row at most, in a form that is known to have no more.
+/// Rewrites a scalar subquery into a form that provably returns at most one row.
 fn one_row(query: &mut Query) {
     if query.limit_clause.is_none()
         && let SetExpr::Select(select) = query.body.as_mut()
@@ -299,7 +299,7 @@ fn is_type_function(expression: &Expr) -> bool {
     ["typinput", "typoutput", "typreceive", "typsend", "typsubscript"].contains(&name)
 }
 
-/// Functions of types are told by name, and compared by it.
+/// Functions of types are identified and compared by name.
 fn by_name(function: &Expr, other: &mut Expr) {
     if !is_type_function(function) {
         return;
@@ -358,7 +358,7 @@ fn parsed_factor(sql: &str) -> Option<TableFactor> {
     parser.parse_table_factor().ok()
 }
 
-/// An expression of this file.
+/// Parses an expression that is written in this file.
 fn parsed(sql: &str) -> Expr {
     let parsed = Parser::new(&PostgreSqlDialect {}).try_with_sql(sql);
     let parsed = parsed.and_then(|mut it| it.parse_expr());
@@ -382,7 +382,7 @@ mod tests {
     }
 
     fn check(sql: &str, other: &str) {
-        // What columns are called is looked at elsewhere.
+        // Column names are tested elsewhere.
         let names =
             ["\"?column?\"", "\"current_user\"", "\"session_user\"", "\"current_setting\"", "c0"];
         let plain = |sql: &str| {

@@ -8,16 +8,16 @@ use datafusion::datasource::MemTable;
 
 use super::SERVER_VERSION;
 
-/// Whether questions are measured anew, each as a new charge, though an answer stands.
+/// Whether questions are measured again, each as a new charge, even if a stored answer exists.
 pub const FRESH: &str = "quorate.fresh";
 
-/// Whether numbers have their intervals beside them without being asked for.
+/// Whether intervals are added to numbers without an explicit request.
 pub const INTERVALS: &str = "quorate.intervals";
 
-/// How sure numbers are to be; as the policy says where it is empty.
+/// The requested accuracy; the policy's default if it is empty.
 pub const WITHIN: &str = "quorate.within";
 
-/// A flag in the words that PostgreSQL takes for one; `None` for anything else.
+/// Parses a boolean as PostgreSQL spells it; `None` for anything else.
 #[must_use]
 pub fn flag(text: &str) -> Option<bool> {
     match text.trim().to_ascii_lowercase().as_str() {
@@ -27,7 +27,7 @@ pub fn flag(text: &str) -> Option<bool> {
     }
 }
 
-/// Settings that clients set and read, and what they are at first; any other is refused.
+/// The settings that clients may set and read, with their defaults; any other is refused.
 pub const SETTINGS: [(&str, &str); 29] = [
     ("application_name", ""),
     ("bytea_output", "hex"),
@@ -60,10 +60,10 @@ pub const SETTINGS: [(&str, &str); 29] = [
     ("transaction_read_only", "on"),
 ];
 
-/// The settings and what they are at first, as a table.
+/// The settings and their defaults, as a table.
 ///
 /// # Errors
-/// None that is known.
+/// None known.
 pub fn table() -> Result<MemTable> {
     let names: ArrayRef = Arc::new(StringArray::from_iter_values(SETTINGS.iter().map(|it| it.0)));
     let first: ArrayRef = Arc::new(StringArray::from_iter_values(SETTINGS.iter().map(|it| it.1)));

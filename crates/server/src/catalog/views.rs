@@ -1,5 +1,5 @@
-//! Relations of `pg_catalog` and `information_schema` as views over what is shown, columns as in PostgreSQL 16
-//! (chapters 53 and 37); those without rows here are written down for their columns.
+//! The relations of `pg_catalog` and `information_schema`, as views over the visible tables, with the columns of
+//! PostgreSQL 16 (chapters 53 and 37). Relations that are empty here are listed only for their columns.
 //!
 //! `described.relation` and `described.field` are the tables of [`super::relations`].
 
@@ -169,7 +169,7 @@ const PRIVILEGES: &str =
    'YES' AS with_hierarchy
  FROM described.relation";
 
-/// Schema, name and columns of each relation without rows; a column is text unless a type stands after it.
+/// Schema, name and columns of each empty relation; a column is text unless a type follows it.
 pub const EMPTY: &[(&str, &str, &str)] = &[
     (
         PG,

@@ -1,6 +1,7 @@
-//! Who calls comes first, and then what is sent, whole and as long as it says: no message is read of anybody else's.
+//! Authenticates the caller first, then reads the body and checks its declared lengths. No message of an
+//! unauthenticated caller is read.
 //!
-//! tonic reads a message before it asks who sends it, and takes memory for the length that the first bytes of it claim.
+//! tonic reads a message before it authenticates the sender, and allocates the length that its first bytes claim.
 
 use std::sync::Arc;
 
@@ -18,7 +19,7 @@ use crate::body::{self, Unread};
 use crate::limits::places::Visitor;
 use crate::service::Refused;
 
-/// Answers a call of somebody who is let in.
+/// Answers a call if its caller is authenticated.
 pub async fn admit(State(answers): State<Answers>, request: Request, next: Next) -> Response {
     match admitted(&answers, request).await {
         Ok(request) => next.run(request).await,
@@ -26,9 +27,9 @@ pub async fn admit(State(answers): State<Answers>, request: Request, next: Next)
     }
 }
 
-/// The call, its body read, with who calls: a [`crate::service::Login`].
+/// The call with its body read and its caller attached as a [`crate::service::Login`].
 async fn admitted(answers: &Answers, request: Request) -> Answered<Request> {
-    // A handshake is its header: nothing of its body is ever read.
+    // A handshake needs only its header: its body is never read.
     if request.uri().path().ends_with("/Handshake") {
         return Ok(request);
     }
@@ -47,7 +48,7 @@ async fn admitted(answers: &Answers, request: Request) -> Answered<Request> {
     Ok(Request::from_parts(parts, Body::from(body)))
 }
 
-/// Why somebody is not let in, as this wire says it.
+/// Converts a refused login to a gRPC status.
 pub fn refused(cause: Refused) -> Status {
     match cause {
         Refused::Wrong => nobody(),

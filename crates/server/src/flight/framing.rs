@@ -1,11 +1,11 @@
-//! The messages of a gRPC call, as long as they say. Source: gRPC over HTTP/2 (length-prefixed messages).
+//! Checks the declared message lengths of a gRPC call. Source: gRPC over HTTP/2 (length-prefixed messages).
 
 use tonic::Status;
 
-/// Holds what messages say of their lengths against what came.
+/// Checks the declared message lengths against the received bytes.
 ///
 /// # Errors
-/// One that is cut short, or compressed.
+/// A truncated or compressed message.
 pub fn messages(mut body: &[u8]) -> Result<Vec<&[u8]>, Status> {
     let mut messages = Vec::new();
     while !body.is_empty() {

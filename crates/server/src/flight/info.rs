@@ -1,4 +1,4 @@
-//! What a client asks of the server itself.
+//! Server metadata that clients request.
 
 use std::sync::{Arc, LazyLock};
 
@@ -32,7 +32,7 @@ static SQL: Known<SqlInfoData> = LazyLock::new(|| {
 const NO_TRANSACTIONS: u8 = 0;
 const _: () = assert!(matches!(SqlSupportedTransaction::None, SqlSupportedTransaction::None));
 
-/// What the server is.
+/// The description of the server.
 pub fn sql() -> Result<&'static SqlInfoData, Status> {
     SQL.as_ref().map_err(|it| Status::internal(it.clone()))
 }

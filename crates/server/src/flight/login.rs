@@ -1,8 +1,7 @@
-//! Who calls: Basic and Bearer in the header `authorization`.
+//! Authenticates callers by Basic or Bearer credentials in the header `authorization`.
 //!
-//! A handshake with a password gives a token that lasts as long as the program and the password, at most a day; an API
-//! token is as good.
-//! Source: interfaces §8; RFC 7617, RFC 6750.
+//! A handshake with a password returns a token that lasts until the program ends or the password changes, and at most a
+//! day. An API token works as well. Source: interfaces §8; RFC 7617, RFC 6750.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -20,23 +19,23 @@ use crate::service::{Login, Refused, Service};
 /// A day: then a client logs in again.
 const LASTS: Duration = Duration::from_hours(24);
 
-/// 1,000 logins of a user are known at a time; the oldest go first.
+/// At most 1,000 logins are kept for each user; the oldest are evicted first.
 const MOST_OF_ONE: usize = 1_000;
 
-/// The logins that were begun: by a hash of the token, so that none can be read from memory by its name.
+/// The active logins, keyed by a hash of the token, so that no token can be read from memory.
 #[derive(Default)]
 pub struct Logins(Mutex<BTreeMap<[u8; 32], Begun>>);
 
-/// A login that was begun.
+/// An active login.
 #[derive(Clone)]
 struct Begun {
     at: Instant,
     name: String,
-    /// Of the password that was shown: each has its own.
+    /// The salt of the password that was presented; each password has its own.
     salt: Vec<u8>,
 }
 
-/// Nobody is let in, and nobody learns what was wrong.
+/// Refuses a login without revealing what was wrong.
 pub fn nobody() -> Status {
     Status::unauthenticated("the login failed: user, password or token")
 }
@@ -45,7 +44,7 @@ impl Logins {
     /// Begins a login; returns its token.
     ///
     /// # Errors
-    /// A header that lets nobody in.
+    /// A header without valid credentials.
     pub async fn begin(
         &self,
         service: &'static Service,
@@ -56,14 +55,14 @@ impl Logins {
         if let Some((scheme, token)) = header.split_once(' ')
             && scheme.eq_ignore_ascii_case("bearer")
         {
-            // A token stays what it is: a handshake makes no more of it.
+            // A handshake returns a token unchanged, and grants no further rights.
             return Ok(token.trim().to_owned());
         }
         let token = generate_password().map_err(|it| status(&of_access(it)))?.to_string();
         let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         all.retain(|_, it| it.at.elapsed() < LASTS);
         let name = user.name.to_string();
-        // Whoever begins many has the latest: nobody else's go for them.
+        // A user with many logins keeps the latest; other users' logins are never evicted for them.
         let mut own: Vec<_> =
             all.iter().filter(|it| it.1.name == name).map(|it| (it.1.at, *it.0)).collect();
         own.sort_unstable();
@@ -74,10 +73,10 @@ impl Logins {
         Ok(token)
     }
 
-    /// Who calls.
+    /// Identifies the caller.
     ///
     /// # Errors
-    /// A header that lets nobody in.
+    /// A header without valid credentials.
     pub async fn who(
         &self,
         service: &'static Service,
@@ -90,7 +89,7 @@ impl Logins {
             all.get(&hash(token.trim())).filter(|it| it.at.elapsed() < LASTS).cloned()
         });
         let Some(begun) = known else { return service.by_header(from, header).await };
-        // Whoever was disabled since, or has another password, is let in no more.
+        // A user who has since been disabled, or has changed the password, is no longer admitted.
         let user = service.user(&begun.name).inspect_err(|_| service.refused(from, &begun.name))?;
         if user.salt != begun.salt {
             service.refused(from, &begun.name);

@@ -1,6 +1,6 @@
-//! Calls of Arrow Flight that Flight SQL has no words for: what there is, and the columns of something.
+//! Plain Arrow Flight calls that Flight SQL does not cover: listing tables and reading a schema.
 //!
-//! A path `schema, table` stands for all rows of that table. Source: Arrow Flight RPC, `ListFlights` and `GetSchema`.
+//! A path `schema, table` denotes all rows of that table. Source: Arrow Flight RPC, `ListFlights` and `GetSchema`.
 
 use std::pin::Pin;
 
@@ -21,7 +21,7 @@ use super::{Answered, Answers, Handle, asker, informed, ipc, status};
 #[derive(Clone)]
 pub struct Plain(pub Answers);
 
-/// A request about a path as one about the statement that reads it.
+/// Converts a request for a path into a request for the statement that reads it.
 fn as_statement(mut request: Request<FlightDescriptor>) -> Request<FlightDescriptor> {
     let descriptor = request.get_mut();
     if descriptor.cmd.is_empty() && !descriptor.path.is_empty() {
@@ -62,7 +62,7 @@ impl FlightService for Plain {
         FlightService::handshake(&self.0, request).await
     }
 
-    /// The released tables, each with what fetches its rows.
+    /// The released tables, each with a ticket for its rows.
     async fn list_flights(
         &self,
         request: Request<Criteria>,

@@ -1,8 +1,8 @@
 //! The values that are bound to a statement: one row of an Arrow stream.
 //!
-//! Nothing that a message says of its own lengths is believed: each is held against what came before any memory is
-//! taken for it. What is no value of a statement (dictionaries, unions, compressed or several rows) is refused by its
-//! schema. Source: Arrow columnar format, IPC.
+//! Every length that a message declares is checked against the received bytes before any memory is allocated. Data that
+//! cannot be parameter values (dictionaries, unions, compressed or several rows) is refused by its schema. Source:
+//! Arrow columnar format, IPC.
 
 use std::collections::HashMap;
 use std::panic::AssertUnwindSafe;
@@ -17,10 +17,10 @@ use arrow_flight::FlightData;
 use datafusion::common::ScalarValue;
 use tonic::Status;
 
-/// 65,536 elements of a list: a statement has no room for more.
+/// At most 65,536 elements in a list: no more fit in a statement.
 const ELEMENTS_MOST: i64 = 65_536;
 
-/// 10,000 columns, as many as a statement has parameters.
+/// At most 10,000 columns, the limit on a statement's parameters.
 const COLUMNS_MOST: usize = 10_000;
 
 type Checked<T> = Result<T, Status>;
@@ -29,7 +29,7 @@ fn wrong(what: impl Into<String>) -> Status {
     Status::invalid_argument(what.into())
 }
 
-/// The columns, and the values once they came.
+/// The columns, and the values once they have arrived.
 #[derive(Default)]
 pub struct Values {
     schema: Option<SchemaRef>,
@@ -40,7 +40,7 @@ impl Values {
     /// Reads the next message.
     ///
     /// # Errors
-    /// What is no row of values.
+    /// A message that is not a row of values.
     pub fn read(&mut self, data: &FlightData) -> Checked<()> {
         let message = root_as_message(&data.data_header);
         let message = message.map_err(|_| wrong("this is not an Arrow message"))?;
@@ -66,7 +66,7 @@ impl Values {
                 check(schema, &batch, data.data_body.len())?;
                 let body = Buffer::from(data.data_body.as_ref());
                 let (schema, none) = (SchemaRef::clone(schema), HashMap::new());
-                // What it still stops over is no more than that: all lengths were checked.
+                // Any remaining panic is harmless: all lengths were checked.
                 let rows = std::panic::catch_unwind(AssertUnwindSafe(|| {
                     read_record_batch(&body, batch, schema, &none, None, &message.version())
                 }));
@@ -81,7 +81,7 @@ impl Values {
         }
     }
 
-    /// The values that came.
+    /// The received values.
     pub fn into_row(self) -> Vec<ScalarValue> {
         self.row.unwrap_or_default()
     }
@@ -111,7 +111,7 @@ fn columns(schema: ipc::Schema<'_>) -> Checked<Schema> {
     Ok(Schema::new(columns.collect::<Checked<Vec<_>>>()?))
 }
 
-/// The type of a column; none of what holds no value.
+/// The type of a column; `None` if it cannot hold a parameter value.
 fn kind(field: &ipc::Field<'_>, may_be_list: bool) -> Option<DataType> {
     if field.dictionary().is_some() {
         return None;
@@ -156,7 +156,7 @@ fn kind(field: &ipc::Field<'_>, may_be_list: bool) -> Option<DataType> {
     })
 }
 
-/// Holds what a row says of itself against what came.
+/// Checks the declared sizes of a row against the received bytes.
 fn check(schema: &Schema, batch: &ipc::RecordBatch<'_>, body: usize) -> Checked<()> {
     if batch.compression().is_some() {
         return Err(wrong("values come without compression"));
@@ -179,8 +179,8 @@ fn check(schema: &Schema, batch: &ipc::RecordBatch<'_>, body: usize) -> Checked<
     Err(wrong("the row has other parts, or more elements, than its columns have room for"))
 }
 
-/// Whether an array has as many elements as a statement has room for, and its parts: length and nulls, then the length of
-/// each buffer, the first of which tells which elements are null.
+/// Whether an array's elements fit in a statement, and its parts are consistent: length and nulls, then the length of
+/// each buffer, the first of which marks the null elements.
 fn fits(
     of: &DataType,
     nodes: &mut impl Iterator<Item = (i64, i64)>,
@@ -285,7 +285,7 @@ mod tests {
         assert!(read(&[FlightData::new()]).is_err());
     }
 
-    /// A message that claims other lengths than it has ends in words; no memory is taken for what it claims.
+    /// A message with false lengths gets an error message, and no memory is allocated for what it claims.
     #[test]
     fn changed_messages_end_in_words() {
         let whole = messages(row(), IpcWriteOptions::default());

@@ -26,12 +26,12 @@ use crate::service::Refused;
 use crate::service::rows::Answer;
 use crate::statuses;
 
-/// In what an answer is written.
+/// The format of an answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
-    /// Objects by name of column.
+    /// Objects keyed by column name.
     Json,
-    /// RFC 4180, with names of columns.
+    /// RFC 4180, with a header row.
     Csv,
     /// An Arrow IPC stream.
     Arrow,
@@ -47,10 +47,10 @@ const FORMATS: [(Format, &str); 4] = [
 ];
 
 impl Format {
-    /// The first that a client accepts; JSON when it does not say.
+    /// The first format that the client accepts; JSON by default.
     ///
     /// # Errors
-    /// 406, where none of ours is accepted.
+    /// 406 if the client accepts none of our formats.
     pub fn of(headers: &HeaderMap) -> Result<Self, Problem> {
         let accepted = headers.get(header::ACCEPT).and_then(|it| it.to_str().ok()).unwrap_or("*/*");
         let mut accepted = accepted.split(',').filter_map(|it| it.split(';').next()).map(str::trim);
@@ -108,7 +108,7 @@ impl Column {
 /// An answer in a format.
 ///
 /// # Errors
-/// What cannot be written.
+/// An answer that cannot be written.
 pub fn response(answer: Answer, format: Format) -> Result<Response, Problem> {
     let notices = answer.notices.clone();
     let written = Written::new(answer, format).map_err(|cause| failed(&cause))?;
@@ -133,7 +133,7 @@ pub fn table(of: &Described) -> Value {
             "columns": columns.collect::<Vec<_>>() })
 }
 
-/// The digest of a file of a release, as its manifest has it.
+/// The digest of a release file, from its manifest.
 pub fn tag(folder: &Path, name: &str) -> Option<HeaderValue> {
     let manifest = std::fs::read(folder.join("manifest.json")).ok()?;
     let digest = match name {
@@ -146,7 +146,7 @@ pub fn tag(folder: &Path, name: &str) -> Option<HeaderValue> {
     HeaderValue::try_from(format!("\"{digest}\"")).ok()
 }
 
-/// What a file is, by its name.
+/// The content type of a file, by its name.
 pub fn content_type(name: &str) -> &'static str {
     match name.rsplit('.').next() {
         Some("csv") => "text/csv; charset=utf-8",
@@ -264,7 +264,7 @@ pub struct Problem {
 }
 
 impl Problem {
-    /// Nothing is there.
+    /// The resource does not exist.
     pub fn not_found(what: &str) -> Self {
         Self { status: StatusCode::NOT_FOUND, told: json!({ "what": what }) }
     }
@@ -294,7 +294,7 @@ impl Problem {
         Self { status: StatusCode::BAD_REQUEST, told }
     }
 
-    /// A body that is not said to be JSON.
+    /// A body that is not declared as JSON.
     pub fn no_json(kind: &str) -> Self {
         let told = json!({ "what": format!("the request has the type {:?}", kind.trim()),
                            "allowed": "application/json",
@@ -302,14 +302,14 @@ impl Problem {
         Self { status: StatusCode::UNSUPPORTED_MEDIA_TYPE, told }
     }
 
-    /// A browser that asks for a page of somebody else's.
+    /// A browser request on behalf of another site's page.
     pub fn elsewhere() -> Self {
         let told = json!({ "what": "the request comes from a page of another site",
                            "allowed": "programs, and pages of this server" });
         Self { status: StatusCode::FORBIDDEN, told }
     }
 
-    /// A body that is no request.
+    /// A body that is not a valid request.
     pub fn body(cause: &serde_json::Error) -> Self {
         let told = json!({ "what": format!("the request cannot be read: {cause}"),
                            "allowed": "{\"sql\": …, \"database\": …, \"purpose\": …, \"fresh\": …, \"intervals\": …, \"within\": …, \"parameters\": […]}" });

@@ -1,4 +1,4 @@
-//! Who calls: Basic or Bearer, as on the other wires.
+//! Authenticates callers by Basic or Bearer credentials, as in the other protocols.
 
 use std::convert::Infallible;
 
@@ -31,7 +31,7 @@ impl Modify for Schemes {
     }
 }
 
-/// What a request says of who calls, and over which connection.
+/// The caller that a request names, and the connection that it came over.
 pub struct Caller {
     headers: HeaderMap,
     connection: Option<Visitor>,
@@ -46,18 +46,18 @@ impl<S: Sync> FromRequestParts<S> for Caller {
     }
 }
 
-/// What a request says of its statement; a header says it where the request does not.
+/// The options of a statement in a request; headers supply those that the request omits.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Said<'request> {
     /// `quorate` or `protected`.
     pub database: Option<&'request str>,
     /// What the numbers are for.
     pub purpose: Option<&'request str>,
-    /// Whether questions are measured anew.
+    /// Whether questions are measured again.
     pub fresh: Option<bool>,
-    /// Whether numbers have their intervals beside them without being asked for; they do when nothing is said.
+    /// Whether intervals are added to numbers without an explicit request; true by default.
     pub intervals: Option<bool>,
-    /// How sure numbers are to be.
+    /// The requested accuracy.
     pub within: Option<&'request str>,
 }
 
@@ -66,7 +66,7 @@ const HEADERS: [&str; 5] =
     ["quorate-database", "quorate-purpose", "quorate-within", "quorate-fresh", "quorate-intervals"];
 
 impl Caller {
-    /// Who asks, of which database, what for and how.
+    /// The caller, database, purpose and options of a request.
     ///
     /// # Errors
     /// An unknown database or header, or an invalid value.
@@ -75,7 +75,7 @@ impl Caller {
         login: Login,
         Said { database, purpose, fresh, intervals, within }: Said<'_>,
     ) -> Result<Asker, Problem> {
-        // A header that is passed over may change the price.
+        // Ignoring a header could change the price.
         let ours = self.headers.iter().filter(|it| it.0.as_str().starts_with("quorate-"));
         for (name, value) in ours {
             if !HEADERS.contains(&name.as_str()) || str::from_utf8(value.as_bytes()).is_err() {
@@ -111,20 +111,20 @@ async fn login(service: &'static Service, caller: &Caller) -> Result<Login, Prob
     Ok(service.by_header(from, header.unwrap_or_default()).await?)
 }
 
-/// Somebody whom statements are for.
+/// Authenticates a user who may run statements.
 ///
 /// # Errors
-/// Nobody, or a role that reads nothing.
+/// No valid login, or a role that may not read.
 pub async fn partner(service: &'static Service, caller: &Caller) -> Result<Login, Problem> {
     let login = login(service, caller).await?;
     login.user.role.check(Act::Released).map_err(of_access)?;
     Ok(login)
 }
 
-/// Somebody of the operator's.
+/// Authenticates a member of the operator's staff.
 ///
 /// # Errors
-/// Nobody, or a role that does not see how the service fares.
+/// No valid login, or a role that may not monitor the service.
 pub async fn operator(service: &'static Service, caller: &Caller) -> Result<(), Problem> {
     let login = login(service, caller).await?;
     Ok(login.user.role.check(Act::Health).map_err(of_access)?)

@@ -1,7 +1,7 @@
-//! Whose page a browser asks from: a question costs something, and is asked by this server's own pages alone.
+//! Checks the origin of browser requests: questions spend budget, so only this server's own pages may ask them.
 //!
-//! A browser sends a login along with whatever any page makes it ask. A form or a script elsewhere can say that a body
-//! is text; that it is JSON only after this server has allowed it, which it never does. Source: Fetch (CORS-safelisted
+//! A browser attaches its login to any request that any page triggers. A form or script on another site can declare a
+//! body as text, but as JSON only with this server's permission, which it never gives. Source: Fetch (CORS-safelisted
 //! request-headers); Fetch Metadata Request Headers; RFC 6454.
 
 use axum::http::uri::Authority;
@@ -9,10 +9,10 @@ use axum::http::{HeaderMap, HeaderName, Uri, header};
 
 use super::answer::Problem;
 
-/// Refuses what another page asks for, and what is not said to be JSON.
+/// Refuses cross-origin requests, and bodies that are not declared as JSON.
 ///
 /// # Errors
-/// 415 and 403, in words.
+/// 415 or 403, with a message.
 pub fn check(headers: &HeaderMap, uri: &Uri) -> Result<(), Problem> {
     let said = |name: HeaderName| headers.get(name).map(|it| it.to_str().unwrap_or_default());
     let kind = said(header::CONTENT_TYPE).unwrap_or_default().split(';').next().unwrap_or_default();

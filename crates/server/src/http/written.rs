@@ -1,4 +1,4 @@
-//! The rows of an answer as they are written: part by part, as the client takes them.
+//! Serialises the rows of an answer in parts, as the client reads them.
 
 use std::io::{self, Write};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -25,7 +25,7 @@ pub struct Written {
     /// None when all was written.
     writer: Option<Writer>,
     out: Out,
-    /// What stands behind the rows.
+    /// The bytes that follow the rows.
     tail: Vec<u8>,
 }
 
@@ -40,13 +40,13 @@ impl Written {
     /// An answer in a format.
     ///
     /// # Errors
-    /// What cannot be written in it.
+    /// An answer that cannot be written in this format.
     pub fn new(answer: Answer, format: Format) -> Result<Self, ArrowError> {
         let Answer { rows, notices } = answer;
         let schema = SchemaRef::clone(&rows.schema);
         let (mut out, mut tail) = (Out::default(), Vec::new());
         if format == Format::Json {
-            // Rows keep the order of their columns: they are put in as they are written.
+            // Rows keep their column order, because they are inserted as serialised.
             out.write_all(b"{\"columns\":")?;
             serde_json::to_writer(&mut out, &Column::all(&schema)).map_err(io::Error::from)?;
             out.write_all(b",\"rows\":")?;
@@ -67,7 +67,7 @@ impl Written {
         self.writer.as_mut().map_or(Ok(()), |it| it.write(part))
     }
 
-    /// Writes the next part, or the end; whether there was any.
+    /// Writes the next part, or the end; returns whether there was one.
     fn step(&mut self) -> Result<bool, ArrowError> {
         if let Some(part) = self.rows.as_mut().and_then(Iterator::next) {
             self.write(&part.map_err(|cause| ArrowError::ExternalError(Box::new(cause)))?)?;
@@ -95,7 +95,7 @@ impl Iterator for Written {
                 }
                 Ok(false) => return None,
                 Err(cause) => {
-                    // What a client has is no whole answer: the connection ends.
+                    // The client has an incomplete answer, so the connection ends.
                     self.writer = None;
                     self.rows = None;
                     return Some(Err(io::Error::other(cause)));
@@ -148,7 +148,7 @@ impl Writer {
     }
 }
 
-/// Rows with lists as PostgreSQL writes them: a format of texts has none.
+/// Converts lists to PostgreSQL's text form, because text formats have no lists.
 fn with_lists_as_texts(rows: &RecordBatch) -> Result<RecordBatch, ArrowError> {
     let columns = rows.schema_ref().fields().iter().zip(rows.columns()).map(|(field, column)| {
         if !matches!(field.data_type(), DataType::List(_)) {
@@ -164,7 +164,7 @@ fn with_lists_as_texts(rows: &RecordBatch) -> Result<RecordBatch, ArrowError> {
     RecordBatch::try_new_with_options(Arc::new(Schema::new(fields)), columns, &count)
 }
 
-/// Bytes between who writes and who sends them.
+/// A buffer between the writer and the sender.
 #[derive(Clone, Default)]
 struct Out(Arc<Mutex<Vec<u8>>>);
 

@@ -1,9 +1,10 @@
-//! Wrong logins: whoever guesses waits longer each time, and keeps out nobody who knows the password.
+//! Throttles failed logins: each guess waits longer, but nobody who knows the password is locked out.
 //!
-//! An address that guessed has its logins wait, with growing pauses; one at a name that many guess at counts for more. All
-//! wait at once, and each has its turn: whoever knows the password gets in beside those who guess, at the same name and from
-//! the same address, a few seconds later. A right login from elsewhere waits for nothing, and neither does one from the
-//! same address of a user who got in from there before: that user's own wrong logins alone count against it.
+//! Logins from an address with failed attempts are delayed by growing pauses; a failure at a name that many are
+//! guessing counts for more. All logins wait concurrently and each gets its turn, so a user who knows the password gets
+//! in a few seconds later, even at the same name and address as an attacker. A correct login from elsewhere does not
+//! wait. Nor does one from an address where that user has logged in before: only the user's own failures count against
+//! it.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -13,7 +14,7 @@ use tokio::time::Instant;
 
 use super::places::Address;
 
-/// Wrong logins that nobody waits for.
+/// The number of failed logins that cause no delay.
 const FREE: u32 = 5;
 
 /// 100 ms: the first pause; each is twice the one before.
@@ -22,24 +23,25 @@ const FIRST: Duration = Duration::from_millis(100);
 /// 5 s: the longest pause.
 const LONGEST: Duration = Duration::from_secs(5);
 
-/// 100 ms: from one who waited to the next, however many wait.
+/// 100 ms: the gap between two delayed logins, however many are waiting.
 const APART: Duration = Duration::from_millis(100);
 
-/// 10 s: one wrong login is forgotten in so long.
+/// 10 s: the time after which one failed login is forgotten.
 const FORGOTTEN: Duration = Duration::from_secs(10);
 
-/// Wrong logins at one name, from wherever, that make another address's count for one more.
+/// For every this many failed logins at one name, from any address, a further failure counts once more against its
+/// address.
 const AT_A_NAME: u32 = 10;
 
-/// 20,000 are known at a time; half of them go when there are more, the longest untouched first.
+/// At most 20,000 counters are kept; above that, the least recently used half is evicted.
 const KNOWN_MOST: usize = 20_000;
 
-/// What wrong logins are counted of; a name as its digest, as whoever guesses may send any.
+/// The key under which failed logins are counted; names are hashed, because an attacker may send any text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Whose {
     Address(Address),
     Name([u8; 32]),
-    /// A name that got in from that address.
+    /// A name that has logged in from that address.
     Known(Address, [u8; 32]),
 }
 
@@ -47,11 +49,11 @@ enum Whose {
 struct Count {
     wrong: u32,
     touched: Instant,
-    /// When the last of those who wait has its turn.
+    /// When the last waiting login gets its turn.
     last: Instant,
 }
 
-/// The wrong logins of all wires.
+/// The failed logins of all protocols.
 #[derive(Default)]
 pub struct Guesses(Mutex<BTreeMap<Whose, Count>>);
 
@@ -60,7 +62,7 @@ impl Count {
         Self { wrong: 0, touched: now, last: now }
     }
 
-    /// What time has not made forgotten.
+    /// The count after decay over time.
     fn now(mut self, now: Instant) -> Self {
         let forgotten = now.duration_since(self.touched).as_secs() / FORGOTTEN.as_secs();
         if forgotten > 0 {
@@ -72,7 +74,7 @@ impl Count {
 }
 
 impl Guesses {
-    /// All that are known, of which there are never too many.
+    /// All counters; their number stays bounded.
     fn lock(&self) -> MutexGuard<'_, BTreeMap<Whose, Count>> {
         let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if all.len() >= KNOWN_MOST {
@@ -84,7 +86,7 @@ impl Guesses {
         all
     }
 
-    /// Waits until a login may be looked at.
+    /// Waits until a login may be checked.
     pub async fn wait(&self, from: Address, name: &str) {
         let now = Instant::now();
         let turn = {
@@ -101,7 +103,7 @@ impl Guesses {
         tokio::time::sleep_until(turn).await;
     }
 
-    /// A login was wrong.
+    /// Records a failed login.
     pub fn wrong(&self, from: Address, name: &str) {
         let now = Instant::now();
         let name = digest(name);
@@ -121,7 +123,7 @@ impl Guesses {
         }
     }
 
-    /// A login was right: its user is known at that address.
+    /// Records a successful login: its user is now known at that address.
     pub fn right(&self, from: Address, name: &str) {
         let now = Instant::now();
         self.lock().insert(Whose::Known(from, digest(name)), Count::new(now));
@@ -142,7 +144,7 @@ mod tests {
         text.parse::<IpAddr>().unwrap().into()
     }
 
-    /// Time that passes by itself when all wait.
+    /// A runtime whose clock advances automatically when all tasks wait.
     fn paused<T>(of: impl Future<Output = T>) -> T {
         let builder = &mut tokio::runtime::Builder::new_current_thread();
         builder.enable_time().start_paused(true).build().unwrap().block_on(of)
@@ -156,7 +158,7 @@ mod tests {
             guesses.wait(from, name).await;
             many += 1;
             guesses.wrong(from, name);
-            // As every wire tells a refusal.
+            // Every protocol delays a refusal like this.
             tokio::time::sleep(Duration::from_secs(1)).await;
         }
         many
@@ -175,7 +177,7 @@ mod tests {
                 guesses.wait(from, name).await;
             }
             assert_eq!(begun.elapsed(), Duration::ZERO);
-            // Behind the address that guesses it takes a moment; whoever got in there before waits for nothing.
+            // A login from the guessing address is delayed briefly, unless its user has logged in from there before.
             guesses.wait(other, "ben").await;
             assert!(begun.elapsed() <= LONGEST);
             guesses.right(other, "ben");
@@ -196,7 +198,7 @@ mod tests {
                 while begun.elapsed() < Duration::from_mins(10) {
                     guesses.wait(from, "ada").await;
                     guesses.wrong(from, "ada");
-                    // As every wire tells a refusal.
+                    // Every protocol delays a refusal like this.
                     tokio::time::sleep(Duration::from_secs(1)).await;
                     many += 1;
                 }

@@ -1,9 +1,9 @@
-//! The connections of a wire: who comes stands in its hall until a login, and has a place of a user's from then on.
+//! Connection limits for one protocol. A new connection waits in a pre-login pool (the hall), and holds one of its
+//! user's slots after the login.
 //!
-//! A hall that is full is shut to nobody: whoever has waited there longest leaves, of the address that has most of it, and
-//! who has said something after those who say nothing.
-//! Places are limited for each user, partner and address, so that none of them takes those of others. Source: OpenSSH's
-//! `MaxStartups` and `PerSourceMaxStartups`.
+//! A full hall never refuses a new connection. It evicts the oldest one of the address that has the most, and silent
+//! connections before those that have sent something. Slots are limited for each user, partner and address, so that
+//! none of them can take those of others. Source: OpenSSH's `MaxStartups` and `PerSourceMaxStartups`.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -14,7 +14,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use access::{Name, User};
 use tokio_util::sync::CancellationToken;
 
-/// Connections of a wire that have logged in.
+/// The maximum number of logged-in connections of a protocol.
 pub const PLACES: usize = 900;
 
 /// Those of one user.
@@ -26,16 +26,16 @@ const OF_PARTNER: usize = 300;
 /// Those that came from one address.
 const OF_ADDRESS: usize = 600;
 
-/// Connections of a wire that have not logged in yet.
+/// The maximum number of connections of a protocol that have not logged in yet.
 const HALL: usize = 300;
 
 /// Those that came from one address.
 const HALL_OF_ADDRESS: usize = 150;
 
-/// All connections of a wire.
+/// All connections of a protocol.
 pub const MOST: usize = PLACES + HALL;
 
-/// Whom a connection is of, before anybody has logged in: an address of IPv4, or a /64 of IPv6, which is one subscriber's.
+/// The source of a connection before the login: an IPv4 address, or an IPv6 /64, which belongs to one subscriber.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Address(IpAddr);
 
@@ -60,7 +60,7 @@ impl fmt::Display for Address {
     }
 }
 
-/// Why somebody who has logged in has no place.
+/// Why a logged-in user gets no slot.
 #[derive(Debug, PartialEq, Eq)]
 pub struct TooMany(String);
 
@@ -70,7 +70,7 @@ impl fmt::Display for TooMany {
     }
 }
 
-/// The connections of one wire, by number, the oldest first.
+/// The connections of one protocol, by number, the oldest first.
 #[derive(Default)]
 pub struct Places(Mutex<Known>);
 
@@ -84,7 +84,7 @@ struct Connection {
     from: Address,
     /// The user who first logged in over it.
     user: Option<LoggedIn>,
-    /// Whether it has said something that was not refused.
+    /// Whether it has sent something that was not refused.
     has_spoken: bool,
     leaves: CancellationToken,
 }
@@ -94,7 +94,7 @@ struct LoggedIn {
     partner: Option<String>,
 }
 
-/// A connection: it has its place as long as this lives.
+/// A connection, which holds its slot until this value is dropped.
 #[derive(Clone)]
 pub struct Visitor(Arc<Visit>);
 
@@ -104,7 +104,7 @@ struct Visit {
     address: IpAddr,
     from: Address,
     is_in: AtomicBool,
-    /// Held while a password that came over it is looked at.
+    /// Held while a password from this connection is checked.
     checked: tokio::sync::Mutex<()>,
     leaves: CancellationToken,
 }
@@ -114,7 +114,7 @@ impl Places {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Somebody who comes, into a hall that has room or makes it.
+    /// Admits a new connection to the hall, and evicts another if necessary.
     pub fn enter(self: &Arc<Self>, address: IpAddr) -> Visitor {
         let from = Address::from(address);
         let mut known = self.lock();
@@ -134,7 +134,7 @@ impl Places {
 }
 
 impl Known {
-    /// Asks somebody in the hall to leave when it is full, of an address or of all.
+    /// Evicts a connection from the hall if it is full, for one address or in total.
     fn make_room(&mut self, from: Address) {
         let waiting = self.all.iter().filter(|it| it.1.user.is_none());
         let mut leaving: Vec<(u64, &Connection)> = waiting.map(|it| (*it.0, it.1)).collect();
@@ -150,7 +150,7 @@ impl Known {
         for (_, connection) in &leaving {
             *crowds.entry(connection.from).or_default() += 1;
         }
-        // Of addresses that have as many, whoever has waited longest.
+        // Among addresses with equally many, the connection that has waited longest.
         let most = crowds.values().max();
         let longest = leaving.iter().find(|it| crowds.get(&it.1.from) == most).map(|it| it.0);
         if let Some(connection) = longest.and_then(|it| self.all.remove(&it)) {
@@ -160,20 +160,20 @@ impl Known {
 }
 
 impl Visitor {
-    /// Where it is.
+    /// Its IP address.
     pub fn address(&self) -> IpAddr {
         self.0.address
     }
 
-    /// Where it came from.
+    /// The source that it counts against.
     pub fn from(&self) -> Address {
         self.0.from
     }
 
-    /// Gives it a place of a user's; the first login over a connection decides whose it is.
+    /// Gives it one of a user's slots; the first login over a connection decides whose it is.
     ///
     /// # Errors
-    /// [`TooMany`], of the user, the partner, the address or all.
+    /// [`TooMany`] at the limit for the user, the partner, the address or the total.
     pub fn log_in(&self, user: &User) -> Result<(), TooMany> {
         if self.is_in() {
             return Ok(());
@@ -201,7 +201,7 @@ impl Visitor {
         if taken(&|_, _, _| true) >= PLACES {
             return Err(TooMany(format!("all {PLACES} connections are in use")));
         }
-        // Whoever was asked to leave has no place any more, and is about to.
+        // An evicted connection has no slot any more, and is about to close.
         if let Some(connection) = known.all.get_mut(&self.0.number) {
             connection.user =
                 Some(LoggedIn { name: name.to_owned(), partner: partner.map(str::to_owned) });
@@ -210,7 +210,7 @@ impl Visitor {
         Ok(())
     }
 
-    /// Notes that it says something, or that what it said was refused.
+    /// Records that it has sent something, or that what it sent was refused.
     pub fn speaks(&self, has_spoken: bool) {
         if let Some(connection) = self.0.places.lock().all.get_mut(&self.0.number) {
             connection.has_spoken = has_spoken;
@@ -228,12 +228,12 @@ impl Visitor {
         known.all.get(&self.0.number).and_then(|it| it.user.as_ref().map(|it| it.name.clone()))
     }
 
-    /// Waits until no other password that came over it is looked at: many at once would keep others waiting.
+    /// Waits until no other password from this connection is being checked: many at once would keep others waiting.
     pub async fn checked(&self) -> tokio::sync::MutexGuard<'_, ()> {
         self.0.checked.lock().await
     }
 
-    /// Until it is to leave, for somebody who came later.
+    /// Completes when it is evicted for a newer connection.
     pub async fn is_asked_to_leave(&self) {
         self.0.leaves.cancelled().await;
     }
@@ -288,12 +288,12 @@ pub mod tests {
             (0..HALL_OF_ADDRESS + 9).map(|_| places.enter(address("192.0.2.1"))).collect();
         assert_eq!(flood.iter().filter(|it| leaves(it)).count(), 9);
         assert!(flood[..9].iter().all(leaves), "who has waited longest");
-        // From many addresses, of one subscriber or of several: those that have most.
+        // With many addresses, of one subscriber or of several, those with the most connections are evicted.
         let more: Vec<Visitor> =
             (0..2 * HALL).map(|it| places.enter(address(&format!("2001:db8::{it:x}")))).collect();
         assert!(more.iter().filter(|it| !leaves(it)).count() <= HALL_OF_ADDRESS);
         assert!(!leaves(&quiet));
-        // Who has said something stays before who says nothing, of however many addresses.
+        // A connection that has sent something outlasts silent ones, from however many addresses.
         let login = places.enter(address("192.0.2.9"));
         login.speaks(true);
         let silent: Vec<Visitor> =

@@ -1,7 +1,7 @@
 //! Places with their outlines, and views that join released tables with them, where the database has PostGIS: map programs open
 //! these as layers.
 //!
-//! A view has a number for each row, which such programs tell rows apart by. Source: PostGIS 3.3, 4.4 (`geometry_columns`).
+//! Each view numbers its rows, because these programs need a unique key. Source: PostGIS 3.3, 4.4 (`geometry_columns`).
 
 use std::collections::HashMap;
 use std::fmt::Write;
@@ -19,7 +19,7 @@ use super::{MARK, Schema, Table, literal, quoted, refused, run};
 /// The mark of a column that is a geometry: its type in PostGIS.
 const GEOMETRY: &str = "geometry";
 
-/// Columns of released tables that name places, and the tables of these.
+/// The columns of released tables that name places, and the tables of those places.
 const PLACES: [(&str, &str); 3] = [
     ("sector", "places_sector"),
     ("district", "places_district"),
@@ -32,7 +32,7 @@ pub type Drawn = (String, String, Vec<u8>);
 /// The table of places of a level, `sector` or `district`, which are drawn as `kind`, e.g. `Point`.
 ///
 /// # Errors
-/// Arrow's, for columns of different lengths.
+/// An Arrow error for columns of different lengths.
 pub fn places(level: &str, kind: &str, drawn: &[Drawn]) -> std::result::Result<Table, ArrowError> {
     let mark = HashMap::from([(GEOMETRY.to_owned(), format!("geometry({kind},4326)"))]);
     let text = |name| Field::new(name, DataType::Utf8, false);
@@ -80,7 +80,7 @@ pub(super) async fn is_there(work: &Transaction<'_>) -> Result<bool> {
     run(work, &format!("SET LOCAL search_path = {schema}")).await.map(|()| true)
 }
 
-/// The statements that drop our views of a table, which would keep it from being made anew.
+/// The statements that drop our views of a table, which would prevent recreating it.
 pub(super) async fn drop_views(
     work: &Transaction<'_>,
     schema: &str,
@@ -95,7 +95,7 @@ pub(super) async fn drop_views(
     Ok(all.concat())
 }
 
-/// Makes the views of a schema's tables over the places of another: whoever may read a view needs no right to these.
+/// Creates the views that join a schema's tables with the places of another; their readers need no right to the places.
 pub(super) async fn draw(work: &Transaction<'_>, schema: &Schema, land: &Schema) -> Result<()> {
     let has = |name: &str| land.tables.iter().any(|it| it.about.name == name);
     let (own, land) = (quoted(&schema.name), quoted(&land.name));

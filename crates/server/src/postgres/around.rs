@@ -1,11 +1,11 @@
-//! A statement as questions, and what is made of their answers: PostgreSQL computes that, in the statement's own words.
+//! Splits a statement into questions and the SQL around them, which PostgreSQL computes as it was written.
 //!
-//! (1) Each SELECT that reads people becomes a question of its groups and its aggregates alone, the last first, so that one within
-//! another is answered before that is read. (2) In the statement that SELECT reads the answer: each aggregate and each column of
-//! its groups is a column there, and HAVING is WHERE. (3) Where intervals are wanted, the edges of its numbers stand behind them, and
-//! the statement around it may name them (`edges.rs`). (4) A SELECT that is written otherwise (every column) is a question as it stands, and
-//! so is a statement that cannot be told apart.
-//! Works on tokens, so that no letter of what PostgreSQL reads is another than the client wrote.
+//! (1) Each SELECT that reads people becomes a question of only its groups and aggregates, the last first, so that an
+//! inner one is answered before the outer one is read. (2) In the statement, that SELECT then reads the answer: each
+//! aggregate and each grouping column is a column of it, and HAVING becomes WHERE. (3) If intervals are wanted, the
+//! bounds follow the numbers, and the outer statement may refer to them (`edges.rs`). (4) A SELECT of another form
+//! (every column) is a question as written, and so is a statement that cannot be split. Works on tokens, so that
+//! PostgreSQL reads exactly the characters that the client wrote.
 
 use std::ops::Range;
 
@@ -23,7 +23,7 @@ use crate::pieces::pieces;
 /// A statement over the answers of questions.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Around {
-    /// The questions, in the order in which they stand.
+    /// The questions, in order of appearance.
     pub questions: Vec<Question>,
     /// Whether intervals are wanted and the statement returns none.
     pub lacks_intervals: bool,
@@ -34,13 +34,13 @@ pub struct Around {
 /// A question within a statement.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
-    /// In the words of SQL.
+    /// Its SQL text.
     pub text: String,
-    /// Whether its answer has the edges of its numbers.
+    /// Whether its answer includes the interval bounds of its numbers.
     pub has_edges: bool,
 }
 
-/// Aggregates, and what is said of one: each is a number of the answer.
+/// Aggregates, and functions that describe one: each is a number of the answer.
 const AGGREGATES: [&str; 13] = [
     "count",
     "sum",
@@ -60,20 +60,20 @@ const AGGREGATES: [&str; 13] = [
 /// The first of these have an interval.
 const WITH_EDGES: usize = 6;
 
-/// What columns of an answer are called: nobody's own are.
+/// The prefixes of an answer's column names, which no user column has.
 const GROUP: &str = "quorate_group_";
 const NUMBER: &str = "quorate_number_";
 
-/// What stands for an answer, behind SELECT and with its number, until all questions are found.
+/// The placeholder for an answer, after SELECT and with its number, until all questions are found.
 const ANSWER: &str = "quorate_answer_";
 
-/// 100: views that are looked for in one statement, which has no more tables.
+/// 100: the most views that are searched for in one statement, which cannot have more tables.
 pub const MOST: usize = 100;
 
-/// What ends a SELECT of which several make one set.
+/// The set operators that end a SELECT.
 pub const SETS: [&str; 3] = ["UNION", "INTERSECT", "EXCEPT"];
 
-/// The clauses behind GROUP BY and HAVING.
+/// The clauses after GROUP BY and HAVING.
 const LAST: [&str; 5] = ["ORDER", "LIMIT", "OFFSET", "FETCH", "FOR"];
 
 /// What begins a clause.
@@ -82,19 +82,19 @@ pub const CLAUSES: [&str; 10] =
 
 type Piece = (Token, Range<usize>);
 
-/// The tokens of a text that say something.
+/// The significant tokens of a text.
 fn tokens(sql: &str) -> Option<Vec<Piece>> {
     let all = pieces(sql).ok()?.into_iter();
     Some(all.filter(|it| !matches!(it.0, Token::Whitespace(_))).collect())
 }
 
 impl Around {
-    /// The questions of a statement and what stands around them, with `intervals` behind its numbers; nothing where it is one question
-    /// as it stands.
+    /// Splits a statement into its questions and the SQL around them, with `intervals` after its numbers; `None` if it
+    /// is a single question as written.
     pub fn of(sql: &str, intervals: bool) -> Option<Self> {
         let all = tokens(sql)?;
         let text = Text { sql, all: &all };
-        // EXPLAIN PRIVACY, DESCRIBE and the like are of this server.
+        // This server handles EXPLAIN PRIVACY, DESCRIBE and the like itself.
         let is_query = ["SELECT", "WITH"].contains(&text.word(0).as_str());
         if !is_query && *text.token(0) != Token::LParen || sql.contains(ANSWER) {
             return None;
@@ -113,7 +113,7 @@ impl Around {
         let Found { sql: own, questions, given, results } = found;
         let all = tokens(&own)?;
         let text = Text { sql: &own, all: &all };
-        // An edge that is named around a question is a column of its answer.
+        // A bound that the outer statement refers to is a column of the question's answer.
         let (with_edges, has_every_column) = (named(&text), has_every_column(&text));
         if intervals {
             let own = with_edges.filter(|_| !counts_columns).unwrap_or(own);
@@ -126,7 +126,7 @@ impl Around {
             let parted = Self::parted(&handed_on.unwrap_or(own), &questions)?;
             return Some(Self { lacks_intervals: !has_intervals, ..parted });
         }
-        // Nobody has columns that he did not ask for: PostgreSQL knows no such function then.
+        // Never return columns that the user did not request: PostgreSQL then reports an unknown function.
         if with_edges.is_none() || has_every_column || counts_columns {
             return Self::parted(&own, &questions);
         }
@@ -135,7 +135,7 @@ impl Around {
         Self::parted(&named(&Text { sql: &found.sql, all: &all })?, &found.questions)
     }
 
-    /// A text with a name for each answer, parted at these.
+    /// Splits a text at the placeholders of its answers.
     fn parted(text: &str, questions: &[Question]) -> Option<Self> {
         let (mut own, mut texts, mut from) = (Vec::new(), Vec::new(), 0);
         for both in tokens(text)?.windows(2) {
@@ -149,7 +149,7 @@ impl Around {
         (!own.is_empty()).then_some(Self { questions: own, lacks_intervals: false, texts })
     }
 
-    /// The statement with a statement in the place of each answer.
+    /// The statement with each answer replaced by a statement.
     pub fn with(&self, answers: &[String]) -> String {
         let mut text = String::new();
         for (at, own) in self.texts.iter().enumerate() {
@@ -162,7 +162,7 @@ impl Around {
     }
 }
 
-/// Which questions get the edges of their numbers as further columns.
+/// Which questions get their interval bounds as extra columns.
 #[derive(Clone, Copy)]
 struct Wanted {
     /// Those whose rows the statement returns.
@@ -179,7 +179,7 @@ struct Found {
     questions: Vec<Question>,
     /// Those that are tables.
     given: Vec<Given>,
-    /// For each question whose rows are returned with edges, the positions of the columns that have them.
+    /// For each question whose rows are returned with bounds, the positions of the columns that have them.
     results: Vec<Vec<usize>>,
 }
 
@@ -203,7 +203,7 @@ fn read(sql: &str, wanted: Wanted) -> Option<Found> {
             Place::Value => false,
         };
         let asked = text.asked(&select, has_edges).unwrap_or_else(|| text.whole(&select));
-        // Rows of people are chosen by no answer.
+        // An answer must not select rows of people.
         if asked.question.contains(ANSWER) {
             return None;
         }
@@ -222,7 +222,7 @@ fn read(sql: &str, wanted: Wanted) -> Option<Found> {
     Some(Found { sql: own, questions, given, results })
 }
 
-/// Where a SELECT stands, and so whether its answer may have more columns than it names.
+/// The position of a SELECT, which decides whether its answer may have more columns than it names.
 #[derive(Debug, PartialEq, Eq)]
 enum Place {
     /// It is the statement, or a branch of the set operation that the statement is.
@@ -233,7 +233,8 @@ enum Place {
     Value,
 }
 
-/// A SELECT that reads an answer: what stands before that, and behind it; position and name of its numbers with edges.
+/// A SELECT that reads an answer: the text before and after the answer, and the position and name of each number with
+/// bounds.
 struct Asked {
     question: String,
     before: String,
@@ -245,7 +246,7 @@ struct Asked {
 pub struct Text<'sql> {
     /// Its text.
     pub sql: &'sql str,
-    /// Its tokens, and where they stand.
+    /// Its tokens, with their positions.
     pub all: &'sql [Piece],
 }
 
@@ -258,7 +259,7 @@ impl Text<'_> {
         if sets.iter().all(keeps_rows) { sets.len() + 1 } else { 0 }
     }
 
-    /// Where a SELECT stands.
+    /// The position of a SELECT in the statement.
     fn place(&self, own: &Range<usize>) -> Place {
         if self.clauses(&(0..self.all.len())).any(|at| at == own.start) {
             return Place::Result;
@@ -275,7 +276,7 @@ impl Text<'_> {
         table.map_or(Place::Value, Place::Table)
     }
 
-    /// What a table in brackets is called, where its columns have no other names than in it.
+    /// The alias of a table in brackets, unless the alias renames its columns.
     fn table(&self, open: usize, behind: usize) -> Option<String> {
         let mut before = open.checked_sub(1)?;
         if ["AS", "MATERIALIZED"].contains(&self.word(before).as_str()) {
@@ -295,7 +296,7 @@ impl Text<'_> {
         self.name(name).filter(|_| *self.token(name + 1) != Token::LParen)
     }
 
-    /// The clause that a token is of, by its first word; nothing within brackets that have none.
+    /// The first word of the clause that contains a token; empty inside brackets that have no clause.
     pub fn clause(&self, at: usize) -> String {
         let mut depth = 0_usize;
         for before in (0..at).rev() {
@@ -330,7 +331,7 @@ impl Text<'_> {
         self.all.get(at).map_or(&Token::EOF, |it| &it.0)
     }
 
-    /// A word in capitals; nothing of what stands in quotes.
+    /// A word in upper case; empty if it is quoted.
     pub fn word(&self, at: usize) -> String {
         match self.token(at) {
             Token::Word(it) if it.quote_style.is_none() => it.value.to_ascii_uppercase(),
@@ -338,7 +339,7 @@ impl Text<'_> {
         }
     }
 
-    /// A name as PostgreSQL has it.
+    /// A name as PostgreSQL folds it.
     pub fn name(&self, at: usize) -> Option<String> {
         match self.token(at) {
             Token::Word(it) if it.quote_style.is_some() => Some(it.value.clone()),
@@ -362,7 +363,7 @@ impl Text<'_> {
         is_known && is_read && *self.token(at + 1) != Token::Period
     }
 
-    /// The SELECT that a token is of: up to the bracket around it, and what it makes a set with.
+    /// The SELECT that contains a token, up to the enclosing bracket or a set operator.
     fn select_of(&self, at: usize) -> Option<Range<usize>> {
         let (mut depth, mut start) = (0_usize, None);
         for before in (0..at).rev() {
@@ -399,7 +400,7 @@ impl Text<'_> {
                 _ => {}
             }
         }
-        // What orders a set is not of its last SELECT.
+        // The ORDER BY of a set operation does not belong to its last SELECT.
         let is_of_set = start > 0
             && (SETS.contains(&self.word(start - 1).as_str())
                 || ["ALL", "DISTINCT"].contains(&self.word(start - 1).as_str()));
@@ -407,7 +408,7 @@ impl Text<'_> {
         Some(start..last.filter(|_| is_of_set).unwrap_or(end))
     }
 
-    /// The words of a SELECT that stand in no brackets.
+    /// The words of a SELECT that are outside all brackets.
     pub fn clauses<'own>(&'own self, of: &Range<usize>) -> impl Iterator<Item = usize> + 'own {
         let mut depth = 0_usize;
         of.clone().filter(move |at| {
@@ -421,7 +422,7 @@ impl Text<'_> {
         })
     }
 
-    /// Ranges between the commas that stand in no brackets.
+    /// The ranges between top-level commas.
     pub fn items(&self, of: Range<usize>) -> Vec<Range<usize>> {
         let (mut items, mut depth, mut from) = (Vec::new(), 0_usize, of.start);
         for at in of.clone() {
@@ -439,14 +440,14 @@ impl Text<'_> {
         items
     }
 
-    /// A SELECT that is a question as it stands.
+    /// A SELECT that is a question as written.
     fn whole(&self, own: &Range<usize>) -> Asked {
         let question = self.text(own.clone()).to_owned();
         Asked { question, before: String::new(), after: String::new(), edges: Vec::new() }
     }
 
-    /// A question of the groups and aggregates of a SELECT, and the SELECT that reads its answer; with the edges of its numbers
-    /// behind them.
+    /// A question of the groups and aggregates of a SELECT, and the SELECT that reads its answer, with the interval
+    /// bounds after the numbers.
     fn asked(&self, own: &Range<usize>, has_edges: bool) -> Option<Asked> {
         let place = |word: &str| self.clauses(own).find(|at| self.word(*at) == word);
         let from = place("FROM")?;
@@ -527,7 +528,7 @@ impl Text<'_> {
         if last < own.end && self.word(last) == "ORDER" {
             let ends = ends.unwrap_or(own.end);
             let by = self.items(last + 2..ends).into_iter().map(|it| {
-                // What the answer is called by comes before what it is made of.
+                // An output name takes precedence over an input column.
                 let is_named = self.name(it.start).is_some_and(|own| {
                     *self.token(it.start + 1) != Token::Period
                         && named.iter().any(|(name, _)| *name == own)
@@ -546,7 +547,7 @@ impl Text<'_> {
         Some(Asked { question, before, after, edges })
     }
 
-    /// What the tables are called whose rows are read.
+    /// The names of the tables whose rows are read.
     fn tables(&self, of: &Range<usize>) -> Vec<String> {
         let is_table = |at: &usize| {
             let before = self.word(at.saturating_sub(1));
@@ -558,7 +559,7 @@ impl Text<'_> {
         of.clone().filter(is_table).filter_map(|it| self.name(it)).collect()
     }
 
-    /// What each column is called, and whether the statement says so.
+    /// The name of each column, and whether the statement gives it explicitly.
     fn named(&self, own: &Range<usize>, items: usize) -> Option<Vec<(String, bool)>> {
         let text = self.text(own.clone());
         let statements = Parser::parse_sql(&PostgreSqlDialect {}, text).ok()?;
@@ -581,7 +582,7 @@ impl Text<'_> {
         names.collect::<Option<Vec<_>>>().filter(|it| it.len() == items)
     }
 
-    /// The column that an element of GROUP BY names: by itself, by what it is called, or by its number.
+    /// The column that an element of GROUP BY refers to: directly, by alias, or by position.
     fn group(
         &self,
         item: &Range<usize>,
@@ -602,7 +603,7 @@ impl Text<'_> {
         self.column(item.start..item.end.checked_sub(given)?)
     }
 
-    /// How many tokens say what an item is called.
+    /// The number of tokens in an item's alias.
     fn given(&self, item: &Range<usize>, is_given: bool) -> usize {
         if is_given { 1 + usize::from(self.word(item.end.saturating_sub(2)) == "AS") } else { 0 }
     }
@@ -630,7 +631,7 @@ impl Text<'_> {
         is_one.then(|| Column { name, text: self.text(of).to_owned() })
     }
 
-    /// Whether an expression may end with a token, so that a name behind it is what that is called.
+    /// Whether an expression may end with a token, so that a name after it is an alias.
     fn ends(&self, at: usize) -> bool {
         match self.token(at) {
             Token::Word(it) => {
@@ -643,7 +644,7 @@ impl Text<'_> {
         }
     }
 
-    /// Behind the bracket that closes the one at `open`.
+    /// The position after the bracket that closes the one at `open`.
     fn behind(&self, open: usize) -> usize {
         let mut depth = 0_usize;
         for at in open..self.all.len() {
@@ -666,7 +667,7 @@ fn is_column(name: &str) -> bool {
         || ["level", "name", "parent"].contains(&name)
 }
 
-/// Whether a view of people or a public list is called so.
+/// Whether a view of people or a public list has this name.
 fn is_table(name: &str) -> bool {
     view::ALL.iter().any(|it| it.name == name) || ["dim_area", "dim_site"].contains(&name)
 }
@@ -678,7 +679,7 @@ struct Column {
 }
 
 impl Column {
-    /// The table before its name, where one stands there.
+    /// Its table qualifier, if it has one.
     fn table(&self) -> Option<String> {
         self.text.split_once('.').map(|it| it.0.trim().trim_matches('"').to_ascii_lowercase())
     }
@@ -687,12 +688,12 @@ impl Column {
 /// The columns of an answer.
 struct Answer<'own, 'sql> {
     text: &'own Text<'sql>,
-    /// What the tables are called that are asked about.
+    /// The names of the tables that the question reads.
     tables: Vec<String>,
     groups: Vec<Column>,
-    /// What they are grouped by, in its own words.
+    /// The grouping elements, as written.
     by: Vec<String>,
-    /// Aggregates in their own words.
+    /// The aggregates, as written.
     numbers: Vec<String>,
     /// The quotient that is written for each average, and the number that has its interval.
     averages: Vec<(String, String)>,
@@ -720,7 +721,7 @@ impl Answer<'_, '_> {
         format!(", LATERAL (SELECT {}) AS quorate_groups", named.collect::<Vec<_>>().join(", "))
     }
 
-    /// The column with an edge of a number, if an expression is one and nothing else.
+    /// The column with a number's interval bound, if the expression is exactly such a bound.
     fn edge(&mut self, of: &Range<usize>, edge: &str) -> Option<String> {
         let name = self.text.name(of.start)?;
         AGGREGATES.iter().take(WITH_EDGES).find(|it| **it == name)?;
@@ -733,13 +734,13 @@ impl Answer<'_, '_> {
         is_one.then(|| read.replacen(number, &format!("{number}_{edge}"), 1))
     }
 
-    /// An expression over the answer; nothing where it looks at rows otherwise.
+    /// Rewrites an expression to read the answer; `None` if it uses the rows in another way.
     fn read(&mut self, of: Range<usize>) -> Option<String> {
         let text = self.text;
         let (mut read, mut at, mut from) = (String::new(), of.start, text.start(of.start));
         while at < of.end {
             let begin = at;
-            // What a subquery reads is its own, as long as it names nothing of what stands around it.
+            // A subquery is left alone as long as it refers to nothing in the outer query.
             let is_query = *text.token(at) == Token::LParen
                 && ["SELECT", "WITH", "VALUES", "TABLE"].contains(&text.word(at + 1).as_str());
             if is_query {
@@ -828,7 +829,7 @@ impl Answer<'_, '_> {
         format!("{NUMBER}{at}{kind}")
     }
 
-    /// An average as PostgreSQL computes it, to the last digit: the sum over the rows. Its arguments begin at `call`.
+    /// An average as PostgreSQL computes it, to the last digit: the sum over the rows. Its arguments start at `call`.
     fn average(&mut self, begin: usize, call: usize, end: usize) -> String {
         let text = self.text;
         let own = self.number("avg", text.text(begin..end));
@@ -987,7 +988,7 @@ mod tests {
         );
     }
 
-    /// A statement with `#` for each answer, and whether each has edges.
+    /// A statement with `#` for each answer, and whether each has interval bounds.
     fn with_edges(sql: &str, intervals: bool) -> (String, Vec<bool>) {
         let own = Around::of(sql, intervals).unwrap();
         let answers = vec!["#".to_owned(); own.questions.len()];
@@ -1060,7 +1061,7 @@ mod tests {
         let own =
             format!("SELECT \"n_lo\" AS lo, q.n - q.\"n_lo\" FROM {answer} q WHERE \"n_hi\" > 5");
         assert_eq!(with_edges(&sql, false), (own, vec![true]));
-        // Nobody has columns that he did not ask for: PostgreSQL says that there is no such function.
+        // Never return columns that the user did not request: PostgreSQL reports an unknown function.
         let sql = format!("SELECT *, lo(n) FROM {question} q");
         assert_eq!(with_edges(&sql, false).1, [false]);
     }

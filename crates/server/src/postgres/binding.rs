@@ -1,14 +1,14 @@
-//! Channel binding: what a client says of it must be what this server offered, or somebody is in between.
+//! Channel binding: the client's choice must match what this server offered, or there is a man in the middle.
 //!
-//! pgwire holds the last message of a login against the first, and believes the first whatever it says. Source:
-//! RFC 5802, 5.1, 6 and 7; RFC 5929, 4; PostgreSQL's `read_client_first_message`.
+//! pgwire checks the last message of a login against the first, but trusts the first unconditionally. Source: RFC 5802,
+//! 5.1, 6 and 7; RFC 5929, 4; PostgreSQL's `read_client_first_message`.
 
 use pgwire::api::auth::sasl::{SCRAM_SHA_256_METHOD, SCRAM_SHA_256_PLUS_METHOD};
 
 /// The one kind of binding that is offered.
 const END_POINT: &str = "p=tls-server-end-point";
 
-/// Refuses a first message that is not what a client would say to this server.
+/// Refuses a first message that does not match this server's offer.
 ///
 /// # Errors
 /// What is wrong with it.
@@ -36,7 +36,7 @@ pub fn check(is_offered: bool, mechanism: &str, first: &[u8]) -> Result<(), &'st
     if identity != Some("") {
         return Err("nobody logs in as somebody else");
     }
-    // What a client cannot do without, and no server knows, comes before the name.
+    // A mandatory extension, which no server supports, comes before the name.
     if name.is_some_and(|it| it.starts_with("n=")) { Ok(()) } else { Err("a name is missing") }
 }
 

@@ -1,8 +1,8 @@
-//! This server as a client of its user's PostgreSQL: a statement that came over Flight SQL or HTTP is answered there, in a session
-//! of its own, by the same way as one that came over PostgreSQL's protocol. So it has one answer. docs/decisions/0028.
+//! This server as a client of a user's PostgreSQL. A statement from Flight SQL or HTTP is answered there, in its own
+//! session, by the same path as one from the PostgreSQL protocol, so it has the same answer. docs/decisions/0028.
 //!
-//! (1) It is read first: what has no rows is refused, and nobody is asked. (2) Rows come as texts, and become Arrow's types.
-//! Source: PostgreSQL 16, 55.2.3.
+//! (1) The statement is parsed first: one that returns no rows is refused before any question is asked. (2) Rows arrive
+//! as text and are converted to Arrow types. Source: PostgreSQL 16, 55.2.3.
 
 use std::io;
 use std::sync::Arc;
@@ -42,7 +42,7 @@ use crate::route::is_of_people;
 use crate::service::rows::Answer;
 use crate::service::{Asker, Service, Told};
 
-/// Rows that are put together at a time.
+/// The number of rows in one batch.
 const PART: usize = 8_192;
 
 /// Why a statement is not answered.
@@ -50,7 +50,7 @@ const PART: usize = 8_192;
 pub enum Wrong {
     /// An error of ours.
     Ours(Error),
-    /// What was told in the session.
+    /// An error that the session reported.
     Said(Box<ErrorInfo>),
 }
 
@@ -97,10 +97,10 @@ pub async fn described(
     Ok((columns, parameters.into_iter().map(|it| Some(kind(it))).collect()))
 }
 
-/// The rows of a statement: from the PostgreSQL of whoever asks, where he can have one.
+/// The rows of a statement, from the caller's PostgreSQL if one is available.
 ///
 /// # Errors
-/// What the statement is refused for, or ends with.
+/// The refusal or failure of the statement.
 pub async fn read(service: &'static Service, asker: &Asker, sql: String) -> Result<Answer, Wrong> {
     if service.postmasters.is_none() || !is_answered_there(asker, &sql) {
         return Ok(service.read(asker, asker, sql).await?);
@@ -120,26 +120,26 @@ pub async fn read(service: &'static Service, asker: &Asker, sql: String) -> Resu
     Ok(Answer::new(told, reader))
 }
 
-/// Whether a text is one statement that a PostgreSQL answers. What is none, or asks people where they are not, the planner
-/// says in its own words.
+/// Whether a text is one statement that a PostgreSQL answers. The planner reports other texts, and questions on a
+/// database without people, with its own message.
 fn is_answered_there(asker: &Asker, sql: &str) -> bool {
     let is_one = split(sql).is_ok_and(|it| it.len() == 1);
     is_one && (asker.database == Database::Protected || !is_of_people(sql))
 }
 
-/// A session that has begun; it ends with this.
+/// An open session, which ends when this value is dropped.
 struct Session {
     messages: Messages<UnixStream>,
-    /// What was told beside the answer.
+    /// The notices that came with the answer.
     notices: Vec<String>,
-    /// What a statement was cancelled for, if it took too much.
+    /// Why a statement was cancelled, if it exceeded a limit.
     spent: Option<ErrorInfo>,
-    /// What the present series of messages has failed by.
+    /// The error of the current series of messages.
     failed: Option<Wrong>,
 }
 
 impl Session {
-    /// Begins one as whoever asks; nothing when there is no PostgreSQL for him.
+    /// Opens a session as the caller; `None` if no PostgreSQL is available.
     async fn begin(service: &'static Service, asker: &Asker) -> Result<Option<Self>, Wrong> {
         let Some(postmasters) = &service.postmasters else { return Ok(None) };
         let turn = service.limits.session(asker.user.name.as_str()).await;
@@ -150,7 +150,7 @@ impl Session {
         let (user, within) = (role(asker.user.name.as_str()), asker.within);
         let within = within.map(|it| it.to_string()).unwrap_or_default();
         let is_on = |it: bool| if it { "on" } else { "off" };
-        // Values are read here as these have them written, whatever is set for the user.
+        // The parser here relies on these output formats, whatever is set for the user.
         let given = [
             ("user", user.as_str()),
             ("database", asker.database.name()),
@@ -170,7 +170,8 @@ impl Session {
         };
         let (own, other) = UnixStream::pair()?;
         tokio::spawn(async move {
-            // Whoever leaves ends his session: nobody else cancels what is asked in it, and it is over before the server stops.
+            // The session ends when its client leaves: nobody else cancels its statements, and it is over before the
+            // server stops.
             let (cancels, _registered) =
                 Arc::new(ConnectionManager::new()).register(0, SecretKey::default());
             let (_stop, stopping) = watch::channel(false);
@@ -215,7 +216,7 @@ impl Session {
         self.failed = Some(Wrong::Said(Box::new(spent.unwrap_or(cause))));
     }
 
-    /// Has a statement read, and not done: its columns, and the types of its parameters.
+    /// Prepares a statement without executing it; returns its columns and parameter types.
     async fn prepare(&mut self, sql: &str) -> Result<(SchemaRef, Vec<u32>), Wrong> {
         let mut text = BytesMut::new();
         frontend::parse("", sql, [], &mut text)?;
@@ -238,7 +239,7 @@ impl Session {
         Ok((columns, parameters))
     }
 
-    /// The rows of the statement that was read last.
+    /// The rows of the statement that was prepared last.
     async fn rows(
         &mut self,
         schema: SchemaRef,
@@ -325,7 +326,7 @@ fn typed(texts: &ArrayRef, of: &DataType) -> Result<ArrayRef, ArrowError> {
     exactly(&lists, of)
 }
 
-/// Columns as they are described, each with a name of its own.
+/// The described columns, each with a distinct name.
 fn schema(described: &RowDescriptionBody) -> io::Result<SchemaRef> {
     let columns: Vec<(Field, u32)> = described
         .fields()
@@ -340,7 +341,7 @@ fn schema(described: &RowDescriptionBody) -> io::Result<SchemaRef> {
     Ok(Arc::new(Schema::new(named.fields().iter().zip(kinds).map(column).collect::<Vec<_>>())))
 }
 
-/// A type of PostgreSQL's as one of Arrow's; whatever has none is a text.
+/// The Arrow type for a PostgreSQL type; text if there is none.
 fn kind(of: u32) -> DataType {
     let Some(of) = Type::from_oid(of) else { return DataType::Utf8 };
     match of {

@@ -1,7 +1,7 @@
-//! One connection of the PostgreSQL protocol: TLS, a login in time, message after message, and a word at the end.
+//! One connection of the PostgreSQL protocol: TLS, a login with a deadline, the message loop, and a final message.
 //!
-//! Nothing that follows a login that failed is read, and nothing that came in plain text before TLS
-//! (CVE-2021-23214). Source: PostgreSQL 16, 55.2.
+//! Nothing is read after a failed login, and plain text that arrived before TLS is never read (CVE-2021-23214). Source:
+//! PostgreSQL 16, 55.2.
 
 use std::io;
 use std::panic::AssertUnwindSafe;
@@ -41,41 +41,41 @@ use crate::listen::HANDSHAKE;
 use crate::postmasters::{Kept, Postmasters, role};
 use crate::service::{Asker, Login, Service};
 
-/// 1 MB: what one message may be.
+/// 1 MB: the maximum size of a message.
 pub const MESSAGE_MOST: usize = 1_000_000;
 
-/// 8 kB: what a connection keeps to read and to write into.
+/// 8 kB: the size of the read and write buffers that a connection keeps.
 const BUFFER: usize = 8_192;
 
-/// 5 s: how long a user waits for a PostgreSQL, while many come at once.
+/// 5 s: how long a user waits for a PostgreSQL when many connect at once.
 const PATIENCE: Duration = Duration::from_secs(5);
 
-/// 200 ms: for a last word to be read before its connection ends.
+/// 200 ms: the time for a client to read the final message before its connection is closed.
 const READ: Duration = Duration::from_millis(200);
 
-/// A second: for the end of a series of messages to come when the server stops.
+/// A second: the time for a series of messages to finish when the server stops.
 const SERIES: Duration = Duration::from_secs(1);
 
 type Codec = PgWireMessageServerCodec<Prepared>;
 type Socket = Framed<Guarded<MaybeTls>, Codec>;
 
-/// What handles one connection: a login has state of its own.
+/// The handlers of one connection; a login has its own state.
 pub struct Handlers {
-    /// Who comes in.
+    /// Handles the login.
     pub startup: Arc<Startup>,
-    /// What is asked.
+    /// Handles queries.
     pub handler: Arc<Handler>,
-    /// Who asks no more.
+    /// Handles cancel requests.
     pub cancel: Arc<DefaultCancelHandler>,
-    /// Whom that is told.
+    /// The connections that cancel requests are delivered to.
     pub connections: Arc<ConnectionManager>,
-    /// Who leaves.
+    /// Detects disconnects.
     pub ends: Arc<Ends>,
-    /// Who reads elsewhere.
+    /// The users' own PostgreSQL instances.
     pub postmasters: Option<&'static Postmasters>,
 }
 
-/// Answers a connection until its client leaves, does what ends it, or the server stops.
+/// Serves a connection until its client leaves or causes a fatal error, or the server stops.
 pub async fn serve(
     (socket, visitor, service): (TcpStream, Visitor, &'static Service),
     tls: Option<TlsAcceptor>,
@@ -86,7 +86,7 @@ pub async fn serve(
         _ = stopping.wait_for(|it| *it) => return,
         shaken = tokio::time::timeout(HANDSHAKE, negotiate_tls(socket, tls)) => shaken,
     };
-    // What a client does to its own connection is its own affair.
+    // Errors that a client causes on its own connection are ignored.
     let Ok(Ok(Some(socket))) = shaken else { return };
     if socket.is_secure() && !socket.read_buffer().is_empty() {
         return;
@@ -104,7 +104,7 @@ pub async fn serve(
                 }
             }
             Err(last) => {
-                // Whoever has just heard that he is in reads a last word as the answer to what he says first.
+                // A client that has just logged in reads the final message as the response to its first request.
                 if socket.read_buffer().is_empty() {
                     let mut first = [0];
                     tokio::select! {
@@ -119,30 +119,30 @@ pub async fn serve(
     };
     let End::Last(last) = end else { return };
     drop(process_error(&mut socket, last, false).await);
-    // An end with anything unread would take the last word away from who is told it.
+    // Closing with unread input could make the client lose the final message.
     socket.get_mut().next_message();
     let rest = async { while let Ok(1..) = socket.get_mut().read(&mut [0; 1024]).await {} };
     drop(tokio::time::timeout(READ, rest).await);
 }
 
-/// How the messages of a connection end that are answered here.
+/// How the local message loop of a connection ends.
 enum End {
     /// Its client has left.
     Left,
     /// It ends, and its client is told why.
     Last(PgWireError),
-    /// Whatever follows is for the PostgreSQL of its user.
+    /// All further messages go to its user's PostgreSQL.
     Passed(&'static Postmasters),
 }
 
-/// Somebody who reads in a PostgreSQL, where, and the place of his connection.
+/// A user of a PostgreSQL, the instance and session, and the slot of the connection.
 type Entered = (Who, (Kept, Begun), Visitor);
 
-/// What whoever comes last is told where many are.
+/// The message for a client when all instances are in use.
 pub const CROWDED: &str = "no private PostgreSQL instance is available: Quorate answers itself and supports a subset of \
                        PostgreSQL; connect again later for all of it";
 
-/// Begins a session in the PostgreSQL of whoever has logged in; nothing when there is none left.
+/// Opens a session in the logged-in user's PostgreSQL; `None` if no instance is left.
 async fn enter(
     socket: &Socket,
     service: &'static Service,
@@ -175,10 +175,10 @@ async fn enter(
     Ok(Some(((service, asker, questions), (kept, begun), Visitor::clone(&visitor))))
 }
 
-/// The PostgreSQL of whoever asks, with what he may read; nothing when there is none left.
+/// The caller's PostgreSQL, with the tables that the caller may read; `None` if no instance is left.
 ///
 /// # Errors
-/// `A…` when his login has ended or the agreement does not hold; a fault.
+/// `A…` when the login has ended or the agreement is not valid; a fault.
 pub async fn found(
     service: &'static Service,
     postmasters: &'static Postmasters,
@@ -189,13 +189,13 @@ pub async fn found(
         let Ok(turn) = postmasters.turn(asker.user.name.as_str()).await else {
             return Ok(Ok(None));
         };
-        // What has begun goes on when nobody waits for it any more: whoever comes again finds it.
+        // The start continues even if nobody waits for it, so that a client that reconnects finds the instance.
         let begins = tokio::spawn(async move {
             let _turn = turn;
             let user = wanted.user.name.as_str();
             let Some(kept) = postmasters.of(user).await else { return Ok(None) };
             if let Some(postmaster) = kept.get() {
-                // What is there is read by clients before they ask anything.
+                // Clients read the catalog before they ask anything.
                 let reader = service.reader(&wanted);
                 let free = (wanted.database, service.free_to(&wanted));
                 postmaster.follow((user, reader.agreed(), 0), free).await?;
@@ -210,7 +210,7 @@ pub async fn found(
     }
 }
 
-/// Passes on whatever follows.
+/// Relays all further messages.
 async fn pass(
     socket: Socket,
     (who, at, _visitor): Entered,
@@ -243,13 +243,13 @@ fn guarded(socket: Framed<MaybeTls, Codec>, visitor: Visitor, service: &'static 
     Framed::from_parts(guarded)
 }
 
-/// Answers message after message; the last word, where there is anybody to tell it to.
+/// Answers messages in a loop; returns the final message, if a client is left to receive it.
 async fn answer(
     socket: &mut Socket,
     handlers: &Handlers,
     stopping: &mut watch::Receiver<bool>,
 ) -> End {
-    // Whoever is in the middle of a series of messages is answered to its end.
+    // A series of messages in progress is answered to its end.
     let mut in_series = false;
     let watched = watched(&handlers.ends, socket.get_ref().stream());
     loop {
@@ -258,7 +258,7 @@ async fn answer(
             () = stopped(stopping, in_series) => {
                 return End::Last(wrong::fatal("57P01", "the server is stopping"));
             }
-            // A message that is shorter than what it says it holds is read past its end: that stops the reader.
+            // A message that is shorter than it declares is read past its end, which makes the decoder panic.
             came = AssertUnwindSafe(socket.next()).catch_unwind() => came,
         };
         let message = match came {
@@ -285,7 +285,7 @@ async fn answer(
             Arc::new(NoopHandler),
             Arc::clone(&handlers.cancel),
         );
-        // Who has left is not answered any more, and what is computed for him ends.
+        // A client that has left gets no answer, and its computation ends.
         let done = tokio::select! {
             biased;
             done = AssertUnwindSafe(done).catch_unwind() => done,
@@ -295,7 +295,7 @@ async fn answer(
             done.unwrap_or_else(|_| Err(wrong::fatal("XX000", "this message stopped the server")));
         if let Err(cause) = done {
             let told = ErrorInfo::from(cause);
-            // What was sent behind a login that failed is nobody's.
+            // Messages after a failed login are unauthenticated.
             if !was_in || told.is_fatal() {
                 return End::Last(PgWireError::UserError(Box::new(told)));
             }
@@ -317,7 +317,7 @@ async fn answer(
     }
 }
 
-/// Gives back what a long message, or a long answer, took: a connection that waits for its client needs none of it.
+/// Frees the buffers of a long message or answer: an idle connection does not need them.
 fn let_go(socket: &mut Socket) {
     if socket.read_buffer().is_empty() && socket.read_buffer().capacity() > BUFFER {
         *socket.read_buffer_mut() = BytesMut::with_capacity(BUFFER);
@@ -327,7 +327,7 @@ fn let_go(socket: &mut Socket) {
     }
 }
 
-/// Until the server stops, and a series of messages has had a second to end.
+/// Completes when the server stops, after a series of messages has had a second to end.
 async fn stopped(stopping: &mut watch::Receiver<bool>, in_series: bool) {
     drop(stopping.wait_for(|it| *it).await);
     if in_series {
@@ -344,7 +344,7 @@ fn watched(ends: &Arc<Ends>, socket: &MaybeTls) -> Option<Watched> {
     }
 }
 
-/// Until the client has left; for ever when that cannot be seen.
+/// Completes when the client has left; never if that cannot be detected.
 async fn left(watched: Option<&Watched>) {
     match watched {
         Some(watched) => watched.left().await,
@@ -362,7 +362,7 @@ const fn is_in(state: PgWireConnectionState) -> bool {
     )
 }
 
-/// What is said of bytes that are no message; nothing to a client that is gone or late.
+/// The response to malformed bytes; none for a client that is gone or timed out.
 fn unreadable(cause: PgWireError) -> End {
     match cause {
         PgWireError::IoError(cause) if cause.kind() != io::ErrorKind::QuotaExceeded => End::Left,

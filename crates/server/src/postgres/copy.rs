@@ -14,21 +14,21 @@ use pgwire::messages::copy::CopyData;
 /// How rows are written.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Layout {
-    /// In what.
+    /// The format.
     pub kind: Kind,
     /// Whether the first row has the names of columns; text and CSV.
     pub header: bool,
-    /// What stands between values, where it is not the usual.
+    /// The delimiter between values, if not the default.
     pub delimiter: Option<char>,
-    /// What stands for no value, where it is not the usual.
+    /// The text for NULL, if not the default.
     pub null: Option<String>,
-    /// What stands around values of CSV, where it is not the usual.
+    /// The CSV quote character, if not the default.
     pub quote: Option<char>,
-    /// What stands before a quote in values of CSV, where it is not the usual.
+    /// The CSV escape character, if not the default.
     pub escape: Option<char>,
 }
 
-/// In what rows are written.
+/// The format of the rows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Kind {
     /// Text.
@@ -40,7 +40,7 @@ pub enum Kind {
     Binary,
 }
 
-/// The answer that has these rows in this layout, each written when the client takes it.
+/// The response with these rows in this layout; each row is encoded when the client reads it.
 ///
 /// # Errors
 /// Names of columns that cannot be written as PostgreSQL would.
@@ -76,7 +76,7 @@ pub fn response(
         let (batch, row) = place?;
         let mut quoting = None;
         if own.kind == Kind::Csv {
-            // A text that stands for no value is one by its quotes.
+            // A text that equals the NULL marker is quoted, to distinguish the two.
             let nothing = own.null.as_deref().unwrap_or_default();
             let columns = batch.columns().iter().enumerate();
             let alike = columns.filter(|it| text_at(it.1, row) == Some(nothing));
@@ -90,7 +90,7 @@ pub fn response(
         }
         Ok(encoder.take_copy())
     });
-    // Names go with the first row: what is sent is counted, and they are none.
+    // The header goes with the first row: messages are counted as rows, and the header is not one.
     let mut first = first;
     let mut rows = rows.peekable();
     if rows.peek().is_none() {
@@ -128,7 +128,7 @@ fn encoder(fields: &Arc<Vec<FieldInfo>>, layout: &Layout) -> CopyEncoder {
     encoder_with(fields, layout, Vec::new())
 }
 
-/// One that writes these columns of CSV in quotes, whatever is in them.
+/// An encoder that always quotes these CSV columns.
 fn encoder_with(
     fields: &Arc<Vec<FieldInfo>>,
     layout: &Layout,

@@ -1,7 +1,8 @@
-//! The edges of numbers that stand around a question: `lo(n)` and `hi(n)` are columns of its answer there, and a number that is handed
-//! on has its own behind it.
+//! Interval bounds in the SQL around a question: `lo(n)` and `hi(n)` become columns of its answer, and a number that is
+//! passed through is followed by its bounds.
 //!
-//! Edges are handed on by a SELECT that names a number of a question in its FROM, and changes no rows; `*` has them anyway.
+//! A SELECT passes bounds through if it selects a number of a question in its FROM and changes no rows; `*` includes
+//! them anyway.
 
 use std::collections::BTreeSet;
 
@@ -14,9 +15,9 @@ use crate::mirror::quoted;
 /// A table that is the answer of a question.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Given {
-    /// What it is called.
+    /// Its name.
     pub table: String,
-    /// Its numbers that have edges, as `n` has `n_lo` and `n_hi`.
+    /// Its numbers that have bounds, as `n` has `n_lo` and `n_hi`.
     pub numbers: Vec<String>,
 }
 
@@ -28,7 +29,7 @@ pub fn names_edges(text: &Text<'_>) -> bool {
     (0..text.all.len()).any(|at| is_edge(at) && *text.token(at + 1) == Token::LParen)
 }
 
-/// A statement with the columns that `lo(n)` and `hi(n)` are; nothing where it names none.
+/// Replaces `lo(n)` and `hi(n)` with their columns; `None` if the statement has neither.
 pub fn named(text: &Text<'_>) -> Option<String> {
     let (mut own, mut from) = (String::new(), 0);
     for at in 0..text.all.len() {
@@ -61,12 +62,12 @@ fn is_item(text: &Text<'_>, at: usize, end: usize) -> bool {
     begins && ends && text.clause(at) == "SELECT"
 }
 
-/// Whether a statement has every column of something, those too that it does not name.
+/// Whether a statement selects all columns of a table, including those that it does not name.
 pub fn has_every_column(text: &Text<'_>) -> bool {
     stars(text).next().is_some()
 }
 
-/// Where `*` stands for columns.
+/// The positions at which `*` expands to columns.
 fn stars<'own>(text: &'own Text<'_>) -> impl Iterator<Item = usize> + 'own {
     (1..text.all.len()).filter(|at| {
         *text.token(*at) == Token::Mul
@@ -129,13 +130,13 @@ fn names_rows(text: &Text<'_>, given: &[Given]) -> bool {
     })
 }
 
-/// Where the alias of the table at `at` stands.
+/// The position of the alias of the table at `at`.
 fn alias(text: &Text<'_>, at: usize) -> Option<usize> {
     let next = at + 1 + usize::from(text.word(at + 1) == "AS");
     matches!(text.token(next), Token::Word(it) if it.keyword == Keyword::NoKeyword).then_some(next)
 }
 
-/// A statement with the edges behind the numbers that it hands on; nothing where there are none.
+/// Adds the bounds after the numbers that a statement passes through; `None` if there are none.
 pub fn handed_on(text: &Text<'_>, given: &[Given]) -> Option<String> {
     let all = 0..text.all.len();
     let place = |word: &str| text.clauses(&all).find(|at| text.word(*at) == word);

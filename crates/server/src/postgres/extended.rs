@@ -1,7 +1,7 @@
 //! The extended protocol: statements that are prepared, bound to values, and read piece by piece.
 //!
-//! A statement is read and planned when it is parsed; it is answered, and charged, when it is executed. What is open
-//! counts as its user's memory, and is read as long as it is this user's to read.
+//! A statement is planned when it is parsed; it is answered and charged when it is executed. Open statements and
+//! portals count against their user's memory, and stay readable only while the user has the right to read them.
 
 use std::sync::Arc;
 
@@ -44,7 +44,7 @@ pub struct Reader {
 }
 
 impl Reader {
-    /// One that asks the service for columns.
+    /// A reader that gets its columns from the service.
     pub const fn new(service: &'static Service) -> Self {
         Self { service }
     }
@@ -56,18 +56,18 @@ pub struct Prepared {
     command: Arc<Command>,
     /// The types of its parameters.
     parameters: Vec<Type>,
-    /// Its columns; none of a statement that has no rows, or whose columns hang on its parameters.
+    /// Its columns; `None` if it returns no rows, or if its columns depend on its parameters.
     columns: Option<SchemaRef>,
 }
 
 /// What a column of a prepared statement, or a parameter's type, takes in memory.
 const COLUMN: usize = 400;
 
-/// What a value of a portal takes beside its bytes.
+/// The memory that a portal's value needs in addition to its bytes.
 const VALUE: usize = 80;
 
 impl Prepared {
-    /// What it takes in memory, at most, of a text of so many bytes.
+    /// An upper bound on its memory, for a text of this many bytes.
     fn bytes(&self, text: usize) -> usize {
         let columns = self.columns.as_ref().map_or(0, |it| it.fields().len());
         text * 2 + (columns + self.parameters.len()) * COLUMN
@@ -110,7 +110,7 @@ impl QueryParser for Reader {
             _ => return Ok(Some(prepared)),
         };
         let given = |at: usize| types.get(at).cloned().flatten();
-        // A number with a point makes one of what it stands beside.
+        // A fractional parameter makes the expression around it fractional.
         let has_point = |at: usize| {
             let of =
                 given(at).filter(|it| [Type::FLOAT4, Type::FLOAT8, Type::NUMERIC].contains(it));
@@ -175,7 +175,7 @@ impl ExtendedQueryHandler for Handler {
         self.respond(client, &session, &prepared.command, how).await
     }
 
-    /// What is opened counts as its user's memory.
+    /// A prepared statement counts against its user's memory.
     async fn on_parse<C>(&self, client: &mut C, message: Parse) -> PgWireResult<()>
     where
         C: ClientInfo + ClientPortalStore + Sink<PgWireBackendMessage> + Unpin + Send + Sync,
@@ -196,7 +196,7 @@ impl ExtendedQueryHandler for Handler {
         Ok(())
     }
 
-    /// The same of a portal, which keeps its own values and nothing of what they came with.
+    /// So does a portal, which keeps only its values, not the message that carried them.
     async fn on_bind<C>(&self, client: &mut C, mut message: Bind) -> PgWireResult<()>
     where
         C: ClientInfo + ClientPortalStore + Sink<PgWireBackendMessage> + Unpin + Send + Sync,
@@ -264,7 +264,7 @@ impl ExtendedQueryHandler for Handler {
         Ok(())
     }
 
-    /// Rows are sent as they are made: pgwire's own way gathers as many as a client says it will take.
+    /// Rows are sent as they are produced: pgwire's default collects as many as the client requests.
     async fn on_execute<C>(&self, client: &mut C, message: Execute) -> PgWireResult<()>
     where
         C: ClientInfo + ClientPortalStore + Sink<PgWireBackendMessage> + Unpin + Send + Sync,
@@ -285,7 +285,7 @@ impl ExtendedQueryHandler for Handler {
             return Err(PgWireError::NotReadyForQuery);
         }
         client.set_state(PgWireConnectionState::QueryInProgress);
-        // No rows, or fewer, are all of them.
+        // A limit of zero or less means all rows.
         let most = usize::try_from(message.max_rows).unwrap_or(0);
         let state = portal.state();
         let mut state = state.lock().await;
@@ -335,7 +335,7 @@ impl ExtendedQueryHandler for Handler {
         C::Error: std::fmt::Debug,
         PgWireError: From<<C as Sink<PgWireBackendMessage>>::Error>,
     {
-        // A cursor that was declared is a portal of its name, to clients that ask for its columns.
+        // A declared cursor is also a portal of that name, for clients that ask for its columns.
         let session = session(self.service, client)?;
         let cursor = message.name.as_deref().and_then(|it| session.columns(it));
         match cursor {

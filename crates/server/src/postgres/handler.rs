@@ -1,7 +1,7 @@
-//! What a client is told of each command, and the simple protocol; the extended one is in [`super::extended`].
+//! The response to each command, and the simple protocol; the extended one is in [`super::extended`].
 //!
-//! Parameters are written into the statement before it is planned: a bound value is a literal like any other, and the
-//! same question in other words.
+//! Parameters are written into the statement before it is planned: a bound value is a literal like any other, and gives
+//! the same question.
 
 use std::sync::Arc;
 
@@ -37,7 +37,7 @@ use crate::service::rows::Rows;
 
 /// Answers the queries of every connection.
 pub struct Handler {
-    /// Who answers.
+    /// The service that answers.
     pub service: &'static Service,
     /// What reads the statements of the extended protocol.
     pub parser: Arc<Reader>,
@@ -49,7 +49,7 @@ impl Handler {
         Self { service, parser: Arc::new(Reader::new(service)) }
     }
 
-    /// Does one command and tells what the client is to read.
+    /// Executes one command and returns the response.
     pub async fn respond<C>(
         &self,
         client: &mut C,
@@ -179,7 +179,8 @@ impl Handler {
     }
 }
 
-/// Rows with signed numbers alone, since PostgreSQL has no others, and times as it writes them where they go out as text.
+/// Converts rows to signed numbers, since PostgreSQL has no others, and formats times as it does if they are sent as
+/// text.
 fn signed(
     rows: Rows,
     (schema, fields): (SchemaRef, Arc<Vec<FieldInfo>>),
@@ -227,7 +228,7 @@ fn with_times(batch: RecordBatch, fields: &[FieldInfo]) -> PgWireResult<RecordBa
 const STRICT: CastOptions<'static> =
     CastOptions { safe: false, format_options: arrow::util::display::FormatOptions::new() };
 
-/// Columns as PostgreSQL has them.
+/// Columns with PostgreSQL's types.
 pub fn signed_columns(schema: &SchemaRef) -> SchemaRef {
     let own =
         |it: &Field| it.clone().with_name(heading(it)).with_data_type(signed_type(it.data_type()));
@@ -262,13 +263,13 @@ pub fn fields<C: ClientInfo + ?Sized>(
 
 type Encoded = Box<dyn Iterator<Item = PgWireResult<DataRow>> + Send>;
 
-/// Rows, each written when the client takes it.
+/// Rows, each encoded when the client reads it.
 fn rows<C: ClientInfo + ?Sized>(
     client: &C,
     (found, described): (Rows, Option<&SchemaRef>),
     format: &Format,
 ) -> PgWireResult<QueryResponse> {
-    // As they were described, where they were: a client reads values as what it was told.
+    // Use the described types, if there are any: a client decodes values by the announced type.
     let own = signed_columns(&found.schema);
     let described = described.filter(|it| it.fields().len() == own.fields().len());
     let schema = described.cloned().unwrap_or(own);
@@ -317,7 +318,7 @@ pub fn show_columns(name: &str) -> SchemaRef {
     Arc::new(Schema::new(vec![Field::new(name, DataType::Utf8, false)]))
 }
 
-/// Has a transaction that failed go on where a command says so; the protocol's library knows no such way back.
+/// Resumes a failed transaction if a command requests it; the protocol library has no such transition.
 pub fn go_on<C: ClientInfo + ?Sized>(client: &mut C, command: &Command) {
     if *command == Command::RollbackTo && client.transaction_status() == TransactionStatus::Error {
         client.set_transaction_status(TransactionStatus::Transaction);
@@ -370,7 +371,7 @@ impl SimpleQueryHandler for Handler {
             };
             match done {
                 Ok(response) => responses.push(response),
-                // What came before is told; what comes after is not done.
+                // Earlier results are sent; later statements are not executed.
                 Err(cause) if responses.is_empty() => return Err(cause),
                 Err(cause) => {
                     responses.push(Response::Error(Box::new(cause.into())));

@@ -1,7 +1,7 @@
-//! Who leaves while being answered: what is computed for him ends.
+//! Detects clients that disconnect while they are being answered, so that their computation ends.
 //!
-//! A connection is not read while it is answered, so nobody there sees its end. The system tells the ends of all of them
-//! over one file. Source: epoll(7), `EPOLLRDHUP`.
+//! A connection is not read while it is answered, so its handler does not see it close. The system reports all
+//! disconnects through one file descriptor. Source: epoll(7), `EPOLLRDHUP`.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -14,10 +14,10 @@ use tokio::io::Interest;
 use tokio::io::unix::AsyncFd;
 use tokio_util::sync::CancellationToken;
 
-/// Ends that are heard of at a time.
+/// The number of disconnects that are read at a time.
 const AT_ONCE: usize = 64;
 
-/// The ends of the connections of a port.
+/// Watches the connections of a port for disconnects.
 pub struct Ends {
     told: AsyncFd<Told>,
     open: Mutex<Open>,
@@ -37,7 +37,7 @@ struct Open {
     all: BTreeMap<u64, CancellationToken>,
 }
 
-/// A connection whose end is told as long as this lives.
+/// A connection that is watched until this value is dropped.
 pub struct Watched {
     ends: Arc<Ends>,
     number: u64,
@@ -45,10 +45,10 @@ pub struct Watched {
 }
 
 impl Ends {
-    /// The ends of connections to come, heard of by the present runtime.
+    /// A watcher for future connections, on the current runtime.
     ///
     /// # Errors
-    /// The system's.
+    /// An I/O error.
     pub fn new() -> io::Result<Arc<Self>> {
         let told = Told(Epoll::new(EpollCreateFlags::EPOLL_CLOEXEC)?);
         #[expect(
@@ -90,7 +90,7 @@ impl Ends {
         drop(open);
         let mut end = EpollEvent::new(EpollFlags::EPOLLRDHUP | EpollFlags::EPOLLONESHOT, number);
         let all = &self.told.get_ref().0;
-        // One that is passed on was watched before its login.
+        // A relayed connection was already watched before its login.
         let added = match all.add(socket, end) {
             Err(Errno::EEXIST) => all.modify(socket, &mut end),
             added => added,
@@ -103,7 +103,7 @@ impl Ends {
 }
 
 impl Watched {
-    /// Until the client has left.
+    /// Completes when the client has left.
     pub async fn left(&self) {
         self.left.cancelled().await;
     }

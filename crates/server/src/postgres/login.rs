@@ -1,4 +1,4 @@
-//! Who connects: SCRAM-SHA-256, and SCRAM-SHA-256-PLUS where there is TLS.
+//! Authenticates connections with SCRAM-SHA-256, and with SCRAM-SHA-256-PLUS over TLS.
 //!
 //! An unknown user goes through the same exchange as a known one. Source: RFC 5802, RFC 7677; interfaces §8.
 
@@ -25,7 +25,7 @@ use crate::service::{self, Service};
 /// The accounts of the service, for one login.
 pub struct Accounts {
     service: &'static Service,
-    /// The salt that the client was told.
+    /// The salt that was sent to the client.
     salt: Mutex<Vec<u8>>,
 }
 
@@ -52,7 +52,7 @@ impl AuthSource for Accounts {
     }
 }
 
-/// What a client is told of the server when it has logged in.
+/// The server parameters that a client receives after its login.
 pub struct Parameters(pub &'static Service);
 
 impl ServerParameterProvider for Parameters {
@@ -85,7 +85,7 @@ impl ServerParameterProvider for Parameters {
 
 type Login = SASLAuthStartupHandler<Parameters>;
 
-/// The login of one connection: a channel is offered to be bound only where there is one.
+/// The login of one connection; channel binding is offered only over TLS.
 pub struct Startup {
     service: &'static Service,
     visitor: Visitor,
@@ -94,7 +94,7 @@ pub struct Startup {
     plain: Login,
     /// With it, where there is a certificate.
     bound: Option<Login>,
-    /// When a password began to be shown.
+    /// When the password exchange began.
     begun: Mutex<Option<Instant>>,
 }
 
@@ -135,7 +135,7 @@ impl StartupHandler for Startup {
 }
 
 impl Startup {
-    /// A login of somebody who came, without TLS and with it.
+    /// The login of a new connection, with and without TLS.
     pub fn new(
         service: &'static Service,
         visitor: Visitor,
@@ -145,7 +145,7 @@ impl Startup {
         Self { service, visitor, accounts, plain, bound, begun: Mutex::default() }
     }
 
-    /// Looks at the first message about a password, when whoever guesses has waited for it.
+    /// Checks the first password message, after any delay for failed logins.
     async fn checked(
         &self,
         name: &str,
@@ -170,21 +170,21 @@ impl Startup {
         Ok(PgWireFrontendMessage::PasswordMessageFamily(first))
     }
 
-    /// Gives a place to who has shown the password, if it is still the one whose salt was told.
+    /// Gives a slot to an authenticated user, if the password is still the one whose salt was sent.
     fn let_in<C: ClientInfo + ?Sized>(&self, client: &C, name: &str) -> PgWireResult<()> {
         let user = self.service.accounts().user(name);
         let user = user.map_err(|cause| wrong::of_ours(&of_access(cause)))?;
         if *self.accounts.salt.lock().unwrap_or_else(PoisonError::into_inner) != user.salt {
             return Err(PgWireError::InvalidPassword(name.to_owned()));
         }
-        // Whoever has no place is told so by the first statement, where every client reads it.
+        // A user without a slot gets the error at the first statement, where every client reads it.
         drop(self.service.let_in(&self.visitor, &user));
         client.session_extensions().insert(self.visitor.clone());
         client.session_extensions().insert(service::Login { user, questions: true, token: None });
         Ok(())
     }
 
-    /// Tells a refusal after a second, as on the other wires.
+    /// Sends a refusal after a second, as in the other protocols.
     async fn refuse(&self, name: &str, cause: PgWireError) -> PgWireResult<()> {
         let begun = *self.begun.lock().unwrap_or_else(PoisonError::into_inner);
         if matches!(cause, PgWireError::InvalidPassword(_)) {

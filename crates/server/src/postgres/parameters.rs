@@ -1,4 +1,4 @@
-//! Bound parameters: of what type they are, and how they are written into a statement.
+//! Bound parameters: their types, and how they are written into a statement.
 
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ use postgres_protocol::types;
 use query::elements;
 use tokio_postgres::fallible_iterator::FallibleIterator;
 
-/// 10,957 days: from 1970 to 2000, from when PostgreSQL counts.
+/// 10,957 days: from 1970 to 2000, PostgreSQL's epoch.
 const EPOCH: i32 = 10_957;
 
 /// The values of `$1`, `$2` and so on.
@@ -33,9 +33,9 @@ impl Values {
     /// Those that a client bound.
     ///
     /// # Errors
-    /// Bytes that are none of the type.
+    /// Bytes that are invalid for the type.
     pub fn of<S: Clone>(portal: &Portal<S>, types: &[Type]) -> PgWireResult<Self> {
-        // Lists in text come in every style of PostgreSQL's, and are read here; so are those of days and times.
+        // Text lists come in every style that PostgreSQL accepts, and are parsed here; so are lists of days and times.
         let lists: Vec<Option<ScalarValue>> = (0..portal.parameters.len())
             .map(|at| {
                 let of = portal.statement.parameter_types.get(at).cloned().flatten();
@@ -52,7 +52,7 @@ impl Values {
             .collect();
         let mut others = Portal::<()>::default();
         let mut given = portal.statement.parameter_types.clone();
-        // The library knows none of those that are read already.
+        // The library does not see the values that are already parsed.
         for (of, _) in given.iter_mut().zip(&lists).filter(|it| it.1.is_some()) {
             *of = Some(Type::TEXT);
         }

@@ -1,9 +1,11 @@
-//! Questions in a session of a user's own PostgreSQL: this server answers each, and PostgreSQL is given a statement that
-//! reads the answer in its place. Whatever else is said there, and what clients make of an answer, PostgreSQL does itself.
+//! Questions in a session of a user's own PostgreSQL. This server answers each question, and sends PostgreSQL a
+//! statement that reads the answer instead. PostgreSQL itself runs all other statements, and any computation on an
+//! answer.
 //!
-//! (1) A text that names a view of people, or a function of ours, is a question; it may stand in COPY, in a cursor or in CREATE TABLE.
-//! (2) A prepared one is described by a statement without rows, and asked when it is bound to its values. (3) What is refused
-//! becomes a name that PostgreSQL does not know, and its error ours. docs/decisions/0027.
+//! (1) A text that names a view of people, or one of our functions, is a question; it may occur in COPY, in a cursor or
+//! in CREATE TABLE. (2) A prepared question is described by a statement without rows, and asked when its values are
+//! bound. (3) A refused statement becomes a name that PostgreSQL does not know, and our error replaces PostgreSQL's.
+//! docs/decisions/0027.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -44,65 +46,65 @@ use crate::service::{Asker, Service};
 /// The prepared statement that reads the answer of the question that was bound last.
 const ANSWER: &str = "answer of quorate";
 
-/// What a name begins with that stands for an error of ours.
+/// The prefix of a name that represents one of our errors.
 pub const REFUSED: &str = "quorate refuses ";
 
-/// Where in the state of a session the text of the prepared statement stands that a message names, and behind it whether
-/// PostgreSQL refuses what the message makes.
+/// The position, in a session's state, of the text of the prepared statement that a message names. The next field says
+/// whether PostgreSQL refuses what the message creates.
 const STATEMENT: usize = 7;
 
-/// 50 MB: what an answer may be as text.
+/// 50 MB: the maximum size of an answer as text.
 const TEXT_MOST: usize = 50_000_000;
 
-/// What is said of a statement whose calculations cannot be told apart from its question, for PostgreSQL to do them.
+/// The message for a statement whose calculations cannot be separated from its question for PostgreSQL to run.
 const APART: &str = "calculations or numbers within a question that is written in this way: name the view in the FROM of the \
                      aggregate itself, and calculate around it, as in SELECT n * 2 FROM (SELECT COUNT(*) AS n FROM visit) AS answer";
 
-/// What asks in one session.
+/// Handles the questions of one session.
 pub struct Questions {
     service: &'static Service,
     session: Session,
-    /// By their names; PostgreSQL knows which of several it has under one.
+    /// By name; PostgreSQL knows which of several is current under one name.
     prepared: BTreeMap<String, Vec<Prepared>>,
     /// How many were prepared, or refused.
     number: u64,
-    /// Views of people whose names mean other tables in the session, where no schema stands before them.
+    /// Views of people whose unqualified names refer to other tables in the session.
     taken: Vec<String>,
 }
 
 /// A statement with questions in it.
 struct Asking {
-    /// All of it, and where in it what is asked stands.
+    /// The whole text, and the range of the question in it.
     text: String,
     place: Range<usize>,
-    /// Its questions and what PostgreSQL makes of their answers; nothing where all of it is one question.
+    /// Its questions and what PostgreSQL computes from their answers; `None` if all of it is one question.
     around: Option<Around>,
 }
 
-/// One that is prepared.
+/// A prepared question.
 struct Prepared {
-    /// What PostgreSQL has in its place.
+    /// The statement that PostgreSQL has in its place.
     text: String,
     asking: Asking,
-    /// The types that its client gave its parameters, and those that they have.
+    /// The parameter types that its client declared, and the actual ones.
     given: Vec<Option<Type>>,
     types: Vec<Option<Type>>,
     /// The columns of each answer.
     columns: Vec<SchemaRef>,
 }
 
-/// What PostgreSQL is told in place of a message.
+/// What is sent to PostgreSQL in place of a message.
 #[derive(Default)]
 pub struct Instead {
     /// Its messages.
     pub messages: BytesMut,
-    /// How many answers to them, that a statement is read or closed, are not for the client.
+    /// How many of their parse and close acknowledgements are hidden from the client.
     pub unheard: usize,
-    /// What the client is told beside the answer.
+    /// The notices for the client.
     pub notices: Vec<String>,
-    /// Names in them that PostgreSQL refuses, with what the client is told then.
+    /// Names in them that PostgreSQL rejects, each with the error that the client gets instead.
     pub refused: Vec<(String, ErrorInfo)>,
-    /// Whether the client has been told already that its text cannot be done.
+    /// Whether the client has already received an error for its text.
     pub is_over: bool,
     /// Their memory, until they are sent.
     held: Vec<Held>,
@@ -116,16 +118,16 @@ impl Questions {
         Self { service, session, prepared: BTreeMap::new(), number: 0, taken: Vec::new() }
     }
 
-    /// What PostgreSQL is told in place of a message whose question its client cancelled.
+    /// What is sent to PostgreSQL in place of a message whose question the client cancelled.
     ///
     /// # Errors
-    /// Bytes that are no message.
+    /// A malformed message.
     pub fn cancelled(&mut self, kind: u8, message: &Bytes) -> PgWireResult<Instead> {
         let mut instead = Instead::default();
         let cause = wrong::error(wrong::QUERY_CANCELED, "canceling statement due to user request");
         let text = self.refuse(cause, &mut instead);
         match kind {
-            // In a series that has failed already it is passed over.
+            // In a series that has already failed, it is skipped.
             b'Q' => {
                 frontend::parse("", &text, [], &mut instead.messages)?;
                 frontend::sync(&mut instead.messages);
@@ -142,10 +144,10 @@ impl Questions {
         Ok(instead)
     }
 
-    /// What PostgreSQL is told in place of a message of the client's; nothing when it is told the message.
+    /// What is sent to PostgreSQL in place of a client's message; `None` if the message is passed on unchanged.
     ///
     /// # Errors
-    /// Bytes that are no message.
+    /// A malformed message.
     pub async fn instead(
         &mut self,
         kind: u8,
@@ -153,11 +155,11 @@ impl Questions {
         database: &mut Database<'_>,
     ) -> PgWireResult<Option<Instead>> {
         if database.went_wrong() {
-            // Nobody says whether one without a name was read before that.
+            // It is unknown whether an unnamed statement was parsed before that.
             self.forget(Some(""));
         }
         match kind {
-            // In other encodings than ours PostgreSQL alone knows the letters; a view of people gives it an error.
+            // Only PostgreSQL can decode other encodings; reading a view of people gives an error there.
             b'Q' | b'P' if std::str::from_utf8(text_of(kind, message)).is_err() => Ok(None),
             b'Q' => {
                 let Query { query, .. } = read(message)?;
@@ -182,9 +184,9 @@ impl Questions {
         text: &str,
         database: &mut Database<'_>,
     ) -> PgWireResult<Option<Instead>> {
-        // What is no SQL PostgreSQL says in its own words.
+        // PostgreSQL reports invalid SQL with its own message.
         let Ok(statements) = split(text) else { return Ok(None) };
-        // One without a name ends with any text.
+        // Any simple query discards the unnamed statement.
         self.forget(Some(""));
         if let Some(cause) = statements.iter().find_map(|it| misspelt(it)) {
             let mut instead = Instead::default();
@@ -206,8 +208,8 @@ impl Questions {
         Ok(Some(instead))
     }
 
-    /// A text of several statements, each of which is done before the next question in it is asked: whoever fails before that is
-    /// charged for nothing.
+    /// A text of several statements, each of which is executed before the next question is asked: after a failure,
+    /// later questions are not charged.
     async fn series(
         &mut self,
         statements: Vec<String>,
@@ -221,7 +223,7 @@ impl Questions {
             return Ok(instead);
         }
         let others = statements.iter().filter(|it| !is_of_people(it));
-        // A remark at the end of one is none of the next.
+        // A comment at the end of one statement must not extend into the next.
         let others = others.map(String::as_str).collect::<Vec<_>>().join("\n;\n");
         let probe = (Probe::of_texts(&others)?, true);
         if database.state(&Names::Nothing, probe).await?.is_none() {
@@ -256,8 +258,8 @@ impl Questions {
         Ok(instead)
     }
 
-    /// What is done for the next question of a text, which may be all of it; nothing when its client has been told already that
-    /// something before it has failed, or that it cannot be done.
+    /// The messages for the next question of a text, which may be the whole text; `None` if the client has already
+    /// received an error for it or for an earlier statement.
     async fn next(
         &mut self,
         statement: &str,
@@ -273,7 +275,7 @@ impl Questions {
         let has_no_place = matches!(names, Names::Cursor(_, false)) && !is_in_transaction;
         let is_refused = has_no_place || is_refused(&state);
         match self.described(statement, &[]).await {
-            // In PostgreSQL's own words, and nobody is asked.
+            // PostgreSQL reports the error itself, and no question is asked.
             Ok((described, _)) if is_refused => return Ok(Some(described)),
             Ok((described, _)) => {
                 let probe = (Probe::of_text(&described)?, is_alone);
@@ -309,7 +311,7 @@ impl Questions {
         if !is_of_people(&query) {
             return Ok(None);
         }
-        // What failed before it in its series keeps it from being read.
+        // An earlier failure in its series prevents it from being parsed.
         let nothing = (Probe::default(), false);
         let Some(state) = database.state(&Names::Nothing, nothing).await? else { return Ok(None) };
         database.waits();
@@ -320,7 +322,7 @@ impl Questions {
         };
         let described = match described {
             Ok((text, prepared)) => {
-                // Its text stands there twice, and its columns.
+                // Its text is stored twice, plus its columns.
                 let bytes = 4 * (query.len() + text.len());
                 let opened = self.session.open(self.service, (Kind::Statement, &key), bytes);
                 opened.map(|()| (text, prepared))
@@ -345,7 +347,7 @@ impl Questions {
         Ok(Some(instead))
     }
 
-    /// A question that is bound to its values is asked; what PostgreSQL makes of the answer has them too.
+    /// Asks a question when its values are bound; the SQL that PostgreSQL runs over the answer gets them too.
     async fn bind(
         &mut self,
         mut message: Bind,
@@ -356,11 +358,11 @@ impl Questions {
             return Ok(None);
         }
         let portal = message.portal_name.clone().unwrap_or_default();
-        // What failed before it in its series keeps it from being done.
+        // An earlier failure in its series prevents it from being executed.
         let made = self.prepared.get(&name).and_then(|it| it.last());
         let made = made.map_or(Names::Nothing, |it| made_by(&it.asking.text));
         let names = Names::Prepared(name.clone(), portal, Box::new(made));
-        // Values and formats that PostgreSQL refuses it refuses in its own words, and nobody is asked.
+        // PostgreSQL itself reports the values and formats that it rejects, and no question is asked.
         let probe = (Probe::of_bound(&mut message)?, false);
         let Some(state) = database.state(&names, probe).await? else { return Ok(None) };
         if is_refused(&state) {
@@ -377,7 +379,7 @@ impl Questions {
         };
         let Some(own) = own else { return Ok(None) };
         let mut instead = Instead { unheard: 2, ..Instead::default() };
-        // Values that no question names are PostgreSQL's alone.
+        // Values that no question uses go only to PostgreSQL.
         let named = own.asking.named();
         let formats = message.parameter_format_codes.clone();
         let mut wanted = Bind::new(None, None, formats, Vec::new(), Vec::new());
@@ -411,7 +413,7 @@ impl Questions {
         }
     }
 
-    /// Asks as the session is set now, which PostgreSQL alone knows.
+    /// Adopts the session's current settings, which only PostgreSQL knows.
     fn take(&mut self, state: &[Option<String>]) -> PgWireResult<()> {
         let value = |at: usize| state.get(at).and_then(Option::as_deref).unwrap_or_default();
         for (at, name) in
@@ -429,7 +431,7 @@ impl Questions {
         Ok(())
     }
 
-    /// A name that PostgreSQL does not know in place of a statement, for an error of ours.
+    /// Replaces a statement with a name that PostgreSQL does not know, to carry one of our errors.
     fn refuse(&mut self, cause: PgWireError, instead: &mut Instead) -> String {
         self.number += 1;
         let name = format!("{REFUSED}{}", self.number);
@@ -438,7 +440,7 @@ impl Questions {
         text
     }
 
-    /// What a text asks, and what is made of that.
+    /// The questions of a text, and the SQL around them.
     fn asking(&self, text: &str) -> PgWireResult<Asking> {
         let text = &of_table(text);
         if let Some(name) = named_as_view(text) {
@@ -449,14 +451,14 @@ impl Questions {
         }
         let place = question_in(text).map_err(|cause| wrong::of_ours(&cause))?;
         let question = text.get(place.clone()).unwrap_or_default();
-        // What a question costs is of the statement as a whole.
+        // The cost of a question refers to the statement as a whole.
         let is_whole = calls_own(question);
         let intervals = self.session.asker().intervals;
         let around = if is_whole { None } else { Around::of(question, intervals) };
         Ok(Asking { text: text.to_owned(), place, around })
     }
 
-    /// Who asks a question of a statement: its answer has intervals where somebody reads them.
+    /// The caller of one question in a statement: its answer has intervals if they are read.
     fn asker(&self, question: &Question) -> Asker {
         Asker { intervals: question.has_edges, ..self.session.asker() }
     }
@@ -464,7 +466,7 @@ impl Questions {
     /// A statement without rows whose columns and parameters are those of a question.
     async fn described(&self, text: &str, oids: &[u32]) -> PgWireResult<(String, Prepared)> {
         let given: Vec<Option<Type>> = oids.iter().map(|it| Type::from_oid(*it)).collect();
-        // A number with a point makes one of what it stands beside.
+        // A fractional parameter makes the expression around it fractional.
         let has_point = |at: usize| {
             let of = given.get(at).cloned().flatten();
             let of = of.filter(|it| [Type::FLOAT4, Type::FLOAT8, Type::NUMERIC].contains(it));
@@ -502,7 +504,7 @@ impl Questions {
                 }
                 parameters
             }
-            // PostgreSQL may know what is made of the answers, and of which types values are there.
+            // PostgreSQL may be able to plan the SQL around the answers, and to infer the types of its values.
             Err(_) if asking.around.is_some() => {
                 is_known = false;
                 of_parts
@@ -519,7 +521,7 @@ impl Questions {
             }
         });
         let types = types.collect::<PgWireResult<Vec<Option<Type>>>>()?;
-        // Whatever does this, and is no answer, is an error; behind OFFSET nothing is computed of its NULLs beforehand.
+        // Executing this instead of an answer is an error; OFFSET prevents constant folding of its NULLs.
         let nobody = |it: &SchemaRef| {
             format!("SELECT * FROM ({}) AS nobody", nothing(it, "FROM people.rows() OFFSET 0"))
         };
@@ -538,7 +540,7 @@ impl Questions {
         if answered.is_ok() || asking.around.is_none() || is_asked {
             return answered;
         }
-        // What is refused is refused in the client's words, and not in ours.
+        // A refusal quotes the client's SQL, not our rewrite of it.
         asking.around = None;
         self.answered(&asking, &Values::none(), None, beside).await
     }
@@ -571,7 +573,7 @@ impl Questions {
                 return Err(wrong::error(wrong::FEATURE_NOT_SUPPORTED, APART));
             }
             Ok(asked) => asked,
-            // PostgreSQL may know what is made of the answers, as long as each question is one.
+            // PostgreSQL may be able to run the SQL around the answers, as long as each question is valid.
             Err(cause) if cause.kind() != engine::Kind::Budget && asking.around.is_some() => {
                 let all = questions.iter().map(|it| written(&it.text)).collect::<Result<_, _>>()?;
                 let asked = self.service.asks(&own, all).await;
@@ -624,7 +626,7 @@ impl Questions {
         let rows = told.rows.map(|it| it.map_err(|cause| wrong::of_ours(&cause)));
         let rows = rows.collect::<PgWireResult<Vec<RecordBatch>>>()?;
         let text = reading_of(columns.unwrap_or(&own), &rows)?;
-        // It is there as often as it is put into another text, and sent.
+        // It is in memory once for each time that it is copied into another text and sent.
         let held = self.service.limits.keep(asker.user.name.as_str(), 3 * text.len());
         beside.held.push(held.map_err(|cause| wrong::of_ours(&cause))?);
         Ok(text)
@@ -655,7 +657,7 @@ impl Asking {
         self.text.get(self.place.clone()).unwrap_or_default()
     }
 
-    /// The statement with a statement in the place of each answer.
+    /// The statement with each answer replaced by a statement.
     fn with(&self, answers: &[String]) -> String {
         let own = match &self.around {
             Some(around) => around.with(answers),
@@ -666,7 +668,7 @@ impl Asking {
     }
 }
 
-/// A statement with these columns and no rows, or none that anybody reads.
+/// A statement with these columns and no rows, or no rows that are read.
 fn nothing(columns: &SchemaRef, from: &str) -> String {
     let column =
         |it: &Arc<Field>| format!("NULL::{} AS {}", kind(it.data_type()).0, quoted(heading(it)));
@@ -674,7 +676,7 @@ fn nothing(columns: &SchemaRef, from: &str) -> String {
     format!("SELECT {} {from}", columns.join(", "))
 }
 
-/// The texts of a message, without the numbers of types behind them.
+/// The texts of a message, without the type OIDs after them.
 fn text_of(kind: u8, message: &Bytes) -> &[u8] {
     let body = message.get(5..).unwrap_or_default();
     let texts = if kind == b'P' { 2 } else { 1 };
@@ -682,16 +684,16 @@ fn text_of(kind: u8, message: &Bytes) -> &[u8] {
     body.get(..ends.take(texts).last().unwrap_or(body.len())).unwrap_or_default()
 }
 
-/// A message of a client's.
+/// Decodes a client's message.
 fn read<M: Message>(message: &Bytes) -> PgWireResult<M> {
     let context = DecodeContext::new(ProtocolVersion::PROTOCOL3_0);
-    // One that is shorter than what it says it holds is read past its end: that stops the reader.
+    // A message that is shorter than it declares is read past its end, which makes the decoder panic.
     let decode = || M::decode(&mut BytesMut::from(&message[..]), &context);
     let read = std::panic::catch_unwind(AssertUnwindSafe(decode)).unwrap_or(Ok(None))?;
     read.ok_or_else(|| wrong::fatal("08P01", "invalid message: it is truncated"))
 }
 
-/// Whether a statement calls a function of this server's, as `dp_budget()`.
+/// Whether a statement calls one of this server's functions, such as `dp_budget()`.
 fn calls_own(sql: &str) -> bool {
     let pieces = pieces(sql).unwrap_or_default();
     let own = pieces.iter().map(|it| &it.0).filter(|it| !matches!(it, Token::Whitespace(_)));
@@ -700,7 +702,7 @@ fn calls_own(sql: &str) -> bool {
     own.windows(2).any(|it| is_own(it[0]) && *it[1] == Token::LParen)
 }
 
-/// Whether a text has a name without a schema before it.
+/// Whether a text uses a name without a schema.
 fn names_plainly(text: &str, name: &str) -> bool {
     let Ok(pieces) = pieces(text) else { return false };
     let own = pieces.iter().map(|it| &it.0).filter(|it| !matches!(it, Token::Whitespace(_)));
@@ -709,7 +711,7 @@ fn names_plainly(text: &str, name: &str) -> bool {
     own.windows(2).any(|it| *it[0] != Token::Period && is_it(it[1]))
 }
 
-/// Whether PostgreSQL refuses what a message makes, whatever the question in it is answered with.
+/// Whether PostgreSQL refuses what a message creates, whatever the answer to its question is.
 fn is_refused(state: &[Option<String>]) -> bool {
     state.get(STATEMENT + 1).is_some_and(|it| it.as_deref() == Some("t"))
 }
@@ -721,7 +723,7 @@ fn takes_rows(text: &str) -> bool {
     words.first() == Some(&"copy") && words.windows(2).any(|it| *it == ["from", "stdin"])
 }
 
-/// What a statement makes that may be there already, or may not be made now.
+/// The object that a statement creates, which may already exist or may not be allowed now.
 fn made_by(text: &str) -> Names {
     let pieces = pieces(text).unwrap_or_default();
     let own = pieces.iter().map(|it| &it.0).filter(|it| !matches!(it, Token::Whitespace(_)));
@@ -767,7 +769,7 @@ fn named_as_view(text: &str) -> Option<String> {
     own.windows(4).find(is_given).and_then(|it| name(it[1]))
 }
 
-/// A text in which COPY is of a SELECT and of no table: only so it can be a question, or be told why it is none.
+/// Rewrites COPY of a table as COPY of a SELECT: only then can it be a question, or be refused with a reason.
 fn of_table(text: &str) -> String {
     match (command(text), pieces(text)) {
         (Ok(Command::Copy { sql, .. }), Ok(pieces)) => {
@@ -783,7 +785,7 @@ fn of_table(text: &str) -> String {
     }
 }
 
-/// Where the question of a statement stands: all of it, or what COPY, a cursor or a table is made of.
+/// The range of the question in a statement: all of it, or the query of a COPY, a cursor or a new table.
 ///
 /// # Errors
 /// As [`pieces`].
@@ -811,13 +813,13 @@ fn question_in(text: &str) -> engine::Result<Range<usize>> {
                 }
                 open == 0
             });
-            // Into files nobody writes: it is told before anybody is asked.
+            // Nobody may write to files: this is reported before any question is asked.
             let closing = closing.map(|it| it + 1).filter(|it| word(it + 2) == "STDOUT");
             let closing = closing.and_then(|it| own.get(it));
             own.get(2).zip(closing).map(|(first, last)| first.1.start..last.1.start)
         }
         "DECLARE" => after(&["FOR"]),
-        // Tables that stay are nobody's to make.
+        // Nobody may create permanent tables.
         "CREATE" if (1..4).any(|at| ["TEMP", "TEMPORARY"].contains(&word(at).as_str())) => {
             if (1..5).any(|at| word(at) == "TABLE") { after(&["AS"]) } else { None }
         }
@@ -855,13 +857,13 @@ fn reading_of(columns: &SchemaRef, rows: &[RecordBatch]) -> PgWireResult<String>
     Ok(format!("SELECT {names} FROM unnest({lists}) AS answer({named})"))
 }
 
-/// A type in PostgreSQL's words, and whether it is a list.
+/// The PostgreSQL name of a type, and whether it is a list.
 fn kind(of: &DataType) -> (String, bool) {
     match of {
         DataType::List(element) | DataType::LargeList(element) => {
             (format!("{}[]", sql_type(element.data_type())), true)
         }
-        // Of these two a session may have types of its own, which come first.
+        // A session may define its own types with these two names, which take precedence.
         of => match sql_type(of) {
             own @ ("text" | "date") => (format!("pg_catalog.{own}"), false),
             own => (own.to_owned(), false),
@@ -915,7 +917,7 @@ fn append(list: &mut String, value: Option<&str>) {
     list.push('"');
 }
 
-/// A text as a literal that no setting reads otherwise.
+/// A text as a literal whose meaning no setting changes.
 pub fn dollars(text: &str) -> String {
     let mut mark = "$quorate$".to_owned();
     while text.contains(&mark) {

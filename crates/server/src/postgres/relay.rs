@@ -1,8 +1,10 @@
-//! A session in the PostgreSQL of its user: what the client says is passed on, and what it is told comes back as it is.
+//! Relays a session to its user's PostgreSQL: the client's messages are passed on, and the responses come back
+//! unchanged.
 //!
-//! Of messages only kind and length are looked at, to know when a statement begins and ends; of a statement's text, which
-//! products it names, and where questions may be asked, whether it is one (`questions.rs`). Before each the login and the agreement are held against what they are by then, and what was published
-//! since is there. Source: PostgreSQL 16, chapter 55.
+//! The relay inspects only the kind and length of messages, to know when a statement begins and ends. In a statement's
+//! text it checks which products are named and, where questions are allowed, whether it is one (`questions.rs`). Before
+//! each statement it checks the login and the agreement again, and adds what was published since. Source: PostgreSQL
+//! 16, chapter 55.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::io;
@@ -38,50 +40,50 @@ use crate::limits::process::{comes_last, computed, end, yields};
 use crate::postmasters::{Kept, Postmaster};
 use crate::service::{Asker, Reader, Service};
 
-/// 100 ms: how often it is looked at what a statement takes.
+/// 100 ms: how often a statement's resource usage is checked.
 const LOOK: Duration = Duration::from_millis(100);
 
-/// 3 s: what a statement may keep its place for.
+/// 3 s: how long a statement may keep its slot.
 const PLACE: Duration = Duration::from_secs(3);
 
-/// 300 ms: what one may keep it for that computes nothing.
+/// 300 ms: how long a statement that computes nothing may keep it.
 const WAITING: Duration = Duration::from_millis(300);
 
-/// A minute of processor time, and 90 s without a word: what a statement may take.
+/// The limits for a statement: a minute of processor time, and 90 s without output.
 const COMPUTED: Duration = Duration::from_mins(1);
 const SILENT: Duration = Duration::from_secs(90);
 
 /// 5 s: for a statement that was cancelled to end.
 const ENDING: Duration = Duration::from_secs(5);
 
-/// A second: how often whoever takes a long answer is held against the accounts.
+/// A second: how often the reader of a long answer is checked against the accounts.
 const CHECK: Duration = Duration::from_secs(1);
 
-/// 1,000: remarks in one text.
+/// 1,000: the maximum number of comments in one text.
 const REMARKS: usize = 1_000;
 
 /// 64 kB: what is read at a time.
 const PIECE: usize = 64_000;
 
-/// Who reads, and where.
+/// The user and the database of a relayed session.
 pub struct Relay {
     service: &'static Service,
     asker: Asker,
     reader: Reader,
     postmaster: Kept,
-    /// The process that answers here, and what cancels its statements.
+    /// The backend process of the session, and its cancel key.
     process: (i32, i32),
     asked: Mutex<Asked>,
-    /// Wakes whoever tells the client something, to tell it a last word.
+    /// Wakes the task that writes to the client, to send a final message.
     ends: Notify,
-    /// Wakes whoever waits for the answer of a question that is cancelled.
+    /// Wakes the task that waits for the answer to a cancelled question.
     cancels: Notify,
 }
 
-/// What is asked now.
+/// The requests in progress.
 #[derive(Default)]
 struct Asked {
-    /// Series of messages that are whole and not answered to their end.
+    /// Complete series of messages that are not fully answered yet.
     whole: u32,
     /// Whether another has begun.
     begun: bool,
@@ -89,31 +91,31 @@ struct Asked {
     simple: bool,
     /// While there are any.
     busy: Option<Busy>,
-    /// What the client is to be told beside its answer.
+    /// The notices to send to the client with its answer.
     notices: BytesMut,
     last: Option<PgWireError>,
-    /// What the database has to say still of messages that it was given, where some of it is not for the client.
+    /// The replies that the database still owes, if some of them must be hidden from the client.
     replies: VecDeque<Reply>,
-    /// Series that the client has sent to their end, and those that were answered to it; the one in which something failed.
+    /// The series that the client has completely sent, those that were completely answered, and the one that failed.
     sent: u64,
     done: u64,
     failed: Option<u64>,
-    /// Those that are texts of which each statement is done by itself.
+    /// Those that are texts whose statements are executed one by one.
     texts: BTreeSet<u64>,
-    /// Names that the database will not know, and what the client is told then.
+    /// Names that the database will reject, each with the error that the client gets instead.
     refused: Vec<(String, ErrorInfo)>,
     /// What went wrong, and whether rows are copied into a table.
     state: State,
-    /// What this server itself asks of the database.
+    /// This server's own query to the database.
     own: Option<Own>,
 }
 
-/// What is known of a session by what the database says.
+/// The session's state, as the database's messages reveal it.
 #[derive(Default)]
 struct State {
-    /// How the client's transaction stands, as the database says: `T`, or `E` when it has failed; anything else for none.
+    /// The client's transaction status from the database: `T`, or `E` when it has failed; anything else for none.
     transaction: u8,
-    /// Whether anything did since that was asked last.
+    /// Whether anything failed since the last check.
     went_wrong: bool,
     /// Whether rows are copied into a table.
     copies: bool,
@@ -125,24 +127,24 @@ struct Own {
     begun: bool,
     /// Whether its series ends with it.
     is_alone: bool,
-    /// How many things are closed behind it still.
+    /// The number of close messages that follow it.
     closes: u8,
     row: Vec<Option<String>>,
     told: Option<oneshot::Sender<Option<Vec<Option<String>>>>>,
 }
 
-/// What the database says of a message.
+/// The database's reply to a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Reply {
-    /// That a statement is read, or something closed.
+    /// A statement was parsed, or something was closed.
     Done { is_told: bool },
-    /// That a series is answered to its end.
+    /// A series was completely answered.
     End,
-    /// That a statement of this server's own is read.
+    /// One of this server's own statements was parsed.
     Own,
 }
 
-/// What a session is in: asked of the database, which alone knows.
+/// The query for a session's state, which only the database knows.
 const STATE: &str = "SELECT pg_catalog.current_setting('quorate.purpose', true), \
      pg_catalog.current_setting('quorate.fresh', true), pg_catalog.current_setting('quorate.within', true), \
      pg_catalog.current_setting('quorate.intervals', true), pg_catalog.current_setting('statement_timeout'), \
@@ -151,7 +153,7 @@ const STATE: &str = "SELECT pg_catalog.current_setting('quorate.purpose', true),
      (SELECT pg_catalog.string_agg(v, ', ') FROM pg_catalog.unnest('{subscriber,visit,presence}'::pg_catalog.text[]) v \
       WHERE pg_catalog.to_regclass(v) IS DISTINCT FROM pg_catalog.to_regclass('protected.' || v))";
 
-/// What a message names or makes, whose state is asked for too.
+/// The object that a message names or creates, whose state is also queried.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Names {
     /// Nothing.
@@ -165,7 +167,8 @@ pub enum Names {
 }
 
 impl Names {
-    /// Two more columns: the text of the prepared statement; whether PostgreSQL refuses to make the rest, or passes over it.
+    /// Two more columns: the text of the prepared statement; whether PostgreSQL refuses to create the rest, or skips
+    /// it.
     fn asked(&self) -> String {
         let is_there = |name: &str| {
             format!(
@@ -191,29 +194,29 @@ impl Names {
     }
 }
 
-/// What is tried before anybody is asked: where the database refuses it, its client is told why.
+/// A dry run before any question is asked: if the database refuses it, the client gets the reason.
 #[derive(Default)]
 pub struct Probe {
     messages: BytesMut,
-    /// How many things are closed behind it.
+    /// The number of close messages that follow it.
     closes: u8,
 }
 
 impl Probe {
-    /// A statement is read and planned, and not done.
+    /// Parses and plans a statement without executing it.
     ///
     /// # Errors
-    /// A text with a letter that ends it.
+    /// A text that contains a NUL character.
     pub fn of_text(sql: &str) -> PgWireResult<Self> {
         let mut messages = BytesMut::new();
-        // Without a name nothing is left of it, also where it cannot be planned.
+        // An unnamed statement leaves nothing behind, even if it cannot be planned.
         frontend::parse("", sql, [], &mut messages)?;
         bind(("", ""), &mut messages)?;
         frontend::close(b'P', "", &mut messages)?;
         Ok(Self { messages, closes: 1 })
     }
 
-    /// A text of several statements is parsed as a whole, and nothing of it done.
+    /// Parses a text of several statements as a whole, without executing any.
     ///
     /// # Errors
     /// As [`Self::of_text`].
@@ -226,10 +229,10 @@ impl Probe {
         Ok(Self { messages, closes: 1 })
     }
 
-    /// A prepared statement takes its values, and is not done.
+    /// Binds a prepared statement to its values without executing it.
     ///
     /// # Errors
-    /// None that is known: it was read from a message.
+    /// None known: it was decoded from a message.
     pub fn of_bound(message: &mut Bind) -> PgWireResult<Self> {
         let mut messages = BytesMut::new();
         let portal = message.portal_name.replace(PROBE.to_owned());
@@ -247,7 +250,7 @@ pub fn bind((portal, statement): (&str, &str), into: &mut BytesMut) -> io::Resul
     bound.map_err(|_| io::Error::from(io::ErrorKind::InvalidInput))
 }
 
-/// The statement that asks for it, and a portal that is made to see whether it can be.
+/// The name of the statement that queries the state, and of a portal that is created as a test.
 const OWN: &str = "state of quorate";
 const PROBE: &str = "probe of quorate";
 
@@ -258,13 +261,13 @@ pub struct Database<'own> {
 }
 
 impl Database<'_> {
-    /// What the session is in, and how what a message names stands there; nothing when something failed before this in its series.
+    /// The session's state, and that of the object that a message names; `None` after an earlier failure in the series.
     ///
-    /// Where a `probe` is refused the client is told why, and there is nothing either. It may stand alone in its series, which has
-    /// ended then.
+    /// If a `probe` is refused, the client gets the reason and the result is also `None`. The probe may be alone in its
+    /// series, which has then ended.
     ///
     /// # Errors
-    /// The system's.
+    /// An I/O error.
     pub async fn state(
         &mut self,
         names: &Names,
@@ -298,25 +301,26 @@ impl Database<'_> {
         Ok(hears.await.unwrap_or_default())
     }
 
-    /// Has the series that begins be a text of which each statement is done by itself: its client hears of columns, rows and ends.
+    /// Marks the new series as a text whose statements are executed one by one: the client gets columns, rows and
+    /// completions.
     pub fn begins_text(&self) {
         let mut asked = self.relay.asked();
         let own = asked.sent;
         asked.texts.insert(own);
     }
 
-    /// Has what is there of a text done.
+    /// Executes the pending part of a text.
     ///
     /// # Errors
-    /// The system's.
+    /// An I/O error.
     pub async fn does(&mut self, instead: &mut Instead) -> io::Result<()> {
         self.relay.goes_on().await;
         self.relay.heeds(instead);
         self.says.write_all(&std::mem::take(&mut instead.messages)).await
     }
 
-    /// Notes that this server answers a question now: PostgreSQL computes nothing meanwhile, and has another turn for what it
-    /// makes of the answer.
+    /// Notes that this server is answering a question: PostgreSQL is idle meanwhile, and takes a new turn to compute
+    /// with the answer.
     pub fn waits(&self) {
         if let Some(busy) = &mut self.relay.asked().busy {
             busy.asks = true;
@@ -329,7 +333,7 @@ impl Database<'_> {
         self.relay.asked().state.transaction == b'T'
     }
 
-    /// Whether anything went wrong since this was asked last.
+    /// Whether anything failed since the last call.
     pub fn went_wrong(&self) -> bool {
         std::mem::take(&mut self.relay.asked().state.went_wrong)
     }
@@ -339,34 +343,34 @@ impl Database<'_> {
 struct Busy {
     turn: Turn,
     since: Instant,
-    /// When the database said something last.
+    /// When the database last sent something.
     spoke: Instant,
     checked: Instant,
     computed: Duration,
-    /// Its processor time when it was looked at last, and whether it waited then.
+    /// Its processor time at the last check, and whether it was waiting then.
     looked: Duration,
     is_beside: bool,
-    /// Whether it gave its place up since it waited.
+    /// Whether it has given up its slot because it was waiting.
     waited: bool,
     /// Whether this server answers a question for it.
     asks: bool,
     cancelled: Option<Instant>,
 }
 
-/// Who reads, and what asks for him where questions may be asked.
+/// The user, and the handler of the user's questions where they are allowed.
 pub type Who = (&'static Service, Asker, Option<Questions>);
 
-/// A session that has begun: what the client is to be told of it, and the stream to it.
+/// An open session: its start-up messages for the client, and the stream to it.
 pub struct Begun {
     stream: UnixStream,
     settings: BytesMut,
     process: (i32, i32),
 }
 
-/// Begins a session with what the client said when it came.
+/// Opens a session with the client's start-up parameters.
 ///
 /// # Errors
-/// The system's; what the database says against it is in the error.
+/// An I/O error, which includes the database's message if it refuses.
 pub async fn begin<'client>(
     socket: &Path,
     given: impl Iterator<Item = (&'client str, &'client str)>,
@@ -417,7 +421,7 @@ pub fn said(message: &Bytes) -> ErrorInfo {
 }
 
 impl Relay {
-    /// Passes everything on until the client leaves, or does what ends its connection, or the server stops.
+    /// Relays everything until the client leaves or causes a fatal error, or the server stops.
     pub async fn run(
         (service, asker, questions): Who,
         (postmaster, begun): (Kept, Begun),
@@ -444,7 +448,7 @@ impl Relay {
             return;
         }
         tokio::select! {
-            // Whoever has left wants nothing more.
+            // A client that has left needs nothing more.
             _ = relay.say(Messages::new(from_client, read), to_database, questions) => {}
             _ = relay.tell(Messages::new(from_database, BytesMut::new()), client, stopping) => {}
             () = relay.watch(cancels) => {}
@@ -456,7 +460,7 @@ impl Relay {
         self.asked.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Passes on what the client says.
+    /// Relays the client's messages.
     async fn say(
         &self,
         mut client: Messages<ReadHalf<MaybeTls>>,
@@ -478,14 +482,14 @@ impl Relay {
             if kind == b'X' {
                 break;
             }
-            // PostgreSQL reads remarks within remarks for minutes, and hears nobody meanwhile.
+            // PostgreSQL takes minutes to parse nested comments, and cannot be cancelled meanwhile.
             if matches!(kind, b'Q' | b'P')
                 && message.windows(2).filter(|it| *it == b"/*").count() > REMARKS
             {
                 let what = format!("a text has more than {REMARKS} remarks");
                 return self.end(wrong::fatal("54001", what)).await;
             }
-            // After an error in a series PostgreSQL passes over everything up to its end, also over a text.
+            // After an error, PostgreSQL skips everything up to the end of the series, even a simple query.
             if matches!(kind, b'Q' | b'F') && self.asked().begun {
                 let mut own = Database { relay: self, says: &mut database };
                 match own.state(&Names::Nothing, (Probe::default(), false)).await {
@@ -503,7 +507,7 @@ impl Relay {
                 Some(own) => {
                     match self.instead(own, (kind, &message), (&mut client, &mut database)).await {
                         Ok(instead) => instead,
-                        // Whoever has left is told nothing.
+                        // A client that has left gets no message.
                         Err(PgWireError::IoError(cause)) => return Err(cause),
                         Err(cause) => return self.end(cause).await,
                     }
@@ -511,20 +515,20 @@ impl Relay {
                 None => None,
             };
             let own = instead.as_ref().map(|it| &it.messages[..]);
-            // Nothing is left of a text whose client has been told that it cannot be done.
+            // Nothing remains of a text for which the client has already received an error.
             database.write_all(own.unwrap_or(&message)).await?;
         }
         Ok(())
     }
 
-    /// What the database is told in place of a message, where that asks people; notes what it will answer.
+    /// What is sent to the database in place of a message that contains a question; records the expected replies.
     async fn instead(
         &self,
         questions: &mut Questions,
         (kind, message): (u8, &Bytes),
         (client, says): (&mut Messages<ReadHalf<MaybeTls>>, &mut WriteHalf<UnixStream>),
     ) -> PgWireResult<Option<Instead>> {
-        // In a transaction that has failed nothing is done, and nothing is charged.
+        // In a failed transaction nothing is executed or charged.
         let has_failed = self.asked().state.transaction == b'E';
         let instead = if has_failed && matches!(kind, b'Q' | b'B') {
             None
@@ -553,7 +557,7 @@ impl Relay {
         Ok(instead)
     }
 
-    /// Notes what the client is to hear of messages that the database is given, and what not.
+    /// Records which replies to these messages the client is to receive.
     fn heeds(&self, instead: &mut Instead) {
         let mut asked = self.asked();
         let unheard = std::mem::take(&mut instead.unheard);
@@ -565,7 +569,7 @@ impl Relay {
         asked.refused.append(&mut instead.refused);
     }
 
-    /// What a question is answered with, if it is one; nothing when it is cancelled.
+    /// The answer to a message, if it is a question; `None` when it is cancelled.
     async fn answered_here(
         &self,
         questions: &mut Questions,
@@ -585,8 +589,8 @@ impl Relay {
         answered
     }
 
-    /// Waits until the database may compute what is made of a question, if one was answered here: nothing of that holds a turn any
-    /// more.
+    /// If a question was answered here, waits until the database may compute with the answer: the question no longer
+    /// holds a turn.
     async fn goes_on(&self) {
         if !self.asked().busy.as_ref().is_some_and(|it| it.asks) {
             return;
@@ -599,7 +603,7 @@ impl Relay {
         }
     }
 
-    /// Waits for the turn of a statement that begins; what was published by then, then.
+    /// Waits for the turn of a new statement, then adds what has been published by then.
     async fn begins(&self, kind: u8) -> Result<Option<Arc<Released>>> {
         if self.asked().busy.is_some() {
             if matches!(kind, b'Q' | b'E') {
@@ -633,7 +637,7 @@ impl Relay {
         Ok(Some(released))
     }
 
-    /// Whether something has failed in the series that the client is in: until its end nothing is done.
+    /// Whether the client's current series has failed: nothing is executed until it ends.
     fn has_failed(&self) -> bool {
         let asked = self.asked();
         asked.failed == Some(asked.sent)
@@ -643,7 +647,7 @@ impl Relay {
         u32::try_from(self.process.0).ok().and_then(computed).unwrap_or_default()
     }
 
-    /// Notes a message of the client's, and what is to be known before what it names is compared.
+    /// Records a client's message, and any warning about comparing months of the products that it names.
     fn hears(&self, kind: u8, message: &Bytes, released: Option<&Released>) {
         let mut asked = self.asked();
         match kind {
@@ -651,10 +655,11 @@ impl Relay {
                 (asked.simple, asked.begun) = (kind == b'Q', false);
                 asked.whole = asked.whole.saturating_add(1);
             }
-            // Rows that are copied into a table, to whose end nothing else is answered; whoever copies none says nothing by it.
+            // The end of a copy into a table, until which nothing else is answered; outside a copy these messages mean
+            // nothing.
             b'c' | b'f' if std::mem::take(&mut asked.state.copies) && !asked.simple => {
                 (asked.whole, asked.begun) = (0, true);
-                // PostgreSQL passes over ends of series while it copies.
+                // PostgreSQL ignores ends of series while it copies.
                 asked.replies.clear();
                 asked.sent = asked.done;
             }
@@ -669,7 +674,7 @@ impl Relay {
         }
     }
 
-    /// Passes on what the database answers, and has the last word where there is one.
+    /// Relays the database's responses, and sends the final message if there is one.
     async fn tell(
         &self,
         mut database: Messages<ReadHalf<UnixStream>>,
@@ -732,7 +737,7 @@ impl Relay {
         in_time(client.shutdown()).await
     }
 
-    /// Counts what became of a statement.
+    /// Counts the outcome of a statement.
     fn spoke(&self, kind: u8) {
         match kind {
             b'C' => self.service.metrics.passed(true),
@@ -751,7 +756,7 @@ impl Relay {
         }
     }
 
-    /// What of this server's own statement a message is the answer to, if it is.
+    /// The part of this server's own statement that a message answers, if any.
     fn is_own(&self, kind: u8) -> Option<u8> {
         let mut asked = self.asked();
         let asked = &mut *asked;
@@ -761,12 +766,12 @@ impl Relay {
             own.begun = true;
             return Some(kind);
         }
-        // Of a series before this one.
+        // It belongs to an earlier series.
         if kind == b'E' && !own.begun && asked.done < asked.sent {
             return None;
         }
         if kind == b'E' {
-            // Before it, or of the probe: the client is told.
+            // An error before the statement, or of the probe, goes to the client.
             asked.replies.retain(|it| *it != Reply::Own);
             drop(asked.own.take().and_then(|it| it.told).map(|it| it.send(None)));
             return None;
@@ -789,7 +794,7 @@ impl Relay {
         }
     }
 
-    /// Whether the client is to hear that a statement is read, or something closed: it may know nothing of it.
+    /// Whether the client is to receive a parse or close acknowledgement: it may not have sent the request.
     fn is_told(&self) -> bool {
         let mut asked = self.asked();
         match asked.replies.front() {
@@ -802,13 +807,13 @@ impl Relay {
         }
     }
 
-    /// Whether the database answers a text of which each statement is done by itself.
+    /// Whether the database answers a text whose statements are executed one by one.
     fn is_of_text(&self) -> bool {
         let asked = self.asked();
         asked.texts.contains(&asked.done)
     }
 
-    /// An error of ours in place of the database's, which does not know a name that stands for it.
+    /// Our error in place of the database's error about the unknown name that represents it.
     fn refused(&self, said: &Bytes) -> Option<Bytes> {
         let mut asked = self.asked();
         let text = String::from_utf8_lossy(said);
@@ -819,7 +824,7 @@ impl Relay {
         Some(told.freeze())
     }
 
-    /// Notes that a series was answered to its end, and how its transaction stands.
+    /// Records that a series was completely answered, and its transaction status.
     fn answered(&self, transaction: u8) {
         let mut asked = self.asked();
         asked.state.transaction = transaction;
@@ -827,7 +832,7 @@ impl Relay {
         asked.texts.remove(&own);
         asked.done = asked.done.saturating_add(1).min(asked.sent);
         asked.failed = None;
-        // What was skipped after an error is answered by nothing.
+        // Messages that were skipped after an error get no reply.
         while asked.replies.pop_front().is_some_and(|it| it != Reply::End) {}
         if asked.replies.is_empty() {
             asked.refused.clear();
@@ -840,7 +845,7 @@ impl Relay {
         }
     }
 
-    /// Has the client told a last word, as soon as it takes one.
+    /// Sends the client a final message as soon as it can receive one.
     async fn end(&self, last: PgWireError) -> io::Result<()> {
         self.asked().last = Some(last);
         self.ends.notify_one();
@@ -848,7 +853,7 @@ impl Relay {
         Ok(())
     }
 
-    /// Cancels what the client cancels, and ends what takes too much, until the connection has to end.
+    /// Forwards the client's cancel requests and ends statements that exceed a limit, until the connection has to end.
     async fn watch(&self, cancels: &ConnectionHandle) {
         let mut cancelled = cancels.start_query().await;
         loop {
@@ -856,7 +861,8 @@ impl Relay {
                 told = &mut cancelled => {
                     if told.is_ok() {
                         self.cancels.notify_waiters();
-                        // What does not hear it ends with its connection; what begins behind it is another.
+                        // A statement that ignores the request ends with its connection; one that begins later is not
+                        // affected.
                         if let Some(busy) = self.asked().busy.as_mut().filter(|it| !it.asks) {
                             busy.cancelled.get_or_insert_with(Instant::now);
                         }
@@ -871,7 +877,7 @@ impl Relay {
                         self.cancel().await;
                     }
                     Looked::Over(last) => {
-                        // Whoever has left says so by its error.
+                        // The error only means that the client has left.
                         drop(self.end(last).await);
                         return;
                     }
@@ -902,14 +908,14 @@ impl Relay {
             let is_over = cancelled.elapsed() > ENDING;
             return if is_over { Looked::Over(wrong::last(&spent())) } else { Looked::Well };
         }
-        // Who waits for a lock, a clock or its own client keeps nobody from anything.
+        // A statement that waits for a lock, a timer or its own client blocks nobody.
         let waits = now.saturating_sub(busy.looked) * 10 < LOOK;
         busy.looked = now;
         if busy.since.elapsed() >= WAITING && waits && !busy.is_beside {
             busy.turn.waits();
             busy.is_beside = true;
         }
-        // Whoever waited and computes now needs a place again.
+        // A statement that resumes computing needs a slot again.
         let is_new = std::mem::replace(&mut busy.waited, waits && busy.is_beside) && !waits;
         if is_new {
             busy.is_beside = false;
@@ -929,13 +935,13 @@ impl Relay {
         Looked::TooMuch(PgWireBackendMessage::NoticeResponse(notice.into()))
     }
 
-    /// Asks the database to end what is asked.
+    /// Asks the database to cancel the running statement.
     async fn cancel(&self) {
         let Some(postmaster) = self.postmaster.get() else { return };
         let mut request = BytesMut::new();
         frontend::cancel_request(self.process.0, self.process.1, &mut request);
         if let Ok(mut stream) = UnixStream::connect(postmaster.socket()).await {
-            // One that cannot be told has ended.
+            // If the request cannot be sent, the database has ended.
             drop(stream.write_all(&request).await);
             drop(stream.read(&mut [0]).await);
         }
@@ -944,7 +950,7 @@ impl Relay {
 
 impl Drop for Relay {
     fn drop(&mut self) {
-        // Nobody wants what is still computed; whoever is idle there leaves by itself.
+        // Nobody needs a running computation any more; an idle session ends by itself.
         if self.asked().busy.is_some() {
             end(u32::try_from(self.process.0).unwrap_or_default());
         }
@@ -964,7 +970,7 @@ fn values(row: &Bytes) -> Vec<Option<String>> {
     values
 }
 
-/// What is found of a statement.
+/// The result of checking a statement.
 enum Looked {
     /// It may go on.
     Well,
@@ -974,7 +980,7 @@ enum Looked {
     Over(PgWireError),
 }
 
-/// An error of the database; of a view of people, which are elsewhere, with the way there.
+/// An error of the database; if it concerns a view of people, with a hint on where to find those views.
 fn with_way(said: &Bytes) -> Bytes {
     let error = self::said(said);
     let is_view = |it: &&view::ViewSpec| error.message.contains(&format!("\"{}\"", it.name));
@@ -1001,12 +1007,12 @@ fn write(into: &mut BytesMut, message: &PgWireBackendMessage) {
     drop(message.encode(into));
 }
 
-/// Ends what waits for a client that takes nothing for a minute.
+/// Ends a write to a client that reads nothing for a minute.
 async fn in_time(written: impl Future<Output = io::Result<()>>) -> io::Result<()> {
     tokio::time::timeout(STALLED, written).await?
 }
 
-/// Messages of a stream, each with its kind and its length before it.
+/// The messages of a stream, each prefixed with its kind and length.
 pub struct Messages<S> {
     /// The stream.
     pub from: S,
@@ -1014,7 +1020,7 @@ pub struct Messages<S> {
 }
 
 impl<S: AsyncRead + Unpin> Messages<S> {
-    /// Those of a stream, of which something may be read already.
+    /// The messages of a stream, part of which may have been read already.
     pub const fn new(from: S, read: BytesMut) -> Self {
         Self { from, read }
     }
@@ -1044,7 +1050,7 @@ impl<S: AsyncRead + Unpin> Messages<S> {
         }
     }
 
-    /// Until whoever sends has left; little is read meanwhile.
+    /// Completes when the sender has left; reads little meanwhile.
     async fn left(&mut self) {
         while self.read.len() < SHORT {
             if !matches!(self.read().await, Ok(1..)) {

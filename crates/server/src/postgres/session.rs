@@ -1,4 +1,4 @@
-//! What one connection has of its own: who asks, its settings, and what it has open, in memory that counts as its user's.
+//! The state of one connection: its user, its settings, and its open objects, which count against the user's memory.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -20,34 +20,34 @@ use crate::pieces::pieces;
 use crate::service::rows::Rows;
 use crate::service::{Asker, Login, Reader, Service};
 
-/// 1,000 bytes: what a setting may be.
+/// 1,000 bytes: the maximum length of a setting's value.
 const VALUE_MOST: usize = 1_000;
 
-/// 256 bytes: what a cursor, a portal or a prepared statement may be called.
+/// 256 bytes: the maximum length of the name of a cursor, a portal or a prepared statement.
 const NAME_MOST: usize = 256;
 
 /// The state of a connection.
 pub struct Session {
     login: Login,
-    /// What is asked.
+    /// The database that is queried.
     pub database: Database,
-    /// What the client set when it came.
+    /// The client's start-up settings.
     given: BTreeMap<String, String>,
     settings: Mutex<BTreeMap<String, String>>,
-    /// What settings were before a transaction set them for itself.
+    /// The previous values of settings that a transaction has set locally.
     local: Mutex<BTreeMap<String, String>>,
-    /// What all were when the present transaction began.
+    /// All settings at the start of the current transaction.
     before: Mutex<Option<BTreeMap<String, String>>>,
     cursors: Mutex<BTreeMap<String, (Rows, bool)>>,
     open: Mutex<BTreeMap<(Kind, String), Open>>,
 }
 
-/// What the extended protocol has open by names.
+/// The kinds of named object in the extended protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
     /// A prepared statement.
     Statement,
-    /// One with its values, and its rows when they are asked for.
+    /// A statement with its values, and its rows once they are requested.
     Portal,
 }
 
@@ -57,7 +57,7 @@ struct Open {
     reader: Option<Reader>,
 }
 
-/// Other words for settings.
+/// Aliases of settings.
 const ALIASES: [(&str, &str); 3] = [
     ("time zone", "timezone"),
     ("transaction isolation level", "transaction_isolation"),
@@ -68,7 +68,7 @@ impl Session {
     /// The session of a client that has logged in.
     ///
     /// # Errors
-    /// A database that is not there, or a user who may not ask.
+    /// An unknown database, or a user who may not run statements.
     pub fn of<C: ClientInfo + ?Sized>(service: &'static Service, client: &C) -> PgWireResult<Self> {
         let of_client = |key: &str| client.metadata().get(key).cloned().unwrap_or_default();
         let database = database(client)?;
@@ -80,7 +80,7 @@ impl Session {
         let placed = visitor.log_in(&asker.user);
         placed.map_err(|cause| wrong::fatal("53300", cause.to_string()))?;
         let mut session = Self::new(&asker)?;
-        // Start-up options that are no settings are the client's own.
+        // Start-up options that are not settings are the client's own.
         let given: BTreeMap<&String, &String> = client.metadata().iter().collect();
         for (name, value) in given {
             match session.set(name, Some(value)) {
@@ -99,7 +99,7 @@ impl Session {
     /// The session of somebody, with nothing set.
     ///
     /// # Errors
-    /// None that is known: what is set is known.
+    /// None known: it sets only known settings.
     pub fn new(asker: &Asker) -> PgWireResult<Self> {
         let Asker { user, database, questions, token, .. } = asker.clone();
         let session = Self {
@@ -120,7 +120,7 @@ impl Session {
         Ok(session)
     }
 
-    /// Who asks, and what for.
+    /// The caller and the purpose.
     pub fn asker(&self) -> Asker {
         let purpose = self.setting("quorate.purpose").unwrap_or_default();
         let [fresh, intervals] =
@@ -129,10 +129,10 @@ impl Session {
         Asker { fresh, intervals, within, ..self.login.clone().asker(self.database, purpose) }
     }
 
-    /// Sets a setting, or back to what it is at first.
+    /// Sets a setting, or resets it to its default.
     ///
     /// # Errors
-    /// A setting that is not known, or a value that is none.
+    /// An unknown setting, or an invalid value.
     pub fn set(&self, name: &str, value: Option<&str>) -> PgWireResult<()> {
         let (name, first) = known(name)?;
         if value.is_some_and(|it| it.len() > VALUE_MOST) {
@@ -152,7 +152,7 @@ impl Session {
                 text.parse::<Within>().map_err(wrong)?;
                 text
             }
-            // A name without a schema would be another table: one is free, and one is charged.
+            // An unqualified name would refer to another table: one is free, and the other is charged.
             Some(text) if name == "search_path" && !self.is_own_path(text) => {
                 let what = "search_path cannot be changed here: write released.presence or protected.presence";
                 return Err(wrong::error(wrong::FEATURE_NOT_SUPPORTED, what));
@@ -164,7 +164,7 @@ impl Session {
         Ok(())
     }
 
-    /// Whether names without a schema mean the same under a path as under the one of the database.
+    /// Whether unqualified names resolve the same under this path as under the database's own.
     fn is_own_path(&self, text: &str) -> bool {
         let names = text.split(',').map(|it| it.trim().trim_matches(['"', '\'']).to_lowercase());
         let first =
@@ -172,7 +172,7 @@ impl Session {
         first.is_none_or(|it| it == self.database.default_schema())
     }
 
-    /// What a setting is.
+    /// The value of a setting.
     ///
     /// # Errors
     /// A setting that is not known.
@@ -206,7 +206,7 @@ impl Session {
         self.before.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert(settings);
     }
 
-    /// What was set for a transaction is as before, and whatever was set in it where it is not kept.
+    /// Restores the transaction's local settings, and all other settings that it changed unless it is kept.
     pub fn end_transaction(&self, is_kept: bool) {
         let before = self.before.lock().unwrap_or_else(PoisonError::into_inner).take();
         let local = std::mem::take(&mut *self.local.lock().unwrap_or_else(PoisonError::into_inner));
@@ -219,13 +219,13 @@ impl Session {
         }
     }
 
-    /// Settings are as the client came with them.
+    /// Restores the client's start-up settings.
     pub fn reset(&self) {
         let mut settings = self.settings.lock().unwrap_or_else(PoisonError::into_inner);
         settings.clone_from(&self.given);
     }
 
-    /// Forgets cursors, and settings but for those that the client came with.
+    /// Discards the cursors, and all settings except the client's start-up settings.
     pub fn forget(&self) {
         self.reset();
         self.close(None);
@@ -248,10 +248,10 @@ impl Session {
         cursors.get(name).map(|it| SchemaRef::clone(&it.0.schema))
     }
 
-    /// Takes rows of a cursor, all that are left without a number; whether they are sent in binary.
+    /// Fetches rows of a cursor (all remaining ones without a count), and returns whether they are sent in binary.
     ///
     /// # Errors
-    /// A cursor that is not open, or whose rows are this user's no more.
+    /// A cursor that is not open, or whose rows this user may no longer read.
     pub fn fetch(&self, name: &str, rows: Option<u64>) -> PgWireResult<(Rows, bool)> {
         let mut cursors = self.cursors.lock().unwrap_or_else(PoisonError::into_inner);
         let cursor = cursors.get_mut(name).ok_or_else(|| {
@@ -262,7 +262,7 @@ impl Session {
         Ok((rows, cursor.1))
     }
 
-    /// Keeps memory for what is opened, until it is closed or another is opened by its name.
+    /// Reserves memory for an object, until it is closed or replaced by another of the same name.
     ///
     /// # Errors
     /// A name that is too long; `F15` when there is no memory.
@@ -288,7 +288,7 @@ impl Session {
         }
     }
 
-    /// Refuses more rows of a portal to whom they were taken away from.
+    /// Refuses further rows of a portal to a user who has lost the right to them.
     ///
     /// # Errors
     /// As [`Reader::check`].
@@ -298,7 +298,7 @@ impl Session {
         reader.map_or(Ok(()), Reader::check).map_err(|cause| wrong::of_ours(&cause))
     }
 
-    /// Gives back the memory of what is closed: one by its name, or all of a kind; their names.
+    /// Releases the memory of closed objects, one by name or all of a kind, and returns their names.
     pub fn closed(&self, kind: Kind, name: Option<&str>) -> Vec<String> {
         let mut all = self.open.lock().unwrap_or_else(PoisonError::into_inner);
         let is_meant = |of: &(Kind, String)| of.0 == kind && name.is_none_or(|it| it == of.1);
@@ -335,10 +335,10 @@ fn check_name(name: &str) -> PgWireResult<()> {
     Err(wrong::error("42622", format!("a name has more than {NAME_MOST} bytes")))
 }
 
-/// The database that a client came for.
+/// The database that a client requested.
 ///
 /// # Errors
-/// One that is not there.
+/// An unknown database.
 pub fn database<C: ClientInfo + ?Sized>(client: &C) -> PgWireResult<Database> {
     match client.metadata().get(METADATA_DATABASE).map_or("", String::as_str) {
         "" | "quorate" => Ok(Database::Released),

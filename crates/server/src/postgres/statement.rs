@@ -1,7 +1,7 @@
-//! What a client sent: one text cut into statements, each read as far as the protocol needs.
+//! Splits a client's text into statements, and parses each as far as the protocol needs.
 //!
-//! A statement of the session (SET, BEGIN, a cursor) is done here; one that reads goes to the service in its own
-//! words. Source: interfaces §9.
+//! Session commands (SET, BEGIN, cursors) are executed here; a query goes to the service as written. Source:
+//! interfaces §9.
 
 use std::ops::Range;
 
@@ -19,13 +19,13 @@ use crate::pieces::pieces;
 /// One statement of a client.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
-    /// It reads.
+    /// A query.
     Read(String),
-    /// It is set, or reset without a value.
+    /// Sets a setting, or resets it without a value.
     Set { name: String, value: Option<String> },
-    /// It is set until the transaction ends.
+    /// Sets a setting until the transaction ends.
     SetLocal { name: String, value: Option<String> },
-    /// All are as the client came with them.
+    /// Restores the client's start-up settings.
     ResetAll,
     /// A setting is asked for; all of them without a name.
     Show(String),
@@ -33,11 +33,11 @@ pub enum Command {
     Begin,
     /// It ends; whether by COMMIT.
     End { commit: bool },
-    /// What changes nothing here: its name is its answer.
+    /// A command without effect here; the response is its name.
     Nothing(&'static str),
     /// Rows go out in bulk.
     Copy { sql: String, layout: Layout },
-    /// The transaction goes on from an earlier place, also when it has failed.
+    /// Rolls back to a savepoint, even if the transaction has failed.
     RollbackTo,
     /// A cursor is opened over what is read.
     Declare { name: String, is_binary: bool, sql: String },
@@ -52,22 +52,22 @@ pub enum Command {
 }
 
 impl Command {
-    /// Whether rows go out for it, one by one.
+    /// Whether it returns rows, one by one.
     pub const fn has_rows(&self) -> bool {
         matches!(self, Self::Read(_) | Self::Show(_) | Self::Fetch { .. })
     }
 }
 
-/// Why a text is no statement of a client's.
+/// Why a text is not an acceptable statement.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wrong {
-    /// It is no SQL.
+    /// It is not valid SQL.
     Syntax(String),
-    /// It is known, and not done here.
+    /// It is recognised, but not supported here.
     Unsupported(String),
 }
 
-/// Cuts a text into its statements, each in its own words.
+/// Splits a text into its statements, each as written.
 ///
 /// # Errors
 /// As [`pieces`]: `Q02` for a text with an open quote, `Q15` for one that is too long.
@@ -76,7 +76,7 @@ pub fn split(text: &str) -> engine::Result<Vec<String>> {
     let ends = pieces.iter().filter(|it| it.0 == Token::SemiColon).map(|it| it.1.clone());
     let (mut statements, mut from) = (Vec::new(), 0);
     for end in ends.chain(std::iter::once(text.len()..text.len())) {
-        // A remark alone is none: programs ask by one whether the server is there.
+        // A comment alone is not a statement: programs send one to check that the server is alive.
         let own = |it: &&(Token, Range<usize>)| it.1.start >= from && it.1.end <= end.start;
         if pieces.iter().filter(own).any(|it| !matches!(it.0, Token::Whitespace(_))) {
             statements.push(text.get(from..end.start).unwrap_or_default().trim().to_owned());
@@ -96,7 +96,7 @@ pub fn command(text: &str) -> Result<Command, Wrong> {
     }
     let statement = match read(text) {
         Ok(mut statements) if statements.len() == 1 => statements.remove(0),
-        // The planner says in its own words what is wrong with it.
+        // The planner reports the error with its own message.
         Ok(_) | Err(_) => return Ok(unread(text)),
     };
     of_statement(statement, text)
@@ -107,7 +107,7 @@ pub fn unread(text: &str) -> Command {
     Command::Read(text.to_owned())
 }
 
-/// What is known by its first words: forms that the parser does not read, or that mean the same whatever follows.
+/// Recognises commands by their first words: forms that the parser rejects, or that mean the same whatever follows.
 fn by_words(text: &str) -> Option<Command> {
     let lower = text.to_ascii_lowercase();
     let words: Vec<&str> = lower.split_whitespace().collect();

@@ -1,4 +1,4 @@
-//! From a statement to its rows: what is paid for goes on when nobody waits for it, what is free ends.
+//! From a statement to its rows. If the client stops waiting, the paid part continues and the free part ends.
 
 use std::sync::Arc;
 use std::time::Instant;
@@ -13,22 +13,22 @@ use super::{Asker, Checked, Service, stopped};
 use crate::limits::{Held, Turn};
 use crate::workers::Task;
 
-/// The rows of a statement, and what is told beside them.
+/// The rows of a statement, and their notices.
 pub struct Told {
     /// Its columns.
     pub schema: SchemaRef,
     /// Its rows.
     pub rows: Vec<RecordBatch>,
-    /// What it cost, and what is hidden.
+    /// Notices about its cost and its suppressed groups.
     pub notices: Vec<String>,
     /// Whether anything was charged for it now.
     pub charged: bool,
-    /// The memory of its rows: to be kept until they are taken.
+    /// The memory of its rows, reserved until they are read.
     pub held: Held,
 }
 
 impl Service {
-    /// Answers a statement that is not of the catalog, in its turn; a fresh answer, or a failure, at a tick.
+    /// Answers a statement other than a catalog query, in its turn. A fresh answer, or a failure, is delayed to a tick.
     pub(super) async fn answer(
         &'static self,
         asker: Asker,
@@ -37,7 +37,7 @@ impl Service {
     ) -> Result<Told> {
         let begun = Instant::now();
         let Checked { asker, partner, parsed } = self.plan(asker, &sql).await?;
-        // Whoever leaves before the count begins has asked nothing.
+        // A client that leaves before the count begins has asked nothing.
         if let Err(cause) = self.rehearsed(&asker, &partner, &parsed).await {
             if cause.kind() == Kind::Fault {
                 self.paced(begun).await;
@@ -48,8 +48,8 @@ impl Service {
         let user = asker.user.name.to_string();
         let turn = Arc::new(turn);
         let kept = Arc::clone(&turn);
-        // It goes on when nobody waits for it any more, and gives its turn back at a tick: whoever cancels neither has
-        // more than his turns at work nor sees when a count ended.
+        // The task continues if nobody waits for it, and releases its turn at a tick: a user who cancels can neither
+        // exceed the limit on turns nor see when a count ended.
         let paying = tokio::spawn(async move {
             let (at_ticks, paid) = self.pay(asker, partner, parsed).await;
             if at_ticks {
@@ -115,7 +115,7 @@ impl Service {
     }
 }
 
-/// What is told beside an answer: its cost, and what is hidden, which tells of all places.
+/// The notices for an answer: its cost, and its suppressed groups, which reveal something about all places.
 fn notice(paid: &Paid, confined: bool) -> String {
     let cost = match paid.charged {
         Budget::ZERO => {

@@ -1,4 +1,4 @@
-//! What the operator watches: whether answers can be given, and how the service fares.
+//! Monitoring for the operator: readiness and metrics.
 
 use std::time::Instant;
 
@@ -10,13 +10,13 @@ use query::Database;
 use super::{CATALOG_AGE, Service};
 
 impl Service {
-    /// Whether everything is there that answers are made from (vault, ledger, releases, answers, accounts), and the
-    /// trail can be written.
+    /// Whether all inputs of answers are available (vault, ledger, releases, answers, accounts), and the audit log is
+    /// writable.
     ///
     /// # Errors
-    /// A fault that says what cannot.
+    /// A fault that names what is unavailable.
     pub async fn ready(&'static self) -> Result<()> {
-        // Anybody may ask, so it is looked at no more often than a catalog is.
+        // Anybody may call this, so the check is cached as long as a catalog is.
         let mut seen = self.ready.lock().await;
         if seen.is_none_or(|it| it.elapsed() > CATALOG_AGE) {
             self.in_session(Database::Released, Partner::nobody(), |_| {
@@ -29,7 +29,7 @@ impl Service {
         Ok(())
     }
 
-    /// What the operator watches, as OpenMetrics text.
+    /// The operator's metrics, as OpenMetrics text.
     ///
     /// # Errors
     /// `F10` when the vault is damaged.

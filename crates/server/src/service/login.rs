@@ -1,7 +1,7 @@
-//! Logins, of every wire: who is let in, who guesses, and what ends a login.
+//! Logins for all protocols: authentication, failed attempts, and what ends a login.
 //!
-//! A login is good as long as the password or the token that was shown is: it is held against the accounts at each
-//! statement, and while an answer is taken. Source: interfaces §8; RFC 7617, RFC 6750.
+//! A login is valid as long as its password or token is. It is checked against the accounts at each statement, and
+//! while an answer is read. Source: interfaces §8; RFC 7617, RFC 6750.
 
 use std::sync::PoisonError;
 use std::time::Duration;
@@ -18,26 +18,26 @@ use crate::agreed::Agreed;
 use crate::basic::{Credentials, credentials};
 use crate::limits::places::{TooMany, Visitor};
 
-/// 1 s: what a refused password is told after.
+/// 1 s: the delay before a wrong password is refused.
 const REFUSAL: Duration = Duration::from_secs(1);
 
-/// Somebody who is let in.
+/// An authenticated user.
 #[derive(Clone, Debug)]
 pub struct Login {
-    /// Who.
+    /// The user.
     pub user: User,
-    /// Whether this login is for charged questions at all.
+    /// Whether this login may ask charged questions at all.
     pub questions: bool,
-    /// The id of the token that was shown; none for a password.
+    /// The id of the token that was presented; `None` for a password.
     pub token: Option<String>,
 }
 
-/// Why somebody is not let in.
+/// Why a login is refused.
 #[derive(Debug)]
 pub enum Refused {
     /// The name, the password or the token is wrong; nobody learns which.
     Wrong,
-    /// There is no place for one more.
+    /// No connection slot is free.
     TooMany(TooMany),
     /// A rule, or a fault.
     Error(Error),
@@ -50,7 +50,7 @@ impl From<Error> for Refused {
 }
 
 impl Login {
-    /// Who asks, of which database and what for.
+    /// The caller, the database and the purpose.
     pub fn asker(self, database: Database, purpose: String) -> Asker {
         let Self { user, questions, token } = self;
         let (fresh, intervals, within) = (false, false, None);
@@ -59,10 +59,10 @@ impl Login {
 }
 
 impl Service {
-    /// The user called `name`, who has shown the password, if statements are for that user at all.
+    /// The user called `name`, who has presented the password, if that user may run statements at all.
     ///
     /// # Errors
-    /// `A08` when they are not; a fault when accounts cannot be read.
+    /// `A08` if the user may not; a fault when accounts cannot be read.
     pub fn user(&self, name: &str) -> Result<User> {
         let user = self.accounts.user(name).map_err(of_access)?;
         if user.disabled.is_some() {
@@ -73,7 +73,7 @@ impl Service {
         Ok(user)
     }
 
-    /// Whom a header `authorization` lets in: Basic or Bearer.
+    /// Authenticates the header `authorization`: Basic or Bearer.
     ///
     /// # Errors
     /// [`Refused`].
@@ -93,7 +93,7 @@ impl Service {
             None
         };
         let Some(bearer) = bearer else {
-            // Of 256 random bits nobody guesses any: it is an old one, and told at once.
+            // Nobody guesses 256 random bits: this is an old token, so it is refused at once.
             self.refused(from, "");
             return Err(Refused::Wrong);
         };
@@ -116,7 +116,8 @@ impl Service {
             if let Some(user) = self.accounts.check_again(&name, &password).map_err(of_access)? {
                 Some(user)
             } else {
-                // A check is work for a core: no more at a time than leave one for others, whoever waits for them.
+                // A check occupies a core: limit concurrent checks so that one stays free, whether or not their clients
+                // still wait.
                 let turn = std::sync::Arc::clone(&self.logins).acquire_owned().await;
                 let own = name.clone();
                 let checked = tokio::task::spawn_blocking(move || {
@@ -135,7 +136,7 @@ impl Service {
         Ok(Login { user, questions: true, token: None })
     }
 
-    /// Somebody has logged in, and has a place from now on.
+    /// Records a successful login, and gives it a connection slot.
     ///
     /// # Errors
     /// [`Refused::TooMany`] when there is none.
@@ -146,13 +147,13 @@ impl Service {
         placed.map_err(Refused::TooMany)
     }
 
-    /// Somebody is not let in by this name, and is told so a second after the login began.
+    /// Refuses a login under this name, a second after it began.
     pub async fn turn_away(&self, from: &Visitor, name: &str, begun: Instant) {
         self.refused(from, name);
         tokio::time::sleep_until(begun + REFUSAL).await;
     }
 
-    /// Counts and notes a login that was refused; of a name that is no user's nothing is noted: it may be a secret.
+    /// Counts and logs a refused login. A name that belongs to no user is not logged: it may be a secret.
     pub fn refused(&self, from: &Visitor, name: &str) {
         from.speaks(false);
         self.metrics.logins_refused.inc();
@@ -160,12 +161,12 @@ impl Service {
         self.note(false, from, user.as_ref().map(|it| it.name.as_str()));
     }
 
-    /// Notes in the trail who came in, or did not.
+    /// Records an accepted or refused login in the audit log.
     fn note(&self, accepted: bool, from: &Visitor, user: Option<&str>) {
         told_of_trail(self.accounts.trail().login(accepted, user, Some(from.address())));
     }
 
-    /// Who asks, as accounts have it now: what was taken away since is away.
+    /// The caller according to the current accounts: rights that were revoked since no longer apply.
     ///
     /// # Errors
     /// `A08` when the login has ended; a fault when accounts cannot be read.
@@ -185,7 +186,7 @@ impl Service {
         Ok(Asker { user, ..asker.clone() })
     }
 
-    /// What the partner of a user agreed to, and whether that holds today; none where nothing was.
+    /// The agreement of a user's partner, and whether it is valid today; `None` if there is none.
     fn agreed(&self, user: &User) -> Agreed {
         let partner = user.partner.as_ref()?.as_str();
         let agreement = self.agreements.get(partner).ok();
@@ -194,8 +195,8 @@ impl Service {
             seen.insert(partner.to_owned(), agreement.clone())
         };
         if before.as_ref() != Some(&agreement) {
-            // Whatever somebody was let read, or kept from, stands in the trail, however short it held. One that cannot be
-            // written is told by `/readyz`.
+            // Every rule that granted or denied access is in the audit log, however briefly it applied. `/readyz`
+            // reports a log that cannot be written.
             drop(self.accounts.trail().look_again());
         }
         let agreement = agreement?;
@@ -203,13 +204,13 @@ impl Service {
         Some((agreement, holds))
     }
 
-    /// Whoever asks, as a reader of what the answer will be.
+    /// The caller, as the reader of the coming answer.
     pub fn reader(&'static self, asker: &Asker) -> Reader {
         Reader { service: self, asker: asker.clone(), agreed: self.agreed(&asker.user) }
     }
 }
 
-/// Somebody who takes an answer part by part, under what was agreed when it was asked for.
+/// A user who reads an answer in parts, under the agreement that applied when it was requested.
 #[derive(Clone)]
 pub struct Reader {
     service: &'static Service,
@@ -218,16 +219,16 @@ pub struct Reader {
 }
 
 impl Reader {
-    /// Under what it reads.
+    /// The agreement that it reads under.
     #[must_use]
     pub const fn agreed(&self) -> &Agreed {
         &self.agreed
     }
 
-    /// Refuses the next part to whom it was taken away from.
+    /// Refuses the next part to a user who has lost the right to it.
     ///
     /// # Errors
-    /// `A08` when the login has ended, `A07` when the agreement is another; a fault when accounts cannot be read.
+    /// `A08` when the login has ended, `A07` when the agreement has changed; a fault when accounts cannot be read.
     pub fn check(&self) -> Result<()> {
         let asker = self.service.still(&self.asker)?;
         if asker.user.partner == self.asker.user.partner

@@ -1,4 +1,4 @@
-//! The files of releases, for whom the agreement names them.
+//! Serves the files of releases to users whose agreement covers them.
 
 use std::path::PathBuf;
 
@@ -56,10 +56,10 @@ impl Service {
         listed.await.map_err(|_| stopped())?
     }
 
-    /// The names of a release's files, once all are as they were published.
+    /// The names of a release's files, after verifying that all are unchanged since publication.
     ///
     /// # Errors
-    /// `F08` when one is not; a fault when one cannot be read.
+    /// `F08` when one has changed; a fault when one cannot be read.
     pub async fn files(&'static self, release: &str) -> Result<Vec<String>> {
         let release = release.to_owned();
         let looked = tokio::task::spawn_blocking(move || {
@@ -69,7 +69,7 @@ impl Service {
         looked.await.map_err(|_| stopped())?
     }
 
-    /// The names of the files that a release's manifest has, and its own; none where that cannot be read.
+    /// The names of the files in a release's manifest, and of the manifest itself; empty if it cannot be read.
     #[must_use]
     pub fn files_of(&self, release: &str) -> Vec<String> {
         let Ok(text) = std::fs::read(self.releases_dir().join(release).join(MANIFEST)) else {

@@ -13,16 +13,16 @@ use crate::limits::Held;
 /// Rows that are written at a time.
 const PART: usize = 8_192;
 
-/// An answer that is about to be taken.
+/// An answer that is about to be read.
 pub struct Answer {
     /// Its rows.
     pub rows: Rows,
-    /// What it cost, and what is hidden.
+    /// Notices about its cost and its suppressed groups.
     pub notices: Vec<String>,
 }
 
 impl Answer {
-    /// What was told to a reader.
+    /// Prepares an answer for a reader.
     pub fn new(told: Told, reader: Reader) -> Self {
         let Told { schema, rows, notices, held, .. } = told;
         let schema = rows.first().map_or(schema, RecordBatch::schema);
@@ -30,7 +30,7 @@ impl Answer {
     }
 }
 
-/// Rows that are left to be taken, and their memory until the last of them is.
+/// The unread rows, and their memory until the last one is read.
 pub struct Rows {
     /// Their columns.
     pub schema: SchemaRef,
@@ -45,7 +45,7 @@ impl Rows {
         self.left.iter().all(|it| it.num_rows() == 0)
     }
 
-    /// The first so many of them, to be taken by themselves.
+    /// Splits off this many rows from the front, to be read separately.
     ///
     /// # Errors
     /// As [`Reader::check`].
@@ -76,7 +76,7 @@ fn first(batches: &mut VecDeque<RecordBatch>, most: usize) -> VecDeque<RecordBat
 impl Iterator for Rows {
     type Item = Result<RecordBatch>;
 
-    /// The next part; the last is what ended them, if anything did.
+    /// The next part; the last item is the error that ended the rows, if there was one.
     fn next(&mut self) -> Option<Result<RecordBatch>> {
         let batch = self.left.pop_front()?;
         if let Err(cause) = self.reader.check() {

@@ -1,4 +1,4 @@
-//! When the end of something may be seen whose time hangs on rows: at ticks, so that it tells little of them.
+//! Quantises response times that depend on rows to ticks, so that they reveal little about the rows.
 //!
 //! Source: privacy model §12 (timing).
 
@@ -6,23 +6,23 @@ use std::time::{Duration, Instant};
 
 use super::Service;
 
-/// 250 ms: counts are charged, and fresh answers and failures of them told, at multiples of it.
+/// 250 ms: charges for counts, fresh answers and their failures are quantised to multiples of this.
 const TICK: Duration = Duration::from_millis(250);
 
-/// The next tick of what began then.
+/// The next tick of an operation that started at `begun`.
 fn next(begun: Instant, now: Instant) -> Instant {
     let ticks = now.saturating_duration_since(begun).as_nanos() / TICK.as_nanos() + 1;
     begun + TICK.saturating_mul(u32::try_from(ticks).unwrap_or(u32::MAX))
 }
 
-/// Waits until the next tick of what began then: how a server or a command has its [`Run`](engine::run::Run) paced.
+/// Waits until the next tick after the start: a server or a command paces its [`Run`](engine::run::Run) with this.
 pub fn pace(begun: Instant) {
     let now = Instant::now();
     std::thread::sleep(next(begun, now).saturating_duration_since(now));
 }
 
 impl Service {
-    /// Waits until the end of what began then may be seen.
+    /// Waits until the end of an operation that started at `begun` may become visible.
     pub(super) async fn paced(&'static self, begun: Instant) {
         drop(tokio::task::spawn_blocking(move || (self.run.pace)(begun)).await);
     }

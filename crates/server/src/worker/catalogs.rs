@@ -1,4 +1,4 @@
-//! The catalogs of a worker, one for each database: what client programs look around in.
+//! The catalogs of a worker, one for each database, which client programs browse.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +23,7 @@ pub struct Catalogs {
 }
 
 impl Catalogs {
-    /// Catalogs that show nothing yet.
+    /// Empty catalogs.
     ///
     /// # Errors
     /// A fault when they cannot be set up.
@@ -51,10 +51,10 @@ impl Catalogs {
         runtime.block_on(catalog.describe(&asked.sql, &asked.around))
     }
 
-    /// The rows of a statement, as they are made; their columns at the end.
+    /// The rows of a statement as they are produced; returns their schema at the end.
     ///
     /// # Errors
-    /// `Q…` for what is not understood, `F15` for what takes too much.
+    /// `Q…` for what is not understood, `F15` for exceeding a limit.
     pub fn read(
         &mut self,
         asked: &OfCatalog,
@@ -65,7 +65,7 @@ impl Catalogs {
         runtime.block_on(catalog.read(&asked.sql, &asked.around, take))
     }
 
-    /// The catalog that is asked, which shows what it is to show.
+    /// The requested catalog, updated to the requested contents.
     fn showing(
         &mut self,
         asked: &OfCatalog,

@@ -1,7 +1,7 @@
-//! What a server and its workers say to each other: frames of a length and so many bytes.
+//! The protocol between a server and its workers: length-prefixed frames.
 //!
-//! A request is a head, then tables that the worker does not have, then answers. A reply is parts of Arrow streams, and
-//! at its end that it is done, or what is refused.
+//! A request is a head, then the tables that the worker lacks, then answers. A reply is a sequence of Arrow stream
+//! parts that ends with success or a refusal.
 
 use std::collections::BTreeMap;
 use std::io::{ErrorKind, Read, Write};
@@ -18,7 +18,7 @@ use serde_json::Value;
 
 use crate::catalog::{SETTINGS, Surroundings};
 
-/// 1 GB: what a frame may be.
+/// 1 GB: the maximum size of a frame.
 pub const LONGEST: usize = 1_000_000_000;
 
 /// The head of a request.
@@ -39,7 +39,7 @@ pub struct Head {
 pub enum Asked {
     /// Whether a statement can be planned.
     Plan(Free),
-    /// The rows of what is free of a statement.
+    /// The rows of a statement's free part.
     Compute(Free),
     /// The columns and parameters of a statement about the catalog.
     Describe(OfCatalog),
@@ -57,20 +57,20 @@ impl Asked {
     }
 }
 
-/// What is free of a statement: `query::Work` with digests for tables.
+/// The free part of a statement: `query::Work` with digests for tables.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Free {
-    /// The statement in its own words.
+    /// The SQL text of the statement.
     pub sql: String,
-    /// What it is asked of.
+    /// The database that it runs on.
     pub database: Database,
-    /// Whether numbers have their intervals beside them without being asked for.
+    /// Whether intervals are added to numbers without an explicit request.
     pub intervals: bool,
     /// The tables that it names.
     pub tables: Vec<TableDigest>,
     /// The names of all tables.
     pub names: Vec<String>,
-    /// What the ledger says to it.
+    /// The costs and budget that it reads from the ledger.
     pub told: Values,
 }
 
@@ -88,17 +88,17 @@ pub struct TableDigest {
 /// A statement about the catalog.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct OfCatalog {
-    /// The statement in its own words.
+    /// The SQL text of the statement.
     pub sql: String,
-    /// What it is asked of.
+    /// The database that it runs on.
     pub database: Database,
-    /// Digests of the tables of what is shown: relations and their columns.
+    /// Digests of the two tables that describe the visible relations and their columns.
     pub shown: [String; 2],
     /// The session that it is made in.
     pub around: Around,
 }
 
-/// What a statement may ask of its session.
+/// What a statement can read from its session.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Around {
     user: String,
@@ -106,7 +106,7 @@ pub struct Around {
 }
 
 impl Around {
-    /// All that may be asked of a session.
+    /// Collects everything that a statement can read from a session.
     pub fn of(session: &dyn Surroundings) -> Self {
         let names = SETTINGS.iter().map(|it| it.0);
         let settings = names.filter_map(|it| Some((it.to_owned(), session.setting(it)?)));
@@ -124,7 +124,7 @@ impl Surroundings for Around {
     }
 }
 
-/// What a frame of a reply is.
+/// The kind of a reply frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// A part of the rows, an Arrow stream.
@@ -157,7 +157,7 @@ impl Kind {
 /// Writes a frame of a reply.
 ///
 /// # Errors
-/// The socket's; a frame that is too long.
+/// An I/O error; a frame that is too long.
 pub fn send(to: &mut impl Write, kind: Kind, body: &[u8]) -> std::io::Result<()> {
     let length = Some(body.len() + 1).filter(|it| *it <= LONGEST);
     let length = length.and_then(|it| u32::try_from(it).ok()).ok_or(ErrorKind::FileTooLarge)?;
@@ -169,7 +169,7 @@ pub fn send(to: &mut impl Write, kind: Kind, body: &[u8]) -> std::io::Result<()>
 /// Reads a frame of a request; none when there are no more.
 ///
 /// # Errors
-/// The socket's.
+/// An I/O error.
 pub fn receive(from: &mut impl Read) -> std::io::Result<Option<Vec<u8>>> {
     let mut length = [0; 4];
     match from.read_exact(&mut length) {
@@ -186,15 +186,15 @@ pub fn receive(from: &mut impl Read) -> std::io::Result<Option<Vec<u8>>> {
     }
 }
 
-/// A table that was said to be here.
+/// The error for a table that should have been cached here.
 pub fn unknown_table() -> Error {
     Error::fault(Code::F03, "a worker was not given a table that it needs")
 }
 
-/// Types of parameters as columns, those that are not known as ones that may be null.
+/// Encodes parameter types as columns; unknown types become nullable columns.
 ///
 /// # Errors
-/// Arrow's, for a type that cannot be written.
+/// An Arrow error for a type that cannot be serialised.
 pub fn written_types(types: &[Option<DataType>]) -> Result<Vec<u8>, ArrowError> {
     let field =
         |it: &Option<DataType>| Field::new("", it.clone().unwrap_or(DataType::Null), it.is_none());
@@ -205,7 +205,7 @@ pub fn written_types(types: &[Option<DataType>]) -> Result<Vec<u8>, ArrowError> 
 /// Types as [`written_types`] wrote them.
 ///
 /// # Errors
-/// Arrow's, for anything else.
+/// An Arrow error for any other input.
 pub fn read_types(written: &[u8]) -> Result<Vec<Option<DataType>>, ArrowError> {
     let columns = StreamReader::try_new(written, None)?.schema();
     let known = |it: &Field| Some(it.data_type().clone()).filter(|_| !it.is_nullable());

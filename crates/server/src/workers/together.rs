@@ -1,8 +1,8 @@
-//! What workers take of the machine beside each other: when all hold too much memory, whoever holds most of it ends; who
-//! computes for long lets others go first.
+//! Limits on all workers together. If they hold too much memory, the largest one ends; a long computation gets a lower
+//! priority.
 //!
-//! Each has a limit of its own, which the system keeps (`worker.rs`). Several that come near it at once would hold more
-//! than a server is said to.
+//! The system enforces each worker's own limit (`worker.rs`). Several workers near that limit at once would exceed the
+//! server's documented memory use.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -11,19 +11,19 @@ use std::time::{Duration, Instant};
 
 use crate::limits::process::{comes_last, computed, held};
 
-/// 2 GB: what workers may hold together.
+/// 2 GB: the memory limit for all workers together.
 const MOST: u64 = 2_000_000_000;
 
-/// 100 ms: how often it is looked at while a statement is computed.
+/// 100 ms: how often memory is checked while a statement is computed.
 const LOOK: Duration = Duration::from_millis(100);
 
-/// 5 s of processor time: what a statement may take beside others.
+/// 5 s of processor time: how long a statement runs at the same priority as others.
 const QUICK: Duration = Duration::from_secs(5);
 
-/// 3 s by the clock: what a statement may keep its place for.
+/// 3 s of wall-clock time: how long a statement may keep its slot.
 const PLACE: Duration = Duration::from_secs(3);
 
-/// What each worker holds, by the number of its process.
+/// The memory of each worker, by process id.
 #[derive(Clone, Default)]
 pub struct Together(Arc<Mutex<BTreeMap<u32, u64>>>);
 
@@ -46,8 +46,8 @@ impl Together {
 }
 
 impl Part {
-    /// Until all hold too much and this worker most of it, or too many take long; `idle` lets those go that compute nothing,
-    /// `beside` gives the place of this one to others.
+    /// Completes when all workers hold too much memory and this one the most, or when too many run long. `idle` ends
+    /// the idle workers; `beside` releases this worker's slot to others.
     pub async fn is_too_much(&self, idle: impl Fn(), beside: impl Fn() -> bool) {
         let before = computed(self.process).unwrap_or_default();
         let (begun, mut has_place) = (Instant::now(), true);
@@ -65,7 +65,7 @@ impl Part {
                 comes_last(self.process);
                 self.has_yielded.store(true, Ordering::Release);
             }
-            // Where the system does not tell there is each worker's own limit.
+            // If the system does not report memory, each worker's own limit still applies.
             let Some(bytes) = held(self.process) else { continue };
             if self.is_most(bytes) {
                 idle();
@@ -76,12 +76,12 @@ impl Part {
         }
     }
 
-    /// Whether it lets others go first: it is of no use to the next statement.
+    /// Whether its priority was lowered, which makes it useless for the next statement.
     pub fn has_yielded(&self) -> bool {
         self.has_yielded.load(Ordering::Acquire)
     }
 
-    /// Whether all hold too much, and nobody more than this, which holds so many bytes now.
+    /// Whether all workers hold too much memory, and none more than this one, which now holds `bytes`.
     fn is_most(&self, bytes: u64) -> bool {
         let mut all = self.all.lock();
         all.insert(self.process, bytes);

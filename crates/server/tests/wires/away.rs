@@ -1,4 +1,4 @@
-//! What is taken away is away: at the next rows of a cursor, a portal and a stream, and not only at the next statement.
+//! Revoked rights take effect at the next rows of a cursor, a portal or a stream, not only at the next statement.
 
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -8,12 +8,12 @@ use futures::TryStreamExt;
 use super::raw::{JSON, PASSWORD, basic};
 use super::serving::Serving;
 
-/// Rows that are more than waits on the way to a client.
+/// More rows than the buffers on the way to a client can hold.
 const MANY: &str = "SELECT a.* FROM pg_catalog.pg_proc a CROSS JOIN (SELECT oid FROM pg_catalog.pg_type LIMIT 60) b";
 
 type Take = fn(&Serving);
 
-/// What may be taken away, each from the analyst.
+/// The ways to revoke the analyst's rights.
 const WAYS: [(&str, Take); 4] = [
     ("the user is disabled", |it| it.disable("analyst")),
     ("the password is another", |it| it.set_password("analyst", "another horse battery")),
@@ -66,7 +66,7 @@ fn a_stream_ends_where_its_rows_were_taken_away() {
     }
 }
 
-/// A token that was revoked is none for what it began either.
+/// Revoking a token also ends what was started with it.
 #[test]
 fn a_stream_ends_with_its_token() {
     let serving = Serving::new();

@@ -1,4 +1,4 @@
-//! Channel binding (RFC 5802, 6): whoever is between client and server cannot take it away unseen.
+//! Channel binding (RFC 5802, 6): a man in the middle cannot strip it unnoticed.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -29,7 +29,7 @@ fn mac(key: &[u8], text: &[u8]) -> Vec<u8> {
     mac.finalize().into_bytes().to_vec()
 }
 
-/// Logs in by hand, with the right password; how the server ends it: `None` for somebody who is in, or an SQLSTATE.
+/// Logs in by hand with the right password; returns `None` on success, or the SQLSTATE of the refusal.
 async fn log_in(serving: &Serving, connector: &TlsConnector, said: &Said<'_>) -> Option<String> {
     let mut socket = tokio::net::TcpStream::connect(serving.address).await.unwrap();
     socket.write_all(&[8_u32, 80_877_103].map(u32::to_be_bytes).concat()).await.unwrap();
@@ -93,7 +93,7 @@ fn a_binding_that_was_stripped_or_downgraded_lets_nobody_in() {
     assert_eq!(state(PLAIN, "n,,", &[b"n,,"]), None, "a client that cannot bind");
     let wrong = vec![7; 32];
     let cases = [
-        // The client was told of no binding, and the server offered it.
+        // The client believes that no binding was offered, but the server offered it.
         (PLAIN, "y,,", [&b"y,,"[..], &none]),
         // A mechanism that binds, and a client that does not.
         (PLUS, "n,,", [b"n,,", &none]),

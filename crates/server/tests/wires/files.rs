@@ -1,4 +1,4 @@
-//! The statements of the engine's `tests/slt`, unchanged, over every wire.
+//! Runs the statements of the engine's `tests/slt`, unchanged, over every protocol.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -63,7 +63,7 @@ fn of_schema(schema: &Schema) -> Vec<DefaultColumnType> {
     schema.fields().iter().map(kind).collect()
 }
 
-/// A refusal or fault in the words of every other wire.
+/// A refusal or fault, worded as in every other protocol.
 #[derive(Debug)]
 struct Told(String);
 

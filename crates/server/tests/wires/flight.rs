@@ -14,7 +14,7 @@ use tonic::transport::{Channel, Endpoint};
 use super::raw::PASSWORD;
 use super::serving::{PURPOSE, Serving};
 
-/// The same, where the header `fresh` says whether it is measured anew.
+/// The same, where the header `fresh` says whether it is measured again.
 pub fn ask_anew(serving: &Serving, sql: &str, fresh: &str) -> Result<Vec<RecordBatch>, String> {
     serving.block_on(async {
         let mut client = client(serving, "protected").await;
@@ -83,7 +83,7 @@ pub async fn rows(
     Ok((schema, batches))
 }
 
-/// The words of what was refused.
+/// The message of a refusal.
 fn told(cause: &impl std::fmt::Display) -> String {
     let text = cause.to_string();
     let from = text.find("refused[").or_else(|| text.find("error[")).unwrap_or(0);
@@ -93,7 +93,7 @@ fn told(cause: &impl std::fmt::Display) -> String {
     text.replace("\\n", "\n").replace("\\\"", "\"").replace("\\\\", "\\")
 }
 
-/// The rows of a statement about people, or the words of what was refused.
+/// The rows of a statement about people, or the message of its refusal.
 pub fn ask(serving: &Serving, sql: &str) -> Result<(SchemaRef, Vec<RecordBatch>), String> {
     serving.block_on(async {
         let mut client = client(serving, "protected").await;
@@ -112,7 +112,7 @@ pub fn stream(serving: &Serving, sql: &str) -> FlightRecordBatchStream {
     })
 }
 
-/// The same for whoever bears the analyst's token.
+/// The same with the analyst's token.
 pub fn stream_by_token(serving: &Serving, sql: &str) -> FlightRecordBatchStream {
     serving.block_on(async {
         let mut client = client(serving, "quorate").await;
@@ -200,7 +200,7 @@ fn whoever_shows_nothing_is_let_in_nowhere() {
     });
 }
 
-/// What a handshake gave for a password is nothing any more when the user has another.
+/// The token from a password handshake becomes invalid when the password changes.
 #[test]
 fn a_login_ends_with_its_password() {
     let serving = Serving::new();

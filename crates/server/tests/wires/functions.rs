@@ -1,5 +1,5 @@
-//! Each function that may be called, with arguments that were meant for another purpose: an answer, a refusal, or a
-//! worker that ended, and always a word about it.
+//! Calls each allowed function with unsuitable arguments. The result is an answer, a refusal or an ended worker, always
+//! with a message.
 //!
 //! `QUORATE_SEEDS=0..1000` draws other arguments, so many times; a failure prints its statement.
 
@@ -11,7 +11,7 @@ use super::harm::published;
 use super::hostile::lives;
 use super::serving::Serving;
 
-/// Huge counts, negative ones, numbers that are none, long texts, nothing, and values of other types.
+/// Huge counts, negative ones, NaN, long texts, NULL, and values of other types.
 const ARGUMENTS: [&str; 22] = [
     "1000000000000000",
     "2147483648",
@@ -37,7 +37,7 @@ const ARGUMENTS: [&str; 22] = [
     "a.number",
 ];
 
-/// The states that are told of a statement: what it named, its values, its size, what it took.
+/// The SQLSTATEs that a statement may get: for its names, its values, its size or its resource usage.
 const STATES: [&str; 14] = [
     "0A000", "2201E", "2201F", "22003", "22008", "22012", "22023", "22P02", "42601", "42703",
     "42883", "42P01", "53000", "54001",
@@ -49,7 +49,7 @@ fn called(rng: &mut Rng, form: &str, name: &str, count: usize) -> String {
     form.replace('#', &format!("{name}({})", arguments.join(", ")))
 }
 
-/// What became of a statement: it is told, and the connection lives.
+/// Checks that the outcome of a statement is reported, and that the connection survives.
 fn check(serving: &Serving, client: &Client, sql: &str) {
     let told = serving.block_on(client.simple_query(sql));
     let state = told.err().map(|it| it.code().map_or("lost", |it| it.code()).to_owned());

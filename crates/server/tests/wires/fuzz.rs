@@ -1,4 +1,4 @@
-//! Bytes that are nearly what clients say, on each wire, before a login and behind one: no panic, no charge.
+//! Sends corrupted client messages over each protocol, before and after a login: no panic, no charge.
 //!
 //! Seeded; `QUORATE_NOISE` says how many of each are sent.
 
@@ -20,7 +20,7 @@ use super::hostile::lives;
 use super::raw::{JSON, basic, message, session, startup};
 use super::serving::Serving;
 
-/// Panics of threads that serve, but for those of the reader of messages, which are caught.
+/// Panics of server threads, except those of the message decoder, which are caught.
 static PANICS: AtomicUsize = AtomicUsize::new(0);
 
 /// Counts panics of the server's threads from now on.
@@ -83,7 +83,7 @@ fn damaged(seeded: &mut Rng, bytes: &[u8]) -> Vec<u8> {
 /// Sends bytes and reads to the end of what is said.
 fn send(mut socket: &TcpStream, bytes: &[u8]) {
     socket.set_read_timeout(Some(Duration::from_secs(5))).unwrap();
-    // It may hang up while it is still being told.
+    // The server may hang up while the client is still sending.
     drop(socket.write_all(bytes));
     drop(socket.shutdown(Shutdown::Write));
     let mut said = Vec::new();
@@ -150,7 +150,7 @@ fn noise_of_a_session_ends_it_and_nothing_else() {
     unharmed(&serving);
 }
 
-/// However many rows a client says that it takes, it has those that there are, and no memory is kept for others.
+/// Whatever row limit a client sends, it gets the existing rows, and no memory is reserved for more.
 #[test]
 fn a_limit_of_rows_takes_no_memory() {
     let serving = Serving::new();

@@ -1,5 +1,5 @@
-//! Questions by programs that know nothing of ours: parameters, looks at columns, no column that was not asked for, errors and
-//! transactions as PostgreSQL has them.
+//! Questions from generic clients: parameters, column discovery, no unrequested columns, and errors and transactions as
+//! in PostgreSQL.
 
 use serde_json::json;
 use tokio_postgres::types::{ToSql, Type};
@@ -47,7 +47,7 @@ fn a_question_with_parameters_is_the_question_with_their_values() {
         &[&"bbc.co.uk", &8_i64],
         &[Type::TEXT, Type::INT8],
     );
-    // What is refused is refused with any values, before there are any.
+    // A statement that is refused for any values is refused before values are bound.
     let wrong = serving.block_on(client.prepare("SELECT subscriber_id FROM visit WHERE site = $1"));
     assert_eq!(wrong.unwrap_err().code().unwrap().code(), "42501");
 }
@@ -81,7 +81,7 @@ fn an_answer_has_the_columns_that_were_asked_for_and_no_others() {
         rows[0].columns().iter().map(|it| it.name().to_owned()).collect()
     };
     assert_eq!(columns(asked), ["gender", "n"]);
-    // The edges of a number are there by name, in the question and around it.
+    // A number's interval bounds are available by name, in the question and around it.
     let edges = "SELECT n, lo(n) AS low, hi(n) AS high FROM";
     for sql in [
         format!("{edges} ({asked}) AS q WHERE lo(n) > 0 ORDER BY hi(n)"),
@@ -150,7 +150,7 @@ fn an_error_says_by_its_state_what_it_is_and_ends_the_transaction() {
     assert_eq!(fresh, Some("off"), "what was set is as before");
 }
 
-/// A client reads the bytes of a value as the type that it was told.
+/// A client decodes a value by its announced type.
 #[test]
 fn values_are_of_the_types_that_were_told() {
     let serving = Serving::new();
@@ -193,7 +193,7 @@ fn what_programs_say_of_their_session_is_done_or_refused() {
     said("-- ping").unwrap();
 }
 
-/// Names of columns are no row.
+/// The header is not a row.
 #[test]
 fn copy_counts_rows() {
     let serving = Serving::new();

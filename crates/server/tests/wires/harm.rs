@@ -1,6 +1,7 @@
-//! One statement harms its asker at most: others are served meanwhile, and the server lives.
+//! A statement can harm only its own user: others are served meanwhile, and the server survives.
 //!
-//! What was found to end or starve a whole server, and others of its kinds, over the catalog and over released tables.
+//! Statements that were found to end or starve a whole server, and similar ones, over the catalog and over released
+//! tables.
 
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -32,7 +33,7 @@ pub fn published() -> Serving {
 const GROUNDS: [(&str, &str, &str); 2] =
     [("pg_catalog.pg_class", "relname", "oid"), ("released.residents", "district", "people")];
 
-/// Has `hostile` done while another user asks and is answered; what was said to it.
+/// Runs `hostile` while another user asks and is answered; returns the response to it.
 fn beside(serving: &Serving, client: &Client, hostile: &str) -> Option<String> {
     let other = serving.client(&serving.config("stranger", "quorate")).unwrap();
     serving.block_on(async {
@@ -98,7 +99,7 @@ fn a_statement_that_takes_too_much_is_refused_alone() {
             ),
         ] {
             let told = beside(&serving, &client, &format!("SELECT {hostile}"));
-            // What a function makes of its arguments is told as it says it.
+            // A function's error about its arguments is passed on unchanged.
             let says = |it: &str| ["22023", "42601"].contains(&it);
             let is_said = told.as_deref().is_some_and(says) && states.contains(&not_there);
             let is_told = is_said || told.as_deref().is_some_and(|it| states.contains(&it));
@@ -168,7 +169,7 @@ fn what_nobody_waits_for_ends() {
     lives(&serving);
 }
 
-/// A user whose statements ended has his workers back.
+/// A user whose statements have ended gets the workers back.
 fn soon(serving: &Serving, client: &Client) {
     let begun = Instant::now();
     serving.block_on(client.simple_query("SELECT COUNT(*) FROM pg_catalog.pg_class")).unwrap();

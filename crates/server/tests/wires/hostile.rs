@@ -1,4 +1,4 @@
-//! Clients that mean no good: the server lives, says what is wrong or hangs up, and the ledger is right.
+//! Hostile clients: the server survives, reports the error or hangs up, and the ledger stays correct.
 
 use std::io::{Read, Write};
 use std::net::{Shutdown, TcpStream};
@@ -14,7 +14,7 @@ use super::world::Operator;
 fn told(address: std::net::SocketAddr, bytes: &[u8]) -> Vec<u8> {
     let mut socket = TcpStream::connect(address).unwrap();
     socket.set_read_timeout(Some(Duration::from_millis(300))).unwrap();
-    // It may hang up while it is still being told.
+    // The server may hang up while the client is still sending.
     drop(socket.write_all(bytes));
     drop(socket.shutdown(Shutdown::Write));
     let mut said = Vec::new();
@@ -102,7 +102,7 @@ fn told_nothing(address: std::net::SocketAddr, bytes: &[u8]) {
     drop(socket.shutdown(Shutdown::Write));
 }
 
-/// A client that asks for much and never reads is let go when it leaves.
+/// A client that asks for much and never reads is released when it leaves.
 #[test]
 fn a_client_that_stops_reading_holds_up_nobody() {
     let serving = Serving::new();
@@ -132,7 +132,7 @@ fn a_result_too_large_for_memory_is_refused_in_words() {
     lives(&serving);
 }
 
-/// What is not logged in may send little, and a message is of some length: more ends the connection, in words.
+/// A client may send little before its login, and messages have a maximum size: more ends the connection with an error.
 #[test]
 fn messages_that_never_end_are_not_read_to_their_end() {
     let serving = Serving::new();
@@ -144,7 +144,7 @@ fn messages_that_never_end_are_not_read_to_their_end() {
     let said =
         told(serving.address, &startup(&options).into_iter().chain(endless()).collect::<Vec<_>>());
     assert!(says(&said, "08P01"), "{}", String::from_utf8_lossy(&said));
-    // Behind a login a statement of a megabyte ends its connection; a smaller one is refused in it.
+    // After a login a statement of a megabyte ends its connection; a smaller one is refused in it.
     let client = serving.analyst();
     let long = format!("SELECT '{}'", "x".repeat(3_000_000));
     let refused = serving.block_on(client.simple_query(&long)).unwrap_err();
@@ -220,7 +220,7 @@ fn statements_behind_a_refused_login_are_nobodys() {
     lives(&serving);
 }
 
-/// A login that was taken away since is no login, and a handshake makes no more of a token than it is.
+/// A revoked login is invalid, and a handshake gives a token no further rights.
 #[test]
 fn sessions_end_with_their_user_and_tokens_stay_what_they_are() {
     let serving = Serving::new();

@@ -1,4 +1,4 @@
-//! HTTP: formats, logins, tables, releases, the description of itself.
+//! HTTP: formats, logins, tables, releases, the API description.
 
 use std::sync::Arc;
 
@@ -10,13 +10,13 @@ use serde_json::{Value, json};
 use super::raw::{Came, basic, request};
 use super::serving::{PURPOSE, Serving};
 
-/// What somebody is told who asks.
+/// The response to a user's query.
 pub fn query(serving: &Serving, user: &str, accept: &str, asked: &Value) -> Came {
     let head = format!("POST /v1/query HTTP/1.1\r\n{}Accept: {accept}\r\n", basic(user));
     request(serving.http, &head, asked.to_string().as_bytes())
 }
 
-/// The rows of a statement about people, or the words of what was refused.
+/// The rows of a statement about people, or the message of its refusal.
 pub fn ask(serving: &Serving, sql: &str) -> Result<(SchemaRef, Vec<RecordBatch>), String> {
     let asked = json!({ "sql": sql, "database": "protected", "purpose": PURPOSE });
     let head = format!(
@@ -97,7 +97,7 @@ fn who_may_not_is_told_so_by_status() {
     assert!(charges.is_empty());
 }
 
-/// A page of somebody else's spends no budget, whatever login its browser sends along, and shows none of ours.
+/// Another site's page cannot spend budget, whatever login its browser sends, and cannot embed our pages.
 #[test]
 fn pages_from_elsewhere_ask_nothing_and_frame_nothing() {
     let serving = Serving::new();
@@ -179,7 +179,7 @@ fn the_service_describes_itself_offline() {
     assert!(tables["tables"].as_array().unwrap().iter().any(|it| it["name"] == "visit"));
 }
 
-/// Whoever takes a large file goes on where the connection broke, and whoever has it takes nothing.
+/// A client resumes a large file where the connection broke, and downloads nothing if it already has the file.
 #[test]
 fn a_part_of_a_file_is_sent_and_nothing_of_one_that_is_there_already() {
     let serving = super::harm::published();

@@ -1,4 +1,4 @@
-//! What nobody waits for any more ends, however a client leaves, and however many do.
+//! Abandoned statements end, however their clients leave and however many do.
 
 use std::io::Write;
 use std::net::TcpStream;
@@ -52,7 +52,7 @@ fn a_flight_call_ends_when_it_is_cancelled_and_when_its_client_leaves() {
                 tokio::task::yield_now().await;
             }
         };
-        // Cancelled by who stays.
+        // Cancelled by a client that stays connected.
         tokio::select! {
             told = client.do_get(ticket) => panic!("answered: {:?}", told.map(drop)),
             () = begun => {}

@@ -1,4 +1,4 @@
-//! Who gets in, and as whom.
+//! Who can log in, and as whom.
 
 use engine::policy::Policy;
 use tokio_postgres::SimpleQueryMessage;
@@ -62,7 +62,7 @@ fn roles_and_agreements_hold_on_every_answer_also_on_one_that_stands() {
     assert_eq!(charges[0].charge.partner, "partner-1");
 }
 
-/// Released tables and the files of releases, under an agreement that is written anew between statements.
+/// Released tables and the files of releases, under an agreement that is rewritten between statements.
 #[test]
 fn agreements_hold_on_what_was_published_by_table_and_by_file() {
     let mut operator = Operator::fresh();

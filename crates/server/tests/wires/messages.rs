@@ -1,4 +1,4 @@
-//! One message harms nobody: whatever it claims, somebody else is answered meanwhile.
+//! A single message harms nobody: whatever it claims, another user is answered meanwhile.
 
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -49,7 +49,7 @@ fn a_message_that_never_comes_takes_nothing() {
             socket.write_all(&half_calls("analyst")).unwrap();
             begun.push(socket);
         }
-        // Memory for as much as may come is taken of the analyst's own, and given back.
+        // The maximum size is reserved from the analyst's own memory, and released again.
         assert!(kept(&serving) <= 330_000_000);
         drop(begun);
         let left = (0..1_000).any(|_| kept(&serving) < 1_000_000);
@@ -57,7 +57,7 @@ fn a_message_that_never_comes_takes_nothing() {
     });
 }
 
-/// The bytes that are kept for users.
+/// The bytes that are reserved for users.
 fn kept(serving: &Serving) -> u64 {
     serving.watched("quorate_kept_bytes")
 }
@@ -173,7 +173,7 @@ fn half_a_body_holds_up_nobody() {
         assert!(kept(&serving) <= 65_000_000);
         drop(begun);
     });
-    // Whoever says that it will be too long is told before it comes.
+    // A client that announces too long a body is refused before it sends it.
     let mut socket = TcpStream::connect(serving.http).unwrap();
     socket.write_all(format!("{head}Content-Length: 1100000\r\n\r\n").as_bytes()).unwrap();
     let mut first = [0; 12];

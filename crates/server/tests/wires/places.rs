@@ -1,4 +1,4 @@
-//! Places for all: neither an address nor a user takes those of others, before a login or behind one.
+//! Connection slots: no address or user can take those of others, before or after a login.
 
 use std::io::{Read, Write};
 use std::net::{IpAddr, SocketAddr, TcpStream};

@@ -1,4 +1,4 @@
-//! What the protocol has beside questions: settings, cursors, COPY, cancelling, times, the catalog.
+//! The protocol's features other than questions: settings, cursors, COPY, cancelling, times, the catalog.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! The wires by hand: what no client program would say.
+//! Hand-written protocol messages that no client program would send.
 
 use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpStream};
@@ -76,7 +76,7 @@ pub fn session_with(address: SocketAddr, options: &[(&str, &str)]) -> std::io::R
     }
 }
 
-/// Everything that is said to a text of statements, up to the last byte.
+/// The complete response to a text of statements, up to the last byte.
 pub fn transcript(socket: &mut TcpStream, text: &str) -> Vec<u8> {
     socket.write_all(&message(b'Q', &[text.as_bytes(), &[0]].concat())).unwrap();
     let mut all = Vec::new();

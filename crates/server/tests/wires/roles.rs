@@ -1,6 +1,6 @@
-//! No way leads a role to what its row forbids: not the command line, PostgreSQL's protocol, Flight SQL or HTTP.
+//! No interface lets a role do what its row forbids: not the command line, PostgreSQL's protocol, Flight SQL or HTTP.
 //!
-//! The rows are those of governance §1, written down once more; agreements change between statements, and answers stand.
+//! The rows repeat those of governance §1; agreements change between statements, and answers stay stored.
 
 use access::{Name, Role};
 use engine::run::{Partner, Party};
@@ -15,7 +15,7 @@ const READING: &str = "SELECT COUNT(*) AS n FROM released.residents";
 const ASKING: &str =
     "SELECT gender, COUNT(DISTINCT subscriber_id) AS n FROM subscriber GROUP BY gender";
 
-/// What an agreement says otherwise, and whether its partner still reads and asks.
+/// A change to the agreement, and whether its partner may still read and ask.
 const AGREEMENTS: [(&str, &str, bool, bool); 8] = [
     ("", "", true, true),
     ("questions = true", "questions = false", true, false),
@@ -82,7 +82,7 @@ fn no_way_leads_a_role_to_what_its_row_forbids() {
             }
         }
     }
-    // What is frozen is answered to nobody, in sessions that are open neither.
+    // A frozen partner gets no answers, not even in open sessions.
     serving.agree("", "");
     run.freeze(Some("partner-1"), "an incident").unwrap();
     let asked = json!({ "sql": READING, "database": "quorate", "purpose": PURPOSE });

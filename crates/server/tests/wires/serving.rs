@@ -46,7 +46,7 @@ fn computes_statements_for_a_server() {
     server::worker::run().unwrap();
 }
 
-/// What passes when a test says so, for those who wait for it.
+/// Ticks that pass only when the test releases them.
 pub struct Ticks {
     waiting: UnboundedReceiver<()>,
     tick: Sender<()>,
@@ -147,7 +147,7 @@ impl Serving {
         Accounts::open(&instance.root, &instance.config.keys_dir).unwrap()
     }
 
-    /// Writes the partner's agreement anew, with one part of it otherwise.
+    /// Rewrites the partner's agreement with one part replaced.
     pub fn agree(&self, part: &str, other: &str) {
         assert!(AGREEMENT.contains(part), "{part}");
         let file = self.operator.instance.root.join("agreements/partner-1.toml");
@@ -210,7 +210,7 @@ impl Serving {
         self.client(&self.config("analyst", "protected")).unwrap()
     }
 
-    /// What operators watch, by its name.
+    /// The value of a metric, by its name.
     pub fn watched(&self, name: &str) -> u64 {
         let head = format!("GET /metrics HTTP/1.1\r\n{}", super::raw::basic("engineer"));
         let text = super::raw::request(self.http, &head, b"").body;
@@ -219,7 +219,7 @@ impl Serving {
         lines.find(|it| it.0 == name).unwrap().1.parse().unwrap()
     }
 
-    /// Does something while somebody else comes, logs in and asks over every wire, again and again, and is answered.
+    /// Runs an action while another user repeatedly logs in, asks and is answered over every protocol.
     pub fn beside<T>(&self, act: impl FnOnce() -> T) -> T {
         struct Done<'a>(&'a AtomicBool);
         impl Drop for Done<'_> {

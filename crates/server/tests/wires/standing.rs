@@ -1,4 +1,4 @@
-//! What was published stands on every wire, whoever objects, and is measured anew by name alone.
+//! Published answers stay the same in every protocol, whoever objects, and are measured again only on explicit request.
 
 use arrow::util::display::{ArrayFormatter, FormatOptions};
 use engine::SystemClock;
@@ -17,7 +17,7 @@ const BY_GENDER: &str =
     "SELECT gender, COUNT(DISTINCT subscriber_id) AS n FROM subscriber GROUP BY gender";
 const BY_HOUR: &str = "SELECT hour, COUNT(*) AS n FROM visit GROUP BY hour ORDER BY hour";
 
-/// Asks over HTTP; what the headers and the request say beside the statement.
+/// Asks over HTTP, with these headers and request fields in addition to the statement.
 fn posted(serving: &Serving, headers: &str, more: &Value) -> (u16, Value) {
     let mut asked = json!({ "sql": BY_GENDER, "database": "protected", "purpose": PURPOSE });
     asked.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
@@ -57,7 +57,7 @@ fn a_question_is_measured_anew_where_that_is_said_on_every_wire() {
     assert_eq!(charges(), 4);
     let (status, last) = posted(&serving, "Quorate-Fresh: on\r\n", &json!({}));
     assert_eq!((status, charges()), (200, 5));
-    // What a request says goes before what its headers say.
+    // The request body takes precedence over its headers.
     assert_eq!(
         posted(&serving, "Quorate-Fresh: on\r\n", &json!({ "fresh": false })).1["rows"],
         last["rows"]
@@ -68,13 +68,13 @@ fn a_question_is_measured_anew_where_that_is_said_on_every_wire() {
     let anew = flight::ask_anew(&serving, BY_GENDER, "on").unwrap();
     assert_eq!(charges(), 6);
     assert!(flight::ask_anew(&serving, BY_GENDER, "perhaps").is_err());
-    // The newest measurement stands, for everybody.
+    // The newest measurement applies, for everybody.
     assert_eq!(flight::ask_anew(&serving, BY_GENDER, "off").unwrap(), anew);
     assert_eq!(http::ask(&serving, BY_GENDER).unwrap().1, anew);
     assert_eq!(charges(), 6);
 }
 
-/// All that a partner is told over every wire, to the byte; of HTTP without the clock of its head.
+/// Everything that a partner receives over every protocol, byte for byte, without the date in HTTP headers.
 fn everything(serving: &Serving) -> Vec<(String, Vec<u8>)> {
     let options = format!("-c quorate.purpose={PURPOSE}");
     let options = [("user", "analyst"), ("database", "protected"), ("options", options.as_str())];
@@ -130,7 +130,7 @@ fn everything(serving: &Serving) -> Vec<(String, Vec<u8>)> {
     all
 }
 
-/// Two operators alike but for people who objected, or were erased, in one: nothing that a partner is told differs.
+/// Two operators differ only in people who objected or were erased: a partner sees no difference.
 #[test]
 fn nothing_tells_a_partner_that_somebody_objected() {
     let first = Operator::fresh().with_products();
@@ -143,7 +143,7 @@ fn nothing_tells_a_partner_that_somebody_objected() {
     });
     assert_eq!(partner().name, "partner-1");
     let released = first.run().product("residents", "2026-10".parse().unwrap()).unwrap();
-    // When each file was written would tell how long its cells took.
+    // File modification times would reveal how long the cells took to compute.
     let minute: jiff::Timestamp = released.publication.manifest.created.parse().unwrap();
     let minute = std::time::Duration::from_secs(minute.as_second().try_into().unwrap());
     for file in std::fs::read_dir(&released.publication.path).unwrap().flatten() {

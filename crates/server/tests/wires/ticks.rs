@@ -1,4 +1,4 @@
-//! When a count ended is seen at ticks alone: in its charge, in its answer, and in the turn of who asked.
+//! The end of a count is visible only at ticks: in its charge, in its answer, and in the caller's turn.
 
 use tokio_postgres::NoTls;
 
@@ -16,7 +16,7 @@ fn fresh_answers_are_charged_and_told_at_ticks() {
     let client = serving.analyst();
     serving.block_on(async {
         let mut asked = std::pin::pin!(client.simple_query(FRESH));
-        // The charge has a tick; then the answer has one, and the turn of who asked.
+        // The charge waits for a tick; then the answer and the caller's turn wait for another.
         for (at, charged) in [0, 1, 1].into_iter().enumerate() {
             tokio::select! {
                 told = &mut asked => panic!("told before tick {at}: {told:?}"),
@@ -30,12 +30,12 @@ fn fresh_answers_are_charged_and_told_at_ticks() {
         ticks.pass();
         ticks.pass();
         asked.await.unwrap();
-        // What stands has none.
+        // A stored answer waits for no tick.
         client.simple_query(FRESH).await.unwrap();
     });
 }
 
-/// Whoever cancels does not have more counts under way than his turns, nor learns when one ended.
+/// A user who cancels cannot run more counts than the limit on turns, nor learn when one ended.
 #[test]
 fn a_question_that_is_cancelled_keeps_its_turn_until_its_tick() {
     let (serving, mut ticks) = Serving::at_ticks();

@@ -1,4 +1,4 @@
-//! Who came in is noted with where from, and nothing that anybody typed.
+//! The audit log records who logged in and from where, but nothing that anybody typed.
 
 use access::{Event, Happened, Trail};
 use serde_json::json;
@@ -36,7 +36,7 @@ fn logins_are_noted_on_every_wire_with_their_address_and_charges_with_their_user
     };
     let name = |it: &str| Some(it.to_owned());
     assert_eq!(users(Happened::LoginAccepted), [name("analyst"), name("buyer")]);
-    // Two names that are no user's, within a minute: one line, to be counted.
+    // Two unknown names within a minute give one line, with a count.
     assert_eq!(users(Happened::LoginRefused), [name("analyst"), None]);
     let charged = events(&serving, Happened::Charged);
     assert_eq!(charged.len(), 1);
@@ -53,7 +53,7 @@ fn logins_are_noted_on_every_wire_with_their_address_and_charges_with_their_user
 
 #[test]
 fn a_service_is_ready_only_while_everything_opens_that_answers_are_made_from() {
-    // What was seen to be there is believed for two seconds, so each look is a server's first.
+    // A successful check is cached for two seconds, so each check uses a new server.
     let parts =
         [("mapping", 200), ("vault/2026-10", 500), ("ledger", 500), ("ledger/checkpoint", 500)];
     for (part, status) in parts {
