@@ -1,8 +1,9 @@
-//! Advisories about what the program is built of: `cargo deny check advisories`, with the newest database where it can be had.
+//! Security advisories for the dependencies: `cargo deny check advisories`, with the newest database if it is
+//! reachable.
 //!
-//! Elsewhere it is asked with the database as it was last packed (advisories.toml): ids, packages and versions of every
-//! advisory of RustSec, without their texts. What was accepted stands in deny.toml, with its reason.
-//! The same program checks the licences, duplicates and sources that deny.toml allows.
+//! Otherwise the check uses the last packed database (advisories.toml): ids, packages and versions of every advisory of
+//! RustSec, without their texts. deny.toml lists the accepted advisories, each with its reason. The same program checks
+//! the licences, duplicates and sources that deny.toml allows.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -35,7 +36,7 @@ struct Packed {
     advisories: Vec<Advisory>,
 }
 
-/// What RustSec writes of one fault, without its words.
+/// One advisory of RustSec, without its text.
 #[derive(Deserialize, Serialize)]
 struct Advisory {
     advisory: Subject,
@@ -60,7 +61,7 @@ struct Versions {
     unaffected: Vec<String>,
 }
 
-/// Packs the database anew.
+/// Packs the database again.
 pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     let folder = tempfile::tempdir()?;
     let from = if let Some(from) = &arguments.from {
@@ -85,7 +86,8 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     Ok(fs::write(root.join(PACKED), toml::to_string(&packed)?)?)
 }
 
-/// Holds Cargo.lock to the newest database, or to the packed one; says why where nothing can be asked, or not the newest.
+/// Checks Cargo.lock against the newest database, or the packed one; returns the reason if it could use neither, or not
+/// the newest.
 pub(crate) fn check(root: &Path) -> Result<Option<String>, Box<dyn std::error::Error>> {
     if done(cargo(root).args(["deny", "--version"])).is_err() {
         let how =
@@ -104,7 +106,7 @@ pub(crate) fn check(root: &Path) -> Result<Option<String>, Box<dyn std::error::E
     Ok(Some(format!("advisories since {newest}: their database cannot be reached from here")))
 }
 
-/// Holds Cargo.lock to the packed database, under the rules of a deny.toml; returns of which day the database is.
+/// Checks Cargo.lock against the packed database, under the rules of a deny.toml; returns the date of the database.
 fn packed(root: &Path, rules: &str) -> Result<String, Box<dyn std::error::Error>> {
     let folder = tempfile::tempdir()?;
     let packed: Packed = toml::from_str(&fs::read_to_string(root.join(PACKED))?)?;
@@ -127,7 +129,7 @@ fn packed(root: &Path, rules: &str) -> Result<String, Box<dyn std::error::Error>
     Ok(packed.newest)
 }
 
-/// Writes the database as RustSec has it.
+/// Writes the database in the layout of RustSec.
 fn unpack(packed: &Packed, folder: &Path) -> Outcome {
     for advisory in &packed.advisories {
         let Subject { id, package, .. } = &advisory.advisory;
@@ -146,7 +148,7 @@ fn unpack(packed: &Packed, folder: &Path) -> Outcome {
     Ok(())
 }
 
-/// Runs a program; what it says is the error when it fails.
+/// Runs a program; if it fails, its output is the error.
 fn done(command: &mut Command) -> Outcome {
     let output = command.stdin(Stdio::null()).output()?;
     let said = String::from_utf8_lossy(&output.stderr);

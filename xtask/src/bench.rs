@@ -1,8 +1,9 @@
 //! `cargo xtask bench`: a workload and its peer in one run, as ratios.
 //!
-//! W1 to W3 release people by site, W4 loads raw files and W5 places events, beside DuckDB on the same files; W6 asks questions; W7 draws
-//! noise beside OpenDP; W9 goes from a clone to the first result; `utility` releases tables beside other tools of
-//! differential privacy at the same ε; `honesty` holds what is printed against the truth; `budget` asks what a month pays for.
+//! W1 to W3 release people by site, W4 loads raw files and W5 places events, compared with DuckDB on the same files; W6
+//! asks questions; W7 draws noise, compared with OpenDP; W9 goes from a clone to the first result; `utility` compares
+//! released tables with those of other differential privacy tools at the same ε; `honesty` checks the printed intervals
+//! against the truth; `budget` measures what a month's budget pays for.
 
 mod budget;
 mod history;
@@ -205,7 +206,7 @@ fn machine() -> Value {
     json!({ "cores": cores, "cpu": name.map(|it| it.1) })
 }
 
-/// Least, middle and most of one figure.
+/// The minimum, median and maximum of one figure.
 fn spread(runs: &[Value], figure: impl Fn(&Value) -> f64) -> [f64; 3] {
     let mut values: Vec<f64> = runs.iter().map(figure).collect();
     values.sort_by(f64::total_cmp);
@@ -228,7 +229,7 @@ fn check_room(folder: &Path, bytes: u64) -> Outcome {
         .into())
 }
 
-/// What a result says of itself.
+/// The metadata of a result.
 fn facts(root: &Path, workload: &str, again: &str) -> Result<Value, Box<dyn std::error::Error>> {
     Ok(json!({
         "workload": workload,

@@ -1,8 +1,8 @@
 //! `cargo xtask check`: everything that must hold, in timed steps.
 //!
-//! Clippy compiles the workspace, so that one build serves lints and tests (decision 3). The last line sums up what the
-//! runners said. `--slow` runs what takes longer. What is exported is opened by other people's programs
-//! ([`crate::tools`]) where they can be had.
+//! Clippy compiles the workspace, so that one build serves lints and tests (decision 3). The last line sums up the
+//! runners' results. `--slow` runs the longer checks. Exported files are opened with third-party programs
+//! ([`crate::tools`]) where these are available.
 
 mod compiler;
 mod slow;
@@ -125,7 +125,7 @@ fn quick(root: &Path) -> Outcome {
     skipped.extend(compiler::check(root)?);
     let tally = Tally::default();
     let outcome = steps(root, &tally, &mut skipped);
-    // At the end, where it is seen: a runner shows nothing of a test that skips.
+    // Printed at the end, where it is visible: a runner shows nothing for a test that skips itself.
     for cause in skipped {
         println!("SKIPPED {cause}");
     }
@@ -133,7 +133,7 @@ fn quick(root: &Path) -> Outcome {
     Ok(outcome?)
 }
 
-/// Tools are installed during the build, and unit tests run beside integration tests, so that no core waits.
+/// Tools are installed during the build, and unit tests run in parallel with integration tests, so that no core waits.
 #[expect(clippy::print_stdout, reason = "a task tells what it does")]
 fn steps(root: &Path, tally: &Tally, skipped: &mut Vec<String>) -> Result<(), String> {
     let print = &mut |line| println!("{line}");

@@ -1,4 +1,4 @@
-//! Everything that a text of the project refers to exists: sections, pages, links and paths.
+//! Checks that everything the project's texts refer to exists: sections, pages, links and paths.
 //!
 //! Code and documents cite the specification by page and section, as "privacy model §4". A § of somebody else's work
 //! follows a year or a number, as in "RFC 6962 §2.1". Documents refer to files by links, or by paths from the root.
@@ -83,7 +83,7 @@ fn cited(prose: &str, own: Work) -> Vec<(Work, &str)> {
     found
 }
 
-/// Whether nothing but remarks in parentheses and signs of a list stand between two sections.
+/// Whether nothing but remarks in parentheses and signs of a list come between two sections.
 fn is_list(between: &str) -> bool {
     let mut parts = between.split('(');
     let first = parts.next().unwrap();
@@ -172,7 +172,7 @@ fn every_page_that_is_named_exists() {
 /// Folders at the root: a path in a document that begins with one of them is a file of the project.
 const ROOTS: [&str; 7] = ["clients", "crates", "docs", "examples", "fuzz", "patches", "xtask"];
 
-/// What a document refers to: paths beside it and paths from the root, and labels that lead nowhere.
+/// What a document refers to: relative paths and paths from the root, and labels that lead nowhere.
 fn references(text: &str) -> (Vec<&str>, Vec<&str>, Vec<&str>) {
     let mut is_code = false;
     let lines = text.lines().filter(|line| {

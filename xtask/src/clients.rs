@@ -1,4 +1,4 @@
-//! `cargo xtask clients`: the programs that people use, against a served instance; docs/clients.md says which work.
+//! `cargo xtask clients`: tests common client programs against a served instance; docs/clients.md says which work.
 //!
 //! The programs are installed by `clients/install.sh` beside the build folder (some come as Debian packages); the
 //! instance is the one of `quorate demo`. Each check asserts what the budget did.
@@ -40,12 +40,12 @@ pub(crate) struct Instance {
     folder: PathBuf,
     /// The program.
     pub(crate) quorate: PathBuf,
-    /// Where its keys are, if not where the product looks by itself: outside of the instance, as it asks for.
+    /// The location of its keys, if not the default: outside the instance, as the product requires.
     state: Option<PathBuf>,
 }
 
 impl Instance {
-    /// Installs the clients, builds the program and makes the instance anew.
+    /// Installs the clients, builds the program and recreates the instance.
     pub(crate) fn new(
         root: &Path,
         scratch: Option<&Path>,
@@ -125,7 +125,7 @@ fn done(command: &mut Command) -> Outcome {
     Err(format!("{} failed", command.get_program().display()).into())
 }
 
-/// How each door is set up, and what it does not do.
+/// How each interface is set up, and what it does not support.
 const DOORS: &str = r#"
 ## Which door for whom
 

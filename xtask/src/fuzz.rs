@@ -1,8 +1,8 @@
-//! `cargo xtask fuzz`: bytes of strangers, guided by what of the readers they reach.
+//! `cargo xtask fuzz`: coverage-guided fuzzing of the parsers of untrusted input.
 //!
-//! libFuzzer needs g++ and a stable toolchain. The readers and what decodes for them are built apart from the workspace
-//! (`fuzz/`), without DataFusion's engine. Inputs that reach something new stay beside the build; a crash ends the task, and
-//! its input is named.
+//! libFuzzer needs g++ and a stable toolchain. The parsers and their decoders are built apart from the workspace
+//! (`fuzz/`), without DataFusion's engine. Inputs that reach something new stay beside the build; a crash ends the
+//! task, and its input is named.
 
 use std::fs::{self, DirEntry};
 use std::io;
@@ -14,7 +14,7 @@ use crate::cargo::{cargo, plain};
 /// What may be fuzzed, and whether its inputs are text.
 const TARGETS: [(&str, bool); 3] = [("packets", false), ("bodies", false), ("statements", true)];
 
-/// Counts what a program reaches, as cargo-fuzz has it without a sanitizer.
+/// Coverage instrumentation, as cargo-fuzz sets it up without a sanitizer.
 const COVERAGE: &str = "--cfg fuzzing -Cpasses=sancov-module -Ccodegen-units=4 \
     -Cllvm-args=-sanitizer-coverage-level=4 -Cllvm-args=-sanitizer-coverage-inline-8bit-counters \
     -Cllvm-args=-sanitizer-coverage-pc-table -Cllvm-args=-sanitizer-coverage-trace-compares";

@@ -1,6 +1,7 @@
-//! `cargo xtask hostile`: 150 clients that people use beside 50 that mean no good, against a served instance.
+//! `cargo xtask hostile`: 150 ordinary clients and 50 hostile ones at the same time, against a served instance.
 //!
-//! The clients are a program of their own (`crates/hostile`); the instance is the one of `quorate demo`, made anew.
+//! The clients are a program of their own (`crates/hostile`); the instance is the one of `quorate demo`, freshly
+//! created.
 
 use std::fs;
 use std::path::Path;

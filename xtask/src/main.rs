@@ -70,7 +70,7 @@ type Outcome = Result<(), Box<dyn std::error::Error>>;
 
 /// The folder of the workspace.
 fn root() -> PathBuf {
-    // As cargo says now: a build folder that two clones share keeps the program of one of them.
+    // Ask cargo at run time: a build folder that two clones share keeps the program of only one of them.
     let here = std::env::var_os("CARGO_MANIFEST_DIR");
     let here = here.map_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")), PathBuf::from);
     here.parent().map_or_else(|| here.clone(), PathBuf::from)

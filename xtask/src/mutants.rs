@@ -1,4 +1,4 @@
-//! `cargo xtask mutants`: mistakes that a test must catch, one after the other.
+//! `cargo xtask mutants`: mutation testing with mistakes that a test must catch, one after the other.
 //!
 //! (1) Copy the tracked files to a scratch folder. (2) All tests are green there. (3) A change that
 //! changes nothing must survive, or the judge is blind. (4) Put each mistake in, see that it compiles,
@@ -48,10 +48,10 @@ struct Mutant {
 
 const LIST: &str = include_str!("mutants.toml");
 
-/// What `timeout` ends with when it had to end the tests.
+/// The exit code of `timeout` when it had to end the tests.
 const TIMED_OUT: i32 = 124;
 
-/// How the tests took a mutant.
+/// The outcome of the tests for a mutant.
 enum Verdict {
     /// By the first test that failed.
     Caught(String),

@@ -1,4 +1,4 @@
-//! `cargo xtask questions`: statements of a grammar, each allowed or forbidden by how it was made.
+//! `cargo xtask questions`: statements generated from a grammar, each allowed or forbidden by construction.
 
 use std::path::Path;
 use std::process::Stdio;

@@ -1,4 +1,4 @@
-//! `cargo xtask sim`: lives of ledger and release on a disk that dies, fails and fills up.
+//! `cargo xtask sim`: simulates the ledger and releases on a disk that dies, fails and fills up.
 
 use std::path::Path;
 use std::process::Stdio;

@@ -1,4 +1,4 @@
-//! Other people's programs that tests need: a Python that opens what is exported, and a PostgreSQL.
+//! Third-party programs that tests need: a Python that opens exported files, and a PostgreSQL.
 //!
 //! 1. A variable names one: it is used as it is.
 //! 2. Otherwise one is made beside the build folder by a script. Its name holds a digest of what is to be in it, so it is made
@@ -12,9 +12,9 @@ use std::process::Command;
 
 use crate::bench::said;
 
-/// Programs that tests are told of.
+/// A program whose location is passed to the tests.
 pub(crate) struct Tool {
-    /// What it is for, where it is missing.
+    /// Its purpose, for the message when it is missing.
     pub(crate) of: &'static str,
     /// The variable that names it, for the tests.
     pub(crate) name: &'static str,
@@ -22,7 +22,7 @@ pub(crate) struct Tool {
     script: &'static str,
     /// The file whose text says what is in it.
     list: &'static str,
-    /// What starts when it is whole, and what the tests are told of it.
+    /// The program that starts if the installation is complete, and the path that the tests receive.
     program: &'static str,
     told: &'static str,
 }
@@ -45,14 +45,14 @@ pub(crate) const ALL: [Tool; 2] = [
         told: "bin",
     },
 ];
-/// Stands in a folder that was made to its end.
+/// The file that marks a folder as complete.
 const WHOLE: &str = "whole";
 
 impl Tool {
-    /// Where it is, made where needed.
+    /// Its location; installs it if necessary.
     ///
     /// # Errors
-    /// Why it is not there, in a line.
+    /// A one-line reason why it is unavailable.
     pub(crate) fn get(&self, root: &Path) -> Result<PathBuf, String> {
         if let Some(given) = std::env::var_os(self.name) {
             return Ok(given.into());

@@ -1,12 +1,13 @@
-//! Walls between crates, and between the rooms of the engine: who compiles what, and who never imports whom.
+//! Dependency boundaries between crates, and between the modules of the engine: what each compiles, and what it never
+//! imports.
 //!
-//! Crates are asked of `cargo tree`, rooms of their sources. A wall falls with the line that opens it.
+//! Crates are checked with `cargo tree`, modules by their sources. The test fails on the line that crosses a boundary.
 
 use std::path::Path;
 
 use crate::cargo::cargo;
 
-/// Who works on one of these compiles no DataFusion, its tests included: seconds to the first failing test.
+/// These crates compile without DataFusion, including their tests, so the first failing test takes seconds.
 const QUICK: [&str; 10] = [
     "access",
     "error",
@@ -20,7 +21,7 @@ const QUICK: [&str; 10] = [
     "verifier",
 ];
 
-/// What is never below a crate as it ships: crates of ours, then libraries.
+/// What a shipped crate never depends on: our crates, then libraries.
 const NEVER: [(&str, &str); 13] = [
     ("error", "quorate- arrow datafusion tokio"),
     ("privacy", "quorate- arrow datafusion tokio jiff"),
@@ -43,13 +44,14 @@ const NEVER: [(&str, &str); 13] = [
     ("server", "quorate-ingest quorate-simulator quorate-formats quorate-twin"),
 ];
 
-/// The rooms of the engine as a record, a plan and a release go through them: each imports rooms before it alone.
+/// The engine's modules, in the order in which a record, a plan and a release pass through them; each imports only
+/// earlier ones.
 const ROOMS: [&str; 14] = [
     "clock", "instance", "report", "vault", "keys", "plan", "product", "policy", "count",
     "release", "publish", "run", "law", "lib",
 ];
 
-/// The packages below one of ours, itself left out.
+/// The dependencies of one of our packages, without the package itself.
 fn below(package: &str, edges: &str) -> Vec<String> {
     let package = format!("quorate-{package}");
     let tree = cargo(&crate::root())
@@ -95,7 +97,7 @@ fn no_crate_stands_on_what_it_must_never_import() {
     }
 }
 
-/// The rooms that a source of the engine names, its tests left out.
+/// The modules that a source file of the engine names, without its tests.
 fn named(source: &str) -> Vec<String> {
     let shipped = source.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
     let lines = shipped.lines().filter(|it| !it.trim_start().starts_with("//"));

@@ -1,4 +1,4 @@
-//! `budget`: what a month's reserve buys an operator of some size, from answers that were asked for.
+//! `budget`: what a month's reserve buys an operator of a given size, measured on real answers.
 //!
 //! (1) Simulate and load one day. (2) Ask five questions at three accuracies, each time with an empty ledger. (3) Release, and ask again.
 //! (4) With `--exhaust`, ask until the reserve refuses, and let one area ask a thousand questions. docs/budget.md shows committed results.
@@ -138,7 +138,7 @@ impl Operator {
         )
     }
 
-    /// What a question cost and showed.
+    /// The cost and the result of a question.
     fn answer(
         &self,
         (name, sql): (&str, &str),

@@ -1,5 +1,5 @@
-//! Where the vault's tables live: Parquet files named by one manifest, or a Delta Lake table, on the same
-//! rows; the figures behind docs/decisions/0010-vault-layout.md.
+//! Compares two storage layouts for the vault on the same rows: Parquet files named by one manifest, and a Delta Lake
+//! table. These are the figures behind docs/decisions/0010-vault-layout.md.
 
 use std::process::Command;
 

@@ -1,4 +1,4 @@
-//! Runs beside one another as a table: seconds, memory, and the ratio of the first to each of the others.
+//! A table that compares runs: seconds, memory, and the ratio of the first to each of the others.
 
 use std::fmt::Write;
 
@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::spread;
 
-/// `runs` is a list of `{ of, runs: [{ seconds, megabytes }] }`, ours first; rounds stand at the same place in each.
+/// `runs` is a list of `{ of, runs: [{ seconds, megabytes }] }`, ours first; a round has the same index in each.
 pub(super) fn of(runs: &Value) -> String {
     let figure = |run: &Value, name: &str| run[name].as_f64().unwrap_or(f64::NAN);
     let own_runs = |it: &Value| it["runs"].as_array().cloned().unwrap_or_default();

@@ -1,9 +1,9 @@
-//! `utility`: what a buyer gets for the same ε, ours beside SmartNoise SQL, PipelineDP and OpenDP.
+//! `utility`: what a buyer gets for the same ε, compared with SmartNoise SQL, PipelineDP and OpenDP.
 //!
-//! (1) Simulate an operator and load it. (2) Flatten its vault to distinct (person, cell) pairs of each table.
-//! (3) Every tool releases each table several times at (ε, δ) = (1, 1e-9) in all, with the same cells a person.
-//! (4) One program scores what all said against the people before any bounding.
-//! docs/utility.md shows the committed result of such a run.
+//! (1) Simulate an operator and load it. (2) Flatten its vault to distinct (person, cell) pairs of each table. (3)
+//! Every tool releases each table several times at (ε, δ) = (1, 1e-9) in all, with the same contribution bound. (4) One
+//! program scores all outputs against the true counts before any bounding. docs/utility.md shows the committed result
+//! of such a run.
 
 mod page;
 mod tables;
@@ -38,7 +38,7 @@ const DAYS: &str = "7";
 
 const SEED: &str = "1";
 
-/// ε and δ in all, and the part of δ that is outright.
+/// The total ε and δ, and the part of δ that is spent outright.
 const COST: &str = "epsilon=1,1e-9,1e-10";
 
 const FLATTEN: [&str; 2] = ["duckdb==2.0.0", "numpy==2.4.6"];
@@ -116,7 +116,7 @@ fn load(
     Ok(data.join("vault"))
 }
 
-/// Writes the pairs of each table; says how many there are.
+/// Writes the pairs of each table, and returns their number.
 fn flatten(
     options: &Options,
     root: &Path,
@@ -168,7 +168,7 @@ fn releases(
     Ok(runs)
 }
 
-/// Runs the kernel's program, which says a line of JSON for each release.
+/// Runs the kernel's program, which prints a line of JSON for each release.
 fn score(root: &Path, command: &[&str]) -> Result<Vec<Value>, Box<dyn std::error::Error>> {
     let program = [
         "run",

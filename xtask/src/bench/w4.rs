@@ -1,4 +1,4 @@
-//! W4: the door beside DuckDB, on the same raw files of one day: ours reads, pseudonymises, filters, joins the
+//! W4: loading, compared with DuckDB on the same raw files of one day: ours reads, pseudonymises, filters, joins the
 //! customer record, places, sorts, seals and reports; the peer reads, hashes the id, sorts by it and writes.
 
 use std::fs;
@@ -14,7 +14,7 @@ use crate::cargo::cargo;
 /// 2 GB for either, beyond which it spills.
 const MEMORY: u64 = 2_000_000_000;
 
-/// What a row of ours alone takes of the disk: raw, packed for sorting, sealed.
+/// The disk space per row when only ours runs: raw, packed for sorting, sealed.
 const ALONE_ROW_BYTES: u64 = 34;
 
 const PEER_PROGRAM: &str = r#"
@@ -98,7 +98,7 @@ pub(super) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     Ok(())
 }
 
-/// Runs the door's program, optimised, and returns what it says.
+/// Runs the optimised loader, and returns its output.
 pub(super) fn quorate(
     root: &Path,
     arguments: &[&str],

@@ -1,8 +1,8 @@
-//! W5: place, from raw events to sealed presence, beside DuckDB on the same files of one day.
+//! W5: placement, from raw events to sealed presence, compared with DuckDB on the same files of one day.
 //!
-//! Ours is the door with the customer record loaded before: pseudonyms, objections, cells to districts, semantic
-//! cleaning, sort, hours in districts, seal. The peer derives stays alone (a gap of at most 30 min, events of one
-//! time in order of their area), and counts distinct people by area and hour. Three sizes show what memory does.
+//! Ours is the load, with the customer record already loaded: pseudonyms, objections, cells to districts, semantic
+//! cleaning, sort, hours in districts, seal. The peer only derives stays (a gap of at most 30 min, events of one time
+//! in order of their area), and counts distinct people by area and hour. Three sizes show the effect of memory.
 
 use std::fs;
 use std::path::Path;

@@ -1,4 +1,4 @@
-//! W6: questions in process: released tables, an answer that stands, and fresh questions over a month.
+//! W6: questions in process: released tables, a stored answer, and fresh questions over a month.
 
 use std::fs;
 use std::path::Path;
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::{Arguments, check_room, measured, text, web};
 use crate::Outcome;
 
-/// What is asked, its name in the example's output, and the time that 95 of 100 are to stay under.
+/// The kind of question, its name in the example's output, and the target for its 95th percentile.
 const KINDS: [(&str, &str, f64); 3] = [
     ("a released table", "released", 0.02),
     ("a question that was asked before", "stored", 0.01),
@@ -45,7 +45,7 @@ pub(super) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     Ok(())
 }
 
-/// The middle, the 95th of 100 and the most of each kind.
+/// The median, the 95th percentile and the maximum of each kind.
 pub(super) fn table(result: &Value) -> String {
     let mut out = format!(
         "{}, at most {} MB:\n\n| | asked | ms, middle / 95 of 100 / most | target |\n|---|---|---|---|\n",

@@ -1,4 +1,4 @@
-//! W7: exact discrete Gaussian draws a second and core, ours beside OpenDP's.
+//! W7: exact discrete Gaussian draws per second and core, compared with OpenDP.
 
 use std::path::Path;
 

@@ -1,7 +1,7 @@
-//! W1 to W3: distinct people of sites through the whole release, beside engines that count them exactly.
+//! W1 to W3: distinct people of sites through the whole release, compared with engines that count them exactly.
 //!
-//! W1 is by site; W2 by site, gender, age band and region; W3 is W1 with four times the visits, beside W1. All
-//! read the same files in one run. The floor under any answer is the plain decode of the two columns.
+//! W1 is by site; W2 by site, gender, age band and region; W3 is W1 with four times the visits, compared with W1. All
+//! read the same files in one run. Plain decoding of the two columns is the lower bound for any answer.
 
 use std::fs;
 use std::path::Path;
@@ -21,10 +21,10 @@ pub(super) enum Which {
     W3,
 }
 
-/// People unless said otherwise.
+/// The default number of people.
 const SUBSCRIBERS: u32 = 1_000_000;
 
-/// W3 has as many times the visits of W1.
+/// W3 has this many times the visits of W1.
 const MORE: u32 = 4;
 
 const CLICKHOUSE: &str = "chdb==4.4.0";
@@ -71,7 +71,7 @@ impl Which {
         }
     }
 
-    /// What the table is by beside sites.
+    /// The dimensions of the table in addition to the site.
     fn by(self) -> &'static [&'static str] {
         if self == Self::W2 { &["gender_plus", "age_band", "region"] } else { &[] }
     }
@@ -84,7 +84,7 @@ pub(super) fn run(which: Which, arguments: &Arguments, root: &Path) -> Outcome {
     let subscribers = arguments.subscribers.unwrap_or(SUBSCRIBERS);
     let rows = u64::from(subscribers) * u64::from(arguments.visits);
     let rows = if which == Which::W3 { rows * u64::from(1 + MORE) } else { rows };
-    // A visit takes six bytes, a person eight; what the release writes is small beside them.
+    // A visit takes six bytes, a person eight; what the release writes is small in comparison.
     super::check_room(&scratch, rows * 7 + u64::from(subscribers) * 10)?;
     let data = scratch.join("web");
     generate(root, &data, subscribers, arguments.visits)?;
@@ -191,7 +191,7 @@ impl Rounds<'_> {
     }
 }
 
-/// Runs the workloads' program, optimised, and returns what it says.
+/// Runs the optimised workload program, and returns its output.
 pub(super) fn program(
     root: &Path,
     arguments: &[&str],

@@ -1,5 +1,5 @@
-//! W6 over the wires: one client of each, over loopback, against `quorate serve` on the instance of the demo, or on one
-//! that is there.
+//! W6 over the network: one client for each protocol, over loopback, against `quorate serve` on the demo instance or an
+//! existing one.
 
 use std::path::Path;
 use std::process::Command;

@@ -1,4 +1,4 @@
-//! What takes too long for every change, with its results in docs/slow-check.md.
+//! The checks that are too slow for every change, with their results in docs/slow-check.md.
 //!
 //! Run before a change to kernel, ledger or release is called done, and commit the file.
 
@@ -137,7 +137,7 @@ pub(super) const NAMES: [&str; 12] = [
     "mutants",
 ];
 
-/// Runs every step, or `only` one of them, whose part of the file alone is written anew.
+/// Runs every step, or `only` one of them, in which case only its part of the file is rewritten.
 #[expect(clippy::print_stdout, reason = "a task tells what it does")]
 pub(super) fn run(root: &Path, only: Option<&str>) -> Outcome {
     let mut git = Command::new("git");
@@ -162,7 +162,7 @@ pub(super) fn run(root: &Path, only: Option<&str>) -> Outcome {
 }
 
 impl Step {
-    /// Runs it; its part of the file, and whether it holds.
+    /// Runs it; returns its part of the file, and whether it passed.
     #[expect(clippy::print_stderr, clippy::print_stdout, reason = "a task tells what it does")]
     fn run(&self, root: &Path, commit: &str) -> Result<(String, bool), Box<dyn std::error::Error>> {
         eprintln!("== {}", self.title);

@@ -1,7 +1,7 @@
 //! Which postcodes are streets: the small users of the ONS postcode look-up.
 //!
-//! A post office box or the post room of a bank is a bag of letters; districts made of such
-//! postcodes alone (`CR9`, `NE98`) are no places.
+//! A post office box or the post room of a bank is a bag of letters; districts made of such postcodes alone (`CR9`,
+//! `NE98`) are not places.
 
 use std::collections::HashSet;
 use std::io::Cursor;

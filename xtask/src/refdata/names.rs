@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::Failure;
 use super::postcodes::Nation;
 
-/// Countries and regions of England; where a nation has no regions it stands for one.
+/// Countries and regions of England; a nation without regions counts as one.
 const PLACES: [(&str, &str); 12] = [
     ("E12000001", "North East"),
     ("E12000002", "North West"),

@@ -11,7 +11,7 @@ const SCRIPT: &str = include_str!("numbering.py");
 /// What the script imports.
 const PACKAGES: [&str; 2] = ["phonenumbers==9.0.33", "regex"];
 
-/// Where the examples are that the door's reader of numbers is tested with.
+/// The file of examples that test the loader's parser of phone numbers.
 const SPELLINGS: &str = "crates/ingest/src/subscriber_id/spellings.csv";
 
 /// Writes the pack's members, and the examples for the tests.

@@ -1,4 +1,4 @@
-//! docs/budget.md: the committed results of `budget`, as a reader sees them.
+//! Generates docs/budget.md from the committed results of `budget`.
 
 use std::fmt::Write;
 use std::fs;
@@ -104,7 +104,7 @@ fn exhausted(found: &Value) -> String {
     )
 }
 
-/// A number with commas between its thousands; a dash for none.
+/// A number with thousands separators; a dash for none.
 fn whole(number: &Value) -> String {
     let Some(digits) = number.as_f64().map(|it| format!("{it:.0}")) else {
         return "–".to_owned();

@@ -1,4 +1,4 @@
-//! docs/honesty.md: the committed result of `honesty`, as a reader sees it.
+//! Generates docs/honesty.md from the committed result of `honesty`.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -48,7 +48,7 @@ is added back for them: some answers are 1.5 % too low, which is less than half 
 These rows miss the target for bias; the other worlds meet it.
 ";
 
-/// What the summary takes together, and which tables that is: shares are of the same draws as their people.
+/// The groups of tables in the summary: shares come from the same noise draws as their counts.
 const PARTS: [(&str, &[&str]); 3] = [
     ("web_audience", &["base", "site", "category"]),
     ("presence", &["district", "average_day"]),
@@ -111,7 +111,7 @@ fn of_result(result: &Value) -> String {
     text
 }
 
-/// How often the truth is held in all tables of a product together.
+/// The coverage of the intervals over all tables of a product.
 fn summary(worlds: &[Value]) -> String {
     let mut text = format!(
         "Held, of how many numbers:\n\n| world | month | | {} |\n|---|---|---|---|---|---|---|\n",
@@ -200,17 +200,17 @@ fn share_held((held, printed): (u32, u32)) -> String {
     format!("{:.1} %", 100.0 * f64::from(held) / f64::from(printed.max(1)))
 }
 
-/// How many intervals hold the truth, and of how many.
+/// How many intervals contain the truth, and how many there are.
 fn held(row: &Value) -> (u32, u32) {
     let count =
         |name: &str| row[name].as_u64().and_then(|it| u32::try_from(it).ok()).unwrap_or_default();
     (count("held"), count("printed"))
 }
 
-/// One in a hundred: what is rarer by honest intervals is no chance.
+/// One in a hundred: the significance level for rejecting that the intervals are valid.
 const RARE: f64 = 0.01;
 
-/// What a row comes to; in bold where it misses.
+/// The verdict on a row; in bold if it fails.
 fn verdict(row: &Value) -> String {
     if word(row, "size") == "under 50" {
         return "**printed under 50**".to_owned();
@@ -224,17 +224,19 @@ fn verdict(row: &Value) -> String {
     }
     .to_owned();
     let figure = |name: &str| row[name].as_f64().unwrap_or_default();
-    // The median of so many numbers is off by 1.25 of their deviation over the root of how many; three times that is no chance.
+    // The standard error of a median is 1.25 standard deviations over the root of the count; three times that is
+    // significant.
     let off = 3.75 * figure("noise") / f64::from(printed.max(1)).sqrt();
     let is_large = SIZES[2..].contains(&word(row, "size"));
-    // Where much is hidden the bias is of what is shown; a few numbers say little of their noise.
+    // If much is suppressed, the bias is that of the published cells; a few numbers say little about their noise.
     if is_large && printed >= 10 && figure("shown") > 0.9 && figure("bias").abs() > off.max(0.005) {
         text.push_str(", **biased**");
     }
     text
 }
 
-/// How likely honest intervals hold the truth as seldom as `held` of `printed` times, or as often, whichever is rarer.
+/// The probability that valid intervals contain the truth at most `held` of `printed` times, or at least that often,
+/// whichever is smaller.
 fn chance(held: u32, printed: u32) -> f64 {
     let (right, wrong) = (0.95_f64, 0.05_f64);
     let mut log = f64::from(printed) * right.ln();

@@ -1,4 +1,4 @@
-//! docs/utility.md: the committed result of `utility`, as a reader sees it.
+//! Generates docs/utility.md from the committed result of `utility`.
 
 use std::fmt::Write;
 use std::fs;
@@ -110,7 +110,7 @@ fn of_table(table: &Value) -> String {
     text
 }
 
-/// What each tool says of its own settings in the first table, and its packages.
+/// The settings that each tool reports for the first table, and its packages.
 fn settings(result: &Value) -> String {
     let mut text = "\n## Settings of the others\n\n".to_owned();
     for run in result["tables"][0]["runs"].as_array().into_iter().flatten() {

@@ -1,4 +1,4 @@
-//! What is released, and by whom.
+//! The tables that are released, and the tools that release them.
 
 /// A table and how each tool releases it.
 pub(super) struct Table {
@@ -6,7 +6,7 @@ pub(super) struct Table {
     pub(super) name: &'static str,
     /// What it is, in words.
     pub(super) title: &'static str,
-    /// The most cells of a person, the same for all tools: where hard bounding errs least, or next to it.
+    /// The contribution bounds, the same for all tools: at or next to the one where hard bounding has the least error.
     pub(super) limits: &'static [u32],
     /// Our settings: a hard limit as the others have; a limit that is measured, as releases do; the same with weights of an
     /// earlier release, as presence has them.
@@ -59,7 +59,7 @@ pub(super) const TABLES: [Table; 7] = [
     },
 ];
 
-/// Who else releases them.
+/// The other tools that release them.
 #[derive(Clone, Copy)]
 pub(super) enum Peer {
     SmartNoise,
@@ -78,7 +78,7 @@ impl Peer {
         }
     }
 
-    /// In an environment of its own each: they need different versions of the same packages.
+    /// Each gets its own environment, because they need different versions of the same packages.
     pub(super) const fn packages(self) -> &'static [&'static str] {
         match self {
             Self::SmartNoise => {
@@ -91,7 +91,7 @@ impl Peer {
         }
     }
 
-    /// Takes the pairs, a folder for what it says, L and the number of repeats.
+    /// Takes the pairs, a folder for its output, L and the number of repeats.
     pub(super) fn program(self) -> String {
         let own = match self {
             Self::SmartNoise => include_str!("smartnoise.py"),
