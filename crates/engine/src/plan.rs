@@ -10,8 +10,8 @@ mod shape;
 pub mod strata;
 mod top_up;
 
-use error::Code;
 pub use coarse_totals::CoarseTotals;
+use error::Code;
 pub use family::{
     BiasAtMost, Family, Marginal, Quality, Quantiles, Refinement, Remainder, Sum, Weights,
 };

@@ -24,6 +24,7 @@ use query::{Database, QueryContext, QuerySession, SnapshotCache};
 use reference::{Geography, Site, SiteList};
 use serde_json::{Value, json};
 
+#[cfg(feature = "jemalloc")]
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 

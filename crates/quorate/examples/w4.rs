@@ -16,6 +16,7 @@ use simulator::{Format, Spread, World};
 /// The month of the simulated day.
 const PERIOD: &str = "2026-10";
 
+#[cfg(feature = "jemalloc")]
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 

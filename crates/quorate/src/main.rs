@@ -20,6 +20,7 @@ use nix::sys::stat::{Mode, umask};
 use output::Output;
 
 /// Gives back to the system what is free: a long run stays near what it holds.
+#[cfg(feature = "jemalloc")]
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 

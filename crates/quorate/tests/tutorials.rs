@@ -132,7 +132,7 @@ fn the_commands_of_readme_and_manuals_work() {
 #[test]
 #[ignore = "builds the optimised programs: cargo xtask check --slow --step manuals"]
 fn the_commands_that_build_or_attack_work() {
-    let demo = commands_that("README.md", |it| it.starts_with("cargo run"));
+    let demo = commands_that("README.md", |it| it.starts_with("cargo demo"));
     let install = ["README.md", "docs/audit.md"]
         .map(|page| commands_that(page, |it| it.starts_with("cargo install")))
         .join("\n");

@@ -15,7 +15,7 @@ use crate::Outcome;
 use crate::cargo::plain;
 
 /// README's first command; it ends behind its summary and serves no page.
-const FIRST: [&str; 7] = ["cargo", "run", "--profile", "quick", "--", "demo", "--no-serve"];
+const FIRST: [&str; 3] = ["cargo", "demo", "--no-serve"];
 
 /// What the build and the demo's instance take, with as much again to spare.
 const BYTES: u64 = 6_000_000_000;
@@ -74,7 +74,10 @@ fn first_result(
         eprintln!("{of}");
         let [program, own @ ..] = command else { return Err("a command has a program".into()) };
         let mut step = plain(program);
-        step.args(own).env("CARGO_TARGET_DIR", &built).env("CARGO_HOME", &home).stdin(Stdio::null());
+        step.args(own)
+            .env("CARGO_TARGET_DIR", &built)
+            .env("CARGO_HOME", &home)
+            .stdin(Stdio::null());
         step.current_dir(if clone.exists() { &clone } else { scratch });
         // The clone says which toolchain is its own.
         step.env_remove("RUSTUP_TOOLCHAIN");
@@ -114,7 +117,8 @@ mod tests {
         let (root, scratch) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
         tiny(root.path());
         let run = |command: &[&str]| first_result(root.path(), scratch.path(), command);
-        let built = "cargo run --quiet && test -d \"$CARGO_TARGET_DIR\" -a ! -d \"$CARGO_HOME/registry\"";
+        let built =
+            "cargo run --quiet && test -d \"$CARGO_TARGET_DIR\" -a ! -d \"$CARGO_HOME/registry\"";
         assert_eq!(run(&["sh", "-c", built]).unwrap().len(), 2);
         assert_eq!(fs::read_dir(scratch.path()).unwrap().count(), 0);
         assert!(run(&["false"]).is_err());

@@ -253,7 +253,8 @@ fn row_lookup(view: View, rows: &[Dimension], codes: &Codes) -> Result<Vec<u32>>
         }
         (View::Presence, [Dimension::Hour, Dimension::DayType]) => {
             let districts = codes.list(Dimension::PresentIn).positions().iter();
-            let slots = |&at| (0..PRESENCE_SLOTS).map(move |it| if at == NOWHERE { at } else { it });
+            let slots =
+                |&at| (0..PRESENCE_SLOTS).map(move |it| if at == NOWHERE { at } else { it });
             Ok(districts.flat_map(slots).collect())
         }
         (View::Visit, [dimension @ (Dimension::Site | Dimension::Category)]) => {

@@ -103,7 +103,10 @@ fn after_coarse_totals(marginal: &Marginal, limit: CellLimit) -> Marginal {
         rho: Rho::from_nano(nano).unwrap_or_default(),
         delta: Delta::from_atto(atto).unwrap_or_default(),
     };
-    Marginal { weights: Some(Weights { coarse_totals: Some(cost), ..Weights::full(limit) }), ..table }
+    Marginal {
+        weights: Some(Weights { coarse_totals: Some(cost), ..Weights::full(limit) }),
+        ..table
+    }
 }
 
 /// A table of people whole, and clipped by a full weight.

@@ -294,7 +294,8 @@ impl FamilyPart {
             Err(Error::policy(Code::P03, what).at(path.display()).allowed(allowed))
         };
         let has_one_table = self.tables.iter().filter(|it| it.rows).count() == 1;
-        let can_weigh = self.rows == coarse_totals::ROWS && has_one_table && self.clip_cells.is_some();
+        let can_weigh =
+            self.rows == coarse_totals::ROWS && has_one_table && self.clip_cells.is_some();
         if self.coarse_totals && !can_weigh {
             return wrong(
                 "coarse_totals is set, but this family cannot be weighed by them",
@@ -315,7 +316,9 @@ impl FamilyPart {
             );
         }
         match CellLimit::new(cells) {
-            Ok(limit) if cells <= VISITS => Ok(Some(Weighing { limit, coarse_totals: self.coarse_totals })),
+            Ok(limit) if cells <= VISITS => {
+                Ok(Some(Weighing { limit, coarse_totals: self.coarse_totals }))
+            }
             _ => wrong("clip_cells is out of range", "clip_cells = 1 to 128"),
         }
     }

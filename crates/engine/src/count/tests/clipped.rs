@@ -22,7 +22,10 @@ fn clipped() -> PrivatePlan {
         let ordinary = 200.try_into().unwrap();
         let by_size = |cell: u64| RelativeWeight::of_prior(1_000 / (cell + 1), ordinary);
         let cells = (0..plan.cells(family, marginal)).map(by_size).collect();
-        Marginal { weights: Some(Weights { cells, ..Weights::full(limit(LIMIT)) }), ..marginal.clone() }
+        Marginal {
+            weights: Some(Weights { cells, ..Weights::full(limit(LIMIT)) }),
+            ..marginal.clone()
+        }
     };
     let base = plan.families[0].marginals[2].clone();
     let base = Marginal { weights: Some(Weights::full(CellLimit::ONE)), ..base };
