@@ -2,7 +2,7 @@
 //!
 //! (1) A condition on one bin of a person attribute becomes a table by that attribute: it has the same cost and noise,
 //! and also answers every other bin; for a home place, the bins that are charged to the same areas. (2) If rows fall
-//! into many cells, a fifth of one table's price is spent on measuring the contribution bound, so that the noise fits.
+//! into many cells, three twentieths of one table's price are spent on measuring the contribution bound.
 //! (3) Each grouping set is a marginal of one family; sets for which joint complementary suppression is impossible are
 //! refused. Source: privacy model §8 (canonical), §9 (sets).
 
