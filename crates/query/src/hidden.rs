@@ -229,3 +229,30 @@ fn least(sum: &SumRecord) -> Option<u64> {
     let bound = AmountClass::holding(sum.clipped_at?);
     ClippedSum::new(sum.rho.parse().ok()?, u64::MAX).ok()?.least(bound).ok()
 }
+
+#[cfg(test)]
+mod tests {
+    use publication::{Estimate, Shares};
+
+    use super::*;
+
+    #[test]
+    fn an_accuracy_is_missed_by_the_median_group_that_is_far_above_the_threshold() {
+        let row = |&(half, near_threshold): &(i64, bool)| Row {
+            level: "site".into(),
+            labels: std::iter::empty().collect(),
+            people: Some(Estimate { value: 900, lo: 900 - half, hi: 900 + half, near_threshold }),
+            sums: Box::default(),
+            quantiles: Box::default(),
+            shares: Shares::default(),
+            bias: 0,
+        };
+        let notice = |groups: &[(i64, bool)]| {
+            missed("200".parse().unwrap(), groups.iter().map(row).collect::<Vec<_>>().iter())
+        };
+        assert_eq!(notice(&[(220, false), (220, false), (400, false)]), None);
+        assert_eq!(notice(&[(200, false), (400, true), (400, true)]), None);
+        let wide = notice(&[(200, false), (275, false), (300, false)]).unwrap();
+        assert!(wide.contains("± 200") && wide.contains("± 275"), "{wide}");
+    }
+}

@@ -915,6 +915,26 @@ fn products_of_different_months_share_the_caps_and_none_takes_the_budget_of_anot
 }
 
 #[test]
+fn yearly_caps_limit_epsilon_and_the_ledger_says_what_they_and_the_reserve_leave() {
+    let world = World::loaded();
+    let a_year = || {
+        let text = world.run(&["--config", "data/quorate.toml", "policy", "explain"]).stdout;
+        let text = String::from_utf8(text).unwrap();
+        let epsilon = text.split_once("over 12 months: epsilon ").unwrap().1;
+        epsilon.split(' ').next().unwrap().parse::<f64>().unwrap()
+    };
+    let before = a_year();
+    let (off, on) = ("# [caps_year]\n# rho = \"0.5\"\n# delta", "[caps_year]\nrho = \"0.5\"\ndelta");
+    world.edit("data/policy/policy.toml", off, on);
+    // ρ 0.5 in place of 0.6; ε grows a little faster than √ρ.
+    assert!((0.89..0.92).contains(&(a_year() / before)), "{before}");
+    world.data(&["query", WOMEN]);
+    let month = world.data(&["ledger", "budget"])[0].clone();
+    assert_eq!(month["left_for_questions"]["rho"], "0.004");
+    assert_eq!(month["left_of_twelve_months"], "0.4995");
+}
+
+#[test]
 fn the_wide_preset_has_four_times_the_budget() {
     let world = World::new();
     let told = String::from_utf8(world.run(&["init", "data", "--preset", "wide"]).stdout).unwrap();

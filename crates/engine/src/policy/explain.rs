@@ -76,7 +76,7 @@ pub fn explain(policy: &Policy, period: Period) -> Result<String> {
     text.push_str(
         "`quorate policy calendar` shows what the products and the reserve cost, month by month.\n",
     );
-    text.push_str("Over a lifetime the loss has no limit unless the caps are lowered.\n");
+    text.push_str("Over a lifetime the loss has no limit; lower caps only slow its growth.\n");
     for product in &policy.products {
         self::product(policy, product, period, &mut text)?;
     }

@@ -79,6 +79,12 @@ fn an_area_spends_its_own_reserve_and_leaves_that_of_the_others() {
     let refused = ask(&operator, "", &people("hour >= 3")).unwrap_err().to_string();
     assert!(refused.contains("residents of other areas may have more left"), "{refused}");
     assert_eq!(operator.run().history().unwrap().spent("2026-10").rho.to_string(), "0.001");
+    let left = in_session(&operator, "", |session| {
+        let answer = session.answer(&session.decide("SELECT dp_budget()").unwrap()).unwrap();
+        answer.rows.iter().flat_map(rows).flatten().collect::<String>()
+    });
+    let (everybody, elsewhere) = left.split_once(';').unwrap();
+    assert!(!everybody.contains("± 500") && elsewhere.contains("130 of ± 500"), "{left}");
 }
 
 #[test]
