@@ -2,7 +2,7 @@
 //!
 //! A release that exists already for the same plan is returned as it is, at no cost. Nothing is
 //! charged before the folder can be written and the count is done; nothing is drawn before the
-//! charge is durable.
+//! charge is durable. Only a plan with coarse totals is counted a second time, after its charge.
 
 mod agreements;
 mod answers;

@@ -924,7 +924,8 @@ fn yearly_caps_limit_epsilon_and_the_ledger_says_what_they_and_the_reserve_leave
         epsilon.split(' ').next().unwrap().parse::<f64>().unwrap()
     };
     let before = a_year();
-    let (off, on) = ("# [caps_year]\n# rho = \"0.5\"\n# delta", "[caps_year]\nrho = \"0.5\"\ndelta");
+    let (off, on) =
+        ("# [caps_year]\n# rho = \"0.5\"\n# delta", "[caps_year]\nrho = \"0.5\"\ndelta");
     world.edit("data/policy/policy.toml", off, on);
     // ρ 0.5 in place of 0.6; ε grows a little faster than √ρ.
     assert!((0.89..0.92).contains(&(a_year() / before)), "{before}");

@@ -2,7 +2,8 @@
 //!
 //! (1) Each person is counted in the district of one of their cells, which gives each district's share. (2) Each is
 //! counted at every hour and kind of day at which they were seen. (3) A cell is expected to have the people of its hour
-//! times the share of its district. The totals are part of the plan's cost and are not published.
+//! times the share of its district. The plan's cost includes the totals. No file contains them, but the widths of
+//! intervals show the weights.
 //! Proof: ../release.md. Source: privacy model §14.
 
 use std::collections::BTreeMap;
@@ -27,7 +28,9 @@ pub struct CoarseTotals {
 impl CoarseTotals {
     /// The weight of each cell of a table that has `groups` cells of people for each row cell.
     fn weights(&self, groups: u64) -> Arc<[RelativeWeight]> {
-        let all = self.places.iter().sum::<u64>().saturating_mul(groups).max(1);
+        // The sum lacks the people of hidden districts; the busiest hour may know more of them.
+        let all = self.times.iter().copied().fold(self.places.iter().sum(), u64::max);
+        let all = all.saturating_mul(groups).max(1);
         let (mut known, mut weights) = (BTreeMap::new(), Vec::new());
         for place in &self.places {
             for time in &self.times {
@@ -84,7 +87,8 @@ impl PrivatePlan {
 
     /// The plan with the lightest weight that any totals can give, in its first cell: it has the widest noise.
     pub(super) fn weighed_lightest(&self) -> Self {
-        self.weighed_by(&CoarseTotals { places: vec![1], times: vec![u64::from(u32::MAX)] })
+        let most = vec![u64::from(u32::MAX)];
+        self.weighed_by(&CoarseTotals { places: most.clone(), times: most })
     }
 }
 
@@ -94,10 +98,12 @@ mod tests {
 
     #[test]
     fn a_cell_is_expected_to_have_its_districts_share_of_its_hour() {
-        let totals = CoarseTotals { places: vec![3_000, 0, 1_000], times: vec![8_000, 400] };
+        let totals = CoarseTotals { places: vec![6_000, 0, 2_000], times: vec![8_000, 400] };
         let expected = [6_000, 300, 0, 0, 2_000, 100].map(Weights::of_people);
         assert_eq!(*totals.weights(1), expected);
         assert_eq!(totals.weights(2)[..4], [3_000, 3_000, 150, 150].map(Weights::of_people));
+        let mostly_hidden = CoarseTotals { places: vec![300, 0], times: vec![30_000] };
+        assert_eq!(*mostly_hidden.weights(1), [300, 0].map(Weights::of_people));
         let hidden = CoarseTotals { places: vec![0, 0], times: vec![8_000] };
         assert_eq!(*hidden.weights(1), [RelativeWeight::FULL; 2]);
     }

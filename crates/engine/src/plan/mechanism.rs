@@ -98,6 +98,12 @@ impl Mechanism {
         Ok(Self::Clipped(Clipped { kept: limit, weights, gates, ordinary }))
     }
 
+    /// Whether its weights are still unknown, because coarse totals give them after the charge.
+    #[must_use]
+    pub fn awaits_weights(&self) -> bool {
+        matches!(self, Self::Clipped(it) if it.weights.coarse_totals.is_some() && it.weights.cells.is_empty())
+    }
+
     /// Whether people are clipped.
     #[must_use]
     pub const fn is_clipped(&self) -> bool {

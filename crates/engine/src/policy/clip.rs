@@ -238,7 +238,7 @@ mod tests {
         let paid = first.families[0].coarse_totals().unwrap();
         assert_eq!(paid.rho.to_string(), "0.0011");
         assert_eq!(first.coarse_totals().unwrap().cost().unwrap(), paid);
-        let weighed = first.weighed_by(&CoarseTotals { places: vec![9], times: vec![9_000] });
+        let weighed = first.weighed_by(&CoarseTotals { places: vec![9_000], times: vec![9_000] });
         assert_eq!(weighed.hash().unwrap(), first.hash().unwrap());
 
         let earlier = self::presence(&plain, &[40_000, 1_000, 150]);

@@ -37,10 +37,11 @@ impl Line {
         Some(1.96 * self.sigma()?)
     }
 
-    /// The same of the cells with the most noise: those that were large in an earlier release.
+    /// The half-width of the cells with the most noise, which are the largest; `None` while their weights are unknown.
     #[must_use]
     pub fn half_width_most(&self) -> Option<f64> {
-        Some(1.96 * self.mechanism.as_ref()?.widest().variance.to_f64().sqrt())
+        let known = self.mechanism.as_ref().filter(|it| !it.awaits_weights())?;
+        Some(1.96 * known.widest().variance.to_f64().sqrt())
     }
 
     /// The smallest number of an ordinary cell that is ever published.
@@ -70,7 +71,8 @@ pub fn lines(
     let tables = plan.marginals().map(|(family, it)| {
         let mechanism = plan.mechanism(family, it)?;
         let forecast = by_release(&it.name, &mechanism)
-            .or_else(|| forecast::by_census(plan, (family, it), &mechanism, expected?));
+            .or_else(|| forecast::by_census(plan, (family, it), &mechanism, expected?))
+            .filter(|_| !mechanism.awaits_weights());
         let cells = plan.cells(family, it);
         Ok(drawn(&it.name, cells, it.gate_cost(), mechanism, forecast))
     });
@@ -154,6 +156,7 @@ pub fn figures(lines: &[Line]) -> String {
             it.sigma().map_or("-".to_owned(), |it| format!("{it:.1}")),
             match (whole(it.half_width()), whole(it.half_width_most())) {
                 (least, most) if least == most => least,
+                (least, most) if most == "-" => format!("{least}+"),
                 (least, most) => format!("{least}-{most}"),
             },
             it.threshold().map_or("-".to_owned(), |it| it.to_string()),

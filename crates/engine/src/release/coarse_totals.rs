@@ -28,7 +28,10 @@ pub fn release_after_totals(
     let charge = opened(plan, receipt)?;
     let plan = plan.weighed_by(&measure(plan, totals, entropy)?);
     let sealed = count(&plan).map_err(|cause| {
-        cause.remedy("the charge remains in the ledger as abandoned; check the vault and run again")
+        cause.remedy(
+            "the charge remains in the ledger as abandoned, and running the release again is a new charge; check the \
+             vault first",
+        )
     })?;
     drawn(plan, sealed, charge, entropy)
 }

@@ -3,11 +3,12 @@
 use std::path::Path;
 use std::sync::Arc;
 
+use error::Code;
 use ledger::disk::{Machine, Patience};
 use ledger::{ChargeRequest, CheckpointSigner, Ledger};
-use privacy::SeededEntropy;
-use publication::Publication;
+use privacy::{CellLimit, SeededEntropy};
 use publication::dimension::{Codes, Dimension};
+use publication::{Publication, View};
 use reference::{AgeBand, Gender, Geography, Level, SiteList};
 use tempfile::TempDir;
 
@@ -15,8 +16,8 @@ use super::Outcome;
 use super::executor::Executor;
 use super::fixture::{Noon, RESERVE, plan, request, rules};
 use crate::count::Sealed;
-use crate::error::Result;
-use crate::plan::PrivatePlan;
+use crate::error::{Error, Result};
+use crate::plan::{PrivatePlan, Weights, coarse_totals};
 use crate::policy::Approval;
 use crate::vault::population::{Census, Zone};
 
@@ -32,11 +33,20 @@ fn by_area(product: &str, areas: &[&str], period: &str) -> PrivatePlan {
 
 /// Releases a plan with 1000 people in each area.
 fn ask(root: &Path, plan: PrivatePlan, census: Option<Census>) -> Result<Outcome> {
+    let areas = plan.codes.list(Dimension::Area).labels().len();
+    let counts = vec![vec![1_000 * u32::try_from(areas).unwrap()], vec![1_000; areas]];
+    release(root, plan, census, |_| Ok(Some(Sealed::of(counts.clone()))))
+}
+
+fn release(
+    root: &Path,
+    plan: PrivatePlan,
+    census: Option<Census>,
+    count: impl FnMut(&PrivatePlan) -> Result<Option<Sealed>>,
+) -> Result<Outcome> {
     let signer = CheckpointSigner::new("standing", &[7; 32]).unwrap();
     let (dir, anchor) = (root.join("ledger"), root.join("keys/anchor"));
     let ledger = Ledger::open_on(Arc::new(Machine), &dir, &anchor, signer, Patience::None);
-    let areas = plan.codes.list(Dimension::Area).labels().len();
-    let counts = vec![vec![1_000 * u32::try_from(areas).unwrap()], vec![1_000; areas]];
     let request = ChargeRequest { period: plan.period.to_string(), ..request(&plan) };
     let mut executor = Executor {
         disk: Arc::new(Machine),
@@ -55,12 +65,7 @@ fn ask(root: &Path, plan: PrivatePlan, census: Option<Census>) -> Result<Outcome
         approval: Approval::None,
         rules: &rules,
     };
-    executor.release(
-        plan,
-        request,
-        |_| Ok(Some(Sealed::of(counts.clone()))),
-        Some(&|_, _| "page".to_owned()),
-    )
+    executor.release(plan, request, count, Some(&|_, _| "page".to_owned()))
 }
 
 /// Ten thousand adults in each of two areas.
@@ -103,6 +108,38 @@ fn code_lists_stay_the_same_in_a_year_of_one_edition() {
     ask(both("2026-12")).unwrap();
     ask(one("2027-01")).unwrap();
     ask(by_area("residents", &["SG"], "2026-12")).unwrap();
+}
+
+#[test]
+fn coarse_totals_weigh_the_second_count_and_its_failure_abandons_the_charge() {
+    let mut plan = by_area("presence", &["SG"], "2026-10");
+    let family = &mut plan.families[0];
+    (plan.view, family.rows) = (View::Presence, coarse_totals::ROWS.to_vec());
+    family.marginals.truncate(1);
+    let table = &mut family.marginals[0];
+    let coarse_totals = Some(table.gate_cost());
+    table.weights = Some(Weights { coarse_totals, ..Weights::full(CellLimit::ONE) });
+    table.rows = true;
+    // 48,000 people in the first district, and 49 in the second: too few for a total.
+    let mut cells = vec![0; usize::try_from(plan.cells_of(&coarse_totals::ROWS)).unwrap()];
+    cells[..48].fill(1_000);
+    cells[48] = 49;
+    let mut weights = Vec::new();
+    let count = |plan: &PrivatePlan| match &plan.families[0].marginals[0].weights {
+        None => Ok(Some(Sealed::of(vec![cells.clone(), vec![20_000; 48]]))),
+        Some(found) => {
+            weights = found.cells.iter().map(|it| it.alpha()).collect();
+            Err(Error::fault(Code::F04, "the count failed").remedy("nothing was charged"))
+        }
+    };
+    let root = TempDir::new().unwrap();
+    let error = release(root.path(), plan, None, count).unwrap_err().to_string();
+    assert!(error.contains("abandoned") && !error.contains("nothing was charged"), "{error}");
+    let [large, small] = [20_000, 0].map(|it| Weights::of_people(it).alpha());
+    assert!(weights[..48].iter().all(|it| it.abs_diff(large) < large / 50), "{weights:?}");
+    assert!(weights[48..].iter().all(|it| *it == small));
+    let ledger = std::fs::read_to_string(root.path().join("ledger/entries.log")).unwrap();
+    assert!(ledger.contains("\"0.01\""), "the table and its totals were charged: {ledger}");
 }
 
 #[test]

@@ -84,7 +84,8 @@ fn table(product: &str, steps: &[Vec<Line>]) -> String {
         let Some(now) = now else { continue };
         let _ = write!(text, "  {:<32} {:>9}", now.name, now.cost.rho.to_string());
         for line in lines {
-            let half = line.half_width().map_or("-".to_owned(), |it| format!("± {it:.0}"));
+            let or_more = if line.half_width_most().is_some() { "" } else { "+" };
+            let half = line.half_width().map_or("-".to_owned(), |it| format!("± {it:.0}{or_more}"));
             let shown = line.forecast.as_ref().map(|it| format!(" {:>3.0} %", 100.0 * it.shown));
             let _ = write!(text, " {:>13}", half + &shown.unwrap_or_default());
         }
