@@ -29,7 +29,7 @@ impl Name {
             return Ok(Self(text.to_owned()));
         }
         Err(AccessError::input(Code::A02, format!("{} is not a valid name", excerpt(text)))
-            .allowed("1 to 63 of a-z, 0-9, `.`, `_` and `-`, the first a letter or digit")
+            .allowed("1 to 63 characters from a-z, 0-9, `.`, `_` and `-`, starting with a letter or digit")
             .remedy("choose another name, e.g. jane.doe"))
     }
 

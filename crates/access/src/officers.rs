@@ -61,8 +61,8 @@ impl Accounts {
         if !self.users()?.iter().any(|it| it.role == Role::Officer) {
             return Ok(());
         }
-        Err(AccessError::policy(Code::A08, "officers are changed by officers alone")
-            .remedy("let an officer confirm it: --by OFFICER"))
+        Err(AccessError::policy(Code::A08, "only an officer may add or change officers")
+            .remedy("ask an officer to confirm it: --by OFFICER"))
     }
 }
 

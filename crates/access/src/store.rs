@@ -230,7 +230,7 @@ fn make_private(path: &Path) -> Result<()> {
         }
         Err(cause) => Err(cause),
     };
-    make().map_err(|cause| AccessError::disk("make the account store", path, &cause))
+    make().map_err(|cause| AccessError::disk("create the account store", path, &cause))
 }
 
 fn connect(path: &Path) -> rusqlite::Result<Connection> {

@@ -280,7 +280,7 @@ fn scopes(new: &NewToken<'_>) -> Result<Scopes> {
     if scopes.is_empty() {
         return Err(AccessError::input(Code::A05, "the token has no scope")
             .allowed("released, questions, or both")
-            .remedy("say what the token may do"));
+            .remedy("specify what the token may do"));
     }
     Ok(scopes)
 }
@@ -300,9 +300,9 @@ fn check_expiry(expires: Timestamp, now: Timestamp) -> Result<()> {
     if life > SignedDuration::ZERO && life <= SignedDuration::from_hours(24 * DAYS_MAX) {
         return Ok(());
     }
-    Err(AccessError::input(Code::A05, format!("the token would end at {expires}, and it is {now}"))
+    Err(AccessError::input(Code::A05, format!("the token would expire at {expires}, and it is now {now}"))
         .allowed(format!("a time in the future, in at most {DAYS_MAX} days"))
-        .remedy("choose an earlier end, and make a new token before then"))
+        .remedy("choose an earlier expiry date, and create a new token before then"))
 }
 
 fn check_user(user: &User, scopes: &Scopes) -> Result<()> {

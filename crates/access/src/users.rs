@@ -217,7 +217,7 @@ fn partner(new: &NewUser<'_>) -> Result<Option<Name>> {
                 .remedy("name the partner of the user"))
         }
         (false, Some(partner)) => {
-            let what = format!("the role {} has no partner: {}", new.role, excerpt(partner));
+            let what = format!("the role {} cannot have a partner: {}", new.role, excerpt(partner));
             Err(AccessError::input(Code::A02, what)
                 .at(format!("user {}", new.name))
                 .allowed("a partner for the roles analyst and buyer")

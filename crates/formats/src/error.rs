@@ -29,6 +29,6 @@ impl Wrong {
 
     /// A library's refusal while `file` was written.
     pub(crate) fn writing(file: &str) -> impl Fn(&dyn fmt::Display) -> Self + '_ {
-        move |cause| Self::new(file, cause, "report it: a checked release can be written")
+        move |cause| Self::new(file, cause, "report this as a bug: it should be possible to write any validated release")
     }
 }

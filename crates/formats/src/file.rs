@@ -59,7 +59,7 @@ impl Kind {
             Self::Csvw => "Description of the CSV file (CSV on the Web)",
             Self::Parquet => "All tables (Parquet)",
             Self::Finest => "The finest published unit around each sector (CSV)",
-            Self::Weighted => "People of the population, by a census (CSV)",
+            Self::Weighted => "Counts weighted to the census population (CSV)",
             Self::Manifest => "Facts, costs and digests of the release (JSON)",
             Self::Page => "The release as a page (HTML)",
             Self::Xlsx => "All tables (Excel workbook)",

@@ -73,8 +73,8 @@ fn field(tables: &Tables, column: &str) -> Json {
         (Some(key), _) => (
             key.title.as_str(),
             "string",
-            "A code of a public list; `all` where the table is not split by it. One that a spreadsheet would take for a \
-             formula has an apostrophe before it."
+            "A code of a public list; `all` where the table is not split by it. A code that a spreadsheet would \
+             read as a formula is prefixed with an apostrophe."
                 .to_owned(),
         ),
         (_, Some(it)) => {

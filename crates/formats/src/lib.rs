@@ -47,7 +47,7 @@ pub use xlsx::xlsx;
 /// [`Wrong`] when a format cannot hold the release, or `data.csv` is not given.
 pub fn every_file(tables: &Tables, given: &[File]) -> Result<Vec<File>> {
     let data = given.iter().find(|it| it.kind == Kind::Csv);
-    let data = data.ok_or_else(|| Wrong::new("the release", "has no data.csv", "give it along"))?;
+    let data = data.ok_or_else(|| Wrong::new("the release", "has no data.csv", "include that file"))?;
     let mut files = vec![xlsx(tables)?, geopackage(tables)?];
     files.extend(geoparquet(tables)?);
     files.push(sdmx_structure(tables)?);

@@ -192,7 +192,7 @@ fn loss(facts: &Facts) -> Loss {
 fn model(facts: &Facts) -> Model {
     Model {
         model_name: "Central",
-        model_name_details: "The operator holds the records and runs the program; only releases leave.",
+        model_name_details: "The operator holds the records and runs the program; only releases are passed on.",
         actors: "The operator, which is trusted with its own customers' records. Readers of a \
                  release, who are not trusted, may hold any other information and may act together.",
         release_type: "Many releases",
@@ -208,21 +208,21 @@ fn model(facts: &Facts) -> Model {
 }
 
 const ACCOUNTING: Accounting = Accounting {
-    post_processing: "Intervals, shares and indices are computed from released counts alone; a share \
-                      that would tell of a group under the floor is hidden.",
+    post_processing: "Intervals, shares and indices are computed from released counts alone; a share that would \
+        reveal a group below the floor is hidden.",
     composition: "Rho and delta of all tables add up; so do those of all releases about one month, \
                   up to a cap, in a ledger that is written before any noise is drawn.",
 };
 
 fn implementation(facts: &Facts) -> Implementation {
     Implementation {
-        preprocessing_and_hyperparameter_tuning: "What one person can change is bounded before \
-            counting. Noise and its budget are fixed in a plan before any record is read. How many \
-            cells of a person count may follow from a measurement that is noised and paid for itself.",
+        preprocessing_and_hyperparameter_tuning: "Each person's contribution is bounded before \
+            counting. Noise and its budget are fixed in a plan before any record is read. The number of cells in \
+            which a person counts may be derived from a measurement that itself has noise and is charged to the budget.",
         mechanisms: format!(
             "Exact integer counts of people, each bounded, plus integer Gaussian noise from exact rational \
-             sampling. A cell that holds fewer than {} people is silent; a noisy count under the \
-             threshold is hidden.",
+             sampling. A cell that holds fewer than {} people is not published; a noisy count below the threshold \
+             is hidden.",
             facts.floor
         ),
         justification: "Zero-concentrated privacy adds up exactly over many tables. The quorum of \

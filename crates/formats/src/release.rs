@@ -61,7 +61,7 @@ fn facts(
 ) -> Facts {
     let of = &publication.manifest;
     let mut notes = vec![
-        "An interval speaks of all people of its row, also those who are in more cells than are counted."
+        "An interval covers all people of its row, including those who are in more cells than are counted."
             .to_owned(),
         format!("Plan {}, policy {}, program {}.", of.plan_hash, of.policy_hash, of.code_hash),
         format!("Paid for by entry {} of the ledger.", of.ledger_entry),
@@ -124,7 +124,7 @@ fn measured(name: &str) -> String {
 fn by(keys: &[Key]) -> String {
     let names: Vec<String> = keys.iter().map(|it| it.title.to_lowercase()).collect();
     match names.as_slice() {
-        [] => "People in all".to_owned(),
+        [] => "Total people".to_owned(),
         [only] => format!("People by {only}"),
         [first @ .., last] => format!("People by {} and {last}", first.join(", ")),
     }

@@ -72,8 +72,8 @@ pub fn against(folder: &Path) -> Result<Played, LabError> {
         noisy.push(guess(*released));
     }
     let world = format!(
-        "{} of {large} cells of 50 people and more are published; everybody else is known; in one of two worlds the \
-         person is not there",
+        "{} of {large} cells of 50 people or more are published; everybody else is known; the person is absent in \
+         one of two scenarios",
         cells.len()
     );
     let question = "Is this person in the released cell?";
@@ -82,7 +82,7 @@ pub fn against(folder: &Path) -> Result<Played, LabError> {
     game.protected(&manifest.id, Curve::of(&noisy), guarantee);
     Ok(Played {
         attack: "released-cells",
-        about: "is this person in the released cell? Asked by who knows everybody else",
+        about: "is this person in the released cell? The attacker knows everybody else",
         source: "Neyman & Pearson 1933",
         seconds: begun.elapsed().as_secs_f64(),
         games: vec![game],

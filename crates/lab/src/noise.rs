@@ -40,7 +40,7 @@ pub enum LabError {
     },
     /// What publishes next to nothing resists every attack.
     #[error(
-        "only {published} cells are published where {large} hold 50 people and more: this shows nothing"
+        "only {published} cells are published where {large} hold 50 people or more: the result would be meaningless"
     )]
     Empty {
         /// Cells that are published.
@@ -49,7 +49,7 @@ pub enum LabError {
         large: usize,
     },
     /// A linear program had no answer.
-    #[error("no solution of a linear program: {0}")]
+    #[error("a linear program has no solution: {0}")]
     Program(String),
 }
 

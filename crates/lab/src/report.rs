@@ -71,17 +71,17 @@ impl Report {
     fn conclusion(&self) -> String {
         let count = |verdict| self.rows(verdict).count();
         let mut text = match count(Verdict::BoundPassed) {
-            0 => format!("Releases under a bound: {}. None was passed.\n", count(Verdict::Holds)),
+            0 => format!("Releases tested against a bound: {}. No bound was exceeded.\n", count(Verdict::Holds)),
             passed => format!(
-                "BOUNDS PASSED: {passed}. A protection is broken, or it is the one time in 1,000 by chance: play again with \
+                "BOUNDS EXCEEDED: {passed}. A protection is broken, or this is a 1 in 1,000 chance result: run again with \
                  another seed.\n"
             ),
         };
         if count(Verdict::TooWeak) > 0 {
-            text += "An attack is too weak without protection: its game does not count.\n";
+            text += "An attack is too weak without protection: its result does not count.\n";
         }
         if count(Verdict::FalseFinding) > 0 {
-            text += "An attack found what is not there: it is wrong itself.\n";
+            text += "An attack found something that is not there: the attack itself is wrong.\n";
         }
         text
     }
@@ -134,7 +134,7 @@ impl Verdict {
             Self::Breaks => "broken, as it must be",
             Self::TooWeak => "TOO WEAK TO COUNT",
             Self::Holds => "holds",
-            Self::BoundPassed => "BOUND PASSED",
+            Self::BoundPassed => "BOUND EXCEEDED",
             Self::NothingFound => "nothing found",
             Self::FalseFinding => "FINDS WHAT IS NOT THERE",
         }

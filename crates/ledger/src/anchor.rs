@@ -53,7 +53,7 @@ impl Anchor {
             let root = Hash::parse_hash(&line.root).map_err(|cause| cause.to_string())?;
             let anchor = Self { head: Head { size: line.size, root: root.0 }, sums: line.sums };
             let same = anchor.line().as_bytes() == bytes;
-            if same { Ok(anchor) } else { Err("it is not written as the ledger writes".to_owned()) }
+            if same { Ok(anchor) } else { Err("it is not in the ledger's canonical format".to_owned()) }
         };
         read().map_err(|cause: String| LedgerError::Lie {
             path: path.to_owned(),

@@ -141,9 +141,9 @@ impl Books {
         match &entry.record {
             Record::Charge(charge) => {
                 if charge.id != self.charge_at(entry.place) {
-                    return Err(format!("charge {} stands at place {}", charge.id, entry.place));
+                    return Err(format!("charge {} is at the wrong position, {}", charge.id, entry.place));
                 }
-                let (cost, caps) = charge.cost().zip(charge.caps()).ok_or("a cost is no number")?;
+                let (cost, caps) = charge.cost().zip(charge.caps()).ok_or("a cost is not a number")?;
                 let strata = charge.payers();
                 if strata.as_ref().is_some_and(|it| it.codes.is_empty()) {
                     return Err(format!("nobody pays for charge {}", charge.id));
@@ -198,9 +198,9 @@ impl Books {
     fn go_on(&mut self, place: u64, restoration: &Restoration) -> Result<(), String> {
         let ahead = restoration.next.checked_sub(place.saturating_add(1));
         let ahead = ahead.filter(|it| *it >= self.ahead);
-        self.ahead = ahead.ok_or("numbers of charges are given twice")?;
+        self.ahead = ahead.ok_or("charge numbers are used twice")?;
         for (period, lost) in &restoration.lost {
-            let (cost, caps) = lost.cost().zip(lost.caps()).ok_or("a loss is no number")?;
+            let (cost, caps) = lost.cost().zip(lost.caps()).ok_or("a loss is not a number")?;
             self.account(period, caps).spending.add(cost, None);
         }
         self.closed = self.closed.take().max(restoration.closed.clone());

@@ -21,16 +21,16 @@ use crate::error::LedgerError;
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum CheckpointError {
     /// The origin cannot name a log.
-    #[error("`{0}` cannot name a log: allowed is a text without spaces and `+`")]
+    #[error("`{0}` is not a valid log name: use text without spaces and `+`")]
     Origin(String),
     /// The text is no verifier key.
-    #[error("`{0}` is no verifier key: allowed is `name+8 hex digits+base64` of an Ed25519 key")]
+    #[error("`{0}` is not a verifier key: expected `name+8 hex digits+base64` of an Ed25519 key")]
     Key(String),
     /// The bytes are no checkpoint.
-    #[error("it is not a checkpoint: a note of origin, size and root, signed")]
+    #[error("it is not a checkpoint: expected a signed note with origin, size and root")]
     Malformed,
     /// The origin is another log's.
-    #[error("it speaks of log `{found}`, the key of log `{expected}`")]
+    #[error("it belongs to log `{found}`, but the key belongs to log `{expected}`")]
     OtherLog {
         /// What it names.
         found: String,
@@ -38,7 +38,7 @@ pub enum CheckpointError {
         expected: String,
     },
     /// No signature is of the key.
-    #[error("its signature is not of the key `{0}`")]
+    #[error("it was not signed with the key `{0}`")]
     Unsigned(String),
 }
 

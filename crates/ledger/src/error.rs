@@ -39,8 +39,8 @@ pub enum LedgerError {
     },
     /// The ledger is shorter than the anchor outside the data folder says.
     #[error(
-        "the ledger {path} holds {found} entries and ends at byte {byte}, {anchor} has seen \
-         {expected}: an older copy was restored",
+        "the ledger {path} holds {found} entries and ends at byte {byte}, but {anchor} has seen {expected}: an \
+         older copy was restored",
         path = path.display(), anchor = anchor.display()
     )]
     RolledBack {

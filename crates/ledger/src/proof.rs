@@ -25,13 +25,13 @@ pub enum ProofError {
         allowed: &'static str,
     },
     /// Its checkpoint does not hold.
-    #[error("the proof's checkpoint does not hold: {0}")]
+    #[error("the proof's checkpoint is invalid: {0}")]
     Checkpoint(#[from] CheckpointError),
     /// The hashes do not lead to the checkpoint's root.
     #[error("the hashes do not lead to the root of the checkpoint")]
     Hashes,
     /// The kept checkpoint covers more than the newer one.
-    #[error("the kept checkpoint covers {kept} entries, the proof begins at {before}")]
+    #[error("the kept checkpoint covers {kept} entries, but the proof begins at {before}")]
     OtherSize {
         /// What the kept one covers.
         kept: u64,
@@ -93,7 +93,7 @@ impl InclusionProof {
         let json = reader.line("`extra` and the entry in base 64", |it| {
             BASE64_STANDARD.decode(it.strip_prefix("extra ")?).ok()
         })?;
-        let place = reader.line("`index` and the entry's place", |it| number(it, "index "))?;
+        let place = reader.line("`index` and the entry's position", |it| number(it, "index "))?;
         let (hashes, note) = reader.rest()?;
         let checkpoint = key.open(note)?;
         let root = Hash(checkpoint.head.root);

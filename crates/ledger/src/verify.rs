@@ -93,12 +93,12 @@ pub fn audit(
         let why = restored_after(&verified.entries, kept.size());
         if kept.size() > checkpoint.size() {
             let (now, then) = (checkpoint.size(), kept.size());
-            return Err(lie(format!("it covers {now} entries, the kept one {then}{why}")));
+            return Err(lie(format!("it covers {now} entries, but the kept checkpoint covers {then}{why}")));
         }
         if verified.tree.root(kept.size()) != Some(kept.head.root) {
             let size = kept.size();
             return Err(lie(format!(
-                "the first {size} entries are not those of the kept one{why}"
+                "the first {size} entries do not match the kept checkpoint{why}"
             )));
         }
     }
@@ -126,10 +126,10 @@ pub(crate) fn check(
     // The checkpoint follows the anchor: a crash leaves it at most one entry behind.
     if signed.size > seen.size || signed.size + 1 < seen.size {
         let (found, expected) = (signed.size, seen.size);
-        return Err(lie(format!("it covers {found} entries, the anchor {expected}")));
+        return Err(lie(format!("it covers {found} entries, but the anchor covers {expected}")));
     }
     if verified.tree.root(signed.size) != Some(signed.root) {
-        return Err(lie("its root is not that of the entries".to_owned()));
+        return Err(lie("its root does not match the entries".to_owned()));
     }
     Ok(verified)
 }
@@ -147,7 +147,7 @@ pub(crate) fn check_copy(
         let signed = key.open(note).map_err(|cause| lie(cause.to_string()))?.head;
         // A folder that was copied while it was in use may have a checkpoint that is ahead of its entries.
         if verified.tree.root(signed.size).is_some_and(|root| root != signed.root) {
-            return Err(lie("its root is not that of the entries".to_owned()));
+            return Err(lie("its root does not match the entries".to_owned()));
         }
     }
     Ok(verified)
@@ -190,14 +190,14 @@ fn check_entries(
         let wrong =
             |what| LedgerError::Lie { path: place.entries.clone(), line: at + 1, byte, what };
         if let Some(most) = seen.map(|it| it.head.size).filter(|most| at > *most) {
-            return Err(wrong(format!("the anchor has seen {most}, only one more can be true")));
+            return Err(wrong(format!("the anchor has seen {most} entries, and at most one more can be genuine")));
         }
         let text = &line[..line.len() - 1];
         let (entry, head, json) = entry(text, at, &verified.head).map_err(wrong)?;
         verified.tree.push(json);
         let met = seen.filter(|it| it.head.size == at + 1);
         if met.is_some_and(|it| verified.tree.root(at + 1) != Some(it.head.root)) {
-            return Err(wrong("up to here it is not the ledger that the anchor saw".to_owned()));
+            return Err(wrong("the entries up to here do not match the anchor".to_owned()));
         }
         verified.books.enter(&entry).map_err(wrong)?;
         if let Some(met) = met {
@@ -228,7 +228,7 @@ fn check_sums(seen: &Anchor, found: &Sums, place: &Place) -> Result<(), LedgerEr
     if seen.sums.as_ref().is_none_or(|it| it == found) {
         return Ok(());
     }
-    Err(lie_in(&place.anchor, "its sums are not those of the entries".to_owned()))
+    Err(lie_in(&place.anchor, "its sums do not match the entries".to_owned()))
 }
 
 /// Parses one line and checks it against the chain; returns the entry, its digest and its JSON.
@@ -241,14 +241,14 @@ fn entry<'line>(
     let (said, json) = (&line[..space], &line[space + 1..]);
     let found = digest(previous, json);
     if said != found.as_bytes() {
-        return Err("it is not what was written after the line before".to_owned());
+        return Err("its digest does not match its content and the previous line".to_owned());
     }
     let entry: Entry = Entry::read(json)?;
     if serde_json::to_vec(&entry).ok().as_deref() != Some(json) {
-        return Err("it is not written as the ledger writes".to_owned());
+        return Err("it is not in the ledger's canonical format".to_owned());
     }
     if entry.place != place {
-        return Err(format!("it says place {}, it stands at {place}", entry.place));
+        return Err(format!("it claims position {}, but is at position {place}", entry.place));
     }
     Ok((entry, found, json))
 }

@@ -159,7 +159,7 @@ pub fn text(questions: &[Planned], offers: &Offers<'_>) -> Result<String> {
                 "  intervals are wider than this if people are in more cells than expected\n",
             );
         }
-        let paid_by = planned.priced.strata.as_ref().map(|it| format!("; only {} pay", payers(it)));
+        let paid_by = planned.priced.strata.as_ref().map(|it| format!("; charged only to {}", payers(it)));
         let _ = writeln!(out, "  {}{}", cost(&due)?, paid_by.unwrap_or_default());
         if offers.is_empty() {
             continue;
@@ -186,13 +186,13 @@ const Z95: f64 = 1.96;
 fn cost(plan: &PrivatePlan) -> Result<String> {
     let cost = plan.cost()?;
     let stored = plan.extends.as_ref().map_or_else(String::new, |it| {
-        format!(", for the new aggregates alone; the others are stored in {}", it.manifest.id)
+        format!(", for the new aggregates only; the others are stored in {}", it.manifest.id)
     });
     let topped_up = match plan.tops_up.as_ref().zip(plan.marginals().next()) {
         Some((earlier, (family, table))) => {
             let gate = plan.mechanism(family, table)?.ordinary();
             format!(
-                ", the difference to {}; groups that it hides are ± {:.0}, published if at least {}",
+                ", the extra cost of topping up {}; groups hidden in that answer are ± {:.0}, published if at least {}",
                 earlier.answer,
                 Z95 * gate.variance.to_f64().sqrt(),
                 gate.threshold

@@ -57,7 +57,7 @@ impl ScalarUDFImpl for Edge {
     }
 
     fn invoke_with_args(&self, _: ScalarFunctionArgs) -> datafusion::common::Result<ColumnarValue> {
-        Err(DataFusionError::Internal("the edge of a number was not put in its place".to_owned()))
+        Err(DataFusionError::Internal("an interval limit was not substituted".to_owned()))
     }
 }
 
@@ -95,7 +95,7 @@ impl Told for Values {
 }
 
 fn missing() -> Error {
-    Error::fault(Code::F03, "the ledger was not asked what the statement asks of it")
+    Error::fault(Code::F03, "a ledger value that the statement needs was not looked up")
 }
 
 /// Collects the values of the two functions for every call in a plan.
@@ -159,7 +159,7 @@ pub fn costed(statement: &Statement) -> Vec<String> {
 #[must_use]
 pub fn known() -> Vec<ScalarUDF> {
     let unfilled = |_: &[ColumnarValue]| -> datafusion::common::Result<ColumnarValue> {
-        Err(DataFusionError::Internal("a function of the ledger was not filled in".to_owned()))
+        Err(DataFusionError::Internal("a ledger function was not evaluated".to_owned()))
     };
     let unfilled = Arc::new(unfilled);
     let edge =

@@ -74,7 +74,8 @@ pub fn beside(
     let bounded = shown().filter(|it| it.iter().any(|row| row.is_bounded())).count();
     if bounded > 0 {
         notes.push(format!(
-            "in {bounded} of {} groups, more than half of the interval is not noise but for people who are in many groups",
+            "in {bounded} of {} groups, more than half of the interval is not due to noise but allows for people \
+             who are in many groups",
             shown().count()
         ));
     }
@@ -107,7 +108,8 @@ pub fn beside(
             taken.filter(|it| hidden < shown().count() && it.1 >= TOLD_FROM)
         {
             notes.push(format!(
-                "people with more than {} {name} in one group, or many in several, count with less; this removes at \
+                "people with more than {} {name} in one group, or many in several groups, are weighted down; this \
+                 removes at \
                  most {:.1} % of all {name}, and the intervals allow for it",
                 thousands(i64::try_from(most).unwrap_or(i64::MAX)),
                 100.0 * taken
@@ -125,8 +127,8 @@ pub fn beside(
     let unranked = shown().filter(|it| it.iter().any(|row| row.quantiles.is_empty())).count();
     if sheet.quantiles.is_some() && unranked > 0 {
         notes.push(format!(
-            "{unranked} of {} groups have NULL for medians and percentiles: these were measured after the count, which \
-             takes larger groups; quorate.fresh measures them together with the count",
+            "{unranked} of {} groups have NULL for medians and percentiles: these were measured after the count, \
+             which requires larger groups; quorate.fresh measures them together with the count",
             shown().count()
         ));
     }
@@ -141,7 +143,8 @@ fn missed<'row>(within: Within, shown: impl Iterator<Item = &'row Row>) -> Optio
     let (median, asked) = (*halves.get(halves.len() / 2)?, i64::from(within.people()));
     (10 * median > 11 * asked).then(|| {
         format!(
-            "you asked for ± {}, and the median interval is ± {}: people are in more groups than the price supposed. A smaller \
+            "you asked for ± {}, and the median interval is ± {}: people are in more groups than the price assumed. \
+             A smaller \
              quorate.within narrows it",
             thousands(asked),
             thousands(median)
@@ -163,14 +166,15 @@ fn sources(manifest: &Manifest) -> Vec<String> {
     notes.extend(manifest.tops_up.iter().map(|earlier| {
         format!(
             "{earlier} was topped up, for the difference in price: large groups have the weighted mean of both measurements, \
-             and groups near the first threshold have the second alone. Both counted the same customer records; if many people \
+             and groups near the first threshold have only the second measurement. Both counted the same customer \
+             records; if many people \
              objected in between, use quorate.fresh"
         )
     }));
     notes.extend(manifest.quality.iter().filter_map(|it| it.weighed_by.as_ref()).map(|release| {
         format!(
             "groups that are large in {release} have up to {NOISE_MOST} times the noise, so that smaller ones can be published; \
-             quorate.within gives all groups the same"
+             quorate.within gives all groups the same noise"
         )
     }));
     notes
@@ -195,7 +199,7 @@ fn of_masts(mut errors: Vec<u32>) -> Option<String> {
         format!("{middle} % (median) to {most} % (worst area)")
     };
     Some(format!(
-        "a phone is counted where its mast stands: beside the interval, numbers by area may be off by {off}"
+        "a phone is counted at the location of its mast: in addition to the interval, numbers by area may be off by {off}"
     ))
 }
 

@@ -109,7 +109,7 @@ pub fn one_of_several(sql: &str, column: &str) -> String {
     }
     match &places[..] {
         [] => format!("put the name of its table in front, as in  table.{column}"),
-        places => format!("say which one you mean: {}", places.join("; ")),
+        places => format!("specify which one you mean: {}", places.join("; ")),
     }
 }
 

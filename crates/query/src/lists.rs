@@ -72,7 +72,7 @@ impl ScalarUDFImpl for Opaque {
     }
 
     fn invoke_with_args(&self, call: ScalarFunctionArgs) -> Result<ColumnarValue> {
-        let [value] = &call.args[..] else { return not_impl_err!("one value is kept") };
+        let [value] = &call.args[..] else { return not_impl_err!("expected one value") };
         value.to_array(call.number_rows).map(ColumnarValue::Array)
     }
 }

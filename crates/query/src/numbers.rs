@@ -254,7 +254,7 @@ impl Below {
             && is_any_length(&kinds.1)
             && (is_length(&kinds.0) || is_length(&kinds.1))
         {
-            return not_impl_err!("intervals beside each other: compare dates, or numbers of days");
+            return not_impl_err!("operations between two intervals: compare dates, or numbers of days");
         }
         if op.supports_propagation() {
             // A quoted literal takes the type of the other operand.
@@ -472,7 +472,7 @@ impl Below {
                         let rest = Expr::Cast(Cast::new(Box::new(rest), DataType::Float64));
                         return Ok(Transformed::yes(binary_expr(rest, Operator::Divide, lit(1e6))));
                     }
-                    other => return not_impl_err!("the {other} of a length of time"),
+                    other => return not_impl_err!("extracting {other} from an interval"),
                 };
                 return Ok(Transformed::yes(binary_expr(rest, Operator::Divide, lit(unit))));
             }
@@ -538,7 +538,7 @@ fn written(plan: LogicalPlan) -> Result<Transformed<LogicalPlan>> {
 /// Formats fractional numbers as text.
 static NUMBER_TEXT: Function = LazyLock::new(|| {
     let text = |all: &[ArrayRef]| -> Result<ArrayRef> {
-        let [numbers] = all else { return not_impl_err!("one number is written") };
+        let [numbers] = all else { return not_impl_err!("expected one number to format") };
         let numbers = numbers.as_primitive::<Float64Type>().iter();
         Ok(Arc::new(numbers.map(|it| it.map(written_number)).collect::<StringArray>()))
     };
@@ -551,7 +551,7 @@ static NUMBER_TEXT: Function = LazyLock::new(|| {
 /// Times, as text.
 static TIME_TEXT: Function = LazyLock::new(|| {
     let text = |all: &[ArrayRef]| -> Result<ArrayRef> {
-        let [times] = all else { return not_impl_err!("one time is written") };
+        let [times] = all else { return not_impl_err!("expected one time to format") };
         Ok(Arc::new(times_as_text(times)?))
     };
     let text = make_scalar_function(text, Vec::new());
@@ -611,7 +611,7 @@ type Function = LazyLock<Arc<ScalarUDF>>;
 /// Floating-point division, which fails on a zero divisor.
 static QUOTIENT: Function = LazyLock::new(|| {
     function("divided", 2, DataType::Float64, |all| {
-        let [one, other] = all else { return not_impl_err!("a quotient is of two") };
+        let [one, other] = all else { return not_impl_err!("division needs two arguments") };
         let (over, under) =
             (one.as_primitive::<Float64Type>(), other.as_primitive::<Float64Type>());
         if over.iter().zip(under).any(|it| it.0.is_some() && it.1 == Some(0.0)) {
@@ -632,7 +632,7 @@ static EVEN: Function = LazyLock::new(|| rounded("nearest_even", f64::round_ties
 
 fn rounded(name: &str, by: fn(f64) -> f64) -> Arc<ScalarUDF> {
     function(name, 1, DataType::Float64, move |all| {
-        let [one] = all else { return not_impl_err!("one number is rounded") };
+        let [one] = all else { return not_impl_err!("expected one number to round") };
         Ok(Arc::new(one.as_primitive::<Float64Type>().unary::<_, Float64Type>(by)))
     })
 }
@@ -644,7 +644,7 @@ static CUT: Function = LazyLock::new(|| places("cut", f64::trunc));
 
 fn places(name: &str, by: fn(f64) -> f64) -> Arc<ScalarUDF> {
     let rounded = move |all: &[ArrayRef]| -> Result<ArrayRef> {
-        let [numbers, places] = all else { return not_impl_err!("a number is rounded to places") };
+        let [numbers, places] = all else { return not_impl_err!("expected a number and its decimal places") };
         let both = numbers.as_primitive::<Float64Type>().iter();
         let both = both.zip(places.as_primitive::<Int64Type>());
         let rounded =
@@ -682,16 +682,16 @@ const LIMITED: [&str; 10] =
 
 /// Checks that a number is finite.
 static FINITE: Function = LazyLock::new(|| {
-    valued("finite", f64::is_finite, "a function overflows, or has no value here")
+    valued("finite", f64::is_finite, "a function overflows, or is undefined for this argument")
 });
 static LOGARITHM: Function = LazyLock::new(|| {
     let is_one = |it| it > f64::NEG_INFINITY;
-    valued("logarithm", is_one, "cannot take the logarithm of nothing or less")
+    valued("logarithm", is_one, "cannot take the logarithm of zero or a negative number")
 });
 
 fn valued(name: &str, is_one: fn(f64) -> bool, otherwise: &'static str) -> Arc<ScalarUDF> {
     function(name, 1, DataType::Float64, move |all| {
-        let [one] = all else { return not_impl_err!("one number is looked at") };
+        let [one] = all else { return not_impl_err!("expected one number") };
         if one.as_primitive::<Float64Type>().iter().flatten().all(is_one) {
             return Ok(Arc::clone(one));
         }
@@ -707,7 +707,7 @@ type Kernel = fn(&dyn Datum, &dyn Datum) -> std::result::Result<ArrayRef, ArrowE
 
 fn whole(name: &str, kernel: Kernel) -> Arc<ScalarUDF> {
     function(name, 2, DataType::Int64, move |all| {
-        let [one, other] = all else { return not_impl_err!("an operator is of two") };
+        let [one, other] = all else { return not_impl_err!("an operator needs two arguments") };
         Ok(kernel(one, other)?)
     })
 }

@@ -250,14 +250,14 @@ fn rows(sets: &BTreeSet<Vec<Dimension>>, asking: &Asking<'_>) -> Result<Vec<Dime
         .remedy("leave the column out; nothing was charged"));
     }
     if [Dimension::Site, Dimension::Category].iter().all(|it| rows.contains(it)) {
-        let found = "each site has one category, so that both columns give the groups of one";
+        let found = "each site has one category, so grouping by both gives the same groups as site alone";
         return Err(grouping::not_registered(found, "site or category", asking.sql).remedy(
             "group by site alone, and take its category from dim_site: JOIN dim_site USING (site) around the question",
         ));
     }
     if all.any(|it| it != rows) {
         let found = "the grouping sets use different columns of the view";
-        let allowed = "the same of site, category, area, day and hour in each set, or none of them; any columns of \
+        let allowed = "the same choice of site, category, area, day and hour in each set, or none of them; any columns of \
                        subscriber";
         return Err(grouping::not_registered(found, allowed, asking.sql));
     }

@@ -41,7 +41,7 @@ impl Relation {
     pub fn source(&self, column: &Column) -> Result<Source> {
         let at = self.schema.maybe_index_of_column(column);
         let found = at.and_then(|at| self.sources.get(at).copied());
-        found.ok_or_else(|| Error::fault(Code::F03, format!("a plan without its column {column}")))
+        found.ok_or_else(|| Error::fault(Code::F03, format!("column {column} is missing from the plan")))
     }
 
     fn confine(&mut self, chosen: Chosen, all: usize) {

@@ -166,7 +166,7 @@ impl Released {
         let told: Vec<String> =
             months.iter().map(|(month, days)| format!("{month} has {days}")).collect();
         Some(format!(
-            "months of {product} are not comparable, because more days have more people: {}; load the same days, or \
+            "months of {product} are not comparable, because more days include more people: {}; load the same days, or \
              look at one month at a time",
             told.join(", ")
         ))
@@ -240,22 +240,23 @@ pub fn summary(column: &str) -> &'static str {
         "people" => "distinct people, with noise, 50 or more; NULL where not published",
         "average_day" => "people on an average day, over the loaded days, with noise",
         "bias" => {
-            "the part of people_lo to people_hi, 0 to 1, that is not noise but for people in many cells"
+            "the part of people_lo to people_hi, 0 to 1, that is not due to noise but allows for people in many cells"
         }
         "place_error" => {
-            "how far people may be from those who were there, as a share: phones are counted where their masts stand"
+            "how far the count may differ from the number of people who were there, as a share: phones are counted \
+             at the location of their mast"
         }
         "status" => {
             "A, near_threshold, bounded (bias above 0.5), [c] where hidden, or [x] where nothing was loaded"
         }
         _ if column.ends_with("_lo") => "lower end of the 95% interval",
         _ if column.ends_with("_hi") => "upper end of the 95% interval",
-        "reach_of" | "composition_of" => "the people of whom the share is calculated",
+        "reach_of" | "composition_of" => "the number of people on which the share is based",
         "reach" => "share of the group's people with any listed site",
         "composition" => "the group's share of the people of the site or category",
-        "index" => "100 times composition over the group's composition of the base",
+        "index" => "100 times composition, divided by the group's share of the base",
         "hour" => "local hour, 0 to 23; NULL if the table is not by hour",
-        _ => "value of the public list; `all` if the table is not by it",
+        _ => "value of the public list; `all` if the table is not split by this column",
     }
 }
 

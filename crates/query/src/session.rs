@@ -503,7 +503,7 @@ impl QuerySession<'_> {
         let period = priced.plan.period;
         Ok(match &priced.strata {
             Some(strata) => format!(
-                "only {} paid; their budget of {period} allows {what}",
+                "only {} were charged; their budget of {period} allows {what}",
                 explain::payers(strata)
             ),
             None => format!("the budget of {period} allows {what}"),
@@ -550,7 +550,8 @@ impl Told for QuerySession<'_> {
         }
         let most = policy.questions.affordable(most, policy.reserve);
         Ok(format!(
-            "{all}, about everybody; about the residents of an area that nobody has asked about: {most}"
+            "{all} for questions about everybody; for questions about the residents of an area that nobody has \
+             asked about: {most}"
         ))
     }
 }

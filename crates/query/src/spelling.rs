@@ -51,7 +51,7 @@ impl VisitorMut for Spelled {
         }
         if computes_of_alias(query) {
             return ControlFlow::Break(Unsupported {
-                what: "ORDER BY with a name of the SELECT list within an expression",
+                what: "ORDER BY with an alias from the SELECT list inside an expression",
                 instead: "the name alone, or the expression itself",
             });
         }

@@ -43,7 +43,7 @@ pub fn split(plan: LogicalPlan, sql: &str, answered: &mut Answered<'_>) -> Resul
     }
     let free = Splitter { sql, answered }.free(plan)?;
     if let Some(name) = people(&free) {
-        return Err(Error::fault(Code::F03, format!("rows of {name} are left in what is free")));
+        return Err(Error::fault(Code::F03, format!("rows of {name} remain in the free part of the statement")));
     }
     Ok(free)
 }

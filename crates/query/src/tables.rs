@@ -42,7 +42,7 @@ impl TableProvider for View {
         _filters: &[Expr],
         _limit: Option<usize>,
     ) -> Result<Arc<dyn ExecutionPlan>> {
-        Err(DataFusionError::Internal("a view of people is counted, never scanned".to_owned()))
+        Err(DataFusionError::Internal("a view of people can only be aggregated, not scanned".to_owned()))
     }
 }
 
@@ -237,7 +237,7 @@ impl TableProvider for Slot {
         _limit: Option<usize>,
     ) -> Result<Arc<dyn ExecutionPlan>> {
         let unpaid =
-            || DataFusionError::Internal("an answer is read before it is there".to_owned());
+            || DataFusionError::Internal("an answer was read before it was computed".to_owned());
         in_memory(self.answer.as_ref().ok_or_else(unpaid)?, projection)
     }
 }

@@ -58,13 +58,13 @@ impl Total {
 
 impl Accumulator for Total {
     fn update_batch(&mut self, values: &[ArrayRef]) -> Result<()> {
-        let [numbers] = values else { return not_impl_err!("a sum is of one column") };
+        let [numbers] = values else { return not_impl_err!("a sum needs one column") };
         self.add(numbers);
         Ok(())
     }
 
     fn merge_batch(&mut self, states: &[ArrayRef]) -> Result<()> {
-        let [parts] = states else { return not_impl_err!("a part of a sum is one list") };
+        let [parts] = states else { return not_impl_err!("a partial sum must be one list") };
         parts.as_list::<i32>().iter().flatten().for_each(|it| self.add(&it));
         Ok(())
     }
@@ -82,7 +82,7 @@ impl Accumulator for Total {
     }
 
     fn retract_batch(&mut self, values: &[ArrayRef]) -> Result<()> {
-        let [numbers] = values else { return not_impl_err!("a sum is of one column") };
+        let [numbers] = values else { return not_impl_err!("a sum needs one column") };
         for number in numbers.as_primitive::<Int64Type>().iter().flatten() {
             self.sum -= i128::from(number);
             self.numbers -= 1;

@@ -92,7 +92,7 @@ pub fn check_bound(own: &Subquery, is_value: bool) -> Result<()> {
     };
     if own.subquery.exists(|it| Ok(is_other(it)))? {
         return not_impl_err!(
-            "a window, a total or OFFSET within a query that reads of the row around it: join a query that is GROUP BY"
+            "a window function, a total or OFFSET in a correlated subquery: join a subquery with GROUP BY instead"
         );
     }
     Ok(())

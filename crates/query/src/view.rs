@@ -122,14 +122,14 @@ const fn unit() -> ColumnSpec {
 
 /// The alias of the person column.
 const fn alias() -> ColumnSpec {
-    ColumnSpec { name: "id", meaning: Meaning::Unit, summary: "another name of subscriber_id" }
+    ColumnSpec { name: "id", meaning: Meaning::Unit, summary: "an alias of subscriber_id" }
 }
 
 const fn bin(name: &'static str, dimension: Dimension, summary: &'static str) -> ColumnSpec {
     ColumnSpec { name, meaning: Meaning::Bin(dimension), summary }
 }
 
-const DAY: ColumnSpec = bin("day", Dimension::Day, "local civil day");
+const DAY: ColumnSpec = bin("day", Dimension::Day, "calendar day in local time");
 
 const SUBSCRIBER: ViewSpec = ViewSpec {
     name: "subscriber",

@@ -58,6 +58,6 @@ fn a_release_without_noise_is_told_from_one_with_it() {
     take_the_noise_away(&folder.path().join("demo"));
     let broken = run(folder.path(), &attack[..4]);
     assert_eq!(broken.status.code(), Some(5));
-    assert!(String::from_utf8(broken.stdout).unwrap().contains("BOUND PASSED"));
+    assert!(String::from_utf8(broken.stdout).unwrap().contains("BOUND EXCEEDED"));
     assert!(String::from_utf8(broken.stderr).unwrap().contains("[F24]"));
 }

@@ -193,7 +193,7 @@ fn sent(
     rows: impl Iterator<Item = Result<RecordBatch, FlightError>> + Send + 'static,
 ) -> Got {
     let data = FlightDataEncoderBuilder::new().with_schema(schema).build(stream::iter(rows));
-    let late = || Status::deadline_exceeded("the rows were not taken");
+    let late = || Status::deadline_exceeded("the client did not read the rows in time");
     Response::new(Box::pin(taken(data.map_err(Status::from), late)))
 }
 
@@ -379,7 +379,7 @@ impl FlightSqlService for Answers {
         request: Request<PeekableFlightDataStream>,
     ) -> Answered<i64> {
         asker(&request)?;
-        Err(Status::unimplemented("statements here can only read"))
+        Err(Status::unimplemented("only read-only statements are allowed"))
     }
 
     async fn get_flight_info_catalogs(

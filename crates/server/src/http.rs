@@ -69,7 +69,7 @@ fn routes(service: &'static Service) -> Router {
         .route("/metrics", get(metrics))
         .with_state(service)
         .merge(SwaggerUi::new("/docs").url("/openapi.json", description))
-        .fallback(|| async { Problem::not_found("nothing here; /docs lists what there is") });
+        .fallback(|| async { Problem::not_found("not found; /docs lists the endpoints") });
     headers::with(routes, headers::SERVICE, "no-store")
 }
 
@@ -97,13 +97,13 @@ struct Asked {
     /// What the numbers are for, in the words of the agreement; needed for a question.
     #[serde(default)]
     purpose: Option<String>,
-    /// Whether its questions are measured anew, each as a new charge, though an answer stands.
+    /// Whether to measure the questions again, each with a new charge, even if an answer is stored.
     #[serde(default)]
     fresh: Option<bool>,
-    /// Whether numbers have their intervals beside them, as `<name>_lo` and `<name>_hi`; they do when nothing is said.
+    /// Whether to add the interval of each number, as `<name>_lo` and `<name>_hi`; true by default.
     #[serde(default)]
     intervals: Option<bool>,
-    /// How sure numbers are to be: half of their 95 % interval, in people, as `200` or `2% of 10000`. Less sure ones cost less.
+    /// The required accuracy: half the width of the 95 % interval, in people, as `200` or `2% of 10000`. Lower accuracy costs less.
     #[serde(default)]
     #[schema(example = "200", value_type = Option<String>)]
     within: Option<Accuracy>,
@@ -113,7 +113,7 @@ struct Asked {
     parameters: Vec<Box<serde_json::value::RawValue>>,
 }
 
-/// An accuracy as JSON has it.
+/// An accuracy, as written in JSON.
 #[derive(Debug, serde::Deserialize)]
 #[serde(untagged)]
 enum Accuracy {
@@ -130,9 +130,9 @@ impl Accuracy {
     }
 }
 
-/// Answers a statement; in JSON, CSV, an Arrow stream or Parquet, as `Accept` says.
+/// Answers a statement in JSON, CSV, an Arrow stream or Parquet, depending on `Accept`.
 ///
-/// What was charged, and how many groups are not published, is told in the header `Quorate-Notice`, and in JSON as
+/// What was charged, and how many groups are not published, is reported in the header `Quorate-Notice`, and in JSON as
 /// `notices`.
 #[utoipa::path(
     post,
@@ -150,7 +150,7 @@ impl Accuracy {
         (status = 403, description = "Refused by a rule, the policy, a role or an agreement", body = answer::Failure),
         (status = 415, description = "The request is not marked as JSON", body = answer::Failure),
         (status = 429, description = "The budget does not allow it", body = answer::Failure),
-        (status = 500, description = "A fault; the operator finds the cause in the log", body = answer::Failure),
+        (status = 500, description = "Internal error; the operator can find the cause in the log", body = answer::Failure),
     )
 )]
 async fn query(State(service): Served, caller: Caller, request: Request) -> Answer {
@@ -184,7 +184,7 @@ impl Asked {
     }
 }
 
-/// The tables that a statement may name, with columns and what they are.
+/// The tables that a statement can use, with their columns and descriptions.
 #[utoipa::path(
     get,
     path = "/v1/tables",
@@ -208,7 +208,7 @@ async fn tables(
     Ok(Json(json!({ "tables": tables })).into_response())
 }
 
-/// Of which database.
+/// The database to describe.
 #[derive(serde::Deserialize)]
 struct Database {
     database: Option<String>,
@@ -234,7 +234,7 @@ async fn releases(State(service): Served, caller: Caller) -> Answer {
     Ok(Json(json!({ "releases": listed })).into_response())
 }
 
-/// A file of a release, as it was published; a part of it where a range of bytes is asked for.
+/// A file of a release, as it was published; a part of it if a byte range is requested.
 #[utoipa::path(
     get,
     path = "/v1/releases/{id}/{file}",

@@ -132,7 +132,7 @@ pub fn first(programs: &Path, folder: &Path) -> Result<()> {
         .map_err(|cause| unstarted(&cause))?;
     if !told.status.success() {
         let said = String::from_utf8_lossy(&told.stderr);
-        return Err(unstarted(&said.lines().next().unwrap_or("initdb fails and says nothing")));
+        return Err(unstarted(&said.lines().next().unwrap_or("initdb failed without a message")));
     }
     let mut numbered = kept.command(&programs.join("pg_resetwal"));
     let numbered = numbered.args(["-o", FIRST_OF_USERS, "-D", "data"]).status();
@@ -151,7 +151,7 @@ pub fn first(programs: &Path, folder: &Path) -> Result<()> {
         })();
         let made = made.map_err(|cause| unstarted(&cause))?;
         if !made.success() {
-            return Err(unstarted(&format!("its databases cannot be made: {made}")));
+            return Err(unstarted(&format!("its databases cannot be created: {made}")));
         }
     }
     fs::write(folder.join(READY), "").map_err(|cause| unstarted(&cause))?;
@@ -175,7 +175,7 @@ pub fn run(programs: &Path, folder: &Path, first: &Path) -> Result<()> {
     let mut copy = kept.command(Path::new("cp"));
     let copied = copy.args(["-r", "--reflink=auto"]).arg(first.join("data")).arg("data").status();
     if !copied.map_err(|cause| unstarted(&cause))?.success() {
-        return Err(unstarted(&"what it begins as cannot be copied"));
+        return Err(unstarted(&"its initial data folder cannot be copied"));
     }
     // It must end with this process, however that ends; only the child process itself can request that.
     let mut own = kept.command(Path::new("/proc/self/exe"));
@@ -340,7 +340,7 @@ fn watch(folder: &Path, postgres: &mut Child) -> io::Result<()> {
             let files;
             (files, bytes) = size(folder);
             if bytes > most || files > FILES {
-                return Err(io::Error::other("it takes too much of the disk"));
+                return Err(io::Error::other("it uses too much disk space"));
             }
             free_then = now;
         }

@@ -132,7 +132,7 @@ impl Parameter for ScalarValue {
             let what =
                 format!("the parameter {name} of type {} is not allowed here", self.data_type());
             Error::input(Code::I68, what)
-                .allowed("texts, whole numbers, decimals, days, flags, lists of these")
+                .allowed("text, integer, decimal, date, boolean, and lists of these")
         })
     }
 }
@@ -142,7 +142,7 @@ impl Parameter for Box<RawValue> {
     fn literal(&self, name: &str) -> Result<String> {
         let wrong = |found: &str| {
             Error::input(Code::I68, format!("the parameter {name} is {found}"))
-                .allowed("null, true, false, numbers, texts, and lists of one of these")
+                .allowed("null, true, false, numbers, strings, and lists of one of these")
         };
         let unread = |cause| wrong(&format!("not readable: {cause}"));
         let json = self.get();

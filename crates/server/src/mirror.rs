@@ -163,7 +163,7 @@ async fn begin(work: &Transaction<'_>, schema: &Schema) -> Result<()> {
             format!("the database has a schema {name} that Quorate did not create"),
         )
         .allowed("a database of its own, or one without schemas called released")
-        .remedy("make one: CREATE DATABASE quorate")),
+        .remedy("create one: CREATE DATABASE quorate")),
         None => {
             run(work, &format!("CREATE SCHEMA {name}")).await?;
             let about =
@@ -336,8 +336,8 @@ async fn run(work: &Transaction<'_>, sql: &str) -> Result<()> {
 }
 
 fn refused(cause: &tokio_postgres::Error) -> Error {
-    Error::input(Code::M02, format!("the database refuses: {}", chain(cause)))
-        .allowed("an owner who may create schemas, and roles where partners have agreements")
+    Error::input(Code::M02, format!("the database reports an error: {}", chain(cause)))
+        .allowed("an owner who may create schemas, and also roles if partners have agreements")
         .remedy("nothing was changed; correct what it reports, and copy again")
 }
 

@@ -464,8 +464,8 @@ impl Own {
 const PEOPLE: &str = "CREATE SCHEMA IF NOT EXISTS people; GRANT USAGE ON SCHEMA people TO PUBLIC;
 CREATE OR REPLACE FUNCTION people.rows() RETURNS SETOF integer LANGUAGE plpgsql AS $$
 BEGIN
-    RAISE EXCEPTION USING ERRCODE = '42501', MESSAGE = 'rows of people are shown to nobody',
-        HINT = 'ask for a count, by the name of its view: SELECT COUNT(DISTINCT subscriber_id) FROM visit; a question \
+    RAISE EXCEPTION USING ERRCODE = '42501', MESSAGE = 'rows of people cannot be returned',
+        HINT = 'ask for a count, and name the view directly: SELECT COUNT(DISTINCT subscriber_id) FROM visit; a question \
      has at most 65536 bytes';
 END $$;
 CREATE OR REPLACE FUNCTION people.read(said text) RETURNS text LANGUAGE plpgsql AS $$
@@ -578,7 +578,7 @@ impl Postmaster {
             if !copied.as_ref().is_ok_and(|all| all.iter().all(|it| it.state != State::Emptied)) {
                 let cause = copied.err().map_or_else(|| "a view".to_owned(), |it| it.to_string());
                 // An open transaction, or a view of somebody's own.
-                tracing::warn!(what = %cause, "sessions end that keep a user from what was published");
+                tracing::warn!(what = %cause, "ending sessions that block the update of a user's released tables");
                 let others = "SELECT pg_terminate_backend(pid, 1000) FROM pg_stat_activity \
                               WHERE usename = $1 AND pid <> $2";
                 let ended = own.client.execute(others, &[&role(user), &process]).await;

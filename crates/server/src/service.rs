@@ -446,12 +446,12 @@ fn told_of_trail(noted: access::Result<()>) {
 }
 
 fn stopped() -> Error {
-    Error::fault(Code::F03, "a statement stopped the thread that it ran on")
+    Error::fault(Code::F03, "a statement crashed its thread")
 }
 
 /// The error for rows that cannot be sent to a worker.
 fn unwritten(cause: impl std::fmt::Display) -> Error {
-    Error::fault(Code::F03, format!("rows cannot be handed over: {cause}"))
+    Error::fault(Code::F03, format!("rows cannot be transferred: {cause}"))
 }
 
 /// Applies the settings of `asker` to a query session.

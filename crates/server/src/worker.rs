@@ -185,7 +185,7 @@ impl Rows<'_, '_> {
 }
 
 fn unwritten(cause: impl std::fmt::Display) -> Error {
-    Error::fault(Code::F03, format!("rows cannot be handed over: {cause}"))
+    Error::fault(Code::F03, format!("rows cannot be transferred: {cause}"))
 }
 
 /// Allows the process so many more seconds of processor time.

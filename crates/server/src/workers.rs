@@ -126,7 +126,7 @@ impl From<io::Error> for Undone {
 
 impl From<ArrowError> for Undone {
     fn from(cause: ArrowError) -> Self {
-        Self::Ended(Error::fault(Code::F03, format!("rows cannot be handed over: {cause}")))
+        Self::Ended(Error::fault(Code::F03, format!("rows cannot be transferred: {cause}")))
     }
 }
 
@@ -190,7 +190,7 @@ impl Workers {
         let mut first = workers.launch().map_err(|cause| workers.unstarted(&cause.to_string()))?;
         let started = tokio::time::timeout(START, first.started()).await;
         if !matches!(started, Ok(Ok(()))) {
-            return Err(workers.unstarted("it ended at once"));
+            return Err(workers.unstarted("it exited immediately"));
         }
         workers.ready().push(first);
         workers.fill();
@@ -221,7 +221,7 @@ impl Workers {
         let Some(worker) = busy.worker.as_mut() else { return Err(spent()) };
         let started = tokio::time::timeout(START, worker.started()).await;
         if !matches!(started, Ok(Ok(()))) {
-            return Err(self.unstarted("it ended at once"));
+            return Err(self.unstarted("it exited immediately"));
         }
         let time = if matches!(task, Task::Plan(_)) { TIME_TO_PLAN } else { TIME };
         let part = Arc::clone(&worker.part);
@@ -296,7 +296,7 @@ impl Workers {
 
 /// Tells the operator that a worker was ended.
 fn ended(cause: Error) -> Error {
-    tracing::warn!(code = cause.code().as_str(), "a statement ended its worker");
+    tracing::warn!(code = cause.code().as_str(), "a statement terminated its worker");
     cause
 }
 

@@ -45,36 +45,36 @@ macro_rules! rates {
 }
 
 rates! {
-    machine = 0.03: "of SIMs that are machines' (meters, lifts, alarms)";
-    business = 0.015: "of SIMs of firms' fleets";
-    tablet = 0.03: "of SIMs that are a second one of the account's holder";
-    relative = 0.03: "of SIMs used by another person of the account";
-    recycled = 0.002: "of customers whose number was somebody else's until some days before";
+    machine = 0.03: "of SIMs that are in machines (meters, lifts, alarms)";
+    business = 0.015: "of SIMs that belong to company fleets";
+    tablet = 0.03: "of SIMs that are the account holder's second SIM";
+    relative = 0.03: "of SIMs used by another person on the account";
+    recycled = 0.002: "of customers whose number belonged to somebody else until a few days earlier";
     ended = 0.004: "of customers whose contract ended before the first day";
     unknown_age = 0.004: "of customers whose birth year is not known";
     opt_out = 0.02: "of customers who object in the customer record";
-    opt_out_feed = 0.002: "of customers who object in the opt-out feed alone";
+    opt_out_feed = 0.002: "of customers who object only in the opt-out feed";
     no_consent = 0.03: "of customers without consent to value-added services";
     home_worker = 0.35: "of customers who do not travel to work";
-    night_shift = 0.05: "of those who travel, who do it at night";
-    stadium = 0.02: "of customers near enough who go to the stadium on Wednesday evening";
-    shopping = 0.06: "of customers near enough who go to the shopping centre on Saturday";
+    night_shift = 0.05: "of commuters who work at night";
+    stadium = 0.02: "of nearby customers who go to the stadium on Wednesday evening";
+    shopping = 0.06: "of nearby customers who go to the shopping centre on Saturday";
     visitor = 0.02: "visitors from abroad for each customer";
     third_party = 1.0: "background hosts that come with a page, on average; any number";
-    hidden_host = 0.05: "of pages that bring a record whose host is encrypted";
-    unlisted_site = 0.05: "of pages that bring a record of a site on no list";
-    sensitive_place = 0.025: "of cells at whose place nobody is to be counted";
+    hidden_host = 0.05: "of pages that produce a record whose host is encrypted";
+    unlisted_site = 0.05: "of pages that produce a record of an unlisted site";
+    sensitive_place = 0.025: "of cells at sensitive places, where nobody may be counted";
     null_id = 0.0003: "of rows followed by one without a subscriber id";
-    unknown_subscriber = 0.0005: "of rows followed by one of a number without a customer record";
-    unknown_cell = 0.0003: "of events followed by one in a cell that no topology has";
+    unknown_subscriber = 0.0005: "of rows followed by one for a number without a customer record";
+    unknown_cell = 0.0003: "of events followed by one in a cell that is not in the topology";
     cell_not_valid = 0.0003: "of events followed by one in a cell that was taken down";
-    bad_time = 0.0003: "of rows followed by one without an instant or of 1969";
-    duplicate = 0.001: "of rows that come twice";
+    bad_time = 0.0003: "of rows followed by one with no timestamp, or one in 1969";
+    duplicate = 0.001: "of rows that are duplicated";
     host_with_path = 0.0003: "of web records followed by one with a path and a query";
-    bad_host = 0.0003: "of web records followed by one whose host is none";
+    bad_host = 0.0003: "of web records followed by one whose host is invalid";
     suspicious_jump = 0.0003: "of events followed by one far away and one back within a minute";
     same_time_elsewhere = 0.0002: "of events followed by two in one second, far from one another";
-    late_row = 0.02: "of rows of a day's last hour that come in the file of the next day";
+    late_row = 0.02: "of rows of a day's last hour that arrive in the next day's file";
 }
 
 impl Rates {

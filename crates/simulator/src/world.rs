@@ -189,14 +189,14 @@ impl fmt::Display for SimulateError {
         match self {
             Self::TooMany { asked, most } => write!(
                 out,
-                "{asked} customers do not fit Great Britain at an operator's density; at most {most}"
+                "{asked} customers do not fit into Great Britain at an operator's density; the maximum is {most}"
             ),
             Self::TooFew(asked) => {
-                write!(out, "{asked} customers make no crowd; at least {SUBSCRIBERS_MIN}")
+                write!(out, "{asked} customers are too few; the minimum is {SUBSCRIBERS_MIN}")
             }
             Self::WrongDays(asked) => write!(
                 out,
-                "{asked} days do not fit the month of the first day; 1 to the end of that month"
+                "{asked} days do not fit into the month of the first day; choose at least 1 day, ending within that month"
             ),
             Self::UnknownArea { asked, known } => {
                 write!(out, "`{asked}` is not a postcode area; one of: {known}")
@@ -211,7 +211,7 @@ impl fmt::Display for SimulateError {
             }
             Self::NotEmpty(path) => write!(
                 out,
-                "{} holds a simulation already; choose another folder or remove it",
+                "{} already contains a simulation; choose another folder or remove it",
                 path.display()
             ),
             Self::Calendar(cause) => write!(out, "the calendar does not have that day: {cause}"),

@@ -24,13 +24,13 @@ impl Draft {
         let taken = |what: &str| {
             Error::new(Code::T06, what)
                 .at(to.display())
-                .allowed("a folder that does not exist, apart from the releases")
+                .allowed("a new folder outside the release folders")
                 .remedy("name another folder with --to")
         };
         if to.symlink_metadata().is_ok() {
-            return Err(taken("the folder of the twin is there already"));
+            return Err(taken("the output folder already exists"));
         }
-        let name = to.file_name().ok_or_else(|| taken("--to names no folder"))?;
+        let name = to.file_name().ok_or_else(|| taken("--to does not name a folder"))?;
         let parent = to.parent().filter(|it| !it.as_os_str().is_empty()).unwrap_or(Path::new("."));
         let whole = |path: &Path| path.canonicalize().ok();
         let inside = parent.ancestors().find_map(whole).is_some_and(|parent| {
@@ -38,7 +38,7 @@ impl Draft {
         });
         if inside {
             return Err(taken(
-                "a twin is never mixed with a release: --to lies in a release folder",
+                "a twin is never mixed with a release: --to is inside a release folder",
             ));
         }
         let path = parent.join(format!(".{}.twin-draft", name.to_string_lossy()));

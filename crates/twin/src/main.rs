@@ -1,6 +1,6 @@
 //! `quorate-twin`: makes an evaluation twin from published release folders, and from nothing else.
 //!
-//! Exit codes: 0 made, 1 wrong input or a fault, 2 usage.
+//! Exit codes: 0 success, 1 invalid input or an internal error, 2 usage.
 
 use std::fmt::Write as _;
 use std::io::Write;
@@ -12,26 +12,26 @@ use twin::{Request, Twin, make};
 
 /// Make an evaluation twin: synthetic people and tables from published releases
 ///
-/// Reads release folders of one month as anybody can read them, checks every file against its
-/// manifest, and draws people who do not exist so that their tables repeat the released ones. It needs
+/// Reads the published release folders of one month, checks every file against its
+/// manifest, and generates synthetic people whose tables reproduce the released ones. It needs
 /// nothing else: no vault, no ledger, no keys, no network.
 ///
-/// The twin is for those who evaluate before they buy: to try formats, joins, tools and questions. It
+/// Buyers can use the twin before they buy, to try formats, joins, tools and questions. It
 /// is marked synthetic in every file, exempt from "50 or more", and never to be mixed with releases.
-/// What the releases do not print is independent by construction (docs/twin.md).
+/// Anything that the releases do not publish is independent by construction (docs/twin.md).
 #[derive(Parser)]
 #[command(name = "quorate-twin", version, max_term_width = 100, after_help = AFTER)]
 struct Arguments {
-    /// Folders of published releases of one month; `residents` among them, which may be of an earlier one.
+    /// Folders of published releases for one month, including `residents`, which may be for an earlier month.
     #[arg(required = true, value_name = "RELEASE_FOLDER")]
     releases: Vec<PathBuf>,
-    /// The folder to make; it must not exist.
+    /// The folder to create; it must not exist.
     #[arg(long, value_name = "DIR")]
     to: PathBuf,
-    /// How many people to make [default: as many as the residents tables count, at most 1,000,000].
+    /// How many people to generate [default: as many as the residents tables count, at most 1,000,000].
     #[arg(long, value_name = "N")]
     people: Option<u64>,
-    /// What chance begins with: the same seed and releases give the same bytes.
+    /// The random seed: the same seed and releases give the same bytes.
     #[arg(long, value_name = "S", default_value_t = 0)]
     seed: u64,
     /// The operator's published list of zones (id, level, parent, lad), when its places are not postcodes
@@ -48,7 +48,7 @@ Examples:
 In DIR: people (CSV and Parquet), does/ (what they do), tables/ (the released tables counted again),
 fidelity.html, fidelity.json, manifest.json, README.txt.
 
-Exit codes: 0 made, 1 wrong input or a fault (codes T01 to T11, F01: docs/errors.md), 2 wrong usage.";
+Exit codes: 0 success, 1 invalid input or an internal error (codes T01 to T11, F01: docs/errors.md), 2 wrong usage.";
 
 fn main() -> ExitCode {
     let Arguments { releases, to, people, seed, zones } = Arguments::parse();

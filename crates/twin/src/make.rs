@@ -86,10 +86,10 @@ pub struct Source {
 /// T01 to T11 (docs/errors.md); F01 when the file system fails.
 pub fn make(request: &Request<'_>) -> Result<Twin> {
     if request.people.is_some_and(|it| it == 0 || it > PEOPLE_MAX) {
-        return Err(Error::new(Code::T05, "a twin of no people, or of too many")
+        return Err(Error::new(Code::T05, "the number of people is zero or too large")
             .at("--people")
             .allowed(format!("1 to {PEOPLE_MAX}"))
-            .remedy("leave --people out for as many as the releases count"));
+            .remedy("omit --people to generate as many people as the releases count"));
     }
     let mut draft = Draft::start(request.to, request.releases)?;
     let releases = read_all(request.releases)?;
@@ -215,13 +215,13 @@ fn readme(twin: &Twin) -> String {
         "SYNTHETIC. {NOTICE}\n\n\
          {people} synthetic people of {period}, seed {seed}, by {program}.\n\
          Made from these releases and nothing else:\n{sources}\n\n\
-         people       one row a person; ids begin with syn-\n\
+         people       one row per person; ids begin with syn-\n\
          does/        what people do, one row for each person and row\n\
-         tables/      the released tables, counted again; [c] where the release hides\n\
-         fidelity     how closely the tables repeat the released ones\n\
+         tables/      the released tables, counted again; [c] where the release hides a cell\n\
+         fidelity     how closely the tables reproduce the released ones\n\
          manifest     seed, program, digests\n\n\
          Use it to try tools, joins and questions. Do not use it to learn anything about people: what\n\
-         the releases do not print is made independent. A number of the twin is no release, whatever\n\
+         the releases do not publish is generated independently. No number in the twin is a release, whatever\n\
          its size.\n",
         people = twin.people,
         period = twin.period,

@@ -55,7 +55,7 @@ impl Model {
         if residents.total() < 1.0 {
             return Err(Error::new(
                 Code::T05,
-                "no cell of the residents tables is published: nobody to make",
+                "no cell of the residents tables is published, so no people can be generated",
             )
             .allowed("a residents release with at least one published cell")
             .remedy("use a release of more people, or of larger areas"));

@@ -21,7 +21,7 @@ pub(crate) fn render(twin: &Twin, fidelity: &Fidelity) -> String {
         .text(crate::NOTICE)
         .raw("</p>\n<main>\n");
     let html = headline(html, twin, fidelity);
-    let html = html.raw("<h2>Released against twin</h2>\n");
+    let html = html.raw("<h2>Released numbers and the twin’s</h2>\n");
     let html = scatter::scatter(&fidelity.points, html);
     let html = by_size(html, fidelity);
     let html = by_table(html, fidelity);
@@ -32,9 +32,12 @@ pub(crate) fn render(twin: &Twin, fidelity: &Fidelity) -> String {
 fn headline(html: Html, twin: &Twin, fidelity: &Fidelity) -> Html {
     let all = &fidelity.all;
     html.raw("<h1>Evaluation twin, ").text(&twin.period)
-        .raw("</h1>\n<p>How closely tables that are counted from synthetic people repeat the released tables. These are distances between two sets of printed numbers; none is a distance from the truth.</p>\n<dl><div><dt>Synthetic people</dt><dd class=big>")
+        .raw("</h1>\n<p>How closely tables that are counted from synthetic people reproduce the released tables. \
+            These are distances between two sets of output numbers; none is a distance from the \
+            truth.</p>\n<dl><div><dt>Synthetic people</dt><dd class=big>")
         .text(&thousands(twin.people))
-        .raw("</dd><dd>each stands for ").text(&format!("{:.2}", twin.stands_for)).raw(" of those counted</dd></div><div><dt>Inside the released 95 % interval</dt><dd class=big>")
+        .raw("</dd><dd>each represents ").text(&format!("{:.2}", twin.stands_for)).raw(" of those \
+            counted</dd></div><div><dt>Inside the released 95 % interval</dt><dd class=big>")
         .text(&percent(all.inside_share))
         .raw("</dd><dd>").text(&thousands(all.inside)).raw(" of ").text(&thousands(all.cells))
         .raw(" published cells</dd></div><div><dt>Mean relative error</dt><dd class=big>")
@@ -75,7 +78,10 @@ fn worst(html: Html, fidelity: &Fidelity) -> Html {
         return html
             .raw("<h2>Worst cells</h2>\n<p>Every published cell is inside its interval.</p>\n");
     }
-    let html = html.raw("<h2>Worst cells</h2>\n<div class=scroll><table><caption>Outside their interval, the farthest first, by standard deviations of the released noise.</caption><thead><tr><th>Table<th>Cell<th class=n>Released<th class=n>95 % interval<th class=n>Twin</thead><tbody>\n");
+    let html = html.raw("<h2>Worst cells</h2>\n<div class=scroll><table><caption>Cells outside their interval, \
+        farthest first, measured in standard deviations of the released \
+        noise.</caption><thead><tr><th>Table<th>Cell<th class=n>Released<th class=n>95 % interval<th \
+        class=n>Twin</thead><tbody>\n");
     html.each(&fidelity.worst, |html, it| {
         let [lo, hi] = it.interval.map(thousands);
         html.raw("<tr>")
@@ -90,7 +96,11 @@ fn worst(html: Html, fidelity: &Fidelity) -> Html {
 }
 
 fn limits(html: Html) -> Html {
-    html.raw("<h2>What it can be used for</h2>\n<p>To try formats, joins, tools and questions, and to see how large groups must be to be published. Not to learn about people: what the releases do not print is made independent by construction. What one does tells nothing about what else one does beyond home, gender and age as far as tables are split by them; hidden cells hold what published totals leave, shared out as if place, gender and age were independent. People of cells that no published cell encloses are not here.</p>\n")
+    html.raw("<h2>What it can be used for</h2>\n<p>To try formats, joins, tools and questions, and to see how large \
+        groups must be to be published. Not to learn about people: anything that the releases do not publish is \
+        independent by construction. A person’s activities are related only through home, gender and age, as far as \
+        tables are split by them; hidden cells hold the remainder of the published totals, distributed as if place, \
+        gender and age were independent. People in cells that no published cell covers are not included.</p>\n")
 }
 
 fn provenance(html: Html, twin: &Twin) -> Html {
@@ -102,7 +112,7 @@ fn provenance(html: Html, twin: &Twin) -> Html {
     .text(&twin.seed.to_string())
     .raw(", ")
     .text(twin.program)
-    .raw(". No vault, ledger or key was in reach of the program.</p>\n")
+    .raw(". The program had no access to a vault, ledger or key.</p>\n")
 }
 
 fn agreement(html: Html, it: &Agreement) -> Html {

@@ -38,7 +38,7 @@ impl Places<'_> {
         let wrong = |what: String| {
             Error::new(Code::T08, format!("the list of zones cannot be used: {what}"))
                 .at(path.display())
-                .allowed("a CSV file with the columns id, level, parent and, if wanted, lad")
+                .allowed("a CSV file with the columns id, level, parent and, optionally, lad")
                 .remedy("give the list of zones that the operator publishes")
         };
         let mut reader =

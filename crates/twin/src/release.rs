@@ -63,10 +63,10 @@ pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
             && (residents > 1 || it.manifest.product != crate::RESIDENTS)
     };
     if let Some((a, b)) = releases.iter().find(is_other).zip(newest) {
-        let of = |it: &Release| format!("{} is of {}", it.manifest.id, it.manifest.period);
+        let of = |it: &Release| format!("{} is for {}", it.manifest.id, it.manifest.period);
         let what = format!("releases of two periods: {}, {}", of(a), of(b));
         return Err(Error::new(Code::T03, what)
-            .allowed("releases of one calendar month; residents may be of an earlier one")
+            .allowed("releases of one calendar month; residents may be for an earlier month")
             .remedy("make one twin for each month"));
     }
     let of = |it: &Release| it.manifest.product.clone();
@@ -78,12 +78,12 @@ pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
         let what = format!("two releases of {twice} for one month: {}", ids.join(", "));
         return Err(Error::new(Code::T11, what)
             .allowed("one release of each product")
-            .remedy("take the current one: `superseded` in released tables tells which are not"));
+            .remedy("use the current one: the column `superseded` of released tables marks the others"));
     }
     if !releases.iter().any(|it| it.manifest.product == crate::RESIDENTS) {
         return Err(Error::new(Code::T04, "none of the releases says where people live")
-            .allowed("one release of the product `residents` at least")
-            .remedy("name the residents release of the same month, or the newest before it, too"));
+            .allowed("at least one release of the product `residents`")
+            .remedy("add the residents release of the same month, or the newest one before it"));
     }
     Ok(releases)
 }
@@ -101,7 +101,7 @@ impl Release {
             none(format!("not a release folder: {MANIFEST} cannot be read: {cause}"))
         })?;
         if is_twin(&bytes) {
-            return Err(none("a twin is no release: a twin of a twin shows nothing".to_owned()));
+            return Err(none("this is a twin, not a release: a twin of a twin would be meaningless".to_owned()));
         }
         let manifest: Manifest = serde_json::from_slice(&bytes)
             .map_err(|cause| none(format!("not a release folder: {MANIFEST}: {cause}")))?;
@@ -113,7 +113,7 @@ impl Release {
         };
         if let Some(name) = manifest.files.keys().find(|it| !is_inside(it)) {
             return Err(none(format!(
-                "not a release folder: {MANIFEST} names a file outside: {name:?}"
+                "not a release folder: {MANIFEST} names a file outside the folder: {name:?}"
             )));
         }
         let mut data = None;
@@ -122,7 +122,7 @@ impl Release {
                 Error::new(Code::T02, what)
                     .at(folder.join(name).display())
                     .allowed("files whose BLAKE3 is the one in manifest.json")
-                    .remedy("get an untouched copy of the release folder")
+                    .remedy("get an unmodified copy of the release folder")
             };
             let bytes =
                 read(name).map_err(|cause| changed(format!("{name} is missing: {cause}")))?;

@@ -228,8 +228,8 @@ fn place_axis(book: &Book, dims: &BTreeSet<usize>, places: &Places<'_>) -> Resul
         });
         let parents: Option<Vec<u32>> = parents.collect();
         let parents = parents.ok_or_else(|| {
-            Error::new(Code::T08, format!("the {fine} {code:?} is in no known list of zones"))
-                .allowed("codes of Great Britain by postcode, or of the list of --zones")
+            Error::new(Code::T08, format!("the {fine} {code:?} is not in any known list of zones"))
+                .allowed("postcode zones of Great Britain, or codes from the --zones list")
                 .remedy("give the list of zones that the operator publishes: --zones FILE")
         })?;
         zones.push((parents, code, own));

@@ -146,7 +146,7 @@ impl Book {
         let mut tables = BTreeMap::<String, usize>::new();
         let mut order = Vec::new();
         for (line, record) in (2..).zip(reader.records()) {
-            let record = record.map_err(|_| wrong(line, "not a row of this header"))?;
+            let record = record.map_err(|_| wrong(line, "the row does not match the header"))?;
             let level = from_sheet(record.get(0).unwrap_or_default());
             let at = if let Some(at) = tables.get(level) {
                 *at
@@ -171,7 +171,7 @@ impl Book {
                 .map(|(dim, text)| self.dims[*dim].label(from_sheet(text)))
                 .collect();
             let people =
-                columns.estimate(&record).ok_or_else(|| wrong(line, "people is no number"))?;
+                columns.estimate(&record).ok_or_else(|| wrong(line, "`people` is not a number"))?;
             let split = dims.iter().zip(&labels).filter(|it| *it.1 != Label::All);
             let table = &mut self.tables[at];
             table.dims.extend(split.map(|it| *it.0));

@@ -61,7 +61,7 @@ fn main() -> ExitCode {
     let (said, code) = match run(&Arguments::parse()) {
         Ok(text) => (text, 0),
         Err(Failure::Unread(text)) => (format!("error: {text}"), 1),
-        Err(Failure::Refuted(text)) => (format!("it does not hold: {text}"), 5),
+        Err(Failure::Refuted(text)) => (format!("verification failed: {text}"), 5),
     };
     let said = said.trim_end();
     drop(match code {
@@ -83,21 +83,21 @@ fn run(arguments: &Arguments) -> Result<String, Failure> {
                 .map_err(|cause| Failure::Refuted(cause.to_string()))?;
             let (size, root) = (under.size(), under.root());
             let what = describe(&entry);
-            Ok(format!("it holds: entry {} of {size} is {what}\nroot {root}", entry.place))
+            Ok(format!("verified: entry {} of {size} is {what}\nroot {root}", entry.place))
         }
         Check::Consistency { proof, since } => {
             let kept = checkpoint(since, &key)?;
             let newer = ConsistencyProof::check(&text(proof)?, &kept, &key)
                 .map_err(|cause| Failure::Refuted(cause.to_string()))?;
             let (then, now, root) = (kept.size(), newer.size(), newer.root());
-            Ok(format!("it holds: the ledger grew from {then} to {now} entries\nroot {root}"))
+            Ok(format!("verified: the ledger grew from {then} to {now} entries\nroot {root}"))
         }
     }
 }
 
 fn key(said: Option<&str>) -> Result<CheckpointVerifier, Failure> {
     let said = said.ok_or_else(|| {
-        Failure::Unread("--key is missing: give what `quorate ledger key` prints".to_owned())
+        Failure::Unread("--key is missing: pass the key that `quorate ledger key` prints".to_owned())
     })?;
     let said = if Path::new(said).is_file() { text(Path::new(said))? } else { said.to_owned() };
     CheckpointVerifier::parse(&said).map_err(|cause| Failure::Unread(cause.to_string()))
@@ -125,7 +125,7 @@ fn check_ledger(
     let backdated = verified.backdated.clone();
     let history = verified.into_history();
     let (size, root) = (checkpoint.size(), checkpoint.root());
-    let mut text = format!("it holds: {size} entries under the checkpoint\nroot {root}\n");
+    let mut text = format!("verified: {size} entries covered by the checkpoint\nroot {root}\n");
     if let Some(kept) = kept {
         let _ = writeln!(text, "unchanged since the checkpoint of {} entries", kept.size());
     }
@@ -140,7 +140,7 @@ fn check_ledger(
     for entry in history.entries() {
         let signed = if entry.place < size { "" } else { " (newer than the checkpoint)" };
         let dated = if backdated.contains(&entry.place) {
-            " (dated before the entry before it)"
+            " (dated earlier than the previous entry)"
         } else {
             ""
         };

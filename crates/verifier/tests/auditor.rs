@@ -91,7 +91,7 @@ fn a_ledger_is_audited_by_its_folder_its_key_and_a_checkpoint_that_was_kept() {
     let (code, said, _) = verify(&["ledger", "--since"], &[&kept, &folder]);
     assert_eq!(code, Some(0), "{said}");
     for part in [
-        "it holds: 4 entries",
+        "verified: 4 entries",
         "unchanged since the checkpoint of 2 entries",
         "2026-10: rho 0.02 and delta 0",
         "charge c000002: residents of 2026-10 for public, rho 0.01, delta 0",
@@ -142,7 +142,7 @@ fn what_cannot_be_read_is_no_verdict() {
         .output()
         .unwrap();
     assert_eq!(output.status.code(), Some(1));
-    assert!(String::from_utf8(output.stderr).unwrap().contains("no verifier key"));
+    assert!(String::from_utf8(output.stderr).unwrap().contains("not a verifier key"));
 }
 
 #[test]

@@ -59,7 +59,7 @@ pub(super) fn parse(partner: &Name, text: &str) -> Result<Agreement> {
     if purposes.is_empty() {
         return Err(AccessError::input(Code::A06, "`purposes` is empty")
             .allowed("one purpose or more, each a word or phrase")
-            .remedy("say what the partner may use the numbers for"));
+            .remedy("state what the partner may use the numbers for"));
     }
     if authority && questions {
         return Err(AccessError::input(Code::A06, "`questions` is true for an authority")
@@ -86,7 +86,7 @@ fn check_list(key: &str, texts: &[String]) -> Result<()> {
         None => Ok(()),
         Some(text) => {
             Err(AccessError::input(Code::A06, format!("`{key}` holds {}", excerpt(text)))
-                .allowed("text on one line, without space around it"))
+                .allowed("text on one line, without leading or trailing spaces"))
         }
     }
 }

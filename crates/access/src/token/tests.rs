@@ -126,8 +126,8 @@ fn a_token_ends_within_a_year() {
     let late = NewToken { expires: time("2028-01-01T00:00:00Z"), ..new("jane", BOTH) };
     assert_eq!(
         world.accounts.issue(&late, now).err().unwrap().to_string(),
-        "error[A05]: the token would end at 2028-01-01T00:00:00Z, and it is 2026-11-26T12:00:00Z\n  allowed: a time \
-         in the future, in at most 366 days\n  do: choose an earlier end, and make a new token before then"
+        "error[A05]: the token would expire at 2028-01-01T00:00:00Z, and it is now 2026-11-26T12:00:00Z\n  allowed: a time \
+         in the future, in at most 366 days\n  do: choose an earlier expiry date, and create a new token before then"
     );
 }
 

@@ -43,8 +43,8 @@ fn a_partner_is_where_the_role_has_one() {
     };
     check(Role::Analyst, None, Some("A02 the role analyst needs a partner"));
     check(Role::Buyer, None, Some("A02 the role buyer needs a partner"));
-    check(Role::Officer, Some("acme"), Some("A02 the role officer has no partner: `acme`"));
-    check(Role::Engineer, Some("acme"), Some("A02 the role engineer has no partner: `acme`"));
+    check(Role::Officer, Some("acme"), Some("A02 the role officer cannot have a partner: `acme`"));
+    check(Role::Engineer, Some("acme"), Some("A02 the role engineer cannot have a partner: `acme`"));
     check(Role::Buyer, Some("../acme"), Some("A02 `../acme` is not a valid name"));
     assert_eq!(world.accounts.users().unwrap(), []);
 }

@@ -75,7 +75,7 @@ pub(super) fn tables(tables: &[Table]) -> Result<()> {
     let mut names = BTreeSet::new();
     for it in tables {
         if !names.insert(&it.name) {
-            return Err(Wrong::new(&it.name, "is there twice", "name each table once"));
+            return Err(Wrong::new(&it.name, "appears twice", "name each table once"));
         }
         table(it).map_err(|cause| Wrong { at: format!("{}, {}", it.name, cause.at), ..cause })?;
     }
@@ -100,12 +100,12 @@ fn table(table: &Table) -> Result<()> {
         text(&measure.name, &measure.unit)?;
     }
     if table.measures.is_empty() {
-        return Err(Wrong::new("measures", "are missing", "give one at least"));
+        return Err(Wrong::new("measures", "are missing", "give at least one"));
     }
     let combinations = table.keys.iter().map(|it| it.codes.len()).try_fold(1, usize::checked_mul);
     if combinations != Some(table.cells.len()) {
         let what = format!("are {}, not one for each combination of codes", table.cells.len());
-        return Err(Wrong::new("cells", what, "give hidden ones too, the last key fastest"));
+        return Err(Wrong::new("cells", what, "include hidden cells, with the last key varying fastest"));
     }
     for (at, it) in table.cells.iter().enumerate() {
         cell(&table.measures, it)
@@ -145,7 +145,7 @@ fn cell(measures: &[Measure], cell: &Cell) -> std::result::Result<(), &'static s
         _ => false,
     };
     if !measures.iter().zip(&cell.values).all(fits) {
-        return Err("has a value that is not of its measure's shape");
+        return Err("has a value of the wrong type for its measure");
     }
     let hidden = |it: &Value| *it == Value::Hidden;
     let missing = |it: &Value| *it == Value::Missing;
@@ -176,7 +176,7 @@ fn text(at: &str, it: &str) -> Result<()> {
     let foreign =
         |it: char| (it.is_control() && it != '\n') || matches!(it, '\u{fffe}' | '\u{ffff}');
     if it.contains(foreign) {
-        return Err(Wrong::new(at, format!("has a control character: {it:?}"), "take it out"));
+        return Err(Wrong::new(at, format!("has a control character: {it:?}"), "remove it"));
     }
     Ok(())
 }

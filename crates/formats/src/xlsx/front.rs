@@ -28,13 +28,13 @@ pub(super) fn cover(
     let title = Format::new().set_bold().set_font_size(16);
     sheet.write_string_with_format(0, 0, text(&facts.title), &title)?;
     let lines = [
-        ("What it is", facts.description.clone()),
-        ("How it was made safe", words::safe(facts)),
+        ("Description", facts.description.clone()),
+        ("Disclosure control", words::safe(facts)),
         ("Shorthand", words::hidden()),
         ("Privacy loss", words::cost(facts)),
         ("Period", facts.period.clone()),
         ("Publisher", facts.publisher.clone()),
-        ("Made", tables.created().to_string()),
+        ("Created", tables.created().to_string()),
         ("Release", facts.id.clone()),
         ("Licence", facts.licence.name.clone()),
     ];
@@ -74,7 +74,7 @@ pub(super) fn notes(sheet: &mut Worksheet, tables: &Tables) -> Result<(), XlsxEr
     sheet.set_column_width(0, HEAD_WIDTH)?.set_column_width(1, TEXT_WIDTH)?;
     sheet.write_string_with_format(0, 0, "Notes", &head.clone().set_font_size(16))?;
     sheet.write_string_with_format(1, 0, "About", &sheet::head())?;
-    sheet.write_string_with_format(1, 1, "Says", &sheet::head())?;
+    sheet.write_string_with_format(1, 1, "Note", &sheet::head())?;
     print(sheet, true).set_repeat_rows(1, 1)?;
     let wrap = wrapped();
     let notes = words::notes(tables).into_iter().map(|it| (it.about.to_owned(), it.says));

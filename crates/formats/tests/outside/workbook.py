@@ -35,7 +35,7 @@ def front_says(release, book):
     links = {it.hyperlink.location for row in book["Cover"] for it in row if it.hyperlink}
     wanted = {f"'{it}'!A1" for it in book.sheetnames[1:]}
     assert wanted <= links, f"the cover links to {links} only"
-    for about in ("How it was made safe", "Privacy loss", "Publisher", "Licence", "Licence text"):
+    for about in ("Disclosure control", "Privacy loss", "Publisher", "Licence", "Licence text"):
         assert cover.get(about), f"the cover does not say: {about}"
     notes = {row[0].value: row[1].value for row in book["Notes"].iter_rows(max_col=2)}
     for says in (cover.get("Shorthand"), notes.get("Hidden cells")):

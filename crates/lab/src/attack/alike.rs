@@ -19,7 +19,7 @@ use crate::world::census::{Census, EDUCATION, FAMILY, GENDER};
 
 pub(super) const ATTACK: Attack = Attack {
     name: "alike",
-    about: "what do all people like this one do? A group that is alike tells of each member",
+    about: "what do all people like this one do? A homogeneous group reveals something about each member",
     source: "Machanavajjhala et al. 2006",
     play,
 };
@@ -30,7 +30,7 @@ type Group = [u32; 2];
 fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let census = Census::generated(30_000, &mut lab.rng(ATTACK.name));
     let groups = groups(&census);
-    let question = "How many people's secret is known by their group, with 95 %?";
+    let question = "For how many people does their group reveal the secret, with 95 % certainty?";
     let world = format!("{} people in {} groups", census.0.len(), groups.len());
     let mut game = Game::new(question, world, Measure::Share, 2 * groups.len());
     let told = |groups: Vec<&Group>| {
@@ -46,7 +46,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
             guarded.push(group);
         }
     }
-    game.share("noise, gates and the guard of shares", told(guarded), Wanted::AtMost(0.01));
+    game.share("noise, thresholds and share guard", told(guarded), Wanted::AtMost(0.01));
     Ok(vec![game])
 }
 

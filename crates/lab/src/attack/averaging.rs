@@ -28,7 +28,7 @@ const OTHERS: u32 = 400;
 
 fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let world =
-        format!("{OTHERS} others, who are known; in one of two worlds the person is not there");
+        format!("{OTHERS} others, who are known; the person is absent in one of two scenarios");
     let question = "Is this person in the count?";
     let mut game = Game::new(question, world, Measure::GuessedRight, 500);
     let rounds = lab.rounds(4_000, 2_000);
@@ -37,7 +37,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     game.unprotected("ε 0.5 an answer, 500 answers", fresh, 0.99);
     let reached = metered(lab, rounds)?;
     game.protected(
-        "ρ 0.0005 an answer, 0.05 a month",
+        "ρ 0.0005 per answer, 0.05 per month",
         reached,
         Noise::new(1, "0.05")?.guarantee(1),
     );

@@ -28,7 +28,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
 
 fn game(lab: &mut Lab<'_>, census: &Census) -> Result<Game, LabError> {
     let world = format!(
-        "{} people; in one of two worlds the person has the secret, in the other not",
+        "{} people; the person has the secret in one of two scenarios",
         census.0.len()
     );
     let question = "Does the one person with these attributes have the secret?";

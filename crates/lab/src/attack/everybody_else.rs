@@ -12,7 +12,7 @@ use crate::noise::{Lab, LabError, Noise};
 
 pub(super) const ATTACK: Attack = Attack {
     name: "everybody-else",
-    about: "is this person in the month's tables? Asked by who knows everybody else, of all together",
+    about: "is this person in the month's tables? The attacker knows everybody else and uses all tables together",
     source: "Neyman & Pearson 1933; Dong, Roth & Su 2022",
     play,
 };
@@ -22,7 +22,7 @@ const MONTH: [(u32, &str); 5] =
     [(1, "0.005"), (16, "0.02"), (32, "0.01"), (8, "0.005"), (4, "0.01")];
 
 fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
-    let world = "everybody else is known; in one of two worlds the person is not there".to_owned();
+    let world = "everybody else is known; the person is absent in one of two scenarios".to_owned();
     let question = "Is this person in the tables?";
     let mut game = Game::new(question, world, Measure::ToldApart, 61);
     let rounds = lab.rounds(20_000, 4_000);

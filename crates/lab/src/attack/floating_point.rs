@@ -25,7 +25,7 @@ const STEP: f64 = 1.0 / 9_007_199_254_740_992.0;
 
 fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let question = "Is this person in the count?";
-    let world = "nobody else; in one of two worlds the person is not there".to_owned();
+    let world = "nobody else; the person is absent in one of two scenarios".to_owned();
     let mut game = Game::new(question, world, Measure::ToldApart, 1);
     let rounds = lab.rounds(20_000, 10_000);
     let mut rng = lab.rng(ATTACK.name);

@@ -1,4 +1,4 @@
-//! How many people are in a hidden cell? From the totals beside it.
+//! How many people are in a hidden cell? From the totals that include it.
 //!
 //! Cells of fewer than 50 are hidden, and rows and columns have totals. (1) For each hidden cell find the least and the
 //! most people it can hold, given everything that is published: two linear programs. (2) Where both are the same the
@@ -18,7 +18,7 @@ use crate::program::{Program, Row};
 
 pub(super) const ATTACK: Attack = Attack {
     name: "hidden-cells",
-    about: "how many people are in a hidden cell? From the totals beside it",
+    about: "how many people are in a hidden cell? From the totals that include it",
     source: "Cox 1980; Fischetti & Salazar 2001",
     play,
 };
@@ -32,7 +32,7 @@ const ALL: usize = INNER + HEIGHT + WIDTH + 1;
 
 fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let world = format!("tables of {HEIGHT} by {WIDTH} cells, 16000 people in each");
-    let question = "In how many tables is a cell of fewer than 50 people told exactly?";
+    let question = "In how many tables is a cell of fewer than 50 people revealed exactly?";
     let mut game = Game::new(question, world, Measure::Share, ALL);
     let mut rng = lab.rng(ATTACK.name);
     let tables: Vec<Vec<u32>> = (0..lab.rounds(80, 20)).map(|_| table(&mut rng)).collect();
@@ -54,7 +54,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let protected =
         tables.iter().map(|people| Published::by_kernel(lab, noise, people)?.tells(people));
     let protected = protected.collect::<Result<_, _>>()?;
-    game.share("gates, remainders and withdrawals", told(protected), Wanted::AtMost(0.0));
+    game.share("thresholds and suppression", told(protected), Wanted::AtMost(0.0));
     Ok(vec![game])
 }
 

@@ -54,13 +54,13 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
 fn group_of_sixty(lab: &mut Lab<'_>, group: &Group) -> Result<Game, LabError> {
     let known = Known::new(lab, group);
     let world =
-        format!("{}; in one of two worlds somebody else is in the person's place", group.told());
+        format!("{}; somebody else replaces the person in one of two scenarios", group.told());
     let question = "Was this person in the group?";
     let mut game = Game::new(question, world, Measure::ToldApart, group.cells());
     let exact = known.rounds(lab, Release::Exact, lab.rounds(100, 50))?;
     game.unprotected("exact counts of a group of 60", exact, 0.97);
     let control = known.rounds(lab, Release::OfOthers, lab.rounds(100, 50))?;
-    game.control("exact counts of others alone", control);
+    game.control("exact counts of other people only", control);
     for rho in ["0.5", "0.045"] {
         let noise = Noise::new(group.hours(), rho)?;
         let reached = known.rounds(lab, Release::Noise(noise), lab.rounds(100, 16))?;
@@ -73,8 +73,8 @@ fn group_of_sixty(lab: &mut Lab<'_>, group: &Group) -> Result<Game, LabError> {
 fn cells_of_fifty(lab: &mut Lab<'_>, group: &Group) -> Result<Game, LabError> {
     let known = Known::new(lab, group);
     let world =
-        format!("{}; in one of two worlds somebody else is in the person's place", group.told());
-    let question = "Was this person in the group, where every count is of 50 or more?";
+        format!("{}; somebody else replaces the person in one of two scenarios", group.told());
+    let question = "Was this person in the group, if every count is 50 or more?";
     let mut game = Game::new(question, world, Measure::ToldApart, group.cells());
     let exact = known.rounds(lab, Release::Floor, lab.rounds(200, 100))?;
     game.unprotected("exact counts, none under 50", exact, 0.72);

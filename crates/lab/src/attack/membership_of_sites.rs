@@ -30,7 +30,7 @@ const LIMIT: u32 = 40;
 
 fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let world =
-        format!("{PEOPLE} people on {SITES} sites; in one of two worlds the person is not there");
+        format!("{PEOPLE} people on {SITES} sites; the person is absent in one of two scenarios");
     let question = "Was this person in the group?";
     let mut game = Game::new(question, world, Measure::ToldApart, 1_000);
     let exact = rounds(lab, None, lab.rounds(100, 50))?;

@@ -17,7 +17,7 @@ use crate::number::real;
 
 pub(super) const ATTACK: Attack = Attack {
     name: "one-run",
-    about: "what ε do guesses about many planted people refute?",
+    about: "which values of ε can be refuted by guessing which planted people are included?",
     source: "Steinke, Nasr & Jagielski 2023",
     play,
 };
@@ -28,7 +28,7 @@ const RHO: &str = "0.5";
 
 fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let question = "Which ε is refuted?";
-    let world = format!("{PLANTED} planted people, each there or not by a coin");
+    let world = format!("{PLANTED} planted people, each included or not at random");
     let mut game = Game::new(question, world, Measure::Epsilon, PLANTED);
     let mut rng = lab.rng(ATTACK.name);
     let planted: Vec<u32> = (0..PLANTED).map(|_| u32::from(rng.bool())).collect();

@@ -1,4 +1,4 @@
-//! Does this person have the secret? A program looks for the questions that tell.
+//! Does this person have the secret? A program searches for questions that reveal it.
 //!
 //! Nobody needs to know how the system protects answers. The attacker knows five attributes of the person and people
 //! like those in the data. (1) Ten questions: each attribute is the person's, is another, or is not asked about, and so
@@ -20,7 +20,7 @@ use crate::world::chance::normal;
 
 pub(super) const ATTACK: Attack = Attack {
     name: "query-search",
-    about: "does this person have the secret? A program looks for the questions that tell",
+    about: "does this person have the secret? A program searches for questions that reveal it",
     source: "Cretu et al. 2022; Stevanoski et al. 2024",
     play,
 };
@@ -51,7 +51,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
 
 fn game(lab: &mut Lab<'_>, census: &Census) -> Result<Game, LabError> {
     let world = format!(
-        "{PEOPLE} people, of whom {KNOWN} attributes can be asked; in one of two worlds the person has the secret"
+        "{PEOPLE} people, with {KNOWN} attributes that can be queried; the person has the secret in one of two scenarios"
     );
     let question = "Does this person have the secret?";
     let mut game = Game::new(question, world, Measure::GuessedRight, QUESTIONS);

@@ -15,7 +15,7 @@ use crate::program::{Program, Row};
 
 pub(super) const ATTACK: Attack = Attack {
     name: "reconstruction",
-    about: "who has the secret? Everybody's at once, from counts of large groups",
+    about: "who has the secret? Reconstructed for everybody at once, from counts of large groups",
     source: "Dinur & Nissim 2003; Cohen & Nissim 2020",
     play,
 };
@@ -32,7 +32,7 @@ enum Release {
 
 fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let world = format!(
-        "{PEOPLE} people, {QUESTIONS} counts of about 100 of them; in one of two worlds one person's secret is another"
+        "{PEOPLE} people, {QUESTIONS} counts of about 100 of them; the two scenarios differ in one person's secret"
     );
     let question = "Does this person have the secret?";
     let mut game = Game::new(question, world, Measure::GuessedRight, 1_600);

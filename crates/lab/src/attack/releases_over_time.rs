@@ -13,7 +13,7 @@ use crate::noise::{Lab, LabError, Noise};
 
 pub(super) const ATTACK: Attack = Attack {
     name: "releases-over-time",
-    about: "what does the one who joined do? From what changed between two releases",
+    about: "what does the person who joined do? From what changed between two releases",
     source: "Fung et al. 2008; Denning 1980",
     play,
 };
@@ -25,13 +25,13 @@ const LIMIT: u32 = 16;
 
 fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let world = format!(
-        "{PEOPLE} people; one left and one joined; in one of two worlds the new one visits the site"
+        "{PEOPLE} people; one left and one joined; the new member visits the site in one of two scenarios"
     );
     let question = "Does the new member visit this site?";
     let mut game = Game::new(question, world, Measure::GuessedRight, 2);
     let rounds = lab.rounds(8_000, 2_000);
     game.unprotected("exact counts, none under 50", changed(lab, None, 1, rounds)?, 0.99);
-    game.unprotected("the same, and an unknown one changed", changed(lab, None, 2, rounds)?, 0.7);
+    game.unprotected("the same, plus one unknown change", changed(lab, None, 2, rounds)?, 0.7);
     let noise = Noise::new(LIMIT, "0.05")?;
     game.protected(
         "noise at ρ 0.05 each",

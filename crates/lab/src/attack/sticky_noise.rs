@@ -15,7 +15,7 @@ use crate::world::chance::normal;
 
 pub(super) const ATTACK: Attack = Attack {
     name: "sticky-noise",
-    about: "does this person have the secret? Asked where noise follows from question and people",
+    about: "does this person have the secret? The noise is determined by the question and the people counted",
     source: "Gadotti et al. 2019",
     play,
 };
@@ -28,7 +28,7 @@ const OTHERS: u32 = 80;
 
 fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let world = format!(
-        "{KNOWN} attributes are known, {OTHERS} others share all but one; in one of two worlds the person has the secret"
+        "{KNOWN} attributes are known, {OTHERS} others share all but one; the person has the secret in one of two scenarios"
     );
     let question = "Does this person have the secret?";
     let mut game = Game::new(question, world, Measure::GuessedRight, 10);

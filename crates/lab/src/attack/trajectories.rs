@@ -43,7 +43,7 @@ enum Release {
 fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let group = Group { town: Town { width: 20, height: 20 }, days: 7, people: 60 };
     let world = "60 people in 400 places, counted each hour for a week".to_owned();
-    let question = "How much of a path is found, beyond what is right of anybody?";
+    let question = "How much of a path is found, beyond what chance would find?";
     let mut game = Game::new(question, world, Measure::Share, 67_200);
     let exact = found(lab, group, Release::Exact, lab.rounds(20, 8))?;
     game.share("exact counts of a group of 60", exact, Wanted::AtLeast(0.5));

@@ -15,7 +15,7 @@ use crate::world::chance::laplace;
 
 pub(super) const ATTACK: Attack = Attack {
     name: "trips",
-    about: "was this person among the travellers? Asked where noise hides a trip and not a person",
+    about: "was this person among the travellers? The noise hides a trip, not a person",
     source: "Dwork & Roth 2014",
     play,
 };
@@ -28,7 +28,7 @@ const TRIPS: u32 = 32;
 
 fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let world = format!(
-        "{TRIPS} trips a person; everybody else is known; in one of two worlds the person is not there"
+        "{TRIPS} trips per person; everybody else is known; the person is absent in one of two scenarios"
     );
     let question = "Was this person among the travellers?";
     let mut game = Game::new(question, world, Measure::GuessedRight, 32);
@@ -36,15 +36,15 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let mut rng = lab.rng(ATTACK.name);
     let one = by_trip(1, rounds, &mut rng)?;
     let guarantee = Guarantee::Epsilon { epsilon: EPSILON, delta: 0.0 };
-    game.protected("ε 0.66 a trip, one trip", one, guarantee);
+    game.protected("ε 0.66 per trip, one trip", one, guarantee);
     let all = by_trip(TRIPS, rounds, &mut rng)?;
-    game.unprotected("ε 0.66 a trip, 32 trips", all, 0.93);
+    game.unprotected("ε 0.66 per trip, 32 trips", all, 0.93);
     let noise = Noise::new(TRIPS, "0.05")?;
     let reached = coins(1, rounds, |_, there| {
         let counts: Vec<u32> = (0..TRIPS).map(|_| u32::from(there)).collect();
         Ok(lab.noisy(noise, &counts)?.iter().map(|it| it - 0.5).sum())
     })?;
-    game.protected("ρ 0.05 a person and month, 32 trips", reached, noise.guarantee(TRIPS));
+    game.protected("ρ 0.05 per person-month, 32 trips", reached, noise.guarantee(TRIPS));
     Ok(vec![game])
 }
 

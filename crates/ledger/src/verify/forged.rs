@@ -88,8 +88,8 @@ fn an_entry_that_no_writer_could_have_made_is_refused() {
     refused(vec![charge(0, "0.02"), charge(1, "0.030000001")], 2, "rho cap");
     let raised = under_cap("0.06", charge(1, "0.01"));
     refused(vec![charge(0, "0.02"), raised], 2, "were raised");
-    refused(vec![charge(0, "-1")], 1, "no number");
-    refused(vec![charge(7, "0.02")], 1, "stands at place 0");
+    refused(vec![charge(0, "-1")], 1, "not a number");
+    refused(vec![charge(7, "0.02")], 1, "is at the wrong position, 0");
     refused(vec![publication(0)], 1, "not open");
     refused(vec![charge(0, "0.02"), publication(0), publication(0)], 3, "not open");
 }
@@ -127,7 +127,7 @@ fn an_entry_in_another_spelling_is_refused() {
         record: charge(0, "0.02"),
     });
     let spaced = json.unwrap().replacen("\"place\":0", "\"place\": 0", 1);
-    assert!(spelled(&spaced).contains("as the ledger writes"));
+    assert!(spelled(&spaced).contains("canonical format"));
 }
 
 #[test]

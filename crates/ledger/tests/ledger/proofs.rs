@@ -62,7 +62,7 @@ fn a_kept_checkpoint_binds_everything_that_comes_after() {
     let refused = ConsistencyProof::check(proof.text(), &other, &key()).unwrap_err();
     assert_eq!(refused, ProofError::Hashes);
     let found = audit(&place.dir, &key(), Some(&other)).unwrap_err().to_string();
-    assert!(found.contains("the first 5 entries are not those of the kept one"), "{found}");
+    assert!(found.contains("the first 5 entries do not match the kept checkpoint"), "{found}");
     // Nor does an earlier one come after a later.
     let later = checkpoint(&place);
     let earlier = filled();
@@ -76,7 +76,7 @@ fn a_whole_ledger_rewritten_with_a_fresh_chain_is_found_by_its_checkpoint() {
     let (place, other) = (filled(), filled_with("0.009"));
     fs::copy(other.file(), place.file()).unwrap();
     let found = audit(&place.dir, &key(), None).unwrap_err().to_string();
-    assert!(found.contains("not the ledger that the anchor saw"), "{found}");
+    assert!(found.contains("up to here do not match the anchor"), "{found}");
 }
 
 #[test]

@@ -98,10 +98,10 @@ fn a_checkpoint_that_is_gone_older_or_of_another_key_is_found() {
     let path = place.dir.join("checkpoint");
     let now = fs::read(&path).unwrap();
     fs::remove_file(&path).unwrap();
-    assert!(verified(&place).unwrap_err().to_string().contains("covers 0 entries, the anchor 5"));
+    assert!(verified(&place).unwrap_err().to_string().contains("covers 0 entries, but the anchor covers 5"));
     // Signed by the right key, of as many entries, and of another history.
     fs::copy(filled_with("0.009").dir.join("checkpoint"), &path).unwrap();
-    assert!(verified(&place).unwrap_err().to_string().contains("not that of the entries"));
+    assert!(verified(&place).unwrap_err().to_string().contains("root does not match the entries"));
     fs::write(&path, &now).unwrap();
     let other = ledger::CheckpointSigner::new("ledger.test", &[8; 32]).unwrap().verifier();
     assert!(audit(&place.dir, &other, None).unwrap_err().to_string().contains("signature"));

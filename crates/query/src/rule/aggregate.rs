@@ -6,7 +6,7 @@ use error::Code;
 /// See the head of this file.
 pub const RULE: Rule = Rule {
     code: Code::Q10,
-    title: "People can be counted, rows and minutes summed, and quantiles taken of minutes.",
+    title: "You can count people, sum rows and minutes, and calculate quantiles of minutes.",
     why: "MIN, MAX, arrays and sketches return the value of one person, and an unlimited sum depends on the most \
           active person.",
     refused: "SELECT area, MAX(hour) FROM presence GROUP BY area",

@@ -238,7 +238,7 @@ fn the_difference_is_explained_and_a_sum_is_added_to_the_pooled_people() {
     });
     assert!(
         explained.contains("cost rho 0.000184396")
-            && explained.contains(&format!("the difference to {first}")),
+            && explained.contains(&format!("the extra cost of topping up {first}")),
         "{explained}"
     );
     let pooled = ask(&operator, "100", &count).unwrap().0;

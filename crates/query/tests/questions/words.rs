@@ -207,7 +207,7 @@ fn what_clipping_may_take_of_sums_is_said_beside_them() {
         let answer = session.answer(&session.decide(sql).unwrap()).unwrap();
         let reasons = answer.paid[0].notes.join("\n").replace(',', "");
         // As the noise is.
-        let told = ["count with less; this removes", "sums of minutes are NULL, and so are their averages: one person"];
+        let told = ["are weighted down; this removes", "sums of minutes are NULL, and so are their averages: one person"];
         assert!(told.iter().any(|it| reasons.contains(&it.replace(',', ""))), "{reasons}");
     });
 }
@@ -226,7 +226,7 @@ fn an_answer_that_is_extended_is_named_before_and_after() {
         assert!(!told("COUNT(DISTINCT subscriber_id), COUNT(*)").1.contains(extended));
         let (before, after) = told("AVG(minutes)");
         assert!(
-            before.contains("cost rho 0.0005, delta 0, for the new aggregates alone"),
+            before.contains("cost rho 0.0005, delta 0, for the new aggregates only"),
             "{before}"
         );
         assert!(after.contains(extended), "{after}");

@@ -9,10 +9,10 @@ use tonic::Status;
 pub fn messages(mut body: &[u8]) -> Result<Vec<&[u8]>, Status> {
     let mut messages = Vec::new();
     while !body.is_empty() {
-        let cut = || Status::invalid_argument("a message is shorter than it says");
+        let cut = || Status::invalid_argument("a message is shorter than its declared length");
         let ([is_compressed, length @ ..], rest) = body.split_first_chunk::<5>().ok_or_else(cut)?;
         if *is_compressed != 0 {
-            return Err(Status::unimplemented("messages come without compression"));
+            return Err(Status::unimplemented("compressed messages are not supported"));
         }
         let length = usize::try_from(u32::from_be_bytes(*length)).map_err(|_| cut())?;
         let (message, rest) = rest.split_at_checked(length).ok_or_else(cut)?;

@@ -37,7 +37,7 @@ struct Begun {
 
 /// Refuses a login without revealing what was wrong.
 pub fn nobody() -> Status {
-    Status::unauthenticated("the login failed: user, password or token")
+    Status::unauthenticated("the login failed: wrong user, password or token")
 }
 
 impl Logins {

@@ -54,7 +54,7 @@ impl Values {
             }
             MessageHeader::RecordBatch => {
                 let schema =
-                    self.schema.as_ref().ok_or_else(|| wrong("rows come before columns"))?;
+                    self.schema.as_ref().ok_or_else(|| wrong("rows were sent before the schema"))?;
                 let batch = message.header_as_record_batch();
                 let batch = batch.ok_or_else(|| wrong("there are no rows"))?;
                 if batch.length() == 0 {
@@ -90,12 +90,12 @@ impl Values {
 /// The columns of a schema, if each may hold a value of a statement.
 fn columns(schema: ipc::Schema<'_>) -> Checked<Schema> {
     if schema.endianness() != Endianness::Little {
-        return Err(wrong("values are little-endian here"));
+        return Err(wrong("values must be little-endian"));
     }
     let fields = schema.fields().ok_or_else(|| wrong("a schema has no list of columns"))?;
     if fields.len() > COLUMNS_MOST {
         return Err(wrong(format!(
-            "there are {} values, and at most {COLUMNS_MOST}",
+            "there are {} values, but at most {COLUMNS_MOST} are allowed",
             fields.len()
         )));
     }
@@ -103,7 +103,7 @@ fn columns(schema: ipc::Schema<'_>) -> Checked<Schema> {
         let kind = kind(&field, true).ok_or_else(|| {
             let what = format!("invalid type of value {}", at + 1);
             wrong(format!(
-                "{what}: allowed are texts, whole numbers, decimals, days, flags and lists of these"
+                "{what}: the allowed types are text, integer, decimal, date, boolean and lists of these"
             ))
         })?;
         Ok(Field::new(at.to_string(), kind, true))
@@ -159,14 +159,14 @@ fn kind(field: &ipc::Field<'_>, may_be_list: bool) -> Option<DataType> {
 /// Checks the declared sizes of a row against the received bytes.
 fn check(schema: &Schema, batch: &ipc::RecordBatch<'_>, body: usize) -> Checked<()> {
     if batch.compression().is_some() {
-        return Err(wrong("values come without compression"));
+        return Err(wrong("compressed values are not supported"));
     }
     let is_in = |offset: i64, length: i64| {
         let end = usize::try_from(offset).ok().zip(usize::try_from(length).ok());
         end.and_then(|(offset, length)| offset.checked_add(length)).is_some_and(|it| it <= body)
     };
     if batch.buffers().into_iter().flatten().any(|it| !is_in(it.offset(), it.length())) {
-        return Err(wrong("the row says that it is longer than what came"));
+        return Err(wrong("the row is shorter than its declared length"));
     }
     let nodes = batch.nodes().into_iter().flatten().map(|it| (it.length(), it.null_count()));
     let (mut nodes, mut buffers) =
@@ -176,7 +176,7 @@ fn check(schema: &Schema, batch: &ipc::RecordBatch<'_>, body: usize) -> Checked<
     if fits && !views && nodes.next().is_none() && buffers.next().is_none() {
         return Ok(());
     }
-    Err(wrong("the row has other parts, or more elements, than its columns have room for"))
+    Err(wrong("the row does not match its columns: it has different parts, or too many elements"))
 }
 
 /// Whether an array's elements fit in a statement, and its parts are consistent: length and nulls, then the length of
@@ -270,7 +270,7 @@ mod tests {
         refused(vec![two], plain(), "one set of values");
         let long: ArrayRef = Arc::new(StringArray::from(vec!["x".repeat(9_000)]));
         let zstd = plain().try_with_compression(Some(CompressionType::ZSTD)).unwrap();
-        refused(vec![long], zstd, "without compression");
+        refused(vec![long], zstd, "compressed values are not supported");
         let coded: DictionaryArray<Int32Type> = ["a"].into_iter().collect();
         let view = StringViewArray::from(vec!["a"]);
         let nulls = ListArray::new_null(Arc::new(Field::new("item", DataType::Null, true)), 1);

@@ -81,7 +81,7 @@ fn failed(cause: &ArrowError) -> Error {
 pub struct Rows {
     /// Names and types of the columns.
     columns: Vec<Column>,
-    /// An object by name of column for each row.
+    /// One object per row, keyed by column name.
     #[schema(value_type = Vec<Object>)]
     rows: Value,
     /// What was charged, and how many groups are not published.
@@ -157,11 +157,11 @@ pub fn content_type(name: &str) -> &'static str {
     }
 }
 
-/// What is told of what went wrong.
+/// An error response.
 #[derive(ToSchema)]
 #[expect(dead_code, reason = "it describes what is written")]
 pub struct Failure {
-    /// See below.
+    /// The error.
     error: Told,
 }
 
@@ -169,11 +169,11 @@ pub struct Failure {
 #[derive(ToSchema)]
 #[expect(dead_code, reason = "it describes what is written")]
 struct Told {
-    /// In a sentence.
+    /// The error message.
     what: String,
     /// The code of docs/errors.md, or the SQLSTATE of PostgreSQL.
     code: Option<String>,
-    /// The line of the statement, and the place in it.
+    /// The line of the statement, and the position in it.
     place: Option<String>,
     /// The file or setting that it is about.
     r#where: Option<String>,
@@ -183,7 +183,7 @@ struct Told {
     r#do: Option<String>,
 }
 
-/// A value of a parameter, or a list of values, as for `= ANY($1)`; null is none.
+/// A value of a parameter, or a list of values, as for `= ANY($1)`; null means no value.
 #[derive(ToSchema)]
 #[serde(untagged)]
 #[expect(dead_code, reason = "it describes what is read")]
@@ -194,16 +194,16 @@ pub enum Parameter {
     List(Vec<Option<Plain>>),
 }
 
-/// A text, a number or a flag.
+/// A string, a number or a boolean.
 #[derive(ToSchema)]
 #[serde(untagged)]
 #[expect(dead_code, reason = "it describes what is read")]
 pub enum Plain {
-    /// Also of a day: `2026-10-05`.
+    /// A string, or a date: `2026-10-05`.
     Text(String),
-    /// Without a point.
+    /// An integer.
     Whole(i64),
-    /// With one: `numeric`, with all its digits.
+    /// A decimal: `numeric`, with all its digits.
     Number(f64),
     /// True or false.
     Flag(bool),
@@ -277,7 +277,7 @@ impl Problem {
 
     /// Nobody is logged in.
     pub fn nobody() -> Self {
-        let told = json!({ "what": "the login failed: user, password or token",
+        let told = json!({ "what": "the login failed: wrong user, password or token",
                            "do": "send Authorization: Basic or Bearer" });
         Self { status: StatusCode::UNAUTHORIZED, told }
     }
@@ -298,7 +298,7 @@ impl Problem {
     pub fn no_json(kind: &str) -> Self {
         let told = json!({ "what": format!("the request has the type {:?}", kind.trim()),
                            "allowed": "application/json",
-                           "do": "send Content-Type: application/json; curl does with --json" });
+                           "do": "send Content-Type: application/json; with curl, use --json" });
         Self { status: StatusCode::UNSUPPORTED_MEDIA_TYPE, told }
     }
 
@@ -344,7 +344,7 @@ impl From<Unread> for Problem {
                 Self { status: StatusCode::PAYLOAD_TOO_LARGE, told }
             }
             Unread::Broken(cause) => {
-                let told = told(&cause, "a whole one".to_owned());
+                let told = told(&cause, "a complete request".to_owned());
                 Self { status: StatusCode::BAD_REQUEST, told }
             }
         }

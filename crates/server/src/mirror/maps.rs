@@ -51,7 +51,7 @@ pub fn places(level: &str, kind: &str, drawn: &[Drawn]) -> std::result::Result<T
     };
     let all = vec![column(&|it| it.0.clone()), column(&|it| it.1.clone()), column(&hex)];
     let rows = vec![RecordBatch::try_new(Arc::clone(&columns), all)?];
-    let comments = ["as in released tables", "what people call it", "where it is, in WGS 84"];
+    let comments = ["as in released tables", "name of the place", "geometry of the place, in WGS 84"];
     let about = Described {
         schema: RELEASED,
         name: format!("places_{level}"),

@@ -30,11 +30,11 @@ pub fn check(is_offered: bool, mechanism: &str, first: &[u8]) -> Result<(), &'st
                  the connection",
             );
         }
-        (_, true) => return Err("SCRAM-SHA-256-PLUS binds to tls-server-end-point"),
-        (_, false) => return Err("SCRAM-SHA-256 binds to no channel"),
+        (_, true) => return Err("SCRAM-SHA-256-PLUS requires the channel binding tls-server-end-point"),
+        (_, false) => return Err("SCRAM-SHA-256 does not support channel binding"),
     }
     if identity != Some("") {
-        return Err("nobody logs in as somebody else");
+        return Err("logging in on behalf of another user is not supported");
     }
     // A mandatory extension, which no server supports, comes before the name.
     if name.is_some_and(|it| it.starts_with("n=")) { Ok(()) } else { Err("a name is missing") }

@@ -145,7 +145,7 @@ impl Session {
         let turn = service.limits.session(asker.user.name.as_str()).await;
         let asker = service.still(asker)?;
         let Some(kept) = found(service, postmasters, &asker).await? else { return Ok(None) };
-        let ended = || Error::fault(Code::F18, "the PostgreSQL of this user has ended");
+        let ended = || Error::fault(Code::F18, "the PostgreSQL instance of this user has ended");
         let socket = kept.get().ok_or_else(ended)?.socket();
         let (user, within) = (role(asker.user.name.as_str()), asker.within);
         let within = within.map(|it| it.to_string()).unwrap_or_default();
@@ -232,9 +232,9 @@ impl Session {
             }
         }
         let columns = columns.ok_or_else(|| {
-            Error::policy(Code::Q01, "this statement has no rows, and nothing stays behind it")
+            Error::policy(Code::Q01, "this statement returns no rows, and its effects would not be kept")
                 .allowed("SELECT, WITH, VALUES, TABLE, SHOW, EXPLAIN")
-                .remedy("connect over PostgreSQL's protocol for tables of your own")
+                .remedy("to create your own tables, connect with the PostgreSQL protocol")
         })?;
         Ok((columns, parameters))
     }

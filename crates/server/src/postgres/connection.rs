@@ -139,8 +139,8 @@ enum End {
 type Entered = (Who, (Kept, Begun), Visitor);
 
 /// The message for a client when all instances are in use.
-pub const CROWDED: &str = "no private PostgreSQL instance is available: Quorate answers itself and supports a subset of \
-                       PostgreSQL; connect again later for all of it";
+pub const CROWDED: &str = "no private PostgreSQL instance is available: Quorate runs statements itself and supports \
+    a subset of PostgreSQL; connect again later for full support";
 
 /// Opens a session in the logged-in user's PostgreSQL; `None` if no instance is left.
 async fn enter(
@@ -292,7 +292,7 @@ async fn answer(
             () = left(watched.as_ref().filter(|_| was_in)) => return End::Left,
         };
         let done =
-            done.unwrap_or_else(|_| Err(wrong::fatal("XX000", "this message stopped the server")));
+            done.unwrap_or_else(|_| Err(wrong::fatal("XX000", "an internal error occurred while handling this message")));
         if let Err(cause) = done {
             let told = ErrorInfo::from(cause);
             // Messages after a failed login are unauthenticated.

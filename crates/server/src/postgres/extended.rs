@@ -224,7 +224,7 @@ impl ExtendedQueryHandler for Handler {
         if is_wrong(formats[0], values.len()) || is_wrong(formats[1], columns) {
             return Err(wrong::error(
                 "08P01",
-                "there is one format, or as many as there are values",
+                "expected one format, or one for each value",
             ));
         }
         session.open(self.service, (Kind::Portal, &name), bytes)?;
@@ -305,7 +305,7 @@ impl ExtendedQueryHandler for Handler {
                 answered = ExtendedQueryHandler::do_query(self, client, &portal, most) => answered?,
             };
             let Response::Query(rows) = answered else {
-                return Err(wrong::error("XX000", "a statement that has rows gave none"));
+                return Err(wrong::error("XX000", "a statement that should return rows gave no result"));
             };
             *state = PortalExecutionState::Suspended(rows);
         } else if let Err(cause) = session.go_on(name) {

@@ -96,7 +96,7 @@ impl Ends {
             added => added,
         };
         if let Err(cause) = added {
-            tracing::warn!(%cause, "a connection that ends is noticed when it is told something");
+            tracing::warn!(%cause, "cannot watch a connection: a disconnect will only be noticed at the next write");
         }
         Watched { ends: Arc::clone(self), number, left }
     }

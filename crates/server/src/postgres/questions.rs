@@ -57,7 +57,7 @@ const STATEMENT: usize = 7;
 const TEXT_MOST: usize = 50_000_000;
 
 /// The message for a statement whose calculations cannot be separated from its question for PostgreSQL to run.
-const APART: &str = "calculations or numbers within a question that is written in this way: name the view in the FROM of the \
+const APART: &str = "calculations or numbers are not supported in a question of this form: name the view in the FROM of the \
                      aggregate itself, and calculate around it, as in SELECT n * 2 FROM (SELECT COUNT(*) AS n FROM visit) AS answer";
 
 /// Handles the questions of one session.
@@ -217,7 +217,7 @@ impl Questions {
     ) -> PgWireResult<Instead> {
         let mut instead = Instead::default();
         if statements.iter().any(|it| takes_rows(it)) {
-            let what = "COPY … FROM STDIN beside a question: send each in a text of its own";
+            let what = "COPY … FROM STDIN cannot be combined with a question: send them as separate queries";
             let text = self.refuse(wrong::error(wrong::FEATURE_NOT_SUPPORTED, what), &mut instead);
             Query::new(text).encode(&mut instead.messages)?;
             return Ok(instead);
@@ -424,7 +424,7 @@ impl Questions {
         }
         let refused = |what: String| Err(wrong::error(wrong::FEATURE_NOT_SUPPORTED, what));
         if value(5) != "UTF8" {
-            let what = "a question is asked with client_encoding = 'UTF8' and array_nulls = on";
+            let what = "questions require client_encoding = 'UTF8' and array_nulls = on";
             return refused(what.to_owned());
         }
         self.taken = value(6).split(", ").map(str::to_owned).collect();
@@ -555,7 +555,7 @@ impl Questions {
     ) -> PgWireResult<String> {
         if let Some(name) = self.taken.iter().find(|it| names_plainly(&asking.text, it)) {
             let what = format!(
-                "{name} is another table here: drop it, write protected.{name}, or set search_path = protected, \
+                "{name} refers to another table here: drop it, write protected.{name}, or set search_path = protected, \
                  released"
             );
             return Err(wrong::error(wrong::FEATURE_NOT_SUPPORTED, what));

@@ -399,7 +399,7 @@ pub async fn begin<'client>(
 
 /// What the database says in an error or a notice.
 pub fn said(message: &Bytes) -> ErrorInfo {
-    let mut info = wrong::info("FATAL", "08006", "the database does not say what it means");
+    let mut info = wrong::info("FATAL", "08006", "the database sent an error that cannot be read");
     let message = backend::Message::parse(&mut BytesMut::from(&message[..]));
     let mut fields = match &message {
         Ok(Some(backend::Message::ErrorResponse(said))) => said.fields(),
@@ -469,7 +469,7 @@ impl Relay {
     ) -> io::Result<()> {
         while let Some((kind, length)) = client.head().await? {
             if length > MESSAGE_MOST {
-                let what = format!("a message of {length} bytes: {MESSAGE_MOST} are allowed");
+                let what = format!("a message has {length} bytes, but at most {MESSAGE_MOST} are allowed");
                 return self.end(wrong::fatal("54000", what)).await;
             }
             let user = self.asker.user.name.as_str();
@@ -486,7 +486,7 @@ impl Relay {
             if matches!(kind, b'Q' | b'P')
                 && message.windows(2).filter(|it| *it == b"/*").count() > REMARKS
             {
-                let what = format!("a text has more than {REMARKS} remarks");
+                let what = format!("the query has more than {REMARKS} comments");
                 return self.end(wrong::fatal("54001", what)).await;
             }
             // After an error, PostgreSQL skips everything up to the end of the series, even a simple query.

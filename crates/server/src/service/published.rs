@@ -37,7 +37,7 @@ impl Service {
                 .remedy("query released tables in SQL, which return the rows of these places"));
         }
         if partner.authority.is_some() {
-            let what = "files of releases have fine tables, which public authorities do not read";
+            let what = "release files contain fine-grained tables, which public authorities may not read";
             return Err(Error::policy(Code::A07, what)
                 .remedy("query released tables in SQL, which return the coarse ones"));
         }

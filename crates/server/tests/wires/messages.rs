@@ -33,7 +33,7 @@ fn a_flight_message_is_read_of_who_may_ask_and_for_what_came() {
         assert_eq!(put("nobody", claims.clone()).code(), Code::Unauthenticated);
         assert_eq!(put("engineer", claims.clone()).code(), Code::PermissionDenied);
         let told = put("analyst", claims.clone());
-        assert!(told.message().contains("without compression"), "{told}");
+        assert!(told.message().contains("compressed values are not supported"), "{told}");
         let long = FlightData { data_body: vec![0; 2_000_000].into(), ..claims[1].clone() };
         assert_eq!(put("analyst", vec![claims[0].clone(), long]).code(), Code::ResourceExhausted);
     });

@@ -23,7 +23,8 @@ pub(super) fn scatter(points: &[(f64, f64)], html: Html) -> Html {
     let along = |value: f64| doublings(value) / doublings(top).max(1.0) * SIDE;
     let number = |value: f64| format!("{value:.1}");
     let html = html
-        .raw("<figure><svg viewBox=\"0 0 520 480\" role=img aria-labelledby=scatter-title><title id=scatter-title>Released number and the twin’s, one point a published cell</title>")
+        .raw("<figure><svg viewBox=\"0 0 520 480\" role=img aria-labelledby=scatter-title><title \
+            id=scatter-title>Released number and the twin’s, one point per published cell</title>")
         .raw("<line class=same x1=78 y1=432 x2=498 y2=12 />");
     let html = html.each(ticks(top), |html, tick| {
         let (x, y) = (LEFT + along(tick), TOP + SIDE - along(tick));
@@ -49,9 +50,11 @@ pub(super) fn scatter(points: &[(f64, f64)], html: Html) -> Html {
             .text(&number(TOP + SIDE - along(*twin)))
             .raw("\" />")
     });
-    let html = html.raw("<text text-anchor=end x=498 y=472>released, people</text><text x=86 y=24>twin, people</text></svg><figcaption>One point a published cell");
-    let html = if step > 1 { html.raw(" (a part of them)") } else { html };
-    html.raw("; on the dashed line the twin repeats the released number. On both axes each doubling is as long; what is under 32 stands at the edge.</figcaption></figure>")
+    let html = html.raw("<text text-anchor=end x=498 y=472>released, people</text><text x=86 y=24>twin, \
+        people</text></svg><figcaption>One point per published cell");
+    let html = if step > 1 { html.raw(" (only some are shown)") } else { html };
+    html.raw("; on the dashed line the twin equals the released number. Both axes are logarithmic; values below 32 \
+        are drawn at the edge.</figcaption></figure>")
 }
 
 /// Doublings above 32, where the axes begin: whole ones, and the rest of the last one straight. Unlike

@@ -88,7 +88,7 @@ fn a_twin_is_made_and_summed_up() {
     }
     assert!(operator.path("out/twin/people.csv").is_file());
     let (code, _, said) = run(operator.root.path(), &["out/twin", "--to", "again"]);
-    assert!(code == Some(1) && said.contains("a twin is no release"), "{said}");
+    assert!(code == Some(1) && said.contains("a twin, not a release"), "{said}");
 }
 
 #[test]
@@ -121,7 +121,7 @@ fn a_changed_file_is_t02() {
     let data = operator.path("r/data.csv");
     let changed = fs::read_to_string(&data).unwrap().replace("80", "81");
     fs::write(&data, changed).unwrap();
-    check(&operator, &["r", "--to", "t"], "T02", &["wrong digest", "r/data.csv", "untouched copy"]);
+    check(&operator, &["r", "--to", "t"], "T02", &["wrong digest", "r/data.csv", "unmodified copy"]);
     fs::remove_file(&data).unwrap();
     check(&operator, &["r", "--to", "t"], "T02", &["data.csv is missing"]);
 }
@@ -132,7 +132,7 @@ fn releases_of_two_periods_are_t03() {
     operator.publish_text("s", "residents", "", &[]);
     let other = manifest("s", "residents", "2026-11", "", &[]).to_string();
     fs::write(operator.path("s/manifest.json"), other).unwrap();
-    check(&operator, &["r", "s", "--to", "t"], "T03", &["r is of 2026-10", "s is of 2026-11"]);
+    check(&operator, &["r", "s", "--to", "t"], "T03", &["r is for 2026-10", "s is for 2026-11"]);
 }
 
 #[test]
@@ -177,7 +177,7 @@ fn a_twin_of_nobody_is_t05() {
 fn a_folder_that_is_there_or_lies_in_a_release_is_t06() {
     let operator = small();
     fs::create_dir(operator.path("t")).unwrap();
-    check(&operator, &["r", "--to", "t"], "T06", &["there already"]);
+    check(&operator, &["r", "--to", "t"], "T06", &["already exists"]);
     check(&operator, &["r", "--to", "r/new/twin"], "T06", &["never mixed with a release"]);
 }
 
@@ -192,7 +192,7 @@ fn a_table_that_is_not_laid_out_so_is_t07() {
     publish("no-table", "level,home,people,people_lo,people_hi,status\nother,x,80,72,88,A\n");
     publish("no-row", "level,home,people,people_lo,people_hi,status\nhome,x\n");
     check(&operator, &["no-people", "--to", "t"], "T07", &["no-people, line 1"]);
-    check(&operator, &["no-number", "--to", "t"], "T07", &["no-number, line 2", "no number"]);
+    check(&operator, &["no-number", "--to", "t"], "T07", &["no-number, line 2", "not a number"]);
     check(&operator, &["no-table", "--to", "t"], "T07", &["does not list"]);
     check(&operator, &["no-row", "--to", "t"], "T07", &["no-row, line 2"]);
 }
