@@ -85,14 +85,15 @@ impl Book {
                 );
                 return Err(Error::input(Code::I33, what)
                     .at(mapping.path.display())
-                    .allowed("hours from 0 to 23, or to 12 with AM and PM (%I with %p)")
-                    .remedy("export the times with hours to 23 (HH24), or map the column with AM and PM too: time = [\"time\", \"am_pm\"]; nothing of this batch was loaded"));
+                    .allowed("hours from 0 to 23, or from 1 to 12 with AM and PM (%I with %p)")
+                    .remedy("export the times in 24-hour format (HH24), or map the column with AM and PM too: time \
+                        = [\"time\", \"am_pm\"]; nothing of this batch was loaded"));
             }
             // A source without times declares one time for all of its rows, which may be midnight.
             let has_times = mapping.columns.contains_key("time");
             if has_times && tally.midnights >= MIDNIGHTS && 5 * tally.midnights > tally.kept {
                 let what = format!(
-                    "{} of {} rows are at midnight, so they state a day and no hour",
+                    "{} of {} rows are at midnight, so they have a date but no time of day",
                     tally.midnights, tally.kept
                 );
                 return Err(Error::input(Code::I33, what)
@@ -103,12 +104,12 @@ impl Book {
             let has_countries = tally.nulls().get("mcc").is_some_and(|it| *it < tally.read);
             if has_countries && tally.kept >= AT_HOME && tally.at_home == 0 {
                 let what = format!(
-                    "none of {} events of customers has a country code of home_mcc = {:?}",
+                    "none of {} events of customers has a country code in home_mcc = {:?}",
                     tally.kept, mapping.home_mcc
                 );
                 return Err(Error::input(Code::I33, what)
                     .at(mapping.path.display())
-                    .allowed("the mobile country codes (E.212) of the operator's own network, as home_mcc = [234]")
+                    .allowed("the mobile country codes (E.212) of the operator's own network, such as home_mcc = [234]")
                     .remedy("correct home_mcc, because all other codes count as visitors; nothing of this batch was \
                              loaded"));
             }
@@ -119,7 +120,8 @@ impl Book {
                 );
                 return Err(Error::input(Code::I41, what)
                     .at(mapping.path.display())
-                    .allowed("postcodes of the list of class \"postcodes\"; without one, those that are a sector or begin with it")
+                    .allowed("postcodes in the list of class \"postcodes\"; without that list, postcodes that equal \
+                        a sector or begin with one")
                     .remedy("map the column of postcodes, or load the operator's own zones and postcodes first; nothing of this batch was loaded"));
             }
             // A release by home would be charged and empty, and only the mapping may decide its refusal.
@@ -136,7 +138,7 @@ impl Book {
             {
                 return Err(Error::input(Code::I41, what)
                     .at(mapping.path.display())
-                    .allowed(format!("max_bad_share = {} of another length", mapping.bad_share_max))
+                    .allowed(format!("max_bad_share = {} of the postcodes with a different length", mapping.bad_share_max))
                     .remedy(format!("{remedy}; nothing of this batch was loaded")));
             }
             if tally.quarantined_share(mapping.cut.is_some()) <= mapping.bad_share_max {
@@ -219,8 +221,9 @@ impl Book {
             let read = classes.get(&class).map_or(0, |it| it.read);
             if reason == Reason::SameTimeElsewhere && 100 * rows >= read {
                 report.warnings.push(format!(
-                    "{}: {rows} rows were dropped because their person was at two places over 10 km apart in the same second: see that \
-                     times have minutes and seconds; where they are cut to the hour on purpose, say resolution = \"1h\" in the mapping",
+                    "{}: {rows} rows were dropped because their person was at two places over 10 km apart in the \
+                     same second: check that times have minutes and seconds; if they are deliberately truncated to \
+                     the hour, set resolution = \"1h\" in the mapping",
                     class.name()
                 ));
             }
@@ -276,10 +279,10 @@ fn check_sheet(file: &SourceFile, rows: u64) -> Result<()> {
     if !is_of_people || file.only.is_some() || !SHEETS.contains(&lines) {
         return Ok(());
     }
-    Err(Error::input(Code::I33, format!("the file has {lines} lines, as many as a sheet of a spreadsheet"))
+    Err(Error::input(Code::I33, format!("the file has {lines} lines, exactly the row limit of a spreadsheet"))
         .at(file.path.display())
-        .allowed("whole files: a spreadsheet drops what is beyond its last line")
-        .remedy("export it without a spreadsheet; if it is whole, deliver it in two files. Nothing of this batch was loaded"))
+        .allowed("complete files: a spreadsheet drops the rows beyond its limit")
+        .remedy("export it without a spreadsheet; if it is complete, deliver it in two files. Nothing of this batch was loaded"))
 }
 
 /// 24 times that show most hours from 1 to 12 and no other indicate a 12-hour clock without AM or PM.
@@ -316,13 +319,13 @@ fn other_postcodes(tally: &Tally, mapping: &Mapping, most: f64) -> Option<Proble
     let is_more = part > 0 && (Share { part, of }).ratio() > most;
     is_more.then(|| {
         let what = format!(
-            "{part} of {of} postcodes have {} digits and the others {usual}: their noughts in front are gone, or they are of \
-             another country, and their homes are taken to lie in the zone that they begin with",
+            "{part} of {of} postcodes have {} digits and the others {usual}: they have lost their leading zeros or \
+             belong to another country, and these homes are assigned to the zone that the postcode begins with",
             lengths.join(" or ")
         );
         let remedy = format!(
-            "say in mapping/{}.toml how many a whole one has, as in postcode_digits = {usual}: shorter ones get their noughts back, \
-             and longer ones lie in no zone",
+            "set the length of a full postcode in mapping/{}.toml, e.g. postcode_digits = {usual}: shorter ones get \
+             their leading zeros back, and longer ones are in no zone",
             mapping.name
         );
         Problem { what, remedy }
@@ -430,8 +433,9 @@ fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
     let left_out = |it: &Unreadable| it.looks_like(LOOKS_SHOWN).iter().any(|it| it == NO_HOUR);
     if tally.unreadable().values().any(left_out) {
         all.push(format!(
-            "{label}: it has times of an hour that summer time left out: if its clocks were not changed, all later times are an hour \
-             off; say where they stand in mapping/{mapping}.toml, as in zone = \"+01:00\""
+            "{label}: some times fall in the hour that is skipped when summer time begins: if the source's clocks \
+             were not changed, all later times are an hour off; set their offset in mapping/{mapping}.toml, e.g. \
+             zone = \"+01:00\""
         ));
     }
     if file.mapping.class == Class::OptOut {
@@ -440,7 +444,8 @@ fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
     let malformed = tally.count(Reason::MalformedRow);
     if malformed > 0 {
         let why = if is_json(&file.mapping, label) {
-            "they are not one object each, or have a mapped key twice, in other capitals, or below a value that is not an object"
+            "they are not one object each, or a mapped key appears twice, in a different case, or under a value \
+             that is not an object"
         } else {
             "their fields differ from those of the first line"
         };
@@ -464,7 +469,7 @@ fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
     if tally.homes_unknown > 0 {
         let remedy = match tally.postcode_digits {
             Some(digits) => format!(
-                "noughts in front are gone: say postcode_digits = {digits} in mapping/{mapping}.toml"
+                "leading zeros are missing: set postcode_digits = {digits} in mapping/{mapping}.toml"
             ),
             None => "check that the zones or the list of postcodes contain them".to_owned(),
         };
@@ -481,15 +486,16 @@ fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
     let unsaid = unsaid.saturating_sub(malformed);
     if unsaid > 0 && file.mapping.class == Class::Customers {
         all.push(format!(
-            "{label}: {unsaid} customers have no value in opt_out, and count as objecting; if they do not, say \
-             values = {{ opt_out = {{ false = [\"\"] }} }} in mapping/{mapping}.toml"
+            "{label}: {unsaid} customers have no value in opt_out, and count as objecting; if they do not object, \
+             set values = {{ opt_out = {{ false = [\"\"] }} }} in mapping/{mapping}.toml"
         ));
     }
     let Share { part, of } = tally.phone_numbers;
     if of >= PHONE_NUMBERS && 20 * part < of {
         all.push(format!(
-            "{label}: of the first {of} phone numbers {part} are mobile numbers of the country that [numbers] in quorate.toml \
-             names: an objection that writes a number as it is dialled at home would find nobody. The first load freezes this"
+            "{label}: only {part} of the first {of} phone numbers are mobile numbers of the country set under \
+             [numbers] in quorate.toml: an objection with a number in national format would match nobody. This \
+             setting cannot be changed after the first load"
         ));
     }
     let mixed = tally.count(Reason::SeveralHolders);
@@ -505,9 +511,9 @@ fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
         let days = dates(label);
         let days = days.first().map_or_else(|| "DAYS".to_owned(), Date::to_string);
         all.push(format!(
-            "{label}: all rows are late, because their days were already sealed, and none is counted. If the file corrects one that is \
-             loaded, put it in its place: quorate ingest --replace {days} SOURCE. If it brings more rows of these days, `quorate \
-             quarantine replay` adds them"
+            "{label}: all rows are late, because their days were already sealed, and none is counted. If the file \
+             corrects one that is loaded, replace that one: quorate ingest --replace {days} SOURCE. If it has \
+             additional rows for these days, `quorate quarantine replay` adds them"
         ));
     }
     if late > 0 && late < tally.read && 100 * late >= tally.read {

@@ -334,15 +334,16 @@ impl<'door> NewCells<'door> {
         let mut doubts = Vec::new();
         if all >= POINTS && points.len() > 1 && points.keys().all(is_rounded) {
             doubts.push(
-                "cells: all places have two decimals or fewer, which is a kilometre: people near the border of a zone count in its neighbour"
+                "cells: all coordinates have two decimals or fewer, a precision of about a kilometre: people near \
+                 the border of a zone may be counted in the neighbouring zone"
                     .to_owned(),
             );
         }
         let most = points.values().max().copied().unwrap_or_default();
         if most >= AT_ONE_POINT && 10 * most >= all && points.len() >= POINTS {
             doubts.push(format!(
-                "cells: {most} of {all} stand at one point: if that is written where a place is not known, leave these cells out, or their \
-                 people are counted there"
+                "cells: {most} of {all} have the same coordinates: if these are a placeholder for an unknown \
+                 location, remove these cells, otherwise their people are counted there"
             ));
         }
         doubts

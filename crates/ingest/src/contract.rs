@@ -46,7 +46,7 @@ fn refused(file: &SourceFile, contract: &BTreeSet<String>, new: &[String]) -> Er
     let known: Vec<&str> = contract.iter().map(String::as_str).collect();
     Error::input(Code::I36, format!("the file has new columns: {}", new.join(", ")))
         .at(format!("{}, {}", file.mapping.path.display(), file.path.display()))
-        .allowed(format!("the columns so far: {}", known.join(", ")))
+        .allowed(format!("the known columns: {}", known.join(", ")))
         .remedy(
             "find out what they contain; then set contract = \"evolve\", \"discard_row\" or \"discard_value\" in the \
              mapping",

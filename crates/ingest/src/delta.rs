@@ -63,7 +63,7 @@ pub fn tables(source: &Path, place: &Place, listed: Vec<Listed>) -> Result<Table
     }
     match active.keys().next() {
         None => Ok(tables),
-        Some(missing) => Err(unreadable(source, &format!("its file {missing} is not there"))),
+        Some(missing) => Err(unreadable(source, &format!("its file {missing} is missing"))),
     }
 }
 
@@ -111,7 +111,7 @@ fn physical_name(field: &StructField) -> Option<&str> {
 fn unreadable(source: &Path, cause: &dyn std::fmt::Display) -> Error {
     Error::input(Code::I26, format!("the Delta table cannot be read: {cause}"))
         .at(source.display())
-        .allowed("a table whose log and files are whole, of reader features that the kernel knows")
+        .allowed("a table with a complete log and complete files, which uses only reader features that the Delta kernel supports")
 }
 
 #[cfg(test)]

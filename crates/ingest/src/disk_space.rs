@@ -29,7 +29,7 @@ pub fn check(files: &[SourceFile], memory: u64, folder: &Path, free: u64) -> Res
     );
     Err(Error::fault(Code::F14, what)
         .at(folder.display())
-        .allowed("disk space for the sealed days, and for rows that memory does not hold while they are sorted")
+        .allowed("disk space for the sealed days, and for rows that do not fit in memory while they are sorted")
         .remedy("free disk space, raise `memory`, or load fewer days at once; nothing was read or stored"))
 }
 

@@ -52,7 +52,7 @@ pub fn infer(paths: &[PathBuf], home: &TimeZone) -> Result<Vec<Proposal>> {
         let object = stores.open(path)?.file()?.ok_or_else(|| {
             Error::input(Code::I20, "the path is not a file")
                 .at(path.display())
-                .allowed("files, one by one: FOLDER/*.csv")
+                .allowed("individual files: FOLDER/*.csv")
         })?;
         let mut written = Written::of(&object, path)?;
         let columns = read(path, &object, &mut written, home)?;

@@ -375,7 +375,7 @@ fn with_rows(files: Vec<SourceFile>) -> Result<(Vec<SourceFile>, Vec<String>)> {
     let is_cut = |it: &&SourceFile| it.bytes == 0 && rows::begins_with_columns(it);
     let alone = |it: &&SourceFile| full.iter().all(|full| full.mapping.name != it.mapping.name);
     if let Some(file) = empty.iter().find(|it| alone(it) || is_cut(it)) {
-        let what = if file.bytes == 0 { "the file is empty" } else { "the file holds no row" };
+        let what = if file.bytes == 0 { "the file is empty" } else { "the file has no rows" };
         return Err(Error::input(Code::I23, what)
             .at(file.path.display())
             .remedy("deliver it again, or remove it from the source"));
@@ -415,7 +415,7 @@ fn check_repeated(already: &[SourceFile], new: &[SourceFile], record: &PeriodRec
             && named.all(|it| is_other(&it))
         {
             let what =
-                format!("`{}` is identical with `{name}`, the file of another day", file.label);
+                format!("`{}` is identical to `{name}`, the file of another day", file.label);
             return Err(Error::input(Code::I52, what)
                 .at(file.path.display())
                 .allowed("different rows for each day")

@@ -157,8 +157,8 @@ impl Listed {
         let place = if rows.is_empty() { String::new() } else { format!(" (rows {rows})") };
         (part < of).then(|| {
             format!(
-                "{} of {of} entries of the list of objections match no customer record{place}; former customers do \
-                 not matter, but somebody whose id the record writes differently is still counted",
+                "{} of {of} entries in the list of objections match no customer record{place}; former customers do \
+                 not matter, but a person whose id is written differently in the customer record is still counted",
                 of - part
             )
         })
@@ -244,16 +244,16 @@ impl Listed {
         let otherwise: BTreeSet<u64> = otherwise.filter_map(|it| self.row_of(it.own)).collect();
         if !otherwise.is_empty() {
             let what = format!(
-                "{} lines of the list of objections would match a customer with other leading zeros or other \
-                 capitals: rows {}",
+                "{} lines of the list of objections would match a customer with different leading zeros or in a \
+                 different case: rows {}",
                 otherwise.len(),
                 first_of(&otherwise)
             );
             return Err(Error::input(Code::I59, what)
                 .at(&self.place)
-                .allowed("ids as the customer record writes them")
-                .remedy("write them in this way, otherwise these people would be counted. Nothing of this batch was \
-                         loaded"));
+                .allowed("ids in the same format as in the customer record")
+                .remedy("write them in that format, otherwise these people would be counted. Nothing of this batch \
+                         was loaded"));
         }
         let unknown = self.odd.iter().chain(self.misspelt()).filter(|it| is_unknown(&it.0));
         let at_home = self.without_code(is_unknown);
@@ -284,7 +284,7 @@ impl Listed {
             );
             return Err(Error::input(Code::I59, what)
                 .at(&self.place)
-                .allowed("one number per line, in any of the spellings in docs/mapping.md")
+                .allowed("one number per line, in any of the formats in docs/mapping.md")
                 .remedy("correct these lines, otherwise these people would be counted. Nothing of this batch was \
                          loaded"));
         }

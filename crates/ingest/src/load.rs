@@ -80,7 +80,7 @@ pub struct Load<'door> {
 fn check_unchanged(files: &[SourceFile]) -> Result<()> {
     for file in files {
         let is_same = file.object.is_unchanged();
-        if !is_same.map_err(|cause| io_error("look at", &file.path, &cause))? {
+        if !is_same.map_err(|cause| io_error("check", &file.path, &cause))? {
             return Err(Error::input(Code::I24, "the file was modified while it was read")
                 .at(file.path.display())
                 .allowed("files that are complete")
@@ -406,7 +406,7 @@ impl<'door> Load<'door> {
         let missing = |code, what: &str, file: &SourceFile, class, out: &Exclusions| {
             let what = format!("{what} for {} yet", self.period);
             let source =
-                if class == Class::Cells { "topology of cells" } else { "customer record" };
+                if class == Class::Cells { "cell topology" } else { "customer record" };
             // A source that is present but loads nobody is not missing: the error says why.
             Err(match self.book.all_out(class, out) {
                 Some(AllOut { why, place }) => {

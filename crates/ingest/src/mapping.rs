@@ -421,7 +421,7 @@ fn check(keys: &Keys) -> Result<()> {
     }
     let marks = [Some(keys.csv.delimiter), keys.csv.quote, keys.csv.comment, keys.csv.escape];
     if !marks.iter().flatten().all(char::is_ascii) {
-        return Err(wrong("[csv] delimiter, quote, comment and escape are ASCII".to_owned())
+        return Err(wrong("[csv] delimiter, quote, comment and escape must be ASCII".to_owned())
             .allowed("one ASCII character each"));
     }
     for (name, pieces) in &keys.columns {
@@ -430,28 +430,28 @@ fn check(keys: &Keys) -> Result<()> {
         let may_be_joined =
             matches!(kind, Some(Kind::Text | Kind::Time | Kind::Code(_) | Kind::Flag));
         if pieces.is_empty() || !may_be_joined {
-            return Err(wrong(format!("[columns] {name} is read from one column")).allowed(
-                "a list for ids, texts, codes and instants alone, e.g. cell_id = [\"lac\", \"ci\"]",
+            return Err(wrong(format!("[columns] {name} must be a single column")).allowed(
+                "a list only for ids, texts, codes and timestamps, e.g. cell_id = [\"lac\", \"ci\"]",
             ));
         }
     }
     if keys.home_mcc.is_some() != (keys.class == Class::Events && given("mcc")) {
-        return Err(wrong("home_mcc and the column mcc go together".to_owned())
+        return Err(wrong("home_mcc and the column mcc must be set together".to_owned())
             .allowed("home_mcc = [234, 235] with mcc under [columns] of events, or neither"));
     }
     check_digits_and_cut(keys)?;
     check_radius(keys)?;
     check_duration(keys)?;
     if keys.class != Class::Web && keys.sites.is_some() {
-        return Err(wrong("[sites] belongs to class \"web\" alone".to_owned()));
+        return Err(wrong("[sites] applies only to class \"web\"".to_owned()));
     }
     if !keys.class.is_of_days() && keys.people.is_some() {
-        return Err(wrong("[people] says who rows are of".to_owned())
+        return Err(wrong("[people] applies only to events and web records".to_owned())
             .allowed("[people] with class \"events\" or \"web\""));
     }
     if keys.accounts.as_ref().is_some_and(|it| keys.class != Class::Customers || it.max_sims == 0) {
         return Err(wrong("[accounts] cannot be used".to_owned())
-            .allowed("max_sims of 1 or more, and none, in a mapping of class \"customers\""));
+            .allowed("max_sims (1 or more) and `none`, in a mapping of class \"customers\""));
     }
     if let Some(sites) = &keys.sites
         && sites.sensitive.is_some()
@@ -466,7 +466,7 @@ fn check(keys: &Keys) -> Result<()> {
             if adults_only.trim().is_empty() =>
         {
             Err(wrong("[people] adults_only is empty".to_owned())
-                .allowed("a statement of who attests that no row is of a child"))
+                .allowed("a statement of who attests that no row belongs to a child"))
         }
         _ => Ok(()),
     }
@@ -479,11 +479,11 @@ fn check_digits_and_cut(keys: &Keys) -> Result<()> {
             .allowed("at most 10, in a mapping of class \"customers\""));
     }
     if !keys.class.is_of_days() && (keys.visitors.is_some() || keys.resolution.is_some()) {
-        return Err(wrong("visitors and resolution belong to rows of days".to_owned())
+        return Err(wrong("visitors and resolution apply only to events and web records".to_owned())
             .allowed("visitors and resolution with class \"events\" or \"web\""));
     }
     if !keys.class.is_of_days() && keys.cut.is_some() {
-        return Err(wrong("cut belongs to files of days".to_owned())
+        return Err(wrong("cut applies only to events and web records".to_owned())
             .allowed("cut with class \"events\" or \"web\""));
     }
     Ok(())
@@ -525,7 +525,7 @@ fn check_duration(keys: &Keys) -> Result<()> {
     Err(wrong(format!(
         "the name of the column `{name}` suggests {unit}, and `duration` is not set"
     ))
-    .allowed(format!("duration = \"{unit}\", or duration = \"seconds\" if they are"))
+    .allowed(format!("duration = \"{unit}\", or duration = \"seconds\" if they are seconds"))
     .remedy(format!("set duration = \"{unit}\" in the mapping")))
 }
 
@@ -553,7 +553,7 @@ fn resolution(text: &str) -> Result<SignedDuration> {
     let length = text.parse().ok().filter(|it: &SignedDuration| it.is_positive());
     length.filter(|it| *it <= SignedDuration::from_hours(1)).ok_or_else(|| {
         wrong(format!("resolution = \"{text}\" cannot be used"))
-            .allowed("what instants are cut to, an hour at most: \"1h\", \"15m\"")
+            .allowed("the precision to which timestamps are truncated, at most an hour: \"1h\", \"15m\"")
     })
 }
 
@@ -562,7 +562,7 @@ fn cut(name: &str) -> Result<TimeZone> {
     let offset = offset_of(name).filter(|_| name.len() > 1).map(TimeZone::fixed);
     offset.map_or_else(|| TimeZone::get(name), Ok).map_err(|_| {
         wrong(format!("cut = \"{name}\" is not a time zone")).allowed(
-            "the zone at whose midnight the files of a day are cut: \"UTC\", a place, or \"+01:00\"",
+            "the time zone at whose midnight the daily files are split: \"UTC\", a place, or \"+01:00\"",
         )
     })
 }
@@ -571,7 +571,7 @@ fn cut(name: &str) -> Result<TimeZone> {
 fn encoding(name: &str) -> Result<&'static Encoding> {
     Encoding::for_label(name.as_bytes()).ok_or_else(|| {
         wrong(format!("encoding = \"{name}\" is not known"))
-            .allowed("\"utf-8\", \"windows-1252\", \"iso-8859-2\", \"utf-16le\" and others of the WHATWG's list")
+            .allowed("\"utf-8\", \"windows-1252\", \"iso-8859-2\", \"utf-16le\" and others on the WHATWG list")
     })
 }
 

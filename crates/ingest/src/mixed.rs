@@ -46,15 +46,16 @@ pub fn check_codes(mapping: &Mapping, tally: &Tally) -> Result<()> {
         let Some(stranger) = codes.iter().find(|it| unread.has_word(it.name)) else { continue };
         let (meaning, stranger) = (meaning.unwrap_or("no value"), stranger.name);
         let what = format!(
-            "the column of {} has {stranger} beside {word}, which [values] says is {meaning}: two systems of codes",
+            "the column of {} has both {stranger} and {word}, which [values] defines as {meaning}: two coding \
+             systems are mixed",
             column.name
         );
         return Err(Error::input(Code::I33, what)
             .at(mapping.path.display())
-            .allowed("codes of one system in a source")
+            .allowed("one coding system per source")
             .remedy(format!(
-                "deliver the rows of each system in a file with a mapping of its own, or say what {stranger} means; nothing of this batch was \
-                 loaded"
+                "deliver the rows of each system in a file with its own mapping, or define what {stranger} means; \
+                 nothing of this batch was loaded"
             )));
     }
     Ok(())
@@ -80,7 +81,7 @@ pub fn check_lengths(files: &[(SourceFile, Tally)]) -> Result<()> {
         );
         return Err(Error::input(Code::I33, what)
             .at(first.0.mapping.path.display())
-            .allowed("durations of one unit in all files of a mapping")
+            .allowed("the same unit of duration in all files of a mapping")
             .remedy("give the files in milliseconds a mapping of their own, with duration = \"milliseconds\"; nothing of this batch was loaded"));
     }
     Ok(())
@@ -112,8 +113,8 @@ pub fn doubtful_nights<'file>(
         if !DEEP_NIGHT.contains(&hour) {
             told.push(name);
             doubts.push(format!(
-                "{name}: `{}` has the fewest rows around {hour} o'clock local time, when people are up: if the clocks of its source \
-                 stand in another zone, set `zone` in the mapping and load the days again",
+                "{name}: `{}` has the fewest rows around {hour} o'clock local time, when people are awake: if its \
+                 source uses another time zone, set `zone` in the mapping and load the days again",
                 file.label
             ));
         }
@@ -167,25 +168,27 @@ pub fn check_clock(file: &SourceFile, tally: &Tally, calendar: &Calendar) -> Res
     if is_right == Some((true, false)) && spelling.zone.is_some() && first >= starts - OVER_MS {
         return Ok(());
     }
-    let clocks = format!("set zone = \"{name}\" in the mapping, because the clocks stood there");
-    let cut = "the files are cut at midnight of another zone: set that in the mapping, e.g. cut = \"UTC\"";
+    let clocks = format!("set zone = \"{name}\" in the mapping, because the source uses that time zone");
+    let cut = "the files are split at midnight of another time zone: set that in the mapping, e.g. cut = \"UTC\"";
     let remedy = match (is_right, quiet) {
         (Some((false, true)), Some((now, then))) => format!(
-            "{clocks}: people are quietest at {now} o'clock as the times are read now, and at {then} as {name}"
+            "{clocks}: people are quietest at {now} o'clock as the times are read now, and at {then} if they are \
+             read as {name}"
         ),
         (Some((true, false)), Some((now, _))) => {
-            format!("{cut}. The times are read well: people are quietest at {now} o'clock")
+            format!("{cut}. The times are read correctly: people are quietest at {now} o'clock")
         }
         _ => format!(
-            "if the clocks stood there, set zone = \"{name}\" in the mapping. If the times are read well, {cut}"
+            "if the source uses that time zone, set zone = \"{name}\" in the mapping. If the times are read \
+             correctly, {cut}"
         ),
     };
     let what = format!(
-        "{off} rows of `{}` are of another day than its name, and none is when its times are read as {name}",
+        "{off} rows of `{}` are outside the day in its name, but none is if its times are read as {name}",
         file.label
     );
     Err(Error::input(Code::I33, what)
         .at(file.mapping.path.display())
-        .allowed("instants that name no zone, from clocks that stand where `zone` says")
+        .allowed("timestamps without a time zone that are in the zone set by `zone`")
         .remedy(remedy))
 }

@@ -25,7 +25,7 @@ pub fn render(report: &IngestReport) -> String {
         .text(&report.batch)
         .raw(" of ")
         .text(&report.period)
-        .raw("</h1><p>Exact counts, for the operator alone: not to be passed on.</p>");
+        .raw("</h1><p>Exact counts, for the operator only: do not pass them on.</p>");
     let page = match &report.refused {
         Some(why) => page.raw("<p class=r>Would be refused: ").text(why).raw("</p>"),
         None => page,
@@ -56,10 +56,10 @@ fn headline(page: Html, report: &IngestReport) -> Html {
     let quality = &report.quality;
     let figures = [
         ("People loaded now", Some(report.people.new.to_string())),
-        ("People in all, without those left out", Some(report.people.counted().to_string())),
-        ("People left out since they objected", Some(report.people.excluded.to_string())),
+        ("Total people, not counting those excluded", Some(report.people.counted().to_string())),
+        ("People excluded because they objected", Some(report.people.excluded.to_string())),
         (
-            "On lists of objections, known",
+            "Objections that match a customer",
             report.objections_known.map(|it| format!("{} of {}", it.part, it.of)),
         ),
         (
@@ -69,21 +69,21 @@ fn headline(page: Html, report: &IngestReport) -> Html {
         ("Events that can be placed on the map", quality.placed.map(percent)),
         ("Web records that show a host", quality.visible.map(percent)),
         ("Hosts on the public list", quality.listed.map(percent)),
-        ("Areas left out whole", Some(report.areas_left_out.join(" ")).filter(|it| !it.is_empty())),
+        ("Areas excluded entirely", Some(report.areas_left_out.join(" ")).filter(|it| !it.is_empty())),
         ("Seconds", Some(format!("{:.1}", report.seconds))),
     ];
     let known: Vec<_> = figures.into_iter().filter_map(|(what, it)| Some((what, it?))).collect();
     close(
-        open(page, "In short", "")
+        open(page, "Summary", "")
             .each(&known, |page, (what, value)| page.raw("<tr>").head(what).figure(value)),
     )
 }
 
 fn rows(page: Html, report: &IngestReport) -> Html {
     let head =
-        "<th>source<th class=n>read<th class=n>waited before<th class=n>kept<th>out, by reason";
+        "<th>source<th class=n>read<th class=n>held back earlier<th class=n>kept<th>removed, by reason";
     let classes: Vec<(&&str, &RowCount)> = report.rows.iter().collect();
-    let caption = "Rows: read and waited before = kept and out";
+    let caption = "Rows: read + held back earlier = kept + removed";
     let page = open(page, caption, head).each(&classes, |page, (class, rows)| {
         page.raw("<tr>")
             .head(class)
@@ -105,7 +105,7 @@ fn rows(page: Html, report: &IngestReport) -> Html {
 
 fn reasons(rows: &RowCount) -> String {
     let dropped = rows.dropped.iter().map(|(why, count)| format!("{why} {count}"));
-    let wrong = rows.quarantined.iter().map(|(why, count)| format!("{why} {count} (waits)"));
+    let wrong = rows.quarantined.iter().map(|(why, count)| format!("{why} {count} (in quarantine)"));
     dropped.chain(wrong).collect::<Vec<_>>().join(", ")
 }
 
@@ -121,7 +121,7 @@ fn days(page: Html, report: &IngestReport) -> Html {
     if days.is_empty() {
         return page.raw("<p>No day was sealed.</p>");
     }
-    close(open(page, "Days sealed, beside the seven before", head).each(
+    close(open(page, "Days sealed, compared with the previous seven", head).each(
         &days,
         |page, (table, day)| {
             let marked = day.change.is_some_and(|it| it.abs() > CHANGE_MARKED);
@@ -146,9 +146,9 @@ fn missed(page: Html, report: &IngestReport) -> Html {
     }
     let head = "<th>cell<th>why<th class=n>events<th>first day<th>last day<th>first row";
     let page =
-        open(page, "Events without a place, by cell", head).each(&missed.cells, |page, it| {
+        open(page, "Events without a location, by cell", head).each(&missed.cells, |page, it| {
             page.raw("<tr>")
-                .head(it.cell.as_deref().unwrap_or("not told: see its row"))
+                .head(it.cell.as_deref().unwrap_or("not shown: see its row"))
                 .cell(it.reason)
                 .figure(&it.events.to_string())
                 .cell(&it.first_day)
@@ -174,7 +174,7 @@ fn coverage(page: Html, report: &IngestReport) -> Html {
         return page;
     }
     let head = "<th>region<th class=n>people<th class=n>adult residents<th class=n>share";
-    close(open(page, "People beside the census", head).each(&quality.coverage, |page, it| {
+    close(open(page, "People compared with the census", head).each(&quality.coverage, |page, it| {
         let marked = it.share.is_none_or(|it| it > 1.0);
         let page = if marked { page.raw("<tr class=w>") } else { page.raw("<tr>") };
         page.head(&it.region)
@@ -185,8 +185,9 @@ fn coverage(page: Html, report: &IngestReport) -> Html {
 }
 
 fn files(page: Html, report: &IngestReport) -> Html {
-    let head = "<th>file<th>mapping<th>basis, document, notice<th class=n>read<th class=n>kept<th>out, by reason<th>first wrong rows";
-    let page = open(page, "Files: read = kept and out", head).each(&report.files, |page, file| {
+    let head = "<th>file<th>mapping<th>basis, document, notice<th class=n>read<th class=n>kept<th>removed, by \
+        reason<th>first invalid rows";
+    let page = open(page, "Files: read = kept + removed", head).each(&report.files, |page, file| {
         let places = file.examples.iter().map(|(why, it)| {
             let rows: Vec<String> = it.rows.iter().map(u64::to_string).collect();
             format!("{why}: {}", rows.join(" "))
@@ -210,7 +211,7 @@ fn files(page: Html, report: &IngestReport) -> Html {
         page.raw("<tr>")
             .head("all files of the class together")
             .cell(class)
-            .cell("once sorted, of the rows kept above")
+            .cell("removed after sorting, from the rows kept above")
             .figure("")
             .figure("")
             .cell(what)

@@ -34,7 +34,7 @@ pub fn check(declaration: &Declaration, files: &[SourceFile], record: &PeriodRec
         let days: BTreeSet<Date> = days_of(loaded).filter(wanted).collect();
         if days.is_empty() {
             let what = format!(
-                "no day from {} to {} is loaded of {}",
+                "no day from {} to {} is loaded for {}",
                 range.first,
                 range.last,
                 class.name()
@@ -53,7 +53,7 @@ pub fn check(declaration: &Declaration, files: &[SourceFile], record: &PeriodRec
             Some((day, other))
         });
         if let Some((day, other)) = missing {
-            let what = format!("the file of {other} is missing, which has some hours of {day}");
+            let what = format!("the file of {other}, which has some hours of {day}, is missing");
             return Err(Error::input(Code::I52, what)
                 .at(first.path.display())
                 .allowed("all files with rows of the days that are replaced")
@@ -63,7 +63,7 @@ pub fn check(declaration: &Declaration, files: &[SourceFile], record: &PeriodRec
     if has_any {
         return Ok(());
     }
-    Err(Error::input(Code::I52, "no file has rows of the days to replace")
+    Err(Error::input(Code::I52, "no file has rows for the days to replace")
         .allowed("files of events or web records"))
 }
 

@@ -185,7 +185,7 @@ pub fn leave_out(
             _ if !held => {
                 "no data are stored for this number; the objection is kept, and applies if the number is loaded later"
             }
-            Request::Object => "rows go with the next `quorate purge`",
+            Request::Object => "rows are deleted by the next `quorate purge`",
             Request::Erase => {
                 "run `quorate purge`; until then the rows exist, but no count reads them"
             }

@@ -415,23 +415,23 @@ fn damaged(path: &Path, why: &str) -> Error {
     let told = without_values(why);
     let error = Error::input(Code::I24, format!("the file cannot be read to its end: {told}"))
         .at(path.display())
-        .allowed("whole CSV or JSON lines (plain, gzip or Zstandard), or whole Parquet");
+        .allowed("complete CSV or JSON lines (plain, gzip or Zstandard), or complete Parquet");
     if why.contains("invalid type: sequence") {
         return error
             .remedy("write one object per line, without brackets around them: `jq -c '.[]'`");
     }
     if why.contains("EOF while parsing an object") {
         return error.remedy(
-            "see that each object stands on one line (`jq -c .` writes them so), and that the file came to its end",
+            "check that each object is on one line (`jq -c .` writes them that way), and that the file is complete",
         );
     }
     if why.contains("too much memory") {
-        return error.remedy("unpack it first (`zstd -d --long=31`), or give more --memory");
+        return error.remedy("unpack it first (`zstd -d --long=31`), or raise --memory");
     }
     if why.contains("a quote opens") {
         return error.remedy(
-            "write a quote that is part of a text twice (\"\"), or say csv = { quote = \"\" } in the mapping if quotes \
-             enclose nothing in this file; nothing of this batch was loaded",
+            "double any quote that is part of a text (\"\"), or set csv = { quote = \"\" } in the mapping if this \
+             file does not quote its fields; nothing of this batch was loaded",
         );
     }
     error.remedy("deliver the file again; nothing of this batch was loaded")

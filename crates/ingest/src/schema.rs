@@ -253,26 +253,27 @@ impl Kind {
         match self {
             Self::Text => "a text of at most 256 bytes".to_owned(),
             Self::Geometry => "POINT, POLYGON or MULTIPOLYGON as well-known text, WGS 84".to_owned(),
-            Self::Time => "instants, written as `time` says: whole milliseconds since 1970 (`epoch_ms`) when it says \
-                           nothing, else `epoch_s`, `epoch_us`, `epoch_ns`, `rfc3339` (2026-10-01T08:30:00Z) or a \
+            Self::Time => "timestamps in the format set by `time`: whole milliseconds since 1970 (`epoch_ms`) by \
+                           default, or `epoch_s`, `epoch_us`, `epoch_ns`, `rfc3339` (2026-10-01T08:30:00Z) or a \
                            pattern (`%d/%m/%Y %H:%M:%S`)"
                 .to_owned(),
-            Self::Integer => "whole numbers; 1200.0 is one".to_owned(),
-            Self::Real => "numbers, with a comma where `decimal = \",\"`".to_owned(),
+            Self::Integer => "whole numbers; 1200.0 is accepted".to_owned(),
+            Self::Real => "numbers, with a decimal comma if `decimal = \",\"`".to_owned(),
             Self::Flag => "true, yes, t, y, 1; false, no, f, n, 0; others by `[values]`".to_owned(),
             Self::Day => "dates such as 2026-10-01 or 20261001; others by `date` (`%d/%m/%Y`)".to_owned(),
-            Self::Length => "metres; 1.200 only where `decimal` or `thousands` says what its mark is".to_owned(),
-            Self::Duration => "at most a day, in seconds (or as `duration` says), as 00:20:00 or PT20M, or as 05:30 where `duration` says `mm:ss` or `hh:mm`; 1.200 only where `decimal` or `thousands` says \
-                               what its mark is"
+            Self::Length => "metres; 1.200 only if `decimal` or `thousands` defines the dot".to_owned(),
+            Self::Duration => "at most a day, in seconds (or the unit set by `duration`), as 00:20:00 or PT20M, or \
+                               as 05:30 if `duration` is `mm:ss` or `hh:mm`; 1.200 only if `decimal` or `thousands` \
+                               defines the dot"
                 .to_owned(),
-            Self::BirthYear => "a year such as 1985, or a date of birth as dates are written".to_owned(),
+            Self::BirthYear => "a year such as 1985, or a date of birth in the format set by `date`".to_owned(),
             Self::Code(codes) => {
                 let code = |it: &Code| match it.words {
                     [] => it.name.to_owned(),
                     words => format!("{} ({})", it.name, words.join(", ")),
                 };
                 let codes: Vec<String> = codes.iter().map(code).collect();
-                format!("{}; in either case, others by `[values]`", codes.join(", "))
+                format!("{}; in upper or lower case, others by `[values]`", codes.join(", "))
             }
         }
     }

@@ -28,10 +28,10 @@ pub fn of(mapping: &Mapping) -> Result<SiteList> {
     if list.sites.len() > SITES_MAX {
         return Err(Error::input(Code::I46, format!("the list has {} sites", list.sites.len()))
             .at(mapping.path.display())
-            .allowed(format!("at most {SITES_MAX}, sensitive ones too"))
+            .allowed(format!("at most {SITES_MAX}, including sensitive ones"))
             .remedy(
-                "keep the most visited sites: sites of few people are never published, and subdomains need no line \
-                 of their own",
+                "keep the most visited sites: sites with few visitors are never published, and subdomains need no \
+                 line of their own",
             ));
     }
     Ok(list)
@@ -50,7 +50,7 @@ pub fn check_frozen(frozen: &Stored, list: &SiteList, mapping: &Mapping) -> Resu
         "the list of sites differs from the one with which the vault was loaded",
     )
     .at(mapping.path.display())
-    .allowed("the list as it was with the first web records")
+    .allowed("the list that was used for the first web records")
     .remedy("restore the old list, or load into a new instance"))
 }
 

@@ -225,7 +225,8 @@ fn complete(source: &Path, mut files: Vec<Listed>) -> Result<Vec<Listed>> {
             format!("the file `{}` would be ignored, because of how its name begins", passed.label);
         return Err(Error::input(Code::I21, what)
             .at(passed.path.display())
-            .allowed("names of data that begin with neither _ nor a point; marks of programs such as _SUCCESS and folders such as _temporary may be there")
+            .allowed("data files whose names do not begin with _ or a dot; marker files such as _SUCCESS and \
+                folders such as _temporary are allowed")
             .remedy("rename it, or remove it from the folder"));
     }
     files.retain(|it| it.label.split('/').all(is_data));
@@ -298,14 +299,14 @@ fn claim(
                 let files: Vec<&str> = mapping.files.iter().map(Pattern::as_str).collect();
                 format!("{}: {}", mapping.name, files.join(" "))
             });
-            Err(Error::input(Code::I21, format!("no mapping claims the file `{label}`"))
+            Err(Error::input(Code::I21, format!("no mapping matches the file `{label}`"))
                 .at(path.display())
                 .allowed(patterns.collect::<Vec<_>>().join("; "))
                 .remedy("add the file to a mapping's `files`, or write a mapping: docs/mapping.md"))
         }
         [first, second, ..] => Err(Error::input(
             Code::I22,
-            format!("two mappings claim the file `{label}`: {} and {}", first.name, second.name),
+            format!("two mappings match the file `{label}`: {} and {}", first.name, second.name),
         )
         .at(path.display())
         .remedy("narrow the `files` of one of them")),
@@ -342,7 +343,7 @@ fn digest(object: &Object, path: &Path, mut lined: bool) -> Result<Digest> {
         let what = "the file contains zero bytes: it was not written completely";
         return Err(Error::input(Code::I24, what)
             .at(path.display())
-            .allowed("text to the end")
+            .allowed("a complete text file")
             .remedy("copy it again, and compare its size with the original"));
     }
     let has_end = lines.has_end();

@@ -350,7 +350,7 @@ fn wrong(name: &Path, cause: &dyn Display) -> Error {
     Error::input(Code::I25, format!("the source cannot be reached: {cause}"))
         .at(name.display())
         .allowed("a folder, a file, or s3://bucket/prefix")
-        .remedy("for a store set AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION, AWS_ENDPOINT_URL")
+        .remedy("for an object store, set AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION, AWS_ENDPOINT_URL")
 }
 
 fn unreadable(name: &Path, cause: &dyn Display) -> Error {

@@ -223,8 +223,8 @@ impl Tally {
         let wrong = self.counts.iter().filter(|it| it.0.is_quarantined());
         match wrong.max_by_key(|it| it.1).map(|it| it.0) {
             Some(Reason::MalformedRow) if is_json => {
-                "write one object per line, with each mapped key once and in the capitals of the mapping; the way to a key \
-                 such as `a.b` leads through objects only"
+                "write one object per line, with each mapped key once and in the same case as in the mapping; a \
+                 path such as `a.b` may lead only through objects"
             }
             Some(Reason::NullId | Reason::RoundedId) if class == Class::OptOut => {
                 "put the lost ids back into these lines, otherwise these people would be counted"
@@ -233,46 +233,51 @@ impl Tally {
                 "write each id as one text or number, and not as a list or an object"
             }
             Some(Reason::OutsidePeriod) => {
-                "check that the month is right, and that times have the unit that `time` says (milliseconds by \
-                 default)"
+                "check that the month is right, and that times have the unit set by `time` (milliseconds by default)"
             }
             Some(Reason::BadTime) => {
-                "say in the mapping how times and dates are written (`time`, `date`)"
+                "set the format of times and dates in the mapping (`time`, `date`)"
             }
             Some(Reason::UnreadableValue) => {
-                "say in the mapping what these words or numbers mean ([values], where \"*\" is any other value, `date`, `decimal`), or which column is meant"
+                "define in the mapping what these words or numbers mean ([values], where \"*\" is any other value, \
+                 `date`, `decimal`), or map another column"
             }
             Some(Reason::MalformedRow) => {
-                "check that [csv] delimiter and quote match the file, and that quotes inside fields are doubled; where they are \
-                 written \\\", say csv = { escape = \"\\\\\" }"
+                "check that [csv] delimiter and quote match the file, and that quotes inside fields are doubled; if \
+                 they are written \\\", set csv = { escape = \"\\\\\" }"
             }
             Some(Reason::UnknownSubscriber) => {
-                "load the customer record with these numbers first, and check that [numbers] country in quorate.toml \
-                 is right and that both mappings use the same kind of id: phone numbers, or SIM numbers. If they are of visitors \
-                 from abroad, say so in the mapping: visitors = \"by_number\", or mcc with home_mcc"
+                "load the customer record with these numbers first, and check that [numbers] country in \
+                 quorate.toml is right and that both mappings use the same kind of id: phone numbers, or SIM \
+                 numbers. If they belong to visitors from abroad, set this in the mapping: visitors = \
+                 \"by_number\", or mcc with home_mcc"
             }
             Some(Reason::EndsTooEarly) => {
-                "say in the mapping which date stands for no end, as the file writes it: [values] end_date = { absent = [\"01.01.1900\"] }"
+                "declare in the mapping which date means that there is no end, exactly as it appears in the file: \
+                 [values] end_date = { absent = [\"01.01.1900\"] }"
             }
             Some(Reason::MisplacedCell | Reason::AmbiguousCell) => {
-                "correct the places of these cells in the topology; its quality report lists the errors"
+                "correct the locations of these cells in the topology; its quality report lists the errors"
             }
             Some(Reason::SeveralHolders) => {
-                "map start_date and end_date where numbers change hands, say which accounts are placeholders ([accounts] none = \
-                 [\"CASH\"] in the mapping of customers), and see that user_is_holder is false of whoever uses the SIM of \
-                 somebody else"
+                "map start_date and end_date if numbers change hands, declare which accounts are placeholders \
+                 ([accounts] none = [\"CASH\"] in the mapping of customers), and check that user_is_holder is false \
+                 for people who use somebody else's SIM"
             }
             Some(Reason::CrowdedSubscriber) => {
-                "see which accounts are placeholders, and say so: [accounts] none in the mapping of customers"
+                "check which accounts are placeholders, and list them under [accounts] none in the mapping of \
+                 customers"
             }
             Some(Reason::UnknownCell | Reason::CellNotValid) => {
                 "load the topology of the month, and map all parts of a cell's id, in events as in the topology"
             }
             Some(Reason::NullId) => {
-                "see which column has the ids; if so many rows have none, as those of fixed lines, raise max_bad_share in the mapping"
+                "check which column has the ids; if this many rows really have none (fixed lines, for example), \
+                 raise max_bad_share in the mapping"
             }
             Some(Reason::BadPlace) => {
-                "see which columns have the places; if so many rows have none, as planned masts, raise max_bad_share in the mapping"
+                "check which columns have the coordinates; if this many rows really have none (planned masts, for \
+                 example), raise max_bad_share in the mapping"
             }
             _ => "correct the file or its mapping; docs/mapping.md explains each reason",
         }

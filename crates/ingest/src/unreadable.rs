@@ -11,10 +11,10 @@ use crate::schema::Kind;
 pub const EXAMPLES_MAX: usize = 1_000;
 
 /// The description of a date or time outside the plausible range.
-pub const BEYOND: &str = "a time beyond the calendar";
+pub const BEYOND: &str = "a time outside the calendar's range";
 
 /// The description of a time that no clock of the zone showed.
-pub const NO_HOUR: &str = "an hour that summer time left out";
+pub const NO_HOUR: &str = "an hour skipped by summer time";
 
 /// 64 different words or shapes of a column are kept apart.
 const LOOKS_MAX: usize = 64;

@@ -58,8 +58,8 @@ pub fn check(files: &[SourceFile]) -> Result<()> {
         let what = format!("`{}` and `{}` are two versions of one file", other.label, file.label);
         return Err(Error::input(Code::I27, what)
             .at(file.path.display())
-            .allowed("one version: what is in both with another time or cell would count twice")
-            .remedy("take the older one out of the source; if both are parts of a day, number them, as in _1 and _2"));
+            .allowed("one version: a row that is in both with a different time or cell would count twice")
+            .remedy("remove the older one from the source; if both are parts of a day, number them, as in _1 and _2"));
     }
     Ok(())
 }

@@ -112,7 +112,7 @@ fn zone(chunk: &Chunk, row: usize) -> Result<Zone, InvalidZone> {
     let text = |field: TextField| text_of(chunk.text(field), row).map(as_name);
     let id = text(zones::ID).ok_or(InvalidZone {
         what: "the id is empty",
-        allowed: "a code, each once in its level",
+        allowed: "a code that is unique within its level",
     })?;
     let level = text(zones::LEVEL).and_then(|it| it.to_ascii_lowercase().parse::<Level>().ok());
     let level = level.ok_or(InvalidZone {
@@ -128,8 +128,8 @@ fn zone(chunk: &Chunk, row: usize) -> Result<Zone, InvalidZone> {
     let point = point.or(shape.point);
     if point == Some((0.0, 0.0)) {
         return Err(InvalidZone {
-            what: "its point is latitude 0 and longitude 0, which an empty value becomes",
-            allowed: "the middle of where people are, in degrees, or no point beside a geometry",
+            what: "its point is latitude 0 and longitude 0, which usually means an empty value",
+            allowed: "the centre of population, in degrees, or a geometry without a point",
         });
     }
     Ok(Zone {
@@ -188,7 +188,7 @@ pub fn seal(zones: &[Zone], file: &SourceFile, batch: &Batch) -> Result<(Arc<Geo
     for zone in zones {
         let other = known.entry((zone.level, zone.id.to_lowercase())).or_insert(&zone.id);
         if **other != zone.id {
-            let what = format!("`{other}` and `{}` differ in capitals alone", zone.id);
+            let what = format!("`{other}` and `{}` differ only in case", zone.id);
             return Err(Error::input(Code::I58, what)
                 .at(file.path.display())
                 .allowed("one spelling for each zone; otherwise it would be two zones")
@@ -199,8 +199,8 @@ pub fn seal(zones: &[Zone], file: &SourceFile, batch: &Batch) -> Result<(Arc<Geo
         Error::input(Code::I58, format!("the zones do not fit together: {cause}"))
             .at(file.path.display())
             .allowed(
-                "sectors with a point or an outline, each in a district, each of those in an area, a \
-                 region and a country; and each in a lad when the list has any; no two of a level on the same place",
+                "sectors with a point or an outline, each in a district, each of those in an area, a region and a \
+                 country; and each in a lad if the list has any; no two of a level in the same place",
             )
     })?;
     let stored = write(batch, zones)?;

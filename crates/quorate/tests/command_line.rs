@@ -672,12 +672,12 @@ fn a_plan_says_first_whether_the_load_would_be_taken_and_exits_as_it_would() {
     };
     let (code, text) = plan(&[]);
     assert_eq!(code, Some(0));
-    assert!(text.starts_with("the load would be taken: "), "{text}");
+    assert!(text.starts_with("the load would be accepted: "), "{text}");
     // Every event names the kind of its record as its cell.
     world.edit("data/mapping/events.toml", "cell_id = \"cell_id\"", "cell_id = \"type\"");
     let (code, text) = plan(&[]);
     assert_eq!(code, Some(1));
-    assert!(text.starts_with("the load would be refused, whole:\nerror[I41]"), "{text}");
+    assert!(text.starts_with("the whole load would be refused:\nerror[I41]"), "{text}");
     let (code, text) = plan(&["--json"]);
     let report: Value = serde_json::from_str(&text).unwrap();
     assert_eq!(

@@ -87,7 +87,7 @@ impl Lines {
     fn months(&mut self, column: &Profile) {
         let Some(months) = column.months else { return };
         let names: Vec<String> = months.iter().map(|it| quoted(it)).collect();
-        let key = format!("months = [{}]   # as they begin here", names.join(", "));
+        let key = format!("months = [{}]   # the first letters of the month names in this file", names.join(", "));
         if !self.keys.contains(&key) {
             self.keys.push(key);
         }
@@ -132,16 +132,16 @@ impl Draft {
             let columns =
                 self.columns.iter().map(|it| format!("#   {}: {}\n", it.name, it.describe()));
             let text = format!(
-                "# {first}{more}: no class of source has these columns.\n{}\
-                 # If the file is needed, name it and its columns in the file of its class in mapping/, such as mapping/cells.toml.\n\
-                 # `quorate mapping columns` lists the columns of each class.\n",
+                "# {first}{more}: no source class has these columns.\n{}# If the file is needed, add it and its \
+                 columns to the file for its class in mapping/, such as mapping/cells.toml.\n# `quorate mapping \
+                 columns` lists the columns of each class.\n",
                 columns.collect::<String>()
             );
             return Proposal {
                 files,
                 class: None,
                 text,
-                open: vec!["what the file holds, if anything of it is wanted".to_owned()],
+                open: vec!["what the file contains, if any of it is needed".to_owned()],
             };
         };
         let mut lines = Lines::default();
@@ -150,12 +150,12 @@ impl Draft {
         }
         if !lines.dates.is_empty() {
             let dates: Vec<String> = lines.dates.iter().map(|it| format!("\"{it}\"")).collect();
-            let key = format!("date = [{}]   # as dates are written here", dates.join(", "));
+            let key = format!("date = [{}]   # the date format of this file", dates.join(", "));
             lines.keys.push(if lines.is_order_open { to_confirm(&key) } else { key });
         }
         if !lines.values.is_empty() {
             lines.keys.push(format!(
-                "values = {{ {} }}   # words of the source",
+                "values = {{ {} }}   # the values used in this file",
                 lines.values.join(", ")
             ));
         }
@@ -168,10 +168,10 @@ impl Draft {
             unread.map(|it| format!("{} ({})", it.name, it.describe())).collect();
         lines.open.extend(asked);
         let mut text = format!(
-            "# Proposed from the first {rows} rows of {first}{more}. Read it through before you use it.\n"
+            "# Proposed from the first {rows} rows of {first}{more}. Review it before you use it.\n"
         );
         for open in &lines.open {
-            text += &format!("# SAY: {open}\n");
+            text += &format!("# TO DECIDE: {open}\n");
         }
         let pattern = self.paths.first().map(|it| pattern(it)).unwrap_or_default();
         text += &format!(
@@ -199,12 +199,13 @@ impl Draft {
         let names = self.columns.iter().map(|it| it.name.as_str()).chain([first.as_str()]);
         if class == Class::OptOut && !names.into_iter().any(words::says_objection) {
             let question = format!(
-                "what {first} lists: nothing in its names says that these people object. If they do, call it opt_out.csv, or write the mapping by hand"
+                "what {first} lists: neither its name nor its columns show that these people object. If they do, \
+                 rename it to opt_out.csv, or write the mapping by hand"
             );
             return Proposal {
                 files,
                 class: None,
-                text: format!("# SAY: {question}\n"),
+                text: format!("# TO DECIDE: {question}\n"),
                 open: vec![question],
             };
         }
@@ -223,7 +224,7 @@ impl Draft {
             if !parts.is_empty() {
                 let names: Vec<String> = parts.iter().map(|it| quoted(&it.name)).collect();
                 lines.columns.push(format!(
-                    "cell_id = [{}]   # a cell's number is one in its area alone",
+                    "cell_id = [{}]   # a cell number is unique only within its area",
                     names.join(", ")
                 ));
                 lines.used.extend(parts.iter().map(|it| it.name.clone()));
@@ -244,7 +245,7 @@ impl Draft {
             let parts = self.two_part_time().filter(|_| column.kind == Kind::Time);
             if let Some((date, hour, pattern)) = parts {
                 let is_open = date.dates().is_some_and(|it| it.1) && !common.has_day_first;
-                let key = format!("time = \"{pattern}\"   # date and time of day stand apart");
+                let key = format!("time = \"{pattern}\"   # date and time are in separate columns");
                 lines.key_of_dates(key, is_open.then_some(date));
                 lines.months(date);
                 self.local_zone(&hour.name, lines);
@@ -264,7 +265,7 @@ impl Draft {
             }
             return;
         };
-        let by = if self.written.has_names { "" } else { "   # by its values" };
+        let by = if self.written.has_names { "" } else { "   # inferred from its values" };
         lines.columns.push(format!("{name} = {}{by}", quoted(&found.name)));
         lines.used.insert(found.name.clone());
         match column.kind {
@@ -311,13 +312,14 @@ impl Draft {
                 .any(|it| ["utc", "gmt", "zulu"].contains(&it));
             if self.written.is_parquet && !is_utc {
                 let question = format!(
-                    "of which zone {} is: Parquet has it without one, and programs write UTC so as well as what their clocks show",
+                    "which time zone {} is in: Parquet stores it without one, and programs write both UTC and local \
+                     time that way",
                     found.name
                 );
                 lines.keys.push(format!("# zone = \"UTC\"   # or \"local\": {question}"));
                 lines.open.push(question);
             } else if is_utc {
-                lines.keys.push("zone = \"UTC\"   # by its name".to_owned());
+                lines.keys.push("zone = \"UTC\"   # inferred from the column name".to_owned());
             } else {
                 self.local_zone(&found.name, lines);
             }
@@ -325,7 +327,7 @@ impl Draft {
         lines.months(found);
         if found.is_hourly() {
             lines.keys.push(
-                "resolution = \"1h\"   # all are at whole hours: nobody's speed follows from them"
+                "resolution = \"1h\"   # all times are whole hours, so speeds cannot be computed"
                     .to_owned(),
             );
         }
@@ -337,7 +339,8 @@ impl Draft {
             return lines.keys.push(ZONE.to_owned());
         };
         let question = format!(
-            "of which zone {time} is: {} may say it ({}), and is not read. If the zones of rows differ, deliver each time with its offset",
+            "which time zone {time} is in: {} may contain it ({}), but is not read. If rows have different time \
+             zones, deliver each time with its offset",
             other.name,
             other.describe()
         );
@@ -349,7 +352,7 @@ impl Draft {
     fn or_objections(&self) -> String {
         let names = self.columns.iter().map(|it| it.name.as_str());
         let others = names.filter(|it| words::may_object(it)).collect::<Vec<_>>().join(", ");
-        if others.is_empty() { others } else { format!("; or whether it does, in {others}") }
+        if others.is_empty() { others } else { format!("; or whether objections are recorded in {others}") }
     }
 
     /// Proposes a column of a list of places with all their levels; returns whether it was such a column.
@@ -361,11 +364,11 @@ impl Draft {
                 let Some(id) = postcode else { return false };
                 lines
                     .columns
-                    .push(format!("id = {}   # people live in postcodes", quoted(&id.name)));
+                    .push(format!("id = {}   # homes are identified by postcode", quoted(&id.name)));
                 lines.used.insert(id.name.clone());
             }
             "level" => lines.constants.push(
-                "level = \"sector\"   # a row is the finest zone, with all that it lies in"
+                "level = \"sector\"   # each row is a zone of the finest level and names the zones that contain it"
                     .to_owned(),
             ),
             _ if is_level => {
@@ -391,7 +394,8 @@ impl Draft {
 }
 
 /// What is proposed where instants name no zone.
-const ZONE: &str = "zone = \"local\"   # the instants name none; \"local\" is that of quorate.toml; say \"UTC\" if they are of UTC";
+const ZONE: &str = "zone = \"local\"   # the timestamps have no time zone; \"local\" is the one in quorate.toml; \
+    set \"UTC\" if they are in UTC";
 
 /// What is asked where a date can be read in two ways.
 fn ask_for_order(column: &str) -> String {
@@ -420,32 +424,34 @@ fn missing(column: &str) -> Placeholder {
     let (constant, question) = match column {
         "account_id" => (
             "\"\"",
-            "which column joins the SIMs of one customer (map subscriber_id again if none does)",
+            "which column links the SIMs of one customer (map subscriber_id again if none does)",
         ),
         "user_is_holder" => (
             "true",
-            "whether the holder of the contract uses the SIM: no column that is understood tells",
+            "whether the holder of the contract uses the SIM: no recognised column shows this",
         ),
         "sim_role" => (
             "\"phone\"",
-            "whether all SIMs are people's phones: no column that is understood tells machines and firms apart; see those that are not read",
+            "whether all SIMs are people's phones: no recognised column identifies machines and businesses; check \
+             the columns that are not read",
         ),
         "birth_year" => (
             "1980",
-            "where the year or date of birth is: without it nobody is known to be an adult",
+            "which column has the year or date of birth: without it nobody is known to be an adult",
         ),
         "opt_out" => (
             "false",
-            "whether a list of objections comes every day, so that this record need not say who objects",
+            "whether a list of objections is delivered every day, so that this file needs no opt-out column",
         ),
-        "cell_id" => ("\"…\"", "which column names the cell"),
+        "cell_id" => ("\"…\"", "which column identifies the cell"),
         "latitude" | "longitude" => (
             "0.0",
-            "which columns have latitude and longitude, in degrees: X and Y of a national grid, in metres, are to be converted",
+            "which columns have latitude and longitude, in degrees: X and Y of a national grid, in metres, must be \
+             converted",
         ),
-        "time" => ("\"…\"", "which column says when"),
-        "subscriber_id" => ("\"…\"", "which column is the subscriber"),
-        _ => ("\"…\"", "which column this is"),
+        "time" => ("\"…\"", "which column has the time"),
+        "subscriber_id" => ("\"…\"", "which column identifies the subscriber"),
+        _ => ("\"…\"", "which column has this value"),
     };
     Placeholder { constant, question }
 }
@@ -461,7 +467,7 @@ fn basis(class: Class) -> String {
         _ => ("public_data", class.name(), false),
     };
     let notice = if notice {
-        "notice = \"privacy-notice-2026-01\"   # what told people: confirm\n"
+        "notice = \"privacy-notice-2026-01\"   # the notice that informed people: confirm\n"
     } else {
         ""
     };

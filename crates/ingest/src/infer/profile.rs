@@ -251,7 +251,7 @@ impl Profile {
         let kind = if self.values.is_empty() {
             "empty".to_owned()
         } else if let Some(instants) = self.instants() {
-            format!("instants ({})", instants.format)
+            format!("timestamps ({})", instants.format)
         } else if self.dates().is_some_and(|it| it.0 != "%Y%m%d") {
             "dates".to_owned()
         } else if self.decimal().is_some() {

@@ -64,7 +64,7 @@ impl Written {
         if first.starts_with(b"PAR1") {
             written.is_parquet = true;
             if !is_called(&[".parquet"]) {
-                written.say("format = \"parquet\"", "by its first bytes");
+                written.say("format = \"parquet\"", "detected from its first bytes");
             }
             return Ok(written);
         }
@@ -76,7 +76,7 @@ impl Written {
             return Ok(written);
         }
         if !is_called(&[".csv", ".tsv", ".txt"]) {
-            written.say("format = \"csv\"", "by its lines");
+            written.say("format = \"csv\"", "detected from its lines");
         }
         written.is_csv = true;
         written.lines(&text);
@@ -128,7 +128,7 @@ impl Written {
                 });
                 self.say(
                     &format!("encoding = \"{}\"", best.name().to_lowercase()),
-                    "its letters are not UTF-8; say which encoding it is if this is not it",
+                    "the text is not UTF-8; correct the encoding if this guess is wrong",
                 );
                 best
             }
@@ -191,9 +191,9 @@ impl Written {
         }
         if !options.is_empty() {
             let why = if self.has_names {
-                "as its lines are"
+                "detected from its lines"
             } else {
-                "the first line holds values: columns are called by number"
+                "the first line contains values, so columns are referred to by number"
             };
             self.say(&format!("csv = {{ {} }}", options.join(", ")), why);
         }

@@ -91,8 +91,9 @@ impl Load<'_> {
         self.check_days(files, Class::Web, &sealed, report)?;
         if sealed.known > 0 {
             report.warnings.push(format!(
-                "{} visits of rows that came later are at a site where the person was in that hour already: each is one with the visit \
-                 that is there, and as long as the longer of both; deliver whole days for their whole length",
+                "{} visits in rows that arrived later are to a site that the person had already visited in that \
+                 hour: each is merged with the stored visit and gets the longer of the two durations; deliver whole \
+                 days to get the full durations",
                 sealed.known
             ));
         }
@@ -137,8 +138,8 @@ impl Load<'_> {
             let (there, missing): (Vec<Date>, Vec<Date>) = parts(day).into_iter().partition(is_there);
             let other = missing.first().filter(|it| !there.is_empty() && !self.period.contains(**it))?;
             Some(format!(
-                "{}: {day} waits for the file of {other}, which has some of its hours; where that is there already, load it into this month \
-                 too: --period {}",
+                "{}: {day} is waiting for the file of {other}, which has some of its hours; if that file has \
+                 already arrived, load it into this month too: --period {}",
                 class.name(),
                 self.period
             ))
@@ -278,13 +279,13 @@ impl Load<'_> {
         for (file, tally) in files.iter().zip(tallies) {
             let Some((first, last)) = self.span_of(file, tally) else { continue };
             let what = format!(
-                "`{}` has two dates in its name, and rows of days between them",
+                "`{}` has two dates in its name, and rows for the days between them",
                 file.label
             );
             let error = Error::input(Code::I52, what)
                 .at(file.path.display())
-                .allowed("names with the day of their rows, or with two points between the first and the last")
-                .remedy(format!("say that it is of all of them: --days {first}..{last}; nothing was sealed"));
+                .allowed("names with the date of their rows, or with two dots (..) between the first and the last date")
+                .remedy(format!("state the whole range: --days {first}..{last}; nothing was sealed"));
             return self.refuse(error, report);
         }
         let is_there = |date: &Date| {
@@ -360,8 +361,8 @@ impl Load<'_> {
         if let Some(((day, name), rows)) = doubt.next().filter(|_| self.declaration.days.is_none())
         {
             let rows =
-                if rows == 0 { "no row is".to_owned() } else { format!("{rows} of its rows are") };
-            let what = format!("`{name}` has several dates in its name, and {rows} of {day}");
+                if rows == 0 { "none of its rows is".to_owned() } else { format!("{rows} of its rows are") };
+            let what = format!("`{name}` has several dates in its name, and {rows} dated {day}");
             let error = Error::input(Code::I52, what)
                 .allowed("names with only the days of their rows, or --days")
                 .remedy("state the days of the rows, e.g. --days 2026-10-05; nothing was sealed");
@@ -374,9 +375,9 @@ impl Load<'_> {
         }
         let (first, last, count) = (empty[0], empty[empty.len() - 1], empty.len());
         report.warnings.push(match count {
-            1 => format!("{}: no row is of {first}, which is sealed", class.name()),
+            1 => format!("{}: {first} is sealed without any rows", class.name()),
             _ => format!(
-                "{}: {count} days from {first} to {last} are sealed without a row",
+                "{}: {count} days from {first} to {last} are sealed without any rows",
                 class.name()
             ),
         });

@@ -226,8 +226,9 @@ impl Load<'_> {
             report.people.corrected = u32::try_from(corrected.people).unwrap_or(u32::MAX);
             if !corrected.replaced.is_empty() {
                 report.warnings.push(format!(
-                    "customers: {} numbers have another account now, and a holder of another gender or age: somebody else, since a day that \
-                     nothing says. Nobody is counted with them this month; map start_date, and each holder counts on their own days",
+                    "customers: {} numbers now have another account and a holder of another gender or age, so they \
+                     changed hands on an unknown day. Nobody is counted with these numbers this month; map \
+                     start_date, so that each holder is counted on their own days",
                     corrected.replaced.len()
                 ));
                 let excluded = corrected.replaced;
@@ -287,14 +288,14 @@ impl Load<'_> {
                 [days.first(), days.last()].map(|it| it.map_or_else(String::new, Date::to_string));
             let range = if first == last { first } else { format!("{first}..{last}") };
             format!(
-                "read these days again with their files: quorate ingest --replace {range} SOURCE"
+                "reload these days from their files: quorate ingest --replace {range} SOURCE"
             )
         };
         let mut told = Vec::new();
         if !persons.is_empty() {
             told.push(format!(
-                "customers: {} people have rows on loaded days on which a number of theirs was somebody else's, or nobody's, as this record \
-                 says; the rows count for them until you {}",
+                "customers: {} people have rows on loaded days when, according to this record, one of their numbers \
+                 belonged to somebody else or to nobody; the rows count for them until you {}",
                 persons.len(),
                 remedy(&days)
             ));
@@ -303,8 +304,8 @@ impl Load<'_> {
         let came: BTreeSet<Date> = came.map(|it| it.1).collect();
         if !came.is_empty() {
             told.push(format!(
-                "customers: {} numbers are of people now who were left out when days were loaded; their rows of these days are missing until you \
-                 {}",
+                "customers: {} numbers were excluded when earlier days were loaded, but now belong to people who \
+                 are counted; their rows for these days are missing until you {}",
                 self.people.moved.numbers,
                 remedy(&came)
             ));

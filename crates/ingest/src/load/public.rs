@@ -45,8 +45,9 @@ impl Load<'_> {
                 .map_err(|error| error.at(file.path.display()))?;
             if geography.areas.len() == geography.districts.len() && geography.areas.len() > 1 {
                 self.book.note(vec![format!(
-                    "{}: each district is an area of its own, so that nothing coarser is between it and its region: fewer groups will be \
-                     published. If districts lie in larger places, name those in the column of `area`; this cannot be changed later",
+                    "{}: each district is its own area, so there is no level between a district and its region: \
+                     fewer groups will be published. If districts belong to larger places, name those in the `area` \
+                     column; this cannot be changed later",
                     file.label
                 )]);
             }

@@ -23,9 +23,9 @@ impl Load<'_> {
         let mut all = Vec::new();
         for (day, rows) in sealed.rows.iter().cloned() {
             if rows == 0 {
-                let what = format!("no row of the files is of {day}, which would be emptied");
+                let what = format!("the files have no rows for {day}, which would be emptied");
                 let error = Error::input(Code::I52, what)
-                    .allowed("files with rows of every day that is replaced")
+                    .allowed("files with rows for every day that is replaced")
                     .remedy("check the days and the files; nothing was replaced");
                 self.refuse(error, report)?;
             }
@@ -33,7 +33,8 @@ impl Load<'_> {
             let rows_before = before.map_or(Ok(0), |it| row_count(&it))?;
             if 2 * rows < rows_before {
                 report.warnings.push(format!(
-                    "{name}: {day} has {rows} rows now, and had {rows_before}: see that all files of the day are there"
+                    "{name}: {day} has {rows} rows now, and had {rows_before}: check that no file of that day is \
+                     missing"
                 ));
             }
             all.push(ReplacedDay { day, rows_before, rows });

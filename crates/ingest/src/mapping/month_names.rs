@@ -29,7 +29,7 @@ impl MonthNames {
             return Ok(Self(own.into()));
         }
         Err(Error::input(Code::I30, "months cannot be used").allowed(
-            "the twelve months in order, as the file writes them or as they begin: [\"ENE\", \"FEB\", …]",
+            "the twelve months in order, as written in the file or by their first letters: [\"ENE\", \"FEB\", …]",
         ))
     }
 

@@ -223,7 +223,7 @@ impl SpellingKeys {
         let thousands = self.thousands;
         if thousands.is_some_and(|it| it == decimal || !['.', ',', ' ', '\''].contains(&it)) {
             return Err(wrong("thousands cannot be used".to_owned())
-                .allowed("\".\", \",\", \" \" or \"'\", and another mark than `decimal`"));
+                .allowed("\".\", \",\", \" \" or \"'\", and different from `decimal`"));
         }
         let words = self.values.into_iter().map(|(name, words)| {
             let column = class.column(&name).ok_or_else(|| {
@@ -259,7 +259,8 @@ fn zone_of(name: &str) -> Result<TimeZone> {
     let known = TimeZone::get(name).ok().filter(|_| !is_short && !name.starts_with("Etc/GMT"));
     known.ok_or_else(|| {
         wrong(format!("zone = \"{name}\" is not a time zone, or is ambiguous")).allowed(
-            "\"local\" (the operator's), a place such as \"Europe/Madrid\", \"UTC\", or \"+01:00\" for clocks that stay so all year",
+            "\"local\" (the operator's), a place such as \"Europe/Madrid\", \"UTC\", or \"+01:00\" for an offset \
+             that is fixed all year",
         )
     })
 }

@@ -103,7 +103,8 @@ impl<'de> Deserialize<'de> for TimeFormat {
             pattern if pattern.contains('%') => Self::pattern(pattern),
             _ => {
                 let what = format!(
-                    "\"{text}\" is not known: say epoch_s, epoch_ms, epoch_us, epoch_ns, rfc3339, excel or a pattern such as %d/%m/%Y %H:%M:%S"
+                    "\"{text}\" is not known: use epoch_s, epoch_ms, epoch_us, epoch_ns, rfc3339, excel or a \
+                     pattern such as %d/%m/%Y %H:%M:%S"
                 );
                 return Err(serde::de::Error::custom(what));
             }
@@ -201,10 +202,10 @@ pub fn check(key: &str, formats: &[TimeFormat]) -> Result<()> {
         if pattern.end == End::OneOffset {
             return Err(Error::input(
                 Code::I30,
-                format!("{key} = \"{name}\" ends with an offset that is only a text"),
+                format!("{key} = \"{name}\" ends with an offset written as literal text"),
             )
             .allowed("%z for an offset, such as +0530, +05:30 or -03")
-            .remedy("write %z in its place"));
+            .remedy("write %z instead"));
         }
         if pattern.read(&format.sample()).is_none() {
             let what = if key == "time" { "time" } else { "date" };
@@ -215,14 +216,14 @@ pub fn check(key: &str, formats: &[TimeFormat]) -> Result<()> {
         if has(&["%I", "%l"]) && !has(&HALVES) {
             return Err(Error::input(
                 Code::I30,
-                format!("{key} = \"{name}\" has hours to 12 without AM or PM"),
+                format!("{key} = \"{name}\" has 12-hour times without AM or PM"),
             )
-            .allowed("%I with %p (AM, PM, a. m., p. m.), or %H for hours to 23"));
+            .allowed("%I with %p (AM, PM, a. m., p. m.), or %H for 24-hour times"));
         }
         let says_half = HALVES.iter().fold(name.to_owned(), |all, it| all.replace(it, ""));
         if has(&["%H", "%k", "%T", "%R"]) && (has(&HALVES) || plain_halves(&says_half) != says_half)
         {
-            let what = format!("{key} = \"{name}\" has hours to 23 together with AM or PM");
+            let what = format!("{key} = \"{name}\" has 24-hour times together with AM or PM");
             return Err(Error::input(Code::I30, what)
                 .allowed("%I with %p (AM, PM, a. m., p. m.), or %H alone")
                 .remedy("write %I instead of %H, and %p for AM or PM"));
@@ -239,7 +240,7 @@ pub fn check(key: &str, formats: &[TimeFormat]) -> Result<()> {
                 other.name()
             );
             return Err(Error::input(Code::I30, what)
-                .allowed("formats of which only one fits each value")
+                .allowed("formats such that only one matches each value")
                 .remedy(
                     "name the one that the file uses; write one mapping for each kind of file",
                 ));
@@ -563,7 +564,7 @@ mod tests {
         check(&["%d/%m/%Y", "%m/%d/%Y"], Some("as two different days"));
         check(&["%d/%m/%y", "%y/%m/%d"], Some("as two different days"));
         check(&["epoch_s", "epoch_ms"], Some("as two different days"));
-        check(&["%d/%m/%Y %I:%M"], Some("hours to 12 without AM or PM"));
+        check(&["%d/%m/%Y %I:%M"], Some("12-hour times without AM or PM"));
         check(&["%d/%m/%Y %H:%M %p"], Some("together with AM or PM"));
         check(&["%d/%m/%Y %H:%M a. m.", "%d/%m/%Y %H:%M p. m."], Some("together with AM or PM"));
         check(&["%q"], Some("not a pattern"));

@@ -219,7 +219,7 @@ impl<R: BufRead> Delimited<R> {
     /// too many.
     fn check_lines(&self) -> Result<(), ArrowError> {
         if (0..self.ends.len()).any(|it| self.holds_rows(it)) {
-            return Err(self.wrong("a quote opens and takes in the rows behind it"));
+            return Err(self.wrong("a quote opens and encloses the following rows"));
         }
         Ok(())
     }
@@ -270,7 +270,7 @@ impl<R: BufRead> Delimited<R> {
         }
         let named = (0..self.ends.len()).filter(|it| is_name(*it)).count();
         if named > 1 && 2 * named > self.ends.len() {
-            return Err(self.wrong("the header comes again with its columns in another order"));
+            return Err(self.wrong("the header is repeated with its columns in a different order"));
         }
         Ok(())
     }

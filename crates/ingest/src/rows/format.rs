@@ -262,7 +262,7 @@ impl StoredColumns {
             return Err(Error::input(Code::I32, format!("the file has two columns `{name}`"))
                 .at(place)
                 .allowed("one column of that name")
-                .remedy("deliver the file with each name once, or say [csv] header = false, skip = 1 and number the columns"));
+                .remedy("deliver the file with each name once, or set [csv] header = false, skip = 1 and number the columns"));
         }
         if !can_hold(field.data_type(), column.kind, is_part) {
             let what = format!("the column `{name}` holds {}", field.data_type());
@@ -279,15 +279,15 @@ impl StoredColumns {
         if names.first().is_some_and(|it| it.starts_with("sep=")) {
             return error
                 .allowed(
-                    "a first row that names the columns; this one names the mark between fields",
+                    "a first row that names the columns; this one declares the delimiter",
                 )
-                .remedy("say [csv] skip = 1 in the mapping, and the mark as `delimiter`");
+                .remedy("set [csv] skip = 1 in the mapping, and set `delimiter` to that character");
         }
         if names.iter().any(|it| it.contains(char::REPLACEMENT_CHARACTER)) {
             return error
-                .allowed("names in UTF-8, or in the encoding that the mapping says")
+                .allowed("names in UTF-8, or in the encoding set in the mapping")
                 .remedy(
-                    "say how the file is written, e.g. encoding = \"windows-1252\" in the mapping",
+                    "set the file's encoding in the mapping, e.g. encoding = \"windows-1252\"",
                 );
         }
         if let (Stored::Csv, [only]) = (&self.stored, names.as_slice()) {
@@ -298,9 +298,9 @@ impl StoredColumns {
                 let (mark, own) = (mark.escape_default(), csv.delimiter.escape_default());
                 return error
                     .allowed(format!(
-                        "fields with `{own}` between them; the first line has none, but `{mark}`"
+                        "fields separated by `{own}`; the first line has none, but contains `{mark}`"
                     ))
-                    .remedy(format!("say [csv] delimiter = \"{mark}\" in the mapping"));
+                    .remedy(format!("set [csv] delimiter = \"{mark}\" in the mapping"));
             }
         }
         // A file without a header has a person's row in its place, which no error may show.
@@ -308,12 +308,12 @@ impl StoredColumns {
             error.allowed(choices(name, names.iter().copied()))
         } else if !matches!(self.stored, Stored::Csv) {
             let short = names.iter().copied().filter(|it| look_like_names(&[it]));
-            error.allowed(choices(name, short)).remedy("write the name as the file has it")
+            error.allowed(choices(name, short)).remedy("write the name as it appears in the file")
         } else {
             error
                 .allowed("a first row that names the columns; this one does not look like names")
                 .remedy(
-                    "if the file has no header, say [csv] header = false and number the columns",
+                    "if the file has no header, set [csv] header = false and number the columns",
                 )
         }
     }
@@ -447,7 +447,7 @@ fn check_size(file: &SourceFile, metadata: &ParquetMetaData, read: &ProjectionMa
 /// The format of a file by its mapping, else by its extension.
 fn format_of(file: &SourceFile) -> Result<Format> {
     format_by_name(&file.mapping, &file.label).ok_or_else(|| {
-        Error::input(Code::I24, format!("the format of `{}` is not known by its name", file.label))
+        Error::input(Code::I24, format!("the format of `{}` cannot be inferred from its name", file.label))
             .at(file.path.display())
             .allowed(".parquet; .csv, .jsonl, .ndjson, plain or with .gz or .zst")
             .remedy("set format = \"csv\", \"jsonl\" or \"parquet\" in the mapping")

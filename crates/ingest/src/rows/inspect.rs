@@ -84,7 +84,7 @@ fn check_header(file: &SourceFile) -> Result<()> {
     if file.mapping.class != Class::OptOut || !column_names(file)?.iter().any(is_number) {
         return Ok(());
     }
-    Err(Error::input(Code::I33, "the line with the names of the columns has long numbers in it")
+    Err(Error::input(Code::I33, "the header line contains long numbers")
         .at(file.path.display())
         .allowed("a line for each number")
         .remedy("check that every line has a line end; if the file has no header, set [csv] header = false. Nothing \
@@ -105,26 +105,27 @@ fn unreadable(file: &SourceFile, column: &Column, values: &[Unreadable]) -> Erro
     shapes.truncate(3);
     let count = values.len();
     let (what, can) = match count {
-        1 => ("the one value".to_owned(), "cannot"),
+        1 => ("the only value".to_owned(), "cannot"),
         count => (format!("none of the first {count} values"), "can"),
     };
     let name = file.mapping.columns.get(column.name).map(|it| together(it)).unwrap_or_default();
     let what = format!(
-        "{what} of the column `{name}` {can} be read as {}: they look like {} (9 a digit, a a letter)",
+        "{what} of the column `{name}` {can} be read as {}: they look like {} (9 is any digit, a is any letter)",
         column.name,
         shapes.join(", ")
     );
     let remedy = match column.kind {
         Kind::Day | Kind::BirthYear => format!(
-            "say in the mapping how they are written (`date`), with years such as 2026: those of another calendar are to be converted first; a date that stands for none is named as the file writes it: \
-             values = {{ {} = {{ absent = [\"0000-00-00\"] }} }}",
+            "set their format in the mapping (`date`), with years such as 2026: dates in another calendar must be \
+             converted first; declare a placeholder date exactly as it appears in the file: values = {{ {} = {{ \
+             absent = [\"0000-00-00\"] }} }}",
             column.name
         ),
         Kind::Time if shapes.iter().any(|it| it.to_uppercase().contains("AAA")) => {
-            "say in the mapping how they are written; names of months that are not English go into `months`: docs/mapping.md"
+            "set their format in the mapping; list non-English month names in `months`: docs/mapping.md"
                 .to_owned()
         }
-        _ => "say in the mapping how they are written, or which column is meant: docs/mapping.md"
+        _ => "set their format in the mapping, or map another column: docs/mapping.md"
             .to_owned(),
     };
     let error = Error::input(Code::I33, what).at(place(file, column));
@@ -155,8 +156,8 @@ fn check_flags(file: &SourceFile) -> Result<()> {
                     "the column `{name}` has both {one} and {other}, which mean the same in English"
                 );
                 return Err(Error::input(Code::I33, what).at(place(file, column)).allowed(
-                    "T and F, or Y and N; others with their meaning",
-                ).remedy(format!("say what they mean: values = {{ {} = {{ true = [\"Y\"], false = [\"T\"] }} }}", column.name)));
+                    "T and F, or Y and N; other values if their meaning is defined",
+                ).remedy(format!("define what they mean: values = {{ {} = {{ true = [\"Y\"], false = [\"T\"] }} }}", column.name)));
             }
         }
     }
@@ -186,11 +187,11 @@ fn check_degrees(file: &SourceFile) -> Result<()> {
     let how = if places.len() >= SOME && places.iter().all(is_whole) {
         "in whole degrees"
     } else if apart.len() >= 2 * SOME && apart.iter().all(is_clock) {
-        "in degrees, minutes and seconds: no fraction has a 60 or more"
+        "in degrees, minutes and seconds: no fraction is .60 or more"
     } else {
         return Ok(());
     };
-    let what = format!("all of the first {} places are {how}", places.len());
+    let what = format!("all of the first {} coordinates are {how}", places.len());
     Err(Error::input(Code::I33, what)
         .at(place(file, column))
         .allowed("degrees with decimal fractions, such as 53.4808")
@@ -234,7 +235,8 @@ fn check_births(file: &SourceFile) -> Result<()> {
         .at(place(file, column))
         .allowed("dates of birth; a placeholder must be declared")
         .remedy(format!(
-            "say values = {{ birth_year = {{ absent = [\"{date}\"] }} }}, or name the year in place of `absent` if they were"
+            "set values = {{ birth_year = {{ absent = [\"{date}\"] }} }}, or write the year instead of `absent` if \
+             they really were born then"
         )))
 }
 
@@ -255,9 +257,9 @@ fn check_unit(file: &SourceFile, column: &Column, values: &Int64Array) -> Result
     let what = format!("half of the first {} durations are over {middle} seconds", lasted.len());
     Err(Error::input(Code::I33, what)
         .at(place(file, column))
-        .allowed("durations in the unit that `duration` says: seconds when it says nothing")
+        .allowed("durations in the unit set by `duration` (seconds by default)")
         .remedy(
-            "set duration = \"milliseconds\" in the mapping, or duration = \"seconds\" if they are",
+            "set duration = \"milliseconds\" in the mapping, or duration = \"seconds\" if they are seconds",
         ))
 }
 
@@ -273,8 +275,8 @@ fn check_parts(file: &SourceFile, column: &Column) -> Result<()> {
     let what = format!("all of the first {} durations are below 1", lasted.len());
     Err(Error::input(Code::I33, what)
         .at(place(file, column))
-        .allowed("durations in the unit that `duration` says, or such as 00:05:00")
-        .remedy("a spreadsheet wrote them as parts of a day: export them as texts or in seconds"))
+        .allowed("durations in the unit set by `duration`, or in a form such as 00:05:00")
+        .remedy("a spreadsheet wrote them as fractions of a day: export them as text or in seconds"))
 }
 
 /// Refuses hours and minutes where seconds are wanted too: as a number that lost its leading zeros, 1430 is 00:14:30.
@@ -301,11 +303,11 @@ fn check_seconds(file: &SourceFile, column: &Column) -> Result<()> {
         return Ok(());
     }
     let what = format!(
-        "the first {} times of the column `{name}` have hours and minutes alone, and `time` has seconds too",
+        "the first {} times of the column `{name}` have only hours and minutes, but `time` has seconds too",
         clocks.len()
     );
     Err(Error::input(Code::I33, what)
         .at(place(file, column))
-        .allowed("times as `time` has them: six digits for %H%M%S, or five where a nought in front is gone")
-        .remedy("take %S out of `time` in the mapping: %H%M reads 1430 as 14:30"))
+        .allowed("times in the format set by `time`: six digits for %H%M%S, or five if the leading zero was lost")
+        .remedy("remove %S from `time` in the mapping: %H%M reads 1430 as 14:30"))
 }

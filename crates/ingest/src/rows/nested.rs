@@ -82,7 +82,7 @@ pub fn pick(
     });
     let columns: Option<Vec<ArrayRef>> = columns.collect();
     let columns =
-        columns.ok_or_else(|| ArrowError::ParquetError("a column is not there".to_owned()))?;
+        columns.ok_or_else(|| ArrowError::ParquetError("a column is missing".to_owned()))?;
     let rows = RecordBatchOptions::new().with_row_count(Some(batch.num_rows()));
     RecordBatch::try_new_with_options(SchemaRef::clone(schema), columns, &rows)
 }

@@ -60,7 +60,7 @@ pub fn plain(
         let what = format!("the file is in UTF-8, and not in {}", said.name());
         return Err(Error::input(Code::I24, what)
             .at(file.path.display())
-            .allowed("the encoding that the mapping says")
+            .allowed("the encoding set in the mapping")
             .remedy(format!("remove `encoding` from mapping/{}.toml", file.mapping.name)));
     }
     let is_marked = is_marked(&mark);
@@ -83,13 +83,13 @@ fn check_once(file: &SourceFile, first: &[u8]) -> Result<()> {
     let what = if first.get(begins..).is_some_and(|it| it.starts_with(b"ustar")) {
         "the file is an archive of files (tar)"
     } else if file.packing != Packing::Plain && Packing::of(first) != Packing::Plain {
-        "the file is packed twice"
+        "the file is compressed twice"
     } else {
         return Ok(());
     };
     Err(Error::input(Code::I24, what)
         .at(file.path.display())
-        .allowed("CSV or JSON lines, plain or packed once by gzip or Zstandard")
+        .allowed("CSV or JSON lines, plain or compressed once with gzip or Zstandard")
         .remedy("unpack it, and deliver what is in it"))
 }
 

@@ -166,7 +166,7 @@ impl<'batch, T: DayTable> DayWriter<'batch, T> {
 
     fn writer(&self, day: u8) -> Result<TableWriter> {
         let date = self.calendar.date(day);
-        let date = date.ok_or_else(|| Error::fault(Code::F12, "a row of no day was sorted"))?;
+        let date = date.ok_or_else(|| Error::fault(Code::F12, "a row without a day was sorted"))?;
         let file = match self.before_of(day) {
             Some((stored, _)) => renamed(&stored.file, &self.number.to_string()),
             None => format!("{}/{}/{date}.parquet", self.period, T::NAME),

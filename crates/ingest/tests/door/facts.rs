@@ -126,11 +126,11 @@ fn check_zones(line: usize, with: &str, says: &str) {
 
 #[test]
 fn zones_that_leave_a_gap_are_refused_whole() {
-    check_zones(6, "C1a,sector,Quay,C9,K,52.1,-10.4,", "the sector `C1a` lies in no district");
-    check_zones(6, "C1a,sector,Quay,C1,,52.1,-10.4,", "the sector `C1a` lies in no lad");
+    check_zones(6, "C1a,sector,Quay,C9,K,52.1,-10.4,", "the sector `C1a` is not in any district");
+    check_zones(6, "C1a,sector,Quay,C1,,52.1,-10.4,", "the sector `C1a` is not in any lad");
     check_zones(6, "C1b,sector,Quay,C1,K,52.1,-10.4,", "the sector `C1b` is listed twice");
-    check_zones(6, "C1a,sector,Quay,C1,K,,,", "neither a point nor an outline");
-    check_zones(6, "C1a,sector,Quay,C1,K,91,0,", "neither a point nor an outline");
+    check_zones(6, "C1a,sector,Quay,C1,K,,,", "has no valid point or outline");
+    check_zones(6, "C1a,sector,Quay,C1,K,91,0,", "has no valid point or outline");
     check_zones(
         6,
         "C1a,sector,Quay,C1,K,0,0,",
@@ -247,7 +247,7 @@ fn people_are_held_against_the_census() {
     assert_eq!(report.quality.coverage[0].residents, 4);
     assert_eq!(world.snapshot().id, before);
     let page = world.instance.reports_dir().join(format!("ingest-{}.html", report.batch));
-    assert!(std::fs::read_to_string(page).unwrap().contains("People beside the census"));
+    assert!(std::fs::read_to_string(page).unwrap().contains("People compared with the census"));
 }
 
 #[test]

@@ -39,7 +39,7 @@ impl World {
         fs::write(raw.join("_SUCCESS"), "").unwrap();
         let world = Self { folder, instance, raw };
         // Most operators of the tests have no visitors.
-        let own = "home_mcc = [1]   # your own network; rows of others without a customer record are of visitors\n";
+        let own = "home_mcc = [1]   # your own network; rows with other codes and no customer record count as visitors\n";
         world.map("events", own, "");
         world.map("events", "mcc = \"mcc\"\n", "");
         world

@@ -67,7 +67,7 @@ fn customers_of_many_countries_are_understood() {
     let unknown = rows("msisdn,account,gender,dob,zip", |it| {
         format!("3161234567{it},K{it},{},198{it}-03-01,1011", ["V", "M"][it % 2])
     });
-    check("customers.csv", &unknown, "customers", &["SAY: what \"V\" means"], 5);
+    check("customers.csv", &unknown, "customers", &["TO DECIDE: what \"V\" means"], 5);
 }
 
 #[test]
@@ -128,7 +128,7 @@ fn a_list_with_those_who_agree_is_not_one_of_objections_alone() {
     let lines = ["opt_out = { true = [\"0\"], false = [\"1\"] }"];
     check("optout.csv", &list("msisdn,consent", ["0", "1"]), "opt_out", &lines, 0);
     let unknown = list("msisdn,status", ["zzz", "qqq"]);
-    check("optout.csv", &unknown, "opt_out", &["SAY: which words of status"], 1);
+    check("optout.csv", &unknown, "opt_out", &["TO DECIDE: which values of status"], 1);
 }
 
 #[test]
@@ -194,7 +194,7 @@ fn what_joins_people_is_never_a_date_a_name_or_a_guess() {
     // Neither is named like an account, and either may be one.
     let unknown = people("smlouva_kod;klic_platce", |it| format!("S{it}1;K{it}2"));
     let question =
-        "# SAY: whether smlouva_kod or klic_platce is what joins the SIMs of one customer";
+        "# TO DECIDE: whether smlouva_kod or klic_platce links the SIMs of one customer";
     check("zakaznici.csv", &unknown, "customers", &[question, "# account_id = "], 4);
 }
 
@@ -244,7 +244,7 @@ fn a_duration_without_a_unit_is_asked_about() {
         })
     };
     let question =
-        "# SAY: whether duration counts seconds or milliseconds: half of its values are over 1517";
+        "# TO DECIDE: whether duration is in seconds or milliseconds: half of its values are over 1517";
     check("web.csv", &hits("1917").replace(";1017", ";1517"), "web", &[question], 1);
     check("web.csv", &hits("00:00:09"), "web", &[], 0);
 }
@@ -263,7 +263,7 @@ fn what_may_be_an_objection_or_a_place_is_asked_for_and_not_passed_over() {
     let people = rows("msisdn;account;dob;do_not_contact;opt_in", |it| {
         format!("4860110000{it};9{it};198{it}-01-01;{};Y", ["Y", "N"][it % 2])
     });
-    let question = "need not say who objects; or whether it does, in do_not_contact, opt_in";
+    let question = "needs no opt-out column; or whether objections are recorded in do_not_contact, opt_in";
     check("people.csv", &people, "customers", &[question], 3);
     let masts =
         rows("cell_id;x;y;valid_from", |it| format!("W{it};52013{it};18012{it};2020-01-01"));
@@ -289,7 +289,7 @@ fn the_network_s_own_number_comes_before_whoever_called() {
         let line = format!("\nsubscriber_id = \"{served}\"");
         check("cdr.csv", &calls(header, ["MOC", "MTC"]), "events", &[&line], 0);
     }
-    let question = "# SAY: whose number caller is in rows of received calls";
+    let question = "# TO DECIDE: whose number caller is in rows of incoming calls";
     check("cdr.csv", &calls("caller,callee", ["MOC", "MTC"]), "events", &[question], 1);
     check("cdr.csv", &calls("caller,callee", ["out", "in"]), "events", &[question], 1);
     check("cdr.csv", &calls("caller,callee", ["voice", "sms"]), "events", &[], 0);
@@ -305,7 +305,7 @@ fn a_time_is_of_its_start_and_of_the_zone_in_its_name() {
     let check = |header: &str, line: &str, open| {
         check("cdr.csv", &events(header), "events", &[line], open);
     };
-    check("timestamp,event_start", "# SAY: whether timestamp or event_start says when", 1);
+    check("timestamp,event_start", "# TO DECIDE: whether timestamp or event_start is the time of the rows", 1);
     check("load_time,start_time", "\ntime = \"start_time\"", 0);
     check("export_date,start_time_utc", "zone = \"UTC\"", 0);
     check("export_date,start_time", "zone = \"local\"", 0);
@@ -356,7 +356,7 @@ fn a_flag_with_a_word_more_may_say_the_opposite_and_is_asked_about() {
         let proposal = propose(&[("customers.csv", people(column, ["Y", "N"]).as_bytes())]);
         let open = proposal[0].open.join("\n");
         assert!(
-            open.contains(&format!("whether {column} is true of whoever objects")),
+            open.contains(&format!("whether {column} is true for a person who objects")),
             "{column}: {open}"
         );
         assert!(!proposal[0].text.contains(&format!("\nopt_out = \"{column}\"")));
@@ -458,7 +458,7 @@ fn the_zone_of_times_in_parquet_is_asked_for() {
     writer.close().unwrap();
     let proposal = propose(&[("cdr.parquet", &bytes)]).remove(0);
     assert!(proposal.text.contains("# zone = \"UTC\""), "{}", proposal.text);
-    assert!(proposal.open.iter().any(|it| it.contains("of which zone")), "{:?}", proposal.open);
+    assert!(proposal.open.iter().any(|it| it.contains("which time zone")), "{:?}", proposal.open);
 }
 
 #[test]
@@ -481,7 +481,7 @@ fn a_column_of_time_zones_and_a_second_flag_of_objections_are_asked_about() {
     for column in ["timezone", "utc_offset", "TZ"] {
         let header = format!("msisdn,time,{column},cell_id");
         let events = rows(&header, |it| format!("479100000{it},2026-12-22 09:1{it}:00,UTC,W{it}"));
-        check("events.csv", &events, "events", &["# zone = ", &format!("{column} may say it")], 1);
+        check("events.csv", &events, "events", &["# zone = ", &format!("{column} may contain it")], 1);
     }
     let header = "msisdn,gender,birth_year,opt_out,do_not_track";
     let people = rows(header, |it| format!("479100000{it},F,198{it},false,{}", it == 3));
@@ -537,10 +537,10 @@ fn a_column_that_may_change_who_is_counted_or_when_is_not_passed_over() {
         format!("44770090000{it},2026-10-01 0{}:30:00,c{it},{}", 1 + it % 9, ["AM", "PM"][it % 2])
     });
     let events = text("events.csv", events);
-    assert!(events.contains("SAY: whether ampm says the half of the day"), "{events}");
+    assert!(events.contains("TO DECIDE: whether ampm contains AM or PM"), "{events}");
     let list = rows("subscriber_id,msisdn2", |it| format!("44770090000{it},44770090010{it}"));
     let list = text("opt_out.csv", list);
-    assert!(list.lines().any(|it| it.contains("SAY") && it.contains("msisdn2")), "{list}");
+    assert!(list.lines().any(|it| it.contains("TO DECIDE") && it.contains("msisdn2")), "{list}");
     let customers = rows("msisdn,gender,birth_year,postcode,churn_date", |it| {
         format!("44770090000{it},F,198{it},LS1 1AA,{}", ["", "2026-05-01"][it % 2])
     });

@@ -267,7 +267,7 @@ fn whoever_is_in_no_record_is_told_and_one_who_is_written_otherwise_there_is_ref
     }
     let told = of("00128", "129").unwrap().warnings;
     assert!(
-        told.iter().any(|it| it.starts_with("1 of 2 entries of the list") && it.contains("rows 2")),
+        told.iter().any(|it| it.starts_with("1 of 2 entries in the list") && it.contains("rows 2")),
         "{told:?}"
     );
     // An object or a list of JSON is not an id.

@@ -71,7 +71,7 @@ fn a_corrected_file_takes_the_place_of_its_day_and_of_no_other() {
 fn what_would_empty_a_day_or_was_never_loaded_is_refused_and_changes_nothing() {
     let world = world();
     let before = (world.vault_files(), world.snapshot().id);
-    for (days, words) in [("2026-10-07", "loaded of events"), ("2026-10-02", "would be emptied")] {
+    for (days, words) in [("2026-10-07", "loaded for events"), ("2026-10-02", "would be emptied")] {
         day(&world, "2026-10-02", "nowhere", &TWO);
         world.map("events", "[columns]", "max_bad_share = 1.0\n[columns]");
         let refused = replace(&world, days, Purpose::Load).unwrap_err();
@@ -166,7 +166,7 @@ fn the_first_hours_of_a_month_come_from_the_last_file_of_the_month_before() {
     let sources = [world.raw.join("customers.csv"), world.raw.join("cells.csv"), first];
     let report = world.ingest_from(&sources).unwrap();
     assert!(
-        report.warnings.iter().any(|it| it.contains("waits for the file of 2026-10-31")),
+        report.warnings.iter().any(|it| it.contains("is waiting for the file of 2026-10-31")),
         "{:?}",
         report.warnings
     );

@@ -194,7 +194,7 @@ fn a_file_of_days_is_no_file_of_instants() {
         .map(|it| event(&it, "2026-10-01T23:00:00Z", "north-1"))
         .collect();
     world.write("events/2026-10-02.csv", EVENTS, &rows);
-    refused(&world, "I33", &["midnight", "no hour"]);
+    refused(&world, "I33", &["midnight", "no time of day"]);
 }
 
 /// A world whose topology and events have composite ids: radio, network, area and cell.
@@ -242,14 +242,14 @@ fn a_quote_too_many_is_found_with_its_row() {
         world
     };
     refused(&quoted(&[5]), "I24", &["a quote opens and never closes in row 6"]);
-    refused(&quoted(&[5, 25]), "I24", &["takes in the rows behind it in row 6"]);
-    refused(&quoted(&[38, 39]), "I24", &["takes in the rows behind it"]);
+    refused(&quoted(&[5, 25]), "I24", &["encloses the following rows in row 6"]);
+    refused(&quoted(&[38, 39]), "I24", &["encloses the following rows"]);
     // One that opens a name, and closes in the next.
     for second in ["Joe \"J\" K", "Tab 7\""] {
         let world = forty();
         let rows = ["\"Ann,test-000001".to_owned(), format!("{second},test-000002")];
         world.write("opt_out.csv", "name,subscriber_id", &rows);
-        refused(&world, "I24", &["opt_out.csv", "takes in the rows behind it"]);
+        refused(&world, "I24", &["opt_out.csv", "encloses the following rows"]);
     }
     // One in the list of objections as well.
     let world = forty();

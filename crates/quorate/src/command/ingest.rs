@@ -16,24 +16,24 @@ use crate::progress::Bar;
 /// What to load.
 #[derive(Args)]
 pub struct Ingest {
-    /// Folders of raw files (complete when they hold `_SUCCESS`), single files, or s3://bucket/prefix.
+    /// Folders of raw files (complete when they contain `_SUCCESS`), single files, or s3://bucket/prefix.
     #[arg(required = true)]
     sources: Vec<PathBuf>,
-    /// The period to load into, e.g. 2026-10; the month of the dates in file names when absent.
+    /// The period to load into, e.g. 2026-10. Default: the month of the dates in the file names.
     #[arg(long, value_name = "MONTH")]
     period: Option<String>,
-    /// The days that events and web records are of, e.g. 2026-10-01..2026-10-07; the dates in file
-    /// names when absent, else the whole period. These days are sealed.
+    /// The days that the events and web records cover, e.g. 2026-10-01..2026-10-07. Default: the dates in the file
+    /// names, or else the whole period. These days are sealed.
     #[arg(long, value_name = "DAYS")]
     days: Option<String>,
-    /// Days that are loaded and whose files were wrong, e.g. 2026-10-01: their rows are read from these files alone and take
-    /// the place of those that are there.
+    /// Loaded days whose files were wrong, e.g. 2026-10-01: their rows are read only from these files and replace the
+    /// stored rows.
     #[arg(long, value_name = "DAYS", conflicts_with = "days")]
     replace: Option<String>,
-    /// What may be held in memory, e.g. "1 GB"; more goes to disk. Default: `memory` in quorate.toml.
+    /// The memory limit, e.g. "1 GB"; the rest is spilled to disk. Default: `memory` in quorate.toml.
     #[arg(long, value_name = "AMOUNT")]
     memory: Option<String>,
-    /// Read and check everything, say what a load would do, and store nothing.
+    /// Read and check everything, show what a load would do, and store nothing.
     #[arg(long)]
     plan: bool,
 }
@@ -113,7 +113,7 @@ pub fn describe(report: &IngestReport) -> String {
             report.files_loaded.len(),
             report.files_already_loaded.len()
         ),
-        _ => format!("rows that waited in {} files read again", report.files_loaded.len()),
+        _ => format!("quarantined rows of {} files read again", report.files_loaded.len()),
     };
     let mut text = describe_warnings(report);
     text += &format!(
@@ -155,17 +155,18 @@ fn describe_people(report: &IngestReport) -> String {
     let mut text = String::new();
     if let Some(known) = &report.objections_known {
         let (part, of) = (thousands(known.part), thousands(known.of));
-        let _ = writeln!(text, "objections on lists that find a customer, known: {part} of {of}");
+        let _ = writeln!(text, "objections that match a customer, known: {part} of {of}");
     }
     if report.people.corrected > 0 {
         let _ = writeln!(
             text,
-            "{} people have another gender, age or home now: counted so from the next scan, what is published stands",
+            "{} people now have a different gender, age or home: this applies from the next scan; published numbers \
+             do not change",
             thousands(report.people.corrected)
         );
     }
     if report.older_record {
-        text.push_str("the customer record is older than the one that is in: it brings people and corrects nobody\n");
+        text.push_str("the customer record is older than the one already loaded: it adds people but corrects nobody\n");
     }
     text
 }
@@ -175,11 +176,11 @@ fn describe_warnings(report: &IngestReport) -> String {
     let mut text: String = report.warnings.iter().flat_map(|it| ["warning: ", it, "\n"]).collect();
     if !report.files_of_other_months.is_empty() {
         let (files, month) = (report.files_of_other_months.join(", "), &report.period);
-        let _ = writeln!(text, "files of other months than {month}, passed over: {files}");
+        let _ = writeln!(text, "files skipped because they are not for {month}: {files}");
     }
     if !report.files_empty.is_empty() {
         let _ =
-            writeln!(text, "files without a row, passed over: {}", report.files_empty.join(", "));
+            writeln!(text, "empty files skipped: {}", report.files_empty.join(", "));
     }
     text
 }
@@ -196,18 +197,18 @@ fn describe_files(report: &IngestReport) -> String {
     if more > 0 {
         let _ = writeln!(
             text,
-            "  and {more} more files with rows that are out: see the quality report"
+            "  and {more} more files with removed rows: see the quality report"
         );
     }
     if !whole.is_empty() {
         let rows = whole.iter().map(|it| it.rows.read).sum::<u64>();
-        let _ = writeln!(text, "  {} files whole: {} read = kept", whole.len(), thousands(rows));
+        let _ = writeln!(text, "  {} files kept in full: {} read = kept", whole.len(), thousands(rows));
     }
     for (class, rows) in &report.rows {
         for (reason, count) in &rows.sorted_out {
             let _ = writeln!(
                 text,
-                "  {class}, once all files are sorted: {} {reason}",
+                "  {class}, after sorting all files: {} {reason}",
                 thousands(*count)
             );
         }
@@ -220,10 +221,10 @@ fn describe_missed(report: &IngestReport) -> String {
     let mut text = String::new();
     let missed = &report.cells_missed;
     for cell in missed.cells.iter().take(CELLS_SHOWN) {
-        let name = cell.cell.as_deref().unwrap_or("not told");
+        let name = cell.cell.as_deref().unwrap_or("not shown");
         let _ = writeln!(
             text,
-            "cell {name} ({}): {} events without a place, {} to {}, first in {}",
+            "cell {name} ({}): {} events without a location, {} to {}, first in {}",
             cell.reason,
             thousands(cell.events),
             cell.first_day,
@@ -235,7 +236,7 @@ fn describe_missed(report: &IngestReport) -> String {
     if beyond + missed.others > 0 {
         let _ = writeln!(
             text,
-            "other cells: {} events without a place",
+            "other cells: {} events without a location",
             thousands(beyond + missed.others)
         );
     }
@@ -248,8 +249,8 @@ fn describe_waiting(report: &IngestReport) -> String {
     for (table, days) in report.days_sealed_anew.iter().filter(|it| !it.1.is_empty()) {
         let _ = writeln!(
             text,
-            "{table}: sealed anew, with the rows that were read again: {}; what is published stands, what is measured \
-             from now on is charged",
+            "{table}: sealed again with the replayed rows: {}; published numbers do not change, and new \
+             measurements are charged",
             days.join(" ")
         );
     }
@@ -260,7 +261,8 @@ fn describe_waiting(report: &IngestReport) -> String {
     {
         let _ = writeln!(
             text,
-            "{table}: {} has {} rows in place of {}; what is published stands, what is measured from now on is charged",
+            "{table}: {} has {} rows instead of {}; published numbers do not change, and new measurements are \
+             charged",
             day.day,
             thousands(day.rows),
             thousands(day.rows_before)
@@ -269,13 +271,13 @@ fn describe_waiting(report: &IngestReport) -> String {
     for (table, rows) in report.rows_held.iter().filter(|it| *it.1 > 0) {
         let _ = writeln!(
             text,
-            "{table}: {} rows wait for the batch that brings their day",
+            "{table}: {} rows are held back until the batch for their day is loaded",
             thousands(*rows)
         );
     }
     if !report.areas_left_out.is_empty() {
         let areas = report.areas_left_out.join(" ");
-        let _ = writeln!(text, "nobody is counted in {areas}: most cells see sensitive places");
+        let _ = writeln!(text, "nobody is counted in {areas}: most cells cover sensitive places");
     }
     text
 }
@@ -283,17 +285,17 @@ fn describe_waiting(report: &IngestReport) -> String {
 /// What a load would do: every file with its mapping, and where to look for wrong rows.
 pub fn describe_plan(report: &IngestReport) -> String {
     let mut text = match &report.refused {
-        Some(why) => format!("the load would be refused, whole:\n{why}\n"),
+        Some(why) => format!("the whole load would be refused:\n{why}\n"),
         None if report.files.is_empty() => {
             "nothing would change: all files were loaded before\n".to_owned()
         }
         None => format!(
-            "the load would be taken: {} people, {} of them new\n",
+            "the load would be accepted: {} people, {} of them new\n",
             thousands(report.people.counted()),
             thousands(report.people.new)
         ),
     };
-    text += "a plan: nothing was stored\n";
+    text += "dry run: nothing was stored\n";
     text += &describe_warnings(report);
     for file in &report.files_already_loaded {
         let _ = writeln!(text, "{file}: loaded before, would be skipped");

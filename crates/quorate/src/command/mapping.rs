@@ -11,16 +11,16 @@ use crate::output::Output;
 /// What to do with mappings.
 #[derive(Subcommand)]
 pub enum Mapping {
-    /// Propose mapping files for raw files, with what each guess rests on. Nothing is changed without --write.
+    /// Propose mapping files for raw files, with the evidence for each guess. Nothing is changed without --write.
     Infer {
-        /// Raw files of the operator; those that are alike share a mapping.
+        /// The operator's raw files; similar files share a mapping.
         #[arg(required = true)]
         files: Vec<PathBuf>,
-        /// Put the proposals into mapping/, in place of the files that `init` wrote and nobody has changed.
+        /// Write the proposals to mapping/, replacing the files that `init` wrote if they are unchanged.
         #[arg(long)]
         write: bool,
     },
-    /// Tell the columns of each class of source, and every value that is read in them.
+    /// List the columns of each source class, and the values that they accept.
     Columns,
 }
 
@@ -57,11 +57,11 @@ fn describe(proposals: &[Proposal], written: &[PathBuf]) -> String {
         };
         text += &format!("{}: {files}\n", path.display());
         for open in &proposal.open {
-            text += &format!("  say: {open}\n");
+            text += &format!("  to decide: {open}\n");
         }
     }
     for proposal in proposals.iter().filter(|it| it.class.is_none()) {
         text += &proposal.text;
     }
-    text + "Read them through, say what is open, then try: quorate ingest --plan FOLDER"
+    text + "Review the mappings, decide the open points, then try: quorate ingest --plan FOLDER"
 }

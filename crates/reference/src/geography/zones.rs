@@ -92,7 +92,7 @@ pub enum GeographyError {
         id: String,
     },
     /// A zone that lies in nothing.
-    #[error("the {level} `{id}` lies in no {parent} of the list")]
+    #[error("the {level} `{id}` is not in any {parent} in the list")]
     NoParent {
         /// Of what level.
         level: Level,
@@ -102,7 +102,7 @@ pub enum GeographyError {
         parent: Level,
     },
     /// A sector that is nowhere.
-    #[error("the sector `{0}` has neither a point nor an outline on the globe")]
+    #[error("the sector `{0}` has no valid point or outline")]
     NoPlace(String),
     /// A coarser zone without sectors, which nobody could ever be in.
     #[error("no sector lies in the {level} `{id}`")]
@@ -123,7 +123,7 @@ pub enum GeographyError {
         other: String,
     },
     /// More zones than numbers.
-    #[error("the list has {count} zones of level {level}, and at most 65,535 can be told apart")]
+    #[error("the list has {count} zones of level {level}, but the limit is 65,535")]
     TooMany {
         /// Of what level.
         level: Level,

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{Site, SiteListError};
 
-const ALLOWED: &str = "domain,category,sensitive, then if wanted weight,label";
+const ALLOWED: &str = "domain,category,sensitive, then optionally weight,label";
 
 /// Where each column stands in a line.
 struct Columns {
@@ -29,7 +29,7 @@ pub(super) fn read(text: &str) -> Result<Vec<Site>, SiteListError> {
     for (line, row) in lines.filter(|it| !it.1.trim().is_empty()) {
         let site = columns.site(line, row)?;
         if let Some(first) = seen.insert(site.domain.clone(), line) {
-            let what = format!("domain: `{}` stands in line {first} already", site.domain);
+            let what = format!("domain: `{}` already appears in line {first}", site.domain);
             return Err(wrong(line, what, "each domain once"));
         }
         sites.push(site);
@@ -46,10 +46,10 @@ impl Columns {
         let mut places = BTreeMap::new();
         for (at, name) in names.iter().map(|it| it.trim()).enumerate() {
             if !["domain", "category", "sensitive", "weight", "label"].contains(&name) {
-                return Err(wrong(1, format!("`{name}` is no column"), ALLOWED));
+                return Err(wrong(1, format!("`{name}` is not a known column"), ALLOWED));
             }
             if places.insert(name, at).is_some() {
-                return Err(wrong(1, format!("the column `{name}` stands twice"), ALLOWED));
+                return Err(wrong(1, format!("the column `{name}` appears twice"), ALLOWED));
             }
         }
         let needed = |name: &str| {
@@ -70,11 +70,11 @@ impl Columns {
         let fields = fields(line, row)?;
         if fields.len() != self.count {
             let what = format!("{} fields, but the header has {}", fields.len(), self.count);
-            return Err(wrong(line, what, "one field a column"));
+            return Err(wrong(line, what, "one field per column"));
         }
         let field = |at: usize| fields.get(at).map_or("", |it| it.trim());
         let text = |name: &str, at: usize| match field(at) {
-            "" => Err(wrong(line, format!("{name}: nothing is there"), "a text")),
+            "" => Err(wrong(line, format!("{name}: the field is empty"), "a text")),
             text => Ok(text.to_owned()),
         };
         let domain = text("domain", self.domain)?;
@@ -83,10 +83,10 @@ impl Columns {
         Ok(Site {
             category: text("category", self.category)?,
             sensitive: sensitive.parse().map_err(|_| {
-                wrong(line, format!("sensitive: `{sensitive}` is neither"), "true or false")
+                wrong(line, format!("sensitive: `{sensitive}` is neither true nor false"), "true or false")
             })?,
             weight: weight.parse().ok().filter(|it: &f64| it.is_finite() && *it > 0.0).ok_or_else(
-                || wrong(line, format!("weight: `{weight}` is not one"), "a positive number"),
+                || wrong(line, format!("weight: `{weight}` is not a positive number"), "a positive number"),
             )?,
             label: match self.label.map_or("", field) {
                 "" => domain.clone(),
@@ -110,7 +110,7 @@ fn fields(line: usize, row: &str) -> Result<Vec<String>, SiteListError> {
         }
     }
     fields.push(field);
-    let open = "a quote opens that does not close".to_owned();
+    let open = "a quote opens and never closes".to_owned();
     (!quoted).then_some(fields).ok_or_else(|| wrong(line, open, "quotes in pairs on one line"))
 }
 
@@ -141,22 +141,22 @@ mod tests {
             assert!(found.starts_with(expected) && !found.contains('\n'), "{found}");
             assert!(found.contains("; allowed: "), "{found}");
         };
-        check("", "line 1: `` is no column");
-        check("domain,kind\n", "line 1: `kind` is no column; allowed: domain,category");
+        check("", "line 1: `` is not a known column");
+        check("domain,kind\n", "line 1: `kind` is not a known column; allowed: domain,category");
         check("domain,category\n", "line 1: the column `sensitive` is missing");
-        check("domain,domain\n", "line 1: the column `domain` stands twice");
+        check("domain,domain\n", "line 1: the column `domain` appears twice");
         check("domain,category,sensitive\n", "line 2: the list is empty");
         let row =
             |row: &str| format!("domain,category,sensitive,weight\na.uk,News,false,1\n{row}\n");
         let check = |text: &str, expected: &str| check(&row(text), expected);
-        check("b.uk,News,perhaps,1", "line 3: sensitive: `perhaps` is neither; allowed: true or");
-        check("b.uk,News,false,-1", "line 3: weight: `-1` is not one");
-        check("b.uk,News,false,NaN", "line 3: weight: `NaN` is not one");
+        check("b.uk,News,perhaps,1", "line 3: sensitive: `perhaps` is neither true nor false; allowed: true or");
+        check("b.uk,News,false,-1", "line 3: weight: `-1` is not a positive number");
+        check("b.uk,News,false,NaN", "line 3: weight: `NaN` is not a positive number");
         check("b.uk,News,false", "line 3: 3 fields, but the header has 4");
-        check(" ,News,false,1", "line 3: domain: nothing is there");
-        check("b.uk,,false,1", "line 3: category: nothing is there");
-        check("\"b.uk,News,false,1", "line 3: a quote opens that does not close");
-        check("\na.uk,News,true,2", "line 4: domain: `a.uk` stands in line 2 already");
+        check(" ,News,false,1", "line 3: domain: the field is empty");
+        check("b.uk,,false,1", "line 3: category: the field is empty");
+        check("\"b.uk,News,false,1", "line 3: a quote opens and never closes");
+        check("\na.uk,News,true,2", "line 4: domain: `a.uk` already appears in line 2");
     }
 
     #[test]

@@ -67,11 +67,11 @@ pub fn unread_doubt(class: Class, column: &Profile) -> Option<String> {
     let is_numbered = name.ends_with(|it: char| it.is_ascii_digit());
     match class {
         Class::Events | Class::Web if column.all(is_half_day) => Some(format!(
-            "whether {name} says the half of the day: then add it to the columns of the time, and write %I with %p"
+            "whether {name} contains AM or PM: if so, add it to the columns of `time`, and use %I with %p"
         )),
         Class::OptOut if is_numbered && words::is_of_network(name) && column.has_ids() => {
             Some(format!(
-                "whether {name} has further numbers of people who object: then deliver each on a line of its own"
+                "whether {name} has further numbers of people who object: if so, deliver each on a line of its own"
             ))
         }
         _ => None,
@@ -108,12 +108,12 @@ impl Draft {
         let own = &found.name;
         let question = match column.name {
             "subscriber_id" if self.has_received(found) => format!(
-                "whose number {own} is in rows of received calls, of which the network served the other one: map a column that \
-                 has the served number in each row, or deliver made calls alone"
+                "whose number {own} is in rows of incoming calls, where the network served the other party: map a \
+                 column that has the served number in each row, or deliver only outgoing calls"
             ),
             "consent_vas" if names.is_empty() && !self.is_exact(column, found) => format!(
-                "whether {own} is true of whoever consents to this use, and not to another, or of whoever does not; where it says \
-                 the opposite, say so: {}",
+                "whether {own} is true for people who consent to this particular use, or for those who do not; if \
+                 it means the opposite, set: {}",
                 inverted(column, found)
             ),
             // `no_objection`, `not_holder`: one extra word may invert the meaning.
@@ -122,27 +122,27 @@ impl Draft {
                 && !self.is_plainly(column, found) =>
             {
                 format!(
-                    "whether {own} is true of whoever {}; where it says the opposite, say so: {}",
+                    "whether {own} is true for a person who {}; if it means the opposite, set: {}",
                     if column.name == "opt_out" {
                         "objects to this use"
                     } else {
-                        "uses the SIM of his contract himself"
+                        "holds the contract and also uses the SIM"
                     },
                     inverted(column, found)
                 )
             }
             _ if names.is_empty() => return false,
             "subscriber_id" => format!(
-                "whether {own} or {} is the number that the rows are of",
+                "whether {own} or {} is the number that the rows belong to",
                 names.join(" or ")
             ),
             "account_id" => {
                 format!(
-                    "whether {own} or {} is what joins the SIMs of one customer",
+                    "whether {own} or {} links the SIMs of one customer",
                     names.join(" or ")
                 )
             }
-            "time" => format!("whether {own} or {} says when the rows were", names.join(" or ")),
+            "time" => format!("whether {own} or {} is the time of the rows", names.join(" or ")),
             name => format!("whether {own} or {} is {name}", names.join(" or ")),
         };
         lines.columns.push(format!("# {} = {own:?}   # {question}", column.name));

@@ -37,7 +37,7 @@ impl Draft {
             own.entry(objects).or_default().push(format!("{text:?}"));
         }
         if own.contains_key(OPEN) {
-            lines.open.push(format!("which words of {} mean that somebody objects", found.name));
+            lines.open.push(format!("which values of {} mean that somebody objects", found.name));
         }
         let own = own.iter().rev().map(|(objects, it)| format!("{objects} = [{}]", it.join(", ")));
         let own: Vec<String> = own.collect();

@@ -24,7 +24,7 @@ impl Draft {
             return false;
         };
         lines.columns.push(format!(
-            "{} = {}   # whoever has a day there objected",
+            "{} = {}   # a date in this column means that the person objected",
             column.name,
             quoted(&found.name)
         ));
@@ -63,7 +63,7 @@ impl Draft {
         }
         let [(first, m_yes, m_no), (second, b_yes, b_no)] = [machine, firm];
         lines.columns.push(format!(
-            "{} = [{}, {}]   # both are read as one",
+            "{} = [{}, {}]   # both columns are read as one value",
             column.name,
             quoted(&first.name),
             quoted(&second.name)

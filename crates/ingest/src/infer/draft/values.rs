@@ -17,7 +17,7 @@ pub(super) fn duration(found: &Profile, lines: &mut Lines) {
         if found.values.iter().filter_map(|it| parts(it)).any(|it| it > 24) {
             lines
                 .keys
-                .push("duration = \"mm:ss\"   # some have over 24 before the colon".to_owned());
+                .push("duration = \"mm:ss\"   # some values have more than 24 before the colon".to_owned());
             return;
         }
         let question =
@@ -30,14 +30,14 @@ pub(super) fn duration(found: &Profile, lines: &mut Lines) {
     let has_numbers = found.values.iter().any(|it| it.parse::<f64>().is_ok());
     if unit.is_none() && has_numbers {
         let question = format!(
-            "whether {} counts seconds or milliseconds: half of its values are over {}",
+            "whether {} is in seconds or milliseconds: half of its values are over {}",
             found.name,
             found.median()
         );
         lines.keys.push(format!("# duration = \"milliseconds\"   # {question}"));
         lines.open.push(question);
     }
-    lines.keys.extend(unit.map(|it| format!("duration = \"{}\"   # by its name", it.name())));
+    lines.keys.extend(unit.map(|it| format!("duration = \"{}\"   # inferred from the column name", it.name())));
 }
 
 /// The words of a column that are not built in, in a file whose columns have these `names`.
@@ -62,7 +62,7 @@ pub(super) fn words(column: &Column, found: &Profile, names: &[String], lines: &
             None if *count >= 3 => {
                 lines.open.push(format!("what {word:?} means in {} ({count} rows)", found.name));
             }
-            None => lines.open.push(format!("what some rare words mean in {}", found.name)),
+            None => lines.open.push(format!("what some rare values mean in {}", found.name)),
         }
     }
     let is_marked_alone = column.kind == Kind::Flag

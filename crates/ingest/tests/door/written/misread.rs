@@ -290,7 +290,7 @@ fn a_second_header_in_another_order_ends_the_file() {
     let mut rows = events();
     rows.insert(20, EVENTS.replace("subscriber_id,event_time", "event_time,subscriber_id"));
     world.write("events/2026-10-02.csv", EVENTS, &rows);
-    refused(&world, "I24", &["in another order in row 21"]);
+    refused(&world, "I24", &["in a different order in row 21"]);
 }
 
 #[test]
@@ -355,7 +355,7 @@ fn a_quote_that_takes_in_a_row_of_other_words_is_found_by_its_number() {
         "447700900003,Eve,,",
     ];
     world.write("opt_out.csv", "subscriber_id,name,street,remark", &rows.map(str::to_owned));
-    refused(&world, "I24", &["opt_out.csv", "takes in the rows behind it"]);
+    refused(&world, "I24", &["opt_out.csv", "encloses the following rows"]);
 }
 
 #[test]
@@ -388,7 +388,7 @@ fn an_objection_as_it_is_dialled_at_home_is_not_passed_over_where_the_country_is
     let report = list("34612399999").unwrap();
     assert_eq!(report.sims_excluded["opt_out"], 3);
     let told = report.warnings.iter().find(|it| it.contains("[numbers]"));
-    assert!(told.is_some_and(|it| it.contains("of the first 40 phone numbers 0")), "{report:?}");
+    assert!(told.is_some_and(|it| it.contains("only 0 of the first 40 phone numbers")), "{report:?}");
 }
 
 #[test]
@@ -615,7 +615,7 @@ fn a_clock_that_never_changed_is_told_by_the_hour_that_was_left_out() {
     world.tolerate_wrong_rows();
     let told = world.ingest_as("2026-03", None).unwrap().warnings.join("\n");
     assert!(
-        told.contains("an hour that summer time left out") && told.contains("zone = \"+01:00\""),
+        told.contains("an hour skipped by summer time") && told.contains("zone = \"+01:00\""),
         "{told}"
     );
 }

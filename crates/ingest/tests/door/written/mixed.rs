@@ -30,7 +30,7 @@ fn codes_of_two_systems_are_refused() {
     assert_eq!(load_with(99, "").unwrap().people.new, 40);
     assert_eq!(load_with(7, ",?,").unwrap().people.new, 39, "a word that is of no system");
     let refused = load_with(7, ",F,").unwrap_err();
-    assert!(refused.code() == "I33" && refused.to_string().contains("two systems"), "{refused}");
+    assert!(refused.code() == "I33" && refused.to_string().contains("two coding systems"), "{refused}");
 }
 
 #[test]
@@ -125,9 +125,9 @@ fn the_hours_in_which_people_sleep_tell_right_clocks_from_wrong_ones() {
     };
     assert!(load_with(0).unwrap().rows["events"].kept > 1_000, "quietest at one o'clock");
     let refused = load_with(6).unwrap_err();
-    assert!(refused.contains("at 7 o'clock") && refused.contains("at 6 as local"), "{refused}");
+    assert!(refused.contains("at 7 o'clock") && refused.contains("at 6 if they are read as local"), "{refused}");
     let refused = load_with(3).unwrap_err();
-    assert!(refused.contains("If the times are read well"), "both are nights: {refused}");
+    assert!(refused.contains("If the times are read correctly"), "both are nights: {refused}");
 }
 
 #[test]
@@ -164,5 +164,5 @@ fn places_that_are_rounded_or_stand_for_none_are_told() {
     let placeless = |at: u32| if at > 20 { (53.79651, -1.54791) } else { exact(at) };
     assert!(!told(&exact).contains("cells:"), "{}", told(&exact));
     assert!(told(&rounded).contains("two decimals"), "{}", told(&rounded));
-    assert!(told(&placeless).contains("40 of 60 stand at one point"), "{}", told(&placeless));
+    assert!(told(&placeless).contains("40 of 60 have the same coordinates"), "{}", told(&placeless));
 }
