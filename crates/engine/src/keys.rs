@@ -119,7 +119,7 @@ fn marked(instance: &Instance, name: &str) -> Result<[u8; 32]> {
         let of = if name == CHECKPOINT {
             "that signs the ledger"
         } else {
-            "that people are stored under"
+            "that pseudonymises people"
         };
         Error::fault(Code::F19, format!("the key {of} {what}"))
             .at(path.display())
@@ -132,13 +132,13 @@ fn marked(instance: &Instance, name: &str) -> Result<[u8; 32]> {
             )
     };
     if known.is_some() && !path.exists() {
-        return Err(other("is not there"));
+        return Err(other("is missing"));
     }
     let bytes = key(instance, name)?;
     let own = blake3::keyed_hash(&bytes, b"quorate key mark").to_hex();
     match known {
         Some(known) if known.trim() == own.as_str() => Ok(bytes),
-        Some(_) => Err(other("is another one")),
+        Some(_) => Err(other("has been replaced")),
         None => {
             let folder = instance.key_marks_dir();
             let write = || {

@@ -38,7 +38,7 @@ pub const RULES: [Rule; 8] = [
         "PECR 14(2), 14(3)",
     ),
     rule("G2", "People who object are known in every month", "PECR 14(4)"),
-    rule("G3", "Nothing is stored beyond its time", "PECR 7(1); UK GDPR article 5(1)(e)"),
+    rule("G3", "Nothing is stored beyond its retention period", "PECR 7(1); UK GDPR article 5(1)(e)"),
     rule("G4", "An impact assessment covers the releases", "UK GDPR article 35"),
     rule("G6", "Officers approve releases, and there are two", "ICO, accountability framework"),
     rule(
@@ -48,7 +48,7 @@ pub const RULES: [Rule; 8] = [
     ),
     rule(
         "G12",
-        "Public authorities read what two officers approved",
+        "Two officers approve each agreement with a public authority",
         "Investigatory Powers Act 2016, section 11",
     ),
     rule("G13", "Every release states its privacy loss and whom it protects", "NIST SP 800-226"),
@@ -129,7 +129,7 @@ fn uninformed(periods: &BTreeMap<String, PeriodRecord>) -> Vec<String> {
 /// G2: months with people and without any source of objections.
 fn without_objections(periods: &BTreeMap<String, PeriodRecord>) -> Vec<String> {
     let unknown = periods.iter().filter(|it| it.1.persons > 0 && it.1.objections_as_of.is_none());
-    unknown.map(|it| format!("{}: no source tells who objects", it.0)).collect()
+    unknown.map(|it| format!("{}: no list of objections was loaded", it.0)).collect()
 }
 
 /// G4: the assessment is still that of the example.
@@ -139,14 +139,14 @@ fn unassessed(policy: &Policy, is_synthetic: bool) -> Vec<String> {
         return Vec::new();
     }
     vec![format!(
-        "policy.toml names {EXAMPLE}, the example of a new instance; name your own assessment"
+        "policy.toml names {EXAMPLE}, the placeholder in a new instance; enter your own assessment"
     )]
 }
 
 /// G6: nobody approves, or one alone would approve everything.
 fn unapproved(policy: &Policy, officers: usize) -> Vec<String> {
     let none = (policy.approval == Approval::None).then(|| {
-        "approval = \"none\" in policy.toml: whoever can run the program can release".to_owned()
+        "approval = \"none\" in policy.toml: anyone who can run the program can release".to_owned()
     });
     let few = (officers < BOTH).then(|| format!("{officers} officers can log in; two are needed"));
     none.into_iter().chain(few).collect()
@@ -229,7 +229,7 @@ mod tests {
     #[test]
     fn whoever_objects_is_known_in_each_month() {
         let mut periods = month("consent", None);
-        assert_eq!(without_objections(&periods), ["2026-10: no source tells who objects"]);
+        assert_eq!(without_objections(&periods), ["2026-10: no list of objections was loaded"]);
         for record in periods.values_mut() {
             record.objections_as_of = Some(jiff::Timestamp::UNIX_EPOCH);
         }

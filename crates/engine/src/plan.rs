@@ -330,7 +330,7 @@ impl PrivatePlan {
         };
         if let Some(quantiles) = &marginal.quantiles {
             if !quantiles.partition() {
-                return wrong("the bins of quantiles do not ascend from one unit");
+                return wrong("the quantile bins are not in ascending order from one unit");
             }
             self.quantile_mechanism(family, marginal, quantiles)?;
         }

@@ -238,7 +238,7 @@ impl<'run> Run<'run> {
         (partner, fresh): (&Partner, bool),
     ) -> Result<Outcome> {
         if !plan.is_question() {
-            return Err(Error::fault(Code::F03, "the plan is no question"));
+            return Err(Error::fault(Code::F03, "the plan is not a question"));
         }
         let month = plan.period.to_string();
         self.allow(partner, &Use { question: true, periods: &[&month], ..Use::default() })?;

@@ -294,7 +294,7 @@ impl Vault {
         if path.is_file() {
             return Ok(path);
         }
-        Err(manifest::damaged(&path, "a file that the manifest names is not there"))
+        Err(manifest::damaged(&path, "a file listed in the manifest is missing"))
     }
 
     /// The path of a stored file that is there, and is what was stored.

@@ -56,7 +56,7 @@ impl Publication {
 
 /// A file of a release folder that is another than its manifest or the ledger says.
 pub(crate) fn changed(folder: &Path, name: &str) -> Error {
-    Error::fault(Code::F08, format!("{name} is not what was published"))
+    Error::fault(Code::F08, format!("{name} differs from what was published"))
         .at(folder.join(name).display())
         .remedy("restore the release folder from a copy")
 }

@@ -280,10 +280,10 @@ impl Manifest {
         };
         let part = listed(&called(&self.partly_covered)).map_or_else(String::new, |it| {
             format!(
-                " Only a part of each of these is covered, and its number is of that part: {it}."
+                " These are only partly covered, and their figures refer to the covered part: {it}."
             )
         });
-        Some(format!("Covers these areas alone: {}.{part}", listed(&called(&self.coverage))?))
+        Some(format!("Covers only these areas: {}.{part}", listed(&called(&self.coverage))?))
     }
 
     /// Cells that could have been published: those of the code lists that something was loaded of.

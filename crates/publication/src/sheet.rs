@@ -156,7 +156,7 @@ impl Sheet {
     /// A fault naming the line that is not one of ours.
     pub fn from_csv(bytes: &[u8]) -> Result<Self> {
         let wrong = |line: u64| {
-            Error::fault(Code::F08, "the release's data.csv is not as it was written")
+            Error::fault(Code::F08, "the release's data.csv has changed since it was written")
                 .at(format!("data.csv:{line}"))
                 .remedy("compare it with the digest in manifest.json; restore it from a copy")
         };

@@ -27,7 +27,7 @@ pub fn check(pem: &[u8], path: &Path, now: Timestamp) -> Result<()> {
             .remedy("have a new certificate issued, with such a key"))
     };
     let chain = CapturedX509Certificate::from_pem_multiple(pem).unwrap_or_default();
-    let Some(own) = chain.first() else { return wrong("the file holds none".to_owned()) };
+    let Some(own) = chain.first() else { return wrong("the file contains no certificate".to_owned()) };
     match own.key_algorithm() {
         Some(KeyAlgorithm::Rsa | KeyAlgorithm::Ecdsa(EcdsaCurve::Secp256r1)) => {}
         Some(KeyAlgorithm::Ed25519) => return wrong("its key is Ed25519".to_owned()),
@@ -48,8 +48,8 @@ pub fn check(pem: &[u8], path: &Path, now: Timestamp) -> Result<()> {
     let (from, until) =
         (own.validity_not_before().timestamp(), own.validity_not_after().timestamp());
     match now.as_second() {
-        now if now < from => wrong(format!("it is valid from {} on", day(from))),
-        now if now > until => wrong(format!("it has expired on {}", day(until))),
+        now if now < from => wrong(format!("it is only valid from {}", day(from))),
+        now if now > until => wrong(format!("it expired on {}", day(until))),
         _ => Ok(()),
     }
 }
@@ -76,10 +76,10 @@ mod tests {
         for (pem, at, part) in [
             (made(&rcgen::PKCS_ED25519), now, "its key is Ed25519"),
             (made(&rcgen::PKCS_ECDSA_P384_SHA384), now, "not P-256"),
-            (good.clone(), "2025-12-31T00:00:00Z", "valid from 2026-01-01"),
+            (good.clone(), "2025-12-31T00:00:00Z", "only valid from 2026-01-01"),
             (good.clone(), "2027-01-02T00:00:00Z", "expired on 2027-01-01"),
-            ("nothing".to_owned(), now, "holds none"),
-            (good.replace("MII", "AAA"), now, "holds none"),
+            ("nothing".to_owned(), now, "contains no certificate"),
+            (good.replace("MII", "AAA"), now, "contains no certificate"),
         ] {
             let refused = check(&pem, at).unwrap_err();
             assert!(refused.code() == "I67" && refused.to_string().contains(part), "{refused}");

@@ -42,53 +42,53 @@ struct Arguments {
 enum Command {
     /// Simulate an operator, load it, release three products and show them.
     Demo(command::demo::Demo),
-    /// Write the raw files of a simulated operator, with the truth beside them.
+    /// Write the raw files of a simulated operator, together with the true values.
     Simulate(command::simulate::Simulate),
-    /// Make a data folder.
+    /// Create a data folder.
     Init(command::init::Init),
     /// Load raw files into the vault.
     Ingest(command::ingest::Ingest),
     /// Propose mapping files from samples of raw files.
     #[command(subcommand)]
     Mapping(command::mapping::Mapping),
-    /// See which days of what are loaded.
+    /// Show which days are loaded for each class of data.
     #[command(subcommand)]
     Vault(command::vault::Vault),
-    /// List rows that did not get in, and read them again.
+    /// List rejected rows, and read them again.
     #[command(subcommand)]
     Quarantine(command::quarantine::Quarantine),
     /// List, plan and run releases.
     #[command(subcommand)]
     Release(command::release::Release),
-    /// Ask in SQL: a question for a charge, released tables for nothing; a prompt when no SQL is given.
+    /// Run SQL: questions are charged, released tables are free. Opens a prompt if no SQL is given.
     Query(command::query::Query),
-    /// Answer statements of partners over the network.
+    /// Serve partners' queries over the network.
     Serve(command::serve::Serve),
-    /// Compute statements for a server, which starts it.
+    /// Execute statements for a server; started by the server.
     #[command(hide = true)]
     Worker,
-    /// Keep a PostgreSQL for a server, which starts this.
+    /// Supervise PostgreSQL for a server; started by the server.
     #[command(hide = true)]
     Keeper {
-        /// Where its programs are.
+        /// The folder of the PostgreSQL programs.
         programs: PathBuf,
-        /// The folder that it is to have.
+        /// Its working folder.
         folder: PathBuf,
-        /// The one that this begins as; it is the first itself without.
+        /// The folder of the first PostgreSQL, which this one starts as a copy of; omit it for the first.
         #[arg(long)]
         first: Option<PathBuf>,
-        /// The folder is made: become PostgreSQL.
+        /// The folder is ready: execute PostgreSQL.
         #[arg(long)]
         started: bool,
     },
-    /// Keep a copy of what was published in a PostgreSQL of your own, for programs that need all of one.
+    /// Keep a copy of what was published in your own PostgreSQL database, for programs that need a full PostgreSQL.
     Mirror(command::mirror::Mirror),
-    /// Who may log in over the network, and who may approve.
+    /// Manage users: who may log in over the network, and who may approve.
     User(command::user::User),
-    /// What programs log in with instead of a password.
+    /// Manage tokens, which programs use to log in instead of a password.
     #[command(subcommand)]
     Token(command::token::Token),
-    /// Check what partners agreed to.
+    /// Check and approve agreements with partners.
     #[command(subcommand)]
     Agreement(command::agreement::Agreement),
     /// Read and check what was charged and published.
@@ -97,23 +97,23 @@ enum Command {
     /// List, rotate and destroy pseudonym keys.
     #[command(subcommand)]
     Keys(command::keys::Keys),
-    /// Leave a person out, erase, export, or tell how the person stands.
+    /// Handle data subject requests: objection, erasure, export and status.
     #[command(subcommand)]
     Subject(command::subject::Subject),
-    /// Attack releases as published attacks do, and see what protection is worth.
+    /// Run published attacks against releases, to test the protection.
     #[command(subcommand)]
     Lab(command::lab::Lab),
     /// Check the data folder, keys, limit of open files, clock and disk, and show versions.
     Doctor(command::doctor::Doctor),
-    /// Show who logged in, what was charged for whom, and who changed what anybody may do.
+    /// Show who logged in, what was charged for whom, and who changed access rights.
     Trail(command::trail::Trail),
-    /// Remove what is past its time, and the rows of people who left.
+    /// Remove data past its retention period, and the rows of people who objected.
     Purge(command::purge::Purge),
-    /// Stop everything that leaves, or what one partner reads and asks, at once.
+    /// Immediately stop all answers and releases, or one partner's access.
     Freeze(command::decide::Freeze),
-    /// Let go on what was stopped: two officers.
+    /// Lift a freeze; needs two officers.
     Thaw(command::decide::Thaw),
-    /// Check duties of the law.
+    /// Check legal duties.
     #[command(subcommand)]
     Check(command::check::Check),
     /// Check, compare, explain and approve the policy.

@@ -430,7 +430,7 @@ fn a_first_month_may_pay_for_coarse_totals_out_of_the_same_price() {
     world.edit("data/policy/presence.toml", "coarse_totals = false", "coarse_totals = true");
     let coarse = cost();
     assert_eq!(coarse["products"][0]["rho"], plain["products"][0]["rho"]);
-    assert!(coarse.to_string().contains("coarse totals that weigh the cells"), "{coarse}");
+    assert!(coarse.to_string().contains("coarse totals that weight the cells"), "{coarse}");
     let run = || world.data(&["release", "run", "presence", "--period", "2026-10"])[0].clone();
     let first = run();
     assert_eq!(first["rho"], "0.012");

@@ -172,7 +172,7 @@ impl RowMap {
         if !in_detail(plan) {
             return match filters().next() {
                 None => row_lookup(plan.view, rows, &plan.codes).map(Self::Dense),
-                Some(it) => Err(no_such(plan.view, &format!("confined by {}", it.dimension))),
+                Some(it) => Err(no_such(plan.view, &format!("filtered by {}", it.dimension))),
             };
         }
         let (allowed, listed): (&[_], _) = match plan.view {
@@ -187,7 +187,7 @@ impl RowMap {
             return Err(no_such(plan.view, &format!("grouped by {rows:?}")));
         }
         if let Some(it) = filters().find(|it| !known(&it.dimension)) {
-            return Err(no_such(plan.view, &format!("confined by {}", it.dimension)));
+            return Err(no_such(plan.view, &format!("filtered by {}", it.dimension)));
         }
         let (mut terms, _) = Term::by(plan, rows)?;
         terms.push(Term::listed(plan, listed));

@@ -61,7 +61,7 @@ impl Term {
             let at = known.get(bin.as_str()).and_then(|at| wanted.get_mut(*at));
             *at.ok_or_else(|| {
                 let name = filter.dimension;
-                Error::policy(Code::P03, format!("`{bin}` is no value of {name}"))
+                Error::policy(Code::P03, format!("`{bin}` is not a value of {name}"))
                     .allowed(format!("values of the public list of {name}"))
             })? = true;
         }

@@ -152,12 +152,12 @@ impl Config {
             wrong(format!("the configuration cannot be read: {}", cause.message()))
         })?;
         if !is_name(&written.name) {
-            return Err(wrong(format!("name = \"{}\" cannot name a folder", written.name))
+            return Err(wrong(format!("name = \"{}\" is not a valid folder name", written.name))
                 .allowed("1 to 64 letters, digits, `-`, `_` or `.`, not starting with `.`"));
         }
         let timezone = TimeZone::get(&written.timezone).map_err(|_| {
             wrong(format!("timezone = \"{}\" is not known", written.timezone))
-                .allowed("a name of the IANA database, such as Europe/London")
+                .allowed("a name from the IANA database, such as Europe/London")
         })?;
         let memory = Self::memory(&written.memory)?;
         let threads = written.threads.unwrap_or_else(|| {

@@ -46,7 +46,7 @@ impl Instance {
             let open = open.filter(|it: &io::Result<_>| it.as_ref().map_or(true, |it| it.0));
             open.map(|it| it.map(|it| it.1)).collect()
         };
-        looked().map_err(|cause| io_error("look at the rights of", &self.root, &cause))
+        looked().map_err(|cause| io_error("read the permissions of", &self.root, &cause))
     }
 
     /// Removes others' permissions from everything that [`Self::open_to_others`] names, and from all that is in it.
@@ -74,7 +74,7 @@ impl Instance {
                 }
                 io::Result::Ok(())
             };
-            close().map_err(|cause| io_error("take others' rights to", &path, &cause))?;
+            close().map_err(|cause| io_error("remove other users' permissions from", &path, &cause))?;
         }
         Ok(open)
     }

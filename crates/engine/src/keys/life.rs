@@ -87,10 +87,10 @@ pub fn destroy(instance: &Instance, period: Period, today: Today, early: Early) 
     let key = folder.join(format!("pseudonym-{period}.key"));
     if !key.exists() && destroyed_on(&folder, period)?.is_none() {
         let periods: Vec<String> = list(instance)?.into_iter().map(|it| it.period).collect();
-        return Err(Error::input(Code::I48, format!("there is no key of {period}"))
+        return Err(Error::input(Code::I48, format!("there is no key for {period}"))
             .at(folder.display())
             .allowed(if periods.is_empty() {
-                "no key was made yet".into()
+                "no key has been created yet".into()
             } else {
                 periods.join(", ")
             }));

@@ -37,7 +37,7 @@ impl Today {
             return Ok(Self(day));
         }
         let what =
-            format!("the clock says {day}, and the newest month that was loaded is {newest}");
+            format!("the clock says {day}, but the newest loaded month is {newest}");
         Err(Error::input(Code::I82, what)
             .allowed(format!(
                 "at most {FAR} days after that month, because deleted data cannot be restored"

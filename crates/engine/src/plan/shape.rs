@@ -44,7 +44,7 @@ pub fn untied(families: &[Family]) -> Option<Untied> {
     if rows().enumerate().any(|it| twice(&it)) {
         return Some(Untied {
             what: "two families have the same rows, and so count the same people twice".to_owned(),
-            allowed: "each rows once in a product",
+            allowed: "each value of `rows` once in a product",
         });
     }
     let lacks_total = |rows: Dimension| {
@@ -54,7 +54,7 @@ pub fn untied(families: &[Family]) -> Option<Untied> {
     let both = [Dimension::Site, Dimension::Category];
     if both.iter().all(|it| rows().any(|of| *of == [*it])) && both.into_iter().any(lacks_total) {
         return Some(Untied {
-            what: "the product has sites and categories, and one of them without its totals"
+            what: "the product has sites and categories, but one of them has no table of totals"
                 .to_owned(),
             allowed: "a table of all people at each site, and one of all at each category",
         });
@@ -92,7 +92,7 @@ fn not_of_sectors(table: &Marginal, all: &[&Marginal]) -> Option<Untied> {
     let what = match places {
         1 if has => return None,
         1 => format!("the places of table `{}` cut across those of other tables", table.name),
-        _ => format!("table `{}` has two places of residence", table.name),
+        _ => format!("table `{}` is grouped by more than one level of home geography", table.name),
     };
     let allowed = "a table by sector with the same other attributes as well; or only places that do not cut across each other";
     Some(Untied { what, allowed })
@@ -110,7 +110,7 @@ fn among(tables: &[&Marginal]) -> Option<Untied> {
     };
     for (at, one) in tables.iter().enumerate() {
         if one.by.iter().filter(|it| it.is_home()).count() > 1 {
-            let what = format!("table `{}` has two places of residence", one.name);
+            let what = format!("table `{}` is grouped by more than one level of home geography", one.name);
             return Some(Untied { what, allowed: "one of sector, district, area, region, lad" });
         }
         for other in &tables[..at] {
@@ -124,7 +124,7 @@ fn among(tables: &[&Marginal]) -> Option<Untied> {
                 && !place.is_within(*one_place)
             {
                 let what = named("have places that cut across each other", other, one);
-                return Some(Untied { what, allowed: "places of which one contains the other" });
+                return Some(Untied { what, allowed: "nested geographies, where one contains the other" });
             }
         }
     }
@@ -154,7 +154,7 @@ fn in_a_row(tables: &[&Marginal]) -> Option<Untied> {
                     "totals connect the tables {} in a way that no table shows",
                     names.join(", ")
                 ),
-                allowed: "a table by what two of them share, down to all people; or one by all their attributes",
+                allowed: "a table by the attributes that two of them share (the total of all people, if they share none); or one table by all their attributes",
             });
         };
         left.remove(last);
@@ -227,10 +227,10 @@ mod tests {
         check(&[&[Sector], &[District], &[Lad, AgeBand]], Some("cut across those of other tables"));
         check(&[&[Sector, AgeBand], &[Sector], &[District], &[Lad, AgeBand]], None);
         check(&[&[District], &[Region]], Some("cut across those of other tables"));
-        check(&[&[Sector], &[District], &[Region, Lad]], Some("two places"));
+        check(&[&[Sector], &[District], &[Region, Lad]], Some("more than one level"));
         check(&[&[Sector], &[Lad]], None);
         check(&[&[Sector], &[Region]], None);
-        check(&[&[Sector, District]], Some("two places"));
+        check(&[&[Sector, District]], Some("more than one level"));
         check(&[&[Gender, AgeBand], &[AgeBand, Gender]], Some("the same cells"));
         check(&[&[Gender], &[GenderPlus], &[]], Some("F+ minus F"));
     }
@@ -243,7 +243,7 @@ mod tests {
         let by_gender = [(true, &[Gender][..]), (false, &[]), (false, &[Gender])];
         let without = family(&[Dimension::Category], &by_gender);
         let lacks = untied(&[sites.clone(), without]).map(|it| it.what);
-        assert!(lacks.is_some_and(|it| it.contains("without its totals")));
+        assert!(lacks.is_some_and(|it| it.contains("no table of totals")));
         let same = family(&[Dimension::Category], &[(false, &[Gender]), (false, &[]), (true, &[])]);
         let other = family(&[Dimension::Category], &[(false, &[]), (true, &[])]);
         let none = family(&[Dimension::Category], &[(true, &[])]);

@@ -69,7 +69,7 @@ impl Policy {
         let files: Option<Files> = files.and_then(|it| serde_json::from_slice(&it).ok());
         match files.filter(|it| digest(it) == before) {
             Some(files) => differences(&files, &self.files),
-            None => vec![format!("the policy before, {}, was not kept", short(before))],
+            None => vec![format!("the previous policy, {}, was not kept", short(before))],
         }
     }
 }
@@ -93,13 +93,13 @@ fn differences(before: &[(String, String)], now: &[(String, String)]) -> Vec<Str
         (before, now) if before == now => None,
         (Some(before), Some(now)) => Some(match number(before).zip(number(now)) {
             Some((before, now)) => format!("{key} is {now}, was {before}"),
-            None => format!("{key} has another value"),
+            None => format!("{key} has changed"),
         }),
         (None, Some(now)) => Some(match number(now) {
             Some(now) => format!("{key} is new: {now}"),
             None => format!("{key} is new"),
         }),
-        _ => Some(format!("{key} is gone")),
+        _ => Some(format!("{key} was removed")),
     });
     told.collect()
 }
@@ -152,8 +152,8 @@ mod tests {
             [
                 "policy.toml approval is new",
                 "policy.toml caps rho is 0.06, was 0.05",
-                "policy.toml dpia has another value",
-                "policy.toml family 1 tables lad name is gone",
+                "policy.toml dpia has changed",
+                "policy.toml family 1 tables lad name was removed",
                 "policy.toml family 1 tables sector rho is 0.2, was 0.1",
                 "policy.toml floor is new: 60",
             ]

@@ -24,7 +24,7 @@ pub const DELTA_MARGIN: f64 = 1e-9;
 pub fn explain(policy: &Policy, period: Period) -> Result<String> {
     let mut text = match policy.approval {
         Approval::None => {
-            "Approval: none. Whoever can run this program on the data can release.\n".to_owned()
+            "Approval: none. Anyone who can run this program on the data can release.\n".to_owned()
         }
         Approval::Officers => {
             "Approval: officers. One approves each release, two the first of a product.\n"
@@ -87,8 +87,8 @@ pub fn explain(policy: &Policy, period: Period) -> Result<String> {
 fn questions(policy: &Policy) -> Result<String> {
     let (own, reserve) = (&policy.questions, policy.reserve);
     Ok(format!(
-        "Questions: counts are good to ± {:.0} people unless the question says otherwise (quorate.within); ± {} at best.\n\
-         The reserve of a month pays for this many: {}.",
+        "Questions: counts are accurate to ± {:.0} people unless the question says otherwise (quorate.within); ± {} at best.\n\
+         A month's reserve pays for: {}.",
         own.usual(policy.floor, reserve)?.half_width_95(),
         own.within_at_least,
         own.affordable(reserve, reserve)

@@ -298,7 +298,7 @@ impl FamilyPart {
             self.rows == coarse_totals::ROWS && has_one_table && self.clip_cells.is_some();
         if self.coarse_totals && !can_weigh {
             return wrong(
-                "coarse_totals is set, but this family cannot be weighed by them",
+                "coarse_totals is set, but this family cannot be weighted by them",
                 "coarse_totals in a family of presence that has clip_cells and one table on rows",
             );
         }
@@ -441,7 +441,7 @@ mod tests {
         check(WHOLE, &two(", weight = 9", ""), Ok(&[3_000_000, 1_000_000]));
         check("", &two(own, ""), Err("table `area` has no rho"));
         let coarse = two(own, own) + "]\ncoarse_totals = true #";
-        check("", &coarse, Err("this family cannot be weighed by them"));
+        check("", &coarse, Err("this family cannot be weighted by them"));
         check("edition = 2", &two(own, own), Ok(&[1_000_000, 1_000_000]));
         check("edition = 0", &two(own, own), Err("nonzero"));
         check("", &two(own, ", rho = \"0.001\", weight = 2"), Err("no rho to share"));

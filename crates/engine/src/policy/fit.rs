@@ -101,7 +101,7 @@ impl Policy {
         for wish in &wishes {
             let dearest = line(wish, most)?;
             if wish.share.is_some() && dearest.forecast.is_none() {
-                return Err(Error::policy(Code::P06, format!("nothing public tells how much of {} will be published", wish.table))
+                return Err(Error::policy(Code::P06, format!("there is no public data from which to estimate how much of {} will be published", wish.table))
                     .at(path.display())
                     .remedy("use `within`, or release the product once; for residents, set `people` in policy.toml"));
             }
@@ -124,8 +124,8 @@ impl Policy {
             Ok(policy.month_over_caps().is_some() || policy.year_over_caps().is_some())
         };
         let level = least(0, 1 << 40, is_over)?.checked_sub(1).ok_or_else(|| {
-            Error::policy(Code::P02, "the tables without a wish leave nothing for the others")
-                .remedy("add wishes for more tables, so that their prices may fall")
+            Error::policy(Code::P02, "the tables without a target leave no budget for the others")
+                .remedy("add targets for more tables, so that their rho can be lowered")
         })?;
         let fitted = share(level).into_iter().zip(&needs).map(|((wish, nano), need)| {
             let before = self.table(wish).map(|it| it.rho).unwrap_or_default();
@@ -193,7 +193,7 @@ impl Policy {
                 .allowed(choices(&wish.table, names.iter().map(String::as_str))));
             }
             let what = match wish.share {
-                _ if wishes[..at].iter().any(|it| it.table == wish.table) => "has two wishes",
+                _ if wishes[..at].iter().any(|it| it.table == wish.table) => "has two targets",
                 None if wish.within.is_none() => "has neither `within` nor `share`",
                 Some(share) if !(0.01..=1.0).contains(&share) => "has a share that is out of range",
                 _ => continue,

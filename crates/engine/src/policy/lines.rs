@@ -84,7 +84,7 @@ pub fn lines(
     let quality = plan.families.iter().filter_map(quality).map(Ok);
     let totals = plan.families.iter().filter_map(Family::coarse_totals).map(|cost| {
         let (place, time) = coarse_totals::ROWS.split_at(1);
-        let name = "coarse totals that weigh the cells".to_owned();
+        let name = "coarse totals that weight the cells".to_owned();
         let cells = plan.cells_of(place) + plan.cells_of(time);
         Ok(Line { name, cells, cost, mechanism: None, forecast: None })
     });

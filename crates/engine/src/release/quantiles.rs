@@ -44,7 +44,7 @@ pub(super) fn draw(
         let mut values = Vec::with_capacity(table.cells.len());
         for (cell, _) in &table.cells {
             let exact = usize::try_from(*cell).map_or_else(|_| Vec::new(), |at| counts.bins(at));
-            let missing = || Error::fault(Code::F03, "quantiles of a cell whose gate did not open");
+            let missing = || Error::fault(Code::F03, "quantiles of a cell that did not pass the threshold");
             let opened = gates.get(cell).ok_or_else(missing)?;
             let drawn = if table.mechanism.is_clipped() {
                 let weight = table.mechanism.weight(*cell);

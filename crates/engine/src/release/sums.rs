@@ -77,7 +77,7 @@ struct Of<'all> {
 
 impl Of<'_> {
     fn gate(&self, cell: u64) -> Result<&Opened> {
-        let missing = || Error::fault(Code::F03, "a sum of a cell whose gate did not open");
+        let missing = || Error::fault(Code::F03, "a sum of a cell that did not pass the threshold");
         self.gates.get(&cell).ok_or_else(missing)
     }
 

@@ -13,7 +13,7 @@ pub(super) fn costs(costs: &[MarginalCost]) -> Html {
          <th scope=col>Product<th scope=col class=n><abbr title=\"cells one person may be in\">L\
          </abbr><th scope=col class=n>ρ<th scope=col class=n>δ\
          <th scope=col class=n><abbr title=\"standard deviation of the noise, people\">σ</abbr>\
-         <th scope=col class=n><abbr title=\"a noisy count under it is not published\">T</abbr>\
+         <th scope=col class=n><abbr title=\"threshold: a noisy count below it is not published\">T</abbr>\
          <th scope=col class=n>Published<th scope=col class=n>In code list<tbody>",
     )
     .each(costs, |table, it| {
@@ -42,10 +42,10 @@ pub(super) fn quality(figures: &[QualityFigures]) -> Html {
         }
     };
     let covered = Html::of(
-        "<table><caption>Whom the tables cover, and what bounding takes, with 95% intervals</caption>\
+        "<table><caption>Whom the tables cover, and what contribution bounding removes, with 95% intervals</caption>\
          <thead><tr><th scope=col>Product<th scope=col>Rows by\
          <th scope=col class=n><abbr title=\"cells of one person that count\">Kept</abbr>\
-         <th scope=col class=n><abbr title=\"measured: whoever is in more cells counts less in each\">Clipped at</abbr>\
+         <th scope=col class=n><abbr title=\"measured: a person who is in more cells counts less in each\">Clipped at</abbr>\
          <th scope=col class=n>Cells lost to bounding<th scope=col class=n>Customers with any cell\
          <th scope=col class=n>Customers in no table\
          <th scope=col class=n>Web sessions with a readable host<tbody>",
@@ -87,7 +87,7 @@ pub(super) fn budget(budget: &BudgetUse) -> Option<Html> {
         .zip(&budget.spent)
         .map(|(class, it)| (class, it.product.as_str(), it.rho))
         .collect();
-    parts.push(("reserve", "reserve for fresh questions", budget.reserve_rho));
+    parts.push(("reserve", "reserve for new questions", budget.reserve_rho));
     parts.push(("left", "left", budget.left_rho));
     parts.retain(|&(.., rho)| rho > 0.0);
     let bar =
@@ -118,7 +118,7 @@ pub(super) fn horizons(budget: &BudgetUse) -> Option<Html> {
     }
     let caption = Html::of(
         "<table><caption>The bound for one person over time, if every month is spent to its cap\
-         </caption><thead><tr><th scope=col>Months in a row<th scope=col class=n>ρ\
+         </caption><thead><tr><th scope=col>Consecutive months<th scope=col class=n>ρ\
          <th scope=col class=n>ε<th scope=col class=n>at δ<tbody>",
     );
     let rows = caption.each(&budget.epsilon_by_horizon, |table, it| {
@@ -134,7 +134,7 @@ pub(super) fn horizons(budget: &BudgetUse) -> Option<Html> {
 
 /// Why a table that was paid for shows nothing.
 const LEFT_OUT: &str = ": fewer than half of its groups had enough people, and the others could have been worked out from other \
-                        tables. A policy without this table has more for the rest";
+                        tables. Removing this table from the policy leaves more budget for the others";
 
 /// Share of each code list that is published, as bars.
 pub(super) fn hidden(costs: &[MarginalCost]) -> Html {
@@ -165,10 +165,10 @@ pub(super) fn hidden(costs: &[MarginalCost]) -> Html {
 pub(super) fn truth(rows: &[TruthRow]) -> Html {
     let [cells, covered] = TruthRow::intervals(rows);
     Html::of(
-        "<table><caption>Published figures beside the simulated truth</caption><thead><tr>\
+        "<table><caption>Published figures compared with the simulated truth</caption><thead><tr>\
          <th scope=col>Table<th scope=col class=n>Cells compared\
          <th scope=col class=n>Median relative error\
-         <th scope=col class=n>95% intervals that hold the truth\
+         <th scope=col class=n>95% intervals that contain the true value\
          <th scope=col class=n>Fewest true people in a published cell<tbody>",
     )
     .each(rows, |table, it| {

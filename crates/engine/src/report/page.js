@@ -8,7 +8,7 @@ const group = value => Math.round(value).toLocaleString("en-GB");
 const interval = it => `${group(it[1])} to ${group(it[2])}`;
 const hourText = hour => `${String(hour).padStart(2, "0")}:00 to ${String(hour + 1).padStart(2, "0")}:00`;
 const floor = data.headline?.floor ?? 50;
-const whyHidden = `Fewer than ${floor} people, or noise put it under the threshold, or it would have given away such a group. Which of these is not known.`;
+const whyHidden = `Fewer than ${floor} people, or noise put it under the threshold, or it would have revealed such a group. Which of these is not known.`;
 // People present, by measure: on an average day, and on at least one day.
 const present = Object.fromEntries((data.presence ?? []).map(it => [it.is_average ? "presence" : "seen", it]));
 const dayTypes = data.presence?.[0]?.day_types ?? [];

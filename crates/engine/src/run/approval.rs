@@ -181,7 +181,7 @@ pub fn check_open(history: &History, partner: &str) -> Result<()> {
     let mut frozen = history.decisions().frozen();
     if frozen.any(|it| it.of == EVERYTHING || it.of == own) {
         let what = "the operator has stopped answers and releases for now";
-        let remedy = "ask the operator; `quorate thaw` by two officers lets them go on";
+        let remedy = "ask the operator; `quorate thaw` by two officers resumes them";
         return Err(Error::policy(Code::P14, what).remedy(remedy));
     }
     Ok(())

@@ -67,7 +67,7 @@ pub(super) fn check(
         cost(own).delta
     );
     Err(Error::policy(Code::P15, what)
-        .allowed(format!("rho {} and delta {}, which the calendar leaves", free.rho, free.delta))
+        .allowed(format!("rho {} and delta {}, which is what the calendar leaves free", free.rho, free.delta))
         .remedy("`quorate policy calendar` shows its months; nothing was charged"))
 }
 

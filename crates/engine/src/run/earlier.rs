@@ -87,7 +87,7 @@ impl<'run> Earlier<'run> {
                 ),
             )
             .remedy(
-                "`quorate ledger verify` tells whether the ledger is whole; nothing was charged",
+                "`quorate ledger verify` checks whether the ledger is intact; nothing was charged",
             )
         });
         self.read(&named?.2).map(Some)

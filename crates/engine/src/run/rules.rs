@@ -45,8 +45,8 @@ pub(super) fn due(run: &Run<'_>, history: &History) -> Result<Option<Rules>> {
         (true, missing) => {
             let officers = if missing == 1 { "an officer has" } else { "two officers have" };
             let what =
-                format!("the policy allows more than the one before, and {officers} to approve it");
-            Err(Error::policy(Code::P12, what).allowed("the limits of the policy before").remedy(
+                format!("the policy allows more than the previous one, and {officers} to approve it");
+            Err(Error::policy(Code::P12, what).allowed("the limits of the previous policy").remedy(
                 "`quorate policy diff` shows the difference, `quorate policy approve --by NAME --reason TEXT` \
                  approves it; nothing was charged",
             ))

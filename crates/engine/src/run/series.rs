@@ -67,7 +67,7 @@ fn in_words(plan: &PrivatePlan, list: Dimension, before: &Publication) -> String
     let now: BTreeSet<&str> = plan.codes.list(list).labels().iter().map(String::as_str).collect();
     let (went, came) = (before.difference(&now).count(), now.difference(&before).count());
     match (went, came) {
-        (0, 0) => format!("{list}: the same values with other parts"),
+        (0, 0) => format!("{list}: the same values, but with different contents"),
         _ => format!("{list}: {went} values removed, {came} added"),
     }
 }

@@ -262,7 +262,7 @@ impl Manifest {
         if let Some(own) = manifest.digest.take()
             && digest(&text.replacen(&own, UNSAID, 1)) != own
         {
-            return Err(damaged(&path, "the manifest is not as it was written"));
+            return Err(damaged(&path, "the manifest has changed since it was written"));
         }
         if manifest.format == FORMAT {
             return Ok(manifest);

@@ -121,7 +121,7 @@ pub fn row_count(path: &Path) -> Result<u64> {
     let metadata = ArrowReaderMetadata::load(&file, ArrowReaderOptions::new());
     let metadata = metadata.map_err(|cause| damaged(path, &cause.to_string()))?;
     u64::try_from(metadata.metadata().file_metadata().num_rows())
-        .map_err(|_| damaged(path, "a table of less than no rows"))
+        .map_err(|_| damaged(path, "a table has a negative row count"))
 }
 
 /// The columns of the table at `path`.
@@ -145,7 +145,7 @@ pub fn column<'batch, T: 'static>(
     path: &Path,
 ) -> Result<&'batch T> {
     let column = batch.columns().get(number).and_then(|it| it.as_any().downcast_ref::<T>());
-    column.ok_or_else(|| damaged(path, "a table has other columns than it was written with"))
+    column.ok_or_else(|| damaged(path, "a table's columns differ from those it was written with"))
 }
 
 /// The persons of a one-column table.

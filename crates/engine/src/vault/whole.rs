@@ -32,7 +32,7 @@ pub fn check(path: &Path, stored: &Stored) -> Result<()> {
     let mut hasher = blake3::Hasher::new();
     hasher.update_reader(&mut file).map_err(failed)?;
     if hasher.finalize().to_hex().as_str() != stored.hash {
-        return Err(damaged(path, "a file is not what was stored"));
+        return Err(damaged(path, "a file differs from what was stored"));
     }
     WHOLE.lock().unwrap_or_else(PoisonError::into_inner).insert(known);
     Ok(())

@@ -23,7 +23,7 @@ pub enum Agreement {
         #[command(flatten)]
         deciding: Deciding,
     },
-    /// Whether each file of `agreements/` can be read and has not expired, and its places and products are there.
+    /// Check that each file in `agreements/` is readable, has not expired, and names places and products that exist.
     Check,
 }
 

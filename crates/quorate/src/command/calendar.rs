@@ -124,6 +124,6 @@ pub fn show(policy: &Policy, output: &Output) -> Result<()> {
         if let Some(Budget { rho, delta }) = policy.caps_year {
             let _ = writeln!(text, "Any twelve consecutive months are limited to rho {rho} and delta {delta}.");
         }
-        text + "\nOthers, in their own units; a day is not a month:\n  " + &OTHERS.join("\n  ")
+        text + "\nFor comparison (note that units and periods differ):\n  " + &OTHERS.join("\n  ")
     })
 }

@@ -20,7 +20,7 @@ use crate::output::Output;
 /// What to check.
 #[derive(Subcommand)]
 pub enum Check {
-    /// Whether this instance does what the law asks, as far as a program can tell (docs/law.md).
+    /// Check this instance against legal requirements, as far as a program can (docs/law.md).
     Law,
 }
 

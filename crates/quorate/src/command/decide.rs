@@ -21,10 +21,10 @@ use crate::output::Output;
 /// The officer who decides, and why.
 #[derive(Args)]
 pub struct Deciding {
-    /// The officer; the password is asked for, or is the first line of standard input.
+    /// The officer; the password is prompted for, or read from the first line of standard input.
     #[arg(long, value_name = "NAME")]
     by: String,
-    /// Why: the ledger keeps it, and auditors read it. Name no people.
+    /// The reason; it is recorded in the ledger, where auditors read it. Do not name people.
     #[arg(long, value_name = "TEXT")]
     reason: String,
 }
@@ -37,7 +37,7 @@ pub struct Propose {
     /// The period, e.g. 2026-10.
     #[arg(long)]
     period: String,
-    /// Measure anew, though a release of the same days stands.
+    /// Measure again, even if a release for the same days exists.
     #[arg(long)]
     correct: bool,
 }
@@ -54,10 +54,10 @@ pub struct Named {
 /// What to stop.
 #[derive(Args)]
 pub struct Freeze {
-    /// Stop what this partner reads and asks; everything that leaves when absent.
+    /// Stop only this partner's reads and questions; by default, all answers and releases are stopped.
     #[arg(long, value_name = "PARTNER")]
     partner: Option<String>,
-    /// Why: the ledger keeps it, and auditors read it. Name no people.
+    /// The reason; it is recorded in the ledger, where auditors read it. Do not name people.
     #[arg(long, value_name = "TEXT")]
     reason: String,
 }
@@ -65,7 +65,7 @@ pub struct Freeze {
 /// What is to go on.
 #[derive(Args)]
 pub struct Thaw {
-    /// The partner that was stopped; everything when absent.
+    /// The partner that was frozen; omit it to lift a general freeze.
     #[arg(long, value_name = "PARTNER")]
     partner: Option<String>,
     #[command(flatten)]
@@ -141,7 +141,7 @@ impl Freeze {
         let frozen = |run: &Run<'_>| run.freeze(self.partner.as_deref(), &self.reason);
         let of = with_run(&instance, &Policy::read(&instance)?, frozen)?.of;
         output.result(&json!({ "frozen": of }), || {
-            format!("{of}: stopped; `quorate thaw` by two officers lets it go on")
+            format!("{of}: stopped; `quorate thaw` by two officers resumes it")
         })
     }
 }

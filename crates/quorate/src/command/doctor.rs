@@ -17,7 +17,7 @@ use machine::Machine;
 /// How to look.
 #[derive(Args)]
 pub struct Doctor {
-    /// Take other users' rights to the folder and the keys.
+    /// Remove other users' permissions from the folder and the keys.
     #[arg(long)]
     mend: bool,
 }

@@ -20,10 +20,10 @@ pub struct Fit {
     /// Write the prices into the policy.
     #[arg(long)]
     write: bool,
-    /// Accept the nearest plan if the wishes cannot all be met.
+    /// Accept the nearest plan if the targets cannot all be met.
     #[arg(long)]
     nearest: bool,
-    /// The period whose earlier releases tell how much will be published; the present month when absent.
+    /// The period for which earlier releases are used to estimate how much will be published; by default, the current month.
     #[arg(long)]
     period: Option<String>,
 }
@@ -57,9 +57,9 @@ impl Fit {
         if is_accepted {
             return Ok(());
         }
-        Err(Error::policy(Code::P02, format!("the caps cannot pay for these wishes together: {}", missed.join(", ")))
+        Err(Error::policy(Code::P02, format!("the caps cannot pay for these targets together: {}", missed.join(", ")))
             .at(self.wants.display())
-            .remedy("the table shows the nearest plan, and --nearest accepts it; or wish for less accuracy in other tables. Nothing was written"))
+            .remedy("the table shows the nearest plan, and --nearest accepts it; or ask for less accuracy in other tables. Nothing was written"))
     }
 }
 

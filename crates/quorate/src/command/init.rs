@@ -17,7 +17,7 @@ use crate::output::Output;
 pub struct Init {
     /// The folder.
     dir: PathBuf,
-    /// How much each person may pay in a month.
+    /// The monthly privacy budget of each person.
     #[arg(long, value_enum, default_value_t = Preset::Strict)]
     preset: Preset,
 }
@@ -61,9 +61,8 @@ impl Init {
         let policy = Policy::read(&instance)?;
         output.result(&json!({ "dir": instance.root, "keys": instance.config.keys_dir }), || {
             format!(
-                "made {}\n  policy/   what may be released: the protection officer's\n  \
-                 mapping/  which files and columns hold what: the engineer's\n\
-                 keys are kept apart, in {}\n{}\nnext: quorate --config {} ingest SOURCE",
+                "made {}\n  policy/   what may be released (for the data protection officer)\n  \
+                 mapping/  what the source files and columns contain (for the engineer)\nkeys are kept separately, in {}\n{}\nnext: quorate --config {} ingest SOURCE",
                 instance.root.display(),
                 instance.config.keys_dir.display(),
                 buys(&policy),

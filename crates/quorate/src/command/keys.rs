@@ -16,25 +16,25 @@ use crate::output::Output;
 /// What to do with pseudonym keys.
 #[derive(Subcommand)]
 pub enum Keys {
-    /// The keys of all periods, and until when late rows are taken.
+    /// List the keys of all periods, and until when late rows are accepted.
     List,
-    /// Make the key of the present month; destroy those that no late row needs any more.
+    /// Create the key for the current month, and destroy keys that are no longer needed for late rows.
     Rotate {
-        /// The clock is right, although no month near it was loaded.
+        /// Confirm that the clock is right, although it is far ahead of the newest loaded month.
         #[arg(long)]
         clock_is_right: bool,
     },
-    /// Destroy the key of a period: its pseudonyms lead to nobody any more. There is no way back.
+    /// Destroy the key of a period: its pseudonyms can no longer be linked to anybody. This cannot be undone.
     Destroy {
         /// The period, e.g. 2026-10.
         period: String,
-        /// Destroy it although late rows may come; they will be lost.
+        /// Destroy it although late rows may still arrive; they will be lost.
         #[arg(long)]
         early: bool,
-        /// Really destroy it.
+        /// Confirm that the key is to be destroyed.
         #[arg(long)]
         yes: bool,
-        /// The clock is right, although no month near it was loaded.
+        /// Confirm that the clock is right, although it is far ahead of the newest loaded month.
         #[arg(long)]
         clock_is_right: bool,
     },

@@ -14,20 +14,20 @@ use crate::output::Output;
 /// What to do in the laboratory.
 #[derive(Subcommand)]
 pub enum Lab {
-    /// Play published attacks against generated people, and say what theory lets anybody reach.
+    /// Run published attacks against generated people, and compare their success with the theoretical limit.
     Run(Run),
 }
 
 /// What to play.
 #[derive(Args)]
 pub struct Run {
-    /// This attack alone; may be given more than once.
+    /// Run only this attack; may be given more than once.
     #[arg(long, value_name = "NAME", value_parser = PossibleValuesParser::new(ALL.iter().map(|it| it.name)))]
     attack: Vec<String>,
     /// The same seed gives the same people; the noise is new every time.
     #[arg(long, default_value_t = 1, value_name = "S")]
     seed: u64,
-    /// Fewer rounds: a minute in place of several.
+    /// Fewer rounds: takes one minute instead of several.
     #[arg(long)]
     quick: bool,
     /// Attack what was released in a folder of `quorate demo` instead.
@@ -67,10 +67,10 @@ impl Run {
             (0, 0) => Ok(()),
             (0, _) => Err(Error::check(
                 Code::F25,
-                "an attack does not do what it is for: its game says nothing",
+                "an attack does not work as intended, so its result is meaningless",
             )),
-            _ => Err(Error::check(Code::F24, "an attack reached more than theory allows")
-                .remedy("play it again with another --seed: once in 1,000 it is chance")),
+            _ => Err(Error::check(Code::F24, "an attack was more successful than theory allows")
+                .remedy("run it again with another --seed: this happens by chance once in 1,000 runs")),
         }
     }
 }

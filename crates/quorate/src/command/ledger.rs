@@ -23,24 +23,24 @@ use crate::output::Output;
 /// What to do with the ledger.
 #[derive(Subcommand)]
 pub enum Ledger {
-    /// Every charge and what became of it.
+    /// List every charge and its outcome.
     List,
-    /// One charge in full.
+    /// Show one charge in full.
     Show {
         /// The charge, e.g. c000000.
         id: String,
     },
     /// Check every byte against the chain, the anchor and the signed checkpoint.
     Verify,
-    /// The public key that checkpoints are signed with, to hand to auditors.
+    /// Print the public key that verifies checkpoints, to give to auditors.
     Key,
-    /// Prove to others that a charge is in the ledger, or that it only grew since a checkpoint.
+    /// Prove to others that a charge is in the ledger, or that the ledger has only been appended to since a checkpoint.
     Prove(Prove),
-    /// What each period has spent and has left.
+    /// Show the budget spent and left in each period.
     Budget,
-    /// Go on from a restored, older copy of the ledger: what was charged since it was made stays charged.
+    /// Continue from a restored, older copy of the ledger; charges made since that copy still count.
     Resume(Resume),
-    /// Give up a release whose folder is lost for good, so that the same may be asked anew, for a new charge.
+    /// Mark a release whose folder is permanently lost, so that it can be repeated for a new charge.
     Lost(Lost),
 }
 
@@ -179,7 +179,7 @@ fn prove(instance: &Instance, asked: &Prove, output: &Output) -> Result<()> {
                 format!("the checkpoint covers {then} entries, the ledger {now}"),
             )
             .at(path.display())
-            .allowed("a checkpoint of 1 entry or more that this ledger has passed")
+            .allowed("an earlier checkpoint of this ledger, with at least 1 entry")
         })?
     } else {
         let id = asked.charge.as_deref().unwrap_or_default();
@@ -255,7 +255,7 @@ fn budget(instance: &Instance, output: &Output) -> Result<()> {
                 let own = own.collect::<Vec<_>>().join(", ");
                 let _ = writeln!(
                     text,
-                    "  that is the most that anybody spent; rho by area of the home: {own}"
+                    "  that is the most that anybody spent; rho by home area: {own}"
                 );
             }
             let _ = writeln!(

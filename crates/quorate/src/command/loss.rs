@@ -14,10 +14,10 @@ use crate::output::Output;
 /// Why a restored ledger is gone on from.
 #[derive(Args)]
 pub struct Resume {
-    /// Why: the ledger keeps it, and auditors read it.
+    /// The reason; it is recorded in the ledger, where auditors read it.
     #[arg(long, value_name = "TEXT")]
     reason: String,
-    /// Count everything of every month up to now as paid: needed where the folder of keys is lost, or was restored too.
+    /// Count the whole budget of every month up to now as spent; needed if the folder of keys is lost, or was restored too.
     #[arg(long)]
     count_all: bool,
 }
@@ -27,7 +27,7 @@ pub struct Resume {
 pub struct Lost {
     /// The release or answer, as `quorate ledger list` shows it.
     id: String,
-    /// Why: the ledger keeps it, and auditors read it.
+    /// The reason; it is recorded in the ledger, where auditors read it.
     #[arg(long, value_name = "TEXT")]
     reason: String,
 }

@@ -41,8 +41,7 @@ impl PlanArguments {
             let _ = write!(
                 text,
                 "Half-width of the 95 % interval in people, and the expected share of published cells if known. rho \
-                 {free} of {period} is left besides the reserve; a table at 2 x needs its rho once more, at 4 x \
-                 three times"
+                 {free} of {period} is left besides the reserve; a table at 2 x costs its current rho once more, and at 4 x three times more"
             );
             text
         })

@@ -23,9 +23,9 @@ use crate::output::Output;
 /// Which plan.
 #[derive(Args)]
 pub struct PlanArguments {
-    /// The product; all of the policy when absent.
+    /// The product; by default, all products of the policy.
     pub product: Option<String>,
-    /// The period, e.g. 2026-10; the present month when absent.
+    /// The period, e.g. 2026-10; by default, the current month.
     #[arg(long)]
     pub period: Option<String>,
 }
@@ -132,7 +132,7 @@ impl PlanArguments {
                 if fits { "it fits" } else { "it exceeds the budget, and would be refused" };
             let _ = writeln!(
                 text,
-                "Total rho {}, delta {}; left of {period} for releases rho {}, delta {}, beside the reserve of rho {} for \
+                "Total rho {}, delta {}; left of {period} for releases rho {}, delta {}, excluding the reserve of rho {} for \
                  questions: {verdict}",
                 sum.rho, sum.delta, left.rho, left.delta, policy.reserve.rho
             );
@@ -186,7 +186,7 @@ fn empty(lines: &[Line], policy: &Policy) -> Option<String> {
     let least = lines.iter().filter_map(Line::threshold).min()?;
     (u64::from(people) < least).then(|| {
         format!(
-            "a release is likely to be empty: groups are shown from about {least} people on, and you serve {people} (`people` \
+            "a release is likely to be empty: groups are shown only if they have about {least} people or more, and you serve {people} (`people` \
              in policy.toml)"
         )
     })

@@ -19,19 +19,19 @@ use crate::output::Output;
 /// What to do with the policy.
 #[derive(Subcommand)]
 pub enum Policy {
-    /// Whether the policy holds together and every month fits its caps.
+    /// Check that the policy is consistent and that every month stays within its caps.
     Check,
-    /// What the policy means, in plain words and figures.
+    /// Explain the policy in plain words and figures.
     Explain,
-    /// What differs from the policy that the ledger has, and who has to approve that.
+    /// Show the changes from the policy recorded in the ledger, and who has to approve them.
     Diff,
-    /// Approve the policy as it is written now: an officer, where it allows more than the one before.
+    /// Approve the current policy, as an officer; needed if it allows more than the previous one.
     Approve(Deciding),
-    /// How sure each table would be, and how much of it would show, at a quarter to four times its price.
+    /// Show how accurate each table would be, and how much of it would be published, at a quarter to four times its price.
     Menu(PlanArguments),
-    /// The products of each month, and what one, twelve and twenty-four months cost a person.
+    /// Show the products of each month, and what one, twelve and twenty-four months cost a person.
     Calendar,
-    /// The prices that give tables the accuracy, or the share of published cells, that you want.
+    /// Find the prices that give tables the accuracy, or the share of published cells, that you want.
     Fit(Fit),
 }
 
@@ -57,7 +57,7 @@ impl Policy {
             Self::Fit(of) => of.run(&instance, &policy, output),
             Self::Check => output.result(&value, || {
                 format!(
-                    "the policy is valid: the dearest month, of {} products, costs rho {} of {} and delta {} of {}; {} is \
+                    "the policy is valid: the most expensive month, with {} products, costs rho {} of {} and delta {} of {}; {} is \
                      reserved for questions",
                     policy.due(dearest).count(),
                     cost.rho,
@@ -92,7 +92,7 @@ fn diff(instance: &Instance, policy: &policy::Policy, output: &Output) -> Result
     let value = json!({ "before": before, "now": policy.hash, "changes": changes, "approvals_missing": missing });
     output.result(&value, || match (before, changes.is_empty()) {
         (None, _) => "no policy was recorded yet: the first charge records this one".to_owned(),
-        (Some(_), true) => "the policy is as the ledger has it".to_owned(),
+        (Some(_), true) => "the policy matches the one recorded in the ledger".to_owned(),
         (Some(_), false) => {
             let approvals = match missing {
                 0 => "no approval is missing: the next charge records it",

@@ -13,10 +13,10 @@ use crate::output::Output;
 /// How to purge.
 #[derive(Args)]
 pub struct Purge {
-    /// Tell what would be removed, and remove nothing.
+    /// Show what would be removed, without removing anything.
     #[arg(long)]
     dry_run: bool,
-    /// The clock is right, although no month near it was loaded.
+    /// Confirm that the clock is right, although it is far ahead of the newest loaded month.
     #[arg(long)]
     clock_is_right: bool,
 }

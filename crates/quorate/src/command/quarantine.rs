@@ -16,19 +16,19 @@ use crate::progress::Bar;
 /// What to do with rows that wait.
 #[derive(Subcommand)]
 pub enum Quarantine {
-    /// Which rows of which batches wait, and why.
+    /// List the quarantined rows of each batch, with reasons.
     List,
-    /// Read rows of a batch again, in the files as they were loaded.
+    /// Read the quarantined rows of a batch again, from the same unchanged files.
     Replay {
         /// The batch, as `list` names it.
         batch: String,
         /// Folders of raw files, single files, or s3://bucket/prefix.
         #[arg(required = true)]
         sources: Vec<PathBuf>,
-        /// The period to load into: that of the batch when absent, whose days are then sealed anew; or the next one.
+        /// The period to load into: the batch's own (the default), whose days are then sealed again, or the next one.
         #[arg(long, value_name = "MONTH")]
         period: Option<String>,
-        /// Say what would become of them, and store nothing.
+        /// Show what would happen to the rows, without storing anything.
         #[arg(long)]
         plan: bool,
     },

@@ -22,29 +22,29 @@ use crate::prompt;
 pub struct Query {
     /// The question; without one a prompt is opened.
     sql: Option<String>,
-    /// For a partner, as its analyst: the agreement holds, and the ledger notes the partner with the charge. Without it
+    /// Ask as an analyst of this partner: its agreement applies, and the ledger records it with the charge. By default,
     /// the operator asks for itself.
     #[arg(long = "as", value_name = "PARTNER")]
     partner: Option<String>,
-    /// What the partner asks for: one of the purposes of its agreement.
+    /// The purpose of the question: one of those in the partner's agreement.
     #[arg(long, value_name = "PURPOSE", default_value = "", requires = "partner")]
     purpose: String,
-    /// The month of questions that name no day, e.g. 2026-10; the newest when absent.
+    /// The month for questions that name no day, e.g. 2026-10; by default, the newest.
     #[arg(long, value_name = "PERIOD")]
     period: Option<String>,
-    /// Say what would be measured and charged, and ask nothing.
+    /// Show what would be measured and charged, without running the question.
     #[arg(long)]
     dry_run: bool,
     /// Print the answer as CSV.
     #[arg(long, conflicts_with = "dry_run")]
     csv: bool,
-    /// Measure anew, as a new charge, though an answer of the same days stands.
+    /// Measure again, as a new charge, even if an answer for the same days exists.
     #[arg(long)]
     fresh: bool,
-    /// How sure numbers are to be: half of their 95 % interval, in people, e.g. 200 or '2% of 10000'. Less sure ones cost less.
+    /// The required accuracy: half the width of the 95 % interval, in people, e.g. 200 or '2% of 10000'. Lower accuracy costs less.
     #[arg(long, value_name = "PEOPLE")]
     within: Option<Within>,
-    /// Read released tables alone: nothing can be charged.
+    /// Read only released tables: nothing can be charged.
     #[arg(long)]
     released: bool,
 }

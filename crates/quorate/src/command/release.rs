@@ -28,18 +28,18 @@ use crate::progress::Bar;
 /// What to do about releases.
 #[derive(Subcommand)]
 pub enum Release {
-    /// The products of the policy, and what was published of each.
+    /// List the products of the policy and their published releases.
     List,
-    /// What a period would measure and cost, and how much of it would show.
+    /// Show what a period's releases would measure and cost, and how much would be published.
     Plan(PlanArguments),
-    /// Note a plan for officers to approve; nobody is counted.
+    /// Record a plan for officers to approve; nobody is counted.
     Propose(Propose),
     /// Approve a proposal, or what was released, as an officer.
     Approve(Named),
-    /// Count, charge, draw and publish.
+    /// Count, charge the budget, add noise and publish.
     #[command(override_usage = "quorate release run [OPTIONS] --period <PERIOD> <PRODUCT|--all>")]
     Run(RunArguments),
-    /// Take a published release back, as an officer: its files are removed, its charge stays.
+    /// Withdraw a published release, as an officer: its files are removed, its charge stays.
     Withdraw(Named),
     /// Write a published release as XLSX, GeoPackage, GeoParquet, SDMX-CSV, JSON-stat, a data package, and
     /// entries for catalogues.
@@ -51,7 +51,7 @@ pub enum Release {
 pub struct ExportArguments {
     /// The release, as `quorate release list` shows it.
     id: String,
-    /// The folder to write; must not be there yet.
+    /// The folder to write; it must not exist yet.
     #[arg(long, value_name = "DIR")]
     to: PathBuf,
     /// The licence under which the files may be used.
@@ -82,7 +82,7 @@ pub struct RunArguments {
     /// The period, e.g. 2026-10.
     #[arg(long)]
     period: String,
-    /// Measure anew, as a new charge, though a release of the same days stands.
+    /// Measure again, as a new charge, even if a release for the same days exists.
     #[arg(long)]
     correct: bool,
 }
@@ -256,7 +256,7 @@ pub fn run(
             let manifest = &outcome.publication.manifest;
             if let Some(earlier) = of_other_days(instance, manifest)? {
                 Output::note(&format!(
-                    "{earlier} is of other days of the month; this release is a new measurement, and was charged"
+                    "{earlier} covers different days of the month; this release is a new measurement, and was charged"
                 ));
             }
             let id = &manifest.id;

@@ -27,26 +27,26 @@ use crate::{certificate, stops};
 /// Answer statements over the network, until Ctrl-C.
 #[derive(Args)]
 pub struct Serve {
-    /// Where the PostgreSQL protocol is answered, or `off`.
+    /// Address to listen on for the PostgreSQL protocol, or `off`.
     #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1:5432", value_parser = place)]
     postgres: Place,
-    /// Where Arrow Flight SQL is answered, or `off`.
+    /// Address to listen on for Arrow Flight SQL, or `off`.
     #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1:50051", value_parser = place)]
     flight: Place,
-    /// Where HTTP is answered, or `off`.
+    /// Address to listen on for HTTP, or `off`.
     #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1:8080", value_parser = place)]
     http: Place,
-    /// Where the programs of a PostgreSQL are, which answers what is asked of released tables over its protocol, or `off`;
-    /// looked for on the path and where Debian has them.
+    /// Folder of the PostgreSQL programs that run queries on released tables over the PostgreSQL protocol, or `off`;
+    /// by default, PATH and Debian's standard folders are searched.
     #[arg(long, value_name = "FOLDER")]
     postgres_programs: Option<PathBuf>,
-    /// The certificate, PEM; needed off loopback.
+    /// The certificate, PEM; required for addresses other than loopback.
     #[arg(long, value_name = "FILE", requires = "tls_key")]
     tls_cert: Option<PathBuf>,
     /// The key of the certificate, PEM: ECDSA P-256 or RSA.
     #[arg(long, value_name = "FILE", requires = "tls_cert")]
     tls_key: Option<PathBuf>,
-    /// Log each statement by what became of it, and each start and stop, as JSON lines on standard error.
+    /// Log the outcome of each statement, and each start and stop, as JSON lines on standard error.
     #[arg(long)]
     log: bool,
 }
@@ -200,7 +200,7 @@ fn workers() -> Result<Launch> {
     let own = Path::new("/proc/self/exe");
     let program = if own.exists() { Ok(own.to_owned()) } else { std::env::current_exe() };
     let program =
-        program.map_err(|cause| Error::fault(Code::F06, format!("which program am I: {cause}")))?;
+        program.map_err(|cause| Error::fault(Code::F06, format!("cannot find the path of this program: {cause}")))?;
     Ok(Launch { program, arguments: vec!["worker".to_owned()] })
 }
 

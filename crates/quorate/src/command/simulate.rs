@@ -18,19 +18,19 @@ pub struct Simulate {
     /// Where to write `raw` and `truth`.
     #[arg(long, value_name = "DIR")]
     dir: PathBuf,
-    /// SIMs in the customer record.
+    /// Number of SIMs in the customer file.
     #[arg(long, default_value_t = 400_000, value_name = "N")]
     subscribers: u32,
-    /// Local days.
+    /// Number of days, in local time.
     #[arg(long, default_value_t = 7, value_name = "D")]
     days: u16,
-    /// Mean calls, texts and data sessions of a SIM and day [default: 12].
+    /// Mean calls, texts and data sessions per SIM and day [default: 12].
     #[arg(long, value_name = "N")]
     events: Option<u8>,
-    /// Mean web pages of a SIM and day [default: 8].
+    /// Mean web pages per SIM and day [default: 8].
     #[arg(long, value_name = "N")]
     pages: Option<u8>,
-    /// The first day; all lie in its month. Another month of the same seed has the same people.
+    /// The first day; all days must be in the same month. Another month with the same seed has the same people.
     #[arg(long, default_value = "2026-10-01", value_name = "DATE")]
     first_day: Date,
     /// The same seed gives the same world.

@@ -16,13 +16,13 @@ use crate::output::Output;
 /// command line, history or log.
 #[derive(Subcommand)]
 pub enum Subject {
-    /// Leave them out of everything from now on, in every period.
+    /// Exclude a subscriber from everything from now on, in every period.
     Object,
-    /// The same, for people whose rows are to be removed: `quorate purge` does it.
+    /// Exclude a subscriber, and mark their rows for removal by `quorate purge`.
     Erase,
-    /// Print everything that is stored about them.
+    /// Print everything that is stored about a subscriber.
     Export,
-    /// Tell how they stand, period by period.
+    /// Show a subscriber's status in each period.
     Status,
 }
 

@@ -16,23 +16,23 @@ use crate::output::Output;
 /// What to do with tokens.
 #[derive(Subcommand)]
 pub enum Token {
-    /// All tokens; none of them can be read again.
+    /// List all tokens; their secrets cannot be shown again.
     List,
-    /// Make one; it is told once.
+    /// Create a token; it is shown only once.
     Add {
-        /// Whose.
+        /// The user that it belongs to.
         user: String,
         /// What it is for.
         #[arg(long, default_value = "a program")]
         label: String,
-        /// Let it ask charged questions too.
+        /// Also allow charged questions with this token.
         #[arg(long)]
         questions: bool,
-        /// For how many days; 366 at most.
+        /// Number of days for which it is valid; 366 at most.
         #[arg(long, default_value_t = 90)]
         days: i32,
     },
-    /// Let nobody in with it any more.
+    /// Revoke a token, so that nobody can log in with it.
     Revoke {
         /// Its name in the list.
         id: String,

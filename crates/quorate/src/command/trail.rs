@@ -14,10 +14,10 @@ use crate::output::Output;
 /// What to show of the trail.
 #[derive(Args)]
 pub struct Trail {
-    /// Of how many days.
+    /// Number of days to show.
     #[arg(long, default_value_t = 31)]
     days: u16,
-    /// Only what is about this user.
+    /// Show only entries about this user.
     #[arg(long)]
     user: Option<String>,
 }

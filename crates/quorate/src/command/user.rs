@@ -19,7 +19,7 @@ use crate::output::Output;
 pub struct User {
     #[command(subcommand)]
     act: Act,
-    /// The officer who agrees to a change of officers; the password is asked for, or is the first line of standard input.
+    /// The officer who approves a change of officers; the password is prompted for, or read from the first line of standard input.
     #[arg(long, global = true, value_name = "OFFICER")]
     by: Option<String>,
 }
@@ -27,38 +27,38 @@ pub struct User {
 /// What to do.
 #[derive(Subcommand)]
 enum Act {
-    /// All users.
+    /// List all users.
     List,
-    /// Add one; a password is made and told once, or read from standard input with --password-stdin.
+    /// Add a user; a password is generated and shown once, or read from standard input with --password-stdin.
     Add {
         /// The name to log in with.
         name: String,
         /// engineer, officer, analyst or buyer.
         #[arg(long)]
         role: String,
-        /// The partner whose agreement holds; for analysts and buyers.
+        /// The partner whose agreement applies; for analysts and buyers.
         #[arg(long)]
         partner: Option<String>,
         /// Read the password from standard input.
         #[arg(long)]
         password_stdin: bool,
     },
-    /// Give another password, made and told once, or read from standard input with --password-stdin.
+    /// Set a new password; it is generated and shown once, or read from standard input with --password-stdin.
     Password {
-        /// Whose.
+        /// The user's name.
         name: String,
         /// Read the password from standard input.
         #[arg(long)]
         password_stdin: bool,
     },
-    /// Let somebody in no more, by password or token.
+    /// Disable a user's logins, by password and by token.
     Disable {
-        /// Whom.
+        /// The user's name.
         name: String,
     },
-    /// Let somebody in again.
+    /// Allow a disabled user to log in again.
     Enable {
-        /// Whom.
+        /// The user's name.
         name: String,
     },
 }

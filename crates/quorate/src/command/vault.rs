@@ -14,9 +14,9 @@ use crate::output::Output;
 /// What to do with the vault.
 #[derive(Subcommand)]
 pub enum Vault {
-    /// Days loaded by class, with their rows and hours, and days missing. Nothing of fewer than 50 people.
+    /// Show the loaded days of each class, with rows and hours, and the missing days. Figures about fewer than 50 people are hidden.
     Show {
-        /// One period, e.g. 2026-10; all when absent.
+        /// One period, e.g. 2026-10; by default, all.
         period: Option<String>,
     },
 }
@@ -65,7 +65,7 @@ fn describe_class(class: &ClassDays) -> String {
         let _ = writeln!(text, "  {:<10}  {:>15}  {hours}", day.day, count(day.rows));
     }
     if let Some(rows) = class.waiting {
-        let _ = writeln!(text, "  {} rows wait for their day", thousands(rows));
+        let _ = writeln!(text, "  {} rows are waiting for their day to be loaded", thousands(rows));
     }
     text
 }

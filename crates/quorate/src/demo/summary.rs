@@ -168,8 +168,7 @@ impl Summary {
         let [all, covered] = TruthRow::intervals(&self.distance);
         let _ = writeln!(
             text,
-            "  Of all {} intervals {} hold the truth. 95 in 100 are meant to: of a table with few cells, one\n  \
-             more or less that misses is chance.",
+            "  Of all {} intervals {} contain the true value. The target is 95 in 100; in a table with few cells,\n  one miss more or less is due to chance.",
             thousands(all),
             thousands(covered)
         );

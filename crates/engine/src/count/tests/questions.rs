@@ -325,10 +325,10 @@ fn what_a_view_does_not_have_is_refused_before_a_row_is_read() {
     ranked.families[0].marginals.iter_mut().for_each(|it| it.sums.clear());
     check(ranked, "ranked by minutes");
     let base = || question(View::Subscriber, &[], 1, &[&[]], rows);
-    check(confined(base(), &[(Day, &["2026-10-02"])]), "confined by day");
-    check(confined(base(), &[(Gender, &["W"])]), "`W` is no value of gender");
+    check(confined(base(), &[(Day, &["2026-10-02"])]), "filtered by day");
+    check(confined(base(), &[(Gender, &["W"])]), "`W` is not a value of gender");
     let product = plan(View::Visit, &[Site], 1, &[&[]]);
-    check(confined(product, &[(Hour, &["1"])]), "confined by hour");
+    check(confined(product, &[(Hour, &["1"])]), "filtered by hour");
 }
 
 #[test]

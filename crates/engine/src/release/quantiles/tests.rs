@@ -108,9 +108,9 @@ fn a_plan_whose_bins_cannot_be_drawn_is_refused_before_it_is_charged() {
     assert_eq!(ranked().check(), Ok(()));
     check(&|it| it.rho = privacy::Rho::ZERO, "site");
     check(&|it| it.edges = &[600], "2 to 255 bins");
-    check(&|it| it.edges = &[], "do not ascend");
-    check(&|it| it.edges = &[0, 600], "do not ascend");
-    check(&|it| it.edges = &[1, 10, 10], "do not ascend");
+    check(&|it| it.edges = &[], "not in ascending order");
+    check(&|it| it.edges = &[0, 600], "not in ascending order");
+    check(&|it| it.edges = &[1, 10, 10], "not in ascending order");
 }
 
 #[test]
