@@ -300,9 +300,12 @@ fn check_expiry(expires: Timestamp, now: Timestamp) -> Result<()> {
     if life > SignedDuration::ZERO && life <= SignedDuration::from_hours(24 * DAYS_MAX) {
         return Ok(());
     }
-    Err(AccessError::input(Code::A05, format!("the token would expire at {expires}, and it is now {now}"))
-        .allowed(format!("a time in the future, in at most {DAYS_MAX} days"))
-        .remedy("choose an earlier expiry date, and create a new token before then"))
+    Err(AccessError::input(
+        Code::A05,
+        format!("the token would expire at {expires}, and it is now {now}"),
+    )
+    .allowed(format!("a time in the future, in at most {DAYS_MAX} days"))
+    .remedy("choose an earlier expiry date, and create a new token before then"))
 }
 
 fn check_user(user: &User, scopes: &Scopes) -> Result<()> {

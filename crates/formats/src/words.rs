@@ -47,7 +47,9 @@ pub(crate) fn hidden() -> String {
 
 /// What a missing cell means.
 pub(crate) fn missing() -> String {
-    format!("{MISSING}: missing, because none of its days was loaded. It is not hidden, and not zero.")
+    format!(
+        "{MISSING}: missing, because none of its days was loaded. It is not hidden, and not zero."
+    )
 }
 
 /// What the privacy loss is.

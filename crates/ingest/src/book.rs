@@ -138,7 +138,10 @@ impl Book {
             {
                 return Err(Error::input(Code::I41, what)
                     .at(mapping.path.display())
-                    .allowed(format!("max_bad_share = {} of the postcodes with a different length", mapping.bad_share_max))
+                    .allowed(format!(
+                        "max_bad_share = {} of the postcodes with a different length",
+                        mapping.bad_share_max
+                    ))
                     .remedy(format!("{remedy}; nothing of this batch was loaded")));
             }
             if tally.quarantined_share(mapping.cut.is_some()) <= mapping.bad_share_max {

@@ -405,8 +405,7 @@ impl<'door> Load<'door> {
         let first = |class| files.iter().find(|it| it.mapping.class == class);
         let missing = |code, what: &str, file: &SourceFile, class, out: &Exclusions| {
             let what = format!("{what} for {} yet", self.period);
-            let source =
-                if class == Class::Cells { "cell topology" } else { "customer record" };
+            let source = if class == Class::Cells { "cell topology" } else { "customer record" };
             // A source that is present but loads nobody is not missing: the error says why.
             Err(match self.book.all_out(class, out) {
                 Some(AllOut { why, place }) => {

@@ -479,8 +479,10 @@ fn check_digits_and_cut(keys: &Keys) -> Result<()> {
             .allowed("at most 10, in a mapping of class \"customers\""));
     }
     if !keys.class.is_of_days() && (keys.visitors.is_some() || keys.resolution.is_some()) {
-        return Err(wrong("visitors and resolution apply only to events and web records".to_owned())
-            .allowed("visitors and resolution with class \"events\" or \"web\""));
+        return Err(wrong(
+            "visitors and resolution apply only to events and web records".to_owned(),
+        )
+        .allowed("visitors and resolution with class \"events\" or \"web\""));
     }
     if !keys.class.is_of_days() && keys.cut.is_some() {
         return Err(wrong("cut applies only to events and web records".to_owned())
@@ -552,8 +554,9 @@ const EXACT: SignedDuration = SignedDuration::from_mins(3);
 fn resolution(text: &str) -> Result<SignedDuration> {
     let length = text.parse().ok().filter(|it: &SignedDuration| it.is_positive());
     length.filter(|it| *it <= SignedDuration::from_hours(1)).ok_or_else(|| {
-        wrong(format!("resolution = \"{text}\" cannot be used"))
-            .allowed("the precision to which timestamps are truncated, at most an hour: \"1h\", \"15m\"")
+        wrong(format!("resolution = \"{text}\" cannot be used")).allowed(
+            "the precision to which timestamps are truncated, at most an hour: \"1h\", \"15m\"",
+        )
     })
 }
 

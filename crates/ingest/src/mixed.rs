@@ -168,7 +168,8 @@ pub fn check_clock(file: &SourceFile, tally: &Tally, calendar: &Calendar) -> Res
     if is_right == Some((true, false)) && spelling.zone.is_some() && first >= starts - OVER_MS {
         return Ok(());
     }
-    let clocks = format!("set zone = \"{name}\" in the mapping, because the source uses that time zone");
+    let clocks =
+        format!("set zone = \"{name}\" in the mapping, because the source uses that time zone");
     let cut = "the files are split at midnight of another time zone: set that in the mapping, e.g. cut = \"UTC\"";
     let remedy = match (is_right, quiet) {
         (Some((false, true)), Some((now, then))) => format!(

@@ -69,7 +69,10 @@ fn headline(page: Html, report: &IngestReport) -> Html {
         ("Events that can be placed on the map", quality.placed.map(percent)),
         ("Web records that show a host", quality.visible.map(percent)),
         ("Hosts on the public list", quality.listed.map(percent)),
-        ("Areas excluded entirely", Some(report.areas_left_out.join(" ")).filter(|it| !it.is_empty())),
+        (
+            "Areas excluded entirely",
+            Some(report.areas_left_out.join(" ")).filter(|it| !it.is_empty()),
+        ),
         ("Seconds", Some(format!("{:.1}", report.seconds))),
     ];
     let known: Vec<_> = figures.into_iter().filter_map(|(what, it)| Some((what, it?))).collect();
@@ -80,8 +83,7 @@ fn headline(page: Html, report: &IngestReport) -> Html {
 }
 
 fn rows(page: Html, report: &IngestReport) -> Html {
-    let head =
-        "<th>source<th class=n>read<th class=n>held back earlier<th class=n>kept<th>removed, by reason";
+    let head = "<th>source<th class=n>read<th class=n>held back earlier<th class=n>kept<th>removed, by reason";
     let classes: Vec<(&&str, &RowCount)> = report.rows.iter().collect();
     let caption = "Rows: read + held back earlier = kept + removed";
     let page = open(page, caption, head).each(&classes, |page, (class, rows)| {
@@ -105,7 +107,8 @@ fn rows(page: Html, report: &IngestReport) -> Html {
 
 fn reasons(rows: &RowCount) -> String {
     let dropped = rows.dropped.iter().map(|(why, count)| format!("{why} {count}"));
-    let wrong = rows.quarantined.iter().map(|(why, count)| format!("{why} {count} (in quarantine)"));
+    let wrong =
+        rows.quarantined.iter().map(|(why, count)| format!("{why} {count} (in quarantine)"));
     dropped.chain(wrong).collect::<Vec<_>>().join(", ")
 }
 
@@ -174,36 +177,40 @@ fn coverage(page: Html, report: &IngestReport) -> Html {
         return page;
     }
     let head = "<th>region<th class=n>people<th class=n>adult residents<th class=n>share";
-    close(open(page, "People compared with the census", head).each(&quality.coverage, |page, it| {
-        let marked = it.share.is_none_or(|it| it > 1.0);
-        let page = if marked { page.raw("<tr class=w>") } else { page.raw("<tr>") };
-        page.head(&it.region)
-            .figure(&it.people.to_string())
-            .figure(&it.residents.to_string())
-            .figure(&it.share.map_or_else(|| "-".to_owned(), percent))
-    }))
+    close(open(page, "People compared with the census", head).each(
+        &quality.coverage,
+        |page, it| {
+            let marked = it.share.is_none_or(|it| it > 1.0);
+            let page = if marked { page.raw("<tr class=w>") } else { page.raw("<tr>") };
+            page.head(&it.region)
+                .figure(&it.people.to_string())
+                .figure(&it.residents.to_string())
+                .figure(&it.share.map_or_else(|| "-".to_owned(), percent))
+        },
+    ))
 }
 
 fn files(page: Html, report: &IngestReport) -> Html {
     let head = "<th>file<th>mapping<th>basis, document, notice<th class=n>read<th class=n>kept<th>removed, by \
         reason<th>first invalid rows";
-    let page = open(page, "Files: read = kept + removed", head).each(&report.files, |page, file| {
-        let places = file.examples.iter().map(|(why, it)| {
-            let rows: Vec<String> = it.rows.iter().map(u64::to_string).collect();
-            format!("{why}: {}", rows.join(" "))
+    let page =
+        open(page, "Files: read = kept + removed", head).each(&report.files, |page, file| {
+            let places = file.examples.iter().map(|(why, it)| {
+                let rows: Vec<String> = it.rows.iter().map(u64::to_string).collect();
+                format!("{why}: {}", rows.join(" "))
+            });
+            let Basis { lawful, document, notice } = &file.basis;
+            let basis: Vec<&str> =
+                [lawful, document].into_iter().chain(notice).map(String::as_str).collect();
+            page.raw("<tr>")
+                .head(&file.file)
+                .cell(&file.mapping)
+                .cell(&basis.join(", "))
+                .figure(&file.rows.read.to_string())
+                .figure(&file.rows.kept.to_string())
+                .cell(&reasons(&file.rows))
+                .cell(&places.collect::<Vec<_>>().join("; "))
         });
-        let Basis { lawful, document, notice } = &file.basis;
-        let basis: Vec<&str> =
-            [lawful, document].into_iter().chain(notice).map(String::as_str).collect();
-        page.raw("<tr>")
-            .head(&file.file)
-            .cell(&file.mapping)
-            .cell(&basis.join(", "))
-            .figure(&file.rows.read.to_string())
-            .figure(&file.rows.kept.to_string())
-            .cell(&reasons(&file.rows))
-            .cell(&places.collect::<Vec<_>>().join("; "))
-    });
     let sorted = report.rows.iter().flat_map(|(class, rows)| {
         rows.sorted_out.iter().map(move |(why, count)| (class, format!("{why} {count}")))
     });

@@ -71,7 +71,10 @@ impl Report {
     fn conclusion(&self) -> String {
         let count = |verdict| self.rows(verdict).count();
         let mut text = match count(Verdict::BoundPassed) {
-            0 => format!("Releases tested against a bound: {}. No bound was exceeded.\n", count(Verdict::Holds)),
+            0 => format!(
+                "Releases tested against a bound: {}. No bound was exceeded.\n",
+                count(Verdict::Holds)
+            ),
             passed => format!(
                 "BOUNDS EXCEEDED: {passed}. A protection is broken, or this is a 1 in 1,000 chance result: run again with \
                  another seed.\n"

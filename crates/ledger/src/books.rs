@@ -141,9 +141,13 @@ impl Books {
         match &entry.record {
             Record::Charge(charge) => {
                 if charge.id != self.charge_at(entry.place) {
-                    return Err(format!("charge {} is at the wrong position, {}", charge.id, entry.place));
+                    return Err(format!(
+                        "charge {} is at the wrong position, {}",
+                        charge.id, entry.place
+                    ));
                 }
-                let (cost, caps) = charge.cost().zip(charge.caps()).ok_or("a cost is not a number")?;
+                let (cost, caps) =
+                    charge.cost().zip(charge.caps()).ok_or("a cost is not a number")?;
                 let strata = charge.payers();
                 if strata.as_ref().is_some_and(|it| it.codes.is_empty()) {
                     return Err(format!("nobody pays for charge {}", charge.id));

@@ -93,7 +93,9 @@ pub fn audit(
         let why = restored_after(&verified.entries, kept.size());
         if kept.size() > checkpoint.size() {
             let (now, then) = (checkpoint.size(), kept.size());
-            return Err(lie(format!("it covers {now} entries, but the kept checkpoint covers {then}{why}")));
+            return Err(lie(format!(
+                "it covers {now} entries, but the kept checkpoint covers {then}{why}"
+            )));
         }
         if verified.tree.root(kept.size()) != Some(kept.head.root) {
             let size = kept.size();
@@ -190,7 +192,9 @@ fn check_entries(
         let wrong =
             |what| LedgerError::Lie { path: place.entries.clone(), line: at + 1, byte, what };
         if let Some(most) = seen.map(|it| it.head.size).filter(|most| at > *most) {
-            return Err(wrong(format!("the anchor has seen {most} entries, and at most one more can be genuine")));
+            return Err(wrong(format!(
+                "the anchor has seen {most} entries, and at most one more can be genuine"
+            )));
         }
         let text = &line[..line.len() - 1];
         let (entry, head, json) = entry(text, at, &verified.head).map_err(wrong)?;

@@ -159,7 +159,8 @@ pub fn text(questions: &[Planned], offers: &Offers<'_>) -> Result<String> {
                 "  intervals are wider than this if people are in more cells than expected\n",
             );
         }
-        let paid_by = planned.priced.strata.as_ref().map(|it| format!("; charged only to {}", payers(it)));
+        let paid_by =
+            planned.priced.strata.as_ref().map(|it| format!("; charged only to {}", payers(it)));
         let _ = writeln!(out, "  {}{}", cost(&due)?, paid_by.unwrap_or_default());
         if offers.is_empty() {
             continue;

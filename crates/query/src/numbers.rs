@@ -254,7 +254,9 @@ impl Below {
             && is_any_length(&kinds.1)
             && (is_length(&kinds.0) || is_length(&kinds.1))
         {
-            return not_impl_err!("operations between two intervals: compare dates, or numbers of days");
+            return not_impl_err!(
+                "operations between two intervals: compare dates, or numbers of days"
+            );
         }
         if op.supports_propagation() {
             // A quoted literal takes the type of the other operand.
@@ -644,7 +646,9 @@ static CUT: Function = LazyLock::new(|| places("cut", f64::trunc));
 
 fn places(name: &str, by: fn(f64) -> f64) -> Arc<ScalarUDF> {
     let rounded = move |all: &[ArrayRef]| -> Result<ArrayRef> {
-        let [numbers, places] = all else { return not_impl_err!("expected a number and its decimal places") };
+        let [numbers, places] = all else {
+            return not_impl_err!("expected a number and its decimal places");
+        };
         let both = numbers.as_primitive::<Float64Type>().iter();
         let both = both.zip(places.as_primitive::<Int64Type>());
         let rounded =

@@ -250,7 +250,8 @@ fn rows(sets: &BTreeSet<Vec<Dimension>>, asking: &Asking<'_>) -> Result<Vec<Dime
         .remedy("leave the column out; nothing was charged"));
     }
     if [Dimension::Site, Dimension::Category].iter().all(|it| rows.contains(it)) {
-        let found = "each site has one category, so grouping by both gives the same groups as site alone";
+        let found =
+            "each site has one category, so grouping by both gives the same groups as site alone";
         return Err(grouping::not_registered(found, "site or category", asking.sql).remedy(
             "group by site alone, and take its category from dim_site: JOIN dim_site USING (site) around the question",
         ));

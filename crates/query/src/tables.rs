@@ -42,7 +42,9 @@ impl TableProvider for View {
         _filters: &[Expr],
         _limit: Option<usize>,
     ) -> Result<Arc<dyn ExecutionPlan>> {
-        Err(DataFusionError::Internal("a view of people can only be aggregated, not scanned".to_owned()))
+        Err(DataFusionError::Internal(
+            "a view of people can only be aggregated, not scanned".to_owned(),
+        ))
     }
 }
 

@@ -76,9 +76,9 @@ pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
         let own = releases.iter().filter(|it| it.manifest.product == *twice);
         let ids: Vec<&str> = own.map(|it| it.manifest.id.as_str()).collect();
         let what = format!("two releases of {twice} for one month: {}", ids.join(", "));
-        return Err(Error::new(Code::T11, what)
-            .allowed("one release of each product")
-            .remedy("use the current one: the column `superseded` of released tables marks the others"));
+        return Err(Error::new(Code::T11, what).allowed("one release of each product").remedy(
+            "use the current one: the column `superseded` of released tables marks the others",
+        ));
     }
     if !releases.iter().any(|it| it.manifest.product == crate::RESIDENTS) {
         return Err(Error::new(Code::T04, "none of the releases says where people live")
@@ -101,7 +101,9 @@ impl Release {
             none(format!("not a release folder: {MANIFEST} cannot be read: {cause}"))
         })?;
         if is_twin(&bytes) {
-            return Err(none("this is a twin, not a release: a twin of a twin would be meaningless".to_owned()));
+            return Err(none(
+                "this is a twin, not a release: a twin of a twin would be meaningless".to_owned(),
+            ));
         }
         let manifest: Manifest = serde_json::from_slice(&bytes)
             .map_err(|cause| none(format!("not a release folder: {MANIFEST}: {cause}")))?;

@@ -97,7 +97,9 @@ fn run(arguments: &Arguments) -> Result<String, Failure> {
 
 fn key(said: Option<&str>) -> Result<CheckpointVerifier, Failure> {
     let said = said.ok_or_else(|| {
-        Failure::Unread("--key is missing: pass the key that `quorate ledger key` prints".to_owned())
+        Failure::Unread(
+            "--key is missing: pass the key that `quorate ledger key` prints".to_owned(),
+        )
     })?;
     let said = if Path::new(said).is_file() { text(Path::new(said))? } else { said.to_owned() };
     CheckpointVerifier::parse(&said).map_err(|cause| Failure::Unread(cause.to_string()))

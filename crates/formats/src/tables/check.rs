@@ -105,7 +105,11 @@ fn table(table: &Table) -> Result<()> {
     let combinations = table.keys.iter().map(|it| it.codes.len()).try_fold(1, usize::checked_mul);
     if combinations != Some(table.cells.len()) {
         let what = format!("are {}, not one for each combination of codes", table.cells.len());
-        return Err(Wrong::new("cells", what, "include hidden cells, with the last key varying fastest"));
+        return Err(Wrong::new(
+            "cells",
+            what,
+            "include hidden cells, with the last key varying fastest",
+        ));
     }
     for (at, it) in table.cells.iter().enumerate() {
         cell(&table.measures, it)

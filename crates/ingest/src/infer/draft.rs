@@ -87,7 +87,10 @@ impl Lines {
     fn months(&mut self, column: &Profile) {
         let Some(months) = column.months else { return };
         let names: Vec<String> = months.iter().map(|it| quoted(it)).collect();
-        let key = format!("months = [{}]   # the first letters of the month names in this file", names.join(", "));
+        let key = format!(
+            "months = [{}]   # the first letters of the month names in this file",
+            names.join(", ")
+        );
         if !self.keys.contains(&key) {
             self.keys.push(key);
         }
@@ -352,7 +355,11 @@ impl Draft {
     fn or_objections(&self) -> String {
         let names = self.columns.iter().map(|it| it.name.as_str());
         let others = names.filter(|it| words::may_object(it)).collect::<Vec<_>>().join(", ");
-        if others.is_empty() { others } else { format!("; or whether objections are recorded in {others}") }
+        if others.is_empty() {
+            others
+        } else {
+            format!("; or whether objections are recorded in {others}")
+        }
     }
 
     /// Proposes a column of a list of places with all their levels; returns whether it was such a column.

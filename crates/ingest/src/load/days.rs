@@ -360,8 +360,11 @@ impl Load<'_> {
         let mut doubt = doubtful.iter().filter_map(|it| Some((it, few(&it.0.to_string())?)));
         if let Some(((day, name), rows)) = doubt.next().filter(|_| self.declaration.days.is_none())
         {
-            let rows =
-                if rows == 0 { "none of its rows is".to_owned() } else { format!("{rows} of its rows are") };
+            let rows = if rows == 0 {
+                "none of its rows is".to_owned()
+            } else {
+                format!("{rows} of its rows are")
+            };
             let what = format!("`{name}` has several dates in its name, and {rows} dated {day}");
             let error = Error::input(Code::I52, what)
                 .allowed("names with only the days of their rows, or --days")

@@ -287,9 +287,7 @@ impl Load<'_> {
             let [first, last] =
                 [days.first(), days.last()].map(|it| it.map_or_else(String::new, Date::to_string));
             let range = if first == last { first } else { format!("{first}..{last}") };
-            format!(
-                "reload these days from their files: quorate ingest --replace {range} SOURCE"
-            )
+            format!("reload these days from their files: quorate ingest --replace {range} SOURCE")
         };
         let mut told = Vec::new();
         if !persons.is_empty() {

@@ -278,17 +278,15 @@ impl StoredColumns {
         let csv = &file.mapping.csv;
         if names.first().is_some_and(|it| it.starts_with("sep=")) {
             return error
-                .allowed(
-                    "a first row that names the columns; this one declares the delimiter",
-                )
-                .remedy("set [csv] skip = 1 in the mapping, and set `delimiter` to that character");
+                .allowed("a first row that names the columns; this one declares the delimiter")
+                .remedy(
+                    "set [csv] skip = 1 in the mapping, and set `delimiter` to that character",
+                );
         }
         if names.iter().any(|it| it.contains(char::REPLACEMENT_CHARACTER)) {
-            return error
-                .allowed("names in UTF-8, or in the encoding set in the mapping")
-                .remedy(
-                    "set the file's encoding in the mapping, e.g. encoding = \"windows-1252\"",
-                );
+            return error.allowed("names in UTF-8, or in the encoding set in the mapping").remedy(
+                "set the file's encoding in the mapping, e.g. encoding = \"windows-1252\"",
+            );
         }
         if let (Stored::Csv, [only]) = (&self.stored, names.as_slice()) {
             let marks = [';', '\t', '|', ','].into_iter().filter(|it| *it != csv.delimiter);
@@ -447,10 +445,13 @@ fn check_size(file: &SourceFile, metadata: &ParquetMetaData, read: &ProjectionMa
 /// The format of a file by its mapping, else by its extension.
 fn format_of(file: &SourceFile) -> Result<Format> {
     format_by_name(&file.mapping, &file.label).ok_or_else(|| {
-        Error::input(Code::I24, format!("the format of `{}` cannot be inferred from its name", file.label))
-            .at(file.path.display())
-            .allowed(".parquet; .csv, .jsonl, .ndjson, plain or with .gz or .zst")
-            .remedy("set format = \"csv\", \"jsonl\" or \"parquet\" in the mapping")
+        Error::input(
+            Code::I24,
+            format!("the format of `{}` cannot be inferred from its name", file.label),
+        )
+        .at(file.path.display())
+        .allowed(".parquet; .csv, .jsonl, .ndjson, plain or with .gz or .zst")
+        .remedy("set format = \"csv\", \"jsonl\" or \"parquet\" in the mapping")
     })
 }
 

@@ -276,7 +276,9 @@ fn check_parts(file: &SourceFile, column: &Column) -> Result<()> {
     Err(Error::input(Code::I33, what)
         .at(place(file, column))
         .allowed("durations in the unit set by `duration`, or in a form such as 00:05:00")
-        .remedy("a spreadsheet wrote them as fractions of a day: export them as text or in seconds"))
+        .remedy(
+            "a spreadsheet wrote them as fractions of a day: export them as text or in seconds",
+        ))
 }
 
 /// Refuses hours and minutes where seconds are wanted too: as a number that lost its leading zeros, 1430 is 00:14:30.

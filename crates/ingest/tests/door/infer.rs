@@ -193,8 +193,7 @@ fn what_joins_people_is_never_a_date_a_name_or_a_guess() {
     check("customers.csv", &contracts, "customers", &["account_id = \"customer_no\""], 3);
     // Neither is named like an account, and either may be one.
     let unknown = people("smlouva_kod;klic_platce", |it| format!("S{it}1;K{it}2"));
-    let question =
-        "# TO DECIDE: whether smlouva_kod or klic_platce links the SIMs of one customer";
+    let question = "# TO DECIDE: whether smlouva_kod or klic_platce links the SIMs of one customer";
     check("zakaznici.csv", &unknown, "customers", &[question, "# account_id = "], 4);
 }
 
@@ -243,8 +242,7 @@ fn a_duration_without_a_unit_is_asked_about() {
             )
         })
     };
-    let question =
-        "# TO DECIDE: whether duration is in seconds or milliseconds: half of its values are over 1517";
+    let question = "# TO DECIDE: whether duration is in seconds or milliseconds: half of its values are over 1517";
     check("web.csv", &hits("1917").replace(";1017", ";1517"), "web", &[question], 1);
     check("web.csv", &hits("00:00:09"), "web", &[], 0);
 }
@@ -263,7 +261,8 @@ fn what_may_be_an_objection_or_a_place_is_asked_for_and_not_passed_over() {
     let people = rows("msisdn;account;dob;do_not_contact;opt_in", |it| {
         format!("4860110000{it};9{it};198{it}-01-01;{};Y", ["Y", "N"][it % 2])
     });
-    let question = "needs no opt-out column; or whether objections are recorded in do_not_contact, opt_in";
+    let question =
+        "needs no opt-out column; or whether objections are recorded in do_not_contact, opt_in";
     check("people.csv", &people, "customers", &[question], 3);
     let masts =
         rows("cell_id;x;y;valid_from", |it| format!("W{it};52013{it};18012{it};2020-01-01"));
@@ -305,7 +304,11 @@ fn a_time_is_of_its_start_and_of_the_zone_in_its_name() {
     let check = |header: &str, line: &str, open| {
         check("cdr.csv", &events(header), "events", &[line], open);
     };
-    check("timestamp,event_start", "# TO DECIDE: whether timestamp or event_start is the time of the rows", 1);
+    check(
+        "timestamp,event_start",
+        "# TO DECIDE: whether timestamp or event_start is the time of the rows",
+        1,
+    );
     check("load_time,start_time", "\ntime = \"start_time\"", 0);
     check("export_date,start_time_utc", "zone = \"UTC\"", 0);
     check("export_date,start_time", "zone = \"local\"", 0);
@@ -481,7 +484,13 @@ fn a_column_of_time_zones_and_a_second_flag_of_objections_are_asked_about() {
     for column in ["timezone", "utc_offset", "TZ"] {
         let header = format!("msisdn,time,{column},cell_id");
         let events = rows(&header, |it| format!("479100000{it},2026-12-22 09:1{it}:00,UTC,W{it}"));
-        check("events.csv", &events, "events", &["# zone = ", &format!("{column} may contain it")], 1);
+        check(
+            "events.csv",
+            &events,
+            "events",
+            &["# zone = ", &format!("{column} may contain it")],
+            1,
+        );
     }
     let header = "msisdn,gender,birth_year,opt_out,do_not_track";
     let people = rows(header, |it| format!("479100000{it},F,198{it},false,{}", it == 3));

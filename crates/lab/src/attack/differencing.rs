@@ -27,10 +27,8 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
 }
 
 fn game(lab: &mut Lab<'_>, census: &Census) -> Result<Game, LabError> {
-    let world = format!(
-        "{} people; the person has the secret in one of two scenarios",
-        census.0.len()
-    );
+    let world =
+        format!("{} people; the person has the secret in one of two scenarios", census.0.len());
     let question = "Does the one person with these attributes have the secret?";
     let mut game = Game::new(question, world, Measure::GuessedRight, 4);
     let rounds = lab.rounds(2_000, 1_000);

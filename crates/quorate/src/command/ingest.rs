@@ -179,8 +179,7 @@ fn describe_warnings(report: &IngestReport) -> String {
         let _ = writeln!(text, "files skipped because they are not for {month}: {files}");
     }
     if !report.files_empty.is_empty() {
-        let _ =
-            writeln!(text, "empty files skipped: {}", report.files_empty.join(", "));
+        let _ = writeln!(text, "empty files skipped: {}", report.files_empty.join(", "));
     }
     text
 }
@@ -195,14 +194,12 @@ fn describe_files(report: &IngestReport) -> String {
     }
     let more = parted.len().saturating_sub(FILES_SHOWN);
     if more > 0 {
-        let _ = writeln!(
-            text,
-            "  and {more} more files with removed rows: see the quality report"
-        );
+        let _ = writeln!(text, "  and {more} more files with removed rows: see the quality report");
     }
     if !whole.is_empty() {
         let rows = whole.iter().map(|it| it.rows.read).sum::<u64>();
-        let _ = writeln!(text, "  {} files kept in full: {} read = kept", whole.len(), thousands(rows));
+        let _ =
+            writeln!(text, "  {} files kept in full: {} read = kept", whole.len(), thousands(rows));
     }
     for (class, rows) in &report.rows {
         for (reason, count) in &rows.sorted_out {

@@ -83,10 +83,20 @@ impl Columns {
         Ok(Site {
             category: text("category", self.category)?,
             sensitive: sensitive.parse().map_err(|_| {
-                wrong(line, format!("sensitive: `{sensitive}` is neither true nor false"), "true or false")
+                wrong(
+                    line,
+                    format!("sensitive: `{sensitive}` is neither true nor false"),
+                    "true or false",
+                )
             })?,
             weight: weight.parse().ok().filter(|it: &f64| it.is_finite() && *it > 0.0).ok_or_else(
-                || wrong(line, format!("weight: `{weight}` is not a positive number"), "a positive number"),
+                || {
+                    wrong(
+                        line,
+                        format!("weight: `{weight}` is not a positive number"),
+                        "a positive number",
+                    )
+                },
             )?,
             label: match self.label.map_or("", field) {
                 "" => domain.clone(),
@@ -149,7 +159,10 @@ mod tests {
         let row =
             |row: &str| format!("domain,category,sensitive,weight\na.uk,News,false,1\n{row}\n");
         let check = |text: &str, expected: &str| check(&row(text), expected);
-        check("b.uk,News,perhaps,1", "line 3: sensitive: `perhaps` is neither true nor false; allowed: true or");
+        check(
+            "b.uk,News,perhaps,1",
+            "line 3: sensitive: `perhaps` is neither true nor false; allowed: true or",
+        );
         check("b.uk,News,false,-1", "line 3: weight: `-1` is not a positive number");
         check("b.uk,News,false,NaN", "line 3: weight: `NaN` is not a positive number");
         check("b.uk,News,false", "line 3: 3 fields, but the header has 4");

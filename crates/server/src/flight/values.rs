@@ -53,8 +53,10 @@ impl Values {
                 Ok(())
             }
             MessageHeader::RecordBatch => {
-                let schema =
-                    self.schema.as_ref().ok_or_else(|| wrong("rows were sent before the schema"))?;
+                let schema = self
+                    .schema
+                    .as_ref()
+                    .ok_or_else(|| wrong("rows were sent before the schema"))?;
                 let batch = message.header_as_record_batch();
                 let batch = batch.ok_or_else(|| wrong("there are no rows"))?;
                 if batch.length() == 0 {

@@ -30,7 +30,9 @@ pub fn check(is_offered: bool, mechanism: &str, first: &[u8]) -> Result<(), &'st
                  the connection",
             );
         }
-        (_, true) => return Err("SCRAM-SHA-256-PLUS requires the channel binding tls-server-end-point"),
+        (_, true) => {
+            return Err("SCRAM-SHA-256-PLUS requires the channel binding tls-server-end-point");
+        }
         (_, false) => return Err("SCRAM-SHA-256 does not support channel binding"),
     }
     if identity != Some("") {

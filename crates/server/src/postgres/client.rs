@@ -232,9 +232,12 @@ impl Session {
             }
         }
         let columns = columns.ok_or_else(|| {
-            Error::policy(Code::Q01, "this statement returns no rows, and its effects would not be kept")
-                .allowed("SELECT, WITH, VALUES, TABLE, SHOW, EXPLAIN")
-                .remedy("to create your own tables, connect with the PostgreSQL protocol")
+            Error::policy(
+                Code::Q01,
+                "this statement returns no rows, and its effects would not be kept",
+            )
+            .allowed("SELECT, WITH, VALUES, TABLE, SHOW, EXPLAIN")
+            .remedy("to create your own tables, connect with the PostgreSQL protocol")
         })?;
         Ok((columns, parameters))
     }

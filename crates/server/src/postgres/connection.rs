@@ -291,8 +291,9 @@ async fn answer(
             done = AssertUnwindSafe(done).catch_unwind() => done,
             () = left(watched.as_ref().filter(|_| was_in)) => return End::Left,
         };
-        let done =
-            done.unwrap_or_else(|_| Err(wrong::fatal("XX000", "an internal error occurred while handling this message")));
+        let done = done.unwrap_or_else(|_| {
+            Err(wrong::fatal("XX000", "an internal error occurred while handling this message"))
+        });
         if let Err(cause) = done {
             let told = ErrorInfo::from(cause);
             // Messages after a failed login are unauthenticated.

@@ -222,10 +222,7 @@ impl ExtendedQueryHandler for Handler {
         let columns = columns.map_or(0, |it| it.fields().len());
         let is_wrong = |codes: &[i16], of: usize| codes.len() > 1 && codes.len() != of;
         if is_wrong(formats[0], values.len()) || is_wrong(formats[1], columns) {
-            return Err(wrong::error(
-                "08P01",
-                "expected one format, or one for each value",
-            ));
+            return Err(wrong::error("08P01", "expected one format, or one for each value"));
         }
         session.open(self.service, (Kind::Portal, &name), bytes)?;
         match statement {
@@ -305,7 +302,10 @@ impl ExtendedQueryHandler for Handler {
                 answered = ExtendedQueryHandler::do_query(self, client, &portal, most) => answered?,
             };
             let Response::Query(rows) = answered else {
-                return Err(wrong::error("XX000", "a statement that should return rows gave no result"));
+                return Err(wrong::error(
+                    "XX000",
+                    "a statement that should return rows gave no result",
+                ));
             };
             *state = PortalExecutionState::Suspended(rows);
         } else if let Err(cause) = session.go_on(name) {

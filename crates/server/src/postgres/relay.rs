@@ -469,7 +469,8 @@ impl Relay {
     ) -> io::Result<()> {
         while let Some((kind, length)) = client.head().await? {
             if length > MESSAGE_MOST {
-                let what = format!("a message has {length} bytes, but at most {MESSAGE_MOST} are allowed");
+                let what =
+                    format!("a message has {length} bytes, but at most {MESSAGE_MOST} are allowed");
                 return self.end(wrong::fatal("54000", what)).await;
             }
             let user = self.asker.user.name.as_str();

@@ -121,7 +121,12 @@ fn a_changed_file_is_t02() {
     let data = operator.path("r/data.csv");
     let changed = fs::read_to_string(&data).unwrap().replace("80", "81");
     fs::write(&data, changed).unwrap();
-    check(&operator, &["r", "--to", "t"], "T02", &["wrong digest", "r/data.csv", "unmodified copy"]);
+    check(
+        &operator,
+        &["r", "--to", "t"],
+        "T02",
+        &["wrong digest", "r/data.csv", "unmodified copy"],
+    );
     fs::remove_file(&data).unwrap();
     check(&operator, &["r", "--to", "t"], "T02", &["data.csv is missing"]);
 }

@@ -137,10 +137,7 @@ impl Draft {
                 names.join(" or ")
             ),
             "account_id" => {
-                format!(
-                    "whether {own} or {} links the SIMs of one customer",
-                    names.join(" or ")
-                )
+                format!("whether {own} or {} links the SIMs of one customer", names.join(" or "))
             }
             "time" => format!("whether {own} or {} is the time of the rows", names.join(" or ")),
             name => format!("whether {own} or {} is {name}", names.join(" or ")),

@@ -15,9 +15,10 @@ pub(super) fn duration(found: &Profile, lines: &mut Lines) {
     if found.all(|it| parts(it).is_some()) {
         // 90:00 cannot be hours.
         if found.values.iter().filter_map(|it| parts(it)).any(|it| it > 24) {
-            lines
-                .keys
-                .push("duration = \"mm:ss\"   # some values have more than 24 before the colon".to_owned());
+            lines.keys.push(
+                "duration = \"mm:ss\"   # some values have more than 24 before the colon"
+                    .to_owned(),
+            );
             return;
         }
         let question =
@@ -37,7 +38,9 @@ pub(super) fn duration(found: &Profile, lines: &mut Lines) {
         lines.keys.push(format!("# duration = \"milliseconds\"   # {question}"));
         lines.open.push(question);
     }
-    lines.keys.extend(unit.map(|it| format!("duration = \"{}\"   # inferred from the column name", it.name())));
+    lines.keys.extend(
+        unit.map(|it| format!("duration = \"{}\"   # inferred from the column name", it.name())),
+    );
 }
 
 /// The words of a column that are not built in, in a file whose columns have these `names`.

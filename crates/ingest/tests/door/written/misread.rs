@@ -388,7 +388,10 @@ fn an_objection_as_it_is_dialled_at_home_is_not_passed_over_where_the_country_is
     let report = list("34612399999").unwrap();
     assert_eq!(report.sims_excluded["opt_out"], 3);
     let told = report.warnings.iter().find(|it| it.contains("[numbers]"));
-    assert!(told.is_some_and(|it| it.contains("only 0 of the first 40 phone numbers")), "{report:?}");
+    assert!(
+        told.is_some_and(|it| it.contains("only 0 of the first 40 phone numbers")),
+        "{report:?}"
+    );
 }
 
 #[test]
