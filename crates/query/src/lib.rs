@@ -69,5 +69,5 @@ pub use show::for_sheets;
 pub use size::{check_length, check_text};
 pub use snapshot_cache::{QueryContext, SnapshotCache};
 pub use spelling::{Unsupported, elements, spell};
-pub use statement::{Parsed, parse, read};
+pub use statement::{Parsed, Text, parse, read};
 pub use work::{Named, Taking, Work};

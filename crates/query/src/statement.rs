@@ -57,18 +57,61 @@ pub fn read(sql: &str) -> Result<Vec<Ast>> {
     Ok(statements)
 }
 
+/// A text and the statements read from it, so that routing and planning share one reading.
+pub struct Text {
+    sql: String,
+    /// Whether it begins with `EXPLAIN PRIVACY`, which the parser does not know.
+    explain: bool,
+    /// Its statements, or why it cannot be read.
+    statements: Result<Vec<Ast>>,
+}
+
+impl Text {
+    /// Reads a text. [`Self::parse`] refuses one that is not SQL.
+    #[must_use]
+    pub fn read(sql: String) -> Self {
+        let explained = without_explain_privacy(&sql);
+        let statements = read(explained.as_deref().unwrap_or(&sql));
+        Self { sql, explain: explained.is_some(), statements }
+    }
+
+    /// Its statement, if the whole text is exactly one statement of SQL.
+    #[must_use]
+    pub fn statement(&self) -> Option<&Ast> {
+        match self.statements.as_deref() {
+            Ok([statement]) if !self.explain => Some(statement),
+            _ => None,
+        }
+    }
+
+    /// The text as it was written.
+    #[must_use]
+    pub fn into_sql(self) -> String {
+        self.sql
+    }
+
+    /// The statement that it asks.
+    ///
+    /// # Errors
+    /// As [`parse`].
+    pub fn parse(self) -> Result<Parsed> {
+        let statements = self.statements?;
+        let [statement] = &statements[..] else { return Err(not_one(statements.len())) };
+        accepted(&self.sql, statement, self.explain)
+    }
+}
+
 /// Reads one statement.
 ///
 /// # Errors
 /// `Q01` for several, none or one of another kind; `Q02` for text that is not SQL; `Q08` for sampling; `Q15` for too
 /// much of it.
 pub fn parse(sql: &str) -> Result<Parsed> {
-    let (text, mut explain) = match without_explain_privacy(sql) {
-        Some(rest) => (rest, true),
-        None => (sql.to_owned(), false),
-    };
-    let statements = read(&text)?;
-    let [statement] = &statements[..] else { return Err(not_one(statements.len())) };
+    Text::read(sql.to_owned()).parse()
+}
+
+/// The query that a statement stands for, if it may be asked.
+fn accepted(sql: &str, statement: &Ast, mut explain: bool) -> Result<Parsed> {
     let about = |sql: String| parse(&sql).map(|it| it.query);
     let mut query = match kind(statement)? {
         Kind::Query => statement.clone(),

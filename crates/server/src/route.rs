@@ -9,15 +9,14 @@ use datafusion::sql::sqlparser::ast::{
     Expr, ObjectName, Query, Statement, TableFactor, Visit, Visitor,
 };
 use datafusion::sql::sqlparser::tokenizer::Token;
-use query::{PROTECTED, RELEASED, may_be_table, read, view};
+use query::{PROTECTED, RELEASED, Text, may_be_table, read, view};
 
 use crate::pieces::pieces;
 
 /// Whether a text is one statement that reads of the catalog alone, or of nothing.
-pub fn is_of_catalog(sql: &str) -> bool {
+pub fn is_of_catalog(text: &Text) -> bool {
     // What is no statement the planner says in its own words.
-    let parsed = read(sql);
-    let Ok([statement]) = parsed.as_deref() else { return false };
+    let Some(statement) = text.statement() else { return false };
     let asks = matches!(statement, Statement::Query(_));
     let mut others = Others::default();
     // Without a relation of the catalog a function that makes rows is no look at the catalog.
@@ -189,7 +188,7 @@ mod tests {
             "SELECT table_name FROM information_schema.tables",
             "WITH t AS (SELECT oid FROM pg_class), u AS (SELECT * FROM t) SELECT * FROM u",
         ] {
-            assert!(is_of_catalog(text), "{text}");
+            assert!(is_of_catalog(&Text::read(text.to_owned())), "{text}");
         }
         for text in [
             "SELECT * FROM released.presence",
@@ -207,7 +206,7 @@ mod tests {
             "SELECT (SELECT COUNT(*) FROM visit)",
             "nonsense",
         ] {
-            assert!(!is_of_catalog(text), "{text}");
+            assert!(!is_of_catalog(&Text::read(text.to_owned())), "{text}");
         }
     }
 }

@@ -25,8 +25,8 @@ use engine::{Error, Kind, Result};
 use error::Code;
 use privacy::Budget;
 use query::{
-    Answer, Database, Decision, Described, Free, Parsed, Paying, QuerySession, SnapshotCache,
-    check_text, parse,
+    Answer, Database, Decision, Described, Free, Parsed, Paying, QuerySession, SnapshotCache, Text,
+    check_text,
 };
 use tokio::sync::Semaphore;
 
@@ -228,7 +228,9 @@ impl Service {
     ) -> Result<(SchemaRef, Vec<Option<DataType>>)> {
         let _turn = self.limits.turn(asker.user.name.as_str()).await;
         let asker = self.still(asker)?;
-        if self.is_of_catalog(&asker, &sql).await? {
+        let text = self.read_text(&asker, sql).await?;
+        if is_of_catalog(&text) {
+            let sql = text.into_sql();
             let shown = self.shown(asker.database).await?;
             let task = Task::Describe(Look::new(sql, asker.database, shown, around));
             let turn = self.limits.worker(asker.user.name.as_str()).await;
@@ -236,7 +238,7 @@ impl Service {
                 self.workers.ask(turn, &task, &mut |_| Ok(())).await?;
             return Ok((columns.ok_or_else(stopped)?, parameters));
         }
-        let Checked { asker, partner, parsed } = self.plan(asker, &sql).await?;
+        let Checked { asker, partner, parsed } = self.plan(asker, text).await?;
         self.in_session(asker.database, partner, move |session| {
             with_settings(session, &asker).columns(&parsed)
         })
@@ -251,8 +253,9 @@ impl Service {
         let _turn = self.limits.turn(asker.user.name.as_str()).await;
         let mut asker = self.still(asker)?;
         let mut parsed = Vec::new();
-        for sql in &all {
-            let checked = self.plan(asker, sql).await?;
+        for sql in all {
+            let text = self.read_text(&asker, sql).await?;
+            let checked = self.plan(asker, text).await?;
             asker = checked.asker;
             parsed.push(checked.parsed);
         }
@@ -295,13 +298,15 @@ impl Service {
     ) -> Result<Told> {
         let turn = self.limits.turn(asker.user.name.as_str()).await;
         let asker = self.still(asker)?;
-        if self.is_of_catalog(&asker, &sql).await? {
+        let text = self.read_text(&asker, sql).await?;
+        if is_of_catalog(&text) {
+            let sql = text.into_sql();
             let shown = self.shown(asker.database).await?;
             let task = Task::Read(Look::new(sql, asker.database, shown, around));
             let (schema, rows, held) = self.rows(asker.user.name.as_str(), &task).await?;
             return Ok(Told { schema, rows, notices: Vec::new(), charged: false, held });
         }
-        self.answer(asker, sql, turn).await
+        self.answer(asker, text, turn).await
     }
 
     /// Waits until a text of a user may be read: one at a time, so that many long ones hold up nobody else.
@@ -309,28 +314,27 @@ impl Service {
         self.limits.text(asker.user.name.as_str()).await
     }
 
-    /// Whether a statement is of the catalog.
-    async fn is_of_catalog(&self, asker: &Asker, sql: &str) -> Result<bool> {
-        let _text = self.limits.text(asker.user.name.as_str()).await;
-        check_text(sql)?;
-        Ok(is_of_catalog(sql))
+    /// Reads a user's text, once for both routing and planning.
+    async fn read_text(&self, asker: &Asker, sql: String) -> Result<Text> {
+        let _reading = self.text(asker).await;
+        check_text(&sql)?;
+        Ok(Text::read(sql))
     }
 
     /// Has a statement planned where it can harm nobody, before it is planned here; then says who asks and for whom, as
     /// it is by then: workers may have been waited for.
-    async fn plan(&'static self, asker: Asker, sql: &str) -> Result<Checked> {
-        let sql = sql.to_owned();
+    async fn plan(&'static self, asker: Asker, text: Text) -> Result<Checked> {
         let drafts = self.in_session(asker.database, self.partner(&asker)?, move |session| {
-            let parsed = Arc::new(parse(&sql)?);
+            let parsed = Arc::new(text.parse()?);
             let drafts = session.planner.drafts(&parsed)?;
             for table in drafts.iter().flat_map(|it| &it.tables) {
                 table.rows.digest().map_err(unwritten)?;
             }
             Ok((parsed, drafts))
         });
-        let text = self.limits.text(asker.user.name.as_str()).await;
+        let reading = self.text(&asker).await;
         let (parsed, drafts) = drafts.await?;
-        drop(text);
+        drop(reading);
         for draft in drafts {
             let turn = self.limits.worker(asker.user.name.as_str()).await;
             match self.workers.ask(turn, &Task::Plan(draft), &mut |_| Ok(())).await {

@@ -7,7 +7,7 @@ use arrow::array::RecordBatch;
 use arrow::datatypes::SchemaRef;
 use engine::{Kind, Result};
 use privacy::Budget;
-use query::{Answer, Paid, Paying};
+use query::{Answer, Paid, Paying, Text};
 
 use super::{Asker, Checked, Service, stopped};
 use crate::limits::{Held, Turn};
@@ -32,11 +32,11 @@ impl Service {
     pub(super) async fn answer(
         &'static self,
         asker: Asker,
-        sql: String,
+        text: Text,
         turn: Turn,
     ) -> Result<Told> {
         let begun = Instant::now();
-        let Checked { asker, partner, parsed } = self.plan(asker, &sql).await?;
+        let Checked { asker, partner, parsed } = self.plan(asker, text).await?;
         // Whoever leaves before the count begins has asked nothing.
         if let Err(cause) = self.rehearsed(&asker, &partner, &parsed).await {
             if cause.kind() == Kind::Fault {
