@@ -7,30 +7,53 @@
 use std::collections::BTreeSet;
 
 use super::Table;
-use super::cell_index::CellIndex;
+use super::cell_index::{CellIndex, Sum};
 use crate::plan::{PrivatePlan, untied};
 
-/// The tables of the lattice of `plan` that stay, in plan order; those across it are not among them.
-pub(super) fn kept(plan: &PrivatePlan, tables: &[Table]) -> Vec<bool> {
-    let mut kept: Vec<bool> =
-        plan.marginals().map(|(family, it)| !family.is_non_nested(it)).collect();
+/// Some tables of a plan, and how they add up.
+pub(super) struct Kept {
+    /// For each table of the whole plan, in its order, whether it is among them.
+    pub(super) stays: Vec<bool>,
+    /// The plan of these tables alone.
+    pub(super) plan: PrivatePlan,
+    /// Every sum of that plan.
+    pub(super) sums: Vec<Sum>,
+}
+
+impl Kept {
+    fn new(whole: &PrivatePlan, stays: Vec<bool>) -> Self {
+        let plan = whole.only(&stays);
+        let sums = CellIndex::new(&plan).sums();
+        Self { stays, plan, sums }
+    }
+
+    /// The position of each of these tables in the whole plan.
+    pub(super) fn places(&self) -> Vec<usize> {
+        (0..self.stays.len()).filter(|&it| self.stays[it]).collect()
+    }
+}
+
+/// The tables of the lattice of `plan` that stay; those across it are not among them.
+pub(super) fn kept(plan: &PrivatePlan, tables: &[Table]) -> Kept {
+    let nested = plan.marginals().map(|(family, it)| !family.is_non_nested(it));
+    let mut kept = Kept::new(plan, nested.collect());
     while let Some(goes) = sparsest(plan, tables, &kept) {
-        kept[goes] = false;
+        kept.stays[goes] = false;
+        kept = Kept::new(plan, kept.stays);
     }
     kept
 }
 
 /// The first crossed table that shows fewer than half of its cells where their sums are shown, if the
 /// others can be settled without it.
-fn sparsest(plan: &PrivatePlan, tables: &[Table], kept: &[bool]) -> Option<usize> {
-    let own = plan.only(kept);
-    let places: Vec<usize> = (0..kept.len()).filter(|&it| kept[it]).collect();
+fn sparsest(plan: &PrivatePlan, tables: &[Table], kept: &Kept) -> Option<usize> {
+    let places = kept.places();
     let shown: Vec<Table> = places.iter().map(|&it| tables[it].clone()).collect();
-    let cell_index = CellIndex::new(&own);
-    let (sums, answers) = (cell_index.sums(), cell_index.answers(&shown));
+    let cell_index = CellIndex::new(&kept.plan);
+    let answers = cell_index.answers(&shown);
     (0..places.len()).find_map(|at| {
         let (mut wholes, mut all, mut some) = (BTreeSet::new(), 0, 0);
-        let parts = sums.iter().map(|it| &it.relation);
+        let parts = kept.sums.iter().map(|it| &it.relation);
         let parts =
             parts.filter(|it| it.children.first().map(|it| cell_index.table(*it)) == Some(at));
         for relation in parts {
@@ -40,7 +63,7 @@ fn sparsest(plan: &PrivatePlan, tables: &[Table], kept: &[bool]) -> Option<usize
                 some += relation.children.iter().filter(|it| answers[it.0].is_some()).count();
             }
         }
-        let mut without = kept.to_vec();
+        let mut without = kept.stays.clone();
         without[places[at]] = false;
         let sparse = wholes.len() > 1 && 2 * some < all;
         (sparse && untied(&plan.only(&without).families).is_none()).then_some(places[at])

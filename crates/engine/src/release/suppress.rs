@@ -37,16 +37,16 @@ pub(super) fn tables(
         return Err(Error::fault(Code::F03, format!("a plan that no policy allows: {what}")));
     }
     let kept = sparse_table::kept(plan, tables);
-    let own = plan.only(&kept);
-    let places: Vec<usize> = (0..kept.len()).filter(|&it| kept[it]).collect();
+    let places = kept.places();
     let mut staying: Vec<Table> = places.iter().map(|&it| tables[it].clone()).collect();
     let exact: Vec<Bounded> = places.iter().map(|&it| counts[it].clone()).collect();
-    let (measured, mut suppressed) = lattice(&own, &mut staying, &exact, entropy)?;
+    let (measured, mut suppressed) =
+        lattice(&kept.plan, &kept.sums, &mut staying, &exact, entropy)?;
     for (place, table) in places.into_iter().zip(staying) {
         tables[place] = table;
     }
     let across = plan.marginals().map(|(family, it)| family.is_non_nested(it));
-    for ((table, kept), across) in tables.iter_mut().zip(&kept).zip(across) {
+    for ((table, kept), across) in tables.iter_mut().zip(&kept.stays).zip(across) {
         if !kept && !across {
             suppressed += table.cells.len();
             table.cells.clear();
@@ -55,7 +55,7 @@ pub(super) fn tables(
     }
     suppressed += non_nested::withdraw(plan, tables);
     let others = plan.remainders().map(|(family, it)| {
-        let mut own = own.remainders().zip(&measured);
+        let mut own = kept.plan.remainders().zip(&measured);
         let found = own.find(|((_, own), _)| own.name == it.name);
         let nothing = || {
             let mechanism = plan.remainder_mechanism(family, it)?;
@@ -66,15 +66,15 @@ pub(super) fn tables(
     Ok((others.collect::<Result<_>>()?, suppressed))
 }
 
-/// The same for tables that all stay.
+/// The same for tables that all stay; `sums` are those of `plan`.
 fn lattice(
     plan: &PrivatePlan,
+    sums: &[Sum],
     tables: &mut [Table],
     counts: &[Bounded],
     entropy: &mut dyn Entropy,
 ) -> Result<(Vec<Table>, usize)> {
     let cell_index = CellIndex::new(plan);
-    let sums = cell_index.sums();
     let relations: Vec<Relation> = sums.iter().map(|it| it.relation.clone()).collect();
     let lattice = Lattice::new(cell_index.cells(), &relations).map_err(|cause| wrong(&cause))?;
     let answers = cell_index.answers(tables);
@@ -93,7 +93,7 @@ fn lattice(
         .collect::<Result<Vec<Table>>>()?;
     let mut measured = Vec::new();
     for remainder in remainders(&lattice, &answers).map_err(|cause| wrong(&cause))? {
-        let Some((other, whole)) = paid(&sums, remainder.relation) else { continue };
+        let Some((other, whole)) = paid(sums, remainder.relation) else { continue };
         let Some(table) = others.get(other) else { continue };
         let mut count = ClippedCount::default();
         remainder.hidden.iter().for_each(|it| count.merge(cell_index.count(*it, counts)));
@@ -110,7 +110,7 @@ fn lattice(
     for Other { remainder, noisy } in measured {
         let stays = suppression.others_suppressed.binary_search(&remainder.relation).is_err();
         if let (Some((other, whole)), Some(people), true) =
-            (paid(&sums, remainder.relation), noisy, stays)
+            (paid(sums, remainder.relation), noisy, stays)
         {
             others.get_mut(other).into_iter().for_each(|it| it.cells.push((whole, people)));
         }

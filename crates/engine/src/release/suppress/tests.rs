@@ -168,6 +168,7 @@ impl Suppression {
         // What went whole is no table of the release: nothing is claimed of it.
         let across = plan.marginals().map(|(family, it)| family.is_non_nested(it));
         let kept: Vec<bool> = sparse_table::kept(plan, &drawn)
+            .stays
             .into_iter()
             .zip(across)
             .map(|it| it.0 || it.1)
