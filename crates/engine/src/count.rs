@@ -115,7 +115,9 @@ pub fn bound_and_count(
         .worker_threads(threads.max(1))
         .enable_time()
         .build()
-        .map_err(|cause| Error::fault(Code::F06, format!("no threads to count with: {cause}")))?;
+        .map_err(|cause| {
+            Error::fault(Code::F06, format!("no threads to count with: {cause}")).caused_by(cause)
+        })?;
     seal(none, &runtime.block_on(within(limit, collect(physical)))?)
 }
 

@@ -107,7 +107,7 @@ pub(crate) fn give_up_checkpoint(instance: &Instance) -> Result<()> {
 pub fn checkpoint_signer(instance: &Instance) -> Result<CheckpointSigner> {
     let seed = marked(instance, CHECKPOINT)?;
     CheckpointSigner::new(&instance.config.name, &seed)
-        .map_err(|cause| Error::fault(Code::F19, cause.to_string()))
+        .map_err(|cause| Error::fault_from(Code::F19, cause))
 }
 
 /// A key that people are known by, or that signs the ledger: the same for ever, or one person would be two.

@@ -443,7 +443,7 @@ impl<'run> Run<'run> {
         let secret = BoundingSecret::of(self.instance, snapshot.period)?;
         let key = BoundingKey::from_bytes(secret.for_plan(&hash));
         let mut entropy =
-            SystemEntropy::new().map_err(|cause| Error::fault(Code::F07, cause.to_string()))?;
+            SystemEntropy::new().map_err(|cause| Error::fault_from(Code::F07, cause))?;
         let mut executor = Executor {
             disk: Arc::new(Machine),
             ledger,

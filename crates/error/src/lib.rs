@@ -4,12 +4,16 @@
 //! do. Its text depends on statement, schema, policy, files' shape and ledger, never on how many
 //! people hold a property. Codes and exits: docs/errors.md.
 
+mod cause;
 mod code;
+mod condition;
 mod nearest;
 
 use std::fmt;
 
+use cause::Cause;
 pub use code::Code;
+pub use condition::Condition;
 pub use nearest::{choices, nearest, nearest_first};
 
 /// The result of everything that a user can cause.
@@ -40,6 +44,8 @@ pub struct Error {
     place: Option<Box<str>>,
     allowed: Option<Box<str>>,
     remedy: Option<Box<str>>,
+    condition: Option<Condition>,
+    cause: Cause,
 }
 
 impl Error {
@@ -68,6 +74,11 @@ impl Error {
         Self::new(Kind::Fault, code, what)
     }
 
+    /// A fault that says what `cause` says, and keeps it as its source.
+    pub fn fault_from(code: Code, cause: impl std::error::Error + Send + Sync + 'static) -> Self {
+        Self::fault(code, cause.to_string()).caused_by(cause)
+    }
+
     fn new(kind: Kind, code: Code, what: impl Into<String>) -> Self {
         Self {
             kind,
@@ -77,6 +88,8 @@ impl Error {
             place: None,
             allowed: None,
             remedy: None,
+            condition: None,
+            cause: Cause::default(),
         }
     }
 
@@ -106,6 +119,26 @@ impl Error {
     pub fn remedy(mut self, remedy: impl Into<String>) -> Self {
         self.remedy = Some(remedy.into().into());
         self
+    }
+
+    /// Keeps the failure behind this error as its source. Never pass one that may quote a person's value.
+    #[must_use]
+    pub fn caused_by(mut self, cause: impl std::error::Error + Send + Sync + 'static) -> Self {
+        self.cause = Cause::new(cause);
+        self
+    }
+
+    /// Says which case of its code this is, if that is known.
+    #[must_use]
+    pub fn with_condition(mut self, condition: impl Into<Option<Condition>>) -> Self {
+        self.condition = condition.into();
+        self
+    }
+
+    /// Which case of its code this is.
+    #[must_use]
+    pub const fn condition(&self) -> Option<Condition> {
+        self.condition
     }
 
     /// The stable code, e.g. `I03`.
@@ -167,12 +200,19 @@ impl fmt::Display for Error {
     }
 }
 
-impl std::error::Error for Error {}
+impl std::error::Error for Error {
+    fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
+        self.cause.get()
+    }
+}
 
 /// Turns a failure of the file system into an error that names the path and the act.
 #[must_use]
 pub fn io_error(act: &str, path: &std::path::Path, cause: &std::io::Error) -> Error {
     let error = Error::fault(Code::F01, format!("cannot {act}: {cause}")).at(path.display());
+    // An `io::Error` cannot be cloned; the copy has its kind and the system's number.
+    let copy = cause.raw_os_error().map(std::io::Error::from_raw_os_error);
+    let error = error.caused_by(copy.unwrap_or_else(|| cause.kind().into()));
     match cause.kind() {
         std::io::ErrorKind::PermissionDenied | std::io::ErrorKind::ReadOnlyFilesystem => {
             error.remedy("make the folder writable for this user, or choose another with --dir")
@@ -180,5 +220,23 @@ pub fn io_error(act: &str, path: &std::path::Path, cause: &std::io::Error) -> Er
         std::io::ErrorKind::StorageFull => error.remedy("free disk space and run again"),
         std::io::ErrorKind::NotFound => error.remedy("check the path"),
         _ => error,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::error::Error as _;
+    use std::io;
+
+    use super::*;
+
+    #[test]
+    fn a_fault_keeps_its_cause_and_says_the_same() {
+        let error = Error::fault_from(Code::F06, io::Error::other("no threads"));
+        assert_eq!(error, Error::fault(Code::F06, "no threads"));
+        assert_eq!(error.source().unwrap().to_string(), "no threads");
+        let error = io_error("read", "a.csv".as_ref(), &io::ErrorKind::NotFound.into());
+        let cause = error.source().unwrap().downcast_ref::<io::Error>().unwrap();
+        assert_eq!(cause.kind(), io::ErrorKind::NotFound);
     }
 }

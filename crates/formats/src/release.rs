@@ -39,7 +39,9 @@ pub fn files(
     let given = given.into_iter().chain(more).map(|(name, kind)| {
         let path = publication.path.join(name);
         let bytes = std::fs::read(&path).map_err(|cause| {
-            Error::fault(error::Code::F01, format!("cannot read: {cause}")).at(path.display())
+            Error::fault(error::Code::F01, format!("cannot read: {cause}"))
+                .caused_by(cause)
+                .at(path.display())
         })?;
         Ok(File { path: name.to_owned(), kind, bytes })
     });

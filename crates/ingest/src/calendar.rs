@@ -60,8 +60,9 @@ impl Calendar {
     /// # Errors
     /// A fault when the zone cannot place them.
     pub fn new(period: Period, zone: &TimeZone) -> Result<Self> {
-        let fault =
-            |cause: jiff::Error| Error::fault(Code::F02, format!("period {period}: {cause}"));
+        let fault = |cause: jiff::Error| {
+            Error::fault(Code::F02, format!("period {period}: {cause}")).caused_by(cause)
+        };
         let (start_ms, _) = period.before()?.bounds_ms(zone)?;
         let (_, end_ms) = period.bounds_ms(zone)?;
         let (mut days, mut quarters) = (Vec::<Day>::new(), Vec::new());

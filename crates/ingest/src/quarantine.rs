@@ -204,8 +204,8 @@ impl Quarantine {
 
     fn write_index(&self, folder: &Path) -> Result<()> {
         let (path, draft) = (folder.join(INDEX), folder.join("index.json.new"));
-        let text = serde_json::to_vec_pretty(self)
-            .map_err(|cause| Error::fault(Code::F11, cause.to_string()))?;
+        let text =
+            serde_json::to_vec_pretty(self).map_err(|cause| Error::fault_from(Code::F11, cause))?;
         let write = || {
             fs::write(&draft, text)?;
             File::open(&draft)?.sync_all()?;

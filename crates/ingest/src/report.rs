@@ -217,7 +217,7 @@ impl IngestReport {
     /// A fault when it cannot be written.
     pub(super) fn write(&self, folder: &Path, page: &str) -> Result<()> {
         let text = serde_json::to_string_pretty(self)
-            .map_err(|cause| Error::fault(Code::F11, cause.to_string()))?;
+            .map_err(|cause| Error::fault_from(Code::F11, cause))?;
         for (kind, text) in [("json", text.as_str()), ("html", page)] {
             let path = folder.join(format!("ingest-{}.{kind}", self.name()));
             fs::create_dir_all(folder)

@@ -132,7 +132,7 @@ pub fn purge(instance: &Instance, on: Today, mode: Mode) -> Result<Purged> {
 fn old_files(instance: &Instance, today: Date) -> Result<Vec<String>> {
     let days = i64::from(instance.config.retention.reports);
     let since = today.checked_sub(days.days());
-    let since = since.map_err(|cause| Error::fault(Code::F02, cause.to_string()))?;
+    let since = since.map_err(|cause| Error::fault_from(Code::F02, cause))?;
     let mut old = Vec::new();
     let mut folders =
         vec![instance.reports_dir(), instance.quarantine_dir(), instance.root.join("trail")];

@@ -413,28 +413,26 @@ pub fn column_names(file: &SourceFile) -> Result<Vec<String>> {
 /// A file whose bytes are not what its name says; `why` is what a library said of it.
 fn damaged(path: &Path, why: &str) -> Error {
     let told = without_values(why);
-    let error = Error::input(Code::I24, format!("the file cannot be read to its end: {told}"))
+    Error::input(Code::I24, format!("the file cannot be read to its end: {told}"))
         .at(path.display())
-        .allowed("whole CSV or JSON lines (plain, gzip or Zstandard), or whole Parquet");
+        .allowed("whole CSV or JSON lines (plain, gzip or Zstandard), or whole Parquet")
+        .remedy(remedy_for(why))
+}
+
+/// What to do about a damaged file. The readers' failures arrive as Arrow errors, which hold only text.
+fn remedy_for(why: &str) -> &'static str {
     if why.contains("invalid type: sequence") {
-        return error
-            .remedy("write one object per line, without brackets around them: `jq -c '.[]'`");
+        "write one object per line, without brackets around them: `jq -c '.[]'`"
+    } else if why.contains("EOF while parsing an object") {
+        "see that each object stands on one line (`jq -c .` writes them so), and that the file came to its end"
+    } else if why.contains("too much memory") {
+        "unpack it first (`zstd -d --long=31`), or give more --memory"
+    } else if why.contains(delimited::OPEN_QUOTE) {
+        "write a quote that is part of a text twice (\"\"), or say csv = { quote = \"\" } in the mapping if quotes \
+         enclose nothing in this file; nothing of this batch was loaded"
+    } else {
+        "deliver the file again; nothing of this batch was loaded"
     }
-    if why.contains("EOF while parsing an object") {
-        return error.remedy(
-            "see that each object stands on one line (`jq -c .` writes them so), and that the file came to its end",
-        );
-    }
-    if why.contains("too much memory") {
-        return error.remedy("unpack it first (`zstd -d --long=31`), or give more --memory");
-    }
-    if why.contains("a quote opens") {
-        return error.remedy(
-            "write a quote that is part of a text twice (\"\"), or say csv = { quote = \"\" } in the mapping if quotes \
-             enclose nothing in this file; nothing of this batch was loaded",
-        );
-    }
-    error.remedy("deliver the file again; nothing of this batch was loaded")
 }
 
 /// Lets a library read bytes that may be damaged; one that gives up in a panic has found damage.
@@ -460,7 +458,18 @@ fn without_values(message: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::without_values;
+    use super::*;
+
+    #[test]
+    fn a_remedy_follows_what_the_libraries_say() {
+        let check = |why: &str, part: &str| assert!(remedy_for(why).contains(part), "{why}");
+        let json = |text: &str| serde_json::from_str::<BTreeMap<String, u8>>(text).unwrap_err();
+        check(&json("[{}]").to_string(), "without brackets");
+        check(&json("{").to_string(), "on one line");
+        check("Frame requires too much memory for decoding", "unpack it first");
+        check(delimited::OPEN_QUOTE, "write a quote");
+        check("it is damaged", "deliver the file again");
+    }
 
     #[test]
     fn a_message_keeps_its_places_and_loses_its_values() {

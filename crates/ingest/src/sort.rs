@@ -58,7 +58,9 @@ pub fn run(
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(limits.threads)
         .build()
-        .map_err(|cause| Error::fault(Code::F06, format!("no threads to sort with: {cause}")))?;
+        .map_err(|cause| {
+            Error::fault(Code::F06, format!("no threads to sort with: {cause}")).caused_by(cause)
+        })?;
     let context = context(limits).map_err(|cause| own(&cause))?;
     let plan = plan(pack).map_err(|cause| own(&cause))?;
     runtime.block_on(async {

@@ -110,6 +110,7 @@ impl Stores {
             .build()
             .map_err(|cause| {
                 Error::fault(Code::F06, format!("no threads to read with: {cause}"))
+                    .caused_by(cause)
             })?;
         Ok(Self { runtime })
     }

@@ -385,7 +385,9 @@ pub fn write_quarantine(folder: &Path, files: &[(&str, &Tally)]) -> Result<()> {
             Ok(out.flush()?)
         };
         write().map_err(|cause| {
-            Error::fault(Code::F01, format!("cannot write: {cause}")).at(path.display())
+            Error::fault(Code::F01, format!("cannot write: {cause}"))
+                .caused_by(cause)
+                .at(path.display())
         })?;
     }
     Ok(())

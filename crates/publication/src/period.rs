@@ -48,8 +48,9 @@ impl Period {
     /// A fault when it lies beyond the calendar.
     pub fn before(self) -> Result<Self, Error> {
         let day = self.first.yesterday();
-        day.map(Self::of)
-            .map_err(|cause| Error::fault(Code::F02, format!("period {self}: {cause}")))
+        day.map(Self::of).map_err(|cause| {
+            Error::fault(Code::F02, format!("period {self}: {cause}")).caused_by(cause)
+        })
     }
 
     /// The day that is so many days after its last.
@@ -58,7 +59,9 @@ impl Period {
     /// A fault when it lies beyond the calendar.
     pub fn days_after(self, days: u16) -> Result<Date, Error> {
         let day = self.first.last_of_month().checked_add(i64::from(days).days());
-        day.map_err(|cause| Error::fault(Code::F02, format!("period {self}: {cause}")))
+        day.map_err(|cause| {
+            Error::fault(Code::F02, format!("period {self}: {cause}")).caused_by(cause)
+        })
     }
 
     /// Whether `day` lies in this month.
@@ -73,14 +76,13 @@ impl Period {
     /// A fault when the zone cannot place the month, which needs a year beyond the calendar.
     pub fn bounds_ms(self, zone: &TimeZone) -> Result<(i64, i64), Error> {
         let edge = |date: Date| {
-            zone.to_timestamp(date.at(0, 0, 0, 0))
-                .map(Timestamp::as_millisecond)
-                .map_err(|cause| Error::fault(Code::F02, format!("period {self}: {cause}")))
+            zone.to_timestamp(date.at(0, 0, 0, 0)).map(Timestamp::as_millisecond).map_err(|cause| {
+                Error::fault(Code::F02, format!("period {self}: {cause}")).caused_by(cause)
+            })
         };
-        let next = self
-            .first
-            .checked_add(1.month())
-            .map_err(|cause| Error::fault(Code::F02, format!("period {self}: {cause}")))?;
+        let next = self.first.checked_add(1.month()).map_err(|cause| {
+            Error::fault(Code::F02, format!("period {self}: {cause}")).caused_by(cause)
+        })?;
         Ok((edge(self.first)?, edge(next)?))
     }
 }

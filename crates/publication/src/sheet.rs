@@ -108,7 +108,7 @@ impl Sheet {
     /// # Errors
     /// A fault when a row cannot be written.
     pub fn to_csv(&self) -> Result<Vec<u8>> {
-        let wrong = |cause: csv::Error| Error::fault(Code::F20, cause.to_string());
+        let wrong = |cause: csv::Error| Error::fault_from(Code::F20, cause);
         let mut out = csv::Writer::from_writer(Vec::new());
         out.write_record(self.header()).map_err(wrong)?;
         let shares = if self.shares { shares::COLUMNS.len() } else { 0 };
@@ -147,7 +147,7 @@ impl Sheet {
             out.write_field(self.status(row)).map_err(wrong)?;
             out.write_record(None::<&[u8]>).map_err(wrong)?;
         }
-        out.into_inner().map_err(|cause| Error::fault(Code::F20, cause.to_string()))
+        out.into_inner().map_err(|cause| Error::fault_from(Code::F20, cause))
     }
 
     /// Reads a `data.csv` that [`Self::to_csv`] wrote.

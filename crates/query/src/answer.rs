@@ -59,7 +59,7 @@ pub fn rows(
             }
         }
     }
-    let wrong = |cause: arrow::error::ArrowError| Error::fault(Code::F03, cause.to_string());
+    let wrong = |cause: arrow::error::ArrowError| Error::fault_from(Code::F03, cause);
     let arrays = columns.iter().zip(schema.fields());
     let arrays = arrays.map(|(column, field)| array(column, field.data_type()).map_err(wrong));
     RecordBatch::try_new(Arc::clone(schema), arrays.collect::<Result<_>>()?).map_err(wrong)

@@ -75,7 +75,7 @@ fn thousands(number: u64) -> String {
 pub fn rows(questions: &[Planned], offers: &Offers<'_>) -> Result<RecordBatch> {
     let text = text(questions, offers)?;
     let lines: ArrayRef = Arc::new(text.lines().map(Some).collect::<StringArray>());
-    let wrong = |cause: arrow::error::ArrowError| Error::fault(Code::F03, cause.to_string());
+    let wrong = |cause: arrow::error::ArrowError| Error::fault_from(Code::F03, cause);
     RecordBatch::try_new(columns(), vec![lines]).map_err(wrong)
 }
 

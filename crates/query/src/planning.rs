@@ -107,7 +107,7 @@ pub fn shared_runtime() -> Result<&'static tokio::runtime::Runtime> {
 /// A fault when the system gives none.
 pub fn runtime() -> Result<tokio::runtime::Runtime> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build();
-    runtime.map_err(|cause| Error::fault(Code::F06, cause.to_string()))
+    runtime.map_err(|cause| Error::fault_from(Code::F06, cause))
 }
 
 /// The column of which it does not matter which table it is of: the person, and the site that two tables are joined by.

@@ -202,7 +202,7 @@ fn read((listed, places, coarse): &Of) -> Result<(Fixed, usize)> {
     let read = |it: &Listed| Ok((publish::read(&Machine, &it.folder, &it.digest)?, it.superseded));
     let releases = listed.iter().map(read).collect::<Result<Vec<_>>>()?;
     let batch = batch(&releases, (places.as_ref(), *coarse));
-    let batch = batch.map_err(|cause| Error::fault(Code::F03, cause.to_string()))?;
+    let batch = batch.map_err(|cause| Error::fault_from(Code::F03, cause))?;
     let bytes = batch.get_array_memory_size();
     Ok((Fixed::new(batch), bytes))
 }

@@ -63,7 +63,7 @@ impl Answer {
             .try_for_each(|it| writer.write(&for_sheets(it)?))
             .map_err(|cause| unprintable(&cause))?;
         drop(writer);
-        String::from_utf8(out).map_err(|cause| Error::fault(Code::F20, cause.to_string()))
+        String::from_utf8(out).map_err(|cause| Error::fault_from(Code::F20, cause))
     }
 
     /// A JSON array of one object a row, unknown values included.
@@ -78,7 +78,7 @@ impl Answer {
         written.map_err(|cause| unprintable(&cause))?;
         let bytes = writer.into_inner();
         let bytes = if bytes.is_empty() { b"[]".to_vec() } else { bytes };
-        serde_json::from_slice(&bytes).map_err(|cause| Error::fault(Code::F20, cause.to_string()))
+        serde_json::from_slice(&bytes).map_err(|cause| Error::fault_from(Code::F20, cause))
     }
 }
 

@@ -117,7 +117,7 @@ impl Work {
                 batch.columns().to_vec(),
                 &RecordBatchOptions::new().with_row_count(Some(batch.num_rows())),
             );
-            take(&columns, headed.map_err(|cause| Error::fault(Code::F03, cause.to_string()))?)?;
+            take(&columns, headed.map_err(|cause| Error::fault_from(Code::F03, cause))?)?;
         }
         Ok(columns)
     }

@@ -44,8 +44,9 @@ pub const PROGRAM: &str = concat!("quorate ", env!("CARGO_PKG_VERSION"));
 /// The digest of the program that runs.
 pub fn code_hash() -> Result<String> {
     let path = std::env::current_exe();
-    let path =
-        path.map_err(|cause| Error::fault(Code::F06, format!("which program am I: {cause}")))?;
+    let path = path.map_err(|cause| {
+        Error::fault(Code::F06, format!("which program am I: {cause}")).caused_by(cause)
+    })?;
     let mut hasher = blake3::Hasher::new();
     let read = std::fs::File::open(&path).and_then(|file| hasher.update_reader(file).map(drop));
     read.map_err(|cause| error::io_error("read", &path, &cause))?;

@@ -72,7 +72,7 @@ pub fn prepare(demo: &Demo) -> Result<Shown> {
     let outcomes = release::run(&instance, &policy, &products, (period, false))?;
     let publications: Vec<Publication> = outcomes.into_iter().map(|it| it.publication).collect();
     let truth = Truth::read(&operator.join("truth"))
-        .map_err(|cause| Error::fault(Code::F01, cause.to_string()))?;
+        .map_err(|cause| Error::fault_from(Code::F01, cause))?;
     let distances = distance::of(&publications, &truth);
     let page = write_page(&instance, &policy, &publications, distances.clone())?;
     let history = read_ledger(&instance)?;
@@ -206,6 +206,7 @@ fn write_page(
 pub fn serve(shown: &Shown, port: u16) -> Result<()> {
     let failed = |cause: std::io::Error| {
         Error::fault(Code::F09, format!("cannot serve the page on 127.0.0.1:{port}: {cause}"))
+            .caused_by(cause)
             .remedy("choose another --port, or open the page as a file")
             .at(shown.page.display())
     };

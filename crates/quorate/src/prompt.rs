@@ -65,7 +65,7 @@ const WORDS: [&str; 34] = [
 /// A fault when the terminal cannot be read.
 pub fn run(mut session: QuerySession<'_>, instance: &Instance, trail: &Trail) -> Result<()> {
     let fault = |cause: ReadlineError| {
-        Error::fault(Code::F01, format!("the prompt cannot be read: {cause}"))
+        Error::fault(Code::F01, format!("the prompt cannot be read: {cause}")).caused_by(cause)
     };
     let names = names(&session)?;
     let config =

@@ -275,7 +275,9 @@ fn not_understood(cause: &DataFusionError) -> Error {
         DataFusionError::SQL(..) => Error::policy(Code::Q02, format!("{NO_SQL}: {said}")),
         DataFusionError::ResourcesExhausted(_) => Error::fault(Code::F15, said),
         DataFusionError::NotImplemented(_) => Error::policy(Code::Q01, said),
-        _ => unknown::no_function(&said).unwrap_or_else(|| Error::policy(Code::Q02, said)),
+        _ => unknown::no_function(&said).unwrap_or_else(|| {
+            Error::policy(Code::Q02, &said).with_condition(unknown::condition_of(&said))
+        }),
     }
 }
 

@@ -229,7 +229,7 @@ fn alone(rows: RecordBatch) -> Result<RecordBatch> {
         return Ok(rows);
     }
     let all: UInt64Array = (0_u64..).take(rows.num_rows()).collect();
-    take_record_batch(&rows, &all).map_err(|cause| Error::fault(Code::F03, cause.to_string()))
+    take_record_batch(&rows, &all).map_err(|cause| Error::fault_from(Code::F03, cause))
 }
 
 #[cfg(test)]

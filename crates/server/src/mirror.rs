@@ -255,7 +255,7 @@ async fn send(work: &Transaction<'_>, table: &str, rows: &[RecordBatch]) -> Resu
         let mut text = Vec::new();
         let mut writer =
             WriterBuilder::new().with_header(false).with_null(NULL.to_owned()).build(&mut text);
-        writer.write(batch).map_err(|cause| Error::fault(Code::F20, cause.to_string()))?;
+        writer.write(batch).map_err(|cause| Error::fault_from(Code::F20, cause))?;
         drop(writer);
         sink.send(Cursor::new(text)).await.map_err(|it: tokio_postgres::Error| refused(&it))?;
     }

@@ -552,8 +552,7 @@ impl Postmaster {
             return Ok(Arc::clone(released));
         }
         let Free { tables, views, released } = read.await?;
-        let unwritten =
-            |cause: arrow::error::ArrowError| Error::fault(Code::F20, cause.to_string());
+        let unwritten = |cause: arrow::error::ArrowError| Error::fault_from(Code::F20, cause);
         let digest = |it: &(Described, Fixed)| Ok((it.0.name.clone(), it.1.digest()?.to_owned()));
         let has =
             tables.iter().map(digest).collect::<std::result::Result<_, _>>().map_err(unwritten)?;

@@ -4,9 +4,7 @@
 
 use axum::http::StatusCode;
 use engine::{Error, Kind};
-use error::Code;
-
-use crate::catalog::NO_SQL;
+use error::{Code, Condition};
 
 /// How the three protocols report one class of errors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -100,40 +98,24 @@ const ENDED: &str = "57P01";
 /// There is no such cursor.
 pub const INVALID_CURSOR_NAME: &str = "34000";
 
-/// Whether the message of an error contains `what`, ignoring case.
-fn says(cause: &Error, what: &str) -> bool {
-    let told = cause.to_json();
-    told["error"]["what"].as_str().is_some_and(|it| it.to_lowercase().contains(what))
-}
-
-/// The SQLSTATE of `Q02`, chosen by its message: DataFusion reports most of these causes only as text.
-fn of_q02(cause: &Error) -> &'static str {
-    if cause.to_string().contains(NO_SQL) {
-        return SYNTAX_ERROR;
+/// The SQLSTATE of `Q02`; without a condition it is a syntax error.
+const fn of_q02(cause: &Error) -> &'static str {
+    match cause.condition() {
+        Some(Condition::UndefinedTable) => UNDEFINED_TABLE,
+        Some(Condition::UndefinedColumn) => UNDEFINED_COLUMN,
+        Some(Condition::AmbiguousColumn) => AMBIGUOUS_COLUMN,
+        Some(Condition::UndefinedFunction) => UNDEFINED_FUNCTION,
+        Some(Condition::DatatypeMismatch) => DATATYPE_MISMATCH,
+        Some(Condition::GroupingError) => GROUPING_ERROR,
+        Some(Condition::InvalidColumnReference) => INVALID_COLUMN_REFERENCE,
+        Some(Condition::DivisionByZero) => DIVISION_BY_ZERO,
+        Some(Condition::NumericValueOutOfRange) => NUMERIC_VALUE_OUT_OF_RANGE,
+        Some(Condition::InvalidArgumentForLog) => INVALID_ARGUMENT_FOR_LOG,
+        Some(Condition::InvalidArgumentForPower) => INVALID_ARGUMENT_FOR_POWER,
+        Some(Condition::InvalidTextRepresentation) => INVALID_TEXT_REPRESENTATION,
+        Some(Condition::InvalidParameterValue) => INVALID_PARAMETER_VALUE,
+        None => SYNTAX_ERROR,
     }
-    let known = [
-        ("division by zero", DIVISION_BY_ZERO),
-        ("divide by zero", DIVISION_BY_ZERO),
-        ("logarithm", INVALID_ARGUMENT_FOR_LOG),
-        ("square root", INVALID_ARGUMENT_FOR_POWER),
-        ("invalid argument", INVALID_PARAMETER_VALUE),
-        ("out of range", NUMERIC_VALUE_OUT_OF_RANGE),
-        ("overflow", NUMERIC_VALUE_OUT_OF_RANGE),
-        ("invalid input", INVALID_TEXT_REPRESENTATION),
-        ("cannot cast", INVALID_TEXT_REPRESENTATION),
-        ("cast error", INVALID_TEXT_REPRESENTATION),
-        ("must be in group by", GROUPING_ERROR),
-        ("column with position", INVALID_COLUMN_REFERENCE),
-        ("no table", UNDEFINED_TABLE),
-        ("table '", UNDEFINED_TABLE),
-        ("no column", UNDEFINED_COLUMN),
-        ("no field", UNDEFINED_COLUMN),
-        ("several tables", AMBIGUOUS_COLUMN),
-        ("no function", UNDEFINED_FUNCTION),
-        ("no operator", UNDEFINED_FUNCTION),
-        ("cannot be matched", DATATYPE_MISMATCH),
-    ];
-    known.into_iter().find(|it| says(cause, it.0)).map_or(SYNTAX_ERROR, |it| it.1)
 }
 
 #[cfg(test)]
@@ -144,9 +126,9 @@ mod tests {
     fn an_error_has_the_same_statuses_directly_and_through_postgresql() {
         for (cause, sqlstate, http, grpc) in [
             (Error::policy(Code::Q01, ""), "0A000", 400, tonic::Code::Unimplemented),
-            (Error::policy(Code::Q02, NO_SQL), "42601", 400, tonic::Code::InvalidArgument),
+            (Error::policy(Code::Q02, ""), "42601", 400, tonic::Code::InvalidArgument),
             (
-                Error::policy(Code::Q02, "there is no table `x`"),
+                Error::policy(Code::Q02, "").with_condition(Condition::UndefinedTable),
                 "42P01",
                 400,
                 tonic::Code::InvalidArgument,

@@ -23,7 +23,7 @@ use nix::sys::resource::{Resource, UsageWho, getrlimit, getrusage, setrlimit};
 use query::{Fixed, Named, Work};
 
 use self::catalogs::Catalogs;
-use self::message::{Asked, Free, Head, Kind, receive, send};
+use self::message::{Asked, Free, Head, Kind, receive, send, written_error};
 use crate::limits::process;
 
 /// 1.5 GB: what the process may hold, the tables that it keeps included.
@@ -46,6 +46,7 @@ const STACK: usize = 64 << 20;
 pub fn run() -> Result<()> {
     let wrong = |cause: std::io::Error| {
         Error::fault(Code::F17, format!("invalid environment for a worker: {cause}"))
+            .caused_by(cause)
             .remedy("`quorate serve` starts its workers itself")
     };
     limit().map_err(wrong)?;
@@ -99,7 +100,7 @@ fn serve(mut socket: &UnixStream) -> std::io::Result<()> {
         let answered = answer(&head.asked, &tables, &answers, &mut catalogs, &mut out);
         match answered {
             Ok(()) => send(&mut out, Kind::Done, if is_full() { b"full" } else { b"" })?,
-            Err(cause) => send(&mut out, Kind::Refused, cause.to_json().to_string().as_bytes())?,
+            Err(cause) => send(&mut out, Kind::Refused, &written_error(&cause))?,
         }
         out.flush()?;
     }

@@ -216,5 +216,7 @@ fn period_of(name: &str) -> Option<Period> {
 fn open_until(instance: &Instance, period: Period) -> Result<Date> {
     let days = i64::from(instance.config.late_days);
     let last = period.first_day().last_of_month().checked_add(days.days());
-    last.map_err(|cause| Error::fault(Code::F02, format!("period {period}: {cause}")))
+    last.map_err(|cause| {
+        Error::fault(Code::F02, format!("period {period}: {cause}")).caused_by(cause)
+    })
 }

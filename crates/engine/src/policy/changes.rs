@@ -58,7 +58,7 @@ impl Policy {
         let path = kept(instance, &self.hash);
         private_folder(&instance.policy_dir().join(KEPT))?;
         let text = serde_json::to_vec_pretty(&self.files);
-        let text = text.map_err(|cause| Error::fault(Code::F20, cause.to_string()))?;
+        let text = text.map_err(|cause| Error::fault_from(Code::F20, cause))?;
         fs::write(&path, text).map_err(|cause| io_error("write", &path, &cause))
     }
 

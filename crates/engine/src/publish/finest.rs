@@ -49,7 +49,7 @@ pub fn csv(codes: &Codes, sheet: &Sheet) -> Result<Option<Vec<u8>>> {
     if groups.is_empty() {
         return Ok(None);
     }
-    let fault = |cause: csv::Error| Error::fault(Code::F20, cause.to_string());
+    let fault = |cause: csv::Error| Error::fault_from(Code::F20, cause);
     let mut out = csv::Writer::from_writer(Vec::new());
     let named = others.iter().filter_map(|at| sheet.keys.get(*at)).map(|it| it.name());
     let measures = ["unit_level", "unit", "people", "people_lo", "people_hi", "status"];
@@ -82,7 +82,7 @@ pub fn csv(codes: &Codes, sheet: &Sheet) -> Result<Option<Vec<u8>>> {
             out.write_record(&fields).map_err(fault)?;
         }
     }
-    let bytes = out.into_inner().map_err(|cause| Error::fault(Code::F20, cause.to_string()))?;
+    let bytes = out.into_inner().map_err(|cause| Error::fault_from(Code::F20, cause))?;
     Ok(Some(bytes))
 }
 

@@ -64,7 +64,7 @@ impl<'disk> Draft<'disk> {
     /// A fault when one cannot be written.
     pub fn write_data(&self, sheet: &Sheet, codes: &Codes, manifest: &mut Manifest) -> Result<()> {
         let metadata = serde_json::to_vec_pretty(&csvw::metadata(sheet, manifest))
-            .map_err(|cause| Error::fault(Code::F20, cause.to_string()))?;
+            .map_err(|cause| Error::fault_from(Code::F20, cause))?;
         // Side by side: of a long code list each takes seconds.
         let (table, columns) = std::thread::scope(|scope| {
             let columns = scope.spawn(|| parquet::bytes(sheet));
@@ -101,7 +101,7 @@ impl<'disk> Draft<'disk> {
     /// A fault when it cannot be written.
     pub fn seal(&self, manifest: &Manifest) -> Result<String> {
         let bytes = serde_json::to_vec_pretty(manifest)
-            .map_err(|cause| Error::fault(Code::F20, cause.to_string()))?;
+            .map_err(|cause| Error::fault_from(Code::F20, cause))?;
         self.put("manifest.json", &bytes)?;
         self.date(&manifest.created)?;
         for folder in [&self.path, &self.releases] {
@@ -112,7 +112,7 @@ impl<'disk> Draft<'disk> {
 
     /// All files are of the minute of the release: when each was written tells how long its cells took.
     fn date(&self, created: &str) -> Result<()> {
-        let wrong = |cause: jiff::Error| Error::fault(Code::F02, cause.to_string());
+        let wrong = |cause: jiff::Error| Error::fault_from(Code::F02, cause);
         let minute = created.parse::<Timestamp>().map_err(wrong)?.as_second();
         let minute = UNIX_EPOCH + Duration::from_secs(minute.unsigned_abs());
         let files = self.disk.list(&self.path).map_err(|it| io_error("read", &self.path, &it))?;

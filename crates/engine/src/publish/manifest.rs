@@ -21,7 +21,7 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
     let cost = plan.cost()?;
     let epsilon_delta = policy::at(cost);
     let epsilon = conversion::epsilon(cost, epsilon_delta)
-        .map_err(|cause| Error::fault(Code::F03, cause.to_string()))?;
+        .map_err(|cause| Error::fault_from(Code::F03, cause))?;
     let count = |cells: usize| u64::try_from(cells).unwrap_or(u64::MAX);
     let record =
         |name: &str, cost: Budget, cells: usize, in_list: u64, table: &Table| MarginalRecord {
@@ -123,7 +123,7 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
 fn pooled(record: &mut MarginalRecord, earlier: &TopUp, cost: Budget) -> Result<()> {
     let both = earlier.paid.saturating_add(cost);
     let variance = CellLimit::new(record.l0).and_then(|it| Variance::of_people(it, both.rho));
-    let variance = variance.map_err(|cause| Error::fault(Code::F03, cause.to_string()))?;
+    let variance = variance.map_err(|cause| Error::fault_from(Code::F03, cause))?;
     (record.rho, record.delta) = (both.rho.to_string(), both.delta.to_string());
     record.sigma = shortened(variance.to_f64().sqrt());
     record.threshold = record.threshold.min(earlier.threshold);

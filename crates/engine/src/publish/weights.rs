@@ -92,7 +92,7 @@ pub(crate) fn weighted(
     }
     let mut totals: BTreeMap<&str, _> =
         levels.keys().map(|it| (*it, totals(plan, sheet, &levels, it).into_iter())).collect();
-    let fault = |cause: csv::Error| Error::fault(Code::F20, cause.to_string());
+    let fault = |cause: csv::Error| Error::fault_from(Code::F20, cause);
     let mut out = csv::Writer::from_writer(Vec::new());
     let keys = sheet.keys.iter().map(|it| it.name());
     let measures = ["people_weighted", "people_weighted_lo", "people_weighted_hi"];
@@ -106,7 +106,7 @@ pub(crate) fn weighted(
         out.write_record(fields.chain(measured(row, (total, sheet.is_missing(row)), floor)))
             .map_err(fault)?;
     }
-    let bytes = out.into_inner().map_err(|cause| Error::fault(Code::F20, cause.to_string()))?;
+    let bytes = out.into_inner().map_err(|cause| Error::fault_from(Code::F20, cause))?;
     let record = WeightsRecord {
         residents_release: residents.manifest.id.clone(),
         population_hash: census.hash.clone(),

@@ -67,7 +67,7 @@ impl Partner {
         let reserve = policy.reserve;
         let rho = Rho::from_nano(agreement.share.of(reserve.rho.nano()));
         let delta = Delta::from_atto(agreement.share.of(reserve.delta.atto()));
-        let wrong = |cause: OutOfRange| Error::fault(Code::F03, cause.to_string());
+        let wrong = |cause: OutOfRange| Error::fault_from(Code::F03, cause);
         let allowance = Budget { rho: rho.map_err(wrong)?, delta: delta.map_err(wrong)? };
         let months = Months {
             from: agreement.periods.from().parse()?,

@@ -68,7 +68,7 @@ fn draws(
         return Draws::from_csv(&bytes, floor);
     }
     let variance = Variance::of_people(limit, paid.rho);
-    let variance = variance.map_err(|cause| Error::fault(Code::F03, cause.to_string()))?;
+    let variance = variance.map_err(|cause| Error::fault_from(Code::F03, cause))?;
     let gate = Gate { variance, threshold, floor };
     let shown = (0..).zip(&answer.sheet.rows).filter_map(|(cell, row)| {
         let noisy = u64::try_from(row.people?.value).ok()?;

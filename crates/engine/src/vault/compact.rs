@@ -97,7 +97,7 @@ impl<'vault> Compaction<'vault> {
             let stays: BooleanArray =
                 persons(batch, &path)?.iter().map(|it| Some(!self.is_gone(*it))).collect();
             let kept = filter_record_batch(batch, &stays)
-                .map_err(|cause| Error::fault(Code::F11, cause.to_string()))?;
+                .map_err(|cause| Error::fault_from(Code::F11, cause))?;
             rows += u64::try_from(batch.num_rows() - kept.num_rows()).unwrap_or_default();
             Ok(kept.columns().to_vec())
         })?;

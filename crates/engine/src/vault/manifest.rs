@@ -290,7 +290,7 @@ impl Manifest {
         let (path, draft) = (folder.join(NAME), folder.join("manifest.json.new"));
         let own = Self { digest: Some(UNSAID.to_owned()), ..self.clone() };
         let text = serde_json::to_string_pretty(&own)
-            .map_err(|cause| Error::fault(Code::F10, cause.to_string()))?;
+            .map_err(|cause| Error::fault_from(Code::F10, cause))?;
         let text = text.replacen(UNSAID, &digest(&text), 1);
         let write = || {
             let mut file = File::create(&draft)?;

@@ -18,6 +18,9 @@ use crate::mapping::CsvOptions;
 /// 1 MB: the longest row; 64 MB where outlines of places stand.
 pub const ROW_MOST: usize = 1_000_000;
 
+/// How the message about a stray quote begins.
+pub(super) const OPEN_QUOTE: &str = "a quote opens";
+
 /// 8 MB: a batch ends earlier when its values are long.
 const BATCH_MOST: usize = 8_000_000;
 
@@ -183,7 +186,7 @@ impl<R: BufRead> Delimited<R> {
                     if filled == 0 && count == 0 && self.has_comments {
                         return Ok(false);
                     }
-                    return Err(self.wrong("a quote opens and never closes"));
+                    return Err(self.wrong(&format!("{OPEN_QUOTE} and never closes")));
                 }
                 ReadRecordResult::InputEmpty => {}
                 ReadRecordResult::OutputFull if self.fields.len() >= self.row_most => {
@@ -218,7 +221,7 @@ impl<R: BufRead> Delimited<R> {
     /// quote too many.
     fn check_lines(&self) -> Result<(), ArrowError> {
         if (0..self.ends.len()).any(|it| self.holds_rows(it)) {
-            return Err(self.wrong("a quote opens and takes in the rows behind it"));
+            return Err(self.wrong(&format!("{OPEN_QUOTE} and takes in the rows behind it")));
         }
         Ok(())
     }

@@ -1,7 +1,9 @@
 //! Q02: names and grammar that are known.
+//!
+//! DataFusion reports most failures as text alone. Only this file reads that text; the refusal carries a [`Condition`].
 
 use datafusion::common::{DataFusionError, SchemaError};
-use error::Code;
+use error::{Code, Condition};
 
 use super::Rule;
 use crate::error::Error;
@@ -27,6 +29,7 @@ pub fn not_understood(cause: &DataFusionError, sql: &str, tables: &[String]) -> 
     {
         let names: Vec<String> = valid_fields.iter().map(|it| it.name.clone()).collect();
         let error = refuse(&RULE, format!("there is no column `{field}` here"))
+            .with_condition(Condition::UndefinedColumn)
             .allowed(names.join(", "))
             .remedy(hint::column_of(sql, &field.name, &names));
         return mark(error, sql, &field.name);
@@ -37,6 +40,7 @@ pub fn not_understood(cause: &DataFusionError, sql: &str, tables: &[String]) -> 
         let name = &field.name;
         let error =
             refuse(&RULE, format!("`{name}` is ambiguous: several tables have this column"))
+                .with_condition(Condition::AmbiguousColumn)
                 .allowed(format!("the column with its table: table.{name}"))
                 .remedy(hint::one_of_several(sql, name));
         return mark(error, sql, name);
@@ -45,14 +49,17 @@ pub fn not_understood(cause: &DataFusionError, sql: &str, tables: &[String]) -> 
     if let Some(refusal) = no_function(&text) {
         return refusal;
     }
-    if let Some(NoValue { what, way }) = no_value(&text) {
-        return refuse(&RULE, format!("a value cannot be computed: {what}")).remedy(way);
+    if let Some(NoValue { what, way, condition }) = no_value(&text) {
+        return refuse(&RULE, format!("a value cannot be computed: {what}"))
+            .with_condition(condition)
+            .remedy(way);
     }
     let text = text.lines().next().unwrap_or_default();
     let text = text.split_once(": ").map_or(text, |it| it.1);
     // How the planner came upon it is no help.
     let text = text.split(": While expanding").next().unwrap_or(text);
     refuse(&RULE, format!("the statement cannot be understood: {text}"))
+        .with_condition(condition_of(text))
         .allowed(format!("tables: {}", tables.join(", ")))
 }
 
@@ -60,34 +67,81 @@ pub fn not_understood(cause: &DataFusionError, sql: &str, tables: &[String]) -> 
 struct NoValue {
     what: String,
     way: &'static str,
+    condition: Condition,
 }
 
 /// Recognises a failed computation in the message of DataFusion.
 fn no_value(said: &str) -> Option<NoValue> {
     let lower = said.to_lowercase();
+    let line = said.lines().next()?;
     let known = [
-        ("divide by zero", "division by zero", "divide by NULLIF(…, 0)"),
+        ("divide by zero", Condition::DivisionByZero, "division by zero", "divide by NULLIF(…, 0)"),
         (
             "logarithm",
+            Condition::InvalidArgumentForLog,
             "logarithm of zero or a negative number",
             "exclude values of 0 or less, for example with NULLIF(…, 0)",
         ),
-        ("square root", "square root of a negative number", "exclude negative values"),
-        ("overflow", "out of range", "cast to double precision before the calculation"),
-        ("cannot cast", "invalid input", "compare with a value of the column's type"),
-        ("cast error", "invalid input", "compare with a value of the column's type"),
+        (
+            "square root",
+            Condition::InvalidArgumentForPower,
+            "square root of a negative number",
+            "exclude negative values",
+        ),
+        (
+            "overflow",
+            Condition::NumericValueOutOfRange,
+            "out of range",
+            "cast to double precision before the calculation",
+        ),
     ];
-    let Some((_, what, way)) = known.into_iter().find(|it| lower.contains(it.0)) else {
-        // What a function says of what it was given.
-        let said = said.lines().next()?.rsplit_once("Execution error: ")?.1;
+    if let Some((_, condition, what, way)) = known.into_iter().find(|it| lower.contains(it.0)) {
+        return Some(NoValue { what: what.to_owned(), way, condition });
+    }
+    if lower.contains("cannot cast") || lower.contains("cast error") {
         return Some(NoValue {
-            what: format!("invalid argument: {said}"),
-            way: "check the arguments of the function",
+            what: format!("invalid input: {line}"),
+            way: "compare with a value of the column's type",
+            condition: condition_of(line).unwrap_or(Condition::InvalidTextRepresentation),
         });
-    };
-    let detail = said.lines().next().unwrap_or_default();
-    let what = if what == "invalid input" { format!("{what}: {detail}") } else { what.to_owned() };
-    Some(NoValue { what, way })
+    }
+    // What a function says of what it was given.
+    let said = line.rsplit_once("Execution error: ")?.1;
+    let by_zero = condition_of(said).filter(|it| *it == Condition::DivisionByZero);
+    Some(NoValue {
+        what: format!("invalid argument: {said}"),
+        way: "check the arguments of the function",
+        condition: by_zero.unwrap_or(Condition::InvalidParameterValue),
+    })
+}
+
+/// The condition that a message of DataFusion describes; the first phrase that it contains decides.
+#[must_use]
+pub fn condition_of(said: &str) -> Option<Condition> {
+    let known = [
+        ("division by zero", Condition::DivisionByZero),
+        ("divide by zero", Condition::DivisionByZero),
+        ("logarithm", Condition::InvalidArgumentForLog),
+        ("square root", Condition::InvalidArgumentForPower),
+        ("invalid argument", Condition::InvalidParameterValue),
+        ("out of range", Condition::NumericValueOutOfRange),
+        ("overflow", Condition::NumericValueOutOfRange),
+        ("invalid input", Condition::InvalidTextRepresentation),
+        ("cannot cast", Condition::InvalidTextRepresentation),
+        ("cast error", Condition::InvalidTextRepresentation),
+        ("must be in group by", Condition::GroupingError),
+        ("column with position", Condition::InvalidColumnReference),
+        ("no table", Condition::UndefinedTable),
+        ("table '", Condition::UndefinedTable),
+        ("no column", Condition::UndefinedColumn),
+        ("no field", Condition::UndefinedColumn),
+        ("several tables", Condition::AmbiguousColumn),
+        ("no function", Condition::UndefinedFunction),
+        ("no operator", Condition::UndefinedFunction),
+        ("cannot be matched", Condition::DatatypeMismatch),
+    ];
+    let lower = said.to_lowercase();
+    known.into_iter().find(|it| lower.contains(it.0)).map(|it| it.1)
 }
 
 /// The refusal of a function that is not allowed, if that is what the planner says.
@@ -96,6 +150,7 @@ pub fn no_function(said: &str) -> Option<Error> {
     let name = said.split_once("Invalid function '")?.1.split_once('\'')?.0;
     let known: Vec<&str> = allowed::SCALAR.iter().chain(allowed::AGGREGATE).copied().collect();
     let error = refuse(&RULE, format!("there is no function `{name}` here"));
+    let error = error.with_condition(Condition::UndefinedFunction);
     let error = error.allowed("the functions listed in docs/functions.md");
     Some(match nearest(name, &known) {
         Some(guess) => error.remedy(format!("write `{guess}` instead of `{name}`")),
@@ -108,9 +163,42 @@ pub fn no_function(said: &str) -> Option<Error> {
 pub fn no_table(name: &str, sql: &str, tables: &[String]) -> Error {
     let names: Vec<&str> = tables.iter().map(String::as_str).collect();
     let error = refuse(&RULE, format!("there is no table `{name}`")).allowed(tables.join(", "));
+    let error = error.with_condition(Condition::UndefinedTable);
     let error = match nearest(name, &names) {
         Some(guess) => error.remedy(hint::with(sql, name, guess)),
         None => error,
     };
     mark(error, sql, name)
+}
+
+#[cfg(test)]
+mod tests {
+    use arrow::error::ArrowError;
+
+    use super::*;
+
+    #[test]
+    fn a_failure_of_datafusion_has_its_condition() {
+        let check = |cause: DataFusionError, expected: Option<Condition>| {
+            assert_eq!(not_understood(&cause, "SELECT 1", &[]).condition(), expected, "{cause}");
+        };
+        let planned = |text: &str| DataFusionError::Plan(text.to_owned());
+        let computed = |text: &str| DataFusionError::Execution(text.to_owned());
+        let cast = |text: &str| DataFusionError::from(ArrowError::CastError(text.to_owned()));
+        check(ArrowError::DivideByZero.into(), Some(Condition::DivisionByZero));
+        check(computed("division by zero"), Some(Condition::DivisionByZero));
+        check(computed("cannot take logarithm of zero"), Some(Condition::InvalidArgumentForLog));
+        check(computed("negative length"), Some(Condition::InvalidParameterValue));
+        check(cast("Cannot cast string 'x'"), Some(Condition::InvalidTextRepresentation));
+        check(cast("300 is out of range"), Some(Condition::NumericValueOutOfRange));
+        check(planned("Invalid function 'f'"), Some(Condition::UndefinedFunction));
+        check(planned("Column in SELECT must be in GROUP BY"), Some(Condition::GroupingError));
+        check(planned("something else"), None);
+    }
+
+    #[test]
+    fn a_name_does_not_choose_the_condition() {
+        let refusal = no_table("overflow", "SELECT * FROM overflow", &[]);
+        assert_eq!(refusal.condition(), Some(Condition::UndefinedTable));
+    }
 }

@@ -45,7 +45,7 @@ impl Lab {
 impl Run {
     fn run(self, output: &Output) -> Result<()> {
         let entropy = SystemEntropy::new();
-        let mut entropy = entropy.map_err(|cause| Error::fault(Code::F07, cause.to_string()))?;
+        let mut entropy = entropy.map_err(|cause| Error::fault_from(Code::F07, cause))?;
         let mut lab = lab::Lab::new(self.seed, self.quick, &mut entropy);
         let mut attacks = Vec::new();
         if let Some(folder) = &self.against {

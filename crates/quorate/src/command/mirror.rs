@@ -53,7 +53,7 @@ impl Mirror {
         let run = Run { waiting: &waiting, ..Run::new(&instance, &policy, (PROGRAM, &code_hash))? };
         let (schemas, left_out) = schemas(&run, &instance, &policy)?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
-        let runtime = runtime.map_err(|cause| Error::fault(Code::F06, cause.to_string()))?;
+        let runtime = runtime.map_err(|cause| Error::fault_from(Code::F06, cause))?;
         let copied = runtime.block_on(async {
             let mut client = connect(&address).await?;
             copy(&mut client, &schemas, is_check).await
@@ -112,7 +112,7 @@ fn schemas(
     for (level, name) in [(Level::Sector, "sector"), (Level::District, "district")] {
         let Some(kind) = geometry_type(level) else { continue };
         let table = places(name, kind, &drawn(&geography, level));
-        all.push(table.map_err(|cause| Error::fault(Code::F20, cause.to_string()))?);
+        all.push(table.map_err(|cause| Error::fault_from(Code::F20, cause))?);
     }
     let mut schemas = vec![Schema { name: "released".to_owned(), reader: None, tables: all }];
     let today = instance.zone().to_datetime(jiff::Timestamp::now()).date();

@@ -97,7 +97,7 @@ impl Serve {
             // A statement of the longest that is read is deep.
             .thread_stack_size(64 << 20)
             .build();
-        let runtime = runtime.map_err(|cause| Error::fault(Code::F06, cause.to_string()))?;
+        let runtime = runtime.map_err(|cause| Error::fault_from(Code::F06, cause))?;
         let done = runtime.block_on(async {
             let programs = self.programs()?;
             let service = Service::new(run, accounts, workers()?, programs).await?;
@@ -199,8 +199,9 @@ impl Serve {
 fn workers() -> Result<Launch> {
     let own = Path::new("/proc/self/exe");
     let program = if own.exists() { Ok(own.to_owned()) } else { std::env::current_exe() };
-    let program =
-        program.map_err(|cause| Error::fault(Code::F06, format!("which program am I: {cause}")))?;
+    let program = program.map_err(|cause| {
+        Error::fault(Code::F06, format!("which program am I: {cause}")).caused_by(cause)
+    })?;
     Ok(Launch { program, arguments: vec!["worker".to_owned()] })
 }
 

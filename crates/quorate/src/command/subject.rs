@@ -66,7 +66,9 @@ fn subscriber_ids() -> Result<String> {
     } else {
         input.lock().read_to_string(&mut text)
     };
-    read.map_err(|cause| Error::fault(Code::F01, format!("cannot read standard input: {cause}")))?;
+    read.map_err(|cause| {
+        Error::fault(Code::F01, format!("cannot read standard input: {cause}")).caused_by(cause)
+    })?;
     Ok(text)
 }
 
@@ -103,8 +105,8 @@ fn describe_receipt(done: &SubjectReceipt) -> String {
 
 /// Prints JSON, also without `--json`.
 fn as_json(value: &impl Serialize, output: &Output) -> Result<()> {
-    let text = serde_json::to_string_pretty(value)
-        .map_err(|cause| Error::fault(Code::F20, cause.to_string()))?;
+    let text =
+        serde_json::to_string_pretty(value).map_err(|cause| Error::fault_from(Code::F20, cause))?;
     output.result(value, || text)
 }
 

@@ -29,7 +29,7 @@ impl Catalogs {
     /// A fault when they cannot be set up.
     pub fn new() -> Result<Self> {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build();
-        let runtime = runtime.map_err(|cause| Error::fault(Code::F06, cause.to_string()))?;
+        let runtime = runtime.map_err(|cause| Error::fault_from(Code::F06, cause))?;
         let mut all = Vec::new();
         for database in [Database::Released, Database::Protected] {
             let catalog = runtime.block_on(Catalog::new(database))?;

@@ -11,10 +11,10 @@ use arrow::error::ArrowError;
 use arrow::ipc::reader::StreamReader;
 use arrow::ipc::writer::StreamWriter;
 use engine::Error;
-use error::Code;
+use error::{Code, Condition};
 use query::{Database, Values, rule};
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::catalog::{SETTINGS, Surroundings};
 
@@ -212,7 +212,14 @@ pub fn read_types(written: &[u8]) -> Result<Vec<Option<DataType>>, ArrowError> {
     Ok(columns.fields().iter().map(|it| known(it)).collect())
 }
 
-/// An error as `Error::to_json` wrote it.
+/// An error as JSON: the parts that clients see, and its condition.
+pub fn written_error(error: &Error) -> Vec<u8> {
+    let mut value = error.to_json();
+    value["condition"] = json!(error.condition());
+    value.to_string().into_bytes()
+}
+
+/// An error as [`written_error`] wrote it.
 pub fn read_error(text: &[u8]) -> Error {
     let value: Value = serde_json::from_slice(text).unwrap_or_default();
     let part = |name: &str| value["error"][name].as_str();
@@ -222,6 +229,7 @@ pub fn read_error(text: &[u8]) -> Error {
         None if Code::F15 == code => Error::fault(Code::F15, what),
         None => Error::fault(Code::F03, what),
     };
+    let error = error.with_condition(Condition::deserialize(&value["condition"]).ok());
     let error = part("place").into_iter().fold(error, Error::excerpt);
     let error = part("where").into_iter().fold(error, Error::at);
     let error = part("allowed").into_iter().fold(error, Error::allowed);
@@ -235,13 +243,14 @@ mod tests {
     #[test]
     fn errors_and_types_arrive_as_they_were_sent() {
         let refused = Error::policy(::error::Code::Q02, "there is no table `x`")
+            .with_condition(Condition::UndefinedTable)
             .excerpt(" 1 | x")
             .at("here")
             .allowed("y")
             .remedy("write y");
         let late = Error::fault(::error::Code::F15, "over a minute");
         for error in [refused, late] {
-            assert_eq!(read_error(error.to_json().to_string().as_bytes()), error);
+            assert_eq!(read_error(&written_error(&error)), error);
         }
         let types = [Some(DataType::Int64), None, Some(DataType::Null)];
         assert_eq!(read_types(&written_types(&types).unwrap()).unwrap(), types);
