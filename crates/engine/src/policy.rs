@@ -34,7 +34,7 @@ use crate::plan::{BiasAtMost, Family, Marginal, PrivatePlan};
 use crate::product::{self, Product};
 use crate::vault::{Snapshot, Vault};
 pub use calendar::{Every, MONTHS, Schedule, month_name};
-pub use changes::{Approval, Files};
+pub use changes::{Approval, PolicyFile};
 pub use explain::{at, explain, times};
 pub use fit::Fitted;
 pub use forecast::{Expected, Forecast, ForecastBasis, chance};
@@ -75,8 +75,8 @@ pub struct Policy {
     pub products: Vec<ProductPolicy>,
     /// Digest of all policy files.
     pub hash: String,
-    /// The files themselves.
-    pub files: Files,
+    /// The files themselves, in the order of the digest.
+    pub files: Vec<PolicyFile>,
 }
 
 /// What is measured of one product.
@@ -102,9 +102,9 @@ impl Policy {
     /// A warning for each file that uses a key's old name; the next version will refuse it.
     pub fn warnings(&self) -> impl Iterator<Item = String> {
         let is_old = |line: &str| line.trim_start().starts_with("cells_per_person");
-        let old = self.files.iter().filter(move |it| it.1.lines().any(is_old));
+        let old = self.files.iter().filter(move |it| it.text.lines().any(is_old));
         old.map(|it| {
-            format!("warning: {}: rename `cells_per_person` to `contribution_bound`", it.0)
+            format!("warning: {}: rename `cells_per_person` to `contribution_bound`", it.name)
         })
     }
 
@@ -125,11 +125,11 @@ impl Policy {
     /// # Errors
     /// As [`Policy::read`].
     pub fn read_folder(folder: &Path, geography: &Arc<Geography>) -> Result<Self> {
-        let mut files = Files::new();
+        let mut files = Vec::new();
         let mut text = |path: &PathBuf| {
             let text = fs::read_to_string(path).map_err(|cause| io_error("read", path, &cause))?;
             let name = path.strip_prefix(folder).unwrap_or(path).to_string_lossy();
-            files.push((name.into_owned(), text.clone()));
+            files.push(PolicyFile { name: name.into_owned(), text: text.clone() });
             Ok::<_, Error>(text)
         };
         let path = folder.join("policy.toml");

@@ -17,8 +17,8 @@ mod tests;
 
 pub use figures::{
     BudgetUse, DistrictPeople, Grounds, GroupIndex, Headline, Horizon, MapShapes, MarginalCost,
-    Presence, PresenceDay, PyramidGroup, QualityFigures, Report, Residents, Shape, Spent, TruthRow,
-    Web, WebKind, WebRow,
+    Presence, PresenceDay, Provenance, PyramidGroup, QualityFigures, Report, Residents, Shape,
+    Spent, TruthRow, Web, WebKind, WebRow,
 };
 
 pub use number::{bound, thousands};

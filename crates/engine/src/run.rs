@@ -35,7 +35,7 @@ pub use access::Use;
 pub use agreements::{Checked, agreements};
 pub use answers::Answers;
 pub use approval::{Approved, Proposal, check_open};
-pub use calendar::due_products;
+pub use calendar::{DueProducts, due_products};
 pub use earlier::Earlier;
 use error::Code;
 pub use executor::Cost;
@@ -69,6 +69,15 @@ use crate::report;
 use crate::vault::lock::Reading;
 use crate::vault::population::Census;
 use crate::vault::{Snapshot, Vault};
+
+/// The program that runs a release.
+#[derive(Clone, Copy, Debug)]
+pub struct Program<'run> {
+    /// Its name and version, for pages.
+    pub name: &'run str,
+    /// The digest of its code, for manifests and the ledger.
+    pub digest: &'run str,
+}
 
 /// What to run a release with.
 pub struct Run<'run> {
@@ -127,20 +136,20 @@ impl Outcome {
 }
 
 impl<'run> Run<'run> {
-    /// A run of `program`, its name and digest, that waits for others without a word and shows counts at once.
+    /// A run of `program` that waits for others without a word and shows counts at once.
     ///
     /// # Errors
     /// A fault when the key that signs the ledger cannot be read.
     pub fn new(
         instance: &'run Instance,
         policy: &'run Policy,
-        (program, code_hash): (&'run str, &'run str),
+        program: Program<'run>,
     ) -> Result<Self> {
         Ok(Self {
             instance,
             policy,
-            code_hash,
-            program,
+            code_hash: program.digest,
+            program: program.name,
             clock: &SystemClock,
             waiting: &|| (),
             pace: &|_| (),

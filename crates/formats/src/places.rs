@@ -3,7 +3,7 @@
 //! Longitude first, WGS 84. Everything here is public and known before any data is read.
 
 use geo_types::{Coord, LineString, MultiPolygon, Point, Polygon};
-use reference::{District, Geography, Ring};
+use reference::{District, DrawnPlace, Geography, Ring};
 use wkb::Endianness;
 use wkb::writer::{WriteOptions, write_multi_polygon, write_point};
 
@@ -22,11 +22,15 @@ pub const fn geometry_type(level: Level) -> Option<&'static str> {
     }
 }
 
-/// The places of a level that are drawn, each with its code, its name and its geometry as well-known binary.
+/// The places of a level that are drawn.
 #[must_use]
-pub fn drawn(geography: &Geography, level: Level) -> Vec<(String, String, Vec<u8>)> {
+pub fn drawn(geography: &Geography, level: Level) -> Vec<DrawnPlace> {
     let own = |code: &String, name: &String| {
-        Some((code.clone(), name.clone(), wkb(geography, level, code)?))
+        Some(DrawnPlace {
+            code: code.clone(),
+            name: name.clone(),
+            wkb: wkb(geography, level, code)?,
+        })
     };
     match level {
         Level::Sector => {

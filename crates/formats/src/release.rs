@@ -13,17 +13,26 @@ use crate::{
     Value, Wrong,
 };
 
-/// Every file of a release, those of its folder and those of this crate; `summary` says what its product is.
+/// What the exports say about a release beyond its manifest.
+#[derive(Clone, Copy, Debug)]
+pub struct About<'text> {
+    /// Who publishes it.
+    pub publisher: &'text str,
+    /// What its product is.
+    pub summary: &'text str,
+}
+
+/// Every file of a release, those of its folder and those of this crate.
 ///
 /// # Errors
 /// A fault when the release folder lacks a file, or a format cannot hold the release.
 pub fn files(
     publication: &Publication,
-    (publisher, summary): (&str, &str),
+    about: About<'_>,
     licence: Licence,
     geography: Arc<Geography>,
 ) -> Result<Vec<File>> {
-    let facts = facts(publication, (publisher, summary), licence, geography);
+    let facts = facts(publication, about, licence, geography);
     let land = Arc::clone(&facts.geography);
     let tables = Tables::new(facts, tables(publication, &land)).map_err(|cause| fault(&cause))?;
     let given = [
@@ -57,7 +66,7 @@ fn fault(cause: &Wrong) -> Error {
 
 fn facts(
     publication: &Publication,
-    (publisher, summary): (&str, &str),
+    about: About<'_>,
     licence: Licence,
     geography: Arc<Geography>,
 ) -> Facts {
@@ -76,8 +85,8 @@ fn facts(
         id: of.id.clone(),
         product: of.product.clone(),
         title: format!("{} {}{}", title(&of.product), of.period, days(of)),
-        description: summary.to_owned(),
-        publisher: publisher.to_owned(),
+        description: about.summary.to_owned(),
+        publisher: about.publisher.to_owned(),
         period: of.period.clone(),
         created: of.created.clone(),
         licence,

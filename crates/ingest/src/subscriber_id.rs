@@ -18,7 +18,7 @@
 use std::borrow::Cow;
 
 use error::Code;
-use reference::Numbering;
+use reference::{MobileNumber, Numbering};
 
 use crate::letters::plain;
 use crate::reason::Reason;
@@ -163,7 +163,7 @@ impl IdReader {
         let is_digits = id.0.bytes().all(|it| it.is_ascii_digit());
         let is_former = || self.numbering.as_ref().is_some_and(|it| it.is_former(&id.0));
         is_digits
-            && own.is_some_and(|(code, rest)| id.0.strip_suffix(rest) == Some(code))
+            && own.is_some_and(|MobileNumber { code, rest }| id.0.strip_suffix(rest) == Some(code))
             && !is_former()
     }
 
@@ -281,7 +281,7 @@ impl IdReader {
         let blanks_alone = text.chars().all(|it| it.is_ascii_digit() || it == ' ');
         // Other separators may part a customer number from its line: 1234-5 is not 123-45.
         let own = self.numbering.as_ref().and_then(|it| it.mobile(&digits));
-        let own = own.map(|(code, rest)| [code, rest].concat());
+        let own = own.map(|MobileNumber { code, rest }| [code, rest].concat());
         own.or_else(|| blanks_alone.then_some(digits))
     }
 }
@@ -298,9 +298,9 @@ fn is_number(text: &str) -> bool {
 }
 
 /// The calling code and the rest in one, or `digits`, copied only where they are not that already.
-fn joined<'digits>(digits: &'digits str, number: Option<(&str, &str)>) -> Cow<'digits, str> {
+fn joined<'digits>(digits: &'digits str, number: Option<MobileNumber<'_>>) -> Cow<'digits, str> {
     match number {
-        Some((code, rest)) if digits.strip_suffix(rest) != Some(code) => {
+        Some(MobileNumber { code, rest }) if digits.strip_suffix(rest) != Some(code) => {
             Cow::Owned([code, rest].concat())
         }
         _ => Cow::Borrowed(digits),

@@ -301,11 +301,16 @@ impl Codes {
         }
     }
 
-    /// The postcode areas that the lists are cut to, all when empty, and the regions and local authorities that lie in them
-    /// only in part.
+    /// The postcode areas that the lists are cut to; all when empty.
     #[must_use]
-    pub fn coverage(&self) -> (&[String], &[String]) {
-        (&self.covered, &self.cut)
+    pub fn coverage(&self) -> &[String] {
+        &self.covered
+    }
+
+    /// The regions and local authorities that lie only partly in [`Self::coverage`].
+    #[must_use]
+    pub fn partly_covered(&self) -> &[String] {
+        &self.cut
     }
 
     /// The code list of `dimension`.
@@ -488,10 +493,11 @@ mod tests {
         // Shetland is a local authority of its own, and a part of Scotland.
         let shetland = lists(&["ZE".to_owned()]);
         let lad = land.lads.iter().find(|it| it.name.contains("Shetland")).unwrap();
-        let (covered, cut) = shetland.coverage();
+        let (covered, cut) = (shetland.coverage(), shetland.partly_covered());
         assert_eq!((covered, cut.len()), (&["ZE".to_owned()][..], 1), "{cut:?}");
         assert!(!cut.contains(&lad.code) && land.regions.iter().any(|it| it.code == cut[0]));
-        assert_eq!(lists(&[]).coverage(), (&[][..], &[][..]));
+        let all = lists(&[]);
+        assert!(all.coverage().is_empty() && all.partly_covered().is_empty());
     }
 
     #[test]

@@ -8,7 +8,7 @@ use std::path::Path;
 
 use engine::Instance;
 use engine::policy::Policy;
-use engine::run::{Partner, Run};
+use engine::run::{Partner, Program, Run};
 use query::{Database, QuerySession, SnapshotCache};
 
 const QUESTION: &str = "SELECT gender, COUNT(DISTINCT subscriber_id) AS people FROM subscriber GROUP BY gender ORDER BY gender";
@@ -26,7 +26,7 @@ pub(crate) fn ask(folder: &Path) -> Result<String, Box<dyn Error>> {
     let instance = Instance::open(folder)?;
     let policy = Policy::read(&instance)?;
     let digest = blake3::hash(include_bytes!("one_question.rs")).to_hex();
-    let run = Run::new(&instance, &policy, ("one_question", &digest))?;
+    let run = Run::new(&instance, &policy, Program { name: "one_question", digest: &digest })?;
     let session = QuerySession::open(
         &run,
         &SnapshotCache::default(),

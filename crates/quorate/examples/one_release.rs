@@ -7,7 +7,7 @@ use std::fs;
 use std::path::Path;
 
 use engine::policy::Policy;
-use engine::run::Run;
+use engine::run::{Program, Run};
 use engine::{Instance, SystemClock, product};
 use ingest::IngestOptions;
 use publication::{Period, Publication};
@@ -44,6 +44,6 @@ pub(crate) fn release(folder: &Path) -> Result<Publication, Box<dyn Error>> {
     // 4. Count, charge the ledger, add noise, and publish. The manifest records the program's name and digest.
     let policy = Policy::read(&instance)?;
     let digest = blake3::hash(include_bytes!("one_release.rs")).to_hex();
-    let run = Run::new(&instance, &policy, ("one_release", &digest))?;
+    let run = Run::new(&instance, &policy, Program { name: "one_release", digest: &digest })?;
     Ok(run.product("residents", period)?.publication)
 }

@@ -14,7 +14,7 @@ use std::time::Instant;
 use arrow::array::{ArrayRef, RecordBatch, UInt8Array, UInt16Array, UInt32Array};
 use engine::Instance;
 use engine::policy::Policy;
-use engine::run::{Partner, Run};
+use engine::run::{Partner, Program, Run};
 use engine::vault::Vault;
 use parquet::arrow::arrow_reader::ParquetRecordBatchReaderBuilder;
 use parquet::arrow::{ArrowWriter, ProjectionMask};
@@ -243,7 +243,7 @@ fn fill(instance: &Instance, dir: &Path) -> Outcome {
 fn release(dir: &Path, by: &[&str]) -> Outcome<u64> {
     let instance = instance(dir, by)?;
     let policy = Policy::read(&instance)?;
-    let run = Run::new(&instance, &policy, ("bench", "bench"))?;
+    let run = Run::new(&instance, &policy, Program { name: "bench", digest: "bench" })?;
     Ok(run.product("web_audience", MONTH.parse()?)?.publication.manifest.cells_released)
 }
 
@@ -268,7 +268,7 @@ const AGAIN: usize = 200;
 fn ask(dir: &Path) -> Outcome<String> {
     let instance = instance(dir, &[])?;
     let policy = Policy::read(&instance)?;
-    let run = Run::new(&instance, &policy, ("bench", "bench"))?;
+    let run = Run::new(&instance, &policy, Program { name: "bench", digest: "bench" })?;
     run.product("web_audience", MONTH.parse()?)?;
     let snapshot = Vault::open(&instance)?.snapshot(MONTH.parse()?)?;
     let context = Arc::new(QueryContext::of(&policy, vec![snapshot]));

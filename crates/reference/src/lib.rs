@@ -3,6 +3,7 @@
 //! Everything here may be published: it is the ground on which code lists stand. The pack under
 //! `pack/` is derived by `cargo xtask refdata` and carries its attribution.
 
+mod drawn;
 mod geography;
 mod label;
 mod numbering;
@@ -11,12 +12,13 @@ mod people;
 mod pyramid;
 mod sites;
 
+pub use drawn::DrawnPlace;
 pub use geography::{
     Atlas, District, Geography, GeographyError, Level, Place, Ring, Sector, Zone, place_errors,
     ring,
 };
 pub use label::{for_sheet, from_sheet};
-pub use numbering::Numbering;
+pub use numbering::{MobileNumber, Numbering};
 pub use people::{AgeBand, Gender};
 pub use pyramid::Pyramid;
 pub use sites::{Site, SiteList, SiteListError};

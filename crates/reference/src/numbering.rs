@@ -5,6 +5,15 @@
 
 use crate::pack;
 
+/// A whole mobile number.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MobileNumber<'digits> {
+    /// The calling code of its country.
+    pub code: &'digits str,
+    /// The digits after the calling code.
+    pub rest: &'digits str,
+}
+
 /// What stood between a calling code and a mobile number, or in front of it at home, and is still written: in Mexico
 /// until 2019, in Lithuania until 2024.
 const FORMER: [(&str, &[&str]); 2] = [("MX", &["1", "01", "044", "045"]), ("LT", &["8"])];
@@ -110,26 +119,25 @@ impl Numbering {
         self.row.split(';').next().unwrap_or_default()
     }
 
-    /// The mobile number of this country that `digits` spell, as its calling code and the rest; `None` when they
-    /// spell none.
+    /// The mobile number of this country that `digits` spell; `None` when they spell none.
     #[must_use]
-    pub fn mobile<'digits>(&self, digits: &'digits str) -> Option<(&str, &'digits str)> {
+    pub fn mobile<'digits>(&'digits self, digits: &'digits str) -> Option<MobileNumber<'digits>> {
         let before = self.prefixes.get(digits.len())?.iter();
         let mut rests = before.filter_map(|it| behind(it, digits));
-        rests.find(|it| self.begins_mobile(it)).map(|it| (self.code.as_str(), it))
+        rests.find(|it| self.begins_mobile(it)).map(|rest| MobileNumber { code: &self.code, rest })
     }
 
     /// The same for `digits` that begin with a calling code, of whichever country.
     #[must_use]
     pub fn mobile_from_abroad<'digits>(
-        &self,
+        &'digits self,
         digits: &'digits str,
-    ) -> Option<(&str, &'digits str)> {
+    ) -> Option<MobileNumber<'digits>> {
         let rest = digits.strip_prefix(&self.code)?;
         let before = [self.home.as_str()].into_iter().chain(self.former.iter().copied());
         let mut bare = before.filter_map(|it| rest.strip_prefix(it));
         let rest = bare.find(|it| self.is_mobile(it)).unwrap_or(rest);
-        self.is_mobile(rest).then_some((self.code.as_str(), rest))
+        self.is_mobile(rest).then_some(MobileNumber { code: &self.code, rest })
     }
 
     /// Whether `digits` are a mobile number as this country wrote it once, or writes it at home alone, in a way that no
@@ -263,7 +271,11 @@ mod tests {
     fn a_number_is_whole_however_its_country_writes_it() {
         let check = |country: &str, digits: &str, whole: Option<(&str, &str)>| {
             let numbering = Numbering::of(country).unwrap();
-            assert_eq!(numbering.mobile(digits), whole, "{country} {digits}");
+            assert_eq!(
+                numbering.mobile(digits).map(|it| (it.code, it.rest)),
+                whole,
+                "{country} {digits}"
+            );
             assert_eq!(numbering.country(), country);
             assert_eq!(Numbering::parse(numbering.row()), Some(numbering));
         };
@@ -289,7 +301,7 @@ mod tests {
     #[test]
     fn behind_a_plus_only_the_own_country_has_its_prefix_taken_out() {
         let numbering = Numbering::of("GB").unwrap();
-        let number = Some(("44", "7700900001"));
+        let number = Some(MobileNumber { code: "44", rest: "7700900001" });
         assert_eq!(numbering.mobile_from_abroad("4407700900001"), number);
         assert_eq!(numbering.mobile_from_abroad("447700900001"), number);
         assert_eq!(numbering.mobile_from_abroad("7700900001"), None);

@@ -15,7 +15,7 @@ use tokio_postgres::error::SqlState;
 use tokio_postgres::{Client, Config, NoTls, Transaction};
 use tokio_postgres_rustls::MakeRustlsConnect;
 
-pub use self::maps::{Drawn, places};
+pub use self::maps::places;
 use self::maps::{draw, drop_views, is_drawn, is_there, kind};
 
 /// What the comment of each schema begins with that a copy made; others are never touched.

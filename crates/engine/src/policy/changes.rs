@@ -23,13 +23,19 @@ pub enum Approval {
     Officers,
 }
 
-/// The files of a policy by name, in the order of its digest.
-pub type Files = Vec<(String, String)>;
+/// One file of a policy.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PolicyFile {
+    /// Its path below the policy's folder.
+    pub name: String,
+    /// Its content.
+    pub text: String,
+}
 
 /// The digest of a policy's files, in hexadecimal.
-pub(super) fn digest(files: &[(String, String)]) -> String {
+pub(super) fn digest(files: &[PolicyFile]) -> String {
     let mut hasher = blake3::Hasher::new();
-    for (_, text) in files {
+    for PolicyFile { text, .. } in files {
         hasher.update(text.as_bytes()).update(b"\0");
     }
     hasher.finalize().to_hex().to_string()
@@ -57,7 +63,8 @@ impl Policy {
     pub(crate) fn keep(&self, instance: &Instance) -> Result<()> {
         let path = kept(instance, &self.hash);
         private_folder(&instance.policy_dir().join(KEPT))?;
-        let text = serde_json::to_vec_pretty(&self.files);
+        let pairs: Vec<_> = self.files.iter().map(|it| (&it.name, &it.text)).collect();
+        let text = serde_json::to_vec_pretty(&pairs);
         let text = text.map_err(|cause| Error::fault_from(Code::F20, cause))?;
         fs::write(&path, text).map_err(|cause| io_error("write", &path, &cause))
     }
@@ -66,7 +73,10 @@ impl Policy {
     #[must_use]
     pub fn changes(&self, instance: &Instance, before: &str) -> Vec<String> {
         let files = fs::read(kept(instance, before)).ok();
-        let files: Option<Files> = files.and_then(|it| serde_json::from_slice(&it).ok());
+        let pairs: Option<Vec<(String, String)>> =
+            files.and_then(|it| serde_json::from_slice(&it).ok());
+        let file = |(name, text)| PolicyFile { name, text };
+        let files = pairs.map(|it| it.into_iter().map(file).collect::<Vec<_>>());
         match files.filter(|it| digest(it) == before) {
             Some(files) => differences(&files, &self.files),
             None => vec![format!("the policy before, {}, was not kept", short(before))],
@@ -86,7 +96,7 @@ fn short(hash: &str) -> &str {
     hash.get(..16).unwrap_or(hash)
 }
 
-fn differences(before: &[(String, String)], now: &[(String, String)]) -> Vec<String> {
+fn differences(before: &[PolicyFile], now: &[PolicyFile]) -> Vec<String> {
     let (before, now) = (values(before), values(now));
     let keys: BTreeSet<&String> = before.keys().chain(now.keys()).collect();
     let told = keys.into_iter().filter_map(|key| match (before.get(key), now.get(key)) {
@@ -111,9 +121,9 @@ fn number(value: &str) -> Option<&str> {
 }
 
 /// Every value of the files, by file and key.
-fn values(files: &[(String, String)]) -> BTreeMap<String, String> {
+fn values(files: &[PolicyFile]) -> BTreeMap<String, String> {
     let mut found = BTreeMap::new();
-    for (name, text) in files {
+    for PolicyFile { name, text } in files {
         let table = text.parse::<toml::Table>().unwrap_or_default();
         collect(&toml::Value::Table(table), name, &mut found);
     }
@@ -142,7 +152,8 @@ mod tests {
 
     #[test]
     fn a_change_is_told_by_key_and_a_text_is_not_repeated() {
-        let files = |text: &str| vec![("policy.toml".to_owned(), text.to_owned())];
+        let files =
+            |text: &str| vec![PolicyFile { name: "policy.toml".to_owned(), text: text.to_owned() }];
         let before = "dpia = \"by Jane\"\n[caps]\nrho = \"0.05\"\n[[family]]\n\
                       tables = [{ name = \"sector\", rho = \"0.1\" }, { name = \"lad\" }]";
         let now = "dpia = \"by John\"\napproval = \"none\"\nfloor = 60\n[caps]\nrho = \"0.06\" # more\n\

@@ -13,8 +13,8 @@ use crate::plan::{Family, PrivatePlan};
 use crate::policy::{self, Policy};
 use crate::report::{
     BudgetUse, DistrictPeople, Grounds, GroupIndex, Headline, Horizon, MapShapes, MarginalCost,
-    Presence, PresenceDay, PyramidGroup, QualityFigures, Report, Residents, Shape, Spent, TruthRow,
-    Web, WebKind, WebRow,
+    Presence, PresenceDay, Provenance, PyramidGroup, QualityFigures, Report, Residents, Shape,
+    Spent, TruthRow, Web, WebKind, WebRow,
 };
 
 /// What a page says beside the releases themselves.
@@ -379,18 +379,20 @@ fn budget(period: &str, manifests: &[&Manifest], policy: &Policy, history: &Hist
     }
 }
 
-fn provenance(manifests: &[&Manifest]) -> Vec<(String, String)> {
+fn provenance(manifests: &[&Manifest]) -> Vec<Provenance> {
+    let fact =
+        |name: &str, value: &str| Provenance { name: name.to_owned(), value: value.to_owned() };
     let mut facts = Vec::new();
     for manifest in manifests {
-        facts.push((format!("Release of {}", manifest.product), manifest.id.clone()));
-        facts.push(("Ledger entry".to_owned(), manifest.ledger_entry.clone()));
-        facts.push(("Plan".to_owned(), manifest.plan_hash.clone()));
+        facts.push(fact(&format!("Release of {}", manifest.product), &manifest.id));
+        facts.push(fact("Ledger entry", &manifest.ledger_entry));
+        facts.push(fact("Plan", &manifest.plan_hash));
     }
     if let Some(any) = manifests.first() {
-        facts.push(("Policy".to_owned(), any.policy_hash.clone()));
-        facts.push(("Program".to_owned(), any.code_hash.clone()));
+        facts.push(fact("Policy", &any.policy_hash));
+        facts.push(fact("Program", &any.code_hash));
     }
-    facts.push(("verify".to_owned(), "quorate ledger verify".to_owned()));
+    facts.push(fact("verify", "quorate ledger verify"));
     facts
 }
 

@@ -2,7 +2,7 @@
 
 use publication::Ratio;
 
-use super::figures::{BudgetUse, MarginalCost, QualityFigures, Report, TruthRow};
+use super::figures::{BudgetUse, MarginalCost, Provenance, QualityFigures, Report, TruthRow};
 use super::html::Html;
 use super::number;
 
@@ -194,7 +194,7 @@ pub(super) fn truth(rows: &[TruthRow]) -> Html {
 /// Versions, ids and hashes.
 pub(super) fn provenance(report: &Report) -> Html {
     Html::of("<dl class=provenance>")
-        .each(&report.provenance, |list, (name, value)| {
+        .each(&report.provenance, |list, Provenance { name, value }| {
             let class = if name == "verify" { "<div class=command>" } else { "<div>" };
             list.raw(class)
                 .raw("<dt>")

@@ -46,8 +46,17 @@ pub struct Report {
     pub budget: BudgetUse,
     /// Distance from the truth, which only a simulation knows.
     pub truth: Option<Vec<TruthRow>>,
-    /// Name and value of what a reader needs to check the page; the name `verify` is a command.
-    pub provenance: Vec<(String, String)>,
+    /// What a reader needs to check the page.
+    pub provenance: Vec<Provenance>,
+}
+
+/// An id, a digest or a command with which a reader checks the page.
+#[derive(Clone, Debug)]
+pub struct Provenance {
+    /// What it is; `verify` names a command.
+    pub name: String,
+    /// The id, digest or command.
+    pub value: String,
 }
 
 /// What holds of the people and places of a month, so that a page says no more than is so.

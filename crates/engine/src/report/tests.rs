@@ -107,7 +107,7 @@ fn report(name: &str, people: Option<Estimate>) -> Report {
             covered: 6,
             smallest_published_truth: 83,
         }]),
-        provenance: vec![(name.into(), name.into())],
+        provenance: vec![Provenance { name: name.into(), value: name.into() }],
     }
 }
 

@@ -11,13 +11,18 @@ use super::left_for_products;
 use crate::error::{Error, Result};
 use crate::policy::{Policy, ProductPolicy};
 
-/// The products to release for a period, and a sentence for each that is left out.
+/// What the calendar says about a period.
+#[derive(Clone, Debug)]
+pub struct DueProducts {
+    /// The products to release.
+    pub due: Vec<&'static str>,
+    /// A sentence for each product that is left out.
+    pub left_out: Vec<String>,
+}
+
+/// The products to release for a period, and why the others are left out.
 #[must_use]
-pub fn due_products(
-    history: &History,
-    policy: &Policy,
-    period: Period,
-) -> (Vec<&'static str>, Vec<String>) {
+pub fn due_products(history: &History, policy: &Policy, period: Period) -> DueProducts {
     let (mut due, mut left_out) = (Vec::new(), Vec::new());
     for own in &policy.products {
         let (name, every) = (own.product.name, own.schedule.every.name());
@@ -36,7 +41,7 @@ pub fn due_products(
             _ => due.push(name),
         }
     }
-    (due, left_out)
+    DueProducts { due, left_out }
 }
 
 /// Refuses a product outside the calendar that would take what the month's own products still need.

@@ -64,7 +64,8 @@ fn check(product: &str, snapshot: &str, data: &str, keys: usize) {
     let (_folder, publication) = release(product, snapshot, data);
     let licence = Licence { name: "CC BY 4.0".to_owned(), url: "https://example.org".to_owned() };
     let geography = Arc::clone(Geography::built_in());
-    let files = files(&publication, ("North", "Who was there."), licence, geography).unwrap();
+    let about = About { publisher: "North", summary: "Who was there." };
+    let files = files(&publication, about, licence, geography).unwrap();
     let bytes = |end: &str| &files.iter().find(|it| it.path.ends_with(end)).unwrap().bytes;
     let expected = written(data, keys);
     let width = expected[0].len();

@@ -272,7 +272,7 @@ impl Spelling {
     }
 
     /// The words of a column beside those that are always known: each with what it means, `None` for no value.
-    pub fn words<'it>(
+    pub(crate) fn words<'it>(
         &'it self,
         column: &str,
     ) -> impl Iterator<Item = (&'it str, Option<&'it str>)> {

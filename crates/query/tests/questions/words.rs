@@ -4,7 +4,7 @@ use std::fs;
 
 use engine::policy::{Policy, explain};
 use engine::product;
-use engine::run::{Partner, Run, read_ledger};
+use engine::run::{Partner, Program, Run, read_ledger};
 use query::{Database, QuerySession, SnapshotCache};
 
 use super::super::door::{CELLS, CUSTOMERS, EVENTS, WEB, World, adult, event, web};
@@ -72,7 +72,7 @@ fn everything_that_is_said_to_an_operator_elsewhere_is_about_its_own_places() {
     let explained = explain(&policy, "2026-10".parse().unwrap()).unwrap();
     assert!(explained.contains("Covered: all of España."), "{explained}");
     assert_own("policy explain", &explained);
-    let run = Run::new(&world.instance, &policy, ("test", "test")).unwrap();
+    let run = Run::new(&world.instance, &policy, Program { name: "test", digest: "test" }).unwrap();
     for product in ["residents", "presence"] {
         let released = run.product(product, "2026-10".parse().unwrap()).unwrap().publication;
         for file in fs::read_dir(&released.path).unwrap().flatten() {

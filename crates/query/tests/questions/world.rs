@@ -11,7 +11,7 @@ use engine::Result;
 use engine::instance::Instance;
 use engine::policy::Policy;
 use engine::product;
-use engine::run::{Partner, Run};
+use engine::run::{Partner, Program, Run};
 use query::{Database, QuerySession, SnapshotCache};
 use reference::Geography;
 use tempfile::TempDir;
@@ -133,7 +133,7 @@ impl Operator {
     }
 
     pub fn run(&self) -> Run<'_> {
-        Run::new(&self.instance, &self.policy, ("test", "test")).unwrap()
+        Run::new(&self.instance, &self.policy, Program { name: "test", digest: "test" }).unwrap()
     }
 
     /// Opens a session and asks with it.

@@ -8,7 +8,7 @@ use std::path::Path;
 use access::{Accounts, Happened, Officer};
 use clap::Args;
 use engine::policy::{Policy, figures, lines};
-use engine::run::{Proposal, Run, of_access};
+use engine::run::{Program, Proposal, Run, of_access};
 use engine::{Error, Instance, Result};
 use error::Code;
 use publication::Period;
@@ -160,7 +160,10 @@ fn with_run<T>(
     act: impl FnOnce(&Run<'_>) -> Result<T>,
 ) -> Result<T> {
     let code_hash = code_hash()?;
-    act(&Run { waiting: &waiting, ..Run::new(instance, policy, (PROGRAM, &code_hash))? })
+    act(&Run {
+        waiting: &waiting,
+        ..Run::new(instance, policy, Program { name: PROGRAM, digest: &code_hash })?
+    })
 }
 
 fn note(accounts: &Accounts, happened: Happened, officer: &Officer, what: &str) -> Result<()> {

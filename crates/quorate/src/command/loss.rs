@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use clap::Args;
 use engine::policy::Policy;
-use engine::run::{Run, give_up, go_on};
+use engine::run::{Program, Run, give_up, go_on};
 use engine::{Instance, Result, SystemClock};
 use serde_json::json;
 
@@ -57,7 +57,10 @@ impl Resume {
 impl Lost {
     pub fn run(self, instance: &Instance, output: &Output) -> Result<()> {
         let (policy, code_hash) = (Policy::read(instance)?, code_hash()?);
-        let run = Run { waiting: &waiting, ..Run::new(instance, &policy, (PROGRAM, &code_hash))? };
+        let run = Run {
+            waiting: &waiting,
+            ..Run::new(instance, &policy, Program { name: PROGRAM, digest: &code_hash })?
+        };
         give_up(&run, &self.id, &self.reason)?;
         output.result(&json!({ "lost": self.id }), || {
             format!(

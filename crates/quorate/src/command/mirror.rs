@@ -8,7 +8,7 @@ use std::path::Path;
 
 use clap::{Args, Subcommand};
 use engine::policy::Policy;
-use engine::run::{Partner, Party, Run, agreements};
+use engine::run::{Partner, Party, Program, Run, agreements};
 use engine::vault::Vault;
 use engine::{Error, Instance, Result};
 use error::Code;
@@ -50,7 +50,10 @@ impl Mirror {
         let instance = Instance::open(folder)?;
         let policy = Policy::read(&instance)?;
         let code_hash = code_hash()?;
-        let run = Run { waiting: &waiting, ..Run::new(&instance, &policy, (PROGRAM, &code_hash))? };
+        let run = Run {
+            waiting: &waiting,
+            ..Run::new(&instance, &policy, Program { name: PROGRAM, digest: &code_hash })?
+        };
         let (schemas, left_out) = schemas(&run, &instance, &policy)?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
         let runtime = runtime.map_err(|cause| Error::fault_from(Code::F06, cause))?;

@@ -7,7 +7,8 @@ use clap::Args;
 use engine::plan::PrivatePlan;
 use engine::policy::{self, Expected, Forecast, ForecastBasis, Line, Policy, ProductPolicy};
 use engine::run::{
-    Earlier, check_grounded, check_series, due_products, left_for_products, read_ledger, stands,
+    DueProducts, Earlier, check_grounded, check_series, due_products, left_for_products,
+    read_ledger, stands,
 };
 use engine::vault::Vault;
 use engine::{Instance, Kind, Result};
@@ -145,7 +146,7 @@ impl PlanArguments {
 
 /// The products that a period releases; says which are left out.
 pub fn on_calendar(history: &History, policy: &Policy, period: Period) -> Vec<&'static str> {
-    let (due, left_out) = due_products(history, policy, period);
+    let DueProducts { due, left_out } = due_products(history, policy, period);
     for why in &left_out {
         Output::note(why);
     }

@@ -5,7 +5,7 @@ use std::path::Path;
 use access::{Happened, Name, Role, Trail};
 use clap::Args;
 use engine::policy::{Policy, Within};
-use engine::run::{Partner, Party, Run, of_access};
+use engine::run::{Partner, Party, Program, Run, of_access};
 use engine::{Instance, Result};
 use privacy::Budget;
 use publication::Period;
@@ -68,7 +68,7 @@ impl Query {
         let run = Run {
             waiting: &waiting,
             pace: &server::pace,
-            ..Run::new(&instance, &policy, (PROGRAM, &code_hash))?
+            ..Run::new(&instance, &policy, Program { name: PROGRAM, digest: &code_hash })?
         };
         let database = if self.released { Database::Released } else { Database::Protected };
         let partner = match &self.partner {

@@ -9,7 +9,7 @@ use access::{Happened, Trail};
 use clap::{Args, Subcommand};
 use engine::policy::{Approval, Policy};
 use engine::report::bound;
-use engine::run::{Outcome, Run, check_open, of_access, read_ledger};
+use engine::run::{Outcome, Program, Run, check_open, of_access, read_ledger};
 use engine::vault::Vault;
 use engine::{Error, Instance, Result, product, publish};
 use error::Code;
@@ -144,7 +144,8 @@ impl ExportArguments {
         let publication = publish::read(&Machine, &path, digest)?;
         let geography = Vault::open(instance)?.geography()?;
         let licence = Licence { name: self.licence, url: self.licence_url };
-        let about = (instance.config.name.as_str(), summary(product.name())?);
+        let about =
+            formats::About { publisher: &instance.config.name, summary: summary(product.name())? };
         let files = formats::files(&publication, about, licence, geography)?;
         // Beside, then renamed: nobody ever sees half of it.
         let draft = self.to.with_extension("draft");
@@ -240,7 +241,7 @@ pub fn run(
     let run = Run {
         waiting: &waiting,
         pace: &server::pace,
-        ..Run::new(instance, policy, (PROGRAM, &code_hash))?
+        ..Run::new(instance, policy, Program { name: PROGRAM, digest: &code_hash })?
     };
     let total = u64::try_from(products.len()).unwrap_or(u64::MAX);
     let mut outcomes = Vec::new();

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use clap::Args;
 use engine::policy::Policy;
-use engine::run::{Run, agreements};
+use engine::run::{Program, Run, agreements};
 use engine::{Clock, Error, Instance, Result, SystemClock};
 use error::Code;
 use error::io_error;
@@ -85,7 +85,10 @@ impl Serve {
             Output::note(&cause.to_string());
         }
         let code_hash: &'static str = Box::leak(code_hash()?.into_boxed_str());
-        let run = Run { pace: &server::pace, ..Run::new(instance, policy, (PROGRAM, code_hash))? };
+        let run = Run {
+            pace: &server::pace,
+            ..Run::new(instance, policy, Program { name: PROGRAM, digest: code_hash })?
+        };
         let run: &'static Run<'static> = Box::leak(Box::new(run));
         let accounts = accounts(instance)?;
         let tls = match self.tls_cert.as_ref().zip(self.tls_key.as_ref()) {

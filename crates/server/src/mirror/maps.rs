@@ -12,6 +12,7 @@ use arrow::datatypes::{DataType, Field, Schema as Columns};
 use arrow::error::ArrowError;
 use engine::Result;
 use query::{Described, RELEASED, sql_type};
+use reference::DrawnPlace;
 use tokio_postgres::Transaction;
 
 use super::{MARK, Schema, Table, literal, quoted, refused, run};
@@ -26,30 +27,31 @@ const PLACES: [(&str, &str); 3] = [
     ("present_in", "places_district"),
 ];
 
-/// A place, and what it is drawn as: its code, its name, and its geometry as well-known binary (WGS 84).
-pub type Drawn = (String, String, Vec<u8>);
-
 /// The table of places of a level, `sector` or `district`, which are drawn as `kind`, e.g. `Point`.
 ///
 /// # Errors
 /// Arrow's, for columns of different lengths.
-pub fn places(level: &str, kind: &str, drawn: &[Drawn]) -> std::result::Result<Table, ArrowError> {
+pub fn places(
+    level: &str,
+    kind: &str,
+    drawn: &[DrawnPlace],
+) -> std::result::Result<Table, ArrowError> {
     let mark = HashMap::from([(GEOMETRY.to_owned(), format!("geometry({kind},4326)"))]);
     let text = |name| Field::new(name, DataType::Utf8, false);
     let columns = [text("code"), text("name"), text("geom").with_metadata(mark)];
     let columns = Arc::new(Columns::new(columns.to_vec()));
-    let column = |of: &dyn Fn(&Drawn) -> String| -> ArrayRef {
+    let column = |of: &dyn Fn(&DrawnPlace) -> String| -> ArrayRef {
         Arc::new(drawn.iter().map(|it| Some(of(it))).collect::<StringArray>())
     };
-    let hex = |it: &Drawn| {
+    let hex = |it: &DrawnPlace| {
         let mut text = "SRID=4326;".to_owned();
-        for byte in &it.2 {
+        for byte in &it.wkb {
             // Writing to a string cannot fail.
             let _ = write!(text, "{byte:02X}");
         }
         text
     };
-    let all = vec![column(&|it| it.0.clone()), column(&|it| it.1.clone()), column(&hex)];
+    let all = vec![column(&|it| it.code.clone()), column(&|it| it.name.clone()), column(&hex)];
     let rows = vec![RecordBatch::try_new(Arc::clone(&columns), all)?];
     let comments = ["as in released tables", "what people call it", "where it is, in WGS 84"];
     let about = Described {

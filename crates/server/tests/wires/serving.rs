@@ -10,7 +10,7 @@ use std::time::Instant;
 use access::{Accounts, NewToken, NewUser, Role, Scope};
 use engine::Instance;
 use engine::policy::Policy;
-use engine::run::Run;
+use engine::run::{Program, Run};
 use server::{Launch, Port, Service, Tls};
 use tokio::sync::mpsc::UnboundedReceiver;
 use tokio_postgres::{Client, Config, NoTls};
@@ -114,7 +114,10 @@ impl Serving {
             .unwrap();
         let instance: &'static Instance = Box::leak(Box::new(operator.instance.clone()));
         let policy: &'static Policy = Box::leak(Box::new(operator.policy.clone()));
-        let run = Run { pace, ..Run::new(instance, policy, ("test", "test")).unwrap() };
+        let run = Run {
+            pace,
+            ..Run::new(instance, policy, Program { name: "test", digest: "test" }).unwrap()
+        };
         let run: &'static Run<'static> = Box::leak(Box::new(run));
         let accounts = accounts(&instance.root, &instance.config.keys_dir);
         let token = NewToken {
