@@ -106,7 +106,7 @@ pub(crate) fn give_up_checkpoint(instance: &Instance) -> Result<()> {
 pub fn checkpoint_signer(instance: &Instance) -> Result<CheckpointSigner> {
     let seed = marked(instance, CHECKPOINT)?;
     CheckpointSigner::new(&instance.config.name, &seed)
-        .map_err(|cause| Error::fault(Code::F19, cause.to_string()))
+        .map_err(|cause| Error::fault_from(Code::F19, cause))
 }
 
 /// A key that identifies people or signs the ledger. It must never change, or one person would count as two.

@@ -107,7 +107,7 @@ pub fn shared_runtime() -> Result<&'static tokio::runtime::Runtime> {
 /// A fault when the system cannot provide one.
 pub fn runtime() -> Result<tokio::runtime::Runtime> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build();
-    runtime.map_err(|cause| Error::fault(Code::F06, cause.to_string()))
+    runtime.map_err(|cause| Error::fault_from(Code::F06, cause))
 }
 
 /// An ambiguous column for which the table does not matter: the person, or the site that two tables are joined on.

@@ -9,15 +9,14 @@ use datafusion::sql::sqlparser::ast::{
     Expr, ObjectName, Query, Statement, TableFactor, Visit, Visitor,
 };
 use datafusion::sql::sqlparser::tokenizer::Token;
-use query::{PROTECTED, RELEASED, may_be_table, read, view};
+use query::{PROTECTED, RELEASED, Text, may_be_table, read, view};
 
 use crate::pieces::pieces;
 
 /// Whether a text is one statement that reads only the catalog, or nothing.
-pub fn is_of_catalog(sql: &str) -> bool {
+pub fn is_of_catalog(text: &Text) -> bool {
     // The planner reports invalid SQL with its own message.
-    let parsed = read(sql);
-    let Ok([statement]) = parsed.as_deref() else { return false };
+    let Some(statement) = text.statement() else { return false };
     let asks = matches!(statement, Statement::Query(_));
     let mut others = Others::default();
     // A table function is not a catalog query unless the statement also reads a catalog relation.
@@ -190,7 +189,7 @@ mod tests {
             "SELECT table_name FROM information_schema.tables",
             "WITH t AS (SELECT oid FROM pg_class), u AS (SELECT * FROM t) SELECT * FROM u",
         ] {
-            assert!(is_of_catalog(text), "{text}");
+            assert!(is_of_catalog(&Text::read(text.to_owned())), "{text}");
         }
         for text in [
             "SELECT * FROM released.presence",
@@ -208,7 +207,7 @@ mod tests {
             "SELECT (SELECT COUNT(*) FROM visit)",
             "nonsense",
         ] {
-            assert!(!is_of_catalog(text), "{text}");
+            assert!(!is_of_catalog(&Text::read(text.to_owned())), "{text}");
         }
     }
 }

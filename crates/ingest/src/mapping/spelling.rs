@@ -273,7 +273,7 @@ impl Spelling {
     }
 
     /// The words of a column in addition to the built-in ones: each with what it means, `None` for no value.
-    pub fn words<'it>(
+    pub(crate) fn words<'it>(
         &'it self,
         column: &str,
     ) -> impl Iterator<Item = (&'it str, Option<&'it str>)> {

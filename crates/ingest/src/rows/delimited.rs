@@ -19,6 +19,9 @@ use crate::mapping::CsvOptions;
 /// 1 MB: the longest row; 64 MB for files with outlines of places.
 pub const ROW_MOST: usize = 1_000_000;
 
+/// How the message about a stray quote begins.
+pub(super) const OPEN_QUOTE: &str = "a quote opens";
+
 /// 8 MB: a batch ends earlier when its values are long.
 const BATCH_MOST: usize = 8_000_000;
 
@@ -184,7 +187,7 @@ impl<R: BufRead> Delimited<R> {
                     if filled == 0 && count == 0 && self.has_comments {
                         return Ok(false);
                     }
-                    return Err(self.wrong("a quote opens and never closes"));
+                    return Err(self.wrong(&format!("{OPEN_QUOTE} and never closes")));
                 }
                 ReadRecordResult::InputEmpty => {}
                 ReadRecordResult::OutputFull if self.fields.len() >= self.row_most => {
@@ -219,7 +222,7 @@ impl<R: BufRead> Delimited<R> {
     /// too many.
     fn check_lines(&self) -> Result<(), ArrowError> {
         if (0..self.ends.len()).any(|it| self.holds_rows(it)) {
-            return Err(self.wrong("a quote opens and encloses the following rows"));
+            return Err(self.wrong(&format!("{OPEN_QUOTE} and encloses the following rows")));
         }
         Ok(())
     }

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use clap::Args;
 use engine::policy::Policy;
-use engine::run::{Run, agreements};
+use engine::run::{Program, Run, agreements};
 use engine::{Clock, Error, Instance, Result, SystemClock};
 use error::Code;
 use error::io_error;
@@ -85,7 +85,10 @@ impl Serve {
             Output::note(&cause.to_string());
         }
         let code_hash: &'static str = Box::leak(code_hash()?.into_boxed_str());
-        let run = Run { pace: &server::pace, ..Run::new(instance, policy, (PROGRAM, code_hash))? };
+        let run = Run {
+            pace: &server::pace,
+            ..Run::new(instance, policy, Program { name: PROGRAM, digest: code_hash })?
+        };
         let run: &'static Run<'static> = Box::leak(Box::new(run));
         let accounts = accounts(instance)?;
         let tls = match self.tls_cert.as_ref().zip(self.tls_key.as_ref()) {
@@ -97,7 +100,7 @@ impl Serve {
             // A statement of the longest that is read is deep.
             .thread_stack_size(64 << 20)
             .build();
-        let runtime = runtime.map_err(|cause| Error::fault(Code::F06, cause.to_string()))?;
+        let runtime = runtime.map_err(|cause| Error::fault_from(Code::F06, cause))?;
         let done = runtime.block_on(async {
             let programs = self.programs()?;
             let service = Service::new(run, accounts, workers()?, programs).await?;
@@ -200,7 +203,7 @@ fn workers() -> Result<Launch> {
     let own = Path::new("/proc/self/exe");
     let program = if own.exists() { Ok(own.to_owned()) } else { std::env::current_exe() };
     let program = program.map_err(|cause| {
-        Error::fault(Code::F06, format!("cannot find the path of this program: {cause}"))
+        Error::fault(Code::F06, format!("cannot find the path of this program: {cause}")).caused_by(cause)
     })?;
     Ok(Launch { program, arguments: vec!["worker".to_owned()] })
 }

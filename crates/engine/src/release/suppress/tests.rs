@@ -168,6 +168,7 @@ impl Suppression {
         // A dropped table is not part of the release: nothing is claimed about it.
         let across = plan.marginals().map(|(family, it)| family.is_non_nested(it));
         let kept: Vec<bool> = sparse_table::kept(plan, &drawn)
+            .stays
             .into_iter()
             .zip(across)
             .map(|it| it.0 || it.1)
