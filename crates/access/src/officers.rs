@@ -48,14 +48,14 @@ impl Accounts {
 
     /// The same accounts, with an officer's consent to change officers.
     #[must_use]
-    pub fn with_consent(mut self, officer: Officer) -> Self {
-        self.consent = Some(officer);
+    pub fn with_consent(mut self, _officer: Officer) -> Self {
+        self.has_consent = true;
         self
     }
 
     /// Refuses to change an officer without the consent of one, as soon as there is any.
     pub(crate) fn check_consent(&self, role: Role) -> Result<()> {
-        if role != Role::Officer || self.consent.is_some() {
+        if role != Role::Officer || self.has_consent {
             return Ok(());
         }
         if !self.users()?.iter().any(|it| it.role == Role::Officer) {

@@ -16,7 +16,6 @@ use jiff::Timestamp;
 use rusqlite::{Connection, OpenFlags, Row, Transaction, TransactionBehavior};
 
 use crate::error::{AccessError, Result};
-use crate::officers::Officer;
 use crate::remembered::Remembered;
 use crate::secret::ITERATIONS;
 use crate::secret::key::{self, AccountKey};
@@ -74,8 +73,8 @@ pub struct Accounts {
     trail: Trail,
     pub(crate) key: AccountKey,
     pub(crate) remembered: Remembered,
-    /// The officer who agrees to a change of officers.
-    pub(crate) consent: Option<Officer>,
+    /// Whether an officer has agreed to a change of officers.
+    pub(crate) has_consent: bool,
     /// [`ITERATIONS`], but fewer in tests.
     pub(crate) iterations: u32,
 }
@@ -108,8 +107,8 @@ impl Accounts {
         make_private(&path)?;
         let connection = Mutex::new(open(&path, &key)?);
         let remembered = Remembered::new()?;
-        let (consent, iterations) = (None, ITERATIONS);
-        Ok(Self { connection, path, trail, key, remembered, consent, iterations })
+        let (has_consent, iterations) = (false, ITERATIONS);
+        Ok(Self { connection, path, trail, key, remembered, has_consent, iterations })
     }
 
     /// What happened to accounts, and who came in.

@@ -6,6 +6,7 @@
 
 mod front;
 mod sheet;
+mod text;
 
 use std::collections::BTreeSet;
 
@@ -14,23 +15,15 @@ use rust_xlsxwriter::{DocProperties, ExcelDateTime, Workbook, XlsxError};
 use crate::error::{Result, Wrong};
 use crate::file::{File, Kind};
 use crate::tables::{Table, Tables};
+use sheet::Place;
+use text::text;
 
 const PATH: &str = "data.xlsx";
 
 /// The most rows that a sheet has in any program.
 const SHEET_ROWS: usize = 1_048_576;
-/// The most UTF-16 units that a cell holds.
-const CELL_UNITS: usize = 32_767;
-/// A line of text, in points.
-const LINE: f64 = 15.0;
 /// The longest name of a sheet.
 const SHEET_NAME: usize = 31;
-
-/// A table and the sheet that it stands on; none when it is too long for one.
-struct Place<'table> {
-    table: &'table Table,
-    sheet: Option<String>,
-}
 
 /// The release as a workbook.
 ///
@@ -77,17 +70,4 @@ fn places(tables: &Tables) -> Vec<Place<'_>> {
     };
     let numbered = tables.tables().iter().zip(1..);
     numbered.map(|(table, number)| Place { table, sheet: place((table, number)) }).collect()
-}
-
-/// `it`, cut to what a cell holds.
-fn text(it: &str) -> String {
-    if it.encode_utf16().count() <= CELL_UNITS {
-        return it.to_owned();
-    }
-    let mut units = 1;
-    let fits = |letter: &char| {
-        units += letter.len_utf16();
-        units <= CELL_UNITS
-    };
-    it.chars().take_while(fits).chain(['…']).collect()
 }

@@ -2,6 +2,7 @@
 
 mod alike;
 mod averaging;
+mod definition;
 mod differencing;
 mod everybody_else;
 mod floating_point;
@@ -16,20 +17,7 @@ mod sticky_noise;
 mod trajectories;
 mod trips;
 
-use crate::game::Game;
-use crate::noise::{Lab, LabError};
-
-/// A published attack.
-#[derive(Clone, Copy, Debug)]
-pub struct Attack {
-    /// Its name on the command line.
-    pub name: &'static str,
-    /// What it is after, in a sentence.
-    pub about: &'static str,
-    /// Who published it.
-    pub source: &'static str,
-    pub(crate) play: fn(&mut Lab<'_>) -> Result<Vec<Game>, LabError>,
-}
+pub use definition::Attack;
 
 /// All attacks, in the order in which they are played.
 pub const ALL: &[Attack] = &[

@@ -16,10 +16,10 @@ use std::sync::Arc;
 use privacy::{Budget, Strata};
 
 use crate::checkpoint::CheckpointSigner;
-use crate::decisions::{Rules, Step, Withdrawal};
 use crate::disk::{Disk, Machine, Patience};
 use crate::entry::{
-    Charge, ChargeId, Confined, Entry, Loss, PlanHash, Publication, Record, digest, line,
+    Charge, ChargeId, Confined, Entry, Loss, PlanHash, Publication, Record, Rules, Step,
+    Withdrawal, digest, line,
 };
 use crate::error::{ChargeError, LedgerError};
 use crate::history::History;

@@ -7,94 +7,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use privacy::Budget;
-use serde::{Deserialize, Serialize};
 
-use crate::entry::{Charge, ChargeId, budget};
+use crate::entry::{Charge, ChargeId, Done, Limits, Rules, Step, budget};
 
 /// The role whose approvals count.
 const OFFICER: &str = "officer";
 
 /// Two officers approve what one alone may not.
 pub const BOTH: usize = 2;
-
-/// A policy that holds from here on.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Rules {
-    /// Digest of its files, in hexadecimal.
-    pub hash: String,
-    /// What it allows at most.
-    pub limits: Limits,
-    /// What differs from the policy before, in words.
-    pub changes: Vec<String>,
-    /// Who brought it, by an id that names nobody.
-    pub by: String,
-}
-
-/// What a policy allows at most.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Limits {
-    /// The smallest group that may be published.
-    pub floor: u32,
-    /// What a month may cost every person in ρ.
-    pub cap_rho: String,
-    /// The same in δ.
-    pub cap_delta: String,
-    /// What questions may spend of it in ρ.
-    pub reserve_rho: String,
-    /// The same in δ.
-    pub reserve_delta: String,
-    /// Whether officers approve releases.
-    pub approved: bool,
-    /// What any twelve consecutive months may cost every person in ρ and δ, where the policy limits that.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub caps_year: Option<[String; 2]>,
-}
-
-/// What was done about a release, an agreement, a policy or a partner.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Done {
-    /// It is to be released.
-    Proposed,
-    /// It may be.
-    Approved,
-    /// Nothing of it may be read or asked.
-    Frozen,
-}
-
-/// A step that somebody took.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Step {
-    /// What was done.
-    pub done: Done,
-    /// About what, e.g. `policy`, `agreement uni` or `residents-2026-10`.
-    pub of: String,
-    /// Digest of what was seen, in hexadecimal.
-    pub hash: String,
-    /// Who did it, by an id that names nobody.
-    pub by: String,
-    /// In which role.
-    pub role: String,
-    /// Why.
-    pub reason: String,
-}
-
-/// A release that was taken back: its files are removed, its charge stays.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Withdrawal {
-    /// The charge that paid.
-    pub charge: ChargeId,
-    /// The release.
-    pub release: String,
-    /// Who took it back, by an id that names nobody.
-    pub by: String,
-    /// Why.
-    pub reason: String,
-}
 
 impl Limits {
     fn caps(&self) -> Option<Budget> {

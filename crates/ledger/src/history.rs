@@ -43,6 +43,14 @@ pub struct Charged {
     pub state: State,
 }
 
+impl Verified {
+    /// The ledger to read: charges, publications and spending.
+    #[must_use]
+    pub fn into_history(self) -> History {
+        History::of(self.entries, self.head, self.tree, self.books)
+    }
+}
+
 impl History {
     /// Reads and verifies the ledger in `dir`.
     ///

@@ -22,9 +22,10 @@ mod verify;
 
 pub use charge::{ChargeRequest, Ledger, Receipt, WrongPlan};
 pub use checkpoint::{Checkpoint, CheckpointError, CheckpointSigner, CheckpointVerifier};
-pub use decisions::{BOTH, Decisions, Done, Limits, Rules, Step, Withdrawal};
+pub use decisions::{BOTH, Decisions};
 pub use entry::{
-    Charge, ChargeId, Confined, Entry, Loss, Paid, PlanHash, Publication, Record, Restoration,
+    Charge, ChargeId, Confined, Done, Entry, Limits, Loss, Paid, PlanHash, Publication, Record,
+    Restoration, Rules, Step, Withdrawal,
 };
 pub use error::{ChargeError, LedgerError};
 pub use history::{Charged, History, State};

@@ -18,7 +18,6 @@ use crate::checkpoint::{self, Checkpoint, CheckpointVerifier};
 use crate::disk::Machine;
 use crate::entry::{Entry, Record, digest, genesis};
 use crate::error::LedgerError;
-use crate::history::History;
 use crate::storage::{Image, Place, read};
 use crate::tree::Tree;
 
@@ -45,12 +44,6 @@ impl Verified {
     pub fn root(&self) -> String {
         let root = self.tree.root(self.tree.size()).unwrap_or_default();
         tlog_tiles::Hash(root).to_string()
-    }
-
-    /// The ledger to read: charges, publications and spending.
-    #[must_use]
-    pub fn into_history(self) -> History {
-        History::of(self.entries, self.head, self.tree, self.books)
     }
 }
 

@@ -11,23 +11,23 @@
 
 mod apportion;
 mod bounds;
+mod figure;
 mod forest;
 mod interval;
 mod lean;
 mod least_squares;
 mod ln_tail;
+mod measured;
 mod pool;
 
+pub use figure::Figure;
 pub use interval::Interval;
+pub use measured::{Gate, Measured, Reliability};
 pub use pool::pool;
 
 use std::cmp::Ordering;
 
-use crate::clip::LATTICE_BITS;
-use crate::mechanism::{Quorum, WeightedGate};
-use crate::noise::Variance;
 use crate::residual::{CellId, Lattice};
-use crate::unit::Floor;
 
 use apportion::apportion;
 use bounds::{Bounds, least_people};
@@ -35,49 +35,7 @@ use forest::Forest;
 use interval::Seen;
 use lean::leans;
 use least_squares::{Estimate, two_pass};
-
-/// The public figures of a gate.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Gate {
-    /// σ² of its noise, in people squared.
-    pub variance: Variance,
-    /// T: the smallest number that it shows.
-    pub threshold: u64,
-    /// The smallest group that it shows.
-    pub floor: Floor,
-}
-
-impl From<&Quorum> for Gate {
-    fn from(quorum: &Quorum) -> Self {
-        Self { variance: quorum.variance(), threshold: quorum.threshold(), floor: quorum.floor() }
-    }
-}
-
-impl From<&WeightedGate> for Gate {
-    /// In whole people, to which what is shown is cut down.
-    fn from(gate: &WeightedGate) -> Self {
-        let threshold = gate.threshold() >> LATTICE_BITS;
-        Self { variance: gate.variance_in_people(), threshold, floor: gate.floor() }
-    }
-}
-
-/// A number that passed its gate.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Measured {
-    /// The noisy people, at least the gate's threshold.
-    pub noisy: u64,
-    /// The gate that it passed.
-    pub gate: Gate,
-}
-
-impl Measured {
-    /// Whether being shown at all says that the noise was high: under T + 2σ (privacy model §6).
-    fn reliability(&self) -> Reliability {
-        let distance = people(self.noisy - self.gate.threshold);
-        let far = distance * distance >= 4.0 * self.gate.variance.to_f64();
-        if far { Reliability::Reliable } else { Reliability::NearThreshold }
-    }
-}
+use measured::{people, whole_people};
 
 /// The interval of a sum with noise of σ = `sigma` that is published from `least` on, and of which clipping removed up to
 /// `lost`; all in units of the measure.
@@ -156,33 +114,6 @@ impl Stretch {
             high: whole_people((middle + raised).round()),
         }
     }
-}
-
-/// Whether a number may be read as it stands.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reliability {
-    /// Measured at T + 2σ or above.
-    Reliable,
-    /// Measured below T + 2σ: on average too high, and to be read with its interval.
-    NearThreshold,
-}
-
-/// What is printed of a released cell.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Figure {
-    /// Whole people, at least the floor.
-    pub people: u64,
-    /// The least-squares estimate of what was measured, before stretch, bounds and rounding, in people.
-    pub estimate: f64,
-    /// The variance of `estimate`, in people squared: never above the gate's.
-    pub variance: f64,
-    /// Holds the cell's people in 95 % of all releases that show it (consistency.md says how nearly),
-    /// and always holds `people`.
-    pub interval: Interval,
-    /// Whether it was measured near its threshold.
-    pub reliability: Reliability,
-    /// The part of the interval's width, 0 to 1, that is for what clipping took and not for noise.
-    pub bias: f64,
 }
 
 /// How the printed people of a relation fit together.
@@ -324,21 +255,4 @@ fn fit(lattice: &Lattice, forest: &Forest, people: &[u64], relation: usize) -> F
         Ordering::Less | Ordering::Equal if !known.complete => Fit::Within,
         _ => Fit::Apart,
     }
-}
-
-/// Whole people as a floating-point number: exact up to 2^53.
-#[expect(clippy::as_conversions, clippy::cast_precision_loss, reason = "at most 2^40 by `check`")]
-const fn people(whole: u64) -> f64 {
-    whole as f64
-}
-
-/// A floating-point number as whole people, cut down; 0 for what is below or no number.
-#[expect(
-    clippy::as_conversions,
-    clippy::cast_possible_truncation,
-    clippy::cast_sign_loss,
-    reason = "saturates, as it should"
-)]
-const fn whole_people(number: f64) -> u64 {
-    number as u64
 }

@@ -5,6 +5,7 @@ mod binned_quantile;
 mod cells_per_person;
 mod clamped_sum;
 mod clipped_sum;
+mod clipping;
 #[cfg(test)]
 mod hockey_stick;
 mod open_gate;
@@ -14,9 +15,10 @@ mod rescaling;
 mod weighted_quorum;
 
 pub use binned_quantile::{BinnedQuantile, Histogram, Percent, QuantileBins};
-pub use cells_per_person::{CellsPerPerson, Clipping, HistogramBin, Spread};
+pub use cells_per_person::{CellsPerPerson, HistogramBin, Spread};
 pub use clamped_sum::ClampedSum;
 pub use clipped_sum::{AmountBound, AmountClass, ClippedSum, NoisySum, SumFigure};
+pub use clipping::Clipping;
 pub use open_gate::{OpenGate, ShownBefore};
 pub use proportion::{NoisyParts, PartSums, Proportion, ShareLost};
 pub use quorum::{MechanismError, Quorum, Shown};

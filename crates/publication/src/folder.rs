@@ -1,16 +1,11 @@
 //! Reads a release folder, and checks its files against its manifest.
 
-use std::io;
 use std::path::{Path, PathBuf};
 
-use error::Code;
-use error::{Error, Result, io_error};
+use error::{Result, io_error};
 
-use crate::manifest::Manifest;
+use crate::manifest::{Manifest, Read, changed};
 use crate::sheet::Sheet;
-
-/// How a file is read: of the machine's disk, or of another.
-pub type Read<'disk> = &'disk dyn Fn(&Path) -> io::Result<Vec<u8>>;
 
 /// A published release, as anybody can read it.
 #[derive(Clone, Debug)]
@@ -52,11 +47,4 @@ impl Publication {
         let sheet = sheet.ok_or_else(|| changed(path, "data.csv"))?;
         Ok(Self { path: path.to_owned(), manifest, sheet })
     }
-}
-
-/// A file of a release folder that is another than its manifest or the ledger says.
-pub(crate) fn changed(folder: &Path, name: &str) -> Error {
-    Error::fault(Code::F08, format!("{name} is not what was published"))
-        .at(folder.join(name).display())
-        .remedy("restore the release folder from a copy")
 }

@@ -8,6 +8,7 @@ pub mod dimension;
 mod estimate;
 mod folder;
 mod manifest;
+mod marker;
 mod missing;
 mod period;
 mod places;
@@ -18,15 +19,16 @@ mod view;
 mod word;
 
 pub use estimate::{Estimate, Ratio};
-pub use folder::{Publication, Read};
+pub use folder::Publication;
 pub use manifest::{
-    Manifest, MarginalRecord, QuantilesRecord, QuestionRecord, SumRecord, WeightsRecord,
+    Manifest, MarginalRecord, QuantilesRecord, QuestionRecord, Read, SumRecord, WeightsRecord,
 };
+pub use marker::{ALL, HIDDEN, OTHER};
 pub use missing::{Days, MISSING, Missing, about, measured};
 pub use period::Period;
 pub use places::{PLACE_ERROR, PlaceErrors};
 pub use quality::{CellsBin, QualityRecord, RescalingFactor, Share};
 pub use shares::{COLUMNS as SHARE_COLUMNS, Shares};
-pub use sheet::{ALL, BIAS, HIDDEN, OTHER, PERCENTS, Row, Sheet};
+pub use sheet::{BIAS, PERCENTS, Row, Sheet};
 pub use view::{Filter, Measure, View};
 pub use word::{Word, Words};

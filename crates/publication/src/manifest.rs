@@ -1,6 +1,7 @@
 //! `manifest.json`: what a release is, what it cost, and how to check it.
 
 use std::collections::BTreeMap;
+use std::io;
 use std::num::NonZeroU32;
 use std::path::Path;
 
@@ -8,7 +9,6 @@ use error::Code;
 use error::{Error, Result, io_error};
 use serde::{Deserialize, Serialize};
 
-use crate::folder::{Read, changed};
 use crate::missing::Days;
 use crate::quality::QualityRecord;
 use crate::sheet::Sheet;
@@ -18,6 +18,9 @@ const NAME: &str = "manifest.json";
 
 /// 12 places are named in a sentence, and of more their number; all stand in the manifest.
 const NAMED: usize = 12;
+
+/// How a file is read: of the machine's disk, or of another.
+pub type Read<'disk> = &'disk dyn Fn(&Path) -> io::Result<Vec<u8>>;
 
 /// The facts of one release; keys as interfaces.md names them.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -301,4 +304,11 @@ impl Manifest {
         }
         self.cells_missing = self.marginals.iter().map(|it| it.cells_missing).sum();
     }
+}
+
+/// A file of a release folder that is another than its manifest or the ledger says.
+pub(crate) fn changed(folder: &Path, name: &str) -> Error {
+    Error::fault(Code::F08, format!("{name} is not what was published"))
+        .at(folder.join(name).display())
+        .remedy("restore the release folder from a copy")
 }

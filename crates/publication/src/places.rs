@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use crate::dimension::Dimension;
-use crate::sheet::ALL;
+use crate::marker::ALL;
 use crate::word::Word;
 
 /// The column of [`PlaceErrors`].

@@ -1,8 +1,8 @@
 //! Reach, composition and index of a published cell, as its row has them (products 14).
 
 use crate::estimate::Ratio;
+use crate::marker::HIDDEN;
 use crate::missing::MISSING;
-use crate::sheet::HIDDEN;
 
 /// Column names: each ratio with its interval, and the counts below the fraction lines.
 pub const COLUMNS: [&str; 11] = [

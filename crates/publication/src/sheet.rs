@@ -8,18 +8,12 @@ use reference::{for_sheet, from_sheet};
 
 use crate::dimension::{self, Dimension};
 use crate::estimate::Estimate;
+use crate::marker::{ALL, HIDDEN, OTHER};
 use crate::missing::{MISSING, Missing};
 use crate::places::{self, PLACE_ERROR, PlaceErrors};
 use crate::shares::{self, Shares};
 use crate::view::Measure;
 use crate::word::{Word, Words};
-
-/// What stands for a dimension that a table does not have.
-pub const ALL: &str = "all";
-/// What stands for the values of a dimension that a remainder takes together.
-pub const OTHER: &str = "other";
-/// What stands in every measure of a hidden cell.
-pub const HIDDEN: &str = "[c]";
 
 /// The shares of people at which quantiles are told, in hundredths.
 pub const PERCENTS: [u8; 19] =

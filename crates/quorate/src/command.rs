@@ -35,6 +35,7 @@ use std::io::{BufRead, IsTerminal};
 
 use engine::{Clock, Error, Instance, Result, SystemClock, Today};
 use error::Code;
+use publication::Period;
 
 use crate::output::Output;
 
@@ -75,6 +76,11 @@ pub fn today(instance: &Instance, clock_is_right: bool) -> Result<Today> {
         Ok(_) if answer.trim().eq_ignore_ascii_case("yes") => Ok(said),
         _ => Err(refused),
     }
+}
+
+/// The current month in the operator's time zone.
+pub fn current_period(instance: &Instance) -> Period {
+    Period::of(instance.zone().to_datetime(SystemClock.now()).date())
 }
 
 /// Says that another command is waited for.

@@ -22,11 +22,18 @@ use publication::{Period, Publication};
 use serde::{Deserialize, Serialize};
 use simulator::{Truth, World};
 
-use crate::command::demo::Demo;
 use crate::command::ingest::ingest as load;
 use crate::command::{PROGRAM, release, simulate};
 use crate::output::Output;
 use summary::Summary;
+
+/// Where the demo is written, and the size and seed of its operator.
+pub struct Settings {
+    pub dir: PathBuf,
+    pub subscribers: u32,
+    pub days: u16,
+    pub seed: u64,
+}
 
 /// What the demo ends with.
 pub struct Shown {
@@ -49,7 +56,7 @@ struct Made {
 }
 
 /// Does what is not done yet and writes the page.
-pub fn prepare(demo: &Demo) -> Result<Shown> {
+pub fn prepare(demo: &Settings) -> Result<Shown> {
     let started = Instant::now();
     let world = World {
         subscribers: demo.subscribers,
@@ -90,7 +97,7 @@ pub fn prepare(demo: &Demo) -> Result<Shown> {
 }
 
 /// A folder of another demo is not touched.
-fn check_folder(demo: &Demo) -> Result<()> {
+fn check_folder(demo: &Settings) -> Result<()> {
     let path = demo.dir.join("demo.json");
     let asked = Made { subscribers: demo.subscribers, days: demo.days, seed: demo.seed };
     let text =

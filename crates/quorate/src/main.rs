@@ -1,5 +1,6 @@
 //! The command line: one subcommand, one file. Data on standard output, progress on standard error.
 
+mod ask;
 mod certificate;
 mod command;
 mod demo;

@@ -14,7 +14,7 @@ use rustyline::history::FileHistory;
 use rustyline::validate::{ValidationContext, ValidationResult, Validator};
 use rustyline::{Config, Context, Editor, Helper};
 
-use crate::command::query::ask;
+use crate::ask::ask;
 use crate::output::Output;
 
 const WELCOME: &str = "\

@@ -4,26 +4,15 @@
 //! Great Britain; no panel, ranking or traffic stands behind them.
 
 mod csv;
+mod site;
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use crate::pack;
 
-/// A site on the public list.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Site {
-    /// Registrable domain, or the key of an operator's own list.
-    pub domain: String,
-    /// Category.
-    pub category: String,
-    /// Whether visits are dropped at the door.
-    pub sensitive: bool,
-    /// Relative popularity, public, positive; 1 when the list does not state it.
-    pub weight: f64,
-    /// What to call it on a page; the domain when there is nothing better.
-    pub label: String,
-}
+pub use self::csv::SiteListError;
+pub use site::Site;
 
 /// A list of sites; the position of a site is its number in the vault.
 #[derive(Clone, Debug)]
@@ -33,18 +22,6 @@ pub struct SiteList {
     /// The categories, sorted.
     pub categories: Vec<String>,
     index: BTreeMap<String, u32>,
-}
-
-/// A list that cannot be used.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("line {line}: {what}; allowed: {allowed}")]
-pub struct SiteListError {
-    /// The line, from 1.
-    pub line: usize,
-    /// What is wrong, with the name of the column.
-    pub what: String,
-    /// What would have been accepted.
-    pub allowed: &'static str,
 }
 
 static BUILT_IN: LazyLock<SiteList> =

@@ -5,8 +5,9 @@
 
 use std::ops::Range;
 
-use crate::land::{Land, whole};
-use crate::world::World;
+use crate::chance::whole;
+use crate::land::Land;
+use crate::settings::World;
 
 /// Rows of one table and day in a block, about: a row group that readers and writers like.
 pub(crate) const BLOCK_ROWS: u32 = 65_536;

@@ -98,7 +98,7 @@ impl Strikes {
 
     /// How many go by before the next strike: geometric.
     fn gap(&self, rng: &mut Rng) -> u32 {
-        self.scale.map_or(u32::MAX, |scale| crate::land::whole((1.0 - rng.f64()).ln() * scale))
+        self.scale.map_or(u32::MAX, |scale| whole((1.0 - rng.f64()).ln() * scale))
     }
 }
 
@@ -125,4 +125,15 @@ impl Weighted {
         let total = self.0.last().copied().unwrap_or_default();
         self.0.partition_point(|&it| it <= at * total).min(self.0.len().saturating_sub(1))
     }
+}
+
+/// The whole part of a number of people or rows.
+#[expect(
+    clippy::as_conversions,
+    clippy::cast_possible_truncation,
+    clippy::cast_sign_loss,
+    reason = "a share of people: positive and far below 2^32"
+)]
+pub(crate) fn whole(value: f64) -> u32 {
+    value as u32
 }

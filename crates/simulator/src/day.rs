@@ -3,7 +3,7 @@
 use jiff::civil::{Date, Weekday};
 use jiff::tz::TimeZone;
 
-use crate::world::SimulateError;
+use crate::error::SimulateError;
 
 /// A local day of the world.
 ///

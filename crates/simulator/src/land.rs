@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use reference::{Atlas, Geography, Pyramid};
 
-use crate::chance::{Purpose, stream};
-use crate::world::{SimulateError, Spread, World};
+use crate::chance::{Purpose, stream, whole};
+use crate::error::SimulateError;
+use crate::settings::{Spread, World};
 
 /// The operator's share of residents.
 pub(crate) const MARKET_SHARE: f64 = 0.4;
@@ -319,14 +320,4 @@ fn jitter(rng: &mut fastrand::Rng) -> f64 {
 #[expect(clippy::as_conversions, clippy::cast_precision_loss, reason = "far below 2^53")]
 fn number(count: u64) -> f64 {
     count as f64
-}
-
-#[expect(
-    clippy::as_conversions,
-    clippy::cast_possible_truncation,
-    clippy::cast_sign_loss,
-    reason = "a share of people: positive and far below 2^32"
-)]
-pub(crate) fn whole(value: f64) -> u32 {
-    value as u32
 }

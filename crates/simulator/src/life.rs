@@ -9,8 +9,8 @@ use crate::customers::Customer;
 use crate::day::{Day, HOUR_MS, share};
 use crate::land::Land;
 use crate::place::{Plan, Stay};
+use crate::settings::World;
 use crate::sites::{Habits, Tastes};
-use crate::world::World;
 
 /// A call, text or data session.
 #[derive(Clone, Copy, Debug)]

@@ -3,11 +3,11 @@
 //! Nobody is in two places at once, and the way between them takes its time: what happens in an hour
 //! begins when the way from the place before is over, at 40 m/s. A way of more than an hour is not taken.
 
-use crate::chance::{Purpose, stream};
+use crate::chance::{Purpose, stream, whole};
 use crate::customers::{Customer, Role};
 use crate::day::Day;
-use crate::land::{Land, whole};
-use crate::world::World;
+use crate::land::Land;
+use crate::settings::World;
 
 /// 40 m/s, 144 km/h: faster than people travel, slower than what a door takes for a jump.
 const METRES_PER_SECOND: f64 = 40.0;

@@ -3,8 +3,6 @@
 //! Defaults are what operators' feeds and public statistics show, rounded; where nothing is published they
 //! are own estimates, high enough that a small world has each.
 
-use crate::world::SimulateError;
-
 /// One rate.
 pub struct Rate {
     /// Its name on the command line.
@@ -34,7 +32,7 @@ macro_rules! rates {
             &[$(Rate { name: stringify!($name), meaning: $meaning, default: $default },)*];
 
         impl Rates {
-            fn of(&mut self, name: &str) -> Option<&mut f64> {
+            pub(crate) fn of(&mut self, name: &str) -> Option<&mut f64> {
                 match name {
                     $(stringify!($name) => Some(&mut self.$name),)*
                     _ => None,
@@ -75,24 +73,6 @@ rates! {
     suspicious_jump = 0.0003: "of events followed by one far away and one back within a minute";
     same_time_elsewhere = 0.0002: "of events followed by two in one second, far from one another";
     late_row = 0.02: "of rows of a day's last hour that come in the file of the next day";
-}
-
-impl Rates {
-    /// Multiplies a rate by `factor`; 0 switches it off.
-    ///
-    /// # Errors
-    /// [`SimulateError::UnknownRate`] for another name, or a factor that is negative or no number.
-    pub fn scale(&mut self, name: &str, factor: f64) -> Result<(), SimulateError> {
-        let usable = factor.is_finite() && factor >= 0.0;
-        match self.of(name).filter(|_| usable) {
-            Some(rate) => {
-                let most = if name == "third_party" { 100.0 } else { 1.0 };
-                *rate = (*rate * factor).min(most);
-                Ok(())
-            }
-            None => Err(SimulateError::UnknownRate { asked: format!("{name}={factor}") }),
-        }
-    }
 }
 
 #[cfg(test)]

@@ -11,28 +11,10 @@ use std::path::{Path, PathBuf};
 use ::parquet::file::writer::SerializedFileWriter;
 
 use self::parquet::{Layout, RowGroup};
-use crate::world::{Format, SimulateError};
+use crate::error::SimulateError;
+use crate::settings::Format;
 
-pub(crate) use values::{Column, Numbers, Texts, push_digits};
-
-/// What a column holds.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kind {
-    /// Text, or nothing.
-    Text,
-    /// 64 bits with a sign.
-    Long,
-    /// The same, or nothing.
-    LongOrNone,
-    /// 31 bits.
-    Int,
-    /// The same, or nothing.
-    IntOrNone,
-    Flag,
-}
-
-/// The columns of a table by name.
-pub(crate) type Columns = &'static [(&'static str, Kind)];
+pub(crate) use values::{Column, Columns, Kind, Numbers, Texts, push_digits};
 
 /// How a table is written.
 pub(crate) struct Table {

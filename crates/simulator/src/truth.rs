@@ -10,7 +10,7 @@ mod tally;
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use crate::world::SimulateError;
+use crate::error::SimulateError;
 
 pub(crate) use files::write;
 pub(crate) use seen::Witness;
@@ -30,15 +30,13 @@ pub struct Truth {
     pub web: Counts,
 }
 
-const FILES: [&str; 3] = ["residents.csv", "presence.csv", "web.csv"];
-
 impl Truth {
     /// Reads the truth that [`crate::simulate`] wrote to `dir`.
     ///
     /// # Errors
     /// [`SimulateError::Write`] naming the file that cannot be read.
     pub fn read(dir: &Path) -> Result<Self, SimulateError> {
-        let [residents, presence, web] = FILES.map(|name| read(&dir.join(name)));
+        let [residents, presence, web] = files::FILES.map(|name| read(&dir.join(name)));
         Ok(Self { residents: residents?, presence: presence?, web: web? })
     }
 }

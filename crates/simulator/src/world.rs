@@ -13,9 +13,8 @@ mod tests;
 mod wrong;
 
 use std::collections::BTreeMap;
-use std::fmt;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use jiff::ToSpan;
 use jiff::civil::Date;
@@ -26,9 +25,10 @@ use serde::{Deserialize, Serialize};
 use crate::blocks::{BLOCK_ROWS, blocks};
 use crate::customers::Population;
 use crate::day;
+use crate::error::{SUBSCRIBERS_MIN, SimulateError};
 use crate::land::Land;
 use crate::life::Life;
-use crate::rates::{RATES, Rates};
+use crate::settings::World;
 use crate::sites::Tastes;
 use crate::truth::{self, Basis, Tally};
 
@@ -36,74 +36,7 @@ use block::Maker;
 use files::{Files, Tables};
 use hand_over::HandOver;
 
-/// The raw files' format.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Format {
-    /// Parquet, packed and compressed.
-    Parquet,
-    /// CSV, plain.
-    Csv,
-}
-
-impl Format {
-    pub(crate) const fn extension(self) -> &'static str {
-        match self {
-            Self::Parquet => "parquet",
-            Self::Csv => "csv",
-        }
-    }
-}
-
-/// Where the customers are.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Spread {
-    /// In whole postcode areas from the origin outwards, as dense as a real operator's.
-    Outwards,
-    /// All over Great Britain, thinner.
-    GreatBritain,
-}
-
-/// What to simulate.
-#[derive(Clone, Debug)]
-pub struct World {
-    /// SIMs in the customer record; one that changed hands has two rows there.
-    pub subscribers: u32,
-    /// Local days.
-    pub days: u16,
-    /// The first of them.
-    pub first_day: Date,
-    /// The same seed gives the same world.
-    pub seed: u64,
-    /// The raw files' format.
-    pub format: Format,
-    /// The postcode area to begin with.
-    pub origin: String,
-    /// Where the customers are.
-    pub spread: Spread,
-    /// Mean calls, texts and data sessions of a SIM and day.
-    pub events_per_day: f64,
-    /// Mean web records of a SIM and day.
-    pub web_per_day: f64,
-    /// How often everything else happens.
-    pub rates: Rates,
-}
-
-impl Default for World {
-    fn default() -> Self {
-        Self {
-            subscribers: 400_000,
-            days: 7,
-            first_day: Date::constant(2026, 10, 1),
-            seed: 1,
-            format: Format::Parquet,
-            origin: "BL".to_owned(),
-            spread: Spread::Outwards,
-            events_per_day: 12.0,
-            web_per_day: 8.0,
-            rates: Rates::default(),
-        }
-    }
-}
+pub use hand_over::Progress;
 
 /// What was written.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -121,106 +54,6 @@ pub struct Summary {
     /// Wrong rows planted, by reason.
     pub planted: BTreeMap<String, u64>,
 }
-
-/// How far a simulation is.
-#[derive(Clone, Copy, Debug)]
-pub struct Progress {
-    /// Steps done: blocks of customers, and one for the truth.
-    pub done: u64,
-    /// Steps in all.
-    pub total: u64,
-}
-
-/// A world that cannot be made.
-#[derive(Debug)]
-pub enum SimulateError {
-    /// More customers than there is room for.
-    TooMany {
-        /// Asked for.
-        asked: u32,
-        /// Room for.
-        most: u32,
-    },
-    /// Fewer than make a crowd.
-    TooFew(u32),
-    /// No day, or more days than the month has.
-    WrongDays(u16),
-    /// A postcode area that does not exist.
-    UnknownArea {
-        /// Asked for.
-        asked: String,
-        /// All there are.
-        known: String,
-    },
-    /// A rate that does not exist, or a factor that is none.
-    UnknownRate {
-        /// Asked for.
-        asked: String,
-    },
-    /// The folder holds something already.
-    NotEmpty(PathBuf),
-    /// A date that the calendar does not have.
-    Calendar(String),
-    /// A file that cannot be written.
-    Write {
-        /// Which.
-        path: PathBuf,
-        /// Why.
-        cause: String,
-    },
-}
-
-/// The smallest world.
-const SUBSCRIBERS_MIN: u32 = 1_000;
-
-impl SimulateError {
-    pub(crate) fn write(path: &Path, cause: &dyn fmt::Display) -> Self {
-        Self::Write { path: path.to_owned(), cause: cause.to_string() }
-    }
-
-    /// Rows that cannot be encoded, whatever the file.
-    pub(crate) fn encode(cause: &parquet::errors::ParquetError) -> Self {
-        Self::Write { path: PathBuf::from("raw"), cause: cause.to_string() }
-    }
-}
-
-impl fmt::Display for SimulateError {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::TooMany { asked, most } => write!(
-                out,
-                "{asked} customers do not fit Great Britain at an operator's density; at most {most}"
-            ),
-            Self::TooFew(asked) => {
-                write!(out, "{asked} customers make no crowd; at least {SUBSCRIBERS_MIN}")
-            }
-            Self::WrongDays(asked) => write!(
-                out,
-                "{asked} days do not fit the month of the first day; 1 to the end of that month"
-            ),
-            Self::UnknownArea { asked, known } => {
-                write!(out, "`{asked}` is not a postcode area; one of: {known}")
-            }
-            Self::UnknownRate { asked } => {
-                let names: Vec<&str> = RATES.iter().map(|it| it.name).collect();
-                write!(
-                    out,
-                    "`{asked}` is not a rate with a factor of 0 or more; the rates: {}",
-                    names.join(" ")
-                )
-            }
-            Self::NotEmpty(path) => write!(
-                out,
-                "{} holds a simulation already; choose another folder or remove it",
-                path.display()
-            ),
-            Self::Calendar(cause) => write!(out, "the calendar does not have that day: {cause}"),
-            Self::Write { path, cause } => write!(out, "cannot write {}: {cause}", path.display()),
-        }
-    }
-}
-
-impl std::error::Error for SimulateError {}
 
 /// Writes the world to `dir/raw` and its truth to `dir/truth`.
 ///

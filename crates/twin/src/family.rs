@@ -7,7 +7,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::RESIDENTS;
+use crate::release::RESIDENTS;
 use crate::table::Book;
 
 /// Tables of one product with the same rows, and their bases.

@@ -13,6 +13,8 @@ mod fidelity;
 mod fit;
 mod folder;
 mod make;
+mod manifest;
+mod mark;
 mod microdata;
 mod model;
 mod number;
@@ -27,20 +29,6 @@ mod table;
 
 pub use error::{Error, Result};
 pub use fidelity::{Agreement, Cell, Class, Fidelity, TableAgreement};
-pub use make::{Request, Twin, make};
-
-/// The product whose tables say who the people are.
-pub(crate) const RESIDENTS: &str = "residents";
-
-/// The mark: the first column of every row, a key of every JSON and Parquet file.
-pub const MARK: &str = "synthetic";
-
-/// What every file of a twin says about itself.
-pub const NOTICE: &str = "Made by a program from released numbers: nobody here exists. \
-    Exempt from \"50 or more\". Never to be mixed with releases.";
-
-/// The most people that are made when nobody says how many: files of about a gigabyte.
-pub(crate) const PEOPLE_USUAL_MAX: u64 = 1_000_000;
-
-/// The most people that are made at all: their numbers and ids have eight digits.
-pub const PEOPLE_MAX: u64 = 99_999_999;
+pub use make::{PEOPLE_MAX, Request, make};
+pub use manifest::Twin;
+pub use mark::{MARK, NOTICE};

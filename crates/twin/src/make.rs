@@ -10,16 +10,24 @@ use crate::doing::{Active, ranks};
 use crate::error::{Error, Result};
 use crate::fidelity::Fidelity;
 use crate::folder::Draft;
+use crate::manifest::{Source, Twin};
+use crate::mark::NOTICE;
 use crate::microdata::{write_register, write_rows};
 use crate::model::Model;
 use crate::number::{real, whole};
+use crate::page;
 use crate::people::People;
 use crate::places::Places;
 use crate::recount::Recount;
-use crate::release::{Release, digest_of, read_all};
+use crate::release::{digest_of, read_all};
 use crate::rows::csv;
 use crate::table::Book;
-use crate::{NOTICE, PEOPLE_MAX, PEOPLE_USUAL_MAX, page};
+
+/// The most people that are made when nobody says how many: files of about a gigabyte.
+const PEOPLE_USUAL_MAX: u64 = 1_000_000;
+
+/// The most people that are made at all: their numbers and ids have eight digits.
+pub const PEOPLE_MAX: u64 = 99_999_999;
 
 /// What is asked for.
 #[derive(Clone, Copy, Debug)]
@@ -34,47 +42,6 @@ pub struct Request<'request> {
     pub seed: u64,
     /// The operator's list of zones; Great Britain by postcode when not said.
     pub zones: Option<&'request Path>,
-}
-
-/// What was made: the facts of the twin's `manifest.json`, and its fidelity.
-#[derive(Clone, Debug, Serialize)]
-pub struct Twin {
-    synthetic: bool,
-    notice: &'static str,
-    /// Name and version of the program.
-    pub program: &'static str,
-    /// The calendar month of the releases.
-    pub period: String,
-    /// What chance began with.
-    pub seed: u64,
-    /// Digest of the operator's list of zones; null for the built-in one.
-    pub zones: Option<String>,
-    /// How many people there are.
-    pub people: u64,
-    /// How many people one of them stands for, rounded to 6 digits.
-    pub stands_for: f64,
-    /// Rows of what people do, by family.
-    pub rows: BTreeMap<String, u64>,
-    /// What it was made from.
-    pub made_from: Vec<Source>,
-    /// BLAKE3 digests of its other files.
-    pub files: BTreeMap<String, String>,
-    /// How closely it repeats the releases.
-    #[serde(skip)]
-    pub fidelity: Option<Fidelity>,
-}
-
-/// A release that a twin was made from.
-#[derive(Clone, Debug, Serialize)]
-pub struct Source {
-    /// Its id.
-    pub id: String,
-    /// Its product.
-    pub product: String,
-    /// BLAKE3 of its `manifest.json`, as the operator's ledger has recorded it.
-    pub manifest: String,
-    /// BLAKE3 of its `data.csv`.
-    pub data: String,
 }
 
 /// Makes the folder `request.to`.
@@ -165,17 +132,6 @@ fn usual_count(counted: f64) -> u64 {
 fn digest_of_file(path: &Path) -> Result<String> {
     let bytes = std::fs::read(path).map_err(|cause| Error::disk("read", path, &cause))?;
     Ok(digest_of(&bytes))
-}
-
-impl Source {
-    fn of(release: &Release) -> Self {
-        Self {
-            id: release.manifest.id.clone(),
-            product: release.manifest.product.clone(),
-            manifest: release.manifest_digest.clone(),
-            data: release.data_digest.clone(),
-        }
-    }
 }
 
 /// `fidelity.json`: the mark, then the figures.

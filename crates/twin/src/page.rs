@@ -8,7 +8,9 @@ mod scatter;
 use html::Html;
 
 use crate::fidelity::{Agreement, Fidelity};
-use crate::make::Twin;
+use crate::manifest::Twin;
+use crate::mark::NOTICE;
+use crate::number::thousands;
 
 const STYLE: &str = include_str!("page/page.css");
 
@@ -18,7 +20,7 @@ pub(crate) fn render(twin: &Twin, fidelity: &Fidelity) -> String {
         .text(&twin.period)
         .raw("</title>\n<style>").raw(STYLE)
         .raw("</style>\n</head>\n<body>\n<p class=banner role=note><strong>Synthetic.</strong> ")
-        .text(crate::NOTICE)
+        .text(NOTICE)
         .raw("</p>\n<main>\n");
     let html = headline(html, twin, fidelity);
     let html = html.raw("<h2>Released against twin</h2>\n");
@@ -110,19 +112,6 @@ fn agreement(html: Html, it: &Agreement) -> Html {
         .figure(&percent(it.inside_share))
         .figure(&percent(it.mean_relative_error))
         .raw("\n")
-}
-
-/// `12,345`.
-fn thousands(number: u64) -> String {
-    let digits = number.to_string();
-    let mut text = String::new();
-    for (at, digit) in digits.chars().enumerate() {
-        if at > 0 && (digits.len() - at).is_multiple_of(3) {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text
 }
 
 /// `1,234.5`.

@@ -11,6 +11,9 @@ use serde::Deserialize;
 
 use crate::error::{Error, Result};
 
+/// The product whose tables say who the people are.
+pub(crate) const RESIDENTS: &str = "residents";
+
 const MANIFEST: &str = "manifest.json";
 const DATA: &str = "data.csv";
 
@@ -56,11 +59,11 @@ pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
         return Err(Error::new(Code::T09, what).remedy("name each release folder once"));
     }
     // Residents may be of an earlier month: a calendar measures them less often.
-    let residents = releases.iter().filter(|it| it.manifest.product == crate::RESIDENTS).count();
+    let residents = releases.iter().filter(|it| it.manifest.product == RESIDENTS).count();
     let newest = releases.iter().max_by_key(|it| &it.manifest.period);
     let is_other = |it: &&Release| {
         newest.is_some_and(|own| own.manifest.period != it.manifest.period)
-            && (residents > 1 || it.manifest.product != crate::RESIDENTS)
+            && (residents > 1 || it.manifest.product != RESIDENTS)
     };
     if let Some((a, b)) = releases.iter().find(is_other).zip(newest) {
         let of = |it: &Release| format!("{} is of {}", it.manifest.id, it.manifest.period);
@@ -80,7 +83,7 @@ pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
             .allowed("one release of each product")
             .remedy("take the current one: `superseded` in released tables tells which are not"));
     }
-    if !releases.iter().any(|it| it.manifest.product == crate::RESIDENTS) {
+    if !releases.iter().any(|it| it.manifest.product == RESIDENTS) {
         return Err(Error::new(Code::T04, "none of the releases says where people live")
             .allowed("one release of the product `residents` at least")
             .remedy("name the residents release of the same month, or the newest before it, too"));

@@ -15,7 +15,7 @@ use reference::for_sheet;
 
 use crate::error::Result;
 use crate::folder::Draft;
-use crate::{MARK, NOTICE};
+use crate::mark::{MARK, NOTICE};
 
 const ROW_GROUP_ROWS: usize = 65_536;
 

@@ -1,6 +1,7 @@
 //! `sdmx/<table>.csv`: a row for every value.
 
-use super::{Lists, VERSION, id};
+use super::id;
+use super::lists::{Lists, VERSION};
 use crate::error::{Result, Wrong};
 use crate::file::{File, Kind};
 use crate::tables::{Cell, Measure, Status, Table, Tables, Value};

@@ -6,7 +6,8 @@ use std::io;
 use quick_xml::Writer;
 use quick_xml::events::{BytesDecl, BytesText, Event};
 
-use super::{List, Lists, VERSION, id};
+use super::id;
+use super::lists::{List, Lists, VERSION};
 use crate::error::{Result, Wrong};
 use crate::file::{File, Kind};
 use crate::tables::{Table, Tables};

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 use jiff::civil::Date;
 
-use super::{Cell, Facts, Key, Measure, Shape, Status, Table, Value};
+use super::model::{Cell, Facts, Key, Measure, Shape, Status, Table, Value};
 use crate::error::{Result, Wrong};
 
 /// Names of columns that formats add themselves; so is every name that ends in `_label`.

@@ -2,8 +2,8 @@
 
 use rust_xlsxwriter::{Format, FormatAlign, Url, Worksheet, XlsxError};
 
-use super::sheet::{self, print};
-use super::{LINE, Place, text};
+use super::sheet::{self, Place, print};
+use super::text::{LINE, text};
 use crate::tables::Tables;
 use crate::words;
 

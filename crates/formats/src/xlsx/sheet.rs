@@ -7,9 +7,15 @@ use rust_xlsxwriter::{
     XlsxError,
 };
 
-use super::{LINE, text};
+use super::text::{LINE, text};
 use crate::tables::{Cell, Code, Key, Measure, Status, Table, Value};
 use publication::{HIDDEN, MISSING};
+
+/// A table and the sheet that it stands on; none when it is too long for one.
+pub(super) struct Place<'table> {
+    pub(super) table: &'table Table,
+    pub(super) sheet: Option<String>,
+}
 
 /// The row of the first cell; title, shorthand and header stand above.
 pub(super) const FIRST_ROW: u32 = 3;

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 use privacy::{Floor, Variance, derived};
 
-use super::Attack;
+use super::definition::Attack;
 use crate::game::{Game, Measure, Wanted};
 use crate::interval::Interval;
 use crate::noise::{Lab, LabError, Noise};

@@ -5,7 +5,7 @@
 //! − count(not T).
 //! Source: Denning, Denning & Schwartz 1979, §3 (general tracker).
 
-use super::Attack;
+use super::definition::Attack;
 use crate::curve::Curve;
 use crate::game::{Game, Measure, coins};
 use crate::noise::{Lab, LabError, Noise};

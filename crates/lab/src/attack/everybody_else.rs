@@ -5,7 +5,7 @@
 //! This attack is optimal, so what it reaches is the bound itself: the least fault in the noise passes it.
 //! Source: Neyman & Pearson 1933 (no test is better); Dong, Roth & Su 2022, Corollary 3.3 (tables together).
 
-use super::Attack;
+use super::definition::Attack;
 use crate::game::{Game, Measure, coins};
 use crate::guarantee::Guarantee;
 use crate::noise::{Lab, LabError, Noise};

@@ -8,7 +8,7 @@
 
 use fastrand::Rng;
 
-use super::Attack;
+use super::definition::Attack;
 use crate::game::{Game, Measure, coins};
 use crate::noise::{Lab, LabError, Noise};
 use crate::number::{real, whole};

@@ -9,7 +9,7 @@
 use fastrand::Rng;
 use privacy::residual::{CellId, Lattice, Other, Relation, remainders, suppress};
 
-use super::Attack;
+use super::definition::Attack;
 use crate::game::{Game, Measure, Wanted};
 use crate::interval::Interval;
 use crate::noise::{Lab, LabError, Noise};

@@ -9,7 +9,7 @@
 use fastrand::Rng;
 use privacy::{BoundingKey, CellLimit, keep};
 
-use super::Attack;
+use super::definition::Attack;
 use crate::curve::Curve;
 use crate::game::{Game, Measure, coins};
 use crate::noise::{Lab, LabError, Noise};

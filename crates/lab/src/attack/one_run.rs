@@ -9,7 +9,7 @@
 use privacy::{Budget, conversion};
 use statrs::function::factorial::ln_binomial;
 
-use super::Attack;
+use super::definition::Attack;
 use crate::game::{Game, Measure, Wanted};
 use crate::interval::{Interval, TAIL};
 use crate::noise::{Lab, LabError, Noise};

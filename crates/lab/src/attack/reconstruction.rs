@@ -7,7 +7,7 @@
 
 use fastrand::Rng;
 
-use super::Attack;
+use super::definition::Attack;
 use crate::curve::{Curve, Guess};
 use crate::game::{Game, Measure};
 use crate::noise::{Lab, LabError, Noise};

@@ -11,7 +11,7 @@ use fastrand::Rng;
 use pathfinding::kuhn_munkres::{kuhn_munkres, kuhn_munkres_min};
 use pathfinding::matrix::Matrix;
 
-use super::Attack;
+use super::definition::Attack;
 use crate::game::{Game, Measure, Wanted};
 use crate::interval::Interval;
 use crate::noise::{Lab, LabError, Noise};

@@ -9,7 +9,7 @@
 
 use super::bounds::Bounds;
 use super::forest::Forest;
-use super::{people, whole_people};
+use super::measured::{people, whole_people};
 
 /// A part that wants `value` and takes `least` or more.
 struct Part {

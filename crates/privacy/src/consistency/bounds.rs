@@ -5,9 +5,9 @@
 //! estimated again, until none is violated: no more rounds than relations. Proof: ../consistency.md.
 //! Source: privacy model §6 (bounds, interval constraints).
 
-use super::Measured;
 use super::forest::Forest;
 use super::least_squares::{Estimate, two_pass};
+use super::measured::Measured;
 
 /// Estimates in which no whole is below its known parts.
 pub(super) struct Bounds {

@@ -9,7 +9,7 @@
 use super::lean::Lean;
 use super::least_squares::Estimate;
 use super::ln_tail::ln_tail;
-use super::{Measured, people, whole_people};
+use super::measured::{Measured, people, whole_people};
 
 /// People, both ends included.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -10,7 +10,7 @@ use std::f64::consts::TAU;
 use super::forest::Forest;
 use super::least_squares::{Estimate, Solution};
 use super::ln_tail::ln_tail;
-use super::{Measured, people};
+use super::measured::{Measured, people};
 
 /// In people, none below zero.
 #[derive(Clone, Copy, Debug, Default)]

@@ -7,7 +7,7 @@
 //! the solution. Proof: ../consistency.md. Source: Hay et al. 2010, Theorem 3, for unequal variances.
 
 use super::forest::Forest;
-use super::{Measured, people};
+use super::measured::{Measured, people};
 
 /// A number of people with its variance; of no meaning for a hidden cell.
 #[derive(Clone, Copy, Debug, Default)]

@@ -3,10 +3,11 @@
 //! The mean is weighted by precision. Its distance from each draw is independent of it, so given these distances it is a normal
 //! number that is seen from a threshold on. Proof: ../consistency.md. Source: privacy model §15 (topping up).
 
+use super::figure::Figure;
 use super::interval::Seen;
 use super::lean::Lean;
 use super::least_squares::Estimate;
-use super::{Figure, Measured, Reliability, people, whole_people};
+use super::measured::{Measured, Reliability, people, whole_people};
 
 /// A draw counts where the most precise one is 3 of its standard deviations above its threshold.
 const CLEAR: f64 = 3.0;

@@ -5,10 +5,10 @@
 //! the share that it takes, and the histogram in bins of many people each. An eighth of ρ is set aside for [`Rescaling`].
 //! Guarantee: ρ-zCDP, no further δ. Proof: cells_per_person.md. Source: privacy model §3 (quantiles), §14.
 
+use super::clipping::{Clipping, display};
 use super::quorum::Shown;
 use super::rescaling::Rescaling;
 use crate::clip::NormClass;
-use crate::consistency::{Stretch, Unseen};
 use crate::noise::{DiscreteGaussian, Entropy, EntropyFailed, Variance};
 use crate::unit::{CellLimit, Floor, OutOfRange, Rho};
 
@@ -41,19 +41,6 @@ pub struct Spread {
     sure: f64,
 }
 
-/// The share of people's cells that clipping takes, 0 to 1, with its 95 % interval.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Clipping {
-    /// The share.
-    pub value: f64,
-    /// Its lower end.
-    pub low: f64,
-    /// Its upper end.
-    pub high: f64,
-    /// The most people that it may take from one cell unseen: of classes that are too small to be told from noise.
-    pub people: f64,
-}
-
 /// A bin of the published histogram.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct HistogramBin {
@@ -70,9 +57,6 @@ const RESCALED: u64 = 8;
 
 /// ln(300/β) for β = 10⁻⁹, rounded up: 24 classes can be joined to 300 different bins.
 const LN_BINS_BY_BETA: f64 = 26.43;
-
-/// Few people's cells lie together, where many others are: of one cell up to four times what clipping takes of all.
-const GATHERED: f64 = 4.0;
 
 /// A class of fewer people than 3.5 standard deviations may be noise alone: one in 4,300 is.
 const SEEN: f64 = 3.5;
@@ -124,18 +108,6 @@ impl CellsPerPerson {
             );
         spread.people = seen.collect();
         Ok(spread)
-    }
-}
-
-impl Clipping {
-    /// One factor for all cells, with how far a cell may be from it: for cells whose loss is not measured.
-    ///
-    /// Clipping takes between nothing and twice its mean from most cells: half of the mean is put back, and the interval
-    /// holds the rest, and what may be lost unseen (measured by `cargo xtask bench --workload honesty`).
-    #[must_use]
-    pub fn stretch(&self) -> Stretch {
-        let unseen = Unseen { share: GATHERED * (self.high - self.value), people: self.people };
-        Stretch { factor: 1.0 + self.value / 2.0, error: 0.3 * self.value, unseen }
     }
 }
 
@@ -255,12 +227,6 @@ pub(super) fn share_of_a_cell(cells: f64) -> f64 {
     const SQUARES: f64 = std::f64::consts::PI * std::f64::consts::PI / 6.0;
     let harmonic = cells.max(1.0).ln() + 0.577_216;
     (SQUARES / (harmonic * harmonic)).min(1.0)
-}
-
-/// Noisy people as a floating-point number: far below 2^53.
-#[expect(clippy::as_conversions, clippy::cast_precision_loss, reason = "people")]
-pub(super) const fn display(people: i64) -> f64 {
-    people as f64
 }
 
 #[cfg(test)]

@@ -10,7 +10,8 @@
 use num_bigint::BigUint;
 use num_integer::Roots;
 
-use super::cells_per_person::{Z95, display, share_of_a_cell};
+use super::cells_per_person::{Z95, share_of_a_cell};
+use super::clipping::display;
 use super::open_gate::OpenGate;
 use super::weighted_quorum::WeightedSumError;
 use crate::consistency::of_sum;

@@ -7,7 +7,7 @@
 
 use std::collections::BTreeMap;
 
-use super::cells_per_person::{Clipping, display};
+use super::clipping::{Clipping, display};
 use crate::clip::{LATTICE_BITS, NormClass, RelativeWeight};
 use crate::consistency::Stretch;
 use crate::noise::{DiscreteGaussian, Entropy, EntropyFailed, Variance};

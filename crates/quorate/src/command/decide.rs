@@ -2,19 +2,17 @@
 //!
 //! An officer shows the password; the ledger keeps who, when, why and the digest of what was approved.
 
-use std::io::{BufRead, IsTerminal};
 use std::path::Path;
 
 use access::{Accounts, Happened, Officer};
 use clap::Args;
 use engine::policy::{Policy, figures, lines};
 use engine::run::{Proposal, Run, of_access};
-use engine::{Error, Instance, Result};
-use error::Code;
+use engine::{Instance, Result};
 use publication::Period;
 use serde_json::json;
 
-use crate::command::user::accounts;
+use crate::command::user::{accounts, officer};
 use crate::command::{PROGRAM, code_hash, waiting};
 use crate::output::Output;
 
@@ -166,24 +164,4 @@ fn with_run<T>(
 fn note(accounts: &Accounts, happened: Happened, officer: &Officer, what: &str) -> Result<()> {
     let name = Some(officer.name().as_str());
     accounts.trail().note(happened, name, None, Some(what)).map_err(of_access)
-}
-
-/// The officer of that name, who types the password or sends it as the first line of standard input.
-pub fn officer(accounts: &Accounts, name: &str) -> Result<Officer> {
-    accounts.officer(name, &unseen(&format!("password of {name}: "))?).map_err(of_access)
-}
-
-/// A password that is not shown while it is typed.
-fn unseen(prompt: &str) -> Result<String> {
-    let input = std::io::stdin();
-    let read = if input.is_terminal() {
-        rpassword::prompt_password(prompt)
-    } else {
-        let mut line = String::new();
-        input.lock().read_line(&mut line).map(|_| line)
-    };
-    let line = read.map_err(|cause| {
-        Error::input(Code::A03, format!("the password cannot be read: {cause}"))
-    })?;
-    Ok(line.trim_end_matches(['\n', '\r']).to_owned())
 }

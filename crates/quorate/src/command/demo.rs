@@ -33,8 +33,9 @@ pub struct Demo {
 
 impl Demo {
     pub fn run(self, output: &Output) -> Result<()> {
-        let shown = demo::prepare(&self)?;
+        let Self { dir, subscribers, days, seed, port, no_serve } = self;
+        let shown = demo::prepare(&demo::Settings { dir, subscribers, days, seed })?;
         output.result(&shown.summary, || shown.summary.to_text(&shown.page))?;
-        if self.no_serve { Ok(()) } else { demo::serve(&shown, self.port) }
+        if no_serve { Ok(()) } else { demo::serve(&shown, port) }
     }
 }

@@ -17,7 +17,7 @@ use publication::{Period, Publication};
 use serde_json::{Value, json};
 
 use crate::command::calendar::Loss;
-use crate::command::policy::period;
+use crate::command::current_period;
 use crate::output::Output;
 
 /// Which plan.
@@ -56,7 +56,7 @@ impl PlanArguments {
     pub fn scope<'land>(&self, instance: &Instance, policy: &'land Policy) -> Result<Scope<'land>> {
         let period: Period = match &self.period {
             Some(text) => text.parse()?,
-            None => period(instance),
+            None => current_period(instance),
         };
         let products: Vec<&'static str> = match &self.product {
             Some(product) => vec![policy.product(product)?.product.name],

@@ -6,14 +6,13 @@ use std::path::Path;
 use clap::Subcommand;
 use engine::policy::{self, MONTHS};
 use engine::run::{Proposal, read_ledger};
-use engine::{Clock, Instance, Result, SystemClock};
-use publication::Period;
+use engine::{Instance, Result};
 use serde_json::json;
 
-use crate::command::calendar;
 use crate::command::decide::Deciding;
 use crate::command::fit::Fit;
 use crate::command::plan::PlanArguments;
+use crate::command::{calendar, current_period};
 use crate::output::Output;
 
 /// What to do with the policy.
@@ -43,7 +42,7 @@ impl Policy {
         let dearest =
             MONTHS.into_iter().rev().max_by_key(|it| policy.cost_of(*it).rho).unwrap_or(1);
         let (cost, caps) = (policy.cost_of(dearest), policy.caps);
-        let now = self::period(&instance);
+        let now = current_period(&instance);
         let value = json!({
             "floor": policy.floor.people(),
             "hash": policy.hash,
@@ -102,9 +101,4 @@ fn diff(instance: &Instance, policy: &policy::Policy, output: &Output) -> Result
             format!("{}\n{approvals}", changes.join("\n"))
         }
     })
-}
-
-/// The present month of the operator.
-pub fn period(instance: &Instance) -> Period {
-    Period::of(instance.zone().to_datetime(SystemClock.now()).date())
 }

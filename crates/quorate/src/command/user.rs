@@ -1,17 +1,16 @@
 //! `quorate user`: who may log in over the wires.
 
 use std::fmt::Write;
-use std::io::{IsTerminal, Read};
+use std::io::{BufRead, IsTerminal, Read};
 use std::path::Path;
 
-use access::{Accounts, NewUser, Role, User as Account, generate_password};
+use access::{Accounts, NewUser, Officer, Role, User as Account, generate_password};
 use clap::{Args, Subcommand};
 use engine::run::of_access;
 use engine::{Clock, Error, Instance, Result, SystemClock};
 use error::Code;
 use serde_json::{Value, json};
 
-use crate::command::decide::officer;
 use crate::output::Output;
 
 /// What to do with users.
@@ -104,6 +103,26 @@ impl User {
 /// The accounts of an instance.
 pub fn accounts(instance: &Instance) -> Result<Accounts> {
     Accounts::open(&instance.root, &instance.config.keys_dir).map_err(of_access)
+}
+
+/// The officer of that name, who types the password or sends it as the first line of standard input.
+pub fn officer(accounts: &Accounts, name: &str) -> Result<Officer> {
+    accounts.officer(name, &unseen(&format!("password of {name}: "))?).map_err(of_access)
+}
+
+/// A password that is not shown while it is typed.
+fn unseen(prompt: &str) -> Result<String> {
+    let input = std::io::stdin();
+    let read = if input.is_terminal() {
+        rpassword::prompt_password(prompt)
+    } else {
+        let mut line = String::new();
+        input.lock().read_line(&mut line).map(|_| line)
+    };
+    let line = read.map_err(|cause| {
+        Error::input(Code::A03, format!("the password cannot be read: {cause}"))
+    })?;
+    Ok(line.trim_end_matches(['\n', '\r']).to_owned())
 }
 
 /// A password, and the same to be told where it was made here.

@@ -2,7 +2,19 @@
 
 use std::collections::BTreeMap;
 
-use super::{Site, SiteListError};
+use super::site::Site;
+
+/// A list that cannot be used.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("line {line}: {what}; allowed: {allowed}")]
+pub struct SiteListError {
+    /// The line, from 1.
+    pub line: usize,
+    /// What is wrong, with the name of the column.
+    pub what: String,
+    /// What would have been accepted.
+    pub allowed: &'static str,
+}
 
 const ALLOWED: &str = "domain,category,sensitive, then if wanted weight,label";
 

@@ -2,7 +2,7 @@
 
 use crate::chance::{Purpose, Weighted, stream};
 use crate::land::Land;
-use crate::world::World;
+use crate::settings::World;
 
 /// The ways to work of a land.
 pub(super) struct Commute<'land> {

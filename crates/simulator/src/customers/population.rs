@@ -8,9 +8,9 @@ use reference::{Gender, Pyramid};
 
 use super::commute::Commute;
 use super::{Contract, Customer, Objection, Role};
-use crate::chance::{Purpose, Weighted, stream};
-use crate::land::{Land, whole};
-use crate::world::World;
+use crate::chance::{Purpose, Weighted, stream, whole};
+use crate::land::Land;
+use crate::settings::World;
 
 const BANDS: [(&str, u32, u32); 9] = [
     ("0-15", 9, 15),

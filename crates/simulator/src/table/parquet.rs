@@ -16,8 +16,7 @@ use parquet::file::writer::{SerializedFileWriter, SerializedPageWriter, TrackedW
 use parquet::schema::parser::parse_message_type;
 use parquet::schema::types::{ColumnDescPtr, SchemaDescPtr, SchemaDescriptor};
 
-use super::values::{Column, Texts};
-use super::{Columns, Kind};
+use super::values::{Column, Columns, Kind, Texts};
 
 /// The schema of a table and how it is encoded.
 pub(super) struct Layout {

@@ -1,5 +1,24 @@
 //! Columns in memory. Texts are positions in a list, so that a text is made once and not once a row.
 
+/// What a column holds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Kind {
+    /// Text, or nothing.
+    Text,
+    /// 64 bits with a sign.
+    Long,
+    /// The same, or nothing.
+    LongOrNone,
+    /// 31 bits.
+    Int,
+    /// The same, or nothing.
+    IntOrNone,
+    Flag,
+}
+
+/// The columns of a table by name.
+pub(crate) type Columns = &'static [(&'static str, Kind)];
+
 /// A column of a table.
 #[derive(Clone, Copy)]
 pub(crate) enum Column<'rows> {

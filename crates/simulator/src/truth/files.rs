@@ -5,10 +5,10 @@ use std::path::Path;
 
 use reference::{AgeBand, Gender};
 
-use super::FILES;
-use super::seen::HOURS;
-use super::tally::{Basis, Name, Tally};
-use crate::world::SimulateError;
+use super::tally::{Basis, HOURS, Name, Tally};
+use crate::error::SimulateError;
+
+pub(super) const FILES: [&str; 3] = ["residents.csv", "presence.csv", "web.csv"];
 
 /// Writes the truth to `dir`.
 pub(crate) fn write(tally: &Tally, basis: &Basis, dir: &Path) -> Result<(), SimulateError> {

@@ -2,7 +2,7 @@
 
 use reference::AgeBand;
 
-use super::{Basis, Tally};
+use super::tally::{Basis, Tally};
 use crate::customers::Customer;
 use crate::day::Day;
 
@@ -25,9 +25,6 @@ pub(crate) struct Witness {
     sites: Vec<u64>,
     words: usize,
 }
-
-/// Hours of a weekday and of a weekend day.
-pub(super) const HOURS: usize = 48;
 
 impl Witness {
     /// Begins with the customers of another block.

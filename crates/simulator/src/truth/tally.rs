@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 
 use reference::{AgeBand, Gender, Geography, SiteList};
 
-use super::seen::HOURS;
 use crate::land::Land;
+
+/// Hours of a weekday and of a weekend day.
+pub(super) const HOURS: usize = 48;
 
 /// What is needed to count: places of homes, sites that may be counted, categories.
 pub(crate) struct Basis<'world> {

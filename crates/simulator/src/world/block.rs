@@ -5,7 +5,6 @@
 //! the witness. (3) The rows of a day are put in order of time, wrong ones are planted, and the columns
 //! are encoded. (4) At the end of the block, the witness' people are added to the tally.
 
-use super::SimulateError;
 use super::events::{EventRows, Names};
 use super::files::{Encoded, Tables};
 use super::order::Order;
@@ -16,6 +15,7 @@ use crate::blocks::{Block, Who};
 use crate::chance::{Purpose, stream};
 use crate::customers::{Customer, Population};
 use crate::day::Day;
+use crate::error::SimulateError;
 use crate::life::{Event, Life, Page};
 use crate::place::Plan;
 use crate::sites::Habits;

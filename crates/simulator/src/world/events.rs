@@ -1,11 +1,11 @@
 //! Rows of the table of events, with what goes wrong among them.
 
-use super::SimulateError;
 use super::places::push_cell;
 use super::record::push_subscriber;
 use super::wrong::{Mischief, Place, Planted, Wrong, count};
 use crate::customers::Customer;
 use crate::day::{Day, HOUR_MS};
+use crate::error::SimulateError;
 use crate::land::Land;
 use crate::life::{Event, KINDS, Life};
 use crate::table::{Column, Columns, Kind, Numbers, Part, Table, Texts, push_digits};

@@ -5,8 +5,9 @@ use std::path::Path;
 use super::events::EVENTS;
 use super::pages::WEB;
 use super::record::{CUSTOMERS, OPT_OUT};
-use super::{Format, SimulateError};
 use crate::day::Day;
+use crate::error::SimulateError;
+use crate::settings::Format;
 use crate::table::{Part, Table, TableFile};
 
 /// How each table is written.

@@ -9,8 +9,17 @@ use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 
 use super::block::{Made, Maker};
 use super::files::{Encoded, Files};
-use super::{Progress, SimulateError};
 use crate::blocks::Block;
+use crate::error::SimulateError;
+
+/// How far a simulation is.
+#[derive(Clone, Copy, Debug)]
+pub struct Progress {
+    /// Steps done: blocks of customers, and one for the truth.
+    pub done: u64,
+    /// Steps in all.
+    pub total: u64,
+}
 
 /// Blocks that may wait for their turn, for each worker.
 const WAITING: usize = 1;
@@ -131,7 +140,7 @@ impl Drop for Alive<'_, '_> {
 mod tests {
     use super::*;
     use crate::blocks::Who;
-    use crate::world::Format;
+    use crate::settings::Format;
     use crate::world::files::Tables;
 
     #[test]

@@ -2,12 +2,12 @@
 
 use reference::SiteList;
 
-use super::SimulateError;
 use super::events::{push_cell_of, push_id, push_time};
 use super::wrong::{Mischief, Place, Planted, Wrong, count};
 use crate::chance::{Purpose, stream, times};
 use crate::customers::Customer;
 use crate::day::Day;
+use crate::error::SimulateError;
 use crate::life::{Life, Page};
 use crate::sites::{BACKGROUND, PREFIXES};
 use crate::table::{Column, Columns, Kind, Numbers, Part, Table, Texts, push_digits};

@@ -2,8 +2,9 @@
 
 use std::path::Path;
 
-use super::{Format, SimulateError};
+use crate::error::SimulateError;
 use crate::land::{Land, SENSITIVE_RADIUS_M, round};
+use crate::settings::Format;
 use crate::table::{Column, Columns, Kind, Table, Texts, push_digits};
 
 const CELLS: Columns = &[

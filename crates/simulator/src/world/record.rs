@@ -4,12 +4,12 @@ use jiff::ToSpan;
 use jiff::civil::Date;
 use reference::Geography;
 
-use super::SimulateError;
 use crate::chance::{Purpose, stream};
 use crate::customers::{Contract, Customer, Objection};
+use crate::error::SimulateError;
 use crate::land::Land;
+use crate::settings::World;
 use crate::table::{Column, Columns, Kind, Numbers, Part, Table, Texts, push_digits};
-use crate::world::World;
 
 pub(super) const CUSTOMERS: Columns = &[
     ("subscriber_id", Kind::Text),

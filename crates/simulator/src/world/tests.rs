@@ -8,6 +8,7 @@ use tempfile::TempDir;
 
 use super::*;
 use crate::blocks::Who;
+use crate::settings::Format;
 
 fn small() -> World {
     World { subscribers: 2_000, days: 3, seed: 5, ..World::default() }

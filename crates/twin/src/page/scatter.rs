@@ -2,8 +2,7 @@
 //! districts and nations fit on one page.
 
 use super::html::Html;
-use super::thousands;
-use crate::number::{count, whole};
+use crate::number::{count, thousands, whole};
 
 const SIDE: f64 = 420.0;
 const LEFT: f64 = 78.0;

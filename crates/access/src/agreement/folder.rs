@@ -1,0 +1,124 @@
+//! The folder `DIR/agreements`: finds and reads the agreement of a partner.
+
+use std::fs;
+use std::io;
+use std::path::{Path, PathBuf};
+
+use error::Code;
+use jiff::civil::Date;
+
+use super::{Agreement, Use, file};
+use crate::error::{AccessError, Result};
+use crate::name::Name;
+use crate::role::{Act, Role};
+
+/// The agreements of an instance.
+#[derive(Clone, Debug)]
+pub struct Agreements {
+    folder: PathBuf,
+}
+
+impl Agreements {
+    /// The agreements of the instance at `dir`.
+    #[must_use]
+    pub fn of(dir: &Path) -> Self {
+        Self { folder: dir.join("agreements") }
+    }
+
+    /// All files of agreements, by name, each with what it says or what is wrong with it.
+    ///
+    /// # Errors
+    /// `F01` when the folder cannot be read.
+    pub fn all(&self) -> Result<Vec<(PathBuf, Result<Agreement>)>> {
+        let failed = |cause: io::Error| AccessError::disk("read agreements", &self.folder, &cause);
+        let entries = match fs::read_dir(&self.folder) {
+            Err(cause) if cause.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
+            entries => entries.map_err(failed)?,
+        };
+        let paths = entries.map(|it| Ok(it.map_err(failed)?.path()));
+        let mut paths: Vec<PathBuf> = paths.collect::<Result<_>>()?;
+        paths.retain(|it| it.extension().is_some_and(|it| it == "toml"));
+        paths.sort();
+        let read = |path: PathBuf| {
+            let stem = path.file_stem().and_then(|it| it.to_str()).unwrap_or_default();
+            let partner = Name::new(stem).map_err(|cause| {
+                let error = AccessError::input(
+                    Code::A06,
+                    "the name of an agreement file is not a partner name",
+                );
+                let allowed = cause.allowed.unwrap_or_default();
+                error.at(path.display()).allowed(allowed).remedy("name it <partner>.toml")
+            });
+            let agreement = partner.and_then(|it| self.read(&it));
+            (path, agreement)
+        };
+        Ok(paths.into_iter().map(read).collect())
+    }
+
+    /// The agreement of `partner`.
+    ///
+    /// # Errors
+    /// `A02` when that is no name; `A07` when the partner has no agreement; `A06` when its file is
+    /// wrong; `F01` when it cannot be read.
+    pub fn get(&self, partner: &str) -> Result<Agreement> {
+        self.read(&Name::new(partner)?)
+    }
+
+    /// Refuses what somebody may not do: by the role, and for whoever belongs to a partner by its agreement.
+    ///
+    /// # Errors
+    /// `A08` by role, `A07` by agreement; `A06` when the agreement's file is wrong; `F01` when it
+    /// cannot be read.
+    pub fn check(
+        &self,
+        (role, partner): (Role, Option<&Name>),
+        wanted: &Use<'_>,
+        today: Date,
+    ) -> Result<()> {
+        role.check(if wanted.question { Act::Questions } else { Act::Released })?;
+        match partner {
+            Some(partner) => self.read(partner)?.check(wanted, today),
+            None if role.has_partner() => {
+                let what = format!("this {role} has no partner, and therefore no agreement");
+                Err(AccessError::policy(Code::A07, what).remedy("ask the operator for a new login"))
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// The digest of the agreement of `partner` as it is written now, in hexadecimal.
+    ///
+    /// # Errors
+    /// `A07` when the partner has no agreement; `F01` when it cannot be read.
+    pub fn digest(&self, partner: &Name) -> Result<String> {
+        Ok(blake3::hash(self.text(partner)?.1.as_bytes()).to_hex().to_string())
+    }
+
+    fn read(&self, partner: &Name) -> Result<Agreement> {
+        let (path, text) = self.text(partner)?;
+        file::parse(partner, &text).map_err(|cause| cause.at(path.display()))
+    }
+
+    fn text(&self, partner: &Name) -> Result<(PathBuf, String)> {
+        let path = self.folder.join(format!("{partner}.toml"));
+        let text = match fs::read_to_string(&path) {
+            Err(cause) if cause.kind() == io::ErrorKind::NotFound => {
+                return Err(AccessError::policy(Code::A07, format!("{partner} has no agreement"))
+                    .allowed("what an agreement permits")
+                    .remedy(format!("ask the operator for one: agreements/{partner}.toml")));
+            }
+            text => text.map_err(|cause| AccessError::disk("read an agreement", &path, &cause))?,
+        };
+        Ok((path, text))
+    }
+}
+
+impl Agreement {
+    /// Reads and checks the agreement of `partner` in the instance at `dir`.
+    ///
+    /// # Errors
+    /// As [`Agreements::get`].
+    pub fn read(dir: &Path, partner: &str) -> Result<Self> {
+        Agreements::of(dir).get(partner)
+    }
+}

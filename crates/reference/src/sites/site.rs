@@ -1,0 +1,16 @@
+//! One site of the public list.
+
+/// A site on the public list.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Site {
+    /// Registrable domain, or the key of an operator's own list.
+    pub domain: String,
+    /// Category.
+    pub category: String,
+    /// Whether visits are dropped at the door.
+    pub sensitive: bool,
+    /// Relative popularity, public, positive; 1 when the list does not state it.
+    pub weight: f64,
+    /// What to call it on a page; the domain when there is nothing better.
+    pub label: String,
+}
