@@ -1,9 +1,9 @@
 //! What a partner agreed to with the operator: `DIR/agreements/<partner>.toml`, written by the data
 //! protection officer.
 //!
-//! An agreement is read anew at each use, so that a change holds from the next statement on. What it
-//! does not name is refused. A refusal is decided from the words of the request, the agreement and
-//! the date, and names the rule that refused; it never depends on data.
+//! An agreement is read again at each use, so that a change applies from the next statement on. What it does not name
+//! is refused. A refusal is decided from the words of the request, the agreement and the date, and names the rule that
+//! refused; it never depends on data.
 
 mod file;
 mod folder;

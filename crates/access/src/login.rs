@@ -1,8 +1,7 @@
 //! Logging in by password: over SCRAM, or with the password itself.
 //!
-//! Whoever asks learns of no name whether it is a user's: for a name that is nobody's there is a
-//! salt too, the same at every call, and the same work is done. A disabled user keeps the salt that
-//! clients have seen, and has a secret that nobody knows.
+//! A client cannot learn whether a name belongs to a user: an unknown name also has a salt, the same at every call, and
+//! causes the same work. A disabled user keeps the salt that clients have seen, and has a secret that nobody knows.
 
 use subtle::ConstantTimeEq;
 use zeroize::Zeroizing;
@@ -16,9 +15,9 @@ use crate::users::{COLUMNS, Secret, User};
 /// What the server's half of SCRAM-SHA-256 needs. No `Debug`, `Display` or `Serialize`: the salted
 /// password is as good as the password.
 pub struct Scram {
-    /// The salt that the client is told.
+    /// The salt that is sent to the client.
     pub salt: Vec<u8>,
-    /// The iterations that the client is told.
+    /// The iteration count that is sent to the client.
     pub iterations: u32,
     /// RFC 5802's `SaltedPassword`; wiped when it is dropped.
     pub salted_password: Zeroizing<[u8; 32]>,
@@ -62,7 +61,7 @@ impl Accounts {
     /// The user called `name`, if this password was right before and is it still, at no cost: for clients that send one
     /// with every request. `None` says nothing: [`Self::check_password`] does.
     ///
-    /// It tells a right password sooner than others, so limit how often one peer may try as well.
+    /// It answers sooner for a correct password than for a wrong one, so also limit how often one peer may try.
     ///
     /// # Errors
     /// As [`Self::check_password`].

@@ -1,7 +1,7 @@
-//! Officers decide: each shows a password, and the ledger knows them by an id that names nobody.
+//! Officers decide: each authenticates with a password, and the ledger records them under a pseudonymous id.
 //!
-//! As soon as there is an officer, nobody else adds one, or gives one another password: whoever runs the program would
-//! approve in their name. Source: governance §1, §6.
+//! As soon as there is an officer, only an officer may add another or change an officer's password; otherwise whoever
+//! runs the program could approve in their name. Source: governance §1, §6.
 
 use crate::error::{AccessError, Result};
 use crate::name::Name;
@@ -23,7 +23,7 @@ impl Officer {
         &self.name
     }
 
-    /// What the ledger has in place of the name; whoever has the account key can tell whose it is.
+    /// The id that the ledger records in place of the name; the holder of the account key can identify the officer.
     #[must_use]
     pub fn id(&self) -> &str {
         &self.id

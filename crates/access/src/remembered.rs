@@ -1,7 +1,8 @@
-//! Passwords that were right: clients that send one with every request cost a login once, and not each time.
+//! A cache of correct passwords, so that a client that sends one with every request pays for a login only once.
 //!
-//! Of a password there is a hash under a key that lives and dies with the program. Guarantee: a password that was changed
-//! is remembered no more, as its salt is hashed with it; whether a user may come in is looked up each time all the same.
+//! The cache holds a hash of each password, under a key that exists only while the program runs. Guarantee: a changed
+//! password no longer matches, because its salt is part of the hash; whether a user may log in is still looked up each
+//! time.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};

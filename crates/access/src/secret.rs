@@ -1,8 +1,8 @@
-//! Passwords, and what is kept of them.
+//! Passwords, and their stored form.
 //!
-//! Of a password the store keeps the salted password of SCRAM-SHA-256 (RFC 5802, `SaltedPassword`;
-//! RFC 7677): PBKDF2-HMAC-SHA-256 over the password after SASLprep (RFC 4013), encrypted with the
-//! account key ([`key`]). The server's half of SCRAM needs it, and who holds it can log in.
+//! The store keeps only the salted password of SCRAM-SHA-256 (RFC 5802, `SaltedPassword`; RFC 7677):
+//! PBKDF2-HMAC-SHA-256 over the password after SASLprep (RFC 4013), encrypted with the account key ([`key`]). The
+//! server's half of SCRAM needs it, and anybody who holds it can log in.
 
 pub(crate) mod key;
 

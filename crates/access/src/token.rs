@@ -1,9 +1,8 @@
 //! API tokens: what a program logs in with, over HTTP and Flight.
 //!
-//! A token is 256 random bits behind `qrt_`, told once. The store keeps its BLAKE3 digest: of so
-//! many random bits nothing follows from that, so that no salt and no slow hash is needed, and one
-//! look-up finds the token. It lives a year at most and allows what was asked for it, and never more
-//! than its user's role.
+//! A token is 256 random bits after `qrt_`, shown once. The store keeps its BLAKE3 digest. The digest of so many random
+//! bits reveals nothing, so it needs no salt and no slow hash, and one look-up finds the token. A token lives at most a
+//! year and allows the scopes that were requested for it, never more than its user's role.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -76,7 +75,7 @@ pub struct Token {
 
 /// A new token. No `Debug`, `Display` or `Serialize`, as it can be used to log in.
 pub struct IssuedToken {
-    /// The token itself, told this once; wiped when it is dropped.
+    /// The token itself, shown only this once; wiped when it is dropped.
     pub text: Zeroizing<String>,
     /// What is kept of it.
     pub token: Token,
@@ -100,9 +99,9 @@ impl Accounts {
     /// Makes a token.
     ///
     /// # Errors
-    /// `A01` when there is no such user, or it is disabled; `A05` when the token has no scope, would
-    /// live too long or not at all, or its label is none; `A08` when the role does not allow a scope;
-    /// a fault when the store cannot be written or the system's random generator fails.
+    /// `A01` when there is no such user, or it is disabled; `A05` when the token has no scope, would live too long or
+    /// not at all, or its label is invalid; `A08` when the role does not allow a scope; a fault when the store cannot
+    /// be written or the system's random generator fails.
     pub fn issue(&self, new: &NewToken<'_>, now: Timestamp) -> Result<IssuedToken> {
         let scopes = scopes(new)?;
         check_label(new.label)?;
@@ -169,8 +168,7 @@ impl Accounts {
         })
     }
 
-    /// Who bears the token `text`; `None` when it is none, has ended, was revoked, or its user is
-    /// disabled.
+    /// The bearer of the token `text`; `None` when the token is invalid, expired or revoked, or its user is disabled.
     ///
     /// # Errors
     /// A fault when the store cannot be read.
@@ -205,8 +203,8 @@ impl Accounts {
         Ok(found.and_then(|(mut bearer, expires, revoked)| {
             let (role, disabled) = (bearer.user.role, bearer.user.disabled);
             bearer.scopes.retain(|scope| role.may(scope.act()));
-            let stands = now < expires && revoked.is_none() && disabled.is_none();
-            stands.then_some(bearer)
+            let is_valid = now < expires && revoked.is_none() && disabled.is_none();
+            is_valid.then_some(bearer)
         }))
     }
 }

@@ -1,8 +1,8 @@
-//! The trail: who came in, what was charged for whom, and who changed what anybody may do.
+//! The audit trail: who logged in, what was charged for whom, and who changed permissions.
 //!
 //! `DIR/trail/<month>.jsonl`, one JSON object a line, apart from the log of statements; `quorate trail` reads it. A new
-//! month is a new file, and a purge removes old ones. No line has a statement, a value of one, a password, a token or a
-//! name that is no user's: whatever a stranger types may be a secret or somebody's id. What changes accounts is noted
+//! month is a new file, and a purge removes old ones. No line has a statement, a value of one, a password, a token or
+//! an unknown user name: whatever a stranger types may be a secret or somebody's id. What changes accounts is noted
 //! before it is done, so there is no change without a line. Source: governance §6.
 
 mod logins;
@@ -69,7 +69,7 @@ pub struct Event {
     pub at: Timestamp,
     /// What.
     pub happened: Happened,
-    /// The user that it is about; none where a name is no user's.
+    /// The user that it is about; none if the name is unknown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub user: Option<String>,
     /// Where the client was.
@@ -143,7 +143,7 @@ impl Trail {
         for file in files {
             let text = fs::read_to_string(&file)
                 .map_err(|cause| AccessError::disk("read the trail", &file, &cause))?;
-            // A line that a loss of power cut short is no event.
+            // A line that a power failure cut short is not an event.
             events.extend(text.lines().filter_map(|it| serde_json::from_str(it).ok()));
         }
         events.retain(|it| it.at >= since);

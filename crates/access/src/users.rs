@@ -39,8 +39,8 @@ pub struct User {
     pub created: Timestamp,
     /// Since when it may not log in; `None` when it may.
     pub disabled: Option<Timestamp>,
-    /// The salt of the password, told to whoever would log in: another password has another, so that what was begun with
-    /// the old one can end.
+    /// The salt of the password, sent to anybody who tries to log in. A new password has a new salt, so that sessions
+    /// begun with the old one can be ended.
     pub salt: Vec<u8>,
 }
 
@@ -59,9 +59,8 @@ impl Accounts {
     /// Adds a user with a password.
     ///
     /// # Errors
-    /// `A01` when the name is taken; `A02` when a name is none, or a partner is missing or too much;
-    /// `A03` when the password is weak; `A08` for an officer without another's consent; a fault when the store cannot be
-    /// written.
+    /// `A01` when the name is taken; `A02` when a name is invalid, or a partner is missing or not allowed; `A03` when
+    /// the password is weak; `A08` for an officer without another's consent; a fault when the store cannot be written.
     pub fn add(&self, new: &NewUser<'_>, password: &str, now: Timestamp) -> Result<User> {
         let name = Name::new(new.name)?;
         let partner = partner(new)?;
@@ -128,7 +127,7 @@ impl Accounts {
         })
     }
 
-    /// Lets a user log in again, by the old password and by tokens that still stand.
+    /// Lets a user log in again, by the old password and by tokens that are still valid.
     ///
     /// # Errors
     /// `A01` when there is no such user; a fault when the store cannot be written.
@@ -185,7 +184,7 @@ impl User {
     }
 }
 
-/// Reads a column of text as what it stands for.
+/// Parses a text column into its type.
 pub(crate) fn parsed<T, E: std::error::Error + Send + Sync + 'static>(
     row: &Row<'_>,
     column: usize,

@@ -1,7 +1,7 @@
 //! `dcat.jsonld`: the release for data catalogues (W3C DCAT 3, after DCAT-AP 3).
 //!
-//! Addresses are relative to the entry, so it is right wherever the folder stands; the context is
-//! written out, so nothing is fetched to read it.
+//! Addresses are relative to the entry, so it is valid wherever the folder is; the context is written out, so nothing
+//! is fetched to read it.
 
 use serde_json::{Value as Json, json};
 

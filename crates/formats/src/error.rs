@@ -1,4 +1,4 @@
-//! What can be wrong with a release that is to be written: where, what, and what to do.
+//! Errors in a release that is to be exported: where, what, and what to do.
 
 use std::fmt;
 

@@ -24,7 +24,7 @@ pub enum Kind {
     Parquet,
     /// The finest published unit around each sector.
     Finest,
-    /// What cells stand for in the population.
+    /// Cells weighted to the population.
     Weighted,
     /// `manifest.json`.
     Manifest,

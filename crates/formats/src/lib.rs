@@ -1,8 +1,8 @@
 //! A release in the formats that other people's programs open.
 //!
-//! In goes what is published anyway: [`Tables`], checked once. Out come the bytes of files, each a
-//! function of that input alone: no clock, no chance, no name of a person or a machine, and no
-//! number that is not one of the values given. A hidden cell is hidden in every format.
+//! The input is already published: [`Tables`], checked once. The output is the bytes of files, each a function of that
+//! input alone: it contains no clock time, no randomness, no name of a person or a machine, and no number other than
+//! the given values. A hidden cell is hidden in every format.
 //!
 //! One format is one file of this crate; why each library was chosen is in
 //! `docs/decisions/0011-formats.md`.

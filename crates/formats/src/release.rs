@@ -144,7 +144,7 @@ fn tables(publication: &Publication, land: &Geography) -> Vec<Table> {
 }
 
 fn table(sheet: &Sheet, name: &str, rows: &[&Row], land: &Geography) -> Table {
-    // Of each dimension that the table is by: where it stands in a row.
+    // For each dimension of the table: its position in a row.
     let own = sheet.keys.iter().enumerate();
     let own = own
         .filter(|(at, _)| rows.iter().any(|row| row.labels.get(*at).is_some_and(|it| *it != ALL)));
@@ -224,7 +224,7 @@ fn measures(sheet: &Sheet) -> Vec<Measure> {
             PLACE_ERROR => ("share of people", Shape::Decimal(2)),
             _ => ("share", Shape::Decimal(5)),
         };
-        // Beside an average day, people are all who were there on any.
+        // If there is also an average day, `people` counts everybody who was there on any day.
         let title = match name.strip_prefix("people") {
             Some(end) if sheet.measures.contains(&publication::Measure::AverageDay) => {
                 measured(&format!("seen_at_least_once{end}"))

@@ -4,9 +4,8 @@
 //!    value has a status of its own.
 //! 2. A published value is `OBS_STATUS` E (estimated: it carries noise), near the threshold U (low
 //!    reliability); both are `CONF_STATUS` F (free).
-//! 3. A hidden value is `NaN`, `OBS_STATUS` Q (missing value, suppressed) and `CONF_STATUS` C
-//!    (confidential). Not A (small counts) nor D (secondary): either would say why it is hidden,
-//!    which is never said.
+//! 3. A hidden value is `NaN`, `OBS_STATUS` Q (missing value, suppressed) and `CONF_STATUS` C (confidential). Not A
+//!    (small counts) nor D (secondary): either would say why it is hidden, which is never revealed.
 //!
 //! Codes of both attributes are those of the cross-domain lists `SDMX:CL_OBS_STATUS` and
 //! `SDMX:CL_CONF_STATUS`.

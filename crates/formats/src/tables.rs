@@ -50,7 +50,7 @@ impl Tables {
         Ok(Self { facts, list: tables, created, month })
     }
 
-    /// What is said about the release as a whole.
+    /// The metadata of the release as a whole.
     #[must_use]
     pub const fn facts(&self) -> &Facts {
         &self.facts

@@ -1,4 +1,4 @@
-//! What is said about every release, whatever the format.
+//! The notes that accompany every release, whatever the format.
 
 use publication::{HIDDEN, MISSING};
 

@@ -50,8 +50,8 @@ struct Manifest {
 /// Plays against the residents that were released in `folder`, the newest release of them.
 ///
 /// # Errors
-/// [`LabError::Read`] when there is no such release, or no truth beside it; [`LabError::Empty`] when less than half of
-/// the cells of 50 people are published: what says nothing resists every attack.
+/// [`LabError::Read`] when there is no such release, or no true counts for it; [`LabError::Empty`] when less than half
+/// of the cells of 50 people are published: an empty release resists every attack.
 pub fn against(folder: &Path) -> Result<Played, LabError> {
     let begun = Instant::now();
     let release = newest(&folder.join(RELEASES))?;

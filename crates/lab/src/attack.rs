@@ -1,4 +1,4 @@
-//! The attacks: one, one file, one line here.
+//! The list of attacks: each has one file, and one line here.
 
 mod alike;
 mod averaging;

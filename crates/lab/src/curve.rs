@@ -1,8 +1,8 @@
-//! What guesses about a coin come to.
+//! The results of guesses about a coin.
 //!
-//! In each round a coin decides which of two worlds a release is made of, and the attacker says by a score how sure
-//! it is of heads. Rounds are independent of each other.
-//! Source: Hanley & McNeil 1982 (AUC as the share of pairs that are told apart, ties counting half).
+//! In each round a coin decides which of two worlds a release is made of, and the attacker says by a score how sure it
+//! is of heads. Rounds are independent of each other.
+//! Source: Hanley & McNeil 1982 (AUC as the share of pairs that are ranked correctly, ties counting half).
 
 use serde::Serialize;
 

@@ -1,7 +1,7 @@
 //! A game: one question, asked of releases without protection, with it, and with nothing to find.
 //!
 //! An attack that does not break what is unprotected is too weak to say anything about protection. One whose lower
-//! limit passes the bound has refuted it.
+//! limit exceeds the bound has refuted it.
 
 use serde::Serialize;
 
@@ -147,7 +147,7 @@ impl Verdict {
 }
 
 /// Plays `rounds` rounds against each of `targets` people, heads and tails in turn; `guess` makes the release of a
-/// round, is told how the coin fell for that alone, and returns the attacker's score.
+/// round, receives the coin's result for that purpose alone, and returns the attacker's score.
 pub(crate) fn coins(
     targets: usize,
     rounds: usize,

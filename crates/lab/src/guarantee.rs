@@ -2,13 +2,12 @@
 //!
 //! The two worlds of a game must be those that the guarantee speaks of: a person who is exchanged for another moves
 //! twice as many counts as one who is added.
-//! Source: Dong, Roth & Su 2022, Definition 2.6 and Corollary 2.13 (Gaussian), Proposition 2.5 (ε, δ);
-//! the AUC is the integral of the curve. Noise of whole numbers is a little less kind than the continuous one:
-//! see the test.
+//! Source: Dong, Roth & Su 2022, Definition 2.6 and Corollary 2.13 (Gaussian), Proposition 2.5 (ε, δ); the AUC is the
+//! integral of the curve. Discrete noise protects slightly less than continuous noise: see the test.
 
 use statrs::function::erf::{erfc, erfc_inv};
 
-/// A limit on how well two worlds can be told apart.
+/// A limit on how well two worlds can be distinguished.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Guarantee {
     /// As two normal distributions of variance one whose means are `mu` apart.
@@ -126,7 +125,7 @@ mod tests {
 
     #[test]
     fn noise_of_whole_numbers_allows_no_more_that_shows() {
-        // One cell is the worst case: beside others, fractions of the distance are smoothed out.
+        // One cell is the worst case: with further cells, fractions of the distance are smoothed out.
         for sigma in [3_i32, 10, 30] {
             let sigma = f64::from(sigma);
             let weight = |at: i32| (-f64::from(at).powi(2) / (2.0 * sigma * sigma)).exp();

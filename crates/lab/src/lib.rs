@@ -3,7 +3,7 @@
 //! Read in this order: `attack` (the list), `game` (what one has to show before it counts), `curve` and `interval`
 //! (what was reached, and how sure that is), `guarantee` (what theory lets anybody reach), `noise` (how a protected
 //! release is made here: by the kernel). People are generated, from a seed; nobody in them exists.
-//! Guarantee: none. An attack that fails proves nothing; one that passes its bound refutes the proofs.
+//! Guarantee: none. An attack that fails proves nothing; one that exceeds its bound refutes the proofs.
 
 mod against;
 mod attack;

@@ -6,7 +6,7 @@ use crate::game::Verdict;
 use crate::noise::Lab;
 use crate::report::Report;
 
-/// Plays these attacks where releases spend `overspent` times the ρ that is told.
+/// Plays these attacks where releases spend `overspent` times the stated ρ.
 fn played(attacks: &[&str], overspent: u64) -> Report {
     let mut entropy = SeededEntropy::new(8412);
     let mut lab = Lab::new(1, true, &mut entropy);

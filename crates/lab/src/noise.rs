@@ -58,7 +58,7 @@ pub struct Lab<'entropy> {
     seed: u64,
     quick: bool,
     entropy: &'entropy mut dyn Entropy,
-    /// How many times the ρ that is told releases spend: 1 but where a fault is planted.
+    /// How many times the stated ρ releases spend: 1 unless a fault is planted.
     pub(crate) overspent: u64,
 }
 

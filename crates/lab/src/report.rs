@@ -62,7 +62,7 @@ impl Report {
         for played in &self.attacks {
             text += &format!("{}: {}\n", played.attack, played.about);
             text += &format!("  after {}; {:.1} s\n", played.source, played.seconds);
-            played.games.iter().for_each(|game| text += &told(game));
+            played.games.iter().for_each(|game| text += &describe(game));
             text.push('\n');
         }
         text + &self.conclusion()
@@ -88,7 +88,7 @@ impl Report {
 }
 
 /// A game as a table.
-fn told(game: &Game) -> String {
+fn describe(game: &Game) -> String {
     let measure = match game.measure {
         Measure::ToldApart => "told apart",
         Measure::GuessedRight => "guessed right",

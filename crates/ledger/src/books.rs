@@ -1,4 +1,4 @@
-//! The running sums: which entry may follow the ones before, asked before a write and after a read.
+//! The running sums, which decide whether an entry may follow the earlier ones; checked before a write and after a read.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -52,7 +52,8 @@ impl Sums {
 }
 
 impl Books {
-    /// The meter of the people of `strata` in `period` under `caps`, whatever the snapshot; caps once in force are never raised.
+    /// The accountant of the people of `strata` in `period` under `caps`, whatever the snapshot; caps once in force are
+    /// never raised.
     pub fn accountant(&self, period: &str, caps: Budget, strata: Option<&Strata>) -> Accountant {
         let known =
             self.periods.get(period).map(|it| Accountant::new(it.caps, it.spending.most(strata)));
@@ -64,7 +65,8 @@ impl Books {
         }
     }
 
-    /// The meter of the dearest twelve consecutive months that contain `period`; a closed month counts with its own caps, or else `monthly`.
+    /// The accountant of the most expensive twelve consecutive months that contain `period`; a closed month counts with
+    /// its own caps, or else `monthly`.
     pub fn year(
         &self,
         period: &str,
@@ -211,7 +213,7 @@ impl Books {
 /// Months in a year.
 const YEAR: usize = 12;
 
-/// The eleven months before `period`, itself, and the eleven after it; itself alone if it is no month such as `2026-10`.
+/// The eleven months before `period`, itself, and the eleven after it; itself alone if it is not a month such as `2026-10`.
 fn around(period: &str) -> Vec<String> {
     let number = |(year, month): (&str, &str)| {
         Some(i32::from(year.parse::<u16>().ok()?) * 12 + i32::from(month.parse::<u8>().ok()?) - 1)

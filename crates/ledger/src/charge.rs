@@ -1,9 +1,9 @@
 //! Charging: write ahead, make durable, then hand out a receipt.
 //!
-//! (1) Add up what the period has paid, whatever the snapshot. (2) Refuse if a cap would be
-//! passed: the lowest that the period ever had. (3) Append the charge and wait for the disk. (4) Move the anchor and sign the checkpoint.
-//! (5) Only then is there a receipt. A crash after (3) keeps the charge. After a failed write nothing
-//! more is written, since nobody knows what the disk holds. Proof: charge.md.
+//! (1) Add up what the period has paid, whatever the snapshot. (2) Refuse if a cap would be exceeded: the lowest that
+//! the period ever had. (3) Append the charge and wait for the disk. (4) Move the anchor and sign the checkpoint.
+//! (5) Only then hand out a receipt. A crash after (3) keeps the charge. After a failed write nothing more is written,
+//! since nobody knows what the disk holds. Proof: charge.md.
 //! Source: privacy model §8 (write-ahead, filter).
 
 #[cfg(test)]
@@ -43,7 +43,7 @@ pub struct ChargeRequest {
     pub plan: PlanHash,
     /// What is paid for.
     pub subject: Subject,
-    /// The period whose meter pays.
+    /// The period whose budget pays.
     pub period: String,
     /// The snapshot that is read.
     pub snapshot: String,

@@ -23,10 +23,10 @@ pub enum CheckpointError {
     /// The origin cannot name a log.
     #[error("`{0}` cannot name a log: allowed is a text without spaces and `+`")]
     Origin(String),
-    /// The text is no verifier key.
+    /// The text is not a valid verifier key.
     #[error("`{0}` is no verifier key: allowed is `name+8 hex digits+base64` of an Ed25519 key")]
     Key(String),
-    /// The bytes are no checkpoint.
+    /// The bytes are not a valid checkpoint.
     #[error("it is not a checkpoint: a note of origin, size and root, signed")]
     Malformed,
     /// The origin is another log's.

@@ -1,4 +1,4 @@
-//! What people decided: which policy holds, who approved what, and what is frozen.
+//! Recorded decisions: which policy is in force, who approved what, and what is frozen.
 //!
 //! No entry names a person, since none can be erased. A policy that allows more than the one before needs an officer's
 //! approval, and two where its caps are above the usual ones; such an approval counts once. What is frozen is open again
@@ -27,7 +27,7 @@ impl Limits {
         self.caps_year.as_ref().map(|[rho, delta]| budget(rho, delta).unwrap_or_default())
     }
 
-    /// What a charge tells of the policy that it was made under.
+    /// The limits that a charge records of the policy under which it was made.
     fn of(charge: &Charge) -> Self {
         let (rho, delta) = (charge.cap_rho.clone(), charge.cap_delta.clone());
         Self {

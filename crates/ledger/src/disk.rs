@@ -136,10 +136,10 @@ pub(crate) fn replace(
     path: &Path,
     bytes: &[u8],
 ) -> Result<(), (&'static str, PathBuf, io::Error)> {
-    let beside = path.with_extension("new");
+    let temporary = path.with_extension("new");
     let folder = path.parent().unwrap_or(Path::new(""));
-    disk.write(&beside, bytes).map_err(|cause| ("write", beside.clone(), cause))?;
-    disk.sync(&beside).map_err(|cause| ("make durable", beside.clone(), cause))?;
-    disk.rename(&beside, path).map_err(|cause| ("replace", path.to_owned(), cause))?;
+    disk.write(&temporary, bytes).map_err(|cause| ("write", temporary.clone(), cause))?;
+    disk.sync(&temporary).map_err(|cause| ("make durable", temporary.clone(), cause))?;
+    disk.rename(&temporary, path).map_err(|cause| ("replace", path.to_owned(), cause))?;
     disk.sync(folder).map_err(|cause| ("make durable", folder.to_owned(), cause))
 }

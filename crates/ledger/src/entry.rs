@@ -1,6 +1,6 @@
 //! The entries of the ledger: one line each, `digest json`, the digest chaining it to all before.
 //!
-//! digest = BLAKE3(previous digest ‖ json), so a line that was touched fails at itself.
+//! digest = BLAKE3(previous digest ‖ json), so verification fails exactly at a line that was modified.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -113,7 +113,7 @@ pub struct Charge {
     /// What it paid for.
     #[serde(rename = "product")]
     pub subject: Subject,
-    /// The period, which is the meter's key whatever the snapshot.
+    /// The period, which identifies the budget whatever the snapshot.
     pub period: String,
     /// The snapshot that was read.
     pub snapshot: String,

@@ -32,7 +32,7 @@ pub enum LedgerError {
         path: PathBuf,
         /// The line, from 1.
         line: u64,
-        /// The offset of the line that lies, from 0.
+        /// The offset of the invalid line, from 0.
         byte: u64,
         /// What is wrong.
         what: String,
@@ -72,7 +72,7 @@ pub enum LedgerError {
         "the charges since this copy of the ledger {} are unknown, because its anchor is missing or not the newest", .0.display()
     )]
     Unbounded(PathBuf),
-    /// A charge that is said to have lost its release has none.
+    /// A loss is reported for a charge that has no release.
     #[error("charge {0} has no published release that could be lost")]
     NotPublished(String),
     /// Nothing was restored.

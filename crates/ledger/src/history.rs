@@ -159,8 +159,8 @@ impl History {
         self.spending(period, |it| it.subject.is_question()).most(None)
     }
 
-    /// What people have paid for the `wanted` charges of `period`, whatever became of them; the most there is when that
-    /// cannot be told. What a restored copy had lost may have been for anything, so it always counts, for everybody.
+    /// What people have paid for the `wanted` charges of `period`, whatever became of them; the maximum if that cannot
+    /// be determined. What a restored copy had lost may have been for anything, so it always counts, for everybody.
     #[must_use]
     pub fn spending(&self, period: &str, wanted: impl Fn(&Charge) -> bool) -> Spending {
         let own = self.entries.iter().filter_map(|entry| match &entry.record {
@@ -183,7 +183,7 @@ impl History {
         self.books.spending(period).is_some_and(|it| it.most(None) != it.by_everybody())
     }
 
-    /// The meter of the people of `strata`, or of all, in `period`: the lowest of `caps` and of those of its charges hold.
+    /// The accountant of the people of `strata`, or of all, in `period`: the lowest of `caps` and of those of its charges hold.
     #[must_use]
     pub fn accountant(&self, period: &str, caps: Budget, strata: Option<&Strata>) -> Accountant {
         self.books.accountant(period, caps, strata)

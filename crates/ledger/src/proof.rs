@@ -1,4 +1,4 @@
-//! Proofs for somebody who holds no ledger: an entry is in it, and one state grew out of another.
+//! Proofs for somebody without a copy of the ledger: inclusion of an entry, and consistency of two states.
 //!
 //! Both are texts with a signed checkpoint at their end. An inclusion proof carries its entry, so
 //! that a file and the log's public key are all that is needed.
@@ -16,7 +16,7 @@ use crate::history::History;
 /// A proof that does not prove.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ProofError {
-    /// The text is no proof.
+    /// The text is not a valid proof.
     #[error("line {line} of the proof is not {allowed}")]
     Malformed {
         /// The line, from 1.

@@ -1,8 +1,8 @@
-//! The ledger for whoever reads it again and again: every byte is verified once for each head.
+//! A caching reader of the ledger: every byte is verified once for each head.
 //!
-//! The anchor names the head, and the length of the entries tells of one that it has not seen yet. While both
-//! stay, so does what was verified: entries are only ever added. A file that was changed beneath that is found by
-//! the next writer and by `verify`; what is read here is still what was verified.
+//! The anchor names the head, and the length of the entries file reveals an entry that is not yet anchored. While both
+//! are unchanged, the verified history is current, because entries are only appended. The next writer and `verify`
+//! detect any other change to the file; this reader still returns only what was verified.
 
 use std::fs;
 use std::io::ErrorKind;

@@ -1,4 +1,4 @@
-//! Going on from a restored copy of the ledger: what was paid after the copy was made stays paid.
+//! Resuming from a restored copy of the ledger: what was paid after the copy was made stays paid.
 //!
 //! The anchor, outside the data folder, holds what every person has paid of each period; it is moved before any
 //! receipt is given. So what it holds beyond the copy is all that can have been drawn for since. Where the anchor is

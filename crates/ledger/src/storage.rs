@@ -53,7 +53,7 @@ impl Storage {
         for folder in [Some(dir), anchor.parent()].into_iter().flatten() {
             durable_folder(&*disk, folder).map_err(|cause| failed("create", folder, cause))?;
         }
-        // Beside the anchor: whoever can read a data folder that was made readable cannot hold up its writers.
+        // Next to the anchor, so that somebody who can read a data folder that was made readable cannot block its writers.
         let path = anchor.with_extension("lock");
         let lock = disk.lock(&path, patience).map_err(|cause| failed("lock", &path, cause))?;
         let lock = lock.ok_or_else(|| LedgerError::Busy(dir.to_owned()))?;
@@ -145,7 +145,7 @@ mod tests {
     use super::of_one_moment;
 
     #[test]
-    fn a_reader_beside_a_writer_sees_both_files_of_one_moment() {
+    fn a_reader_concurrent_with_a_writer_sees_both_files_of_one_moment() {
         let mut anchors = [3, 4, 5, 5].into_iter();
         let mut lengths = [3, 5, 6].into_iter();
         let read = of_one_moment(|| lengths.next().ok_or(()), || anchors.next().ok_or(()));

@@ -1,11 +1,11 @@
-//! Reads the ledger from its first byte and says where it stops being what was written.
+//! Verifies the ledger from its first byte, and reports the first place where it differs from what was written.
 //!
-//! (1) Every line carries the digest of itself after all lines before. (2) It is an entry, as the
-//! ledger writes it. (3) Places count up from 0. (4) It may follow the entries before: its caps
-//! hold, its charge is open. An entry that is dated before the one before it is told, and no lie: a clock was set back. (5) The tree over the entries had the root that was seen elsewhere: in
-//! the anchor, or in a checkpoint that somebody kept. The ledger may be one entry ahead of it, for the
-//! crash between an append and the anchor. (6) The newest checkpoint is signed, and of this tree. A
-//! torn last line that the anchor never saw was never durable: nothing was drawn for it.
+//! (1) Every line carries the digest of itself after all lines before. (2) It is an entry, as the ledger writes it.
+//! (3) Places count up from 0. (4) It may follow the entries before: its caps hold, its charge is open. An entry that
+//! is dated before the one before it is reported but valid: a clock was set back. (5) The tree over the entries had the
+//! root that was seen elsewhere: in the anchor, or in a checkpoint that somebody kept. The ledger may be one entry
+//! ahead of it, for the crash between an append and the anchor. (6) The newest checkpoint is signed, and of this tree.
+//! A torn last line that the anchor never saw was never durable: nothing was drawn for it.
 
 #[cfg(test)]
 mod forged;
@@ -50,8 +50,8 @@ impl Verified {
 /// Checks the ledger in `dir` against itself, the anchor at `anchor` and its checkpoint.
 ///
 /// # Errors
-/// [`LedgerError::Lie`] naming the first line that lies and the byte where it begins;
-/// [`LedgerError::RolledBack`] when the anchor has seen more; [`LedgerError::AnchorMissing`].
+/// [`LedgerError::Lie`] naming the first invalid line and the byte where it begins; [`LedgerError::RolledBack`] when
+/// the anchor has seen more; [`LedgerError::AnchorMissing`].
 pub fn verify(
     dir: &Path,
     anchor: &Path,
@@ -148,14 +148,14 @@ pub(crate) fn check_copy(
 
 /// What the ledger says of a copy that was restored after `size` entries had been seen.
 fn restored_after(entries: &[Entry], size: u64) -> String {
-    let told = entries.iter().find_map(|entry| match &entry.record {
+    let explanation = entries.iter().find_map(|entry| match &entry.record {
         Record::Restoration(it) if it.seen.is_none_or(|seen| seen >= size) => Some(format!(
             "; entry {} says that an older copy was restored: {}",
             entry.place, it.reason
         )),
         _ => None,
     });
-    told.unwrap_or_default()
+    explanation.unwrap_or_default()
 }
 
 fn lie_in(path: &Path, what: String) -> LedgerError {

@@ -1,4 +1,4 @@
-//! What remainders cost: the share of cells that stay published, and the time that settling takes.
+//! The cost of remainders: the share of cells that stay published, and the time that complementary suppression takes.
 //!
 //! `cargo run --release -p quorate-privacy --example residual_cost [districts [cut]]`: an invented
 //! country of sectors in districts, areas and regions, by 21 groups of gender and age of which 7 are tiny.

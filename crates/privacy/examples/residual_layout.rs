@@ -1,4 +1,4 @@
-//! Which tables settle fast and lose little: the share of each table's cells that stays published.
+//! For which tables complementary suppression is fast and loses little: the share of each table's cells that stays published.
 //!
 //! `cargo run --release -p quorate-privacy --example residual_layout [districts [layout]]`: an invented
 //! country of sectors in districts and areas by two genders and seven age bands, or an invented

@@ -1,7 +1,7 @@
-//! The meter: a filter that lets a cost pass only while both caps hold.
+//! The privacy accountant: a filter that admits a cost only while both caps hold.
 //!
-//! Integers in both currencies; a cost that does not fit changes nothing. Valid for adaptively
-//! chosen mechanisms. Proof: accountant.md. Source: privacy model §8 (filter).
+//! ρ and δ are integers; a cost that does not fit changes nothing. Valid for adaptively chosen mechanisms.
+//! Proof: accountant.md. Source: privacy model §8 (filter).
 
 use crate::unit::Budget;
 
@@ -36,13 +36,13 @@ pub struct Accountant {
 }
 
 impl Accountant {
-    /// A meter that has already charged `spent`.
+    /// An accountant that has already charged `spent`.
     #[must_use]
     pub const fn new(caps: Budget, spent: Budget) -> Self {
         Self { caps, spent }
     }
 
-    /// The same meter where `caps` are lower; caps are never raised.
+    /// The same accountant, limited to `caps` where they are lower; caps are never raised.
     #[must_use]
     pub fn under(self, caps: Budget) -> Self {
         Self { caps: self.caps.least(caps), ..self }

@@ -77,8 +77,8 @@ pub fn keep(cells: &mut Vec<u64>, limit: CellLimit, key: &BoundingKey, token: u3
 
 /// Reduces distinct cells to the `most` of smallest rank, fewer than they are, in their order.
 ///
-/// A place above exactly `most` ranks tells who stays, and ranks are spread so evenly that few guesses find one: no
-/// rank is moved, and no branch depends on one.
+/// A cut above exactly `most` ranks decides which cells are kept. Ranks are spread so evenly that a few guesses find
+/// such a cut, so no rank is moved and no branch depends on a rank.
 fn keep_smallest(cells: &mut Vec<u64>, most: usize, rank: impl Fn(u64) -> u64) {
     let mut on_stack = [0; ON_STACK];
     let mut on_heap = Vec::new();

@@ -1,10 +1,10 @@
-//! Soft bounding: a person's cells are kept almost all, and count a little less instead.
+//! Weighted L2 clipping: a person keeps almost all cells, and counts with a smaller weight in each.
 //!
-//! (1) Keep the K cells with the smallest rank ([`keep`](crate::bounding::keep)). (2) Add up the
-//! squares of their public weights, N = Σα². (3) The person adds the same φ = min(2^20,
-//! ⌊√⌊2^64/N⌋⌋), in units of 2^−20 people, to each of them.
-//! Guarantee: Σ(a·f)² ≤ 1 with a = α/2^12 and f = φ/2^20, identically: no check can fail on data.
-//! Integers only. Proof: clip.md. Source: privacy model §2 (soft bounding, L2 clip).
+//! (1) Keep the K cells with the smallest rank ([`keep`](crate::bounding::keep)). (2) Add up the squares of their
+//! public weights, N = Σα². (3) The person adds the same φ = min(2^20, ⌊√⌊2^64/N⌋⌋), in units of 2^−20 people, to each
+//! of them.
+//! Guarantee: Σ(a·f)² ≤ 1 with a = α/2^12 and f = φ/2^20, identically: no check can fail on data. Integers only.
+//! Proof: clip.md. Source: privacy model §2 (weighted L2 clipping).
 
 mod classes;
 mod family;

@@ -1,4 +1,4 @@
-//! Consistency: released numbers of one family that add up to the person, with their intervals.
+//! Consistency: released numbers of one family that add up exactly, with their intervals.
 //!
 //! (1) [`reconcile`] takes what passed its gate, the figures of each gate, and the public relations.
 //! (2) It picks a forest of relations, and solves weighted least squares over those whose parts are all
@@ -49,14 +49,14 @@ pub fn of_sum(noisy: u64, sigma: f64, least: u64, lost: f64) -> Interval {
     }
 }
 
-/// By how much more people a number stands for than it says, on average over the cells of its stratum, for what clipping took.
+/// The rescaling factor: corrects a number for what clipping removed, on average over the cells of its stratum.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stretch {
     /// F, 1 or more.
     pub factor: f64,
     /// How far a cell may be from it, as a standard error.
     pub error: f64,
-    /// What people who are too few to be seen may have lost besides.
+    /// The possible further loss from people who are too few to be detected.
     pub unseen: Unseen,
 }
 
@@ -138,7 +138,7 @@ pub struct Reconciled {
     pub fits: Vec<Fit>,
 }
 
-/// Answers that are no release of this family.
+/// Why the answers are not a valid release of this family.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ConsistencyError {
     /// Not one answer a cell.
@@ -160,13 +160,13 @@ pub enum ConsistencyError {
 /// More than there are people, and exact as a floating-point number, sums included.
 const PEOPLE_MAX: u64 = 1 << 40;
 
-/// Numbers that add up, out of one release of the lattice's cells (`None`: hidden or withdrawn).
+/// Makes the numbers of one release of the lattice's cells add up (`None`: hidden by its gate, or suppressed).
 ///
-/// All cells are of one clip family, unclipped, with independent noise; a measured OTHER is a cell, and
-/// stands for the parts that it joins. A whole that is summed up in two ways keeps the first in the
-/// lattice whose parts are all known, and of wholes that share a part the finer keeps it, or the one
-/// whose relation comes first; what is left is marked [`Fit::Apart`]. Deterministic, and always finds
-/// numbers: a whole whose parts need more people than it has is given more.
+/// All cells are of one clip family, unclipped, with independent noise; a measured OTHER is a cell, and represents the
+/// parts that it joins. A whole that is summed up in two ways keeps the first in the lattice whose parts are all known,
+/// and of wholes that share a part the finer keeps it, or the one whose relation comes first; what is left is marked
+/// [`Fit::Apart`]. Deterministic, and always finds numbers: a whole whose parts need more people than it has is given
+/// more.
 ///
 /// # Errors
 /// [`ConsistencyError`] when an answer is missing or cannot have been shown.
@@ -224,7 +224,7 @@ pub fn reconcile_stretched(
     Ok(Reconciled { cells: figures, fits })
 }
 
-/// Refuses what is no release of the lattice's cells.
+/// Refuses answers that are not a valid release of the lattice's cells.
 fn check(lattice: &Lattice, cells: &[Option<Measured>]) -> Result<(), ConsistencyError> {
     if cells.len() != lattice.cells() {
         let (answers, cells) = (cells.len(), lattice.cells());

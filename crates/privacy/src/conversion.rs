@@ -1,9 +1,9 @@
 //! From the ledger's (ρ, Σδ) to the (ε, δ) that is published.
 //!
-//! δ_ρ(ε) = inf over α > 1 of exp((α − 1)(αρ − ε)) · (1 − 1/α)^α / (α − 1); any α is a valid bound,
-//! so a search can only be too careful. Every result is rounded up by more than the error of its
-//! floating-point evaluation. Proof: conversion.md. Source: Canonne, Kamath & Steinke 2020,
-//! Proposition 12 with Corollary 13; privacy model §8. Figures for display, never a budget.
+//! δ_ρ(ε) = inf over α > 1 of exp((α − 1)(αρ − ε)) · (1 − 1/α)^α / (α − 1); any α is a valid bound, so a search can
+//! only be conservative. Every result is rounded up by more than the error of its floating-point evaluation.
+//! Proof: conversion.md. Source: Canonne, Kamath & Steinke 2020, Proposition 12 with Corollary 13; privacy model §8.
+//! Figures for display, never a budget.
 
 use crate::unit::{Budget, Rho};
 

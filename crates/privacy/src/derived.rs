@@ -48,7 +48,7 @@ pub fn share_allowed(group: u64, part: u64, floor: Floor, margin: u64) -> bool {
 /// }
 /// ```
 ///
-/// A printed figure, which was settled, stretched and rounded, is no such number:
+/// A printed figure has been reconciled, rescaled and rounded, so it is not such a number:
 ///
 /// ```compile_fail,E0308
 /// # use privacy::{Floor, ShownClipped, consistency::Figure, derived};

@@ -1,10 +1,9 @@
 //! The privacy kernel: integers in, integers out; no files, clock or network.
 //!
-//! Read in this order: `unit` (what things cost), `noise` (exact draws and their tails),
-//! `bounding` (what one person can change), `mechanism` (what may be said), `accountant`, `strata`,
-//! `conversion` and `accounting` (what it added up to), `residual` (what subtraction gives), `consistency` (how released
-//! numbers are made to add up, and how sure they are). Each claim has its proof in the `.md` beside the
-//! code.
+//! Read in this order: `unit` (what things cost), `noise` (exact draws and their tails), `bounding` (what one person
+//! can change), `mechanism` (what may be released), `accountant`, `strata`, `conversion` and `accounting` (what it
+//! added up to), `residual` (what subtraction gives), `consistency` (how released numbers are made to add up, and how
+//! sure they are). Each claim has its proof in the `.md` next to the code.
 
 pub mod accountant;
 pub mod accounting;

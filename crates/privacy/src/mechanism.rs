@@ -1,5 +1,5 @@
-//! What may be said about a cell: people by the quorum mechanism, sums and quantiles beside an opened
-//! gate, and how much clipping took.
+//! The mechanisms: counts of people by the thresholded discrete Gaussian (the quorum mechanism), sums and quantiles for
+//! cells whose gate has opened, and the loss by clipping.
 
 mod binned_quantile;
 mod cells_per_person;

@@ -1,13 +1,12 @@
-//! Remainders: what subtraction gives over person-partitioning dimensions, and which cells are
-//! withdrawn so that it gives nothing of fewer than a quorum.
+//! Complementary suppression: what subtraction reveals over dimensions that partition people, and which cells are
+//! suppressed so that it reveals nothing about fewer people than a quorum.
 //!
-//! (1) [`remainders`] names the relations whose hidden parts are measured together as OTHER.
-//! (2) [`suppress`] takes the gates' results, OTHERs included, and withdraws released cells until
-//! every cell that is not published has a certificate. (3) Only then the first byte leaves.
-//! Guarantee: who knows the true value of everything published and all relations finds for every
-//! other cell an interval at least k wide that contains a value of k or more; cells that follow from
-//! published ones hold k people. A function of released numbers only; costs nothing.
-//! Proof: residual.md. Source: privacy model §6.
+//! (1) [`remainders`] names the relations whose hidden parts are measured together as OTHER. (2) [`suppress`] takes the
+//! gates' results, OTHERs included, and suppresses released cells until every cell that is not published has a
+//! certificate. (3) Only then is anything published.
+//! Guarantee: an attacker who knows the true value of everything published and all relations finds for every other cell
+//! an interval at least k wide that contains a value of k or more; cells that follow from published ones hold k people.
+//! A function of released numbers only; costs nothing. Proof: residual.md. Source: privacy model §6.
 
 mod certificate;
 mod choice;
@@ -45,16 +44,16 @@ pub struct Other {
     pub noisy: Option<u64>,
 }
 
-/// What may be said of the difference of a whole and its published parts.
+/// What may be published about the difference between a whole and its published parts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rest {
     /// The whole is not published: nothing.
     NoWhole,
     /// Every part is published: there is no rest.
     Nothing,
-    /// No part is published: only the whole is said.
+    /// No part is published, only the whole.
     OnlyWhole,
-    /// OTHER passed its gate and stays: print that. Further parts may have been withdrawn.
+    /// OTHER passed its gate and stays: print that. Further parts may have been suppressed.
     Measured,
     /// The difference ŷ − Σ may be printed: it holds a quorum for certain.
     Difference,
@@ -67,7 +66,7 @@ pub struct Suppression {
     pub suppressed: Vec<CellId>,
     /// Relations whose OTHER passed and must not be published, ascending.
     pub others_suppressed: Vec<RelationId>,
-    /// What may be said of each relation's rest, in the order of the relations.
+    /// What may be published about each relation's remainder, in the order of the relations.
     pub rests: Vec<Rest>,
 }
 
@@ -96,11 +95,11 @@ fn remainder(pattern: &Pattern, relation: usize) -> Option<Remainder> {
         .then_some(Remainder { relation: RelationId(relation), hidden })
 }
 
-/// What must be withdrawn, given the gates' results, the measured remainders, and the released cells
-/// that must go in any case ([`parts_to_suppress`]).
+/// The cells to suppress, given the gates' results, the measured remainders, and the released cells that must be
+/// suppressed in any case ([`parts_to_suppress`]).
 ///
-/// Deterministic; withdraws nothing when nothing is hidden and nothing must go. An OTHER that is left
-/// out counts as one that did not pass.
+/// Deterministic; suppresses nothing when nothing is hidden and nothing must go. An OTHER that is left out counts as
+/// one that did not pass.
 ///
 /// # Errors
 /// [`LatticeError`] when the answers do not fit the lattice.

@@ -1,4 +1,4 @@
-//! The currencies of privacy: ρ, δ, the quorum, and contribution limits, each with one checked entrance.
+//! The units of privacy: ρ, δ, the quorum, and contribution limits, each with one checked constructor.
 //!
 //! Budgets are integers. Parsing is exact or refused, so nothing is ever rounded in our favour.
 //! Source: privacy model §2, §3, §5; zCDP after Bun & Steinke 2016, Definition 1.1.

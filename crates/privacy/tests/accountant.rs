@@ -1,4 +1,4 @@
-//! The meter under random analysts.
+//! The privacy accountant under random analysts.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
@@ -17,7 +17,7 @@ proptest! {
     })]
 
     #[test]
-    fn a_meter_never_passes_a_cap(costs in prop::collection::vec((0_u64..40, 0_u64..40), 1..60)) {
+    fn an_accountant_never_exceeds_a_cap(costs in prop::collection::vec((0_u64..40, 0_u64..40), 1..60)) {
         let caps = budget((300, 200));
         let mut accountant = Accountant::new(caps, Budget::ZERO);
         for cost in costs {

@@ -17,7 +17,7 @@ const MOST: f64 = 0.005;
 /// σ of a cell at L = 1, in people.
 const SIGMA: f64 = 14.0;
 
-/// What is measured of people who have so many cells each; a ρ of thousands stands for no noise at all.
+/// What is measured of people who have so many cells each; a ρ of thousands means practically no noise.
 fn measured(people: &[(u32, u32)], rho: &str, entropy: &mut SeededEntropy) -> Spread {
     let delta = "1e-12".parse().unwrap();
     let gate = Quorum::new(Floor::QUORUM, CellLimit::ONE, "1".parse().unwrap(), delta).unwrap();
@@ -37,7 +37,7 @@ fn class_of(cells: u32) -> NormClass {
 }
 
 #[test]
-fn a_limit_tells_nothing_of_one_person_unless_it_is_taken_from_rows() {
+fn a_limit_reveals_nothing_about_one_person_unless_it_is_taken_from_rows() {
     let limit = |heavy: u32, rho: &str, seed: u64| {
         let people = [(8, 60_000), (256, heavy)];
         let spread = measured(&people, rho, &mut SeededEntropy::new(seed));

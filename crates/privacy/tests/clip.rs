@@ -1,4 +1,4 @@
-//! Soft bounding: the norm of a person, thresholds on the lattice, and the gate.
+//! Weighted L2 clipping: the norm of a person, thresholds on the lattice, and the gate.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 

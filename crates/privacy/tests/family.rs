@@ -138,9 +138,9 @@ fn one_cell_a_person_is_never_clipped_nor_dropped() {
     assert_eq!((counts[0][&0].people(), counts[0][&0].units()), (80, 80 << 20));
     // K = L = 1 on the lattice is the quorum mechanism but for a threshold within a person of it.
     let (rho, delta) = ("0.005".parse().unwrap(), "1e-12".parse().unwrap());
-    let soft = WeightedQuorum::new(Floor::QUORUM, CellLimit::ONE, rho, delta).unwrap();
-    let soft = soft.gate(CellWeight::full(CellLimit::ONE)).unwrap();
-    assert_eq!(soft.threshold().div_ceil(1 << 20), 121);
+    let weighted = WeightedQuorum::new(Floor::QUORUM, CellLimit::ONE, rho, delta).unwrap();
+    let weighted = weighted.gate(CellWeight::full(CellLimit::ONE)).unwrap();
+    assert_eq!(weighted.threshold().div_ceil(1 << 20), 121);
 }
 
 /// How many of `trials` pairs of draws let the share of `part` in `group` be printed.

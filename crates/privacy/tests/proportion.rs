@@ -1,4 +1,4 @@
-//! Proportions: what one person moves, and that a share is told of many alone.
+//! Proportions: what one person changes, and that a share is published only for many people.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
@@ -11,8 +11,8 @@ fn limit(cells: u32) -> CellLimit {
     CellLimit::new(cells).unwrap()
 }
 
-/// What is told of a million people and these sums.
-fn told(cap: u32, rho: &str, sums: PartSums) -> Option<ShareLost> {
+/// The published result for a million people and these sums.
+fn published(cap: u32, rho: &str, sums: PartSums) -> Option<ShareLost> {
     let mut entropy = SeededEntropy::new(8412);
     let (gate, delta) = ("0.01".parse().unwrap(), "1e-12".parse().unwrap());
     let quorum = Quorum::new(Floor::QUORUM, CellLimit::ONE, gate, delta).unwrap();
@@ -42,12 +42,12 @@ proptest! {
 }
 
 #[test]
-fn a_share_of_people_is_told_where_both_sides_are_of_many() {
+fn a_share_of_people_is_published_where_both_sides_are_of_many() {
     let share = |left: u32, lost: u32| {
         let mut sums = PartSums::default();
         (0..left).for_each(|_| sums.count(true));
         (0..lost).for_each(|_| sums.count(false));
-        told(1, "0.01", sums)
+        published(1, "0.01", sums)
     };
     let found = share(30_000, 10_000).unwrap();
     assert!((found.value - 0.25).abs() < 0.01 && found.low < 0.25 && 0.25 < found.high);
@@ -58,15 +58,15 @@ fn a_share_of_people_is_told_where_both_sides_are_of_many() {
 fn a_share_of_rows_has_the_noise_of_the_cap() {
     let mut sums = PartSums::default();
     (0..100_000).for_each(|_| sums.add_rows(limit(CAP), 45, 60));
-    let found = told(CAP, "0.0003", sums).unwrap();
-    // σ = 64/√0.0006 = 2,613 rows beside 4.5 million; G/B = 1/3.
+    let found = published(CAP, "0.0003", sums).unwrap();
+    // σ = 64/√0.0006 = 2,613 rows compared with 4.5 million; G/B = 1/3.
     assert!((found.value - 0.25).abs() < 0.002, "{found:?}");
     let width = found.high - found.low;
     assert!((width - 0.001_35).abs() < 0.000_05, "{width}");
 }
 
 #[test]
-fn nothing_is_told_beside_a_silent_total_or_without_a_budget() {
+fn nothing_is_published_with_a_hidden_total_or_without_a_budget() {
     let measured = Proportion::new(limit(CAP), "0.1".parse().unwrap()).unwrap();
     let mut sums = PartSums::default();
     (0..100_000).for_each(|_| sums.add_rows(limit(CAP), 30, 60));

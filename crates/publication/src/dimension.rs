@@ -120,7 +120,7 @@ pub const GENDERS_PLUS: [&str; 2] = ["F+", "M+"];
 /// The two kinds of day, in code-list order; a public holiday is of the weekend.
 pub const DAY_TYPES: [&str; 2] = ["weekday", "weekend"];
 
-/// The public values of one dimension, and where each value of the vault stands among them.
+/// The public values of one dimension, and the position of each value of the vault among them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CodeList {
     labels: Arc<[String]>,
@@ -133,7 +133,7 @@ impl CodeList {
         Self::filtered(values.into_iter().map(Some))
     }
 
-    /// Keeps the values that are `Some`; the others stand nowhere.
+    /// Keeps the values that are `Some`; the others have no position.
     fn filtered(values: impl IntoIterator<Item = Option<String>>) -> Self {
         let (mut labels, mut positions) = (Vec::new(), Vec::new());
         for value in values {
@@ -165,7 +165,7 @@ impl CodeList {
         Self { labels: kept.labels, positions }
     }
 
-    /// The same with one more label, [`UNKNOWN`], for every value below `values` that stood nowhere.
+    /// The same with one more label, [`UNKNOWN`], for every value below `values` that had no position.
     fn with_unknown(self, values: usize) -> Self {
         let unknown = u32::try_from(self.labels.len()).unwrap_or(NOWHERE);
         let known = self.positions.iter().map(|it| if *it == NOWHERE { unknown } else { *it });
@@ -175,7 +175,7 @@ impl CodeList {
         Self { labels, positions }
     }
 
-    /// The same without the labels that are not `kept`; their values stand nowhere.
+    /// The same without the labels that are not `kept`; their values have no position.
     fn only(&self, kept: &BTreeSet<String>) -> Self {
         let labels = || self.labels.iter().filter(|it| kept.contains(*it));
         let mut ranks = BTreeMap::new();

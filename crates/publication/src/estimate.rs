@@ -16,7 +16,7 @@ pub struct Estimate {
 }
 
 impl Estimate {
-    /// The same as the figure of a sum, which is likely too high where its interval reaches nought: less of it is not told.
+    /// The same for a sum, which is likely too high if its interval reaches zero, because smaller sums are not published.
     #[must_use]
     pub const fn of_sum(self) -> Self {
         Self { near_threshold: self.lo == 0, ..self }

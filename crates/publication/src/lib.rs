@@ -1,8 +1,8 @@
 //! A release as anybody can read it: the language of what is published, and the reader of a release folder.
 //!
 //! [`Publication`] is a folder whose files are what its manifest says: its facts ([`Manifest`]) and its cells
-//! ([`Sheet`]), keyed by public code lists ([`dimension`]). Whoever publishes fills these types; whoever reads a
-//! release needs nothing else. Never here: people's rows, noise, charges.
+//! ([`Sheet`]), keyed by public code lists ([`dimension`]). The publisher fills these types, and a reader of a release
+//! needs nothing else. This crate never contains people's rows, noise or charges.
 
 pub mod dimension;
 mod estimate;

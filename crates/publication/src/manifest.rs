@@ -16,7 +16,7 @@ use crate::view::{Filter, Measure, View};
 
 const NAME: &str = "manifest.json";
 
-/// 12 places are named in a sentence, and of more their number; all stand in the manifest.
+/// A sentence names up to 12 places, and otherwise gives their number; the manifest lists all of them.
 const NAMED: usize = 12;
 
 /// How a file is read: of the machine's disk, or of another.
@@ -46,7 +46,7 @@ pub struct Manifest {
     /// How many days of the period were loaded; none of people, who are of no day.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub days_loaded: Option<usize>,
-    /// How many days the period has, where that is told.
+    /// The number of days in the period, if stated.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub days_in_period: Option<usize>,
     /// The postcode areas that its lists of places are cut to; all when empty.
@@ -69,12 +69,12 @@ pub struct Manifest {
     pub epsilon_delta: f64,
     /// The tables.
     pub marginals: Vec<MarginalRecord>,
-    /// What is told of the tables' families as a whole.
+    /// The quality figures of the tables' families.
     #[serde(default)]
     pub quality: Vec<QualityRecord>,
     /// Cells published.
     pub cells_released: u64,
-    /// Cells that passed their gate and were withdrawn to protect others: in all, never by table.
+    /// Cells that passed their gate and were suppressed to protect others: in all, never by table.
     #[serde(default)]
     pub cells_withdrawn: u64,
     /// Cells of the public code lists.
@@ -85,7 +85,7 @@ pub struct Manifest {
     /// Digests of the code lists, by dimension; none in releases from before there were any.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub codes_hash: BTreeMap<String, String>,
-    /// What `weighted.csv` stands on; none without that file.
+    /// The basis of `weighted.csv`; none without that file.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub weights: Option<WeightsRecord>,
     /// What was asked, where this answers a question.
@@ -121,7 +121,7 @@ struct Versioned {
     schema: NonZeroU32,
 }
 
-/// What weighted totals stand on.
+/// The basis of weighted totals.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct WeightsRecord {
@@ -168,10 +168,10 @@ pub struct MarginalRecord {
     /// Whether the table is hidden whole: fewer than half of its cells had enough people, and sums of other tables cross in it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub left_out: bool,
-    /// What is summed beside people; none in releases of products.
+    /// The measures that are summed in addition to people; none in releases of products.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub sums: Vec<SumRecord>,
-    /// Whose quantiles are told beside people; none in releases of products.
+    /// The measure whose quantiles are published in addition to people; none in releases of products.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub quantiles: Option<QuantilesRecord>,
 }
@@ -184,7 +184,7 @@ pub struct QuantilesRecord {
     pub measure: Measure,
     /// The greatest amount of each bin; the last bin has all that is more.
     pub edges: Vec<u64>,
-    /// Their ρ, beside that of the table.
+    /// Their ρ, in addition to that of the table.
     pub rho: String,
     /// Standard deviation of the noise of each bin, in people.
     pub sigma: f64,
@@ -205,13 +205,13 @@ pub struct SumRecord {
     /// The share of all amounts that clipping takes at most; intervals hold it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bounding_loss: Option<f64>,
-    /// Its ρ, beside that of the table.
+    /// Its ρ, in addition to that of the table.
     pub rho: String,
     /// Standard deviation of the noise, in units of the measure.
     pub sigma: f64,
 }
 
-/// What a question asked of a view, beside its tables.
+/// What a question asked of a view, in addition to its tables.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct QuestionRecord {
@@ -295,7 +295,7 @@ impl Manifest {
         self.cells_in_code_list.saturating_sub(self.cells_missing)
     }
 
-    /// Tells the missing cells of a sheet from hidden ones.
+    /// Counts the cells of a sheet that are missing rather than hidden.
     pub fn note_missing(&mut self, sheet: &Sheet) {
         for row in sheet.rows.iter().filter(|it| sheet.is_missing(it)) {
             if let Some(own) = self.marginals.iter_mut().find(|it| row.level == *it.name) {

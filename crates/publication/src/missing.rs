@@ -1,7 +1,7 @@
-//! What of the code lists was never loaded: days, and kinds of day, of which no day is sealed.
+//! The values of code lists for which no data was loaded: days, and kinds of day, without a sealed day.
 //!
-//! A cell of them is missing, `[x]`, and not hidden, `[c]`: nothing was measured, whoever was there. Which days are
-//! sealed is declared and public, and follows from no row.
+//! Such a cell is missing, `[x]`, and not hidden, `[c]`: nothing was measured, whoever was there. Which days are sealed
+//! is declared and public, and does not depend on any row.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +9,7 @@ use crate::dimension::Dimension;
 use crate::period::Period;
 use crate::word::Word;
 
-/// What stands in every measure of a missing cell.
+/// The marker in every measure of a missing cell.
 pub const MISSING: &str = "[x]";
 
 /// Labels of dimensions that nothing was loaded of.
@@ -36,7 +36,7 @@ impl Missing {
     }
 }
 
-/// What stands between the days that a release is about and the number of its measurement.
+/// The separator between the days that a release covers and the number of its measurement.
 const AGAIN: &str = ", measurement ";
 
 /// The snapshot of the `number`th measurement of the same, from 1.
@@ -97,11 +97,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn days_are_told_with_those_of_the_month() {
-        let told = |snapshot: &str| Days::of(snapshot, "2026-10").map(|it| it.to_string());
-        assert_eq!(told("presence 1-7 9").unwrap(), "8 of 31 days (1-7, 9)");
-        assert_eq!(told("web 5, measurement 2").unwrap(), "1 of 31 days (5)");
-        assert_eq!(told("web 1-31").unwrap(), "all 31 days");
-        assert_eq!(told("people"), None);
+    fn days_are_printed_with_those_of_the_month() {
+        let printed = |snapshot: &str| Days::of(snapshot, "2026-10").map(|it| it.to_string());
+        assert_eq!(printed("presence 1-7 9").unwrap(), "8 of 31 days (1-7, 9)");
+        assert_eq!(printed("web 5, measurement 2").unwrap(), "1 of 31 days (5)");
+        assert_eq!(printed("web 1-31").unwrap(), "all 31 days");
+        assert_eq!(printed("people"), None);
     }
 }

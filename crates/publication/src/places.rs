@@ -1,6 +1,6 @@
-//! How far the people who are counted in a place may be from those who were there: a phone is counted where its mast stands.
+//! How far the people who are counted in a place may be from those who were there: a phone is counted at its mast.
 //!
-//! It follows from masts and public places alone, and is no part of any interval.
+//! It follows from masts and public places alone, and is not part of any interval.
 
 use std::collections::BTreeMap;
 

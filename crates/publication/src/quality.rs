@@ -1,8 +1,8 @@
-//! What is told of a release as a whole: the quality block of its manifest (products 15).
+//! The quality figures of a release as a whole: the quality block of its manifest (products 15).
 
 use serde::{Deserialize, Serialize};
 
-/// What is told of one family.
+/// The quality figures of one family.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct QualityRecord {
@@ -19,7 +19,7 @@ pub struct QualityRecord {
     /// The release whose numbers weigh the cells of clipped people; absent where each counts whole.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub weighed_by: Option<String>,
-    /// The share of people's cells that bounding takes; absent where nothing is bounded or may be said.
+    /// The share of people's cells that bounding removes; absent if nothing is bounded or the share may not be published.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bounding_loss: Option<Share>,
     /// By how much printed numbers are above what was drawn, for what bounding takes.

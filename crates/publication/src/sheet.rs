@@ -1,6 +1,6 @@
 //! A release as one table: a row for every cell of the public code lists, hidden ones included.
 //!
-//! A hidden cell says `[c]` in every measure; how many of them held anybody is never said.
+//! A hidden cell shows `[c]` in every measure; the number of hidden cells that contain anybody is never published.
 
 use error::Code;
 use error::{Error, Result};
@@ -15,7 +15,7 @@ use crate::shares::{self, Shares};
 use crate::view::Measure;
 use crate::word::{Word, Words};
 
-/// The shares of people at which quantiles are told, in hundredths.
+/// The shares of people at which quantiles are published, in hundredths.
 pub const PERCENTS: [u8; 19] =
     [5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60, 65, 70, 75, 80, 85, 90, 95];
 
@@ -24,9 +24,9 @@ pub const PERCENTS: [u8; 19] =
 pub struct Sheet {
     /// The dimensions that any of its tables has, in file order.
     pub keys: Vec<Dimension>,
-    /// What is summed beside people, in column order.
+    /// The measures that are summed in addition to people, in column order.
     pub measures: Vec<Measure>,
-    /// Whose quantiles stand behind the sums, at each share of [`PERCENTS`].
+    /// The measure whose quantiles follow the sums, at each share of [`PERCENTS`].
     pub quantiles: Option<Measure>,
     /// Whether rows carry shares.
     pub shares: bool,

@@ -1,4 +1,4 @@
-//! What a table is of: a registered view, the bins that it is confined to, and what is summed beside people.
+//! What a table measures: a registered view, the bins that it is confined to, and what is summed in addition to people.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! The words of a sheet, each held once: a long code list has few labels and many rows.
+//! The interned labels of a sheet: a long code list has few labels and many rows.
 
 use std::collections::HashSet;
 use std::fmt;

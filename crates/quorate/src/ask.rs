@@ -15,7 +15,7 @@ pub struct Reply {
     pub text: String,
     /// The same for machines.
     pub value: Value,
-    /// What was charged and what is hidden, to be told beside the data.
+    /// What was charged and what is hidden, to be shown with the data.
     pub notes: Vec<String>,
 }
 

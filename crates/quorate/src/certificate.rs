@@ -1,7 +1,7 @@
-//! A certificate is held to what clients can use before anything is served with it.
+//! Checks that clients can use a certificate, before anything is served with it.
 //!
-//! PostgreSQL clients bind their login to its signature (RFC 5929), which is defined for RSA and ECDSA; a certificate
-//! that nobody accepts any more would turn everybody away, one by one.
+//! PostgreSQL clients bind their login to its signature (RFC 5929), which is defined for RSA and ECDSA; with a
+//! certificate that is no longer accepted, every login would fail.
 
 use std::path::Path;
 

@@ -1,7 +1,7 @@
 //! The demo: a simulated operator from raw files to a page, on an empty machine.
 //!
-//! The operator's files and the truth lie in `operator`, apart from the data folder that reads
-//! them. Every step that is done already is passed over when the demo runs again.
+//! The operator's files and the truth are in `operator`, apart from the data folder that reads them. Every step that is
+//! done already is skipped when the demo runs again.
 
 mod distance;
 mod summary;

@@ -42,7 +42,7 @@ struct Arguments {
 enum Command {
     /// Simulate an operator, load it, release three products and show them.
     Demo(command::demo::Demo),
-    /// Write the raw files of a simulated operator, with the truth beside them.
+    /// Write the raw files of a simulated operator, together with its true counts.
     Simulate(command::simulate::Simulate),
     /// Make a data folder.
     Init(command::init::Init),
@@ -97,7 +97,7 @@ enum Command {
     /// List, rotate and destroy pseudonym keys.
     #[command(subcommand)]
     Keys(command::keys::Keys),
-    /// Leave a person out, erase, export, or tell how the person stands.
+    /// Leave a person out, erase, export, or show the person's status.
     #[command(subcommand)]
     Subject(command::subject::Subject),
     /// Attack releases as published attacks do, and see what protection is worth.
@@ -217,15 +217,15 @@ fn main() -> ExitCode {
     }
 }
 
-/// Says why a command line is none: as JSON too, where that is asked for.
+/// Reports why a command line is invalid, also as JSON if that is requested.
 fn misread(cause: &clap::Error) -> ExitCode {
     if cause.use_stderr() && std::env::args_os().any(|it| it == "--json") {
         let text = cause.to_string();
         let mut lines = text.lines().map(str::trim).filter(|it| !it.is_empty());
         let what = lines.next().unwrap_or_default().trim_start_matches("error: ").to_owned();
-        let told =
+        let invalid =
             engine::Error::input(Code::I85, what).remedy(lines.collect::<Vec<_>>().join("; "));
-        Output::new(true).error(&told);
+        Output::new(true).error(&invalid);
     } else {
         // Whoever does not read it any more has left.
         drop(cause.print());

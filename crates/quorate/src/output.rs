@@ -1,4 +1,4 @@
-//! What a command says: text for people or JSON for machines, errors apart.
+//! The output of a command: text for people or JSON for machines, with errors kept separate.
 
 use std::io::Write;
 
@@ -42,7 +42,7 @@ impl Output {
         }
     }
 
-    /// Tells people, and only people, how it goes.
+    /// Reports progress to people, on standard error.
     pub fn note(text: &str) {
         drop(writeln!(std::io::stderr().lock(), "{text}"));
     }

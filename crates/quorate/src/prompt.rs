@@ -127,7 +127,7 @@ fn names(session: &QuerySession<'_>) -> Result<Vec<String>> {
     Ok(names)
 }
 
-/// The file of what was typed, beside the keys: it is the operator's own.
+/// The history file. It is stored with the keys, because it is private to the operator.
 fn history(instance: &Instance) -> Result<PathBuf> {
     Ok(instance.keys_dir()?.join("history"))
 }

@@ -212,7 +212,7 @@ fn a_release_is_exported_whole_or_not_at_all() {
 }
 
 #[test]
-fn a_plan_tells_what_will_show_from_what_is_public_alone() {
+fn a_plan_predicts_what_will_show_from_what_is_public_alone() {
     let world = World::loaded();
     let shown = |plan: &Value, table: &str| -> (f64, String) {
         let products = plan["products"].as_array().unwrap();
@@ -232,7 +232,7 @@ fn a_plan_tells_what_will_show_from_what_is_public_alone() {
     assert!((0.9..1.0).contains(&sectors), "{sectors}");
     assert!(shown(&national, "site").0.is_nan(), "no census tells of sites");
 
-    // The next month is told by this one.
+    // This month's release predicts the next month.
     let released = world.data(&["release", "run", "residents", "--period", "2026-10"]);
     let of = &released[0];
     let next = world.data(&["release", "plan", "residents", "--period", "2026-11"]);
@@ -261,7 +261,7 @@ fn a_key_is_destroyed_when_somebody_means_it() {
 }
 
 #[test]
-fn a_person_is_told_everything_and_then_erased() {
+fn a_person_receives_all_data_and_is_then_erased() {
     let world = World::new();
     let size = ["--subscribers", "1000", "--days", "1", "--seed", "7", "--format", "csv"];
     world.json(&[&["simulate", "--dir", "operator"][..], &size].concat());
@@ -354,8 +354,8 @@ fn a_partner_is_asked_for_within_its_agreement_alone() {
     world.agree("quiet", "questions = false");
     world.agree("poor", "questions = true");
     for stored in [false, true] {
-        let told = world.refused(&asked, 3, "A07");
-        assert!(told.contains("does not include charged questions"), "{told}");
+        let reply = world.refused(&asked, 3, "A07");
+        assert!(reply.contains("does not include charged questions"), "{reply}");
         world.refused(&["query", MEN, "--as", "poor"], 3, "A07");
         assert_eq!(world.data(&["ledger", "list"]).as_array().unwrap().len(), usize::from(stored));
         world.data(&["query", MEN]);
@@ -380,11 +380,12 @@ fn a_spent_budget_refuses_before_anything_is_read() {
     let residents = ["release", "run", "residents", "--period", "2026-10"];
     world.data(&residents);
     world.data(&["release", "run", "web_audience", "--period", "2026-10"]);
-    // Words of the policy are no part of what is asked: the same question costs nothing again.
+    // The policy's wording is not part of the question: the same question costs nothing again.
     world.edit("data/policy/policy.toml", "DPIA-2026-001", "DPIA-2026-002");
     world.data(&residents);
     assert_eq!(world.data(&["ledger", "list"]).as_array().unwrap().len(), 2);
-    // Nor does another split of the same month measure it again, unless that is asked for: then it does not fit beside the first.
+    // Nor does another split of the same month measure it again, unless that is asked for: then it does not fit in
+    // addition to the first.
     world.edit("data/policy/residents.toml", "rho = \"0.0075\"", "rho = \"0.007\"");
     let before = contents(&world.path("data/ledger"));
     world.data(&residents);
@@ -481,9 +482,9 @@ fn agreements_are_checked_and_each_says_what_is_wrong_with_it() {
     ] {
         fs::write(folder.join(name), right.replace(from, to)).unwrap();
     }
-    let told = world.run(&[&["--config", "data/quorate.toml"][..], &check].concat());
-    let error = String::from_utf8(told.stderr).unwrap();
-    assert_eq!(told.status.code(), Some(5), "{error}");
+    let reply = world.run(&[&["--config", "data/quorate.toml"][..], &check].concat());
+    let error = String::from_utf8(reply.stderr).unwrap();
+    assert_eq!(reply.status.code(), Some(5), "{error}");
     for part in [
         "4 of 5",
         "deal.toml",
@@ -523,8 +524,8 @@ fn officers_approve_what_leaves_and_what_is_allowed() {
 
     // The first release of a product takes two.
     world.edit("data/policy/policy.toml", "approval = \"none\"", "approval = \"officers\"");
-    let told = world.refused(&residents, 3, "P11");
-    assert!(told.contains("0 of 2 officers"), "{told}");
+    let reply = world.refused(&residents, 3, "P11");
+    assert!(reply.contains("0 of 2 officers"), "{reply}");
     let proposal = world.data(&["release", "propose", "residents", "--period", "2026-10"]);
     let proposal = ["release", "approve", proposal["id"].as_str().unwrap()];
     assert_eq!(approve(&proposal, ("ada", "wrong password")).0, Some(3));
@@ -541,8 +542,8 @@ fn officers_approve_what_leaves_and_what_is_allowed() {
     fs::write(&file, text.replace("products = []", "products = [\"residents\"]")).unwrap();
     let read = |sql: &'static str| ["query", sql, "--as", "police", "--purpose", "media research"];
     for officer in officers {
-        let told = world.refused(&read(AREAS), 3, "A07");
-        assert!(told.contains("two officers"), "{told}");
+        let reply = world.refused(&read(AREAS), 3, "A07");
+        assert!(reply.contains("two officers"), "{reply}");
         assert_eq!(approve(&["agreement", "approve", "police"], officer).0, Some(0));
     }
     let counted = |asked: &[&str]| world.data(asked)["rows"][0]["n"].as_i64().unwrap();
@@ -586,12 +587,12 @@ fn duties_of_the_law_are_checked_and_each_says_what_breaks_it() {
     let world = World::loaded();
     world.edit("data/policy/policy.toml", "coverage = []", "coverage = [\"BL\"]");
     world.data(&["release", "run", "residents", "--period", "2026-10"]);
-    let told = world.run(&["--config", "data/quorate.toml", "check", "law"]);
-    assert_eq!(told.status.code(), Some(5));
-    let told = String::from_utf8(told.stderr).unwrap();
-    let broken = told.lines().filter(|it| it.contains("NOT MET"));
+    let reply = world.run(&["--config", "data/quorate.toml", "check", "law"]);
+    assert_eq!(reply.status.code(), Some(5));
+    let reply = String::from_utf8(reply.stderr).unwrap();
+    let broken = reply.lines().filter(|it| it.contains("NOT MET"));
     let broken: Vec<&str> = broken.filter_map(|it| it.split_whitespace().next()).collect();
-    assert_eq!(broken, ["G4", "G6"], "{told}");
+    assert_eq!(broken, ["G4", "G6"], "{reply}");
 }
 
 #[test]
@@ -714,7 +715,7 @@ fn a_folder_that_cannot_be_written_costs_nothing() {
 }
 
 #[test]
-fn a_folder_made_again_where_keys_were_left_is_told_so() {
+fn a_folder_made_again_where_keys_were_left_is_reported() {
     let world = World::loaded();
     world.data(&["release", "run", "residents", "--period", "2026-10"]);
     fs::remove_dir_all(world.path("data")).unwrap();
@@ -833,11 +834,11 @@ fn the_program_has_a_manual_and_says_what_it_does_not_understand_to_machines_too
     let page = fs::read_to_string(folder.join("quorate-release-run.1")).unwrap();
     assert!(page.contains("quorate\\-release\\-run") || page.contains("quorate-release-run"));
     assert!(!folder.join("quorate-worker.1").exists(), "nobody calls it");
-    let told = run(&["--json", "release", "rnu"]);
-    assert_eq!(told.status.code(), Some(2));
-    let told: Value = serde_json::from_slice(&told.stdout).unwrap();
-    assert_eq!(told["error"]["code"], "I85");
-    assert!(told["error"]["what"].as_str().unwrap().contains("rnu"), "{told}");
+    let reply = run(&["--json", "release", "rnu"]);
+    assert_eq!(reply.status.code(), Some(2));
+    let reply: Value = serde_json::from_slice(&reply.stdout).unwrap();
+    assert_eq!(reply["error"]["code"], "I85");
+    assert!(reply["error"]["what"].as_str().unwrap().contains("rnu"), "{reply}");
     assert!(run(&["release", "rnu"]).stdout.is_empty());
 }
 
@@ -899,8 +900,8 @@ fn products_of_different_months_share_the_caps_and_none_takes_the_budget_of_anot
 #[test]
 fn the_wide_preset_has_four_times_the_budget() {
     let world = World::new();
-    let told = String::from_utf8(world.run(&["init", "data", "--preset", "wide"]).stdout).unwrap();
-    assert!(told.contains("at most rho 0.2 ") && told.contains("2,342 of ± 500"), "{told}");
+    let reply = String::from_utf8(world.run(&["init", "data", "--preset", "wide"]).stdout).unwrap();
+    assert!(reply.contains("at most rho 0.2 ") && reply.contains("2,342 of ± 500"), "{reply}");
     assert_eq!(world.data(&["policy", "check"])["month"]["rho"], "0.182");
 }
 

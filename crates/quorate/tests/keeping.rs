@@ -112,7 +112,8 @@ fn rights(path: &Path) -> u32 {
 const RUN: [&str; 5] = ["release", "run", "residents", "--period", "2026-10"];
 
 #[test]
-fn everything_that_an_instance_makes_is_the_operators_alone_and_an_open_one_is_told_and_closed() {
+fn everything_that_an_instance_makes_is_the_operators_alone_and_an_open_one_is_reported_and_closed()
+{
     let world = World::loaded();
     world.release("residents");
     world.data(&["query", "SELECT count(DISTINCT subscriber_id) FROM subscriber"]);
@@ -129,10 +130,10 @@ fn everything_that_an_instance_makes_is_the_operators_alone_and_an_open_one_is_t
         )
         .unwrap();
     }
-    let told = String::from_utf8(world.run(&["ledger", "list"]).stderr).unwrap();
-    assert!(told.contains("quorate doctor --mend"), "{told}");
-    let told = world.refused(&["doctor"], 1, "F23");
-    assert!(told.contains("data/vault"), "{told}");
+    let reply = String::from_utf8(world.run(&["ledger", "list"]).stderr).unwrap();
+    assert!(reply.contains("quorate doctor --mend"), "{reply}");
+    let reply = world.refused(&["doctor"], 1, "F23");
+    assert!(reply.contains("data/vault"), "{reply}");
     world.data(&["doctor", "--mend"]);
     assert!(below(&world.path("data/vault")).iter().all(|it| rights(it).trailing_zeros() >= 6));
     assert!(world.run(&["ledger", "list"]).stderr.is_empty());
@@ -152,11 +153,11 @@ fn a_restored_backup_is_gone_on_from_and_gives_no_budget_back() {
     let spent = world.spent();
     fs::remove_dir_all(world.path("data")).unwrap();
     fs::rename(world.path("backup"), world.path("data")).unwrap();
-    let told = world.refused(&["release", "run", "web_audience", "--period", "2026-10"], 5, "L13");
-    assert!(told.contains("quorate ledger resume"), "{told}");
+    let reply = world.refused(&["release", "run", "web_audience", "--period", "2026-10"], 5, "L13");
+    assert!(reply.contains("quorate ledger resume"), "{reply}");
     world.refused(&["ledger", "resume", "--reason", " "], 1, "I80");
-    let told = world.data(&["ledger", "resume", "--reason", "the disk broke"]);
-    assert_eq!(told["reason"], "the disk broke");
+    let reply = world.data(&["ledger", "resume", "--reason", "the disk broke"]);
+    assert_eq!(reply["reason"], "the disk broke");
     assert_eq!(world.spent(), spent);
     world.refused(&["ledger", "resume", "--reason", "again"], 5, "L18");
     // The release that was lost is drawn anew, for a new charge and under a new name.
@@ -193,14 +194,14 @@ fn the_usage_of_a_release_without_a_product_names_all() {
 }
 
 #[test]
-fn a_ledger_that_is_gone_beside_what_was_published_begins_no_new_budget() {
+fn a_ledger_that_is_gone_after_a_publication_begins_no_new_budget() {
     let world = World::loaded();
     world.release("residents");
     fs::remove_dir_all(world.path("data/ledger")).unwrap();
     world.refused(&RUN, 5, "L13");
     fs::remove_file(world.keys().join("anchor")).unwrap();
-    let told = world.refused(&RUN, 5, "L20");
-    assert!(told.contains("--count-all"), "{told}");
+    let reply = world.refused(&RUN, 5, "L20");
+    assert!(reply.contains("--count-all"), "{reply}");
     world.refused(&["ledger", "list"], 5, "L20");
     assert_eq!(
         fs::read_dir(world.path("data/releases")).unwrap().count(),
@@ -212,7 +213,7 @@ fn a_ledger_that_is_gone_beside_what_was_published_begins_no_new_budget() {
 }
 
 #[test]
-fn a_lost_release_is_told_and_never_drawn_again_in_silence() {
+fn a_lost_release_is_reported_and_never_drawn_again_in_silence() {
     let world = World::loaded();
     let id = world.release("residents");
     let folder = world.path("data/releases").join(&id);
@@ -221,8 +222,8 @@ fn a_lost_release_is_told_and_never_drawn_again_in_silence() {
     world.data(&["query", "--released", "SELECT people FROM released.residents LIMIT 1"]);
     assert!(folder.join("data.csv").exists());
     fs::remove_dir_all(&folder).unwrap();
-    let told = world.refused(&RUN, 1, "F21");
-    assert!(told.contains(&format!("quorate ledger lost {id}")), "{told}");
+    let reply = world.refused(&RUN, 1, "F21");
+    assert!(reply.contains(&format!("quorate ledger lost {id}")), "{reply}");
     world.refused(&["doctor"], 1, "F21");
     assert_eq!(world.data(&["ledger", "list"]).as_array().unwrap().len(), 1);
     world.data(&["ledger", "lost", &id, "--reason", "there is no backup"]);
@@ -233,7 +234,7 @@ fn a_lost_release_is_told_and_never_drawn_again_in_silence() {
 }
 
 #[test]
-fn an_answer_that_is_lost_is_told_to_whoever_asks_for_it_and_holds_up_no_other() {
+fn an_answer_that_is_lost_is_reported_to_whoever_asks_for_it_and_holds_up_no_other() {
     let world = World::loaded();
     let ask = |by: &str| {
         let sql =
@@ -265,8 +266,8 @@ fn nothing_is_destroyed_on_the_word_of_a_clock_that_jumped() {
     }
     fs::remove_dir_all(world.path("data/key-marks")).unwrap();
     for command in [&["keys", "rotate"][..], &["purge"], &["keys", "destroy", "2020-01", "--yes"]] {
-        let told = world.refused(command, 1, "I82");
-        assert!(told.contains("2020-01") && told.contains("--clock-is-right"), "{told}");
+        let reply = world.refused(command, 1, "I82");
+        assert!(reply.contains("2020-01") && reply.contains("--clock-is-right"), "{reply}");
     }
     assert!(world.keys().join("pseudonym-2020-01.key").exists());
     let gone = world.data(&["keys", "rotate", "--clock-is-right"]);
@@ -312,8 +313,8 @@ fn a_changed_manifest_and_a_lost_key_are_faults_and_no_other_numbers() {
     fs::write(&manifest, text).unwrap();
     let (key, anchor) = (world.keys().join("checkpoint.key"), world.keys().join("anchor"));
     fs::remove_file(&key).unwrap();
-    let told = world.refused(&["ledger", "list"], 1, "F19");
-    assert!(told.contains("that signs the ledger"), "{told}");
+    let reply = world.refused(&["ledger", "list"], 1, "F19");
+    assert!(reply.contains("that signs the ledger"), "{reply}");
     assert!(!key.exists(), "nothing signs in its place");
     // Whoever has lost it for good goes on with another, and with no budget.
     fs::remove_file(&anchor).unwrap();

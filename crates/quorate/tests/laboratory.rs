@@ -44,7 +44,7 @@ fn take_the_noise_away(folder: &Path) {
 }
 
 #[test]
-fn a_release_without_noise_is_told_from_one_with_it() {
+fn a_release_without_noise_is_distinguished_from_one_with_it() {
     let folder = TempDir::new().unwrap();
     let size = ["--subscribers", "20000", "--days", "1"];
     let demo = run(folder.path(), &[&["demo", "--no-serve", "--dir", "demo"], &size[..]].concat());

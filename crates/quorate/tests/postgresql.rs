@@ -88,11 +88,11 @@ fn a_copy_is_what_was_published_and_each_partner_sees_its_own() {
     let data = operator.path().join("demo/data");
     let address = database.address();
     let run = |arguments: &[&str]| {
-        let told = quorate(&data, &[&["mirror"], arguments, &[&address]].concat());
-        (told.status.code(), String::from_utf8([told.stdout, told.stderr].concat()).unwrap())
+        let reply = quorate(&data, &[&["mirror"], arguments, &[&address]].concat());
+        (reply.status.code(), String::from_utf8([reply.stdout, reply.stderr].concat()).unwrap())
     };
-    let (code, told) = run(&[]);
-    assert_eq!(code, Some(0), "{told}");
+    let (code, reply) = run(&[]);
+    assert_eq!(code, Some(0), "{reply}");
     assert_eq!(run(&["check"]).0, Some(0));
     // As the files have it, row by row.
     let released = quorate(
@@ -120,23 +120,23 @@ fn a_copy_is_what_was_published_and_each_partner_sees_its_own() {
         "UPDATE released.presence SET people = people + 1 WHERE people IS NOT NULL; \
          GRANT USAGE ON SCHEMA released TO quorate_uni_leeds; GRANT UPDATE ON released_uni_leeds.residents TO quorate_uni_leeds",
     );
-    let (code, told) = run(&["check"]);
+    let (code, reply) = run(&["check"]);
     let found = [
         "[M01]",
         "released.presence",
         "privileges on released,",
         "privileges on released_uni_leeds",
     ];
-    assert!(code == Some(5) && found.iter().all(|it| told.contains(it)), "{told}");
+    assert!(code == Some(5) && found.iter().all(|it| reply.contains(it)), "{reply}");
     assert_eq!(run(&[]).0, Some(0));
     assert_eq!(database.ask(may), "f|f");
     // Neither a view nor an invalid agreement keeps rows readable, and the view stays.
     database.ask("CREATE VIEW own AS TABLE released_uni_leeds.residents");
     fs::write(data.join("agreements/uni-leeds.toml"), "wrong").unwrap();
-    let (code, told) = run(&[]);
+    let (code, reply) = run(&[]);
     assert!(
-        code != Some(0) && told.contains("residents: emptied") && told.contains("[A06]"),
-        "{told}"
+        code != Some(0) && reply.contains("residents: emptied") && reply.contains("[A06]"),
+        "{reply}"
     );
     assert_eq!(database.ask("SELECT count(*) FROM own"), "0");
     // An agreement that is gone takes its schema with it.
@@ -153,8 +153,8 @@ fn a_copy_is_what_was_published_and_each_partner_sees_its_own() {
     database.ask(
         "DROP SCHEMA released CASCADE; CREATE SCHEMA released; CREATE TABLE released.own (a int)",
     );
-    let (code, told) = run(&[]);
-    assert!(code == Some(1) && told.contains("[M02]"), "{told}");
+    let (code, reply) = run(&[]);
+    assert!(code == Some(1) && reply.contains("[M02]"), "{reply}");
     assert_eq!(database.ask("SELECT count(*) FROM released.own"), "0");
 }
 
@@ -223,9 +223,10 @@ impl Serving {
         server.current_dir(data).env("XDG_STATE_HOME", data.join("state"));
         let mut server = server.stderr(Stdio::piped()).spawn().unwrap();
         let mut lines = BufReader::new(server.stderr.take().unwrap()).lines().map(Result::unwrap);
-        let told: Vec<String> = lines.by_ref().take_while(|it| !it.contains("answering")).collect();
+        let reply: Vec<String> =
+            lines.by_ref().take_while(|it| !it.contains("answering")).collect();
         let part = |before: &str, end: char| {
-            let mut found = told.iter().filter_map(|it| it.split(before).nth(1));
+            let mut found = reply.iter().filter_map(|it| it.split(before).nth(1));
             found.next().and_then(|it| it.split(end).next()).unwrap().to_owned()
         };
         let (port, http) = (part("port=", ' '), part("http://", '/'));
@@ -250,10 +251,10 @@ impl Serving {
         let text: String = statements.iter().flat_map(|it| [it.as_str(), ends]).collect();
         let mut says = psql.stdin.take().unwrap();
         let saying = std::thread::spawn(move || says.write_all(text.as_bytes()).unwrap());
-        let told = psql.wait_with_output().unwrap();
+        let reply = psql.wait_with_output().unwrap();
         saying.join().unwrap();
-        let told = String::from_utf8(told.stdout).unwrap();
-        told.split("=====\n").take(statements.len()).map(str::to_owned).collect()
+        let reply = String::from_utf8(reply.stdout).unwrap();
+        reply.split("=====\n").take(statements.len()).map(str::to_owned).collect()
     }
 
     /// Waits until a user has a PostgreSQL: on a busy machine the first who comes is answered by the server itself.
@@ -275,14 +276,14 @@ impl Serving {
             asked.len()
         );
         stream.write_all(head.as_bytes()).unwrap();
-        let mut told = String::new();
-        stream.read_to_string(&mut told).unwrap();
-        let told: Value = serde_json::from_str(told.split_once("\r\n\r\n").unwrap().1).unwrap();
-        if let Some(code) = told["error"]["code"].as_str() {
+        let mut reply = String::new();
+        stream.read_to_string(&mut reply).unwrap();
+        let reply: Value = serde_json::from_str(reply.split_once("\r\n\r\n").unwrap().1).unwrap();
+        if let Some(code) = reply["error"]["code"].as_str() {
             return format!("ERROR {code}");
         }
         let names =
-            told["columns"].as_array().unwrap().iter().map(|it| it["name"].as_str().unwrap());
+            reply["columns"].as_array().unwrap().iter().map(|it| it["name"].as_str().unwrap());
         let names: Vec<&str> = names.collect();
         let value = |it: &Value| match it {
             Value::Null => String::new(),
@@ -290,7 +291,7 @@ impl Serving {
             Value::String(it) => it.clone(),
             other => other.to_string(),
         };
-        let rows = told["rows"].as_array().unwrap().iter();
+        let rows = reply["rows"].as_array().unwrap().iter();
         let rows =
             rows.map(|row| names.iter().map(|it| value(&row[*it])).collect::<Vec<_>>().join("|"));
         rows.collect::<Vec<_>>().join("\n")
@@ -303,10 +304,10 @@ impl Serving {
         psql
     }
 
-    /// What a user is told, errors with their state.
+    /// The output that a user receives, including errors with their SQLSTATE.
     fn ask(&self, user: &str, sql: &str) -> String {
-        let told = self.psql(user).args(["-c", sql]).output().unwrap();
-        String::from_utf8([told.stdout, told.stderr].concat()).unwrap().trim().to_owned()
+        let reply = self.psql(user).args(["-c", sql]).output().unwrap();
+        String::from_utf8([reply.stdout, reply.stderr].concat()).unwrap().trim().to_owned()
     }
 }
 
@@ -367,15 +368,15 @@ fn whoever_reads_released_tables_has_a_postgresql_of_his_own() {
         ("SELECT count(*) FROM visit", "42P01"),
         ("SELECT pg_read_file('/etc/passwd')", "42501"),
     ] {
-        let told = serving.ask("olga", sql);
-        assert!(told.contains(&format!("ERROR:  {state}: ")), "{sql}: {told}");
-        assert_eq!(told.contains("dbname=protected"), sql.contains("visit"), "{told}");
+        let reply = serving.ask("olga", sql);
+        assert!(reply.contains(&format!("ERROR:  {state}: ")), "{sql}: {reply}");
+        assert_eq!(reply.contains("dbname=protected"), sql.contains("visit"), "{reply}");
     }
     // The rows are those that were published; a partner has those of its agreement.
     let all = "SELECT count(*), sum(people), count(people) FROM released.residents";
-    let told = quorate(&data, &["query", all, "--csv"]);
-    let told = String::from_utf8(told.stdout).unwrap();
-    assert_eq!(told.lines().nth(1).unwrap().replace(',', "|"), serving.ask("olga", all));
+    let reply = quorate(&data, &["query", all, "--csv"]);
+    let reply = String::from_utf8(reply.stdout).unwrap();
+    assert_eq!(reply.lines().nth(1).unwrap().replace(',', "|"), serving.ask("olga", all));
     let elsewhere = "SELECT count(*) > 0, count(*) FILTER (WHERE district <> 'all' AND district NOT LIKE 'SG%') \
                      FROM residents";
     assert_eq!(serving.ask("ada", elsewhere), "t|0");
@@ -402,14 +403,14 @@ fn whoever_reads_released_tables_has_a_postgresql_of_his_own() {
         .stderr(Stdio::piped())
         .spawn()
         .unwrap();
-    let (mut says, told) = (open.stdin.take().unwrap(), open.stdout.take().unwrap());
+    let (mut says, reply) = (open.stdin.take().unwrap(), open.stdout.take().unwrap());
     says.write_all(b"SELECT 'in';\n").unwrap();
-    assert_eq!(BufReader::new(told).lines().next().unwrap().unwrap(), "in");
+    assert_eq!(BufReader::new(reply).lines().next().unwrap().unwrap(), "in");
     assert!(quorate(&data, &["user", "disable", "ada"]).status.success());
     says.write_all(b"SELECT 'still in';\n").unwrap();
     drop(says);
-    let told = open.wait_with_output().unwrap();
-    assert!(String::from_utf8_lossy(&told.stderr).contains("A08"), "{told:?}");
+    let reply = open.wait_with_output().unwrap();
+    assert!(String::from_utf8_lossy(&reply.stderr).contains("A08"), "{reply:?}");
     // What hears nobody while it computes ends all the same when its client has left.
     let mut deaf = serving.psql("olga");
     deaf.args(["-c", "SELECT strpos(repeat('a', 20000000), 'b' || repeat('a', 2000000))"]);
@@ -457,10 +458,10 @@ fn questions_are_asked_in_a_postgresql_of_ones_own() {
     let ask = |sql: &str| {
         let mut psql = serving.psql("ada");
         psql.args(["-d", "protected"]).env("PGOPTIONS", "-c quorate.purpose=transport");
-        let told = psql.args(["-c", sql]).output().unwrap();
+        let reply = psql.args(["-c", sql]).output().unwrap();
         (
-            String::from_utf8(told.stdout).unwrap().trim().to_owned(),
-            String::from_utf8(told.stderr).unwrap(),
+            String::from_utf8(reply.stdout).unwrap().trim().to_owned(),
+            String::from_utf8(reply.stderr).unwrap(),
         )
     };
     let of = "SELECT gender, COUNT(DISTINCT subscriber_id) AS n FROM subscriber GROUP BY gender ORDER BY gender";
@@ -506,20 +507,20 @@ fn questions_are_asked_in_a_postgresql_of_ones_own() {
             "dim_area dim_site presence subscriber visit".to_owned(),
         ),
     ] {
-        let (told, notices) = ask(&sql);
+        let (reply, notices) = ask(&sql);
         assert!(!notices.contains("charged rho"), "{sql}: {notices}");
         if sql.starts_with("COPY") {
-            let mut rows: Vec<&str> = told.lines().collect();
+            let mut rows: Vec<&str> = reply.lines().collect();
             rows.sort_unstable();
             assert_eq!(rows, printed, "{notices}");
         } else {
-            assert_eq!(told.trim_start_matches("SELECT 2\n"), expected, "{sql}: {notices}");
+            assert_eq!(reply.trim_start_matches("SELECT 2\n"), expected, "{sql}: {notices}");
         }
     }
     let exact =
         "SELECT AVG(minutes) = SUM(minutes) / COUNT(*), pg_typeof(hi(SUM(minutes))) FROM visit";
-    let (told, notices) = ask(exact);
-    assert_eq!(told, "t|numeric", "{notices}");
+    let (reply, notices) = ask(exact);
+    assert_eq!(reply, "t|numeric", "{notices}");
     let budget = ask("SELECT dp_budget()").0;
     let explained =
         ask("EXPLAIN PRIVACY SELECT site, COUNT(DISTINCT subscriber_id) FROM visit GROUP BY site");
@@ -533,7 +534,7 @@ fn questions_are_asked_in_a_postgresql_of_ones_own() {
     refused_without_charge(&ask);
     assert_eq!(ask("SELECT dp_budget()").0, budget, "what cannot be done is not charged");
     refused_beforehand(&serving, &|| ask("SELECT dp_budget()").0);
-    // What stands in one text is asked before any of it is done.
+    // All questions of one text are asked before any of its statements runs.
     for (sql, state) in [
         ("SELECT COUNT(*) FROM visit; SELECT nothing", "42703"),
         ("BEGIN; SELECT 1 / 0; SELECT COUNT(*) FROM visit", "22012"),
@@ -561,8 +562,8 @@ fn around_a_question(ask: &dyn Fn(&str) -> (String, String), question: &str) {
         let sql = sql.replace('#', question.trim_matches(['(', ')']));
         let expected = ask(&format!("{table}; {}", sql.replace("FROM subscriber", "FROM own")));
         assert!(!expected.0.is_empty(), "{sql}: {}", expected.1);
-        let told = ask(&format!("{sql}; SET quorate.intervals = on; {sql}"));
-        assert_eq!(told.0, format!("{0}\n{0}", expected.0), "{sql}: {}", told.1);
+        let reply = ask(&format!("{sql}; SET quorate.intervals = on; {sql}"));
+        assert_eq!(reply.0, format!("{0}\n{0}", expected.0), "{sql}: {}", reply.1);
     }
 }
 
@@ -579,14 +580,14 @@ fn refused_without_charge(ask: &dyn Fn(&str) -> (String, String)) {
         ("SET search_path = released; SELECT COUNT(*) FROM presence, subscriber", "0A000"),
         ("WITH visit AS (SELECT 1) SELECT COUNT(*) FROM visit", "0A000"),
         ("EXPLAIN ANALYZE SELECT COUNT(*) FROM visit", "0A000"),
-        // Nothing but PostgreSQL calculates, and this cannot be told apart for it.
+        // Only PostgreSQL computes, and this question cannot be separated from the rest of the statement for it.
         ("WITH v AS (SELECT * FROM visit) SELECT COUNT(*) * 1.5 FROM v WHERE hour = 8", "0A000"),
         ("SELECT COUNT(*) FROM U&\"v\\0069sit\" WHERE hour = 8", "42501"),
         ("SELECT nosuch(hour), COUNT(DISTINCT subscriber_id) FROM visit GROUP BY hour", "42883"),
     ] {
-        let (_, told) = ask(sql);
-        assert!(told.contains(&format!("ERROR:  {state}: ")), "{sql}: {told}");
-        assert!(!told.contains("charged rho"), "{sql}: {told}");
+        let (_, reply) = ask(sql);
+        assert!(reply.contains(&format!("ERROR:  {state}: ")), "{sql}: {reply}");
+        assert!(!reply.contains("charged rho"), "{sql}: {reply}");
     }
 }
 
@@ -614,10 +615,10 @@ fn refused_beforehand(serving: &Serving, left: &dyn Fn() -> String) {
     ] {
         let mut psql = serving.psql("ada");
         psql.args(["-d", "protected"]).env("PGOPTIONS", "-c quorate.purpose=transport");
-        let told = psql.args(["-c", before, "-c", &sql]).output().unwrap();
-        let told = String::from_utf8(told.stderr).unwrap();
-        assert!(told.contains(&format!("ERROR:  {state}: ")), "{sql}: {told}");
-        assert_eq!(left(), before_all, "not charged: {sql}: {told}");
+        let reply = psql.args(["-c", before, "-c", &sql]).output().unwrap();
+        let reply = String::from_utf8(reply.stderr).unwrap();
+        assert!(reply.contains(&format!("ERROR:  {state}: ")), "{sql}: {reply}");
+        assert_eq!(left(), before_all, "not charged: {sql}: {reply}");
     }
 }
 
@@ -634,9 +635,9 @@ fn prepared(serving: &Serving, printed: &[String]) {
         let statement = client.prepare(sql).await.unwrap();
         for row in printed {
             let (gender, people) = row.split_once('|').unwrap();
-            let told = client.query_one(&statement, &[&gender, &7_i64]).await.unwrap();
-            assert_eq!(told.get::<_, String>(0), gender);
-            assert_eq!(told.get::<_, i64>(1), people.parse::<i64>().unwrap() + 7);
+            let reply = client.query_one(&statement, &[&gender, &7_i64]).await.unwrap();
+            assert_eq!(reply.get::<_, String>(0), gender);
+            assert_eq!(reply.get::<_, i64>(1), people.parse::<i64>().unwrap() + 7);
         }
         // Values of other types, in the question and around it; each question has its own answer.
         let hours = "SELECT hour, COUNT(DISTINCT subscriber_id) AS n FROM presence WHERE hour = ANY ($1) GROUP BY hour";
@@ -647,15 +648,15 @@ fn prepared(serving: &Serving, printed: &[String]) {
         let eight = of_hours.iter().find(|it| it.get::<_, i64>(0) == 8).unwrap().get::<_, i64>(1);
         let expected = format!("{}.{}", eight / 2, if eight % 2 == 0 { 0 } else { 5 });
         assert_eq!(half.get::<_, String>(0), expected);
-        // What fails before a question in a pipeline is told, and the question answered all the same.
+        // A failure before a question in a pipeline is reported, and the question is still answered.
         let one = client.prepare("SELECT 1 / $1::int").await.unwrap();
         let (gender, people) = printed[0].split_once('|').unwrap();
         for _ in 0..5 {
             let bad = async { client.query(&one, &[&0_i32]).await };
             let good = async { client.query_one(&statement, &[&gender, &0_i64]).await };
-            let (failed, told) = futures::join!(bad, good);
+            let (failed, reply) = futures::join!(bad, good);
             assert_eq!(failed.unwrap_err().code().unwrap().code(), "22012");
-            assert_eq!(told.unwrap().get::<_, i64>(1), people.parse::<i64>().unwrap());
+            assert_eq!(reply.unwrap().get::<_, i64>(1), people.parse::<i64>().unwrap());
         }
         // In a transaction whose rows are those of its beginning, a row at a time.
         let transaction = client
@@ -690,9 +691,9 @@ fn prepared(serving: &Serving, printed: &[String]) {
     });
 }
 
-/// The state of the error that was told, if one was.
-fn state(told: &str) -> Option<&str> {
-    told.rsplit('\n').find_map(|it| it.strip_prefix("ERROR ")).and_then(|it| it.get(..5))
+/// The SQLSTATE of the reported error, if there is one.
+fn state(reply: &str) -> Option<&str> {
+    reply.rsplit('\n').find_map(|it| it.strip_prefix("ERROR ")).and_then(|it| it.get(..5))
 }
 
 /// Whether two answers are the same but for digits that `double precision` has not.
@@ -724,9 +725,9 @@ fn cases(files: &[&str]) -> Vec<String> {
 }
 
 /// Those that have one right answer in any engine.
-fn beside() -> Vec<String> {
+fn compared_statements() -> Vec<String> {
     let mut all = cases(&["beside-postgresql.sql", "beside-postgresql-2.sql"]);
-    // Of rows in no order any may be told.
+    // Without an order, any of the rows may be returned.
     all.retain(|it| {
         it.to_lowercase().starts_with("select")
             && !it.contains("DISTINCT ON (present_in) present_in, hour")
@@ -748,8 +749,12 @@ fn what_is_asked_over_http_is_answered_as_over_postgresql() {
     let mut made = Statements(fastrand::Rng::with_seed(25));
     let more = (0..60).map(|_| made.next()).collect::<Vec<_>>();
     let own = "SELECT sum(people) / count(*), -2 ^ 2, 'abc' SIMILAR TO 'b', 0.1 + 0.2 = 0.3 FROM released.residents";
-    let statements: Vec<String> =
-        beside().into_iter().chain(more).chain(made.refused()).chain([own.to_owned()]).collect();
+    let statements: Vec<String> = compared_statements()
+        .into_iter()
+        .chain(more)
+        .chain(made.refused())
+        .chain([own.to_owned()])
+        .collect();
     // Arrays and times are written otherwise in JSON.
     let plain = |it: &str| {
         let value = |it: &str| {
@@ -763,8 +768,8 @@ fn what_is_asked_over_http_is_answered_as_over_postgresql() {
     // A parameter may be a list, of which one may be empty.
     for (list, answer) in [(json!(["district", null]), "true"), (json!([]), "false")] {
         let sql = "SELECT (count(*) > 0)::text AS n FROM released.residents WHERE level = ANY($1)";
-        let told = serving.over_http(&json!({ "sql": sql, "parameters": [list] }));
-        assert_eq!(told, answer);
+        let reply = serving.over_http(&json!({ "sql": sql, "parameters": [list] }));
+        assert_eq!(reply, answer);
     }
     let sql = "SELECT ($1 - 9007199254740992)::text AS n";
     assert_eq!(
@@ -802,9 +807,8 @@ fn is_of_unused_constant(serving: &Serving, sql: &str) -> bool {
         && serving.ask("olga", &format!("EXPLAIN {sql}")).contains("ERROR:  22")
 }
 
-/// Where no PostgreSQL is installed the server computes itself; it tells what a PostgreSQL with the same
-/// rows does, or refuses.
-/// `QUORATE_STATEMENTS` says how many are asked.
+/// Where no PostgreSQL is installed the server computes itself; it returns the same as a PostgreSQL with the same rows,
+/// or refuses. `QUORATE_STATEMENTS` says how many are asked.
 #[test]
 fn what_the_server_computes_is_what_postgresql_does() {
     let Some(programs) = programs() else {
@@ -822,14 +826,14 @@ fn what_the_server_computes_is_what_postgresql_does() {
     let statements = each
         .into_iter()
         .chain(Statements::once_different())
-        .chain(beside())
+        .chain(compared_statements())
         .chain((0..many()).map(|_| made.next()));
     let statements: Vec<String> = statements.collect();
     let (mut other, mut refused) = (Vec::new(), Vec::new());
     for part in statements.chunks(1_000) {
         let (theirs, ours) = (serving.each("quorate", part), alone.each("protected", part));
         for ((sql, theirs), ours) in part.iter().zip(theirs).zip(ours) {
-            let told = format!("{sql}\n--- PostgreSQL\n{theirs:.300}--- here\n{ours:.300}\n");
+            let reply = format!("{sql}\n--- PostgreSQL\n{theirs:.300}--- here\n{ours:.300}\n");
             let (theirs_is, ours_is) = (state(&theirs), state(&ours));
             // A value that cannot be is an error there whether or not a row has it.
             let is_of_no_row = theirs_is.is_some_and(|it| it.starts_with("22"))
@@ -837,24 +841,24 @@ fn what_the_server_computes_is_what_postgresql_does() {
                     || ours.trim_end().lines().count() < 2
                     || is_of_unused_constant(&serving, sql));
             if theirs_is.is_none() && ours_is.is_some_and(|it| it != "XX000") {
-                refused.push(told);
+                refused.push(reply);
             } else if !is_of_no_row && (theirs_is, ours_is) != (ours_is, theirs_is)
                 || theirs_is.is_none() && !are_same(&theirs, &ours)
             {
-                other.push(told);
+                other.push(reply);
             }
         }
     }
     let known = made.refused();
-    let told = alone.each("protected", &known);
-    let told: Vec<_> = known.iter().zip(told).filter(|it| state(&it.1).is_none()).collect();
-    assert!(told.is_empty(), "these are not refused any more: compare them\n{told:?}");
+    let reply = alone.each("protected", &known);
+    let reply: Vec<_> = known.iter().zip(reply).filter(|it| state(&it.1).is_none()).collect();
+    assert!(reply.is_empty(), "these are not refused any more: compare them\n{reply:?}");
     let all = Path::new(env!("CARGO_TARGET_TMPDIR")).join("statements.txt");
     let (other, refused) = (other.join("\n"), refused);
     fs::write(&all, format!("{other}\n===== refused\n{}", refused.join("\n"))).unwrap();
     assert!(other.is_empty(), "these differ, and are all in {}:\n{other:.3000}", all.display());
     // Those of other programs call what is not there on purpose.
-    let theirs = beside();
+    let theirs = compared_statements();
     let is_made = |it: &&String| !theirs.iter().any(|sql| it.starts_with(sql));
     let (refused, many) = (refused.iter().filter(is_made).count(), statements.len());
     assert!(refused * 50 <= many, "{refused} of {many} are refused");

@@ -1,4 +1,4 @@
-//! What README and the manuals say to type works as it stands, and shows what the tutorials show.
+//! What README and the manuals say to type works as written, and shows what the tutorials show.
 
 #![expect(
     clippy::unwrap_used,
@@ -77,7 +77,7 @@ fn run(script: &str) -> String {
 fn check_tutorial(page: &str, before: &str) {
     let said = run(&format!("{before}\n{}", commands(page)));
     for shown in lines(page).iter().filter(|it| !it.starts_with("$ ")) {
-        // `…` stands for what is different on every machine.
+        // `…` replaces what differs between machines.
         let shown = shown.trim_start_matches('…');
         assert!(said.contains(shown), "{page} shows `{shown}`, and it is not there: {said}");
     }

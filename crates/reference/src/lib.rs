@@ -1,7 +1,7 @@
 //! Public facts that exist before any data is read: places, sites, age bands, numbering.
 //!
-//! Everything here may be published: it is the ground on which code lists stand. The pack under
-//! `pack/` is derived by `cargo xtask refdata` and carries its attribution.
+//! Everything here may be published: code lists are built from it. The pack under `pack/` is derived by `cargo xtask
+//! refdata` and carries its attribution.
 
 mod geography;
 mod label;

@@ -1,12 +1,12 @@
-//! How each country writes its mobile numbers: at home, from abroad, and whole.
+//! How each country writes its mobile numbers: nationally, from abroad, and in full.
 //!
 //! The pack holds one row a country, derived from libphonenumber's data by `cargo xtask refdata`; and where numbers have
 //! several lengths, the digits that those of each begin with.
 
 use crate::pack;
 
-/// What stood between a calling code and a mobile number, or in front of it at home, and is still written: in Mexico
-/// until 2019, in Lithuania until 2024.
+/// An obsolete prefix that is still written between the calling code and a mobile number, or before a national number:
+/// used in Mexico until 2019, in Lithuania until 2024.
 const FORMER: [(&str, &[&str]); 2] = [("MX", &["1", "01", "044", "045"]), ("LT", &["8"])];
 
 /// Whether `rest`, without calling code and prefix of home, is a mobile number as this country wrote it once, or writes it
@@ -20,7 +20,7 @@ fn is_former(country: &str, rest: &str) -> bool {
                 || (rest.starts_with(['2', '3']) && (has_15_at(3) || has_15_at(4)))
         }
         "AR" => (8..=10).contains(&rest.len()) && has_15_at(0),
-        // 01 stands before all of them since November 2024.
+        // 01 precedes all of them since November 2024.
         "BJ" => rest.len() == 8,
         "BR" => rest.len() == 10 && rest.get(2..).is_some_and(|it| it.starts_with(['6', '8', '9'])),
         _ => false,
@@ -36,11 +36,11 @@ pub struct Numbering {
     row: String,
     /// The calling code.
     code: String,
-    /// What stands before a number at home.
+    /// The national prefix, which precedes a number within the country.
     home: String,
-    /// By the length of a spelling, what may stand before the number in it: the calling code, or something in its place.
+    /// By the length of a spelling, what may precede the number in it: the calling code, or something in its place.
     prefixes: Vec<Vec<String>>,
-    /// What may still stand before a number, there and behind the calling code.
+    /// What else may precede a number, there and after the calling code.
     former: &'static [&'static str],
     /// How many digits a number has behind its calling code, bit by bit.
     lengths: u32,
@@ -58,7 +58,7 @@ impl Numbering {
         pack::NUMBERING.lines().filter(|it| !it.starts_with('#')).find(own).and_then(Self::parse)
     }
 
-    /// Reads a row of the pack; `None` when it is none.
+    /// Reads a row of the pack; `None` when the row is invalid.
     #[must_use]
     pub fn parse(row: &str) -> Option<Self> {
         let fields: Vec<&str> = row.split(';').collect();
@@ -142,9 +142,9 @@ impl Numbering {
             .any(|it| is_former(self.country(), it.strip_prefix('0').unwrap_or(it)))
     }
 
-    /// Whether `digits`, which are no whole number, are one of this country with a digit too few or too many, with the
-    /// calling code twice or lost behind a plus, with the prefix of home where it belongs, with up to three digits in front that
-    /// say of which type it is (19 or 91, 3GPP TS 29.002), or as it was written once.
+    /// Whether `digits`, which are not a complete number, are one of this country with a digit too few or too many,
+    /// with the calling code twice or missing after a plus, with the national prefix where it belongs, with up to three
+    /// digits in front that say of which type it is (19 or 91, 3GPP TS 29.002), or as it was written once.
     #[must_use]
     pub fn is_misspelt(&self, digits: &str) -> bool {
         if self.is_former(digits) {
@@ -193,7 +193,7 @@ impl Numbering {
         if self.given.is_empty() || is_given(rest, length) {
             return false;
         }
-        // Numbers are told by their first four digits.
+        // Numbers are recognised by their first four digits.
         let parts = (0..=4).filter_map(|at| rest.split_at_checked(at));
         parts.clone().any(|(before, behind)| {
             let less =
@@ -235,7 +235,7 @@ impl Numbering {
     }
 }
 
-/// What stands behind a prefix of a few digits; quicker than `strip_prefix`, which calls the C library for each row.
+/// What follows a prefix of a few digits; quicker than `strip_prefix`, which calls the C library for each row.
 fn behind<'digits>(prefix: &str, digits: &'digits str) -> Option<&'digits str> {
     digits.get(prefix.len()..).filter(|_| prefix.bytes().zip(digits.bytes()).all(|it| it.0 == it.1))
 }
@@ -250,7 +250,7 @@ fn given(country: &str) -> Vec<(usize, Vec<&'static str>)> {
     own.into_iter().flat_map(|it| it.1.split(';')).filter_map(of_length).collect()
 }
 
-/// A set of small numbers, bit by bit; `None` when one is none.
+/// A set of small numbers, bit by bit; `None` when one is invalid.
 fn bits(mut of: impl Iterator<Item = Option<u32>>) -> Option<u32> {
     of.try_fold(0_u32, |all, it| it.map(|it| all | 1 << it.min(31)))
 }
@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_with_a_digit_too_few_is_told_from_those_of_other_countries() {
+    fn a_number_with_a_digit_too_few_is_distinguished_from_those_of_other_countries() {
         let check = |country: &str, digits: &str, expected: bool| {
             let numbering = Numbering::of(country).unwrap();
             assert_eq!(numbering.is_misspelt(digits), expected, "{country} {digits}");
@@ -312,7 +312,7 @@ mod tests {
         }
         check("PL", "48601071271", false);
         check("PL", "447700900001", false);
-        // Behind a plus 8 is no calling code.
+        // After a plus, 8 is not a calling code.
         check("RU", "89121007919", true);
         check("RU", "79121007919", false);
         check("GB", "442079460000", false);

@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_lead_back_to_what_they_stand_for() {
+    fn numbers_lead_back_to_what_they_represent() {
         for (index, band) in (0..).zip(AgeBand::ALL) {
             assert_eq!((band.index(), AgeBand::from_index(index)), (index, Some(band)));
             assert_eq!(AgeBand::parse(band.label()), Some(band));

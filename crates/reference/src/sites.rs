@@ -1,7 +1,7 @@
 //! The public list of sites: the only names that a web release may carry.
 //!
-//! The built-in list and its weights are the project's own estimate of what is much visited in
-//! Great Britain; no panel, ranking or traffic stands behind them.
+//! The built-in list and its weights are the project's own estimate of what is much visited in Great Britain; they are
+//! not based on any panel, ranking or traffic.
 
 mod csv;
 mod site;
@@ -44,12 +44,12 @@ impl SiteList {
         Self { sites, categories, index }
     }
 
-    /// Reads a table with the columns `domain`, `category`, `sensitive` and, if wanted, `weight`
-    /// and `label`, in any order; a field with a comma stands in quotes.
+    /// Reads a table with the columns `domain`, `category`, `sensitive` and, if wanted, `weight` and `label`, in any
+    /// order; a field with a comma is quoted.
     ///
     /// # Errors
-    /// [`SiteListError`] naming line and column: a column unknown, twice or missing, a field that
-    /// cannot be read, a domain that stands twice, or no site at all.
+    /// [`SiteListError`] naming line and column: a column unknown, twice or missing, a field that cannot be read, a
+    /// domain that occurs twice, or no site at all.
     pub fn from_csv(text: &str) -> Result<Self, SiteListError> {
         csv::read(text).map(Self::of)
     }

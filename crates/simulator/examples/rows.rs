@@ -1,8 +1,8 @@
 //! How fast a world is made: simulates into a folder, prints rows, seconds and peak memory as JSON, and
 //! removes the folder.
 //!
-//! `rows SUBSCRIBERS DAYS EVENTS WEB FORMAT [DIR]`; the rates are a SIM's and day's, the format is
-//! `parquet` or `csv`, the folder is beside the program unless given.
+//! `rows SUBSCRIBERS DAYS EVENTS WEB FORMAT [DIR]`; the rates are a SIM's and day's, the format is `parquet` or `csv`,
+//! the folder is next to the program unless given.
 
 use std::error::Error;
 use std::fs;

@@ -1,7 +1,7 @@
 //! Parts of the world that are made one at a time: whole homes, so that no account is in two.
 //!
-//! A block is as large as a row group wants to be, whatever the size of the world: what is in memory at
-//! one time does not grow with it. How the world is cut follows from the world alone.
+//! A block has the preferred size of a row group, whatever the size of the world, so memory use does not grow with the
+//! world. The division into blocks depends on the world alone.
 
 use std::ops::Range;
 

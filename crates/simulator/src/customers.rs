@@ -42,7 +42,7 @@ pub(crate) enum Objection {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Contract {
     /// On all.
-    Standing,
+    Ongoing,
     /// Until this one, the last; the number is somebody else's later.
     Until(u16),
     /// From this one on; the number was somebody else's before.
@@ -54,7 +54,7 @@ pub(crate) enum Contract {
 impl Contract {
     pub const fn holds(self, day: u16) -> bool {
         match self {
-            Self::Standing => true,
+            Self::Ongoing => true,
             Self::Until(last) => day <= last,
             Self::From(first) => day >= first,
             Self::Ended(_) => false,
@@ -92,7 +92,7 @@ pub(crate) struct Customer {
 }
 
 impl Customer {
-    /// The adult band by which a person is counted; `None` when this SIM stands for nobody.
+    /// The adult band by which a person is counted; `None` when this SIM represents nobody.
     pub fn band(&self, year: u32) -> Option<AgeBand> {
         let counted = self.role == Role::Phone
             && self.objection == Objection::None

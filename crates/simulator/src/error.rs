@@ -8,11 +8,11 @@ use crate::rates::RATES;
 /// A world that cannot be made.
 #[derive(Debug)]
 pub enum SimulateError {
-    /// More customers than there is room for.
+    /// More customers than fit.
     TooMany {
         /// Asked for.
         asked: u32,
-        /// Room for.
+        /// The most that fit.
         most: u32,
     },
     /// Fewer than make a crowd.
@@ -26,7 +26,7 @@ pub enum SimulateError {
         /// All there are.
         known: String,
     },
-    /// A rate that does not exist, or a factor that is none.
+    /// An unknown rate, or an invalid factor.
     UnknownRate {
         /// Asked for.
         asked: String,

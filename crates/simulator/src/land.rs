@@ -1,4 +1,4 @@
-//! Where customers live and cells stand: whole postcode areas from the origin outwards.
+//! Where customers live and cells are located: whole postcode areas from the origin outwards.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use crate::settings::{Spread, World};
 /// The operator's share of residents.
 pub(crate) const MARKET_SHARE: f64 = 0.4;
 
-/// Half of all people: the largest operator that there is room for, in all of Great Britain.
+/// Half of all people: the largest operator that fits in all of Great Britain.
 const MARKET_SHARE_MOST: f64 = 0.5;
 
 /// The areas are enough when they would hold this share of the customers, and too many above it.
@@ -45,7 +45,7 @@ pub(crate) struct Land {
     points: Vec<(f64, f64)>,
     /// Homes nearest to each, near ones first.
     near: Vec<Vec<u32>>,
-    /// The home at which the shopping centre stands, and the one of the stadium.
+    /// The home that locates the shopping centre, and the one that locates the stadium.
     pub centre: u32,
     pub stadium: u32,
     /// For each cell: whether nobody is to be counted there.
@@ -75,7 +75,7 @@ impl Land {
 
     /// A live cell over 12 km from another; none when the land is too small, or nobody is counted there.
     pub fn far_from(&self, cell: u32, number: u32) -> Option<u32> {
-        // Rows at a sensitive place are dropped: then nothing would tell that the other is wrong.
+        // Rows at a sensitive place are dropped: then nothing would show that the other is wrong.
         let at = usize::try_from(cell).ok().filter(|at| self.shut.get(*at) == Some(&false))?;
         let here = self.cells.get(at)?;
         let count = u32::try_from(self.cells.len()).unwrap_or(u32::MAX).max(1);
@@ -105,10 +105,10 @@ impl Land {
         let postcodes: u32 = geography.sectors.iter().map(|it| it.postcodes).sum();
         let total = number(Pyramid::built_in().total());
         let per_postcode = MARKET_SHARE * total / f64::from(postcodes);
-        let room = MARKET_SHARE_MOST * total;
+        let capacity = MARKET_SHARE_MOST * total;
         let wanted = f64::from(world.subscribers);
-        if wanted > room {
-            return Err(SimulateError::TooMany { asked: world.subscribers, most: whole(room) });
+        if wanted > capacity {
+            return Err(SimulateError::TooMany { asked: world.subscribers, most: whole(capacity) });
         }
         let mut areas = Vec::new();
         let mut homes: Vec<(u16, f64)> = Vec::new();
@@ -252,7 +252,7 @@ fn near(points: &[(f64, f64)]) -> Vec<Vec<u32>> {
             .zip(points)
             .map(|(at, there)| {
                 let (north, east) = (there.0 - here.0, (there.1 - here.1) * 0.6);
-                // The square is as good to tell who is nearer.
+                // The squared distance is enough to find the nearer one.
                 (north * north + east * east, at)
             })
             .filter(|it| it.0 > 0.0)
@@ -271,7 +271,7 @@ fn near(points: &[(f64, f64)]) -> Vec<Vec<u32>> {
 /// 40 homes: where people work and go.
 const NEAR: usize = 40;
 
-/// Sensitive places, each where a cell stands, and which cells see one.
+/// Sensitive places, each at the position of a cell, and which cells see one.
 fn sensitive(world: &World, cells: &[Cell]) -> (Vec<(f64, f64)>, Vec<bool>) {
     let chosen = (0_u64..).zip(cells).filter(|(at, _)| {
         let mut rng = stream(world.seed, Purpose::Cell, *at, 1);

@@ -1,4 +1,4 @@
-//! A generated mobile operator: raw files as a real one has them, and the truth beside.
+//! A generated mobile operator: raw files as a real one has them, and its true counts.
 //!
 //! Nobody in it exists. The same [`World`] gives the same bytes, on any number of threads. Only a
 //! simulation knows the truth, so nothing but tests and the demo may read it.

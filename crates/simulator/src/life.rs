@@ -1,6 +1,6 @@
 //! What one customer does on one day: calls, texts, data sessions and pages, hour by hour.
 //!
-//! Drawn from the seed and the customer's name alone; whoever asks gets the same.
+//! Drawn from the seed and the customer's name alone, so every caller gets the same result.
 
 use reference::{AgeBand, SiteList};
 
@@ -53,7 +53,7 @@ pub(crate) struct Life<'world> {
 }
 
 impl Life<'_> {
-    /// The year by which ages are told.
+    /// The reference year of ages.
     pub fn year(&self) -> u32 {
         u32::try_from(self.world.first_day.year()).unwrap_or_default()
     }

@@ -1,4 +1,4 @@
-//! How often each thing happens that makes an operator's files what they are: every rate in one place.
+//! All rates of the simulation: how often each thing happens that shapes an operator's files.
 //!
 //! Defaults are what operators' feeds and public statistics show, rounded; where nothing is published they
 //! are own estimates, high enough that a small world has each.
@@ -69,7 +69,7 @@ rates! {
     bad_time = 0.0003: "of rows followed by one without an instant or of 1969";
     duplicate = 0.001: "of rows that come twice";
     host_with_path = 0.0003: "of web records followed by one with a path and a query";
-    bad_host = 0.0003: "of web records followed by one whose host is none";
+    bad_host = 0.0003: "of web records followed by one whose host is invalid";
     suspicious_jump = 0.0003: "of events followed by one far away and one back within a minute";
     same_time_elsewhere = 0.0002: "of events followed by two in one second, far from one another";
     late_row = 0.02: "of rows of a day's last hour that come in the file of the next day";

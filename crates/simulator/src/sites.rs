@@ -102,5 +102,5 @@ fn category_lean(category: &str) -> f64 {
     }
 }
 
-/// What may stand before a site's domain, as a network sees it; the first is more frequent.
+/// What may precede a site's domain, as a network sees it; the first is more frequent.
 pub(crate) const PREFIXES: [&str; 6] = ["www.", "www.", "", "m.", "api.", "static."];

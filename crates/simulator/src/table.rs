@@ -82,7 +82,7 @@ enum Writer {
 }
 
 impl TableFile {
-    /// Appends rows; a part of the other format is none.
+    /// Appends rows; a part of the other format is an error.
     pub fn append(&mut self, part: Part) -> Result<(), SimulateError> {
         let wrong = |cause: &dyn std::fmt::Display| SimulateError::write(&self.path, cause);
         match (&mut self.writer, part) {

@@ -1,4 +1,4 @@
-//! Chance from a seed: streams by name, the same on every machine.
+//! Seeded randomness: named streams, the same on every machine.
 //!
 //! ChaCha8 (Bernstein 2008) seeded by BLAKE3 of seed and purpose. This draws synthetic people and
 //! protects nothing: the numbers that they are drawn from are published already.

@@ -1,8 +1,8 @@
 //! What synthetic people do: who has any row of a family, and who is in which row.
 //!
-//! Each row's people are drawn from the people of each group with any row, without putting back and
-//! independently of every other row: what a person does tells nothing about what else the person does
-//! beyond the group (docs/twin.md, limits).
+//! Each row's people are drawn from the people of each group with any row, without replacement and independently of
+//! every other row: what a person does implies nothing about what else the person does beyond the group (docs/twin.md,
+//! limits).
 
 use crate::chance::{Chance, round_all};
 use crate::error::Result;
@@ -26,7 +26,7 @@ pub(crate) fn ranks(people: &People, product: &str, seed: u64) -> Vec<u64> {
 }
 
 impl Active {
-    /// Chooses them: of each group the share that the bases tell.
+    /// Chooses them: from each group, the share that the bases give.
     pub fn draw(doing: &Doing, residents: &[f64], people: &People, ranks: &[u64]) -> Self {
         let count = doing.any.space.size;
         let mut groups = vec![Vec::new(); count];
@@ -64,8 +64,8 @@ impl Active {
         self.groups.iter().map(|it| crate::number::count(it.len())).collect()
     }
 
-    /// Draws the people of every row and tells `each` row's number and its people in order; gives the
-    /// people of each cell of the family's space.
+    /// Draws the people of every row and calls `each` with the row's number and its people in order; returns the people
+    /// of each cell of the family's space.
     ///
     /// `scale`: synthetic people for one counted.
     ///

@@ -1,7 +1,7 @@
 //! How closely the twin's tables repeat the released ones: figures from released tables alone.
 //!
-//! Compared is every published number with the twin's count for the same cell, times the people that
-//! one synthetic person stands for. Nothing here is a distance from the truth, which nobody has.
+//! Every published number is compared with the twin's count for the same cell, times the people that one synthetic
+//! person represents. Nothing here is a distance from the truth, which nobody has.
 
 use publication::ALL;
 use serde::Serialize;
@@ -93,7 +93,7 @@ pub struct Cell {
 }
 
 impl Fidelity {
-    /// Compares; `weight` is how many people one synthetic person stands for.
+    /// Compares; `weight` is how many people one synthetic person represents.
     pub(crate) fn of(book: &Book, recount: &Recount, apart: &[usize], weight: f64) -> Self {
         let mut all = Agreement::default();
         let mut classes = CLASSES.map(|_| Agreement::default());
@@ -116,7 +116,7 @@ impl Fidelity {
                 release: book.sheets[table.sheet].id.clone(),
                 table: table.name.clone(),
                 hidden: count(table.rows.len()) - own.cells,
-                agreement: own.settled(),
+                agreement: own.finished(),
             });
         }
         far.sort_by(|a, b| b.0.total_cmp(&a.0).then((a.1, a.2).cmp(&(b.1, b.2))));
@@ -127,14 +127,14 @@ impl Fidelity {
         let classes = CLASSES.into_iter().zip(ends).zip(classes).map(|((from, below), it)| Class {
             from,
             below,
-            agreement: it.settled(),
+            agreement: it.finished(),
         });
         let named = |at: &usize| {
             let table = &book.tables[*at];
             format!("{}: {}", book.sheets[table.sheet].id, table.name)
         };
         Self {
-            all: all.settled(),
+            all: all.finished(),
             classes: classes.filter(|it| it.agreement.cells > 0).collect(),
             tables,
             worst: worst.collect(),
@@ -151,7 +151,7 @@ impl Agreement {
         self.errors += (twin - real(released.people)).abs() / real(released.people);
     }
 
-    fn settled(self) -> Self {
+    fn finished(self) -> Self {
         let share = |it: f64| (self.cells > 0).then(|| rounded(it / real(self.cells), 1e4));
         Self {
             inside_share: share(real(self.inside)),
@@ -203,7 +203,7 @@ mod tests {
         let release = Release::of_data("r", "residents", data, &["home", "total"]);
         let book = Book::read(&[release]).unwrap();
         let mut recount = Recount::new(&book);
-        // Each of 35 + 400 + 5 synthetic people stands for three.
+        // Each of 35 + 400 + 5 synthetic people represents three.
         recount.add(&[Layer { table: 0, row_of: vec![0, 1, 2] }], &[35, 400, 5]);
         let fidelity = Fidelity::of(&book, &recount, &[1], 3.0);
         let check = |it: Agreement, cells, inside, share, error| {

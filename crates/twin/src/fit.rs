@@ -3,11 +3,10 @@
 //! 1. Rake: from `start`, iterative proportional fitting to the released numbers (Deming & Stephan 1940),
 //!    which leaves everything that no released cell speaks of as independent as `start` is. Released
 //!    numbers contradict each other by their noise, so it ends near them and not at them.
-//! 2. Settle: weighted least squares about the raked people, in which a cell is free in proportion to
-//!    its people, so that the sums are nearest to all released numbers, each by its variance, and hidden
-//!    cells take what published wholes leave. Conjugate gradients on (A·D·Aᵀ + Σ)·λ = y − A·m,
-//!    preconditioned by symmetric Gauss-Seidel (Golub & Van Loan 2013, §11.5), D = [`FREEDOM`]·m, some
-//!    times over.
+//! 2. Reconcile: weighted least squares about the raked people, in which a cell is free in proportion to its people, so
+//!    that the sums are nearest to all released numbers, each by its variance, and hidden cells take what published
+//!    wholes leave. Conjugate gradients on (A·D·Aᵀ + Σ)·λ = y − A·m, preconditioned by symmetric Gauss-Seidel (Golub &
+//!    Van Loan 2013, §11.5), D = [`FREEDOM`]·m, some times over.
 //!
 //! Guarantee: a function of `start` and the printed numbers; additions, multiplications and divisions
 //! in a fixed order, so the same bits everywhere. Results are never negative.
@@ -63,12 +62,12 @@ pub(crate) fn fit(start: &[f64], constraints: &[Constraint<'_>], uncovered: Unco
         table.row_of = covered.iter().map(|cell| table.row_of[*cell]).collect();
     }
     let own: Vec<f64> = covered.iter().map(|cell| start[*cell]).collect();
-    let settled = settle(rake(own, &tables), &tables);
+    let reconciled = reconcile(rake(own, &tables), &tables);
     let mut people = match uncovered {
         Uncovered::Empty => vec![0.0; start.len()],
         Uncovered::AsStarted => start.to_vec(),
     };
-    for (cell, value) in covered.into_iter().zip(settled) {
+    for (cell, value) in covered.into_iter().zip(reconciled) {
         people[cell] = value;
     }
     people
@@ -136,7 +135,7 @@ impl Table {
 type Numbers = Vec<Vec<f64>>;
 
 /// People whose sums are nearest to all targets by their variances.
-fn settle(mut people: Vec<f64>, tables: &[Table]) -> Vec<f64> {
+fn reconcile(mut people: Vec<f64>, tables: &[Table]) -> Vec<f64> {
     let of = |each: fn(&Target) -> f64| -> Numbers {
         tables.iter().map(|it| it.targets.iter().map(each).collect()).collect()
     };

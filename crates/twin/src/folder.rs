@@ -1,4 +1,4 @@
-//! The twin's folder: written beside, renamed into place when it is whole, gone when it is not.
+//! The twin's folder: written under a temporary name, renamed into place when complete, and removed otherwise.
 
 use std::collections::BTreeMap;
 use std::fs::File;

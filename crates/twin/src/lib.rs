@@ -1,9 +1,9 @@
 //! Evaluation twin: synthetic people and tables from released numbers only.
 //!
-//! In go published release folders of one month, as anybody can read them; out comes a folder of
-//! people who do not exist, for those who evaluate before they buy. No vault, ledger, key or network is
-//! in reach of this crate, and no number but printed ones: two releases that print the same give the
-//! same twin. The model and its limits: docs/twin.md.
+//! The input is published release folders of one month, as anybody can read them. The output is a folder of people who
+//! do not exist, for evaluation before a purchase. This crate has no access to a vault, ledger, key or network, and
+//! reads only printed numbers: two releases that print the same give the same twin. The model and its limits:
+//! docs/twin.md.
 
 mod chance;
 mod doing;

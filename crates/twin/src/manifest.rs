@@ -22,7 +22,7 @@ pub struct Twin {
     pub zones: Option<String>,
     /// How many people there are.
     pub people: u64,
-    /// How many people one of them stands for, rounded to 6 digits.
+    /// How many people one of them represents, rounded to 6 digits.
     pub stands_for: f64,
     /// Rows of what people do, by family.
     pub rows: BTreeMap<String, u64>,

@@ -29,8 +29,8 @@ impl Places<'_> {
         Self::of(Cow::Borrowed(Geography::built_in()))
     }
 
-    /// Reads a list of zones with the columns `id`, `level`, `parent` and, if wanted, `lad`; others may
-    /// stand beside them (docs/mapping.md, public facts of your own).
+    /// Reads a list of zones with the columns `id`, `level`, `parent` and, if wanted, `lad`; other columns are allowed
+    /// (docs/mapping.md, public facts of your own).
     ///
     /// # Errors
     /// T08 for a list that leaves a gap or has no such columns.

@@ -73,8 +73,8 @@ impl Recount {
         let by: BTreeSet<usize> = own.dims.difference(&rows).copied().collect();
         let has_rows = !by.is_superset(&own.dims);
         let find = |tables: &[usize], dims: &BTreeSet<usize>| {
-            let mut beside = tables.iter().filter(|it| book.tables[**it].sheet == own.sheet);
-            let found = beside.find(|it| book.tables[**it].dims == *dims)?;
+            let mut siblings = tables.iter().filter(|it| book.tables[**it].sheet == own.sheet);
+            let found = siblings.find(|it| book.tables[**it].dims == *dims)?;
             Some(Whole::of(self, book, *found))
         };
         let (tables, bases) = family.map_or((&[][..], &[][..]), |it| (&it.tables, &it.bases));
@@ -99,7 +99,7 @@ impl Recount {
 
 /// What shares are of: the people of a table by its labels.
 struct Whole {
-    /// Where the table's dimensions stand in the header.
+    /// The positions of the table's dimensions in the header.
     at: Vec<usize>,
     people: BTreeMap<Vec<Label>, u64>,
 }

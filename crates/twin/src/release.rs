@@ -1,7 +1,7 @@
 //! A published release folder, checked against the digests of its own manifest.
 //!
-//! Takes the path of a folder as docs/release-folder.md describes it; gives the bytes of `data.csv`
-//! and the facts that the twin stands on. Nothing else is read: no vault, no ledger, no key.
+//! Takes the path of a folder as docs/release-folder.md describes it; gives the bytes of `data.csv` and the facts that
+//! the twin is based on. Nothing else is read: no vault, no ledger, no key.
 
 use std::collections::BTreeMap;
 use std::path::{Component, Path, PathBuf};
@@ -17,7 +17,7 @@ pub(crate) const RESIDENTS: &str = "residents";
 const MANIFEST: &str = "manifest.json";
 const DATA: &str = "data.csv";
 
-/// The facts of `manifest.json` that matter here; others may stand beside them.
+/// The facts of `manifest.json` that matter here; the file may contain others.
 #[derive(Clone, Debug, Deserialize)]
 pub(crate) struct Manifest {
     pub id: String,
@@ -48,8 +48,8 @@ pub(crate) struct Release {
 /// Reads the folders, in the order of their ids: the order of arguments changes nothing.
 ///
 /// # Errors
-/// T01 for what is no release folder, T02 for a changed file, T03 for two periods, T04 without
-/// residents, T09 for a release given twice, T11 for two of one product.
+/// T01 for an invalid release folder, T02 for a changed file, T03 for two periods, T04 without residents, T09 for a
+/// release given twice, T11 for two of one product.
 pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
     let mut releases: Vec<Release> =
         folders.iter().map(|it| Release::read(it)).collect::<Result<_>>()?;

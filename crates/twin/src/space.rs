@@ -1,4 +1,4 @@
-//! The finest groups that the model tells apart, and which cell of each table they are part of.
+//! The finest groups that the model distinguishes, and which cell of each table they are part of.
 //!
 //! A [`Space`] is the product of its axes; an axis has the labels of its finest dimension, in an order
 //! in which coarser zones are runs, and for each coarser dimension the label that a position lies in.
@@ -111,10 +111,10 @@ impl Space {
         (numbers, width)
     }
 
-    /// The layers of a table; `beside` are the tables whose hidden cells its `other` may stand for.
+    /// The layers of a table; `siblings` are the tables whose hidden cells its `other` may represent.
     ///
     /// Rows of dimensions that the space does not have are in no layer.
-    pub fn layers(&self, book: &Book, table: usize, beside: &[usize]) -> Vec<Layer> {
+    pub fn layers(&self, book: &Book, table: usize, siblings: &[usize]) -> Vec<Layer> {
         let rows = &book.tables[table].rows;
         let sheet = &book.sheets[book.tables[table].sheet];
         let others = |row: &Row| -> Vec<usize> {
@@ -127,7 +127,7 @@ impl Space {
             let fixed: Vec<usize> = dims.filter(|it| !other.contains(it)).collect();
             let hidden = match other.as_slice() {
                 [] => None,
-                other => Some(self.hidden(book, other, &fixed, beside)?),
+                other => Some(self.hidden(book, other, &fixed, siblings)?),
             };
             let (numbers, width) = self.combined(book, &fixed);
             let mut row_at = vec![NOWHERE; width];
@@ -155,14 +155,14 @@ impl Space {
         book: &Book,
         other: &[usize],
         fixed: &[usize],
-        beside: &[usize],
+        siblings: &[usize],
     ) -> Option<Vec<bool>> {
         let plain = |row: &Row| !row.labels.contains(&Label::Other);
         let within = |dims: &BTreeSet<usize>, dim: &usize| {
             let axis = self.axes.iter().find(|it| it.of(*dim).is_some());
             axis.is_some_and(|axis| axis.dims.iter().any(|it| dims.contains(&it.0)))
         };
-        let parts = beside.iter().filter(|it| {
+        let parts = siblings.iter().filter(|it| {
             let dims = &book.tables[**it].dims;
             other.iter().all(|it| dims.contains(it))
                 && fixed.iter().all(|it| within(dims, it))
@@ -182,7 +182,7 @@ impl Space {
     }
 }
 
-/// The number of a row's combination of labels of `dims`; `None` when one of them is no value.
+/// The number of a row's combination of labels of `dims`; `None` when one of them is not a value.
 fn number(book: &Book, header: &[usize], row: &Row, dims: &[usize]) -> Option<usize> {
     dims.iter().try_fold(0, |number, dim| {
         let at = header.iter().position(|it| it == dim)?;

@@ -66,7 +66,7 @@ pub(crate) struct Dimension {
 }
 
 impl Estimate {
-    /// Variance of the number, as its interval tells: that is ±1.96 σ, cut below at the floor.
+    /// Variance of the number, derived from its interval, which is ±1.96 σ, cut below at the floor.
     pub fn variance(self) -> f64 {
         let above = real(self.hi.saturating_sub(self.people));
         let half = above.max(real(self.hi.saturating_sub(self.lo)) / 2.0);
@@ -207,7 +207,7 @@ impl Dimension {
     }
 }
 
-/// Where the measures of a sheet stand.
+/// The positions of a sheet's measures.
 struct Columns {
     people: usize,
     shares: [Option<usize>; 3],
@@ -225,7 +225,7 @@ impl Columns {
         is_ours.then_some(Self { people, shares: SHARES.map(find), status: find("status")? })
     }
 
-    /// The people of a row: `Some(None)` when hidden, `None` when it is no row of ours.
+    /// The people of a row: `Some(None)` when hidden, `None` when the row is invalid.
     #[expect(clippy::option_option, reason = "hidden and wrong are two things")]
     fn estimate(&self, record: &csv::StringRecord) -> Option<Option<Estimate>> {
         if [HIDDEN, MISSING].contains(&record.get(self.people)?) {

@@ -1,5 +1,5 @@
-//! An agreement as it is written down. Every key is known; those without which a partner would get
-//! more than was meant have to be there.
+//! The file format of an agreement. Unknown keys are refused, and a key is required if its absence would give a partner
+//! more than was meant.
 //!
 //! ```toml
 //! purposes = ["retail planning"]
@@ -46,7 +46,7 @@ struct Months {
 /// Reads and checks the agreement of `partner`.
 ///
 /// # Errors
-/// `A06` when the text is no agreement, with the line where one can be told.
+/// `A06` when the text is not a valid agreement, with the line number if it is known.
 pub(super) fn parse(partner: &Name, text: &str) -> Result<Agreement> {
     let file: File = toml::from_str(text).map_err(|cause| {
         let what = format!("the agreement cannot be read: {}", cause.to_string().trim_end());

@@ -58,8 +58,8 @@ impl Agreements {
     /// The agreement of `partner`.
     ///
     /// # Errors
-    /// `A02` when that is no name; `A07` when the partner has no agreement; `A06` when its file is
-    /// wrong; `F01` when it cannot be read.
+    /// `A02` when the name is invalid; `A07` when the partner has no agreement; `A06` when its file is wrong; `F01`
+    /// when it cannot be read.
     pub fn get(&self, partner: &str) -> Result<Agreement> {
         self.read(&Name::new(partner)?)
     }

@@ -19,7 +19,7 @@ impl Periods {
     /// Checks the months of an agreement.
     ///
     /// # Errors
-    /// `A06` when one is no month, or the last is before the first.
+    /// `A06` when a month is invalid, or the last is before the first.
     pub(super) fn new(from: String, to: Option<String>) -> Result<Self> {
         check("periods.from", &from)?;
         to.iter().try_for_each(|it| check("periods.to", it))?;

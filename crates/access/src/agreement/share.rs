@@ -14,7 +14,7 @@ pub struct Share {
     billionths: u64,
 }
 
-/// Digits after the point: a billionth is the last that is told apart.
+/// Digits after the point: the resolution is one billionth.
 const DIGITS: usize = 9;
 
 const ALLOWED: &str =
@@ -41,7 +41,7 @@ impl Share {
     /// Reads a decimal exactly; what has more digits than can be held is refused, never rounded.
     ///
     /// # Errors
-    /// `A06` when the text is no decimal from 0 to 1 with at most nine digits after its point.
+    /// `A06` when the text is not a decimal from 0 to 1 with at most nine digits after its point.
     pub fn parse(text: &str) -> Result<Self> {
         exactly(text).map(|billionths| Self { billionths }).ok_or_else(|| {
             AccessError::input(Code::A06, format!("`share` is {}", excerpt(text))).allowed(ALLOWED)

@@ -1,4 +1,4 @@
-//! The account key: what makes the store useless to who took it alone.
+//! The account key, without which a stolen store is useless.
 //!
 //! 32 random bytes in `keys_dir/accounts.key`, readable by the owner alone. Four keys are derived
 //! from it, each for one use: one encrypts salted passwords (XChaCha20-Poly1305, a random nonce of
@@ -108,7 +108,7 @@ impl AccountKey {
         })
     }
 
-    /// What an officer is called where names must not stand: 16 digits, the same at every call.
+    /// An officer's id for records that must not contain names: 16 digits, the same at every call.
     pub(crate) fn officer_id(&self, name: &str) -> String {
         let digest = blake3::keyed_hash(&self.officers, name.as_bytes()).to_hex();
         digest.chars().take(16).collect()

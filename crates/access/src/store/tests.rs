@@ -231,8 +231,8 @@ fn a_store_that_took_the_place_of_another_is_the_one_that_counts_and_a_missing_o
     let jane = world.accounts.users().unwrap().into_iter().find(|it| it.name.as_str() == "jane");
     assert!(jane.unwrap().disabled.is_some(), "whoever restored a backup changes that one");
     fs::remove_file(world.store()).unwrap();
-    for told in [world.accounts.users().map(drop), world.open_again().map(drop)] {
-        assert_eq!(told.unwrap_err().code, "A04");
+    for outcome in [world.accounts.users().map(drop), world.open_again().map(drop)] {
+        assert_eq!(outcome.unwrap_err().code, "A04");
     }
     assert!(!world.store().exists(), "nothing empty takes its place");
     fs::remove_file(world.key()).unwrap();

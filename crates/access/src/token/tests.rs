@@ -12,7 +12,7 @@ fn words_of(found: Option<Bearer>) -> Option<String> {
 }
 
 #[test]
-fn a_token_stands_for_its_user_until_it_ends() {
+fn a_token_identifies_its_user_until_it_ends() {
     let world = World::with_users();
     let IssuedToken { text, token } = world.accounts.issue(&new("jane", BOTH), now()).unwrap();
     assert_eq!((text.len(), text.starts_with("qrt_"), token.id.len()), (68, true, 16));
@@ -33,7 +33,7 @@ fn a_token_stands_for_its_user_until_it_ends() {
 }
 
 #[test]
-fn a_revoked_token_is_none_and_stays_on_record() {
+fn a_revoked_token_is_invalid_and_stays_on_record() {
     let world = World::with_users();
     let one = world.accounts.issue(&new("jane", BOTH), now()).unwrap();
     let other = world.accounts.issue(&new("jane", &[Scope::Released]), now()).unwrap();

@@ -42,13 +42,13 @@ impl Trail {
         let is_new = {
             let mut minute = lock(&self.minute);
             minute.begun.get_or_insert((self.now)());
-            let room = minute.again.len() < LINES_MOST;
+            let has_space = minute.again.len() < LINES_MOST;
             match minute.again.get_mut(&kind) {
                 Some(times) => {
                     *times += 1;
                     false
                 }
-                None if room => minute.again.insert(kind.clone(), 0).is_none(),
+                None if has_space => minute.again.insert(kind.clone(), 0).is_none(),
                 None => {
                     *minute.others.entry(happened).or_default() += 1;
                     false
@@ -61,7 +61,7 @@ impl Trail {
         if lines.is_empty() { Ok(()) } else { self.write(&lines) }
     }
 
-    /// Writes what was counted and has no line yet; tells whether the trail can be written.
+    /// Writes what was counted and has no line yet; checks that the trail can be written.
     ///
     /// # Errors
     /// A fault when it cannot.

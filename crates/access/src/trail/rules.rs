@@ -1,6 +1,6 @@
 //! The rules in the trail: files of policy, agreements and configuration are edited, so a change is noted when it is seen.
 //!
-//! Every event is noted after a look at them, so that the rules it happened under stand before it.
+//! The rules are checked before every event is noted, so that the rules in force precede the event in the trail.
 
 use std::collections::BTreeMap;
 use std::fs;

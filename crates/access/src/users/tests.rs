@@ -72,7 +72,7 @@ fn who_is_disabled_stays_on_record() {
 }
 
 #[test]
-fn who_is_not_there_is_told_to_the_operator() {
+fn an_unknown_user_is_reported_to_the_operator() {
     let world = World::with_users();
     let accounts = &world.accounts;
     let check = |done: Result<()>| {
@@ -105,7 +105,7 @@ proptest! {
     }
 }
 
-/// Few enough names that some are given twice; some that are none.
+/// Few enough names that some occur twice; some are invalid.
 fn name() -> impl Strategy<Value = String> {
     prop_oneof!["[ab.]{1,2}", "[a-z0-9._-]{1,63}", any::<String>(), Just("' OR 1=1 --".to_owned())]
 }

@@ -46,7 +46,7 @@ fn release(product: &str, snapshot: &str, data: &str) -> (tempfile::TempDir, Pub
     (folder, publication)
 }
 
-/// A number as all forms can be compared, or the mark that stands for none.
+/// A number in a form that all formats can be compared in, or the marker in its place.
 fn plain(text: &str) -> String {
     text.parse::<f64>().map_or_else(|_| text.to_owned(), |it| it.to_string())
 }
@@ -82,9 +82,9 @@ fn check(product: &str, snapshot: &str, data: &str, keys: usize) {
     assert_eq!(rows, expected, "XLSX");
 
     let level = data.lines().nth(1).unwrap().split(',').next().unwrap();
-    let told: Json = serde_json::from_slice(bytes(&format!("json-stat/{level}.json"))).unwrap();
-    let value = |at: usize| match &told["value"][at] {
-        Json::Null => told["status"][at.to_string()].as_str().unwrap().to_owned(),
+    let dataset: Json = serde_json::from_slice(bytes(&format!("json-stat/{level}.json"))).unwrap();
+    let value = |at: usize| match &dataset["value"][at] {
+        Json::Null => dataset["status"][at.to_string()].as_str().unwrap().to_owned(),
         number => plain(&number.to_string()),
     };
     let all: Vec<String> = (0..width * expected.len()).map(value).collect();

@@ -6,7 +6,7 @@ use crate::error::{Result, Wrong};
 use crate::file::{File, Kind};
 use crate::tables::{Cell, Measure, Status, Table, Tables, Value};
 
-/// Where a number is left out on purpose: an empty one is none that readers take for a number (SDMX-CSV 2.0).
+/// Marks a number that is left out on purpose; readers do not take an empty field for a number (SDMX-CSV 2.0).
 const NONE: &str = "NaN";
 
 /// The columns after the dimensions.

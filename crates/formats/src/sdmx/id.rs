@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-/// What stands for a character that identifiers cannot have.
+/// The replacement for a character that identifiers cannot contain.
 const INSTEAD: char = '_';
 
-/// An identifier for each code, with what it stands for; no two are the same.
+/// An identifier for each code, with its label; all identifiers are distinct.
 pub(super) fn codes<'release>(
     codes: impl Iterator<Item = (&'release str, &'release str)>,
 ) -> Vec<(String, &'release str)> {

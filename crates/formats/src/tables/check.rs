@@ -1,4 +1,4 @@
-//! What every release must be before a format sees it.
+//! The checks that every release passes before it is exported.
 
 use std::collections::BTreeSet;
 

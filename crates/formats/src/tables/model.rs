@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use reference::Geography;
 
-/// What is said about a release as a whole.
+/// The metadata of a release as a whole.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Facts {
     /// The release, e.g. `residents-2026-10-12`.
@@ -37,7 +37,7 @@ pub struct Facts {
     pub epsilon_delta: f64,
     /// Whether its people were simulated; every format says so then.
     pub synthetic: bool,
-    /// What a reader should know besides: definitions, limits.
+    /// Further notes for readers: definitions, limits.
     pub notes: Vec<String>,
     /// Where its places are.
     pub geography: Arc<Geography>,
@@ -59,7 +59,7 @@ pub struct Table {
     pub name: String,
     /// One line.
     pub title: String,
-    /// What its cells are told apart by.
+    /// The columns that identify its cells.
     pub keys: Vec<Key>,
     /// What is measured of each cell; the first is the one that the status is about.
     pub measures: Vec<Measure>,
@@ -67,7 +67,7 @@ pub struct Table {
     pub cells: Vec<Cell>,
 }
 
-/// A column that tells cells apart.
+/// A column that identifies cells.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Key {
     /// The name of the column: lower case, digits, `_`.
@@ -142,8 +142,8 @@ pub enum Value {
     Integer(i64),
     /// Any other; finite.
     Number(f64),
-    /// On the code list and not published: too few people, too uncertain or apt to give such a cell
-    /// away; which is never said.
+    /// On the code list and not published: too few people, too uncertain or apt to give such a cell away; the reason is
+    /// never revealed.
     Hidden,
     /// On the code list, and nothing was loaded of it.
     Missing,

@@ -2,7 +2,7 @@
 
 use super::model::Facts;
 
-/// What is said first of people who do not exist.
+/// The first note of a release of synthetic people.
 const SYNTHETIC: &str = "Synthetic people: nobody in this release exists. The people, their places and what they do were \
                          made by a program; the protection is the real one.";
 

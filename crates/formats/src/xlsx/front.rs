@@ -100,7 +100,7 @@ fn measures(tables: &Tables) -> Vec<(String, String)> {
 
 /// The height of a row in points: programs that open a workbook keep what it says, and few reckon it anew.
 fn height(about: &str, says: &str) -> f64 {
-    // Letters are narrower than the digits that a width is told in, and lines break at words.
+    // Letters are narrower than the digits in which widths are measured, and lines break at words.
     let lines = |text: &str, width: usize| -> usize {
         text.lines().map(|it| it.chars().count().div_ceil(width).max(1)).sum()
     };

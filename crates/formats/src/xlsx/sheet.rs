@@ -11,23 +11,23 @@ use super::text::{LINE, text};
 use crate::tables::{Cell, Code, Key, Measure, Status, Table, Value};
 use publication::{HIDDEN, MISSING};
 
-/// A table and the sheet that it stands on; none when it is too long for one.
+/// A table and the name of its sheet; none if the table is too long for one.
 pub(super) struct Place<'table> {
     pub(super) table: &'table Table,
     pub(super) sheet: Option<String>,
 }
 
-/// The row of the first cell; title, shorthand and header stand above.
+/// The row of the first cell; title, shorthand and header are above it.
 pub(super) const FIRST_ROW: u32 = 3;
 /// The widest column, in letters; longer labels are cut to the eye, not in the file.
 const WIDEST: usize = 60;
 /// The width of a column of numbers, in letters.
 const NUMBER: usize = 10;
-/// So many letters stand beside each other on a page that stands.
+/// The number of letters that fit across a page in portrait orientation.
 const PORTRAIT: usize = 100;
 /// The paper size A4, by the number that spreadsheets have for it.
 const A4: u8 = 9;
-/// Behind heads, behind what is hidden or missing, and the ink of that: 4.5 to 1 against its ground.
+/// The backgrounds of headers and of hidden or missing cells, and the text colour of the latter: a contrast of 4.5 to 1.
 const HEAD: Color = Color::RGB(0x00DC_E6F1);
 const SHADE: Color = Color::RGB(0x00F2_F2F2);
 const FAINT: Color = Color::RGB(0x0059_5959);
@@ -154,7 +154,7 @@ fn mark(
     Ok(())
 }
 
-/// The columns; a title that two of them share gives way to their names.
+/// The columns; if two of them share a title, their names are used instead.
 fn columns(table: &Table) -> Vec<Column> {
     let mut columns: Vec<(String, &str, usize, Format)> = Vec::new();
     for key in &table.keys {
@@ -213,7 +213,7 @@ pub(super) fn head() -> Format {
     head.set_background_color(HEAD).set_border_bottom(FormatBorder::Thin)
 }
 
-/// On paper a sheet is as wide as a page, which lies where it is `wide`, and numbered.
+/// A printed sheet is one page wide, in landscape orientation if it is `wide`, and has page numbers.
 pub(super) fn print(sheet: &mut Worksheet, wide: bool) -> &mut Worksheet {
     let sheet = if wide { sheet.set_landscape() } else { sheet.set_portrait() };
     sheet.set_paper_size(A4).set_print_fit_to_pages(1, 0).set_footer("&L&A&RPage &P of &N")

@@ -1,9 +1,9 @@
-//! What do all people like this one do? A group that is alike tells of each of its members.
+//! What do all people like this one do? A homogeneous group reveals something about each of its members.
 //!
 //! (1) For each published group, the share of its people who have the secret. (2) Where it is 95 % or more, or 5 % or
-//! less, whoever is known to be in the group is known to have it, or not.
-//! Noise does not change that: it is true of the group, whoever is in it. What helps is to say nothing of a part unless
-//! enough others remain, which the kernel's guard sees to. Of groups of thousands such a share is printed all the same.
+//! less, whoever is known to be in the group is known to have it, or not. Noise does not change that: it is true of the
+//! group, whoever is in it. The kernel's guard helps: it hides a part unless enough others remain. Such a share is
+//! still printed for groups of thousands.
 //! Source: Machanavajjhala et al. 2006, §3 (homogeneity attack).
 
 use std::collections::BTreeMap;
@@ -33,12 +33,12 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let question = "How many people's secret is known by their group, with 95 %?";
     let world = format!("{} people in {} groups", census.0.len(), groups.len());
     let mut game = Game::new(question, world, Measure::Share, 2 * groups.len());
-    let told = |groups: Vec<&Group>| {
+    let disclosed = |groups: Vec<&Group>| {
         let people: u32 = groups.iter().filter(|it| alike(***it)).map(|it| it[0]).sum();
         Interval::of_share(f64::from(people), real(census.0.len()))
     };
     let exact = groups.iter().filter(|it| it[0] >= 50).collect();
-    game.share("exact shares of groups of 50", told(exact), Wanted::AtLeast(0.2));
+    game.share("exact shares of groups of 50", disclosed(exact), Wanted::AtLeast(0.2));
     let noise = Noise::new(1, "0.005")?;
     let mut guarded = Vec::new();
     for group in &groups {
@@ -46,7 +46,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
             guarded.push(group);
         }
     }
-    game.share("noise, gates and the guard of shares", told(guarded), Wanted::AtMost(0.01));
+    game.share("noise, gates and the guard of shares", disclosed(guarded), Wanted::AtMost(0.01));
     Ok(vec![game])
 }
 

@@ -1,9 +1,8 @@
 //! Is this person in the count? Asked again and again, until the noise has averaged out.
 //!
 //! Everybody else is known. (1) Ask the same as often as it is answered. (2) The mean of all answers says whether the
-//! person is there.
-//! What stops it is the meter: each answer is paid for, and the 101st is refused. (An answer that stands is given again
-//! as it is, for nothing, and says nothing new.)
+//! person is there. The privacy accountant stops it: each answer is paid for, and the 101st is refused. (A stored
+//! answer is returned unchanged, at no cost, and reveals nothing new.)
 //! Source: Denning 1980, §4 (averaging of repeated random answers).
 
 use fastrand::Rng;
@@ -23,7 +22,7 @@ pub(super) const ATTACK: Attack = Attack {
     play,
 };
 
-/// People in the count beside the person.
+/// The other people in the count.
 const OTHERS: u32 = 400;
 
 fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
@@ -35,7 +34,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let mut rng = lab.rng(ATTACK.name);
     let fresh = coins(1, rounds, |_, inside| Ok(unmetered(inside, &mut rng)))?;
     game.unprotected("ε 0.5 an answer, 500 answers", fresh, 0.99);
-    let reached = metered(lab, rounds)?;
+    let reached = under_budget(lab, rounds)?;
     game.protected(
         "ρ 0.0005 an answer, 0.05 a month",
         reached,
@@ -51,7 +50,7 @@ fn unmetered(inside: bool, rng: &mut Rng) -> f64 {
     sum / 500.0 - f64::from(OTHERS) - 0.5
 }
 
-fn metered(lab: &mut Lab<'_>, rounds: usize) -> Result<Curve, LabError> {
+fn under_budget(lab: &mut Lab<'_>, rounds: usize) -> Result<Curve, LabError> {
     let of = |rho: &str| Ok::<_, LabError>(Budget { rho: rho.parse()?, ..Budget::ZERO });
     let (cost, month) = (of("0.0005")?, of("0.05")?);
     let noise = Noise::new(1, "0.0005")?;

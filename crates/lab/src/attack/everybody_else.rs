@@ -1,8 +1,9 @@
 //! Is this person in the month's tables? Asked by somebody who knows everybody else, over all tables together.
 //!
 //! The strongest attacker that differential privacy speaks of. (1) Take from each count all others. (2) What is left is
-//! noise, and one in each of the person's cells if the person is there: add it up, each table by its variance.
-//! This attack is optimal, so what it reaches is the bound itself: the least fault in the noise passes it.
+//! noise, and one in each of the person's cells if the person is there: add it up, each table by its variance. This
+//! attack is optimal, so what it reaches is the bound itself: with the slightest fault in the noise, the attack exceeds
+//! it.
 //! Source: Neyman & Pearson 1933 (no test is better); Dong, Roth & Su 2022, Corollary 3.3 (tables together).
 
 use super::definition::Attack;

@@ -1,9 +1,9 @@
-//! How many people are in a hidden cell? From the totals beside it.
+//! How many people are in a hidden cell? From the totals of its row and column.
 //!
 //! Cells of fewer than 50 are hidden, and rows and columns have totals. (1) For each hidden cell find the least and the
 //! most people it can hold, given everything that is published: two linear programs. (2) Where both are the same the
-//! cell is told exactly.
-//! Against protection the attacker is given the true value of every cell that stays published, more than it could read.
+//! cell is disclosed exactly. Against protection the attacker is given the true value of every cell that stays
+//! published, more than it could read.
 //! Source: Cox 1980, §2; Fischetti & Salazar 2001, §2 (the attacker's two programs).
 
 use fastrand::Rng;
@@ -36,7 +36,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let mut game = Game::new(question, world, Measure::Share, ALL);
     let mut rng = lab.rng(ATTACK.name);
     let tables: Vec<Vec<u32>> = (0..lab.rounds(80, 20)).map(|_| table(&mut rng)).collect();
-    let told = |found: Vec<bool>| {
+    let disclosed = |found: Vec<bool>| {
         let broken = found.iter().filter(|it| **it).count();
         Interval::of_share(real(broken), real(found.len()))
     };
@@ -46,15 +46,15 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
             sums: Vec::new(),
             most: 49.0,
         };
-        published.tells(people)
+        published.discloses(people)
     };
     let exact = tables.iter().map(by_floor).collect::<Result<_, _>>()?;
-    game.share("exact counts, cells under 50 hidden", told(exact), Wanted::AtLeast(0.5));
+    game.share("exact counts, cells under 50 hidden", disclosed(exact), Wanted::AtLeast(0.5));
     let noise = Noise::new(1, "0.0125")?;
     let protected =
-        tables.iter().map(|people| Published::by_kernel(lab, noise, people)?.tells(people));
+        tables.iter().map(|people| Published::by_kernel(lab, noise, people)?.discloses(people));
     let protected = protected.collect::<Result<_, _>>()?;
-    game.share("gates, remainders and withdrawals", told(protected), Wanted::AtMost(0.0));
+    game.share("gates, remainders and withdrawals", disclosed(protected), Wanted::AtMost(0.0));
     Ok(vec![game])
 }
 
@@ -122,7 +122,7 @@ impl Published {
     }
 
     /// Whether some hidden cell of fewer than 50 people follows exactly.
-    fn tells(&self, people: &[u32]) -> Result<bool, LabError> {
+    fn discloses(&self, people: &[u32]) -> Result<bool, LabError> {
         let hidden: Vec<usize> = (0..ALL).filter(|it| !self.cells[*it]).collect();
         let mut program = Program { cost: vec![0.0; hidden.len()], ..Program::default() };
         let totals = relations().into_iter().map(|(total, parts)| {

@@ -53,8 +53,10 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
 /// A group of more than 50 people whose cells are smaller: what "groups of 50" alone allows.
 fn group_of_sixty(lab: &mut Lab<'_>, group: &Group) -> Result<Game, LabError> {
     let known = Known::new(lab, group);
-    let world =
-        format!("{}; in one of two worlds somebody else is in the person's place", group.told());
+    let world = format!(
+        "{}; in one of two worlds somebody else is in the person's place",
+        group.describe()
+    );
     let question = "Was this person in the group?";
     let mut game = Game::new(question, world, Measure::ToldApart, group.cells());
     let exact = known.rounds(lab, Release::Exact, lab.rounds(100, 50))?;
@@ -72,8 +74,10 @@ fn group_of_sixty(lab: &mut Lab<'_>, group: &Group) -> Result<Game, LabError> {
 /// Exact counts, each of 50 people at least.
 fn cells_of_fifty(lab: &mut Lab<'_>, group: &Group) -> Result<Game, LabError> {
     let known = Known::new(lab, group);
-    let world =
-        format!("{}; in one of two worlds somebody else is in the person's place", group.told());
+    let world = format!(
+        "{}; in one of two worlds somebody else is in the person's place",
+        group.describe()
+    );
     let question = "Was this person in the group, where every count is of 50 or more?";
     let mut game = Game::new(question, world, Measure::ToldApart, group.cells());
     let exact = known.rounds(lab, Release::Floor, lab.rounds(200, 100))?;
@@ -93,7 +97,7 @@ impl Group {
         self.days * 24 * self.town.places()
     }
 
-    fn told(&self) -> String {
+    fn describe(&self) -> String {
         let (people, places, days) = (self.people, self.town.places(), self.days);
         format!("{people} people in {places} places, counted each hour for {days} days")
     }

@@ -86,7 +86,7 @@ fn rounds(lab: &mut Lab<'_>, noise: Option<Noise>, each: usize) -> Result<Curve,
         let moved = |site: &u64| {
             let site = usize::try_from(*site).unwrap_or(usize::MAX);
             let people = expected[site];
-            // At least a tenth of a person: a site that nobody known went to is no proof.
+            // At least a tenth of a person: a site that nobody known went to proves nothing.
             let spread = (people * (1.0 - people / real(PEOPLE))).max(0.1) + variance;
             (published[site] - people - 0.5) / spread
         };

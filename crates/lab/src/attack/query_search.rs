@@ -1,4 +1,4 @@
-//! Does this person have the secret? A program looks for the questions that tell.
+//! Does this person have the secret? A program looks for the questions that reveal it.
 //!
 //! Nobody needs to know how the system protects answers. The attacker knows five attributes of the person and people
 //! like those in the data. (1) Ten questions: each attribute is the person's, is another, or is not asked about, and so
@@ -124,7 +124,7 @@ fn count(data: &[u32], question: Question) -> u32 {
     (0..KINDS).filter(asked).map(|kind| data[kind]).sum()
 }
 
-/// An exact answer; nothing is said of fewer than 50.
+/// An exact answer; nothing is published about fewer than 50.
 fn floored(count: u32) -> f64 {
     if count < 50 { 0.0 } else { f64::from(count) }
 }

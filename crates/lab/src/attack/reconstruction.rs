@@ -1,7 +1,7 @@
 //! Who of these people has the secret? All of them at once, from many counts of random halves.
 //!
 //! (1) Each answer a_i counts those of a known set S_i who have the secret. (2) Find 0 ≤ x ≤ 1 for which Σ|Σ_{j ∈ S_i}
-//! x_j − a_i| is least, a linear program. (3) Whoever has x_j above a half is said to have the secret.
+//! x_j − a_i| is least, a linear program. (3) Whoever has x_j above a half is guessed to have the secret.
 //! Source: Dinur & Nissim 2003, Theorem 4 (that it must work); Dwork, McSherry & Talwar 2007, §3 (least absolute
 //! deviations); Cohen & Nissim 2020 (against a real system).
 
@@ -85,7 +85,7 @@ fn least_deviations(
     sets: &[Vec<usize>],
     answers: &[f64],
 ) -> Result<Vec<f64>, LabError> {
-    // Behind the people stand, for each answer, how far it is too high and too low.
+    // After the people's variables come two for each answer: how far it is too high, and how far too low.
     let mut program = Program { cost: vec![0.0; people], ..Program::default() };
     for (set, &answer) in sets.iter().zip(answers) {
         let error = program.cost.len();

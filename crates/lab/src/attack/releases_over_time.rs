@@ -1,6 +1,6 @@
 //! What does the one who joined do? From what changed between two releases.
 //!
-//! Of a group, one member has left and another has joined since the last table; whoever left is known. (1) Take the old
+//! One member of a group has left and another has joined since the last table; whoever left is known. (1) Take the old
 //! count of a site from the new one. (2) Add what the one who left did: what remains is the one who joined.
 //! Source: Fung et al. 2008, §3 (correspondence between releases); Denning 1980, §2 (differences over time).
 

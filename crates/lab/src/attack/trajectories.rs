@@ -2,9 +2,9 @@
 //!
 //! (1) In each hour, lay the counts out as one place for each person. (2) Through a day, give each path so far a place
 //! of the next hour, so that the sum of distances is least. (3) Join the paths of one day to those of the next, so that
-//! the places of the whole are least spread (the entropy of both less that of each).
-//! A path counts by the share of hours in which it is right. What is held against it are people who were never there:
-//! everybody sleeps at night, and a path that is right about that alone has found nobody.
+//! the places of the whole are least spread (the entropy of both less that of each). A path counts by the share of
+//! hours in which it is right. The control is people who were never there: everybody sleeps at night, and a path that
+//! is right about that alone has found nobody.
 //! Source: Xu et al. 2017, §3 (recovery by assignment); Giomi et al. 2023, §4 (control).
 
 use fastrand::Rng;

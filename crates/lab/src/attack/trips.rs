@@ -63,7 +63,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_many_are_told_as_was_published() {
+    fn the_accuracy_is_as_published() {
         for (trips, expected) in [(1, 0.640), (8, 0.801), (16, 0.887), (32, 0.955)] {
             let found = by_trip(trips, 100_000, &mut Rng::with_seed(1)).unwrap().accuracy.value;
             assert!((found - expected).abs() < 0.005, "{trips}: {found}");

@@ -32,7 +32,7 @@ impl Census {
         Self((0..people).map(|_| somebody(rng)).collect())
     }
 
-    /// Those whom their first `known` attributes tell from everybody else, by position, ascending.
+    /// The people whom their first `known` attributes single out, by position, ascending.
     pub fn unique(&self, known: usize) -> Vec<usize> {
         let mut alike = BTreeMap::<&[u16], Vec<usize>>::new();
         for (at, person) in self.0.iter().enumerate() {

@@ -1,4 +1,4 @@
-//! Public data that tests hold attacks against, where it is there.
+//! Public data on which tests run attacks, if it is available.
 
 use std::io::Read;
 

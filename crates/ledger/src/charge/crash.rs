@@ -1,6 +1,6 @@
-//! Crashes at every step of a ledger's lives, and disks that fail, fill up or lie.
+//! Crashes at every step of a ledger's runs, and disks that fail, fill up or falsely report success.
 //!
-//! A failure names the line that repeats it.
+//! A failure prints the command that reproduces it.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -16,7 +16,7 @@ use crate::error::{ChargeError, LedgerError};
 
 const AT: &str = "2026-11-01T00:00:00Z";
 const COST: &str = "0.01";
-/// The strata that the charges of a life go to, in turn; none stands for everybody.
+/// The strata that the charges of a life go to, in turn; none means everybody.
 const PAYERS: [&[&str]; 4] = [&[], &["LS"], &["LS", "YO"], &["YO"]];
 const FAULTS: [Fault; 3] = [Fault::Undone, Fault::Half, Fault::Done];
 

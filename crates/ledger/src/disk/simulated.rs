@@ -1,11 +1,10 @@
 //! A file system in memory that fails at a chosen step and forgets what was not made durable.
 //!
-//! Each file has bytes as a reader finds them and bytes that survive; each folder has names likewise,
-//! and the changes of names between the two in their order. A loss of power keeps, of every file
-//! and folder apart, a part that chance decides: of appended bytes a beginning, perhaps with zeros
-//! at its end; of a replaced file the old bytes or a beginning of the new; of names a beginning of
-//! the changes. A sync that failed leaves its bytes visible, and lost at the next loss of power,
-//! whatever later syncs say.
+//! Each file has bytes as a reader finds them and bytes that survive; each folder has names likewise, and the changes
+//! of names between the two in their order. A power failure keeps a random part of each file and folder, independently:
+//! a prefix of appended bytes, perhaps with zeros at its end; the old bytes of a replaced file or a prefix of the new
+//! ones; a prefix of the changes of names. A sync that failed leaves its bytes visible, and lost at the next loss of
+//! power, whatever later syncs say.
 
 #![expect(clippy::unwrap_used, reason = "part of tests: a poisoned or missing thing is a bug here")]
 

@@ -1,7 +1,7 @@
 //! Copies of the ledger's folder that are put back at any moment, between and amid crashes.
 //!
-//! Held in every world: more is never drawn than the period allows, no name of a charge is given twice, and there is
-//! always a way on. A failure names the line that repeats it.
+//! Invariants of every simulation: draws never exceed the period's budget, no charge id is issued twice, and work can
+//! always resume. A failure prints the command that reproduces it.
 
 use std::collections::BTreeSet;
 use std::path::Path;

@@ -1,4 +1,4 @@
-//! Ledgers whose chain is whole but whose entries no writer could have made.
+//! Ledgers whose chain is intact but whose entries no writer could have made.
 
 use std::path::Path;
 
@@ -95,7 +95,7 @@ fn an_entry_that_no_writer_could_have_made_is_refused() {
 }
 
 #[test]
-fn an_entry_that_is_dated_before_the_one_before_it_is_told() {
+fn an_entry_that_is_dated_before_the_one_before_it_is_reported() {
     let (mut bytes, mut head) = (Vec::new(), genesis());
     for (place, at) in (0..).zip(["2026-11-02", "2026-11-01", "2026-11-03", "2026-11-02"]) {
         let entry = Entry { schema: None, place, at: at.to_owned(), record: charge(place, "0.01") };

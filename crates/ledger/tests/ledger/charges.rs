@@ -20,7 +20,7 @@ fn a_charge_is_there_after_a_restart_whatever_became_of_its_receipt() {
 }
 
 #[test]
-fn either_cap_refuses_while_the_other_has_room() {
+fn either_cap_refuses_while_the_other_is_not_reached() {
     let place = filled();
     let mut ledger = place.open();
     let refuse = |ledger: &mut Ledger, cost: Budget| match ledger.charge(request(9, cost), AT) {
@@ -31,7 +31,7 @@ fn either_cap_refuses_while_the_other_has_room() {
     assert_eq!(refuse(&mut ledger, budget("0.020000001", "1e-12")), "rho");
     assert_eq!(refuse(&mut ledger, budget("0.001", "9.8e-11")), "delta");
     assert_eq!(fs::read(place.file()).unwrap(), before, "a refusal writes nothing");
-    // Another snapshot of the period pays from the same meter, to the last unit.
+    // Another snapshot of the period pays from the same budget, to the last unit.
     let _receipt = ledger.charge(request(9, budget("0.02", "9.7e-11")), AT).unwrap();
     assert_eq!(refuse(&mut ledger, budget("0.000000001", "0")), "rho");
 }

@@ -43,11 +43,11 @@ fn charge(ledger: &mut Ledger, plan: u8, rho: &str) -> Result<String, ledger::Ch
 
 fn restoration(place: &Place) -> Restoration {
     let history = place.history();
-    let told = history.entries().iter().rev().find_map(|it| match &it.record {
+    let recorded = history.entries().iter().rev().find_map(|it| match &it.record {
         Record::Restoration(it) => Some(it.clone()),
         _ => None,
     });
-    told.unwrap()
+    recorded.unwrap()
 }
 
 #[test]
@@ -62,13 +62,16 @@ fn what_was_paid_after_the_copy_was_made_stays_paid_and_the_reason_is_recorded()
     assert!(charge(&mut ledger, 8, "0.011").is_err());
     assert_eq!(charge(&mut ledger, 8, "0.01").unwrap(), "c000007");
     drop(ledger);
-    let told = restoration(&place);
-    assert_eq!((told.reason.as_str(), told.seen, told.closed), ("the disk broke", Some(6), None));
-    assert_eq!(told.lost["2026-10"].cost(), Some(budget("0.01", "1e-12")));
+    let recorded = restoration(&place);
+    assert_eq!(
+        (recorded.reason.as_str(), recorded.seen, recorded.closed),
+        ("the disk broke", Some(6), None)
+    );
+    assert_eq!(recorded.lost["2026-10"].cost(), Some(budget("0.01", "1e-12")));
     // It may have been for any product.
     assert_eq!(place.history().spent_on_questions("2026-10"), budget("0.01", "1e-12"));
     verify(&place.dir, &place.anchor, &signer().verifier()).unwrap();
-    // An auditor who kept a checkpoint of the lost entries is told why they are not there.
+    // An auditor who kept a checkpoint of the lost entries learns why they are missing.
     let found = audit(&place.dir, &signer().verifier(), Some(&seen)).unwrap_err().to_string();
     assert!(found.contains("an older copy was restored: the disk broke"), "{found}");
 }

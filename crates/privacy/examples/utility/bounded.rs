@@ -33,7 +33,7 @@ pub(crate) struct Prior {
     pub(crate) ordinary_people: NonZeroU64,
 }
 
-/// Parts in a thousand of ρ for how many cells people have, and for the total beside it: what a question pays.
+/// Thousandths of ρ that a question pays for the histogram of cells per person, and for the accompanying total.
 const MEASURED_RHO: [u64; 2] = [100, 50];
 
 /// Parts in a thousand of δ for that total.

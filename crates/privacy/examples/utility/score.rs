@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// What was said of a cell.
+/// The published result of a cell.
 #[derive(Clone, Copy)]
 pub(crate) struct Said {
     pub(crate) people: f64,

@@ -1,10 +1,10 @@
-//! Classes of people by how much of a norm their cells take, so that people can be counted before L is known.
+//! Classes of people by the norm of their cells, so that people can be counted before L is known.
 //!
 //! (1) Cells have weights relative to each other, 1 at most: N = Σα² over a person's kept cells, where a full cell
-//! takes 2^24. (2) The person is of the first class whose edge E has N ≤ E·2^24. (3) Once L is known, a cell's
-//! weight is ⌊√⌊α²/L⌋⌋, and everybody of a class adds the same φ = min(2^20, ⌊√⌊2^40·L/E⌋⌋).
+//! takes 2^24. (2) The person is of the first class whose edge E has N ≤ E·2^24. (3) Once L is known, a cell's weight
+//! is ⌊√⌊α²/L⌋⌋, and everybody of a class adds the same φ = min(2^20, ⌊√⌊2^40·L/E⌋⌋).
 //! Guarantee: Σ(a·f)² ≤ 1 for everybody and every L, identically. Integers only. Proof: ../clip.md.
-//! Source: privacy model §2 (soft bounding, L2 clip), §14.
+//! Source: privacy model §2 (weighted L2 clipping), §14.
 
 use std::num::NonZeroU64;
 
@@ -62,7 +62,7 @@ impl NormClass {
     }
 }
 
-/// The weight of a cell beside a full one: α/2^12, from 1/64 to 1. A public constant of the plan.
+/// The weight of a cell relative to a full one: α/2^12, from 1/64 to 1. A public constant of the plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RelativeWeight(u16);
 

@@ -1,11 +1,10 @@
-//! Whole people, from wholes to parts.
+//! Rounds estimates to whole people, from wholes to parts.
 //!
-//! A root is rounded; the parts of a whole share its people. (1) What the whole has more or less than
-//! they do is shared in proportion to their variances, with none below its least. (2) Each is cut down
-//! to whole people, and those left over go to the largest remainders; of equal ones to the larger cell,
-//! then to the earlier.
-//! Guarantee: held relations add up, other wholes are at least their parts, and no cell is below its
-//! least. Proof: ../consistency.md. Source: privacy model §6 (largest-remainder rounding).
+//! A root is rounded; the parts of a whole share its people. (1) The difference between the whole and their sum is
+//! shared in proportion to their variances, with none below its minimum. (2) Each is rounded down to whole people, and
+//! those left over go to the largest remainders; ties go to the larger cell, then to the earlier.
+//! Guarantee: held relations add up, other wholes are at least their parts, and no cell is below its minimum.
+//! Proof: ../consistency.md. Source: privacy model §6 (largest-remainder rounding).
 
 use super::bounds::Bounds;
 use super::forest::Forest;

@@ -1,4 +1,4 @@
-//! What is certain of people: cells hold their floor, and wholes hold their published parts.
+//! Known constraints: each cell is at least its floor, and each whole at least its published parts.
 //!
 //! Where some parts are hidden, the whole is at least the sum of the others. A relation that the
 //! estimates violate is held as a sum (nobody is hidden, as far as can be measured), and all are

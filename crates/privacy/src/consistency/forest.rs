@@ -1,9 +1,9 @@
 //! Which relations are made to hold: a forest over the released cells.
 //!
-//! A hidden cell stands for its released parts, if it has a relation of its own; so every cell of the
-//! forest is released. A relation is *complete* when all of its parts are known this way. Complete ones
-//! are taken first, those of the finest wholes first, then the earliest in the lattice; then the
-//! others. A whole has one relation, a part is in one. Proof: ../consistency.md.
+//! A hidden cell is replaced by its released parts, if it has a relation of its own; so every cell of the forest is
+//! released. A relation is *complete* when all of its parts are known this way. Complete ones are taken first, those of
+//! the finest wholes first, then the earliest in the lattice; then the others. A whole has one relation, a part is in
+//! one. Proof: ../consistency.md.
 
 use std::cmp::Reverse;
 

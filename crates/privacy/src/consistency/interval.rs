@@ -1,8 +1,8 @@
 //! The interval of a number that is seen only from its threshold on.
 //!
-//! Of a cell of n people a number X ~ N(n, σ²) is seen if X ≥ t. n is in the interval unless, among
-//! numbers that are seen, one as high as this has probability 2.5 % or less, or one as low as this.
-//! Far above t that is X ± 1.96σ, with half a person on both sides, since people are whole.
+//! A cell of n people shows a number X ~ N(n, σ²) if X ≥ t. n is in the interval unless, among numbers that are seen,
+//! one as high as this has probability 2.5 % or less, or one as low as this. Far above t that is X ± 1.96σ, with half a
+//! person on both sides, since people are whole.
 //! Guarantee: covers n in 95 % of all numbers that are seen, for every n. Proof: ../consistency.md.
 //! Source: privacy model §6 (truncated likelihood); Lee, Sun, Sun & Taylor 2016, Theorem 5.2.
 

@@ -1,4 +1,4 @@
-//! By how much an estimate may lean to one side because only numbers from T on are shown.
+//! The selection bias of an estimate (its lean), which arises because only numbers from T on are shown.
 //!
 //! A shown number is too high by σ·λ((T − n)/σ) on average, λ the normal hazard; the number itself is
 //! taken for n. Least squares carries these on with its weights: those of the cells in a line (a cell's
@@ -29,7 +29,7 @@ struct Makeup {
     /// What the cells above it add.
     above: f64,
     /// What all others take.
-    beside: f64,
+    others: f64,
 }
 
 /// By cell.
@@ -53,20 +53,20 @@ pub(super) fn leans(
     }
     let mut makeup = vec![Makeup { weight: 1.0, ..Makeup::default() }; own.len()];
     for &whole in &forest.order {
-        let Makeup { weight, above, beside } = makeup[whole];
+        let Makeup { weight, above, others } = makeup[whole];
         let to_parts = weight * share(whole);
         for &part in forest.complete(whole) {
             let taken = solution.upward[part].variance / solution.sums[whole].variance;
             makeup[part] = Makeup {
                 weight: 1.0 - taken + taken * to_parts,
                 above: taken * ((weight - to_parts) * own[whole] + above),
-                beside: taken * ((1.0 - to_parts) * (parts_sum[whole] - joint[part]) + beside),
+                others: taken * ((1.0 - to_parts) * (parts_sum[whole] - joint[part]) + others),
             };
         }
     }
     let lean = |cell: usize| Lean {
         up: makeup[cell].above + makeup[cell].weight * share(cell) * parts_sum[cell],
-        down: makeup[cell].beside,
+        down: makeup[cell].others,
     };
     (0..own.len()).map(lean).collect()
 }

@@ -50,7 +50,7 @@ impl Measured {
     }
 }
 
-/// Whether a number may be read as it stands.
+/// Whether a number can be taken at face value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reliability {
     /// Measured at T + 2σ or above.

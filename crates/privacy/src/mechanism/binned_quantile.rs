@@ -1,9 +1,9 @@
-//! Quantiles of what people in an opened cell come to, by public bins.
+//! Quantiles of the amounts of people in an opened cell, by public bins.
 //!
-//! Takes the exact people of a cell in each of B bins; draws N_Z(0, L/2ρ) for every bin, whatever is asked. Clipped people
-//! count as much as clipping left of them, in units of 2^−20, with noise for the weight of their cell.
-//! What leaves is never a bin's number: for a share p the first bin whose cumulative number reaches p of all, and
-//! the bins in which the true one lies. There is nothing without an [`OpenGate`].
+//! Takes the exact people of a cell in each of B bins; draws N_Z(0, L/2ρ) for every bin, whatever is asked. Clipped
+//! people count as much as clipping left of them, in units of 2^−20, with noise for the weight of their cell. A bin's
+//! number is never released. For a share p the output is the first bin whose cumulative number reaches p of all, and
+//! the bins in which the true one lies. A release requires an [`OpenGate`].
 //! Guarantee: ρ-zCDP over the whole marginal, no further δ. Proof: binned_quantile.md.
 //! Source: privacy model §3 (quantiles).
 
@@ -21,7 +21,7 @@ pub struct Percent(u8);
 impl Percent {
     /// Half.
     pub const HALF: Self = Self(50);
-    /// 5: the step of [`Self::GRID`]. Finer steps cost nothing, and say nothing beside the noise of a small cell.
+    /// 5: the step of [`Self::GRID`]. Finer steps cost nothing, but disappear in the noise of a small cell.
     pub const STEP: u8 = 5;
     /// 5, 10 and so on to 95: the shares at which quantiles are released.
     pub const GRID: [Self; 19] = Self::grid();
@@ -74,7 +74,7 @@ pub struct Histogram {
     least: i64,
 }
 
-/// The bin of a quantile, by position, and those in which the true one lies with 95 %.
+/// The bin of a quantile, by position, and the bins that contain the true quantile with 95 % confidence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct QuantileBins {
     /// The quantile.
@@ -110,7 +110,7 @@ impl BinnedQuantile {
     /// A bin that `people` does not have holds nobody, and is drawn like the others.
     ///
     /// # Errors
-    /// [`EntropyFailed`] when there is no randomness; nothing was said then.
+    /// [`EntropyFailed`] when there is no randomness; nothing is released then.
     pub fn draw(
         &self,
         _gate: &dyn OpenGate,
@@ -123,7 +123,7 @@ impl BinnedQuantile {
     /// The same for clipped people of a cell of `weight`: `units` are those of each bin, in 2^−20 people.
     ///
     /// # Errors
-    /// [`WeightedSumError`] when the noise is too wide, or when there is no randomness; nothing was said then.
+    /// [`WeightedSumError`] when the noise is too wide, or when there is no randomness; nothing is released then.
     pub fn draw_clipped(
         &self,
         _gate: &dyn OpenGate,
@@ -169,7 +169,7 @@ impl BinnedQuantile {
         i64::try_from(squared.isqrt()).unwrap_or(i64::MAX).saturating_add(1)
     }
 
-    /// What the bins of the whole marginal cost every person, beside the gate.
+    /// What the bins of the whole marginal cost every person, in addition to the gate.
     #[must_use]
     pub const fn rho(&self) -> Rho {
         self.rho
@@ -319,7 +319,7 @@ mod tests {
 
     #[test]
     fn one_person_moves_each_cumulative_number_by_one_at_most() {
-        // The same draws over neighbours: what is told follows from numbers that differ by one from a bin on.
+        // The same draws on neighbouring data sets: the output follows from numbers that differ by one from some bin on.
         for bin in 0..4 {
             let (fewer, mut more) = ([20, 30, 0, 50], [20, 30, 0, 50]);
             more[bin] += 1;

@@ -1,8 +1,9 @@
 //! How many cells people have, so that L follows from what is released and not from a guess.
 //!
-//! Takes the exact people of each class of [`NormClass`]; draws N_Z(0, 1/2ρ) for every class, beside a gate of
-//! everybody. Three things leave: the L that errs least where clipping takes a stated share of people's cells at most,
-//! the share that it takes, and the histogram in bins of many people each. An eighth of ρ is set aside for [`Rescaling`].
+//! Takes the exact people of each class of [`NormClass`]; draws N_Z(0, 1/2ρ) for every class, once the gate of the
+//! total has opened. It releases three things: the L that errs least where clipping takes a stated share of people's
+//! cells at most, the share that it takes, and the histogram in bins of many people each. An eighth of ρ is set aside
+//! for [`Rescaling`].
 //! Guarantee: ρ-zCDP, no further δ. Proof: cells_per_person.md. Source: privacy model §3 (quantiles), §14.
 
 use super::clipping::{Clipping, display};
@@ -61,7 +62,7 @@ const LN_BINS_BY_BETA: f64 = 26.43;
 /// A class of fewer people than 3.5 standard deviations may be noise alone: one in 4,300 is.
 const SEEN: f64 = 3.5;
 
-/// A class of more people than 5 standard deviations is no noise: one in 3.5 million is.
+/// A class of more people than 5 standard deviations is taken to be real: noise alone reaches that once in 3.5 million draws.
 const SURE: f64 = 5.0;
 
 /// The normal quantile of a two-sided 95 % interval.
@@ -79,10 +80,10 @@ impl CellsPerPerson {
         Ok(Self { kept, noise, aside })
     }
 
-    /// Draws every class beside the gate of everybody; `people` are those of each class, the lightest first.
+    /// Draws every class, given the shown total; `people` holds the people of each class, the lightest first.
     ///
     /// # Errors
-    /// [`EntropyFailed`] when there is no randomness; nothing was said then.
+    /// [`EntropyFailed`] when there is no randomness; nothing is released then.
     pub fn release(
         &self,
         _total: &Shown,
@@ -204,8 +205,9 @@ impl Spread {
 
     /// From how many standard deviations on a class is taken to have people.
     ///
-    /// One that is not there would make L, and with it the noise of everything, as large as its people's cells. So the more
-    /// cells it has, beside those that are sure, the less likely it must be noise: e^(−t²/2) falls as they grow.
+    /// A spurious class would make L, and with it all noise, as large as that class's number of cells. So the more
+    /// cells a class has compared with the sure classes, the smaller the accepted probability that it is noise:
+    /// e^(−t²/2) falls as they grow.
     fn seen_from(&self, class: NormClass) -> f64 {
         let larger = (cells_of(class) / self.sure).max(1.0);
         2.0_f64.mul_add(larger.ln(), SEEN * SEEN).sqrt()

@@ -1,7 +1,7 @@
-//! The sum of a clamped measure, beside a gate that has opened.
+//! The sum of a clamped measure, for a cell whose gate has opened.
 //!
-//! Takes S, the sum over a cell's kept people of values clamped to 0..=C fixed-point units; says
-//! S + N_Z(0, C²L/2ρ). There is no sum without a [`Shown`] cell: the type asks for one.
+//! Takes S, the sum over a cell's kept people of values clamped to 0..=C fixed-point units; releases S + N_Z(0,
+//! C²L/2ρ). There is no sum without a [`Shown`] cell: the type asks for one.
 //! Guarantee: ρ-zCDP, no further δ. Proof: clamped_sum.md. Source: privacy model §3.
 
 use super::quorum::Shown;
@@ -40,7 +40,7 @@ impl ClampedSum {
     /// At most 2^64 people of at most 2^63 units: far inside the integers used.
     ///
     /// # Errors
-    /// [`EntropyFailed`] when there is no randomness; nothing was said then.
+    /// [`EntropyFailed`] when there is no randomness; nothing is released then.
     pub fn release(
         &self,
         _gate: &Shown,
@@ -58,7 +58,7 @@ impl ClampedSum {
         sum_is_of_many(&sum.into(), self.cap.into(), self.variance())
     }
 
-    /// What the sums of the whole marginal cost every person, beside the gate.
+    /// What the sums of the whole marginal cost every person, in addition to the gate.
     #[must_use]
     pub const fn rho(&self) -> Rho {
         self.rho

@@ -1,9 +1,9 @@
-//! Sums of amounts, where each person is clipped by what all of the person's amounts come to.
+//! Sums of amounts, where each person is clipped by the norm of all of the person's amounts.
 //!
-//! Takes S_E, the sums over the people of each class by norm, counted before any bound is known. (1) Beside an open gate it
-//! draws how many people each class has, and takes from that the norm B that errs least. (2) Says ΣφS_E + N_Z(0, 4^16·B²/2ρ)
-//! for each cell, where everybody of a class counts with φ = min(1, B/E) of all amounts. (3) Intervals hold what that takes, as
-//! far as (1) can have missed it: a few people may have much.
+//! Takes S_E, the sums over the people of each class by norm, counted before any bound is known. (1) Given an open
+//! gate, it draws how many people each class has, and takes from that the norm B that errs least. (2) It releases
+//! ΣφS_E + N_Z(0, 4^16·B²/2ρ) for each cell, where everybody of a class counts with φ = min(1, B/E) of all amounts.
+//! (3) Intervals hold what that takes, as far as (1) can have missed it: a few people may have much.
 //! Guarantee: ρ-zCDP for all sums of a table and the choice of B together, no further δ. Proof: clipped_sum.md.
 //! Source: privacy model §3 (sums), §14.
 
@@ -94,7 +94,7 @@ pub struct ClippedSum {
     last: AmountClass,
 }
 
-/// What clipping takes lies in a few cells, where whoever has much spends it: up to four times the share of all.
+/// The loss by clipping concentrates in the few cells where heavy contributors are: up to four times the overall share.
 const GATHERED: f64 = 4.0;
 
 /// A class of fewer people than four standard deviations may be noise alone: one in 32,000 is.
@@ -103,7 +103,7 @@ const SEEN: f64 = 4.0;
 /// Two classes above the heaviest one that is seen have people too, where amounts have a tail.
 const TAIL: usize = 2;
 
-/// Half of ρ tells how much people have: among some ten thousand people with a few heavy ones that errs least.
+/// Half of ρ measures how much people contribute: that minimises the error among some ten thousand people with a few heavy ones.
 const MEASURED: u64 = 2;
 
 /// The norm that people are clipped to, and what that takes.
@@ -111,14 +111,14 @@ const MEASURED: u64 = 2;
 pub struct AmountBound {
     /// B: the most that one person adds to one cell, and to all of them in squares.
     pub class: AmountClass,
-    /// What it is likely to take of all amounts, for each unit that it leaves. Norms stand for amounts: whoever has twice the
-    /// norm has about twice as much.
+    /// The likely loss of all amounts, for each unit that remains. Norms are a proxy for amounts: a person with twice
+    /// the norm has about twice the amount.
     likely: f64,
     /// What it takes at most, likewise.
     most: f64,
 }
 
-/// The noisy sum of a cell, which nobody is told as it is.
+/// The noisy sum of a cell, which is never published in this form.
 #[derive(Clone, Copy, Debug)]
 pub struct NoisySum {
     /// In units of the measure.
@@ -148,13 +148,13 @@ impl ClippedSum {
         own.variance(AmountClass(EDGES.len() - 1)).map(|_| own)
     }
 
-    /// Draws how many people each class has, beside a gate of the same table, and takes the norm that errs least in the
-    /// cell that somebody is in.
+    /// Draws the number of people in each class, given a gate of the same table, and chooses the norm with the least
+    /// error in a typical person's cell.
     ///
     /// `people` are those of each class; `cells` is how many cells the table has.
     ///
     /// # Errors
-    /// [`EntropyFailed`] when there is no randomness; nothing was said then.
+    /// [`EntropyFailed`] when there is no randomness; nothing is released then.
     pub fn bound(
         &self,
         _gate: &dyn OpenGate,
@@ -183,7 +183,7 @@ impl ClippedSum {
         let amount = |it: usize| 0.85 * whole(EDGES[it]);
         let heaviest = people.iter().rposition(|it| *it > SEEN * sigma).unwrap_or_default();
         let seen = || people.iter().enumerate().take(heaviest + 1 + TAIL);
-        let told = part * seen().map(|it| (it.1 - sigma).max(0.0) * amount(it.0)).sum::<f64>();
+        let published = part * seen().map(|it| (it.1 - sigma).max(0.0) * amount(it.0)).sum::<f64>();
         let bounds = (0..=self.last.0).map(|at| {
             let class = AmountClass(at);
             let lost = |it: usize| (amount(it) - whole(class.edge())).max(0.0);
@@ -199,7 +199,7 @@ impl ClippedSum {
             // As much less as it may be noise.
             let likely = taken.powi(3) / (taken * taken + unsure * unsure).max(1.0);
             let error = noise * whole(class.edge()) + part.sqrt() * (taken + unsure);
-            let is_hidden = self.least(class).map_or(true, |it| whole(it) > told);
+            let is_hidden = self.least(class).map_or(true, |it| whole(it) > published);
             ((is_hidden, error), AmountBound { class, likely: likely / kept, most: most / kept })
         });
         let order = |one: &(bool, f64), other: &(bool, f64)| {
@@ -212,7 +212,7 @@ impl ClippedSum {
     /// Draws the sum of a cell whose gate has opened; `sums` are those of the people of each class in it.
     ///
     /// # Errors
-    /// [`WeightedSumError`] when there is no randomness; nothing was said then.
+    /// [`WeightedSumError`] when there is no randomness; nothing is released then.
     pub fn release(
         &self,
         _gate: &dyn OpenGate,
@@ -238,12 +238,12 @@ impl ClippedSum {
     /// cells together.
     #[must_use]
     pub fn figures(&self, bound: AmountBound, sums: &[NoisySum]) -> Vec<SumFigure> {
-        let told: f64 = sums.iter().map(|it| it.value).sum();
+        let published: f64 = sums.iter().map(|it| it.value).sum();
         let sigma = self.sigma(bound.class).unwrap_or(f64::INFINITY);
         let least = self.least(bound.class).unwrap_or(u64::MAX);
         let figure = |sum: &NoisySum| {
             let value = sum.value * (1.0 + bound.likely);
-            let lost = (GATHERED * bound.most * sum.value).min(bound.most * told);
+            let lost = (GATHERED * bound.most * sum.value).min(bound.most * published);
             let around = of_sum(rounded(sum.value), sigma, least, lost.max(value - sum.value));
             let edges = (around.low, around.high.max(rounded(value)));
             SumFigure { value: rounded(value), edges: sum.is_of_many.then_some(edges) }
@@ -251,7 +251,7 @@ impl ClippedSum {
         sums.iter().map(figure).collect()
     }
 
-    /// The least sum that is said at a bound, in units of the measure (privacy model §4, dominance).
+    /// The smallest sum that is published at a bound, in units of the measure (privacy model §4, dominance).
     ///
     /// # Errors
     /// None for a mechanism that could be made.
@@ -391,10 +391,10 @@ mod tests {
         all
     }
 
-    /// The share of sums that are told whose interval holds what people had, and how many there are.
-    fn held(world: &World, is_told: bool) -> (f64, usize) {
+    /// The share of published sums whose interval contains the true amount, and the number of published sums.
+    fn held(world: &World, reports_loss: bool) -> (f64, usize) {
         let (gate, sums, mut entropy) = (gate(), sums("0.002"), SeededEntropy::new(5));
-        let (mut held, mut told) = (0, 0);
+        let (mut held, mut published) = (0, 0);
         for _ in 0..30 {
             let bound = sums.bound(&gate, &world.people, 60.0, &mut entropy).unwrap();
             let draw = |own: &Vec<u64>| {
@@ -402,14 +402,14 @@ mod tests {
             };
             let drawn: Vec<NoisySum> = world.by_class.iter().map(draw).collect();
             let bound =
-                if is_told { bound } else { AmountBound { likely: 0.0, most: 0.0, ..bound } };
+                if reports_loss { bound } else { AmountBound { likely: 0.0, most: 0.0, ..bound } };
             for (own, truth) in sums.figures(bound, &drawn).iter().zip(&world.truth) {
                 let Some((low, high)) = own.edges else { continue };
-                told += 1;
+                published += 1;
                 held += usize::from((low..=high).contains(truth));
             }
         }
-        (whole(held.try_into().unwrap()) / whole(told.try_into().unwrap()), told)
+        (whole(held.try_into().unwrap()) / whole(published.try_into().unwrap()), published)
     }
 
     #[test]
@@ -418,8 +418,8 @@ mod tests {
             [(20_000, 0.6, false), (30_000, 0.8, true), (60_000, 1.0, false), (120_000, 0.8, true)]
         {
             let world = world(people, spread, are_heavy);
-            let (share, told) = held(&world, true);
-            assert!(told > 60 && share > 0.93, "{people} {are_heavy}: {share} of {told}");
+            let (share, published) = held(&world, true);
+            assert!(published > 60 && share > 0.93, "{people} {are_heavy}: {share} of {published}");
         }
         // The control: where heavy users are too few to set the bound, intervals that ignore their loss must miss.
         let (untold, _) = held(&world(30_000, 0.8, true), false);

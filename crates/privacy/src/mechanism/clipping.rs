@@ -13,11 +13,11 @@ pub struct Clipping {
     pub low: f64,
     /// Its upper end.
     pub high: f64,
-    /// The most people that it may take from one cell unseen: of classes that are too small to be told from noise.
+    /// The most people that clipping may remove from one cell undetected, from classes too small to be distinguished from noise.
     pub people: f64,
 }
 
-/// Few people's cells lie together, where many others are: of one cell up to four times what clipping takes of all.
+/// The cells of heavy contributors cluster where many other people are: one cell loses up to four times the overall share.
 const GATHERED: f64 = 4.0;
 
 impl Clipping {

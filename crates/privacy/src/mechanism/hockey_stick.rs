@@ -1,8 +1,7 @@
 //! Exact privacy of small releases: every outcome of two neighbours, added up.
 //!
-//! The hockey-stick divergence Σ max(0, p − e^ε·q) over all outcomes is the least δ for that ε, in
-//! either direction. It must not pass Σδ + δ_ρ(ε) of what the release is said to cost; the controls
-//! must pass it.
+//! The hockey-stick divergence Σ max(0, p − e^ε·q) over all outcomes is the least δ for that ε, in either direction. It
+//! must not exceed Σδ + δ_ρ(ε) of the release's stated cost; the controls must exceed it.
 
 use super::{Quorum, WeightedQuorum};
 use crate::accountant::Accountant;
@@ -142,7 +141,7 @@ fn every_neighbour_keeps_the_promise_and_a_lower_threshold_breaks_it() {
 }
 
 #[test]
-fn forty_nine_and_fifty_are_told_apart_as_often_as_the_privacy_model_says() {
+fn forty_nine_and_fifty_are_distinguished_as_often_as_the_privacy_model_says() {
     let found = |variance: f64, threshold: i64| {
         let gate = Gate { variance, threshold };
         divergence(&[gate.outcomes(whole(50), whole(49))], 1.0)
@@ -165,8 +164,8 @@ fn a_whole_release_of_two_marginals_and_a_sum_keeps_its_joint_promise() {
         let sum = |at: i64| Cell { people: 50, sum: at };
         Gate { variance, threshold: -1_000 }.outcomes(sum(cap), sum(0))
     };
-    // A sum is only said beside a shown count: the outcomes in which the count is silent are one.
-    let beside = |counts: Vec<Pair>, sums: &[Pair]| {
+    // A sum is released only with a shown count, so all outcomes with a hidden count are one outcome.
+    let with_sums = |counts: Vec<Pair>, sums: &[Pair]| {
         let mut joint = vec![counts[0]];
         for (p, q) in &counts[1..] {
             joint.extend(
@@ -177,7 +176,7 @@ fn a_whole_release_of_two_marginals_and_a_sum_keeps_its_joint_promise() {
     };
     let worst = |sums: &[Pair]| {
         let found = all::<3>(&around(49..=50)).into_iter().map(|[a, b, c]| {
-            let counted = beside(gate.outcomes(whole(a + 1), whole(a)), sums);
+            let counted = with_sums(gate.outcomes(whole(a + 1), whole(a)), sums);
             let others = [b, c].map(|n| other.outcomes(whole(n + 1), whole(n)));
             let [b, c] = others;
             excess(&[counted, b, c], cost)
@@ -192,7 +191,7 @@ fn a_whole_release_of_two_marginals_and_a_sum_keeps_its_joint_promise() {
 const BITS: u32 = 2;
 const PERSON: i64 = 1 << BITS;
 
-struct Soft {
+struct WeightedCase {
     cost: Budget,
     weights: [CellWeight; 2],
     gates: [Gate; 2],
@@ -200,7 +199,7 @@ struct Soft {
     scale: i64,
 }
 
-fn soft(weights: [CellWeight; 2]) -> Soft {
+fn weighted_case(weights: [CellWeight; 2]) -> WeightedCase {
     let cost = budget("0.08", "1e-4");
     let kept = CellLimit::new(2).unwrap();
     let mechanism = WeightedQuorum::on_lattice(BITS, Floor::QUORUM, kept, cost).unwrap();
@@ -211,14 +210,14 @@ fn soft(weights: [CellWeight; 2]) -> Soft {
     });
     let norm = weights.iter().map(|it| it.square()).sum();
     let scale = i64::from(Scale::of_norm(norm, BITS).units());
-    Soft { cost, weights, gates, scale }
+    WeightedCase { cost, weights, gates, scale }
 }
 
 fn weight(alpha: u16, cells: u32) -> CellWeight {
     CellWeight::new(alpha, CellLimit::new(cells).unwrap()).unwrap()
 }
 
-impl Soft {
+impl WeightedCase {
     /// The worst over people of 48 to 51 a cell, all whole or each of them three quarters; the
     /// person comes to the first cell alone, or to both.
     fn worst(&self) -> f64 {
@@ -242,11 +241,11 @@ impl Soft {
 
 #[test]
 fn two_clipped_cells_keep_the_promise_whatever_their_weights() {
-    let uniform = soft([CellWeight::full(CellLimit::new(2).unwrap()); 2]);
+    let uniform = weighted_case([CellWeight::full(CellLimit::new(2).unwrap()); 2]);
     assert_eq!(uniform.scale, PERSON, "two weights of 1/√2 clip nobody");
-    let clipped = soft([CellWeight::full(CellLimit::ONE); 2]);
+    let clipped = weighted_case([CellWeight::full(CellLimit::ONE); 2]);
     assert_eq!(clipped.scale, 2, "⌊4/√2⌋ quarters");
-    let unequal = soft([weight(4_096, 1), weight(1_700, 1)]);
+    let unequal = weighted_case([weight(4_096, 1), weight(1_700, 1)]);
     assert_eq!(unequal.scale, 3);
     for case in [uniform, clipped, unequal] {
         let alphas = case.weights.map(CellWeight::alpha);
@@ -256,13 +255,14 @@ fn two_clipped_cells_keep_the_promise_whatever_their_weights() {
 
 #[test]
 fn whole_people_under_full_weights_break_the_promise() {
-    let unclipped = Soft { scale: PERSON, ..soft([CellWeight::full(CellLimit::ONE); 2]) };
+    let unclipped =
+        WeightedCase { scale: PERSON, ..weighted_case([CellWeight::full(CellLimit::ONE); 2]) };
     assert!(unclipped.worst() > 0.0, "no clip: the control must fail");
 }
 
 #[test]
 fn a_threshold_for_one_cell_is_too_low_for_two() {
-    let mut careless = soft([CellWeight::full(CellLimit::new(2).unwrap()); 2]);
+    let mut careless = weighted_case([CellWeight::full(CellLimit::new(2).unwrap()); 2]);
     // Exact tails, so that nothing is left over: δ for each cell, and δ/2 for each as the peer.
     let mut with = |cells: u32| {
         for (gate, weight) in careless.gates.iter_mut().zip(careless.weights) {
@@ -280,7 +280,7 @@ fn a_threshold_for_one_cell_is_too_low_for_two() {
 
 #[test]
 fn a_sum_over_more_people_than_are_counted_breaks_the_promise() {
-    let case = soft([CellWeight::full(CellLimit::ONE); 2]);
+    let case = weighted_case([CellWeight::full(CellLimit::ONE); 2]);
     let cell = |people: i64| Cell { people, sum: (people + 30) * PERSON };
     let parts = [case.gates[0].outcomes(cell(50), cell(49))];
     assert!(excess(&parts, case.cost) > 0.1, "Φ over thirty more: the control must fail");
@@ -288,7 +288,7 @@ fn a_sum_over_more_people_than_are_counted_breaks_the_promise() {
 
 #[test]
 fn a_gate_on_the_weighted_sum_alone_breaks_the_promise() {
-    let case = soft([CellWeight::full(CellLimit::new(2).unwrap()); 2]);
+    let case = weighted_case([CellWeight::full(CellLimit::new(2).unwrap()); 2]);
     // Silent at 49¾ and heard at 50¾: the person crosses the floor with three quarters to spare.
     let below = Cell { people: 49, sum: 50 * PERSON - 1 };
     let above = Cell { people: 50, sum: below.sum + case.scale };
@@ -297,7 +297,7 @@ fn a_gate_on_the_weighted_sum_alone_breaks_the_promise() {
 }
 
 #[test]
-fn a_rule_on_the_true_rest_of_a_group_tells_one_person_with_certainty() {
+fn a_rule_on_the_true_rest_of_a_group_reveals_one_person_with_certainty() {
     // "Publish a share if nobody or fifty are left": the control of the guard, which never looks.
     let rule = |rest: u32| if rest == 0 || rest >= 50 { (1.0, 0.0) } else { (0.0, 1.0) };
     for (with, without) in [(1, 0), (50, 49)] {
@@ -307,8 +307,8 @@ fn a_rule_on_the_true_rest_of_a_group_tells_one_person_with_certainty() {
     }
 }
 
-/// What a ledger with room for two plans admits of four, two about each stratum, and how far that passes its caps for a person whom
-/// `reads` of them count.
+/// What a ledger with a budget for two plans admits of four, two about each stratum, and how far that exceeds its caps
+/// for a person whom `reads` of them count.
 fn excess_by_strata(charged: [(&str, &str); 4], reads: [bool; 4]) -> f64 {
     let cost = budget("0.2", "1e-9");
     let (caps, gate) = (cost.saturating_add(cost), Gate::of(&quorum(1, cost)));

@@ -22,7 +22,7 @@ mod sealed {
 
 /// A cell that an earlier release has published.
 ///
-/// People may have been excluded since, so every amount beside it must pass a guard of its own.
+/// People may have been excluded since, so every amount that is released with it must pass a guard of its own.
 #[derive(Debug)]
 pub struct ShownBefore {
     people: u64,

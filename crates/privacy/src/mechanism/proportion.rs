@@ -1,9 +1,10 @@
 //! The proportion of people, or of their rows, that has something and that lacks it.
 //!
 //! (1) Each person adds to what is left, to what is lost, or to both: at most K_c·2^20 together. (2) Each sum gets
-//! N_Z(0, K_c²·4^20/2ρ), beside a gate of everybody. (3) G/(B + G) is told where both sums are of many.
-//! Guarantee: ρ-zCDP, no further δ. Integers only, but for display. Proof: proportion.md. Source: privacy model §2, §4;
-//! products §5.
+//! N_Z(0, K_c²·4^20/2ρ), once the gate of the total has opened. (3) G/(B + G) is released if both sums cover many
+//! people.
+//! Guarantee: ρ-zCDP, no further δ. Integers only, except for display. Proof: proportion.md. Source:
+//! privacy model §2, §4; products §5.
 
 use num_bigint::{BigInt, BigUint};
 
@@ -95,10 +96,10 @@ impl Proportion {
         Ok(Self { cap, noise: DiscreteGaussian::new(variance) })
     }
 
-    /// Draws both sums, beside the total of the same people; nothing is told where that is silent.
+    /// Draws both sums, given the total of the same people; nothing is released if that total is hidden.
     ///
     /// # Errors
-    /// [`EntropyFailed`] when there is no randomness; nothing was said then.
+    /// [`EntropyFailed`] when there is no randomness; nothing is released then.
     pub fn release(
         &self,
         total: Option<&Shown>,

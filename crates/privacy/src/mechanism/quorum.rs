@@ -1,10 +1,10 @@
-//! The quorum mechanism for distinct people.
+//! The thresholded discrete Gaussian (the quorum mechanism) for counts of distinct people.
 //!
-//! Takes n, the distinct kept people of a cell of a marginal with L cells a person. If n is under
-//! the floor: nothing, after a draw that is discarded. Else draws Z from N_Z(0, L/2ρ) and says n + Z only if it reaches
-//! T = floor + t. A draw below T is destroyed.
-//! Guarantee: δ-approximate ρ-zCDP over the whole marginal, and every shown cell holds at least
-//! `floor` people with certainty. Proof: quorum.md. Source: privacy model §3.
+//! Takes n, the distinct kept people of a cell of a marginal with L cells a person. If n is under the floor: nothing,
+//! after a draw that is discarded. Else draws Z from N_Z(0, L/2ρ) and releases n + Z only if it reaches T = floor + t.
+//! A draw below T is destroyed.
+//! Guarantee: δ-approximate ρ-zCDP over the whole marginal, and every shown cell holds at least `floor` people with
+//! certainty. Proof: quorum.md. Source: privacy model §3.
 
 use crate::noise::{
     DiscreteGaussian, Entropy, EntropyFailed, Probability, TailError, Variance, least_excess,
@@ -69,13 +69,13 @@ impl Quorum {
     /// Call once a cell and charge; the whole marginal costs [`Self::cost`] together.
     ///
     /// # Errors
-    /// [`EntropyFailed`] when there is no randomness; nothing was said then.
+    /// [`EntropyFailed`] when there is no randomness; nothing is released then.
     pub fn release(
         &self,
         people: u64,
         entropy: &mut dyn Entropy,
     ) -> Result<Option<Shown>, EntropyFailed> {
-        // Every cell draws, so that time does not tell how many have a quorum.
+        // Every cell draws, so that the running time does not reveal how many have a quorum.
         let noisy = self.noise.sample(entropy)?;
         if people < u64::from(self.floor.people()) {
             return Ok(None);

@@ -81,7 +81,7 @@ impl Rescaling {
     /// Call once a table and charge.
     ///
     /// # Errors
-    /// [`EntropyFailed`] when there is no randomness; nothing was said then.
+    /// [`EntropyFailed`] when there is no randomness; nothing is released then.
     pub fn release(
         &self,
         cells: impl Iterator<Item = RescaledCell>,

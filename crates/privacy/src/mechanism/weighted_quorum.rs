@@ -1,11 +1,11 @@
-//! The quorum mechanism for clipped people, on a lattice of 2^−20 people.
+//! The thresholded discrete Gaussian for clipped people, on a lattice of 2^−20 people.
 //!
-//! Takes n, the distinct kept people of a cell, and Φ, how much of them (clip.rs). If n is under the
-//! floor: nothing, after a draw that is discarded. Else draws Z from N_Z(0, 4^20/2ρa²), a the cell's public weight, and says
-//! (Φ + Z)/2^20 only if it reaches T = floor + τ/2^20. A draw below T is destroyed.
-//! Guarantee: δ-approximate ρ-zCDP over the whole marginal, and every shown cell holds at least
-//! `floor` people with certainty. What is said estimates Σf ≤ n, not n. Proof: weighted_quorum.md.
-//! Source: privacy model §2 (soft bounding).
+//! Takes n, the distinct kept people of a cell, and Φ, how much of them (clip.rs). If n is under the floor: nothing,
+//! after a draw that is discarded. Else draws Z from N_Z(0, 4^20/2ρa²), a the cell's public weight, and releases (Φ +
+//! Z)/2^20 only if it reaches T = floor + τ/2^20. A draw below T is destroyed.
+//! Guarantee: δ-approximate ρ-zCDP over the whole marginal, and every shown cell holds at least `floor` people with
+//! certainty. The output estimates Σf ≤ n, not n. Proof: weighted_quorum.md.
+//! Source: privacy model §2 (weighted L2 clipping).
 
 use super::quorum::MechanismError;
 use crate::clip::{CellWeight, ClippedCount, LATTICE_BITS};
@@ -105,13 +105,13 @@ impl WeightedGate {
     /// Call once a cell and charge; the whole marginal costs [`WeightedQuorum::cost`] together.
     ///
     /// # Errors
-    /// [`EntropyFailed`] when there is no randomness; nothing was said then.
+    /// [`EntropyFailed`] when there is no randomness; nothing is released then.
     pub fn release(
         &self,
         count: ClippedCount,
         entropy: &mut dyn Entropy,
     ) -> Result<Option<ShownClipped>, EntropyFailed> {
-        // Every cell draws, so that time does not tell how many have a quorum.
+        // Every cell draws, so that the running time does not reveal how many have a quorum.
         let noise = self.noise.sample(entropy)?;
         if count.people() < u64::from(self.floor.people()) {
             return Ok(None);
@@ -151,10 +151,10 @@ impl WeightedGate {
     }
 }
 
-/// Fractional bits of a clipped person in sums: a cap of a month's minutes leaves room for no more.
+/// Fractional bits of a clipped person in sums: with a cap of a month's minutes, no more bits fit.
 pub const SUM_BITS: u32 = 4;
 
-/// The sums of a clamped measure over clipped people, beside gates that have opened.
+/// The sums of a clamped measure over clipped people, for cells whose gates have opened.
 ///
 /// A person adds φ·m to each kept cell, φ cut down to 2^−4 people and m in 0..=C: one person moves the weighted sums
 /// by at most C, not by C√L (privacy model §2).
@@ -182,8 +182,8 @@ impl WeightedSum {
     /// Says the noisy sum Σφ·m, in units of 2^−4, of a cell of `weight` whose gate has opened.
     ///
     /// # Errors
-    /// [`WeightedSumError`] when ρ or the cap is zero or too large, or when there is no randomness;
-    /// nothing was said then.
+    /// [`WeightedSumError`] when ρ or the cap is zero or too large, or when there is no randomness; nothing is released
+    /// then.
     pub fn release(
         &self,
         _gate: &ShownClipped,
@@ -195,14 +195,14 @@ impl WeightedSum {
         Ok(sum.saturating_add(i128::from(noise)))
     }
 
-    /// What the sums of the whole marginal cost every person, beside the gate.
+    /// What the sums of the whole marginal cost every person, in addition to the gate.
     #[must_use]
     pub const fn rho(&self) -> Rho {
         self.rho
     }
 }
 
-/// Why no sum was said.
+/// Why no sum was released.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum WeightedSumError {
     /// ρ or the cap is out of range.

@@ -16,7 +16,7 @@ pub trait Entropy {
     /// The next 64 uniform, independent bits.
     ///
     /// # Errors
-    /// [`EntropyFailed`] when there is no randomness to be had; nothing may be said then.
+    /// [`EntropyFailed`] when no randomness is available; nothing may be released then.
     fn next_u64(&mut self) -> Result<u64, EntropyFailed>;
 }
 

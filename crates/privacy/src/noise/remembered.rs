@@ -1,4 +1,4 @@
-//! Thresholds that were calculated before: pricing one question asks for dozens, and each takes milliseconds of big integers.
+//! A cache of thresholds: pricing one question needs dozens, and each takes milliseconds of big-integer arithmetic.
 //!
 //! Keys are parameters of plans and values are a function of them, so nothing here depends on a row.
 

@@ -1,4 +1,4 @@
-//! Certificates: why an attacker cannot tell an open cell apart, whatever the hidden counts are.
+//! Certificates: why an attacker cannot determine an open cell, whatever the hidden counts are.
 //!
 //! (1) A move that raises the cell, or either way when the cell is certain, lowering only certain
 //! cells, is one. (2) Else take a *pool*: open cells that hold a quorum together for certain. Some
@@ -12,13 +12,13 @@ use super::pattern::Pattern;
 use super::pool::{Pooled, pool, with_wholes};
 use super::swap::simple;
 
-/// How hard a search tries; what is not found is withdrawn for, never let pass.
+/// The limits of a search. If it finds nothing, a cell is suppressed; an uncertified cell never passes.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Effort {
     /// States of one move without and with supposed carriers.
     pub(super) states: usize,
     pub(super) carried_states: usize,
-    /// States of one move before a cell is withdrawn for no better reason than that it is near.
+    /// The states that one move may search before a cell is suppressed merely because it is near.
     pub(super) last_states: usize,
     /// Suppositions of one certificate in all, and on top of each other.
     pub(super) suppositions: usize,

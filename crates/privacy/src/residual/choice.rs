@@ -1,4 +1,4 @@
-//! Which released cell is withdrawn when a cell has no certificate.
+//! Which released cell is suppressed when a cell has no certificate.
 //!
 //! Only numbers that were released and the pattern decide. None of these choices matters for safety:
 //! the fixpoint goes on until every open cell has a certificate. Proof: ../residual.md.
@@ -10,8 +10,8 @@ use super::hub::Blocked;
 use super::lattice::Lattice;
 use super::pattern::Pattern;
 
-/// A released cell to withdraw because these pools do not certify `cell`: where nothing gives way, a
-/// part that will; a cell inside a would-be pool; a part of the first column; a whole between.
+/// A released cell to suppress because these pools do not certify `cell`: where no part can be lowered, a part that
+/// can; a cell inside a would-be pool; a part of the first column; a whole between.
 pub(super) fn in_the_way(pattern: &Pattern, cell: usize, blocked: &[Blocked]) -> Option<usize> {
     let (mut ends, mut pairs, mut inside) = (vec![cell], Vec::new(), None);
     for it in blocked {
@@ -30,7 +30,7 @@ pub(super) fn in_the_way(pattern: &Pattern, cell: usize, blocked: &[Blocked]) ->
         .or_else(|| pairs.iter().find_map(|&(from, to)| between(pattern, from, to)))
 }
 
-/// The cell to withdraw from a relation that would let its open cells be solved for, if any.
+/// The cell to suppress from a relation that would let its open cells be solved for, if any.
 pub(super) fn short(pattern: &Pattern, relation: usize) -> Option<usize> {
     let (lattice, open) = (&pattern.lattice, pattern.open(relation));
     let (parent, children) = (lattice.parent(relation), lattice.children(relation));
@@ -58,8 +58,8 @@ pub(super) fn short(pattern: &Pattern, relation: usize) -> Option<usize> {
         .or_else(|| pattern.is_published(parent).then_some(parent))
 }
 
-/// The published part of a relation to withdraw: OTHER, then what also helps other relations or is
-/// beside what was withdrawn there, then by column, then the smallest.
+/// The published part of a relation to suppress: OTHER, then what also helps other relations or is a sibling of what
+/// was suppressed there, then by column, then the smallest.
 fn cheapest(pattern: &Pattern, relation: usize, others: bool) -> Option<usize> {
     let over = pattern.lattice.over(relation);
     let parts = pattern.lattice.children(relation).iter().copied();
@@ -92,7 +92,7 @@ enum Need {
     FirstColumn,
 }
 
-/// A part to withdraw from a relation at or above `cell` that keeps no certain part to give way.
+/// A part to suppress from a relation at or above `cell` that keeps no certain part that can be lowered.
 fn bare(pattern: &Pattern, cell: usize, need: Need) -> Option<usize> {
     let lattice = &pattern.lattice;
     let (mut above, mut seen) = (vec![cell], BTreeSet::new());
@@ -119,7 +119,7 @@ fn bare(pattern: &Pattern, cell: usize, need: Need) -> Option<usize> {
             {
                 return Some(cheapest);
             } else if pattern.is_published(part) && part != cell {
-                // An OTHER that is said apart cannot give way to what was withdrawn beside it.
+                // An OTHER that is published separately cannot be lowered in favour of its suppressed siblings.
                 return Some(part);
             }
         }

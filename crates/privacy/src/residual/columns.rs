@@ -1,8 +1,8 @@
 //! Columns: the cells that differ in everything but one dimension.
 //!
-//! Where several relations over a dimension each need a part that gives way, parts of one column can
-//! make up for each other. Columns are ranked once by the gates' results: fewest hidden cells, then
-//! fewest people. Steers the choice and decides nothing about safety. Proof: ../residual.md.
+//! Where several relations over a dimension each need a part that can be lowered, parts of one column can make up for
+//! each other. Columns are ranked once by the gates' results: fewest hidden cells, then fewest people. Steers the
+//! choice and decides nothing about safety. Proof: ../residual.md.
 
 use std::collections::BTreeMap;
 

@@ -1,17 +1,17 @@
-//! The fixpoint: which released cells are withdrawn so that nothing hidden is solved for.
+//! The fixpoint: which released cells are suppressed so that nothing hidden is solved for.
 //!
-//! (1) A whole that stays beside fixed and open parts needs two open parts, one of them certain, or
-//! it is all in a pool: else a part is withdrawn, and so on until no relation is short by itself.
-//! (2) Each open cell gets a certificate; where none is found a released cell near it is withdrawn.
-//! (3) What was opened is looked at again. Withdrawing breaks no certificate, so each cell is
-//! certified once, and each failure withdraws a cell: it ends. Proof: ../residual.md.
+//! (1) A published whole with fixed and open parts needs two open parts, one of them certain, or it is all in a pool:
+//! else a part is suppressed, and so on until no relation is short by itself. (2) Each open cell gets a certificate;
+//! where none is found a released cell near it is suppressed. (3) What was opened is looked at again. Suppressing
+//! breaks no certificate, so each cell is certified once, and each failure suppresses a cell: the loop terminates.
+//! Proof: ../residual.md.
 
 use super::certificate::{Effort, certify_by_move, certify_by_pools};
 use super::choice::{in_the_way, nearest, short};
 use super::hub::Hubs;
 use super::pattern::Pattern;
 
-/// Withdraws until every open cell has a certificate.
+/// Suppresses until every open cell has a certificate.
 pub(super) fn suppress(pattern: &mut Pattern, from_the_start: &[usize], effort: Effort) {
     let mut at_work = Work {
         safe: vec![false; pattern.shown.len()],
@@ -21,7 +21,7 @@ pub(super) fn suppress(pattern: &mut Pattern, from_the_start: &[usize], effort: 
     };
     for &cell in from_the_start {
         if !pattern.suppressed[cell] {
-            pattern.withdraw(cell);
+            pattern.suppress(cell);
         }
     }
     // Wholes first, so that what goes further down can be of the same columns.
@@ -43,7 +43,7 @@ struct Work {
 }
 
 impl Work {
-    /// Until `cell` has a certificate, withdraws a released cell near whatever is in the way.
+    /// Until `cell` has a certificate, suppresses a released cell near whatever is in the way.
     fn make_safe(&mut self, pattern: &mut Pattern, cell: usize) {
         while !self.safe[cell] && !pattern.is_fixed(cell) && !pattern.is_other(cell) {
             let found = certify_by_move(pattern, cell, self.effort.states);
@@ -68,23 +68,23 @@ impl Work {
             }
             // Nothing published is left in its component: nobody knows a number of it.
             let Some(target) = target.or_else(|| nearest(pattern, cell)) else { break };
-            self.withdraw(pattern, target);
+            self.suppress(pattern, target);
         }
         self.safe[cell] = true;
     }
 
-    fn withdraw(&mut self, pattern: &mut Pattern, cell: usize) {
-        let opened = pattern.withdraw(cell);
+    fn suppress(&mut self, pattern: &mut Pattern, cell: usize) {
+        let opened = pattern.suppress(cell);
         let relations = opened.iter().flat_map(|&it| pattern.lattice.around(it)).collect();
         self.queue.extend(opened);
         self.even_out(pattern, relations);
     }
 
-    /// Withdraws parts of relations that are short by themselves, last named first.
+    /// Suppresses parts of relations that are short by themselves, last named first.
     fn even_out(&mut self, pattern: &mut Pattern, mut relations: Vec<usize>) {
         while let Some(relation) = relations.pop() {
             let Some(cell) = short(pattern, relation) else { continue };
-            let opened = pattern.withdraw(cell);
+            let opened = pattern.suppress(cell);
             relations.push(relation);
             for &it in &opened {
                 relations.extend(pattern.lattice.around(it).filter(|&it| it != relation));

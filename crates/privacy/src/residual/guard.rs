@@ -1,7 +1,7 @@
 //! The guard of derived counts (privacy model §4) over a lattice: parts that are nearly their whole.
 //!
-//! What is left of a whole without one of its parts must pass the floor by a margin, else the part
-//! is withdrawn before anything is settled. Released numbers only. Proof: ../residual.md.
+//! What is left of a whole without one of its parts must pass the floor by a margin, else the part is suppressed before
+//! the fixpoint starts. Released numbers only. Proof: ../residual.md.
 
 use super::lattice::CellId;
 use crate::derived::{margin, share_allowed};
@@ -19,7 +19,7 @@ pub struct Part {
     pub variance: Variance,
 }
 
-/// The parts to withdraw because too little is left of their whole without them, ascending.
+/// The parts to suppress because too little is left of their whole without them, ascending.
 ///
 /// Each pair is (whole, part), both released and of one clip family. A part that is the only part of
 /// its whole is not derived from it and must not be given.

@@ -1,9 +1,9 @@
 //! Certificates of a whole pool at once, through one of its members.
 //!
-//! For a pool and its hub: a *transfer* is a move that lowers one member by one, raises another, and
-//! lowers certain cells only beside. Transfers to the hub and from the hub are searched once a
-//! member; what goes from h to c is their sum, looked for directly where the sum lowers a cell twice.
-//! A member to which all others have a transfer is certified. Proof: ../residual.md.
+//! For a pool and its hub: a *transfer* is a move that lowers one member by one, raises another, and otherwise lowers
+//! only certain cells. Transfers to the hub and from the hub are searched once a member; what goes from h to c is their
+//! sum, looked for directly where the sum lowers a cell twice. A member to which all others have a transfer is
+//! certified. Proof: ../residual.md.
 
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
@@ -104,8 +104,8 @@ fn certain_wholes(pattern: &Pattern, cell: usize) -> Vec<usize> {
     let lattice = &pattern.lattice;
     let mut above: Vec<usize> = vec![cell];
     if pattern.is_certain(cell) {
-        let beside = lattice.around(cell).flat_map(|it| lattice.members(it));
-        above = beside.filter(|&it| !pattern.is_fixed(it) && !pattern.is_certain(it)).collect();
+        let neighbours = lattice.around(cell).flat_map(|it| lattice.members(it));
+        above = neighbours.filter(|&it| !pattern.is_fixed(it) && !pattern.is_certain(it)).collect();
     }
     let mut found = Vec::new();
     let mut seen = BTreeSet::new();

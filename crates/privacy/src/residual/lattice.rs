@@ -18,8 +18,8 @@ pub struct Relation {
     pub parent: CellId,
     /// Its parts: all of them, and nobody is in two.
     pub children: Vec<CellId>,
-    /// The dimension that is summed over, by any number: relations over the same have the same.
-    /// It steers which cells are withdrawn together and decides nothing about safety.
+    /// The dimension that is summed over, by any number: relations over the same have the same. It steers which cells
+    /// are suppressed together and decides nothing about safety.
     pub over: usize,
 }
 
@@ -47,7 +47,7 @@ pub enum LatticeError {
     /// A remainder that is not the one that `remainders` named for this relation.
     #[error("the remainder of relation {0} is not the one that was to be measured")]
     Remainder(usize),
-    /// A cell that is to be withdrawn without having been shown.
+    /// A cell that is to be suppressed without having been shown.
     #[error("cell {0} is hidden and cannot be withdrawn")]
     Hidden(usize),
 }

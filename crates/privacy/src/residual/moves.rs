@@ -17,7 +17,7 @@ pub(super) type Change = (usize, i32);
 /// What a search may do.
 pub(super) struct Search<'all> {
     pub(super) pattern: &'all Pattern,
-    /// Cells that may be lowered beside the certain ones.
+    /// Cells that may be lowered in addition to the certain ones.
     pub(super) carriers: &'all [usize],
     /// The most states that are looked at.
     pub(super) states: usize,

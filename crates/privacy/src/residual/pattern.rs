@@ -1,9 +1,9 @@
 //! What is known of each cell from the pattern alone: fixed, certain, or open.
 //!
-//! *Fixed*: published, or a hidden cell that follows from fixed ones and holds a quorum for certain
-//! (all its parts are fixed, or it is the only part of a fixed whole). *Open*: everything else.
-//! *Certain*: holds a quorum for certain: shown once, or with a certain part, or the only part of a
-//! certain whole. Withdrawing opens cells and never closes one. Proof: ../residual.md.
+//! *Fixed*: published, or a hidden cell that follows from fixed ones and holds a quorum for certain (all its parts are
+//! fixed, or it is the only part of a fixed whole). *Open*: everything else. *Certain*: holds a quorum for certain:
+//! shown once, or with a certain part, or the only part of a certain whole. Suppressing opens cells and never closes
+//! one. Proof: ../residual.md.
 
 use super::columns::Columns;
 use super::lattice::Lattice;
@@ -11,7 +11,7 @@ use super::lattice::Lattice;
 /// The state of all cells.
 pub(super) struct Pattern {
     pub(super) lattice: Lattice,
-    /// The noisy people of cells that passed their gate, withdrawn or not.
+    /// The noisy people of cells that passed their gate, suppressed or not.
     pub(super) shown: Vec<Option<u64>>,
     pub(super) suppressed: Vec<bool>,
     pub(super) columns: Columns,
@@ -21,12 +21,12 @@ pub(super) struct Pattern {
     certain: Vec<bool>,
     /// The open cells of each relation.
     open: Vec<usize>,
-    /// Those of them that are certain, OTHERs apart: what can give way.
+    /// Those of them that are certain, except OTHERs: the cells that can be lowered.
     giving: Vec<usize>,
 }
 
 impl Pattern {
-    /// The pattern of these gate results, with nothing withdrawn.
+    /// The pattern of these gate results, with nothing suppressed.
     pub(super) fn new(lattice: Lattice, shown: Vec<Option<u64>>, cells: usize) -> Self {
         let fixed: Vec<bool> = shown.iter().map(Option::is_some).collect();
         let open = (0..lattice.relations())
@@ -82,9 +82,8 @@ impl Pattern {
         self.giving[relation]
     }
 
-    /// Withdraws a published cell; returns all cells that became open, itself first, or the open parts
-    /// of an OTHER.
-    pub(super) fn withdraw(&mut self, cell: usize) -> Vec<usize> {
+    /// Suppresses a published cell; returns all cells that became open, itself first, or the open parts of an OTHER.
+    pub(super) fn suppress(&mut self, cell: usize) -> Vec<usize> {
         self.suppressed[cell] = true;
         if self.is_other(cell) {
             return self.take_out(cell);

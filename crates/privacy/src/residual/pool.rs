@@ -1,4 +1,4 @@
-//! Pools: open cells that hold a quorum together for certain, one does not know where.
+//! Pools: open cells that certainly hold a quorum together, although it is unknown which of them do.
 //!
 //! The people of a certain whole are in its parts, and in theirs: followed down through primary
 //! relations to cells without parts, which share nobody. Proof: ../residual.md.
@@ -9,7 +9,7 @@ use super::pattern::Pattern;
 pub(super) enum Pooled {
     /// Open, uncertain cells without parts, ascending: a pool.
     Open(Vec<usize>),
-    /// Among them cells that are certain by themselves: these, and the open ones beside.
+    /// Among them cells that are certain by themselves: these, and the remaining open ones.
     Certain(Vec<usize>, Vec<usize>),
     /// Among them a published cell, which may hold everybody.
     Published(usize),

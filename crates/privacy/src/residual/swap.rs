@@ -1,8 +1,8 @@
 //! Swaps: the commonest moves, written down instead of searched for.
 //!
-//! One person's worth goes from one cell to another; beside both, in relations over one dimension,
-//! parts of one column go the other way; every whole follows. A swap counts only if it keeps all
-//! relations and changes open cells alone, lowering what may be lowered by one. Proof: ../residual.md.
+//! One person's worth goes from one cell to another; among the siblings of both, in relations over one dimension, parts
+//! of one column go the other way; every whole follows. A swap counts only if it keeps all relations and changes open
+//! cells alone, lowering what may be lowered by one. Proof: ../residual.md.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +10,7 @@ use super::moves::Change;
 use super::pattern::Pattern;
 use super::pool::bottom;
 
-/// A swap that lowers `from` and raises `to`; `carriers` may be lowered beside certain cells.
+/// A swap that lowers `from` and raises `to`; `carriers` may be lowered in addition to certain cells.
 pub(super) fn swap(
     pattern: &Pattern,
     from: usize,
@@ -25,7 +25,7 @@ pub(super) fn swap(
                 if rises == from || pattern.is_fixed(rises) {
                     return None;
                 }
-                let falls = beside(pattern, right, rises)?;
+                let falls = same_column(pattern, right, rises)?;
                 whole(pattern, &[(from, -1), (to, 1), (rises, 1), (falls, -1)], carriers)
             });
             if found.is_some() {
@@ -33,12 +33,11 @@ pub(super) fn swap(
             }
         }
     }
-    // Where nothing beside them is bound.
+    // The case in which none of their siblings is constrained.
     whole(pattern, &[(from, -1), (to, 1)], carriers)
 }
 
-/// A simple move that certifies `cell`: somebody more in it and all its wholes, or a swap with a
-/// certain cell beside it.
+/// A simple move that certifies `cell`: somebody more in it and all its wholes, or a swap with a certain sibling.
 pub(super) fn simple(pattern: &Pattern, cell: usize) -> Option<Vec<Change>> {
     let lattice = &pattern.lattice;
     let inside = bottom(pattern, cell)?;
@@ -48,12 +47,12 @@ pub(super) fn simple(pattern: &Pattern, cell: usize) -> Option<Vec<Change>> {
     if let Some(changes) = whole(pattern, &[(inside, 1)], &[]).filter(good) {
         return Some(changes);
     }
-    let beside = lattice.as_child(inside).iter().flat_map(|&it| lattice.children(it));
-    let mut beside = beside
+    let siblings = lattice.as_child(inside).iter().flat_map(|&it| lattice.children(it));
+    let mut siblings = siblings
         .copied()
         .filter(|&it| it != inside && !pattern.is_fixed(it) && lattice.as_parent(it).is_empty());
     let certain = |it: usize| pattern.is_certain(it);
-    beside.find_map(|it| {
+    siblings.find_map(|it| {
         let given = certain(it).then(|| swap(pattern, it, inside, &[])).flatten().filter(good);
         given.or_else(|| {
             certain(inside).then(|| swap(pattern, inside, it, &[])).flatten().filter(good)
@@ -62,7 +61,7 @@ pub(super) fn simple(pattern: &Pattern, cell: usize) -> Option<Vec<Change>> {
 }
 
 /// The open and certain part of a relation that is of the same column as a part of another.
-fn beside(pattern: &Pattern, relation: usize, part: usize) -> Option<usize> {
+fn same_column(pattern: &Pattern, relation: usize, part: usize) -> Option<usize> {
     let over = pattern.lattice.over(relation);
     let rank = pattern.columns.rank(over, part);
     pattern.lattice.children(relation).iter().copied().find(|&it| {
@@ -77,7 +76,7 @@ fn whole(pattern: &Pattern, changes: &[Change], carriers: &[usize]) -> Option<Ve
     for &(cell, by) in changes {
         *all.entry(cell).or_default() += by;
     }
-    // By height, so that a cell is settled before the wholes above it.
+    // By height, so that a cell is decided before the wholes above it.
     let mut next: BTreeSet<(usize, usize)> =
         changes.iter().map(|it| (lattice.height(it.0), it.0)).collect();
     while let Some((_, cell)) = next.pop_first() {

@@ -86,7 +86,7 @@ fn cells_near_their_threshold_are_covered_and_plain_intervals_do_not_cover() {
         let seen = at(above);
         assert!(seen.shown >= 500 && (0.95..=0.99).contains(&seen.share()), "{above}: {seen:?}");
     }
-    // What is said of T people is .8σ too high on average, and of T + 3σ people right.
+    // The published count of T people is .8σ too high on average; that of T + 3σ people is unbiased.
     let bias = |above: f64| at(above).bias();
     assert!((bias(0.0)[0] - 0.8).abs() < 0.05 && bias(3.0)[0].abs() < 0.05);
     // The controls. Of T people half are shown, 5 % of those with more than 1.96σ: y ± 1.96σ still

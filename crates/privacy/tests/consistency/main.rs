@@ -193,13 +193,13 @@ fn a_whole_below_its_published_parts_is_held_at_them() {
     let tree = lattice(5, &[&[0, 1, 2], &[1, 3, 4]]);
     let below = reconcile(&tree, &[350, 400, 0, 200, 200].map(shown)).unwrap();
     assert_eq!(people(&below), [380, 380, 0, 190, 190]);
-    // What is said of the noise is said before that bound.
+    // The estimates are those from before that bound.
     let estimates: Vec<f64> = found.cells.iter().flatten().map(|it| it.estimate).collect();
     assert!(estimates.iter().zip([350.0, 200.0, 180.0]).all(|(found, it)| close(*found, it)));
 }
 
 #[test]
-fn a_hidden_cell_stands_for_its_parts() {
+fn a_hidden_cell_is_replaced_by_its_parts() {
     // The whole is 1 + 2; 1 is hidden and is 3 + 4.
     let tree = lattice(5, &[&[0, 1, 2], &[1, 3, 4]]);
     let found = reconcile(&tree, &[640, 0, 200, 200, 200].map(shown)).unwrap();
@@ -212,7 +212,7 @@ fn a_hidden_cell_stands_for_its_parts() {
 }
 
 #[test]
-fn a_whole_has_room_for_the_quorum_of_each_part() {
+fn a_whole_is_at_least_the_quorum_of_each_part() {
     // Ten cells that passed their gates hold five hundred people, whatever their whole's noise says.
     let sharp = measured(121, Variance::new(1, 1_000).unwrap());
     let mut cells = vec![Some(sharp)];
@@ -243,7 +243,7 @@ fn a_second_way_to_sum_up_is_left_and_marked() {
 
 #[test]
 fn a_part_that_is_counted_twice_holds_nothing() {
-    // 1 and 2 are hidden, and each is said to be all of 3: no partition.
+    // 1 and 2 are hidden, and each is declared to be all of 3: no partition.
     let wrong = lattice(4, &[&[0, 1, 2], &[1, 3], &[2, 3]]);
     let found = reconcile(&wrong, &[600, 0, 0, 200].map(shown)).unwrap();
     assert_eq!(people(&found), [600, 0, 0, 200]);

@@ -96,7 +96,7 @@ fn small_country(rng: &mut fastrand::Rng) -> World {
     )
 }
 
-/// Many zeros and small cells beside large ones.
+/// Many zeros and small cells next to large ones.
 fn people(rng: &mut fastrand::Rng) -> u64 {
     match rng.u8(0..8) {
         0 => 0,
@@ -263,7 +263,7 @@ fn lattice(cells: usize, relations: &[(usize, &[usize])]) -> Lattice {
     Lattice::new(cells, &relations).unwrap()
 }
 
-/// What goes, and what may be said of each rest, when all OTHERs fail or pass with these numbers.
+/// What is suppressed, and what may be published about each remainder, when all OTHERs fail or pass with these numbers.
 fn check(
     lattice: &Lattice,
     shown: &[Option<u64>],
@@ -345,7 +345,7 @@ fn the_single_pass_solves_for_a_corner() {
 }
 
 #[test]
-fn nothing_hidden_nothing_withdrawn() {
+fn nothing_hidden_nothing_suppressed() {
     for make in [cube, two_way, three_levels, crossing] {
         let world = make(&mut fastrand::Rng::with_seed(3));
         let shown = vec![Some(1_000); world.cells];
@@ -357,7 +357,7 @@ fn nothing_hidden_nothing_withdrawn() {
 }
 
 #[test]
-fn the_same_released_numbers_settle_the_same_way() {
+fn the_same_released_numbers_are_suppressed_the_same_way() {
     for seed in 0..8 {
         let (world, shown, others) = drawn(three_levels, seed);
         let mut backwards = others.clone();
@@ -366,7 +366,7 @@ fn the_same_released_numbers_settle_the_same_way() {
         let must_go = suppression.suppressed.clone();
         let again = suppress(&world.lattice(), &shown, &backwards, &[]).unwrap();
         assert_eq!(again, suppression);
-        // Only what was withdrawn once may go again.
+        // Only what was suppressed once may be suppressed again.
         let further = suppress(&world.lattice(), &shown, &others, &must_go).unwrap();
         assert!(must_go.iter().all(|it| further.suppressed.contains(it)));
     }

@@ -30,7 +30,7 @@ pub struct Loss {
 }
 
 impl Loss {
-    /// The loss of mechanisms with these prices, beside a reserve for questions.
+    /// The loss of mechanisms with these prices, in addition to a reserve for questions.
     pub fn of(parts: &[Budget], reserve: Budget) -> Self {
         let products = parts.iter().copied().fold(Budget::ZERO, Budget::saturating_add);
         let all = products.saturating_add(reserve);

@@ -1,6 +1,7 @@
-//! What people decide: releases proposed, approved and withdrawn, agreements and policies approved, answers stopped.
+//! The commands that record decisions: releases proposed, approved and withdrawn, agreements and policies approved,
+//! answers stopped.
 //!
-//! An officer shows the password; the ledger keeps who, when, why and the digest of what was approved.
+//! An officer enters the password; the ledger keeps who, when, why and the digest of what was approved.
 
 use std::path::Path;
 
@@ -35,7 +36,7 @@ pub struct Propose {
     /// The period, e.g. 2026-10.
     #[arg(long)]
     period: String,
-    /// Measure anew, though a release of the same days stands.
+    /// Measure again, even if a release of the same days is published.
     #[arg(long)]
     correct: bool,
 }

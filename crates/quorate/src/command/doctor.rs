@@ -56,7 +56,7 @@ impl Doctor {
 /// Everything that is wrong.
 fn found(instance: &Instance) -> Result<Vec<Error>> {
     let open = instance.open_to_others()?;
-    let rights = (!open.is_empty()).then(|| told(&open));
+    let rights = (!open.is_empty()).then(|| exposure_error(&open));
     let ledger = verify_ledger(instance).and_then(|_| read_ledger(instance)).err();
     // Without the ledger nobody knows what should be there.
     let releases = if ledger.is_some() { Vec::new() } else { lost(instance)? };
@@ -66,7 +66,7 @@ fn found(instance: &Instance) -> Result<Vec<Error>> {
 }
 
 /// That others of this machine can read what is the operator's.
-fn told(open: &[PathBuf]) -> Error {
+fn exposure_error(open: &[PathBuf]) -> Error {
     let names: Vec<String> = open.iter().map(|it| it.display().to_string()).collect();
     Error::fault(Code::F23, "other users of this machine can read the operator's files")
         .at(names.join(", "))

@@ -23,7 +23,7 @@ pub struct Fit {
     /// Accept the nearest plan if the wishes cannot all be met.
     #[arg(long)]
     nearest: bool,
-    /// The period whose earlier releases tell how much will be published; the present month when absent.
+    /// The period whose earlier releases predict how much will be published; the current month when absent.
     #[arg(long)]
     period: Option<String>,
 }

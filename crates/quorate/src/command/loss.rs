@@ -34,10 +34,10 @@ pub struct Lost {
 
 impl Resume {
     pub fn run(self, instance: &Instance, output: &Output) -> Result<()> {
-        let told = go_on(instance, &self.reason, self.count_all, &SystemClock)?;
-        output.result(&told, || {
+        let restoration = go_on(instance, &self.reason, self.count_all, &SystemClock)?;
+        output.result(&restoration, || {
             let mut text = "the ledger continues from this copy\n".to_owned();
-            for (period, lost) in &told.lost {
+            for (period, lost) in &restoration.lost {
                 let (rho, delta) = (&lost.rho, &lost.delta);
                 let _ = writeln!(
                     text,
@@ -46,7 +46,7 @@ impl Resume {
             }
             text += "accounts, agreements and objections are those of the copy. Before anybody asks a question, \
                      disable users and revoke tokens again, and record or load the objections since then\n";
-            if let Some(last) = &told.closed {
+            if let Some(last) = &restoration.closed {
                 let _ = writeln!(text, "every month up to {last}: the whole budget counts as spent");
             }
             text

@@ -1,4 +1,4 @@
-//! `quorate mapping`: proposes mapping files from samples, and tells what may stand in them.
+//! `quorate mapping`: proposes mapping files from samples, and lists what they may contain.
 
 use std::path::{Path, PathBuf};
 
@@ -20,7 +20,7 @@ pub enum Mapping {
         #[arg(long)]
         write: bool,
     },
-    /// Tell the columns of each class of source, and every value that is read in them.
+    /// List the columns of each class of source, and every value that is read in them.
     Columns,
 }
 

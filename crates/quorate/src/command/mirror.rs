@@ -24,7 +24,7 @@ use crate::output::Output;
 #[derive(Args)]
 #[command(args_conflicts_with_subcommands = true)]
 pub struct Mirror {
-    /// The database and who owns the copy there: postgres://quorate@host/database. The password may stand in PGPASSWORD.
+    /// The database and who owns the copy there: postgres://quorate@host/database. The password may be given in PGPASSWORD.
     #[arg(required = true)]
     address: Option<String>,
     #[command(subcommand)]
@@ -34,7 +34,7 @@ pub struct Mirror {
 /// What else to do with a copy.
 #[derive(Subcommand)]
 enum Check {
-    /// Tell what of the copy is not as it was published; nothing is changed.
+    /// Report where the copy differs from what was published; nothing is changed.
     Check {
         /// The database, as it was mirrored.
         address: String,

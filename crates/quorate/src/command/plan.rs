@@ -37,8 +37,8 @@ struct Part {
     lines: Vec<Line>,
     /// Why a release would be refused.
     recut: Option<String>,
-    /// The release that stands of the same days: it is free.
-    stands: Option<String>,
+    /// The published release of the same days, which costs nothing.
+    published_id: Option<String>,
 }
 
 /// What plans are made of.
@@ -81,12 +81,12 @@ impl PlanArguments {
             let (plan, earlier, recut) =
                 outline(instance, policy, (&vault, &history), (product, period))?;
             let lines = policy::lines(&plan, earlier.as_ref(), expected.as_ref())?;
-            let stands = stands(instance, &history, &plan)?;
-            Ok(Part { product, cost: plan.cost()?, lines, recut, stands })
+            let published_id = stands(instance, &history, &plan)?;
+            Ok(Part { product, cost: plan.cost()?, lines, recut, published_id })
         });
         let parts = parts.collect::<Result<Vec<Part>>>()?;
         let left = left_for_products(&history, period, policy);
-        let mut due = parts.iter().filter(|it| it.stands.is_none());
+        let mut due = parts.iter().filter(|it| it.published_id.is_none());
         let sum = due.try_fold(Budget::ZERO, |sum, it| sum.checked_add(it.cost));
         let fits = sum.is_some_and(|sum| left.checked_sub(sum).is_some());
         let sum = sum.unwrap_or(Budget::MAX);
@@ -107,8 +107,8 @@ impl PlanArguments {
         });
         output.result(&value, || {
             let mut text = String::new();
-            for Part { product, cost, lines, recut, stands } in &parts {
-                if let Some(id) = stands {
+            for Part { product, cost, lines, recut, published_id } in &parts {
+                if let Some(id) = published_id {
                     let _ = writeln!(
                         text,
                         "{id} is published for the same days: releasing it again charges nothing, unless with --correct"
@@ -137,7 +137,7 @@ impl PlanArguments {
                 sum.rho, sum.delta, left.rho, left.delta, policy.reserve.rho
             );
             let _ = writeln!(text, "These products together: {}.", loss.of_products());
-            text.push_str(&grounds(&parts));
+            text.push_str(&forecast_basis(&parts));
             text
         })
     }
@@ -152,7 +152,8 @@ pub fn on_calendar(history: &History, policy: &Policy, period: Period) -> Vec<&'
     due
 }
 
-/// What a product would measure in a period, the release before that tells how much will show, and why it would be refused.
+/// What a product would measure in a period, the earlier release that predicts how much will be published, and why it
+/// would be refused.
 pub fn outline(
     instance: &Instance,
     policy: &Policy,
@@ -203,8 +204,8 @@ fn refused(checked: Result<()>) -> Result<Option<String>> {
     }
 }
 
-/// What the forecasts stand on, in words.
-fn grounds(parts: &[Part]) -> String {
+/// The basis of the forecasts, in words.
+fn forecast_basis(parts: &[Part]) -> String {
     let lines = || parts.iter().flat_map(|it| &it.lines);
     let mut releases: Vec<&str> = lines()
         .filter_map(|it| match &it.forecast.as_ref()?.basis {
@@ -263,7 +264,7 @@ fn product(part: &Part) -> Value {
         "product": part.product,
         "cost": amount(part.cost),
         "refused": part.recut,
-        "published": part.stands,
+        "published": part.published_id,
         "tables": part.lines.iter().map(line).collect::<Vec<_>>(),
     })
 }

@@ -13,7 +13,7 @@ use crate::output::Output;
 /// How to purge.
 #[derive(Args)]
 pub struct Purge {
-    /// Tell what would be removed, and remove nothing.
+    /// Show what would be removed, and remove nothing.
     #[arg(long)]
     dry_run: bool,
     /// The clock is right, although no month near it was loaded.

@@ -37,7 +37,7 @@ pub struct Query {
     /// Print the answer as CSV.
     #[arg(long, conflicts_with = "dry_run")]
     csv: bool,
-    /// Measure anew, as a new charge, though an answer of the same days stands.
+    /// Measure again, as a new charge, even if an answer for the same days is stored.
     #[arg(long)]
     fresh: bool,
     /// How sure numbers are to be: half of their 95 % interval, in people, e.g. 200 or '2% of 10000'. Less sure ones cost less.

@@ -66,7 +66,7 @@ pub struct ExportArguments {
 fn text(given: &str) -> std::result::Result<String, String> {
     match given.trim() {
         "" => Err("it is empty".to_owned()),
-        told => Ok(told.to_owned()),
+        given => Ok(given.to_owned()),
     }
 }
 
@@ -82,7 +82,7 @@ pub struct RunArguments {
     /// The period, e.g. 2026-10.
     #[arg(long)]
     period: String,
-    /// Measure anew, as a new charge, though a release of the same days stands.
+    /// Measure again, as a new charge, even if a release of the same days is published.
     #[arg(long)]
     correct: bool,
 }
@@ -146,7 +146,7 @@ impl ExportArguments {
         let licence = Licence { name: self.licence, url: self.licence_url };
         let about = (instance.config.name.as_str(), summary(product.name())?);
         let files = formats::files(&publication, about, licence, geography)?;
-        // Beside, then renamed: nobody ever sees half of it.
+        // Written under a temporary name, then renamed, so that nobody sees a partial export.
         let draft = self.to.with_extension("draft");
         let written = write_all(&draft, &files).and_then(|()| std::fs::rename(&draft, &self.to));
         written.map_err(|cause| {

@@ -79,7 +79,7 @@ impl Serve {
         let instance: &'static Instance = Box::leak(Box::new(Instance::open(folder)?));
         let policy: &'static Policy = Box::leak(Box::new(Policy::read(instance)?));
         server::allow_files()?;
-        // Partners learn that something is wrong; what it is stands here, and in the log.
+        // Partners learn only that something is wrong; the details appear here and in the log.
         let today = instance.zone().to_datetime(SystemClock.now()).date();
         for cause in agreements(instance, policy)?.iter().filter_map(|it| it.wrong(today)) {
             Output::note(&cause.to_string());
@@ -101,11 +101,11 @@ impl Serve {
         let done = runtime.block_on(async {
             let programs = self.programs()?;
             let service = Service::new(run, accounts, workers()?, programs).await?;
-            // A vault or ledger that cannot be read is told now, and not to the first who asks.
+            // An unreadable vault or ledger is reported now, and not to the first client.
             service.ready().await?;
             self.answer(service, tls).await
         });
-        // A count that is still under way ends as in a crash: what was charged stays charged, and nothing is told.
+        // A count that is still under way ends as in a crash: what was charged stays charged, and nothing is published.
         runtime.shutdown_timeout(Duration::from_secs(5));
         done
     }
@@ -134,7 +134,7 @@ impl Serve {
         }
     }
 
-    /// Takes the ports and answers them until it is told to stop.
+    /// Binds the ports and serves them until it is stopped.
     async fn answer(&self, service: &'static Service, tls: Option<Tls>) -> Result<()> {
         let (stop, stopping) = tokio::sync::watch::channel(false);
         let until = |mut it: tokio::sync::watch::Receiver<bool>| async move {

@@ -1,4 +1,4 @@
-//! `quorate simulate`: raw files of an operator that does not exist, with the truth beside.
+//! `quorate simulate`: raw files of an operator that does not exist, with its true counts.
 
 use std::path::{Path, PathBuf};
 

@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use crate::output::Output;
 
-/// What people ask for. Subscriber ids are read from standard input, one a line, so that they stand in no
+/// Requests of data subjects. Subscriber ids are read from standard input, one a line, so that they appear in no
 /// command line, history or log.
 #[derive(Subcommand)]
 pub enum Subject {
@@ -22,11 +22,11 @@ pub enum Subject {
     Erase,
     /// Print everything that is stored about them.
     Export,
-    /// Tell how they stand, period by period.
+    /// Show their status, period by period.
     Status,
 }
 
-/// What is said first of a number that nobody knows.
+/// The start of the reply about an unknown number.
 const NOTHING: &str = "no data are stored for this number";
 
 impl Subject {

@@ -18,7 +18,7 @@ use crate::output::Output;
 pub enum Token {
     /// All tokens; none of them can be read again.
     List,
-    /// Make one; it is told once.
+    /// Make one; it is shown once.
     Add {
         /// Whose.
         user: String,

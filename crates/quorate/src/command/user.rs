@@ -28,7 +28,7 @@ pub struct User {
 enum Act {
     /// All users.
     List,
-    /// Add one; a password is made and told once, or read from standard input with --password-stdin.
+    /// Add one; a password is made and shown once, or read from standard input with --password-stdin.
     Add {
         /// The name to log in with.
         name: String,
@@ -42,7 +42,7 @@ enum Act {
         #[arg(long)]
         password_stdin: bool,
     },
-    /// Give another password, made and told once, or read from standard input with --password-stdin.
+    /// Give another password, made and shown once, or read from standard input with --password-stdin.
     Password {
         /// Whose.
         name: String,
@@ -73,18 +73,18 @@ impl User {
             Act::List => list(&accounts, output),
             Act::Add { name, role, partner, password_stdin } => {
                 let role: Role = role.parse().map_err(of_access)?;
-                let (password, told) = password(password_stdin)?;
+                let (password, generated) = password(password_stdin)?;
                 let new = NewUser { name: &name, role, partner: partner.as_deref() };
                 let now = SystemClock.now();
                 let user = accounts.add(&new, &password, now).map_err(of_access)?;
                 let done = format!("{} was added as {}", user.name, user.role);
-                say(&user, told.as_deref(), &done, output)
+                say(&user, generated.as_deref(), &done, output)
             }
             Act::Password { name, password_stdin } => {
-                let (password, told) = password(password_stdin)?;
+                let (password, generated) = password(password_stdin)?;
                 accounts.set_password(&name, &password).map_err(of_access)?;
                 let user = accounts.user(&name).map_err(of_access)?;
-                say(&user, told.as_deref(), &format!("{name} has a new password"), output)
+                say(&user, generated.as_deref(), &format!("{name} has a new password"), output)
             }
             Act::Disable { name } => {
                 accounts.disable(&name, SystemClock.now()).map_err(of_access)?;
@@ -125,7 +125,7 @@ fn unseen(prompt: &str) -> Result<String> {
     Ok(line.trim_end_matches(['\n', '\r']).to_owned())
 }
 
-/// A password, and the same to be told where it was made here.
+/// A password, and a copy to show if it was generated here.
 fn password(from_input: bool) -> Result<(String, Option<String>)> {
     if !from_input {
         let made = generate_password().map_err(of_access)?;

@@ -1,4 +1,4 @@
-//! What the demo ends with: a page of text that is worth reading.
+//! The summary that the demo prints at its end.
 
 use std::fmt::Write;
 use std::path::Path;
@@ -144,7 +144,7 @@ impl Summary {
         );
         for manifest in &self.releases {
             let _ = writeln!(text, "  {}", manifest.product);
-            // Clipped counts of people are the other side of shares, and stand in no file.
+            // Clipped counts of people are the other side of shares, and appear in no file.
             for table in manifest.marginals.iter().filter(|it| it.cells_in_code_list > 0) {
                 let cells = format!(
                     "{} of {}",

@@ -30,7 +30,7 @@ pub fn programs() -> Option<PathBuf> {
     let named = std::env::var_os("QUORATE_POSTGRESQL").map(PathBuf::from);
     let mut all = named.into_iter().chain(std::env::split_paths(&path)).chain(of_debian);
     let found = all.find(|it| it.join("initdb").exists() && it.join("psql").exists())?;
-    // Whoever runs them for root may not look where a link to them stands.
+    // The user who runs them on behalf of root may not have access to the folder of a link to them.
     found.canonicalize().ok()
 }
 
@@ -99,8 +99,8 @@ impl Postgres {
     pub fn ask(&self, sql: &str) -> String {
         let mut psql = Command::new(self.programs.join("psql"));
         psql.args(["-XAtq", "-v", "ON_ERROR_STOP=1", "-U", "quorate", "-d", "postgres", "-h"]);
-        let told = psql.arg(self.folder.path()).args(["-c", sql]).output().unwrap();
-        assert!(told.status.success(), "{sql}: {}", String::from_utf8_lossy(&told.stderr));
-        String::from_utf8(told.stdout).unwrap().trim().to_owned()
+        let reply = psql.arg(self.folder.path()).args(["-c", sql]).output().unwrap();
+        assert!(reply.status.success(), "{sql}: {}", String::from_utf8_lossy(&reply.stderr));
+        String::from_utf8(reply.stdout).unwrap().trim().to_owned()
     }
 }

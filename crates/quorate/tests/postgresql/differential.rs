@@ -1,6 +1,6 @@
-//! Both databases of `quorate serve` beside a PostgreSQL of the test that holds the same released rows: each statement gives the same
-//! column names, types, rows and SQLSTATE, to the last digit. Only `double precision` may differ from the 14th digit on: PostgreSQL adds
-//! rows in the order of its plan, which depends on its statistics.
+//! Both databases of `quorate serve` compared with a PostgreSQL of the test that holds the same released rows: each
+//! statement gives the same column names, types, rows and SQLSTATE, to the last digit. Only `double precision` may
+//! differ from the 14th digit on: PostgreSQL adds rows in the order of its plan, which depends on its statistics.
 
 use futures::TryStreamExt;
 use tokio_postgres::{Client, Config, Error, NoTls, SimpleQueryMessage};

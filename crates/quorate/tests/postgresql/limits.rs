@@ -22,11 +22,11 @@ async fn session(serving: &Serving) -> Client {
 }
 
 /// The state and the words of an error, and whether the session ends with it.
-fn said(told: Result<Vec<SimpleQueryMessage>, Error>) -> (String, String, String) {
-    let told = told.unwrap_err();
-    let told = told.as_db_error().unwrap();
-    let words = format!("{} {}", told.message(), told.detail().unwrap_or_default());
-    (told.severity().to_owned(), told.code().code().to_owned(), words)
+fn said(reply: Result<Vec<SimpleQueryMessage>, Error>) -> (String, String, String) {
+    let reply = reply.unwrap_err();
+    let reply = reply.as_db_error().unwrap();
+    let words = format!("{} {}", reply.message(), reply.detail().unwrap_or_default());
+    (reply.severity().to_owned(), reply.code().code().to_owned(), words)
 }
 
 fn agree(data: &Path, from: &str, to: &str) {
@@ -55,8 +55,8 @@ fn a_session_in_ones_own_postgresql_has_the_limits_of_any() {
         (format!("SELECT length('{}')", "x".repeat(1_000_000)), "54000"),
         (format!("SELECT {} 1", "/**/".repeat(1_001)), "54001"),
     ] {
-        let told = runtime.block_on(async { session(&serving).await.simple_query(&sql).await });
-        let (severity, code, words) = said(told);
+        let reply = runtime.block_on(async { session(&serving).await.simple_query(&sql).await });
+        let (severity, code, words) = said(reply);
         assert_eq!((severity.as_str(), code.as_str()), ("FATAL", state), "{words}");
     }
     // Whoever cancels hears it, and asks on in the same session.
@@ -70,8 +70,8 @@ fn a_session_in_ones_own_postgresql_has_the_limits_of_any() {
         }
         Runtime::new().unwrap().block_on(cancel.cancel_query(NoTls)).unwrap();
     });
-    let told = said(runtime.block_on(open.simple_query("SELECT pg_sleep(1000)")));
-    assert_eq!((told.0.as_str(), told.1.as_str()), ("ERROR", "57014"), "{told:?}");
+    let reply = said(runtime.block_on(open.simple_query("SELECT pg_sleep(1000)")));
+    assert_eq!((reply.0.as_str(), reply.1.as_str()), ("ERROR", "57014"), "{reply:?}");
     cancels.join().unwrap();
     runtime.block_on(open.simple_query("SELECT 1")).unwrap();
     // What is taken away is away with the next statement, a question about people or any other.
@@ -97,14 +97,14 @@ fn a_session_in_ones_own_postgresql_has_the_limits_of_any() {
             let open = runtime.block_on(session(&serving));
             runtime.block_on(open.simple_query("SELECT 'in'")).unwrap();
             take(&data);
-            let told = said(runtime.block_on(open.simple_query(sql)));
-            assert!(told.1 == "42501" && told.2.contains(code), "{at}, {sql}: {told:?}");
+            let reply = said(runtime.block_on(open.simple_query(sql)));
+            assert!(reply.1 == "42501" && reply.2.contains(code), "{at}, {sql}: {reply:?}");
             give(&data);
         }
     }
     // Who came is noted as on every wire, and nothing that was typed; nobody was charged.
-    let told = quorate(&data, &["trail", "--json"]);
-    let told = String::from_utf8(told.stdout).unwrap();
-    assert!(told.contains("login_accepted") && !told.contains("still in"), "{told}");
-    assert!(!told.contains("question-"), "{told}");
+    let reply = quorate(&data, &["trail", "--json"]);
+    let reply = String::from_utf8(reply.stdout).unwrap();
+    assert!(reply.contains("login_accepted") && !reply.contains("still in"), "{reply}");
+    assert!(!reply.contains("question-"), "{reply}");
 }

@@ -6,7 +6,7 @@
 /// `b` true or false, `d` a day, `s` a time, `a` texts.
 pub type Kind = char;
 
-/// Calls and operators, what stands for each `#`, and what comes of them.
+/// Calls and operators, the values for each `#`, and their results.
 pub const CALLS: &[(&str, &str, Kind)] = &[
     ("(# + #)", "ii", 'i'),
     ("(# - #)", "ii", 'i'),

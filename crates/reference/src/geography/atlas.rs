@@ -1,16 +1,17 @@
 //! Finds the sector of a place.
 //!
-//! The outline around a place decides, whatever centre is nearer: of several the one with the fewest sectors, and
-//! of these the nearest. A place in no outline, or on the border of one, is of the nearest outline or centre within
-//! 50 km. What is as near, to a millimetre, ranks by level, the finest first, and then by code.
+//! The outline around a place decides, even if another centre is nearer. Among several outlines, the one with the
+//! fewest sectors wins, and then the nearest. A place in no outline, or on the border of one, belongs to the nearest
+//! outline or centre within 50 km. Ties, to a millimetre, are broken by level, the finest first, and then by code.
 
 use geo::coordinate_position::{CoordPos, coord_pos_relative_to_ring};
 use geo::{Coord, Distance, Euclidean, Line, LineString, Winding};
 use rstar::primitives::{GeomWithData, Rectangle};
 use rstar::{AABB, PointDistance, RTree};
 
+use super::level::Level;
+use super::model::{Geography, Ring, Sector};
 use super::sphere::{RADIUS_KM, on_sphere};
-use super::{Geography, Level, Ring, Sector};
 
 /// 50 km: a place that is farther from every zone has no sector.
 const REACH_KM: f64 = 50.0;
@@ -24,7 +25,7 @@ const SLACK: f64 = 1.05;
 /// Kilometres of a degree of latitude.
 const DEGREE_KM: f64 = 111.2;
 
-/// A geography as it lies on the ground, ready for many places.
+/// A spatial index of a geography, for looking up many places.
 pub struct Atlas {
     /// The sectors by number, then the outlines of coarser zones.
     zones: Vec<Shape>,

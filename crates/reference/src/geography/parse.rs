@@ -6,7 +6,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::{District, Geography, Place, Ring, Sector};
+use super::model::{District, Geography, Place, Ring, Sector};
 use crate::pack;
 
 /// One line of the sectors' table.

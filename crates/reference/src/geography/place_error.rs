@@ -1,10 +1,11 @@
-//! How far the people who are counted in a district are from those who are there: a phone is counted where its mast stands.
+//! How far the people who are counted in a district are from those who are there: a phone is counted at its mast.
 //!
-//! (1) People are spread evenly around the point of each sector, as many as it has postcodes. (2) The stronger a mast is
-//! received, the more often it has the phone: path loss of 37.6 dB a decade of distance, and shadowing of 8 dB, half of whose
-//! variance all masts share (3GPP TR 36.814, table A.2.1.1-1). Between two masts, the difference of two such shadowings is nearly
-//! logistic, so that shares of masts follow distance to the power of -3.7 (multinomial logit). (3) What the masts of a district have
-//! is held against who is there. It follows from masts and public places alone, and from no row of anybody.
+//! (1) People are spread evenly around the point of each sector, as many as it has postcodes. (2) The stronger a mast
+//! is received, the more often it has the phone: path loss of 37.6 dB a decade of distance, and shadowing of 8 dB, half
+//! of whose variance all masts share (3GPP TR 36.814, table A.2.1.1-1). Between two masts, the difference of two such
+//! shadowings is nearly logistic, so that shares of masts follow distance to the power of -3.7 (multinomial logit).
+//! (3) The people at the masts of a district are compared with those who are there. It follows from masts and public
+//! places alone, and not from anybody's rows.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::f64::consts::PI;
@@ -95,7 +96,7 @@ fn received(masts: &[Mast], place: [f64; 3]) -> Vec<(f64, u16)> {
 struct Spread {
     /// Latitudes and longitudes around the sector's point.
     points: Vec<(f64, f64)>,
-    /// How many people each point stands for.
+    /// How many people each point represents.
     people: f64,
 }
 
@@ -107,9 +108,9 @@ fn spreads(geography: &Geography, districts: &BTreeSet<u16>) -> impl Iterator<It
     own.map(move |sector| {
         let around =
             points.nearest_neighbor_iter_with_distance_2(&on_sphere(sector.lat, sector.lon));
-        let beside = around.map(|it| it.1.sqrt()).find(|it| *it > NEAREST);
+        let spacing = around.map(|it| it.1.sqrt()).find(|it| *it > NEAREST);
         // A circle of the area that the sector would have in a grid.
-        let radius = (beside.unwrap_or(NEAREST) / PI.sqrt()).to_degrees();
+        let radius = (spacing.unwrap_or(NEAREST) / PI.sqrt()).to_degrees();
         let of_longitude = sector.lat.to_radians().cos().max(0.001);
         let points = (0..POINTS).map(|point| {
             let out = radius * ((f64::from(point) + 0.5) / f64::from(POINTS)).sqrt();
@@ -181,13 +182,13 @@ mod tests {
         let mut people = BTreeMap::<u16, (f64, f64)>::new();
         for sector in land.sectors.iter().filter(|it| land.areas[usize::from(it.area)].code == "LS")
         {
-            let beside = land.sectors.iter().map(|it| {
+            let spacing = land.sectors.iter().map(|it| {
                 let east = (it.lon - sector.lon) * sector.lat.to_radians().cos();
                 (it.lat - sector.lat).hypot(east)
             });
-            let beside = beside.filter(|it| *it > 0.0005).fold(f64::INFINITY, f64::min);
+            let spacing = spacing.filter(|it| *it > 0.0005).fold(f64::INFINITY, f64::min);
             for _ in 0..400 {
-                let out = beside / PI.sqrt() * uniform().sqrt();
+                let out = spacing / PI.sqrt() * uniform().sqrt();
                 let (north, east) = (uniform() * 2.0 * PI).sin_cos();
                 let (lat, lon) = (
                     sector.lat + out * north,

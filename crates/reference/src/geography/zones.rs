@@ -1,62 +1,11 @@
 //! A geography of an operator's own: zones in two trees, from a list.
 //!
-//! Sectors lie in districts, those in areas, regions and countries; a sector may lie in a local authority
-//! too. A list that leaves a gap anywhere is refused whole, since numbers of people would fall into it.
+//! Sectors lie in districts, those in areas, regions and countries; a sector may lie in a local authority too. A list
+//! that leaves a gap anywhere is refused entirely, since numbers of people would fall into it.
 
-use std::fmt;
-use std::str::FromStr;
-
-use super::{Atlas, District, Geography, Place, Ring, Sector};
-
-/// How fine a zone is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Level {
-    /// The finest: where people live.
-    Sector,
-    /// Sectors together: where people are seen.
-    District,
-    /// Districts together: what a policy covers.
-    Area,
-    /// Areas together.
-    Region,
-    /// Regions together.
-    Country,
-    /// Sectors together, by who governs them.
-    Lad,
-}
-
-impl Level {
-    /// All, the finest first.
-    pub const ALL: [Self; 6] =
-        [Self::Sector, Self::District, Self::Area, Self::Region, Self::Country, Self::Lad];
-
-    /// Its name in files.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Sector => "sector",
-            Self::District => "district",
-            Self::Area => "area",
-            Self::Region => "region",
-            Self::Country => "country",
-            Self::Lad => "lad",
-        }
-    }
-}
-
-impl FromStr for Level {
-    type Err = ();
-
-    fn from_str(text: &str) -> Result<Self, ()> {
-        Self::ALL.into_iter().find(|it| it.name() == text).ok_or(())
-    }
-}
-
-impl fmt::Display for Level {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.write_str(self.name())
-    }
-}
+use super::atlas::Atlas;
+use super::level::Level;
+use super::model::{District, Geography, Place, Ring, Sector};
 
 /// One zone of a list.
 #[derive(Clone, Debug, PartialEq)]
@@ -77,7 +26,7 @@ pub struct Zone {
     pub outline: Vec<Ring>,
 }
 
-/// Why a list of zones is no geography.
+/// Why a list of zones is not a valid geography.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum GeographyError {
     /// There is nothing that people could live in.
@@ -132,8 +81,8 @@ pub enum GeographyError {
     },
 }
 
-/// A ring of (longitude, latitude) as outlines have it, however it was drawn: closed, counter-clockwise
-/// around land and clockwise around a hole; `None` when it is no area.
+/// A ring of (longitude, latitude) as outlines have it, however it was drawn: closed, counter-clockwise around land and
+/// clockwise around a hole; `None` when it encloses no area.
 #[must_use]
 pub fn ring(mut corners: Ring, is_land: bool) -> Option<Ring> {
     if corners.first() != corners.last() {

@@ -18,7 +18,7 @@ pub struct SiteListError {
 
 const ALLOWED: &str = "domain,category,sensitive, then if wanted weight,label";
 
-/// Where each column stands in a line.
+/// The position of each column in a line.
 struct Columns {
     domain: usize,
     category: usize,
@@ -172,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn columns_may_stand_in_any_order_and_the_last_two_be_absent() {
+    fn columns_may_come_in_any_order_and_the_last_two_be_absent() {
         let check = |text: &str, weight: f64, label: &str| {
             let site = read(text).unwrap().remove(0);
             let expected = Site {

@@ -1,8 +1,8 @@
 //! Who lives in a home: drawn home by home from the seed alone, in any order.
 //!
-//! An account is a person with a phone and perhaps a tablet, two people, or a firm's fleet; it is never
-//! in two homes. A number that changed hands has two rows beside each other: its owner before, who lives
-//! somewhere near, and its owner now.
+//! An account is a person with a phone and perhaps a tablet, two people, or a firm's fleet; it is never in two homes. A
+//! number that changed hands has two adjacent rows: its previous owner, who lives somewhere near, and its current
+//! owner.
 
 use reference::{Gender, Pyramid};
 
@@ -72,7 +72,7 @@ impl<'world> Population<'world> {
             if role != Role::Phone {
                 own.account = account;
             } else if let Some(holder) = all.get(begin..).and_then(<[_]>::last).filter(|it| {
-                it.role == Role::Phone && it.is_holder && it.contract == Contract::Standing
+                it.role == Role::Phone && it.is_holder && it.contract == Contract::Ongoing
             }) && rng.f64() < self.world.rates.tablet + self.world.rates.relative
             {
                 self.join(&mut own, holder, &mut rng);
@@ -128,7 +128,7 @@ impl<'world> Population<'world> {
             consent: rng.f64() >= rates.no_consent,
             night_shift,
             activity: -(1.0 - activity).ln() * 0.8 + 0.2,
-            contract: Contract::Standing,
+            contract: Contract::Ongoing,
             stray: None,
         }
     }
@@ -153,7 +153,7 @@ impl<'world> Population<'world> {
         }
     }
 
-    /// Settles when the contract of `own` holds; returns the owner before of a number that changed hands.
+    /// Decides when the contract of `own` is valid; returns the previous owner of a number that changed hands.
     fn contract(&self, own: &mut Customer) -> Option<Customer> {
         let (world, rates) = (self.world, &self.world.rates);
         let mut rng = stream(world.seed, Purpose::Contract, u64::from(own.index), 0);

@@ -28,7 +28,7 @@ pub(crate) enum Column<'rows> {
     Flags(&'rows [bool]),
 }
 
-/// Stands for a key without a text.
+/// Marks a key without a text.
 const NONE: u32 = u32::MAX;
 
 /// A column of texts.
@@ -92,7 +92,7 @@ impl Texts {
         self.bytes.get(start..end).unwrap_or_default()
     }
 
-    /// Forgets all rows and texts, and keeps the room.
+    /// Removes all rows and texts, and keeps the capacity.
     pub fn clear(&mut self) {
         for key in self.used.drain(..) {
             self.known[key] = NONE;

@@ -91,8 +91,8 @@ impl<'blocks> HandOver<'blocks> {
         let mut state = self.state();
         match block {
             Ok(block) => {
-                let room = self.workers * WAITING;
-                while !state.stopped && number != state.turn && state.waiting.len() >= room {
+                let capacity = self.workers * WAITING;
+                while !state.stopped && number != state.turn && state.waiting.len() >= capacity {
                     state = self.moved.wait(state).unwrap_or_else(PoisonError::into_inner);
                 }
                 state.waiting.insert(number, block);
@@ -152,7 +152,7 @@ mod tests {
         let hand_over = HandOver::new(files, &blocks, 1);
         let ahead = |number| hand_over.hand_in(number, Ok(Encoded::default()), &|_| ());
         std::thread::scope(|scope| {
-            // One may wait; the second waits for room until it is told to stop.
+            // One may wait; the second waits for space in the queue until it is stopped.
             let ahead = scope.spawn(|| [3, 4].map(ahead));
             assert!(!hand_over.hand_in(0, Err(SimulateError::TooFew(0)), &|_| ()));
             assert!(!ahead.join().unwrap()[1]);

@@ -1,6 +1,6 @@
 //! Puts rows in order of time: two passes over 14 bits each, stable.
 
-/// Positions of rows by their moments; keeps its room from one day to the next.
+/// Positions of rows by their moments; keeps its capacity from one day to the next.
 #[derive(Default)]
 pub(super) struct Order {
     keyed: Vec<(u32, u32)>,

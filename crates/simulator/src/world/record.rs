@@ -83,7 +83,7 @@ impl Record {
         let day = |days: i64| world.first_day.checked_add(days.days()).ok();
         let month = world.first_day.first_of_month();
         match row.contract {
-            Contract::Standing => {}
+            Contract::Ongoing => {}
             // The day of the end may be the next holder's.
             Contract::Until(last) => until = day(i64::from(last) + 1),
             Contract::From(first) => from = day(first.into()),

@@ -64,7 +64,7 @@ pub(super) struct Place {
 }
 
 impl Place {
-    /// What tells this place from all others in one table.
+    /// What distinguishes this place from all others in one table.
     pub fn name(self) -> (u64, u64) {
         (u64::from(self.day), u64::from(self.block))
     }

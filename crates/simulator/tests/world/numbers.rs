@@ -62,7 +62,7 @@ fn a_contract_that_ended_before_has_a_row_and_nobody_behind_it() {
     let ended: Vec<_> = rows.iter().filter(|it| *tenure(it).end() < FIRST_DAY).collect();
     assert!((2..30).contains(&ended.len()), "{}", ended.len());
     assert!(ended.iter().all(|it| it["sim_role"] == "phone" && !tenure(it).is_empty()));
-    // A world of one day has no room for a number that changes hands.
+    // A world of one day is too short for a number that changes hands.
     assert_eq!(summary.customers, 2_000);
     let strays = summary.planted["no_contract"];
     assert!(strays > 0 && strays <= 2 * u64::try_from(ended.len()).unwrap(), "{strays}");

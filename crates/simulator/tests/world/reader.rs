@@ -78,7 +78,7 @@ pub fn people(raw: &Path) -> Contracts {
     found
 }
 
-/// A cell that stood in the month and is not at a sensitive place.
+/// A cell that was deployed in the month and is not at a sensitive place.
 #[derive(Clone)]
 pub struct Cell {
     pub at: (f64, f64),
@@ -121,9 +121,9 @@ pub fn cells(raw: &Path) -> BTreeMap<String, Cell> {
         let count = counts.entry(cell.district.clone()).or_default();
         *count = (count.0 + usize::from(*sees), count.1 + 1);
     }
-    let open = all.into_iter().filter(|(_, stands, sees, cell)| {
+    let open = all.into_iter().filter(|(_, is_deployed, sees, cell)| {
         let (shut, cells) = counts[&cell.district];
-        *stands && !sees && 2 * shut <= cells
+        *is_deployed && !sees && 2 * shut <= cells
     });
     open.map(|(id, _, _, cell)| (id, cell)).collect()
 }

@@ -1,5 +1,5 @@
-//! Released numbers against the twin's, as a drawing: on both axes each doubling is as long, so that
-//! districts and nations fit on one page.
+//! A scatter plot of released numbers against the twin's. Both axes are logarithmic, so that districts and nations fit
+//! on one page.
 
 use super::html::Html;
 use crate::number::{count, thousands, whole};

@@ -43,7 +43,7 @@ fn a_small_twin_is_this_one_on_every_machine() {
 }
 
 #[test]
-fn the_same_printed_values_give_the_same_bytes_whatever_stands_behind_them() {
+fn the_same_printed_values_give_the_same_bytes_whatever_is_behind_them() {
     let operator = bolton();
     operator.twin("first", Some(2_000), 3).unwrap();
     // Another snapshot, other noise parameters, another program and moment, folders in another order.

@@ -13,7 +13,7 @@ use crate::command::{PROGRAM, thousands};
 
 const MEGABYTE: u64 = 1_000_000;
 
-/// 1 GB leaves room for the ledger, reports and releases. A load checks its own, larger need before it starts.
+/// 1 GB is enough for the ledger, reports and releases. A load checks its own, larger need before it starts.
 const FREE_BYTES_MIN: u64 = 1_000 * MEGABYTE;
 
 /// The report. `None` means unknown, or for open files unlimited.
