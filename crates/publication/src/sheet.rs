@@ -8,7 +8,7 @@ use reference::{for_sheet, from_sheet};
 
 use crate::dimension::{self, Dimension};
 use crate::estimate::Estimate;
-use crate::marker::{ALL, HIDDEN, OTHER};
+use crate::marker::{ALL, HIDDEN};
 use crate::missing::{MISSING, Missing};
 use crate::places::{self, PLACE_ERROR, PlaceErrors};
 use crate::shares::{self, Shares};
