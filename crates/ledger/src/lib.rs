@@ -1,7 +1,7 @@
 //! The ledger: what was charged to every person, and what was published for it.
 //!
-//! Append-only and hash-chained; a charge is durable before its [`Receipt`] exists, and without a
-//! receipt nothing is drawn. `verify` names the first byte that lies. The proof is in charge.md.
+//! Append-only and hash-chained; a charge is durable before its [`Receipt`] exists, and without a receipt nothing is
+//! drawn. `verify` names the first invalid byte. The proof is in charge.md.
 
 mod anchor;
 mod books;
@@ -22,9 +22,10 @@ mod verify;
 
 pub use charge::{ChargeRequest, Ledger, Receipt, WrongPlan};
 pub use checkpoint::{Checkpoint, CheckpointError, CheckpointSigner, CheckpointVerifier};
-pub use decisions::{BOTH, Decisions, Done, Limits, Rules, Step, Withdrawal};
+pub use decisions::{BOTH, Decisions};
 pub use entry::{
-    Charge, ChargeId, Confined, Entry, Loss, Paid, PlanHash, Publication, Record, Restoration,
+    Charge, ChargeId, Confined, Done, Entry, Limits, Loss, Paid, PlanHash, Publication, Record,
+    Restoration, Rules, Step, Withdrawal,
 };
 pub use error::{ChargeError, LedgerError};
 pub use history::{Charged, History, State};

@@ -1,5 +1,6 @@
 //! The command line: one subcommand, one file. Data on standard output, progress on standard error.
 
+mod ask;
 mod certificate;
 mod command;
 mod demo;
@@ -217,15 +218,15 @@ fn main() -> ExitCode {
     }
 }
 
-/// Says why a command line is none: as JSON too, where that is asked for.
+/// Reports why a command line is invalid, also as JSON if that is requested.
 fn misread(cause: &clap::Error) -> ExitCode {
     if cause.use_stderr() && std::env::args_os().any(|it| it == "--json") {
         let text = cause.to_string();
         let mut lines = text.lines().map(str::trim).filter(|it| !it.is_empty());
         let what = lines.next().unwrap_or_default().trim_start_matches("error: ").to_owned();
-        let told =
+        let invalid =
             engine::Error::input(Code::I85, what).remedy(lines.collect::<Vec<_>>().join("; "));
-        Output::new(true).error(&told);
+        Output::new(true).error(&invalid);
     } else {
         // Whoever does not read it any more has left.
         drop(cause.print());

@@ -1,12 +1,13 @@
 //! Parts of the world that are made one at a time: whole homes, so that no account is in two.
 //!
-//! A block is as large as a row group wants to be, whatever the size of the world: what is in memory at
-//! one time does not grow with it. How the world is cut follows from the world alone.
+//! A block has the preferred size of a row group, whatever the size of the world, so memory use does not grow with the
+//! world. The division into blocks depends on the world alone.
 
 use std::ops::Range;
 
-use crate::land::{Land, whole};
-use crate::world::World;
+use crate::chance::whole;
+use crate::land::Land;
+use crate::settings::World;
 
 /// Rows of one table and day in a block, about: a row group that readers and writers like.
 pub(crate) const BLOCK_ROWS: u32 = 65_536;

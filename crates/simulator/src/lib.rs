@@ -1,4 +1,4 @@
-//! A generated mobile operator: raw files as a real one has them, and the truth beside.
+//! A generated mobile operator: raw files as a real one has them, and its true counts.
 //!
 //! Nobody in it exists. The same [`World`] gives the same bytes, on any number of threads. Only a
 //! simulation knows the truth, so nothing but tests and the demo may read it.
@@ -7,15 +7,19 @@ mod blocks;
 mod chance;
 mod customers;
 mod day;
+mod error;
 mod land;
 mod life;
 mod place;
 mod rates;
+mod settings;
 mod sites;
 mod table;
 pub mod truth;
 mod world;
 
+pub use error::SimulateError;
 pub use rates::{RATES, Rate, Rates};
+pub use settings::{Format, Spread, World};
 pub use truth::Truth;
-pub use world::{Format, Progress, SimulateError, Spread, Summary, World, simulate};
+pub use world::{Progress, Summary, simulate};

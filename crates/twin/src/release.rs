@@ -1,7 +1,7 @@
 //! A published release folder, checked against the digests of its own manifest.
 //!
-//! Takes the path of a folder as docs/release-folder.md describes it; gives the bytes of `data.csv`
-//! and the facts that the twin stands on. Nothing else is read: no vault, no ledger, no key.
+//! Takes the path of a folder as docs/release-folder.md describes it; gives the bytes of `data.csv` and the facts that
+//! the twin is based on. Nothing else is read: no vault, no ledger, no key.
 
 use std::collections::BTreeMap;
 use std::path::{Component, Path, PathBuf};
@@ -11,10 +11,13 @@ use serde::Deserialize;
 
 use crate::error::{Error, Result};
 
+/// The product whose tables say who the people are.
+pub(crate) const RESIDENTS: &str = "residents";
+
 const MANIFEST: &str = "manifest.json";
 const DATA: &str = "data.csv";
 
-/// The facts of `manifest.json` that matter here; others may stand beside them.
+/// The facts of `manifest.json` that matter here; the file may contain others.
 #[derive(Clone, Debug, Deserialize)]
 pub(crate) struct Manifest {
     pub id: String,
@@ -45,8 +48,8 @@ pub(crate) struct Release {
 /// Reads the folders, in the order of their ids: the order of arguments changes nothing.
 ///
 /// # Errors
-/// T01 for what is no release folder, T02 for a changed file, T03 for two periods, T04 without
-/// residents, T09 for a release given twice, T11 for two of one product.
+/// T01 for an invalid release folder, T02 for a changed file, T03 for two periods, T04 without residents, T09 for a
+/// release given twice, T11 for two of one product.
 pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
     let mut releases: Vec<Release> =
         folders.iter().map(|it| Release::read(it)).collect::<Result<_>>()?;
@@ -56,11 +59,11 @@ pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
         return Err(Error::new(Code::T09, what).remedy("name each release folder once"));
     }
     // Residents may be of an earlier month: a calendar measures them less often.
-    let residents = releases.iter().filter(|it| it.manifest.product == crate::RESIDENTS).count();
+    let residents = releases.iter().filter(|it| it.manifest.product == RESIDENTS).count();
     let newest = releases.iter().max_by_key(|it| &it.manifest.period);
     let is_other = |it: &&Release| {
         newest.is_some_and(|own| own.manifest.period != it.manifest.period)
-            && (residents > 1 || it.manifest.product != crate::RESIDENTS)
+            && (residents > 1 || it.manifest.product != RESIDENTS)
     };
     if let Some((a, b)) = releases.iter().find(is_other).zip(newest) {
         let of = |it: &Release| format!("{} is for {}", it.manifest.id, it.manifest.period);
@@ -80,7 +83,7 @@ pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
             "use the current one: the column `superseded` of released tables marks the others",
         ));
     }
-    if !releases.iter().any(|it| it.manifest.product == crate::RESIDENTS) {
+    if !releases.iter().any(|it| it.manifest.product == RESIDENTS) {
         return Err(Error::new(Code::T04, "none of the releases says where people live")
             .allowed("at least one release of the product `residents`")
             .remedy("add the residents release of the same month, or the newest one before it"));

@@ -2,8 +2,8 @@
 
 use rust_xlsxwriter::{Format, FormatAlign, Url, Worksheet, XlsxError};
 
-use super::sheet::{self, print};
-use super::{LINE, Place, text};
+use super::sheet::{self, Place, print};
+use super::text::{LINE, text};
 use crate::tables::Tables;
 use crate::words;
 
@@ -100,7 +100,7 @@ fn measures(tables: &Tables) -> Vec<(String, String)> {
 
 /// The height of a row in points: programs that open a workbook keep what it says, and few reckon it anew.
 fn height(about: &str, says: &str) -> f64 {
-    // Letters are narrower than the digits that a width is told in, and lines break at words.
+    // Letters are narrower than the digits in which widths are measured, and lines break at words.
     let lines = |text: &str, width: usize| -> usize {
         text.lines().map(|it| it.chars().count().div_ceil(width).max(1)).sum()
     };

@@ -10,7 +10,7 @@
 
 use fastrand::Rng;
 
-use super::Attack;
+use super::definition::Attack;
 use crate::curve::Curve;
 use crate::game::{Game, Measure, coins};
 use crate::linear::{add, dot, solve};
@@ -54,7 +54,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
 fn group_of_sixty(lab: &mut Lab<'_>, group: &Group) -> Result<Game, LabError> {
     let known = Known::new(lab, group);
     let world =
-        format!("{}; somebody else replaces the person in one of two scenarios", group.told());
+        format!("{}; somebody else replaces the person in one of two scenarios", group.describe());
     let question = "Was this person in the group?";
     let mut game = Game::new(question, world, Measure::ToldApart, group.cells());
     let exact = known.rounds(lab, Release::Exact, lab.rounds(100, 50))?;
@@ -73,7 +73,7 @@ fn group_of_sixty(lab: &mut Lab<'_>, group: &Group) -> Result<Game, LabError> {
 fn cells_of_fifty(lab: &mut Lab<'_>, group: &Group) -> Result<Game, LabError> {
     let known = Known::new(lab, group);
     let world =
-        format!("{}; somebody else replaces the person in one of two scenarios", group.told());
+        format!("{}; somebody else replaces the person in one of two scenarios", group.describe());
     let question = "Was this person in the group, if every count is 50 or more?";
     let mut game = Game::new(question, world, Measure::ToldApart, group.cells());
     let exact = known.rounds(lab, Release::Floor, lab.rounds(200, 100))?;
@@ -93,7 +93,7 @@ impl Group {
         self.days * 24 * self.town.places()
     }
 
-    fn told(&self) -> String {
+    fn describe(&self) -> String {
         let (people, places, days) = (self.people, self.town.places(), self.days);
         format!("{people} people in {places} places, counted each hour for {days} days")
     }

@@ -9,7 +9,7 @@
 
 use fastrand::Rng;
 
-use super::Attack;
+use super::definition::Attack;
 use crate::curve::Curve;
 use crate::game::{Game, Measure, coins};
 use crate::linear::{add, dot, solve};
@@ -124,7 +124,7 @@ fn count(data: &[u32], question: Question) -> u32 {
     (0..KINDS).filter(asked).map(|kind| data[kind]).sum()
 }
 
-/// An exact answer; nothing is said of fewer than 50.
+/// An exact answer; nothing is published about fewer than 50.
 fn floored(count: u32) -> f64 {
     if count < 50 { 0.0 } else { f64::from(count) }
 }

@@ -1,13 +1,13 @@
-//! What is certain of people: cells hold their floor, and wholes hold their published parts.
+//! Known constraints: each cell is at least its floor, and each whole at least its published parts.
 //!
 //! Where some parts are hidden, the whole is at least the sum of the others. A relation that the
 //! estimates violate is held as a sum (nobody is hidden, as far as can be measured), and all are
 //! estimated again, until none is violated: no more rounds than relations. Proof: ../consistency.md.
 //! Source: privacy model §6 (bounds, interval constraints).
 
-use super::Measured;
 use super::forest::Forest;
 use super::least_squares::{Estimate, two_pass};
+use super::measured::Measured;
 
 /// Estimates in which no whole is below its known parts.
 pub(super) struct Bounds {

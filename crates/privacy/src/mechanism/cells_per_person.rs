@@ -1,14 +1,15 @@
 //! How many cells people have, so that L follows from what is released and not from a guess.
 //!
-//! Takes the exact people of each class of [`NormClass`]; draws N_Z(0, 1/2ρ) for every class, beside a gate of
-//! everybody. Three things leave: the L that errs least where clipping takes a stated share of people's cells at most,
-//! the share that it takes, and the histogram in bins of many people each. An eighth of ρ is set aside for [`Rescaling`].
+//! Takes the exact people of each class of [`NormClass`]; draws N_Z(0, 1/2ρ) for every class, once the gate of the
+//! total has opened. It releases three things: the L that errs least where clipping takes a stated share of people's
+//! cells at most, the share that it takes, and the histogram in bins of many people each. An eighth of ρ is set aside
+//! for [`Rescaling`].
 //! Guarantee: ρ-zCDP, no further δ. Proof: cells_per_person.md. Source: privacy model §3 (quantiles), §14.
 
+use super::clipping::{Clipping, display};
 use super::quorum::Shown;
 use super::rescaling::Rescaling;
 use crate::clip::NormClass;
-use crate::consistency::{Stretch, Unseen};
 use crate::noise::{DiscreteGaussian, Entropy, EntropyFailed, Variance};
 use crate::unit::{CellLimit, Floor, OutOfRange, Rho};
 
@@ -41,19 +42,6 @@ pub struct Spread {
     sure: f64,
 }
 
-/// The share of people's cells that clipping takes, 0 to 1, with its 95 % interval.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Clipping {
-    /// The share.
-    pub value: f64,
-    /// Its lower end.
-    pub low: f64,
-    /// Its upper end.
-    pub high: f64,
-    /// The most people that it may take from one cell unseen: of classes that are too small to be told from noise.
-    pub people: f64,
-}
-
 /// A bin of the published histogram.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct HistogramBin {
@@ -71,13 +59,10 @@ const RESCALED: u64 = 8;
 /// ln(300/β) for β = 10⁻⁹, rounded up: 24 classes can be joined to 300 different bins.
 const LN_BINS_BY_BETA: f64 = 26.43;
 
-/// Few people's cells lie together, where many others are: of one cell up to four times what clipping takes of all.
-const GATHERED: f64 = 4.0;
-
 /// A class of fewer people than 3.5 standard deviations may be noise alone: one in 4,300 is.
 const SEEN: f64 = 3.5;
 
-/// A class of more people than 5 standard deviations is no noise: one in 3.5 million is.
+/// A class of more people than 5 standard deviations is taken to be real: noise alone reaches that once in 3.5 million draws.
 const SURE: f64 = 5.0;
 
 /// The normal quantile of a two-sided 95 % interval.
@@ -95,10 +80,10 @@ impl CellsPerPerson {
         Ok(Self { kept, noise, aside })
     }
 
-    /// Draws every class beside the gate of everybody; `people` are those of each class, the lightest first.
+    /// Draws every class, given the shown total; `people` holds the people of each class, the lightest first.
     ///
     /// # Errors
-    /// [`EntropyFailed`] when there is no randomness; nothing was said then.
+    /// [`EntropyFailed`] when there is no randomness; nothing is released then.
     pub fn release(
         &self,
         _total: &Shown,
@@ -124,18 +109,6 @@ impl CellsPerPerson {
             );
         spread.people = seen.collect();
         Ok(spread)
-    }
-}
-
-impl Clipping {
-    /// One factor for all cells, with how far a cell may be from it: for cells whose loss is not measured.
-    ///
-    /// Clipping takes between nothing and twice its mean from most cells: half of the mean is put back, and the interval
-    /// holds the rest, and what may be lost unseen (measured by `cargo xtask bench --workload honesty`).
-    #[must_use]
-    pub fn stretch(&self) -> Stretch {
-        let unseen = Unseen { share: GATHERED * (self.high - self.value), people: self.people };
-        Stretch { factor: 1.0 + self.value / 2.0, error: 0.3 * self.value, unseen }
     }
 }
 
@@ -232,8 +205,9 @@ impl Spread {
 
     /// From how many standard deviations on a class is taken to have people.
     ///
-    /// One that is not there would make L, and with it the noise of everything, as large as its people's cells. So the more
-    /// cells it has, beside those that are sure, the less likely it must be noise: e^(−t²/2) falls as they grow.
+    /// A spurious class would make L, and with it all noise, as large as that class's number of cells. So the more
+    /// cells a class has compared with the sure classes, the smaller the accepted probability that it is noise:
+    /// e^(−t²/2) falls as they grow.
     fn seen_from(&self, class: NormClass) -> f64 {
         let larger = (cells_of(class) / self.sure).max(1.0);
         2.0_f64.mul_add(larger.ln(), SEEN * SEEN).sqrt()
@@ -255,12 +229,6 @@ pub(super) fn share_of_a_cell(cells: f64) -> f64 {
     const SQUARES: f64 = std::f64::consts::PI * std::f64::consts::PI / 6.0;
     let harmonic = cells.max(1.0).ln() + 0.577_216;
     (SQUARES / (harmonic * harmonic)).min(1.0)
-}
-
-/// Noisy people as a floating-point number: far below 2^53.
-#[expect(clippy::as_conversions, clippy::cast_precision_loss, reason = "people")]
-pub(super) const fn display(people: i64) -> f64 {
-    people as f64
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@
 
 use std::collections::BTreeMap;
 
-use super::cells_per_person::{Clipping, display};
+use super::clipping::{Clipping, display};
 use crate::clip::{LATTICE_BITS, NormClass, RelativeWeight};
 use crate::consistency::Stretch;
 use crate::noise::{DiscreteGaussian, Entropy, EntropyFailed, Variance};
@@ -81,7 +81,7 @@ impl Rescaling {
     /// Call once a table and charge.
     ///
     /// # Errors
-    /// [`EntropyFailed`] when there is no randomness; nothing was said then.
+    /// [`EntropyFailed`] when there is no randomness; nothing is released then.
     pub fn release(
         &self,
         cells: impl Iterator<Item = RescaledCell>,

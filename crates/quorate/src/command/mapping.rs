@@ -1,4 +1,4 @@
-//! `quorate mapping`: proposes mapping files from samples, and tells what may stand in them.
+//! `quorate mapping`: proposes mapping files from samples, and lists what they may contain.
 
 use std::path::{Path, PathBuf};
 

@@ -66,7 +66,7 @@ pub struct ExportArguments {
 fn text(given: &str) -> std::result::Result<String, String> {
     match given.trim() {
         "" => Err("it is empty".to_owned()),
-        told => Ok(told.to_owned()),
+        given => Ok(given.to_owned()),
     }
 }
 
@@ -147,7 +147,7 @@ impl ExportArguments {
         let about =
             formats::About { publisher: &instance.config.name, summary: summary(product.name())? };
         let files = formats::files(&publication, about, licence, geography)?;
-        // Beside, then renamed: nobody ever sees half of it.
+        // Written under a temporary name, then renamed, so that nobody sees a partial export.
         let draft = self.to.with_extension("draft");
         let written = write_all(&draft, &files).and_then(|()| std::fs::rename(&draft, &self.to));
         written.map_err(|cause| {

@@ -1,17 +1,16 @@
 //! `quorate user`: who may log in over the wires.
 
 use std::fmt::Write;
-use std::io::{IsTerminal, Read};
+use std::io::{BufRead, IsTerminal, Read};
 use std::path::Path;
 
-use access::{Accounts, NewUser, Role, User as Account, generate_password};
+use access::{Accounts, NewUser, Officer, Role, User as Account, generate_password};
 use clap::{Args, Subcommand};
 use engine::run::of_access;
 use engine::{Clock, Error, Instance, Result, SystemClock};
 use error::Code;
 use serde_json::{Value, json};
 
-use crate::command::decide::officer;
 use crate::output::Output;
 
 /// What to do with users.
@@ -74,18 +73,18 @@ impl User {
             Act::List => list(&accounts, output),
             Act::Add { name, role, partner, password_stdin } => {
                 let role: Role = role.parse().map_err(of_access)?;
-                let (password, told) = password(password_stdin)?;
+                let (password, generated) = password(password_stdin)?;
                 let new = NewUser { name: &name, role, partner: partner.as_deref() };
                 let now = SystemClock.now();
                 let user = accounts.add(&new, &password, now).map_err(of_access)?;
                 let done = format!("{} was added as {}", user.name, user.role);
-                say(&user, told.as_deref(), &done, output)
+                say(&user, generated.as_deref(), &done, output)
             }
             Act::Password { name, password_stdin } => {
-                let (password, told) = password(password_stdin)?;
+                let (password, generated) = password(password_stdin)?;
                 accounts.set_password(&name, &password).map_err(of_access)?;
                 let user = accounts.user(&name).map_err(of_access)?;
-                say(&user, told.as_deref(), &format!("{name} has a new password"), output)
+                say(&user, generated.as_deref(), &format!("{name} has a new password"), output)
             }
             Act::Disable { name } => {
                 accounts.disable(&name, SystemClock.now()).map_err(of_access)?;
@@ -106,7 +105,27 @@ pub fn accounts(instance: &Instance) -> Result<Accounts> {
     Accounts::open(&instance.root, &instance.config.keys_dir).map_err(of_access)
 }
 
-/// A password, and the same to be told where it was made here.
+/// The officer of that name, who types the password or sends it as the first line of standard input.
+pub fn officer(accounts: &Accounts, name: &str) -> Result<Officer> {
+    accounts.officer(name, &unseen(&format!("password of {name}: "))?).map_err(of_access)
+}
+
+/// A password that is not shown while it is typed.
+fn unseen(prompt: &str) -> Result<String> {
+    let input = std::io::stdin();
+    let read = if input.is_terminal() {
+        rpassword::prompt_password(prompt)
+    } else {
+        let mut line = String::new();
+        input.lock().read_line(&mut line).map(|_| line)
+    };
+    let line = read.map_err(|cause| {
+        Error::input(Code::A03, format!("the password cannot be read: {cause}"))
+    })?;
+    Ok(line.trim_end_matches(['\n', '\r']).to_owned())
+}
+
+/// A password, and a copy to show if it was generated here.
 fn password(from_input: bool) -> Result<(String, Option<String>)> {
     if !from_input {
         let made = generate_password().map_err(of_access)?;

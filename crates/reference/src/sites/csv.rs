@@ -2,11 +2,23 @@
 
 use std::collections::BTreeMap;
 
-use super::{Site, SiteListError};
+use super::site::Site;
+
+/// A list that cannot be used.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("line {line}: {what}; allowed: {allowed}")]
+pub struct SiteListError {
+    /// The line, from 1.
+    pub line: usize,
+    /// What is wrong, with the name of the column.
+    pub what: String,
+    /// What would have been accepted.
+    pub allowed: &'static str,
+}
 
 const ALLOWED: &str = "domain,category,sensitive, then optionally weight,label";
 
-/// Where each column stands in a line.
+/// The position of each column in a line.
 struct Columns {
     domain: usize,
     category: usize,
@@ -173,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn columns_may_stand_in_any_order_and_the_last_two_be_absent() {
+    fn columns_may_come_in_any_order_and_the_last_two_be_absent() {
         let check = |text: &str, weight: f64, label: &str| {
             let site = read(text).unwrap().remove(0);
             let expected = Site {

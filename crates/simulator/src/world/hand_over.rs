@@ -9,8 +9,17 @@ use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 
 use super::block::{Made, Maker};
 use super::files::{Encoded, Files};
-use super::{Progress, SimulateError};
 use crate::blocks::Block;
+use crate::error::SimulateError;
+
+/// How far a simulation is.
+#[derive(Clone, Copy, Debug)]
+pub struct Progress {
+    /// Steps done: blocks of customers, and one for the truth.
+    pub done: u64,
+    /// Steps in all.
+    pub total: u64,
+}
 
 /// Blocks that may wait for their turn, for each worker.
 const WAITING: usize = 1;
@@ -82,8 +91,8 @@ impl<'blocks> HandOver<'blocks> {
         let mut state = self.state();
         match block {
             Ok(block) => {
-                let room = self.workers * WAITING;
-                while !state.stopped && number != state.turn && state.waiting.len() >= room {
+                let capacity = self.workers * WAITING;
+                while !state.stopped && number != state.turn && state.waiting.len() >= capacity {
                     state = self.moved.wait(state).unwrap_or_else(PoisonError::into_inner);
                 }
                 state.waiting.insert(number, block);
@@ -131,7 +140,7 @@ impl Drop for Alive<'_, '_> {
 mod tests {
     use super::*;
     use crate::blocks::Who;
-    use crate::world::Format;
+    use crate::settings::Format;
     use crate::world::files::Tables;
 
     #[test]
@@ -143,7 +152,7 @@ mod tests {
         let hand_over = HandOver::new(files, &blocks, 1);
         let ahead = |number| hand_over.hand_in(number, Ok(Encoded::default()), &|_| ());
         std::thread::scope(|scope| {
-            // One may wait; the second waits for room until it is told to stop.
+            // One may wait; the second waits for space in the queue until it is stopped.
             let ahead = scope.spawn(|| [3, 4].map(ahead));
             assert!(!hand_over.hand_in(0, Err(SimulateError::TooFew(0)), &|_| ()));
             assert!(!ahead.join().unwrap()[1]);

@@ -4,12 +4,12 @@ use jiff::ToSpan;
 use jiff::civil::Date;
 use reference::Geography;
 
-use super::SimulateError;
 use crate::chance::{Purpose, stream};
 use crate::customers::{Contract, Customer, Objection};
+use crate::error::SimulateError;
 use crate::land::Land;
+use crate::settings::World;
 use crate::table::{Column, Columns, Kind, Numbers, Part, Table, Texts, push_digits};
-use crate::world::World;
 
 pub(super) const CUSTOMERS: Columns = &[
     ("subscriber_id", Kind::Text),
@@ -83,7 +83,7 @@ impl Record {
         let day = |days: i64| world.first_day.checked_add(days.days()).ok();
         let month = world.first_day.first_of_month();
         match row.contract {
-            Contract::Standing => {}
+            Contract::Ongoing => {}
             // The day of the end may be the next holder's.
             Contract::Until(last) => until = day(i64::from(last) + 1),
             Contract::From(first) => from = day(first.into()),

@@ -1,9 +1,8 @@
-//! Released numbers against the twin's, as a drawing: on both axes each doubling is as long, so that
-//! districts and nations fit on one page.
+//! A scatter plot of released numbers against the twin's. Both axes are logarithmic, so that districts and nations fit
+//! on one page.
 
 use super::html::Html;
-use super::thousands;
-use crate::number::{count, whole};
+use crate::number::{count, thousands, whole};
 
 const SIDE: f64 = 420.0;
 const LEFT: f64 = 78.0;
