@@ -116,7 +116,8 @@ pub fn bound_and_count(
         .enable_time()
         .build()
         .map_err(|cause| {
-            Error::fault(Code::F06, format!("cannot start the threads for counting: {cause}")).caused_by(cause)
+            Error::fault(Code::F06, format!("cannot start the threads for counting: {cause}"))
+                .caused_by(cause)
         })?;
     seal(none, &runtime.block_on(within(limit, collect(physical)))?)
 }

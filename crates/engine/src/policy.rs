@@ -34,7 +34,7 @@ use crate::plan::{BiasAtMost, Family, Marginal, PrivatePlan};
 use crate::product::{self, Product};
 use crate::vault::{Snapshot, Vault};
 pub use calendar::{Every, MONTHS, Schedule, month_name};
-pub use changes::{Approval, PolicyFile};
+pub use changes::{Approval, PolicyText};
 pub use explain::{at, explain, times};
 pub use fit::Fitted;
 pub use forecast::{Expected, Forecast, ForecastBasis, chance};
@@ -76,7 +76,7 @@ pub struct Policy {
     /// Digest of all policy files.
     pub hash: String,
     /// The files themselves, in the order of the digest.
-    pub files: Vec<PolicyFile>,
+    pub files: Vec<PolicyText>,
 }
 
 /// What is measured of one product.
@@ -129,7 +129,7 @@ impl Policy {
         let mut text = |path: &PathBuf| {
             let text = fs::read_to_string(path).map_err(|cause| io_error("read", path, &cause))?;
             let name = path.strip_prefix(folder).unwrap_or(path).to_string_lossy();
-            files.push(PolicyFile { name: name.into_owned(), text: text.clone() });
+            files.push(PolicyText { name: name.into_owned(), text: text.clone() });
             Ok::<_, Error>(text)
         };
         let path = folder.join("policy.toml");

@@ -509,22 +509,28 @@ fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
              account is a placeholder, add it to [accounts] none = [\"…\"]"
         ));
     }
+    all.extend(late_rows(file, tally));
+    all
+}
+
+/// A warning if a hundredth of a file's rows or more arrived after their day was sealed.
+fn late_rows(file: &SourceFile, tally: &Tally) -> Option<String> {
+    let (label, mapping) = (&file.label, &file.mapping.name);
     let late = tally.count(Reason::LateRow);
     if late > 0 && late == tally.read {
         let days = dates(label);
         let days = days.first().map_or_else(|| "DAYS".to_owned(), Date::to_string);
-        all.push(format!(
+        return Some(format!(
             "{label}: all rows are late, because their days were already sealed, and none is counted. If the file \
              corrects one that is loaded, replace that one: quorate ingest --replace {days} SOURCE. If it has \
              additional rows for these days, `quorate quarantine replay` adds them"
         ));
     }
-    if late > 0 && late < tally.read && 100 * late >= tally.read {
-        all.push(format!(
+    (late > 0 && late < tally.read && 100 * late >= tally.read).then(|| {
+        format!(
             "{label}: {late} rows are late, because their day was already sealed. If files end at midnight of \
              another time zone, set it in mapping/{mapping}.toml, e.g. cut = \"UTC\"; a day then waits for all its \
              files"
-        ));
-    }
-    all
+        )
+    })
 }

@@ -46,7 +46,8 @@ pub const PROGRAM: &str = concat!("quorate ", env!("CARGO_PKG_VERSION"));
 pub fn code_hash() -> Result<String> {
     let path = std::env::current_exe();
     let path = path.map_err(|cause| {
-        Error::fault(Code::F06, format!("cannot find the path of this program: {cause}")).caused_by(cause)
+        Error::fault(Code::F06, format!("cannot find the path of this program: {cause}"))
+            .caused_by(cause)
     })?;
     let mut hasher = blake3::Hasher::new();
     let read = std::fs::File::open(&path).and_then(|file| hasher.update_reader(file).map(drop));

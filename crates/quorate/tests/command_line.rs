@@ -930,7 +930,7 @@ fn yearly_caps_limit_epsilon_and_the_ledger_says_what_they_and_the_reserve_leave
     world.edit("data/policy/policy.toml", off, on);
     // ρ 0.5 in place of 0.6; ε grows a little faster than √ρ.
     assert!((0.89..0.92).contains(&(a_year() / before)), "{before}");
-    world.data(&["query", WOMEN]);
+    world.data(&["query", "SELECT COUNT(*) FROM subscriber"]);
     let month = world.data(&["ledger", "budget"])[0].clone();
     assert_eq!(month["left_for_questions"]["rho"], "0.004");
     assert_eq!(month["left_of_twelve_months"], "0.4995");

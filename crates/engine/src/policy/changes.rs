@@ -25,7 +25,7 @@ pub enum Approval {
 
 /// One file of a policy.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PolicyFile {
+pub struct PolicyText {
     /// Its path below the policy's folder.
     pub name: String,
     /// Its content.
@@ -33,9 +33,9 @@ pub struct PolicyFile {
 }
 
 /// The digest of a policy's files, in hexadecimal.
-pub(super) fn digest(files: &[PolicyFile]) -> String {
+pub(super) fn digest(files: &[PolicyText]) -> String {
     let mut hasher = blake3::Hasher::new();
-    for PolicyFile { text, .. } in files {
+    for PolicyText { text, .. } in files {
         hasher.update(text.as_bytes()).update(b"\0");
     }
     hasher.finalize().to_hex().to_string()
@@ -75,7 +75,7 @@ impl Policy {
         let files = fs::read(kept(instance, before)).ok();
         let pairs: Option<Vec<(String, String)>> =
             files.and_then(|it| serde_json::from_slice(&it).ok());
-        let file = |(name, text)| PolicyFile { name, text };
+        let file = |(name, text)| PolicyText { name, text };
         let files = pairs.map(|it| it.into_iter().map(file).collect::<Vec<_>>());
         match files.filter(|it| digest(it) == before) {
             Some(files) => differences(&files, &self.files),
@@ -96,7 +96,7 @@ fn short(hash: &str) -> &str {
     hash.get(..16).unwrap_or(hash)
 }
 
-fn differences(before: &[PolicyFile], now: &[PolicyFile]) -> Vec<String> {
+fn differences(before: &[PolicyText], now: &[PolicyText]) -> Vec<String> {
     let (before, now) = (values(before), values(now));
     let keys: BTreeSet<&String> = before.keys().chain(now.keys()).collect();
     let told = keys.into_iter().filter_map(|key| match (before.get(key), now.get(key)) {
@@ -121,9 +121,9 @@ fn number(value: &str) -> Option<&str> {
 }
 
 /// Every value of the files, by file and key.
-fn values(files: &[PolicyFile]) -> BTreeMap<String, String> {
+fn values(files: &[PolicyText]) -> BTreeMap<String, String> {
     let mut found = BTreeMap::new();
-    for PolicyFile { name, text } in files {
+    for PolicyText { name, text } in files {
         let table = text.parse::<toml::Table>().unwrap_or_default();
         collect(&toml::Value::Table(table), name, &mut found);
     }
@@ -153,7 +153,7 @@ mod tests {
     #[test]
     fn a_change_is_told_by_key_and_a_text_is_not_repeated() {
         let files =
-            |text: &str| vec![PolicyFile { name: "policy.toml".to_owned(), text: text.to_owned() }];
+            |text: &str| vec![PolicyText { name: "policy.toml".to_owned(), text: text.to_owned() }];
         let before = "dpia = \"by Jane\"\n[caps]\nrho = \"0.05\"\n[[family]]\n\
                       tables = [{ name = \"sector\", rho = \"0.1\" }, { name = \"lad\" }]";
         let now = "dpia = \"by John\"\napproval = \"none\"\nfloor = 60\n[caps]\nrho = \"0.06\" # more\n\

@@ -141,7 +141,7 @@ impl Policy {
     /// `P06` where a table has no price of its own; nothing is written then. A fault when a file cannot be written.
     pub fn write_prices(&self, folder: &Path, fitted: &[Fitted]) -> Result<()> {
         let mut files = Vec::new();
-        for (name, text) in &self.files {
+        for super::PolicyText { name, text } in &self.files {
             let head = text.parse::<toml::Table>().unwrap_or_default();
             let product = head.get("product").and_then(toml::Value::as_str);
             let own: Vec<&Fitted> =

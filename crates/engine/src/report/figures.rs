@@ -51,7 +51,7 @@ pub struct Report {
 }
 
 /// An id, a digest or a command with which a reader checks the page.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize)]
 pub struct Provenance {
     /// What it is; `verify` names a command.
     pub name: String,

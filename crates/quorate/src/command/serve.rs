@@ -203,7 +203,8 @@ fn workers() -> Result<Launch> {
     let own = Path::new("/proc/self/exe");
     let program = if own.exists() { Ok(own.to_owned()) } else { std::env::current_exe() };
     let program = program.map_err(|cause| {
-        Error::fault(Code::F06, format!("cannot find the path of this program: {cause}")).caused_by(cause)
+        Error::fault(Code::F06, format!("cannot find the path of this program: {cause}"))
+            .caused_by(cause)
     })?;
     Ok(Launch { program, arguments: vec!["worker".to_owned()] })
 }
