@@ -2,7 +2,6 @@
 
 use std::io::{Read, Write};
 use std::net::{Shutdown, SocketAddr, TcpStream};
-use std::process::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
@@ -14,10 +13,8 @@ use futures::stream;
 use tonic::transport::Endpoint;
 
 use super::raw::{JSON, answer_of, basic, claims, half_calls, message, session_of, startup};
-use super::served::Served;
+use super::served::{Served, USERS, comes_last};
 
-/// Who attacks, and is let in; the first does most of it.
-pub const USERS: [&str; 5] = ["mallory", "mallet", "malik", "malou", "malte"];
 const USER: &str = USERS[0];
 
 type Attack = fn(&Served, &mut Rng) -> std::io::Result<()>;
@@ -36,19 +33,6 @@ pub const ALL: [(&str, Attack); 11] = [
     ("asks statements that take much", statements),
     ("keeps sessions over HTTP", sessions),
 ];
-
-/// Has a thread get the time of the processor that nobody else wants.
-///
-/// Whoever attacks has a machine for it; on this one he takes what the server and honest clients leave, so that what is measured
-/// is what he does to the server.
-pub fn comes_last() {
-    rustix::process::nice(19).unwrap();
-    let own = std::fs::read_link("/proc/thread-self").unwrap();
-    // Of util-linux; without it the thread is as far behind as a process can be.
-    drop(
-        Command::new("chrt").args(["--idle", "--pid", "0"]).arg(own.file_name().unwrap()).status(),
-    );
-}
 
 /// Attacks until all are done; how often.
 pub fn attack(served: &Served, kind: &(&str, Attack), at: usize, done: &AtomicBool) -> u64 {

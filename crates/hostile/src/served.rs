@@ -10,8 +10,10 @@ use access::{Accounts, NewUser, Role};
 use engine::Instance;
 use tokio::runtime::{Builder, Runtime};
 
-use super::attacks::{USERS, comes_last};
 use super::raw::{PASSWORD, answer_of};
+
+/// Who attacks, and is let in; the first does most of it.
+pub const USERS: [&str; 5] = ["mallory", "mallet", "malik", "malou", "malte"];
 
 /// Honest users of one partner.
 const OF_PARTNER: usize = 30;
@@ -49,6 +51,19 @@ pub fn people(instance: &Instance, honest: usize) {
 /// An honest user.
 pub fn user(at: usize) -> String {
     format!("honest{at}")
+}
+
+/// Has a thread get the time of the processor that nobody else wants.
+///
+/// Whoever attacks has a machine for it; on this one he takes what the server and honest clients leave, so that what is measured
+/// is what he does to the server.
+pub fn comes_last() {
+    rustix::process::nice(19).unwrap();
+    let own = std::fs::read_link("/proc/thread-self").unwrap();
+    // Of util-linux; without it the thread is as far behind as a process can be.
+    drop(
+        Command::new("chrt").args(["--idle", "--pid", "0"]).arg(own.file_name().unwrap()).status(),
+    );
 }
 
 /// A server that runs.

@@ -23,6 +23,9 @@ pub const STALLED: Duration = Duration::from_mins(1);
 /// 256 kB: the most that a client may send before a login.
 const BEFORE_LOGIN_MOST: usize = 256_000;
 
+/// 1 MB: the maximum size of a message.
+pub const MESSAGE_MOST: usize = 1_000_000;
+
 /// 64 kB: a longer message counts against its user's memory until it is complete and processed.
 pub const SHORT: usize = 64_000;
 

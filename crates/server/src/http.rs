@@ -23,8 +23,9 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 use utoipa_swagger_ui::SwaggerUi;
 
-use self::answer::{Format, Problem};
+use self::answer::Problem;
 use self::login::{Caller, Said, Schemes};
+use self::written::Format;
 use crate::listen::Port;
 use crate::literal::written_into;
 use crate::postgres::client;

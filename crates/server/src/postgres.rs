@@ -17,6 +17,7 @@ pub(crate) mod questions;
 mod relay;
 mod session;
 mod statement;
+mod text;
 pub(crate) mod wrong;
 
 use std::hash::{BuildHasher, RandomState};

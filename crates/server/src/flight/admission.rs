@@ -13,11 +13,10 @@ use axum::response::Response;
 use engine::run::of_access;
 use tonic::Status;
 
-use super::login::nobody;
+use super::login::{nobody, refused};
 use super::{Answered, Answers, framing, status};
 use crate::body::{self, Unread};
 use crate::limits::places::Visitor;
-use crate::service::Refused;
 
 /// Answers a call if its caller is authenticated.
 pub async fn admit(State(answers): State<Answers>, request: Request, next: Next) -> Response {
@@ -46,15 +45,6 @@ async fn admitted(answers: &Answers, request: Request) -> Answered<Request> {
     parts.extensions.insert(login);
     parts.extensions.insert(Arc::new(held));
     Ok(Request::from_parts(parts, Body::from(body)))
-}
-
-/// Converts a refused login to a gRPC status.
-pub fn refused(cause: Refused) -> Status {
-    match cause {
-        Refused::Wrong => nobody(),
-        Refused::TooMany(cause) => Status::resource_exhausted(cause.to_string()),
-        Refused::Error(cause) => status(&cause),
-    }
 }
 
 fn unread(cause: Unread) -> Status {

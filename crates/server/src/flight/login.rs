@@ -11,7 +11,6 @@ use access::generate_password;
 use engine::run::of_access;
 use tonic::Status;
 
-use super::admission::refused;
 use super::status;
 use crate::limits::places::Visitor;
 use crate::service::{Login, Refused, Service};
@@ -38,6 +37,15 @@ struct Begun {
 /// Refuses a login without revealing what was wrong.
 pub fn nobody() -> Status {
     Status::unauthenticated("the login failed: wrong user, password or token")
+}
+
+/// Converts a refused login to a gRPC status.
+pub fn refused(cause: Refused) -> Status {
+    match cause {
+        Refused::Wrong => nobody(),
+        Refused::TooMany(cause) => Status::resource_exhausted(cause.to_string()),
+        Refused::Error(cause) => status(&cause),
+    }
 }
 
 impl Logins {

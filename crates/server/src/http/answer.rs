@@ -3,7 +3,6 @@
 use std::io;
 use std::path::Path;
 
-use arrow::datatypes::{FieldRef, Schema};
 use arrow::error::ArrowError;
 use axum::Json;
 use axum::body::Body;
@@ -16,28 +15,14 @@ use query::{Described, sql_type};
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 
-use super::written::Written;
+use super::written::{Column, Format, Written};
 use crate::body::{self, Unread};
 use crate::guarded::taken;
-use crate::numeric::is_numeric;
 use crate::postgres::client::Wrong;
 use crate::postgres::wrong;
 use crate::service::Refused;
 use crate::service::rows::Answer;
 use crate::statuses;
-
-/// The format of an answer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Format {
-    /// Objects keyed by column name.
-    Json,
-    /// RFC 4180, with a header row.
-    Csv,
-    /// An Arrow IPC stream.
-    Arrow,
-    /// One Parquet file.
-    Parquet,
-}
 
 const FORMATS: [(Format, &str); 4] = [
     (Format::Json, "application/json"),
@@ -86,23 +71,6 @@ pub struct Rows {
     rows: Value,
     /// What was charged, and how many groups are not published.
     notices: Vec<String>,
-}
-
-/// A column of an answer.
-#[derive(serde::Serialize, ToSchema)]
-pub struct Column {
-    name: String,
-    r#type: &'static str,
-}
-
-impl Column {
-    /// The columns of rows.
-    pub fn all(schema: &Schema) -> Vec<Self> {
-        let kind =
-            |it: &FieldRef| if is_numeric(it) { "numeric" } else { sql_type(it.data_type()) };
-        let column = |it: &FieldRef| Self { name: it.name().clone(), r#type: kind(it) };
-        schema.fields().iter().map(column).collect()
-    }
 }
 
 /// An answer in a format.

@@ -11,12 +11,42 @@ use arrow::ipc::writer::StreamWriter;
 use arrow_json::writer::{JsonArray, WriterBuilder};
 use axum::body::Bytes;
 use parquet::arrow::ArrowWriter;
-use query::for_sheets;
+use query::{for_sheets, sql_type};
+use utoipa::ToSchema;
 
-use super::answer::{Column, Format};
-use crate::numeric::{Digits, rows_with_doubles, with_doubles};
+use crate::numeric::{Digits, is_numeric, rows_with_doubles, with_doubles};
 use crate::postgres::questions::texts;
 use crate::service::rows::{Answer, Rows};
+
+/// The format of an answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Format {
+    /// Objects keyed by column name.
+    Json,
+    /// RFC 4180, with a header row.
+    Csv,
+    /// An Arrow IPC stream.
+    Arrow,
+    /// One Parquet file.
+    Parquet,
+}
+
+/// A column of an answer.
+#[derive(serde::Serialize, ToSchema)]
+pub struct Column {
+    name: String,
+    r#type: &'static str,
+}
+
+impl Column {
+    /// The columns of rows.
+    pub fn all(schema: &Schema) -> Vec<Self> {
+        let kind =
+            |it: &FieldRef| if is_numeric(it) { "numeric" } else { sql_type(it.data_type()) };
+        let column = |it: &FieldRef| Self { name: it.name().clone(), r#type: kind(it) };
+        schema.fields().iter().map(column).collect()
+    }
+}
 
 /// The bytes of an answer, in parts.
 pub struct Written {

@@ -17,8 +17,8 @@ use datafusion::sql::sqlparser::tokenizer::Token;
 use query::{names, view};
 
 use super::edges::{Given, counts_columns, handed_on, has_every_column, named, names_edges};
+use super::text::{MOST, SETS, Text, tokens};
 use crate::mirror::quoted;
-use crate::pieces::pieces;
 
 /// A statement over the answers of questions.
 #[derive(Debug, PartialEq, Eq)]
@@ -67,26 +67,8 @@ const NUMBER: &str = "quorate_number_";
 /// The placeholder for an answer, after SELECT and with its number, until all questions are found.
 const ANSWER: &str = "quorate_answer_";
 
-/// 100: the most views that are searched for in one statement, which cannot have more tables.
-pub const MOST: usize = 100;
-
-/// The set operators that end a SELECT.
-pub const SETS: [&str; 3] = ["UNION", "INTERSECT", "EXCEPT"];
-
 /// The clauses after GROUP BY and HAVING.
 const LAST: [&str; 5] = ["ORDER", "LIMIT", "OFFSET", "FETCH", "FOR"];
-
-/// What begins a clause.
-pub const CLAUSES: [&str; 10] =
-    ["SELECT", "FROM", "WHERE", "GROUP", "HAVING", "WINDOW", "ORDER", "LIMIT", "OFFSET", "VALUES"];
-
-type Piece = (Token, Range<usize>);
-
-/// The significant tokens of a text.
-fn tokens(sql: &str) -> Option<Vec<Piece>> {
-    let all = pieces(sql).ok()?.into_iter();
-    Some(all.filter(|it| !matches!(it.0, Token::Whitespace(_))).collect())
-}
 
 impl Around {
     /// Splits a statement into its questions and the SQL around them, with `intervals` after its numbers; `None` if it
@@ -242,14 +224,6 @@ struct Asked {
     edges: Vec<(usize, String)>,
 }
 
-/// A statement and its tokens.
-pub struct Text<'sql> {
-    /// Its text.
-    pub sql: &'sql str,
-    /// Its tokens, with their positions.
-    pub all: &'sql [Piece],
-}
-
 impl Text<'_> {
     /// How many SELECTs return the rows of the statement unchanged: 1, more with `UNION ALL`, 0 with other set operations.
     fn branches(&self) -> usize {
@@ -294,58 +268,6 @@ impl Text<'_> {
         }
         let name = behind + usize::from(self.word(behind) == "AS");
         self.name(name).filter(|_| *self.token(name + 1) != Token::LParen)
-    }
-
-    /// The first word of the clause that contains a token; empty inside brackets that have no clause.
-    pub fn clause(&self, at: usize) -> String {
-        let mut depth = 0_usize;
-        for before in (0..at).rev() {
-            match self.token(before) {
-                Token::RParen => depth += 1,
-                Token::LParen if depth == 0 => break,
-                Token::LParen => depth -= 1,
-                _ if depth == 0 && CLAUSES.contains(&self.word(before).as_str()) => {
-                    return self.word(before);
-                }
-                _ => {}
-            }
-        }
-        String::new()
-    }
-
-    /// Where a token begins.
-    pub fn start(&self, at: usize) -> usize {
-        self.all.get(at).map_or(self.sql.len(), |it| it.1.start)
-    }
-
-    /// Where the token before `at` ends.
-    pub fn end(&self, at: usize) -> usize {
-        at.checked_sub(1).and_then(|it| self.all.get(it)).map_or(0, |it| it.1.end)
-    }
-
-    fn text(&self, of: Range<usize>) -> &str {
-        self.sql.get(self.start(of.start)..self.end(of.end)).unwrap_or_default().trim_end()
-    }
-
-    pub fn token(&self, at: usize) -> &Token {
-        self.all.get(at).map_or(&Token::EOF, |it| &it.0)
-    }
-
-    /// A word in upper case; empty if it is quoted.
-    pub fn word(&self, at: usize) -> String {
-        match self.token(at) {
-            Token::Word(it) if it.quote_style.is_none() => it.value.to_ascii_uppercase(),
-            _ => String::new(),
-        }
-    }
-
-    /// A name as PostgreSQL folds it.
-    pub fn name(&self, at: usize) -> Option<String> {
-        match self.token(at) {
-            Token::Word(it) if it.quote_style.is_some() => Some(it.value.clone()),
-            Token::Word(it) => Some(it.value.to_ascii_lowercase()),
-            _ => None,
-        }
     }
 
     /// Whether a view of people is read here.
@@ -406,38 +328,6 @@ impl Text<'_> {
                 || ["ALL", "DISTINCT"].contains(&self.word(start - 1).as_str()));
         let last = self.clauses(&(start..end)).find(|it| LAST.contains(&self.word(*it).as_str()));
         Some(start..last.filter(|_| is_of_set).unwrap_or(end))
-    }
-
-    /// The words of a SELECT that are outside all brackets.
-    pub fn clauses<'own>(&'own self, of: &Range<usize>) -> impl Iterator<Item = usize> + 'own {
-        let mut depth = 0_usize;
-        of.clone().filter(move |at| {
-            match self.token(*at) {
-                Token::LParen => depth += 1,
-                Token::RParen => depth = depth.saturating_sub(1),
-                Token::Word(_) => return depth == 0,
-                _ => {}
-            }
-            false
-        })
-    }
-
-    /// The ranges between top-level commas.
-    pub fn items(&self, of: Range<usize>) -> Vec<Range<usize>> {
-        let (mut items, mut depth, mut from) = (Vec::new(), 0_usize, of.start);
-        for at in of.clone() {
-            match self.token(at) {
-                Token::LParen | Token::LBracket => depth += 1,
-                Token::RParen | Token::RBracket => depth = depth.saturating_sub(1),
-                Token::Comma if depth == 0 => {
-                    items.push(from..at);
-                    from = at + 1;
-                }
-                _ => {}
-            }
-        }
-        items.push(from..of.end);
-        items
     }
 
     /// A SELECT that is a question as written.
@@ -642,22 +532,6 @@ impl Text<'_> {
             Token::RParen | Token::Number(..) | Token::SingleQuotedString(_) => true,
             _ => false,
         }
-    }
-
-    /// The position after the bracket that closes the one at `open`.
-    fn behind(&self, open: usize) -> usize {
-        let mut depth = 0_usize;
-        for at in open..self.all.len() {
-            match self.token(at) {
-                Token::LParen => depth += 1,
-                Token::RParen => depth = depth.saturating_sub(1),
-                _ => {}
-            }
-            if depth == 0 {
-                return at + 1;
-            }
-        }
-        self.all.len()
     }
 }
 

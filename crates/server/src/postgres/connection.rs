@@ -35,14 +35,11 @@ use super::questions::Questions;
 use super::relay::{self, Begun, Relay, Who};
 use super::session::{Session, database};
 use super::wrong;
-use crate::guarded::{Guarded, STALLED};
+use crate::guarded::{Guarded, MESSAGE_MOST, STALLED};
 use crate::limits::places::Visitor;
 use crate::listen::HANDSHAKE;
 use crate::postmasters::{Kept, Postmasters, role};
 use crate::service::{Asker, Login, Service};
-
-/// 1 MB: the maximum size of a message.
-pub const MESSAGE_MOST: usize = 1_000_000;
 
 /// 8 kB: the size of the read and write buffers that a connection keeps.
 const BUFFER: usize = 8_192;

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use datafusion::sql::sqlparser::keywords::Keyword;
 use datafusion::sql::sqlparser::tokenizer::Token;
 
-use super::around::{CLAUSES, MOST, SETS, Text};
+use super::text::{CLAUSES, MOST, SETS, Text};
 use crate::mirror::quoted;
 
 /// A table that is the answer of a question.

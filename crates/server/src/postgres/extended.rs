@@ -30,25 +30,14 @@ use pgwire::messages::extendedquery::{
     TARGET_TYPE_BYTE_PORTAL,
 };
 
-use super::handler::{Handler, deallocate, fields, go_on, session, show_columns, signed_columns};
+use super::handler::{
+    Handler, Reader, deallocate, fields, go_on, session, show_columns, signed_columns,
+};
 use super::parameters::Values;
 use super::session::Kind;
 use super::statement::{Command, command, split, unread};
 use super::wrong;
 use crate::literal::typed;
-use crate::service::Service;
-
-/// Reads the statements of the extended protocol.
-pub struct Reader {
-    service: &'static Service,
-}
-
-impl Reader {
-    /// A reader that gets its columns from the service.
-    pub const fn new(service: &'static Service) -> Self {
-        Self { service }
-    }
-}
 
 /// A prepared statement.
 #[derive(Clone)]

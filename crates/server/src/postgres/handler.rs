@@ -25,7 +25,6 @@ use pgwire::messages::simplequery::Query;
 use pgwire::types::format::FormatOptions;
 use query::{heading, times_as_text};
 
-use super::extended::Reader;
 use super::parameters::Values;
 use super::session::{Kind, Session};
 use super::statement::{Command, command, split};
@@ -34,6 +33,19 @@ use crate::catalog::signed as signed_type;
 use crate::literal::written_into;
 use crate::service::Service;
 use crate::service::rows::Rows;
+
+/// Reads the statements of the extended protocol.
+pub struct Reader {
+    /// The service that describes them.
+    pub service: &'static Service,
+}
+
+impl Reader {
+    /// A reader that gets its columns from the service.
+    pub const fn new(service: &'static Service) -> Self {
+        Self { service }
+    }
+}
 
 /// Answers the queries of every connection.
 pub struct Handler {

@@ -31,10 +31,9 @@ use tokio::net::UnixStream;
 use tokio::sync::{Notify, oneshot, watch};
 use tokio_postgres::fallible_iterator::FallibleIterator;
 
-use super::connection::MESSAGE_MOST;
 use super::questions::{Instead, Questions, dollars};
 use super::wrong::{self, UNDEFINED_TABLE};
-use crate::guarded::{SHORT, STALLED};
+use crate::guarded::{MESSAGE_MOST, SHORT, STALLED};
 use crate::limits::Turn;
 use crate::limits::process::{comes_last, computed, end, yields};
 use crate::postmasters::{Kept, Postmaster};

@@ -14,6 +14,7 @@ use query::read;
 
 use super::copy::Layout;
 use super::session::is_setting;
+use super::wrong::Wrong;
 use crate::pieces::pieces;
 
 /// One statement of a client.
@@ -56,15 +57,6 @@ impl Command {
     pub const fn has_rows(&self) -> bool {
         matches!(self, Self::Read(_) | Self::Show(_) | Self::Fetch { .. })
     }
-}
-
-/// Why a text is not an acceptable statement.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Wrong {
-    /// It is not valid SQL.
-    Syntax(String),
-    /// It is recognised, but not supported here.
-    Unsupported(String),
 }
 
 /// Splits a text into its statements, each as written.

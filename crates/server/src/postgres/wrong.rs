@@ -6,12 +6,20 @@ use engine::Error;
 use pgwire::error::{ErrorInfo, PgWireError};
 use serde_json::{Value, json};
 
-use super::statement::Wrong;
 use crate::statuses::{self, SYNTAX_ERROR};
 pub use crate::statuses::{
     FEATURE_NOT_SUPPORTED, INSUFFICIENT_RESOURCES, INVALID_CURSOR_NAME, INVALID_PARAMETER_VALUE,
     QUERY_CANCELED, UNDEFINED_TABLE,
 };
+
+/// Why a text is not an acceptable statement.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Wrong {
+    /// It is not valid SQL.
+    Syntax(String),
+    /// It is recognised, but not supported here.
+    Unsupported(String),
+}
 
 /// An error of the product on this wire.
 pub fn of_ours(cause: &Error) -> PgWireError {
