@@ -3,27 +3,30 @@
 
 #![no_main]
 
-// Readers of the server name the engine, and the crate of questions.
+// Readers of the server name the engine, and the crates of errors and of questions.
 extern crate self as engine;
+extern crate self as error;
 extern crate self as query;
 
 use datafusion::sql::sqlparser::parser::Parser;
 use libfuzzer_sys::fuzz_target;
 
 /// What the readers say, without the words of the product.
-pub mod error {
-    #[derive(Debug)]
-    pub struct Error;
+#[derive(Debug)]
+pub struct Error;
 
-    impl Error {
-        pub fn policy(_code: &str, _what: String) -> Self {
-            Self
-        }
-    }
-
-    pub type Result<T> = std::result::Result<T, Error>;
+/// The codes that the readers name.
+pub enum Code {
+    Q02,
 }
-pub use error::{Error, Result};
+
+impl Error {
+    pub fn policy(_code: Code, _what: String) -> Self {
+        Self
+    }
+}
+
+pub type Result<T> = std::result::Result<T, Error>;
 
 #[path = "../../crates/query/src/dialect.rs"]
 pub mod dialect;
@@ -76,8 +79,12 @@ mod mirror {
 
 #[path = "../../crates/server/src/postgres/around.rs"]
 mod around;
+#[path = "../../crates/server/src/postgres/edges.rs"]
+mod edges;
 #[path = "../../crates/server/src/pieces.rs"]
 mod pieces;
+#[path = "../../crates/server/src/postgres/text.rs"]
+mod text;
 
 fuzz_target!(|data: &[u8]| {
     let Ok(sql) = std::str::from_utf8(data) else { return };
