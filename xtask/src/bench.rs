@@ -27,6 +27,7 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use crate::Outcome;
+use crate::cargo::PROFILE;
 
 /// What to run.
 #[derive(clap::Args)]
@@ -234,9 +235,10 @@ fn check_room(folder: &Path, bytes: u64) -> Outcome {
 
 /// The metadata of a result.
 fn facts(root: &Path, workload: &str, again: &str) -> Result<Value, Box<dyn std::error::Error>> {
+    let profile = std::env::var(PROFILE).map(|it| format!("{PROFILE}={it} ")).unwrap_or_default();
     Ok(json!({
         "workload": workload,
-        "again": again,
+        "again": profile + again,
         "commit": commit(root)?,
         "machine": machine(),
     }))

@@ -29,13 +29,35 @@ pub(crate) fn optimised(root: &Path) -> Result<PathBuf, Box<dyn std::error::Erro
     if let Some(named) = std::env::var_os("QUORATE_PROGRAM") {
         return Ok(std::path::absolute(named)?);
     }
-    if !cargo(root)
-        .args(["build", "--release", "--quiet", "--package", "quorate"])
-        .status()?
-        .success()
-    {
-        return Err("`cargo build --release` failed".into());
+    let profile = profile();
+    let build = ["build", "--quiet", "--profile", &profile, "--package", "quorate"];
+    if !cargo(root).args(build).status()?.success() {
+        return Err(format!("`cargo build --profile {profile}` failed").into());
     }
     let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
-    Ok(root.join(target).join("release/quorate"))
+    Ok(root.join(target).join(profile).join("quorate"))
+}
+
+/// `cargo run` of an optimised example of `quorate`, ready for its arguments.
+pub(crate) fn example(root: &Path, name: &str) -> Command {
+    let mut run = cargo(root);
+    run.args([
+        "run",
+        "--quiet",
+        "--profile",
+        &profile(),
+        "--package",
+        "quorate",
+        "--example",
+        name,
+    ]);
+    run.arg("--");
+    run
+}
+
+/// The variable that names the build profile of optimised programs.
+pub(crate) const PROFILE: &str = "QUORATE_PROFILE";
+
+fn profile() -> String {
+    env::var(PROFILE).unwrap_or_else(|_| "release".to_owned())
 }

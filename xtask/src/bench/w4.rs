@@ -9,7 +9,7 @@ use serde_json::json;
 
 use super::{Arguments, PEER, check_room, measured, peer, said, table, text};
 use crate::Outcome;
-use crate::cargo::cargo;
+use crate::cargo::example;
 
 /// 2 GB for either, beyond which it spills.
 const MEMORY: u64 = 2_000_000_000;
@@ -103,6 +103,5 @@ pub(super) fn quorate(
     root: &Path,
     arguments: &[&str],
 ) -> Result<String, Box<dyn std::error::Error>> {
-    let program = ["run", "--quiet", "--release", "--package", "quorate", "--example", "w4", "--"];
-    said(cargo(root).args(program).args(arguments).output()?)
+    said(example(root, "w4").args(arguments).output()?)
 }

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use super::{Arguments, Beside, PEER, environment, measured, said, table, text};
 use crate::Outcome;
-use crate::cargo::cargo;
+use crate::cargo::example;
 
 /// Which of the three.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -196,6 +196,5 @@ pub(super) fn program(
     root: &Path,
     arguments: &[&str],
 ) -> Result<String, Box<dyn std::error::Error>> {
-    let program = ["run", "--quiet", "--release", "--package", "quorate", "--example", "w1", "--"];
-    said(cargo(root).args(program).args(arguments).output()?)
+    said(example(root, "w1").args(arguments).output()?)
 }

@@ -44,7 +44,7 @@ fn the_catalogue_entry_lists_every_other_file_with_its_digest() {
 #[test]
 fn a_release_without_its_data_file_is_not_described() {
     let wrong = every_file(&sample::tables(), &[]).unwrap_err();
-    assert_eq!(wrong.to_string(), "the release: has no data.csv; give it along");
+    assert_eq!(wrong.to_string(), "the release: has no data.csv; include that file");
 }
 
 #[test]
