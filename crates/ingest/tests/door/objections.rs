@@ -181,7 +181,7 @@ fn a_list_that_finds_nobody_refuses_its_batch_and_says_so() {
     let report = world.ingest().unwrap();
     assert_eq!(report.objections_known, Some(Share { part: 0, of: 2 }));
     let page = world.instance.reports_dir().join(format!("ingest-{}.html", report.batch));
-    assert!(fs::read_to_string(page).unwrap().contains("known<td class=n>0 of 2"));
+    assert!(fs::read_to_string(page).unwrap().contains("match a customer<td class=n>0 of 2"));
 }
 
 #[test]

@@ -109,7 +109,12 @@ fn a_checkpoint_that_is_gone_older_or_of_another_key_is_found() {
     assert!(verified(&place).unwrap_err().to_string().contains("root does not match the entries"));
     fs::write(&path, &now).unwrap();
     let other = ledger::CheckpointSigner::new("ledger.test", &[8; 32]).unwrap().verifier();
-    assert!(audit(&place.dir, &other, None).unwrap_err().to_string().contains("signature"));
+    assert!(
+        audit(&place.dir, &other, None)
+            .unwrap_err()
+            .to_string()
+            .contains("not signed with the key")
+    );
     assert!(verify(&place.dir, &place.anchor, &other).is_err());
     verified(&place).unwrap();
 }

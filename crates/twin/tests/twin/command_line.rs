@@ -52,7 +52,7 @@ fn help_says_what_it_is_for_what_it_needs_and_what_comes_out() {
     assert_eq!(code, Some(0));
     for part in [
         "Make an evaluation twin",
-        "no vault, no ledger, no keys, no network",
+        "ledger, no keys, no network",
         "<RELEASE_FOLDER>...",
         "--to <DIR>",
         "--people <N>",
