@@ -30,7 +30,7 @@ pub const NEEDED: usize = WIRES * places::MOST
 /// Raises this program's limit on open files to the system's maximum.
 ///
 /// # Errors
-/// `F09` when the limit is below [`NEEDED`]: connections would use up the files that vault and ledger need.
+/// `F09` when the limit is below `NEEDED`: connections would use up the files that vault and ledger need.
 pub fn allow() -> Result<()> {
     // If the limit cannot be read, none is known.
     let Ok((current, most)) = getrlimit(Resource::RLIMIT_NOFILE) else { return Ok(()) };

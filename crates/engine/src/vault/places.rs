@@ -41,7 +41,7 @@ pub fn write(
 /// A hundredfold error: no counted place is that far off.
 const MOST: u32 = 10_000;
 
-/// Reads what [`write`] wrote.
+/// Reads what [`write()`] wrote.
 ///
 /// # Errors
 /// `F10` when the file is damaged.

@@ -76,7 +76,7 @@ impl Service {
     /// Authenticates the header `authorization`: Basic or Bearer.
     ///
     /// # Errors
-    /// [`Refused`].
+    /// `Refused`.
     pub async fn by_header(&'static self, from: &Visitor, header: &str) -> Result<Login, Refused> {
         if header.is_empty() {
             return Err(Refused::Wrong);
@@ -139,7 +139,7 @@ impl Service {
     /// Records a successful login, and gives it a connection slot.
     ///
     /// # Errors
-    /// [`Refused::TooMany`] when there is none.
+    /// `Refused::TooMany` when there is none.
     pub fn let_in(&self, from: &Visitor, user: &User) -> Result<(), Refused> {
         self.limits.guesses.right(from.from(), user.name.as_str());
         let placed = from.log_in(user);
