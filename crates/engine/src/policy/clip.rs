@@ -27,7 +27,7 @@ const COARSE_PARTS: u64 = 10;
 /// How the cells of a family are weighed.
 #[derive(Clone, Copy, Debug)]
 pub struct Weighing {
-    /// The L that forecasts assume once the cells have weights.
+    /// The L that forecasts assume once an earlier release weighs the cells.
     pub limit: CellLimit,
     /// Whether coarse totals weigh them where no earlier release does.
     pub coarse_totals: bool,
@@ -67,8 +67,8 @@ fn family_of(
     let on_rows = family.marginals.iter().filter(|it| family.is_on_rows(it)).count();
     let weighing = weighing.filter(|it| on_rows == 1 && (earlier.is_some() || it.coarse_totals));
     let earlier = weighing.and(earlier);
-    // With weights, the same cells take less of a person's norm.
-    let supposed = weighing.map_or(family.limit, |it| it.limit);
+    // With the weights of a release, the same cells take less of a person's norm; coarse totals often leave L as it is.
+    let supposed = earlier.and(weighing).map_or(family.limit, |it| it.limit);
     let (mut marginals, mut bases) = (Vec::with_capacity(family.marginals.len()), Vec::new());
     for marginal in &family.marginals {
         if family.is_on_rows(marginal) && weighing.is_some() && earlier.is_none() {
