@@ -99,6 +99,9 @@ pub fn write_templates(folder: &Path) -> Result<()> {
     write_preset(folder, NonZeroU64::MIN)
 }
 
+/// 4: the ρ of the widest preset, as a multiple of the default.
+pub const WIDE: NonZeroU64 = NonZeroU64::MIN.saturating_add(3);
+
 /// The same with `times` the ρ of the caps, the reserve and every table; a question keeps its price.
 ///
 /// # Errors

@@ -32,9 +32,7 @@ pub fn files(
     licence: Licence,
     geography: Arc<Geography>,
 ) -> Result<Vec<File>> {
-    let facts = facts(publication, about, licence, geography);
-    let land = Arc::clone(&facts.geography);
-    let tables = Tables::new(facts, tables(publication, &land)).map_err(|cause| fault(&cause))?;
+    let tables = checked(publication, about, licence, geography)?;
     let given = [
         ("data.csv", Kind::Csv),
         ("data.csv-metadata.json", Kind::Csvw),
@@ -75,6 +73,30 @@ pub fn files(
     }
     made.splice(0..0, given);
     Ok(made)
+}
+
+/// The files that `write` makes of a release, such as [`crate::xlsx`].
+///
+/// # Errors
+/// A fault when the format cannot hold the release.
+pub fn written<T>(
+    publication: &Publication,
+    about: About<'_>,
+    (licence, geography): (Licence, Arc<Geography>),
+    write: impl FnOnce(&Tables) -> crate::Result<T>,
+) -> Result<T> {
+    write(&checked(publication, about, licence, geography)?).map_err(|cause| fault(&cause))
+}
+
+fn checked(
+    publication: &Publication,
+    about: About<'_>,
+    licence: Licence,
+    geography: Arc<Geography>,
+) -> Result<Tables> {
+    let facts = facts(publication, about, licence, geography);
+    let land = Arc::clone(&facts.geography);
+    Tables::new(facts, tables(publication, &land)).map_err(|cause| fault(&cause))
 }
 
 fn fault(cause: &Wrong) -> Error {

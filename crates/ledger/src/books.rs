@@ -214,7 +214,7 @@ impl Books {
     /// A held release is published only as it was held, and after an officer approved its manifest.
     fn end_hold(&mut self, publication: &Publication) -> Result<(), String> {
         let Some(held) = self.held.remove(&publication.charge) else { return Ok(()) };
-        if held == *publication && self.decisions.approvals(&held.manifest_hash) > 0 {
+        if held == *publication && self.decisions.is_checked(&held.release, &held.manifest_hash) {
             return Ok(());
         }
         Err(format!("{} is published, but no officer approved its values", publication.release))

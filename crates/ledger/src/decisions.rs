@@ -2,7 +2,8 @@
 //!
 //! No entry names a person, since none can be erased. A policy that allows more than the one before needs an officer's
 //! approval, and two where its caps are above the usual ones; such an approval counts once, and so does that of an
-//! agreement. What is frozen is open again when two officers approved that. Source: governance §6.
+//! agreement. What is frozen is open again when two officers approved that. An approval counts only for the kind of thing
+//! that its officer signed: the end of a freeze approves no plan, whatever digest the freeze has. Source: governance §6.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,6 +18,13 @@ const OFFICER: &str = "officer";
 
 /// How a step names an agreement, before the name of its partner.
 const AGREEMENT: &str = "agreement ";
+
+/// How steps name the policy, and a freeze of all output.
+const POLICY: &str = "policy";
+const EVERYTHING: &str = "everything";
+
+/// The one name of all releases in a [`Key`], since a plan has one id as a proposal and another as a release.
+const RELEASE: &str = "";
 
 /// Two officers approve what one alone may not.
 pub const BOTH: usize = 2;
@@ -74,19 +82,42 @@ impl Step {
         format!("{AGREEMENT}{partner}")
     }
 
-    /// What its approval counts for. Two partners may have the same text, so that of an agreement includes the name.
-    fn key(&self) -> String {
-        match self.of.strip_prefix(AGREEMENT) {
-            Some(partner) => format!("{partner} {}", self.hash),
-            None => self.hash.clone(),
-        }
+    /// How a step names the policy.
+    #[must_use]
+    pub fn of_policy() -> String {
+        POLICY.to_owned()
     }
+
+    /// How a step names the freeze of a partner, or of all output.
+    #[must_use]
+    pub fn of_freeze(partner: Option<&str>) -> String {
+        partner.map_or_else(|| EVERYTHING.to_owned(), |it| format!("partner {it}"))
+    }
+
+    /// How a step names the nomination of an officer, by the officer's id.
+    #[must_use]
+    pub fn of_nomination(nominee: &str) -> String {
+        format!("nomination of {nominee}")
+    }
+
+    /// What its approval counts for.
+    fn key(&self) -> Key {
+        let is_release = !self.of.contains(' ') && ![POLICY, EVERYTHING].contains(&&*self.of);
+        key(if is_release { RELEASE } else { &self.of }, &self.hash)
+    }
+}
+
+/// What an approval counts for: a name and a digest.
+type Key = (String, String);
+
+fn key(of: &str, hash: &str) -> Key {
+    (of.to_owned(), hash.to_owned())
 }
 
 impl Agreed {
     /// As [`Step::key`].
-    fn key(&self) -> String {
-        format!("{} {}", self.partner, self.hash)
+    fn key(&self) -> Key {
+        key(&Step::of_agreement(&self.partner), &self.hash)
     }
 }
 
@@ -95,8 +126,10 @@ impl Agreed {
 pub struct Decisions {
     policy: Option<String>,
     limits: Option<Limits>,
-    /// Who approved what, by its digest.
-    approved: BTreeMap<String, BTreeSet<String>>,
+    /// Who approved what.
+    approved: BTreeMap<Key, BTreeSet<String>>,
+    /// The name and digest of everything that an officer ever approved.
+    seen: BTreeSet<Key>,
     /// The plan of each charge.
     plans: BTreeMap<ChargeId, String>,
     /// What is frozen until two officers approve the digest of that step.
@@ -122,28 +155,43 @@ impl Decisions {
         self.limits.as_ref()?.caps_of_year()
     }
 
-    /// How many officers approved what has this digest.
+    /// How many officers approved the plan of a release, by its digest.
     #[must_use]
-    pub fn approvals(&self, hash: &str) -> usize {
-        self.approved.get(hash).map_or(0, BTreeSet::len)
+    pub fn approvals(&self, plan: &str) -> usize {
+        self.count(&key(RELEASE, plan))
     }
 
-    /// Whether somebody approved what has this digest.
+    /// How many officers approved a policy, by its digest.
     #[must_use]
-    pub fn is_approved_by(&self, hash: &str, officer: &str) -> bool {
-        self.approved.get(hash).is_some_and(|it| it.contains(officer))
+    pub fn approvals_of_policy(&self, hash: &str) -> usize {
+        self.count(&key(POLICY, hash))
+    }
+
+    /// Whether an officer approved the plan of a release, by its digest.
+    #[must_use]
+    pub fn is_approved_by(&self, plan: &str, officer: &str) -> bool {
+        self.approved.get(&key(RELEASE, plan)).is_some_and(|it| it.contains(officer))
+    }
+
+    /// Whether an officer approved this manifest as that of this release.
+    pub(crate) fn is_checked(&self, release: &str, manifest_hash: &str) -> bool {
+        self.seen.contains(&key(release, manifest_hash))
+    }
+
+    fn count(&self, of: &Key) -> usize {
+        self.approved.get(of).map_or(0, BTreeSet::len)
     }
 
     /// Whether the officer of a step has approved the same before.
     #[must_use]
     pub fn repeats(&self, step: &Step) -> bool {
-        self.is_approved_by(&step.key(), &step.by)
+        self.approved.get(&step.key()).is_some_and(|it| it.contains(&step.by))
     }
 
     /// How many officers approved what a step is about.
     #[must_use]
     pub fn approvals_of(&self, step: &Step) -> usize {
-        self.approvals(&step.key())
+        self.count(&step.key())
     }
 
     /// Whether the policy that holds asks for the approval of officers.
@@ -164,26 +212,26 @@ impl Decisions {
     pub fn missing_for(&self, agreed: &Agreed, by_officers: bool) -> usize {
         let is_new = by_officers && !self.classes.contains(&agreed.class);
         let needed = if agreed.authority || is_new { BOTH } else { usize::from(by_officers) };
-        needed.saturating_sub(self.approvals(&agreed.key()))
+        needed.saturating_sub(self.count(&agreed.key()))
     }
 
     /// How many officers are still to approve a policy before it may hold.
     #[must_use]
     pub fn missing(&self, hash: &str, limits: &Limits) -> usize {
         let needed = self.limits.as_ref().map_or(0, |it| limits.approvals_needed(it));
-        needed.saturating_sub(self.approvals(hash))
+        needed.saturating_sub(self.approvals_of_policy(hash))
     }
 
     /// What is frozen now.
     pub fn frozen(&self) -> impl Iterator<Item = &Step> {
-        self.frozen.iter().filter(|it| self.approvals(&it.hash) < BOTH)
+        self.frozen.iter().filter(|it| self.approvals_of(it) < BOTH)
     }
 
     pub(crate) fn adopt(&mut self, rules: &Rules) -> Result<(), String> {
         if self.missing(&rules.hash, &rules.limits) > 0 {
             return Err("a policy that allows more was not approved".to_owned());
         }
-        self.approved.remove(&rules.hash);
+        self.approved.remove(&key(POLICY, &rules.hash));
         self.policy = Some(rules.hash.clone());
         self.limits = Some(rules.limits.clone());
         Ok(())
@@ -204,6 +252,7 @@ impl Decisions {
             Done::Approved if step.role == OFFICER => {
                 self.officers.approve(place, step)?;
                 self.approved.entry(step.key()).or_default().insert(step.by.clone());
+                self.seen.insert(key(&step.of, &step.hash));
             }
             Done::Frozen => self.frozen.push(step.clone()),
             Done::Approved | Done::Proposed => {}
@@ -229,7 +278,7 @@ impl Decisions {
     /// Whoever releases a plan again that was withdrawn needs new approvals.
     pub(crate) fn withdraw(&mut self, charge: &ChargeId) {
         if let Some(plan) = self.plans.get(charge) {
-            self.approved.remove(plan);
+            self.approved.remove(&key(RELEASE, plan));
         }
     }
 }

@@ -5,7 +5,8 @@
 //! [`WAIT_DAYS`] needs no approval, so that a lost password does not end all approvals for good.
 //!
 //! Guarantee: once two were appointed, the ledger takes an approval only with an officer's signature for that position in
-//! it. Whoever has the ledger's key and one officer's key cannot write two approvals, except by (3). Source: governance §6.
+//! it. Whoever has the ledger's key and one officer's key cannot write two approvals, except by (3). Rejections and removals
+//! are not signed: they can stop approvals, but give none. Source: governance §6.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -190,7 +191,10 @@ impl Officers {
             None if self.is_founding() && step.signature.is_none() => return Ok(()),
             _ => return Err(format!("the approval of {} is not signed by an officer", step.of)),
         }
-        if let Some(it) = self.nominations.values_mut().find(|it| it.hash == step.hash) {
+        let is_meant = |it: &&mut Nomination| {
+            it.hash == step.hash && Step::of_nomination(&it.officer) == step.of
+        };
+        if let Some(it) = self.nominations.values_mut().find(is_meant) {
             it.approved_by.insert(step.by.clone());
         }
         Ok(())

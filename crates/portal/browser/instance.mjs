@@ -47,6 +47,11 @@ export class Instance {
     fs.writeFileSync(path.join(this.data, "agreements/council.toml"), `${this.agreement}[periods]\nfrom = "${MONTHS[0]}"\n`);
   }
 
+  /** Both officers approve the policy, since its caps are above every preset. */
+  approve() {
+    for (const name of ["olu", "dan"]) this.run(["policy", "approve", "--by", name, "--reason", "a test"], PASSWORD);
+  }
+
   /** Does a piece of work unless the folder has its result for these months. */
   once(name, work) {
     const done = path.join(this.folder, `done-${MONTHS[1]}-${name}`);

@@ -18,6 +18,7 @@ instance.once("policy", () => {
   instance.unlist("web_audience");
   instance.list(["presence"], 0.4);
   instance.list(others, 0.08);
+  instance.approve();
 });
 for (const month of MONTHS) {
   instance.once(month, () => instance.load(month, districts(root), 190, (at, hour) => 160 + (at + hour) % 30));

@@ -14,7 +14,9 @@ instance.once("all", () => {
   instance.edit("mapping/events.toml", [/^home_mcc = /m, "keep_visitors = true\n$&"]);
   instance.run(["ingest", path.join(folder, "raw")]);
   instance.run(["zones", "add", "centre", "--circle", "53.578,-2.429,2500", "--snap"]);
-  for (const product of instance.list(instance.products(), 0.48)) instance.run(["release", "run", product, "--period", month, "--partial"]);
+  const products = instance.list(instance.products(), 0.48);
+  instance.approve();
+  for (const product of products) instance.run(["release", "run", product, "--period", month, "--partial"]);
 });
 
 const port = await freePort(), stop = await instance.serve(port), browser = await launch();

@@ -27,6 +27,7 @@ instance.list(["presence"], 0.33);
 // Nobody moves here, so a person has five cells of the table by home; the hourly table is left to `presence`.
 instance.edit("policy/present_population.toml", [/\[\[family\]\][^]*?(?=\[\[family\]\])/, ""], [/contribution_bound = \d+/, "contribution_bound = 5"]);
 instance.list(["present_population"], 0.12);
+instance.approve();
 instance.load(before, leeds, 480, busy(400), idle);
 for (const product of ["residents", "presence"]) instance.run(["release", "run", product, "--period", before]);
 const releases = fs.readdirSync(path.join(instance.data, "releases")).map(it => path.join(instance.data, "releases", it));

@@ -36,6 +36,7 @@ pub fn routes() -> Router {
         .route("/products/{product}/rows.csv", get(downloads::rows))
         .route("/files/{release}", get(downloads::archive))
         .route("/files/{release}/{file}", get(downloads::file))
+        .route("/exports/{release}/{file}", get(downloads::export))
         .route("/twin", get(twin::show))
         .route("/twin/sample.csv", get(twin::download))
         // Analysts.

@@ -617,6 +617,9 @@ fn officers_approve_what_leaves_and_what_is_allowed() {
     world.refused(&presence, 1, "I53");
     assert_eq!(world.data(&[&presence[..], &["--partial"]].concat())["days"], "2 of 31 days (1-2)");
 
+    // A shell is no way round the officers.
+    world.refused(&["query", PEOPLE], 3, "A08");
+
     // A public authority reads coarse tables, once two officers approved its agreement.
     world.agree("police", "questions = false\nauthority = true");
     assert!(approve(&["agreement", "approve", "police"], officers[0]).1.contains("twin"));
@@ -633,7 +636,7 @@ fn officers_approve_what_leaves_and_what_is_allowed() {
     let counted = |asked: &[&str]| world.data(asked)["rows"][0]["n"].as_i64().unwrap();
     assert!(counted(&read(AREAS)) > 0 && counted(&["query", SECTORS]) > 0);
     assert_eq!(counted(&read(SECTORS)), 0);
-    world.refused(&read(PEOPLE), 3, "A07");
+    world.refused(&read(PEOPLE), 3, "A08");
 
     // A policy that allows more waits for an officer, and for two above the usual caps.
     let policy = "data/policy/policy.toml";

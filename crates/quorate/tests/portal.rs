@@ -139,6 +139,14 @@ fn an_agreement_limits_pages_and_downloads(served: &Served) {
             assert!([403, 404].contains(&browser.get(path).status), "{path}");
         }
     }
+    let export = |name| format!("{}/{name}", files.replace("/files/", "/exports/"));
+    let mut bea = served.signed_in("bea");
+    for (name, start) in [("data.xlsx", "PK"), ("data.gpkg", "SQLite format 3"), ("sdmx.zip", "PK")]
+    {
+        assert!(bea.get("/place?code=HS1").body.contains(name), "{name}");
+        assert!(bea.get(&export(name)).body.contains(start), "{name}");
+        assert!([&mut ian, &mut wes].iter_mut().all(|it| it.get(&export(name)).status > 400));
+    }
     assert_eq!(wes.get("/products/presence").status, 403);
     assert_eq!(wes.get("/products/presence/rows.csv?table=district_hour_day_type").status, 403);
     assert_eq!(served.signed_in("bea").get(&format!("{files}/..%2F..%2Fquorate.toml")).status, 404);

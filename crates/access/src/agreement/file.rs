@@ -9,7 +9,7 @@
 //! periods = { from = "2026-10", to = "2027-09" }
 //! share = "0.25"             # of each month's reserve; none when it is left out
 //! expires = 2027-12-31
-//! authority = false          # when it is left out
+//! authority = false          # when it is left out; `kind = "government"` must state it
 //! ```
 //!
 //! The keys of [`Terms`] are optional.
@@ -34,8 +34,7 @@ struct File {
     share: Share,
     #[serde(deserialize_with = "date")]
     expires: Date,
-    #[serde(default)]
-    authority: bool,
+    authority: Option<bool>,
     kind: Option<Organisation>,
     contact: Option<String>,
     identification: Option<String>,
@@ -102,6 +101,12 @@ pub(super) fn parse(partner: &Name, text: &str) -> Result<Agreement> {
             .allowed("one purpose or more, each a word or phrase")
             .remedy("state what the partner may use the numbers for"));
     }
+    if authority.is_none() && terms.kind == Some(Organisation::Government) {
+        return Err(AccessError::input(Code::A06, "`authority` is missing for a government body")
+            .allowed("true for the police and others who investigate or decide about individuals; else false")
+            .remedy("state it; a public authority reads coarse, approved tables only"));
+    }
+    let authority = authority.unwrap_or_default();
     if authority && questions {
         return Err(AccessError::input(Code::A06, "`questions` is true for an authority")
             .allowed("`questions = false` where `authority = true`")

@@ -190,6 +190,7 @@ fn a_file_that_is_wrong_says_where() {
     check("\"residents\"", "\" residents\"", "`products` holds ` residents`");
     check("\"G\"", "\"G\\n\"", "`areas` holds `G\\n`");
     check("questions = true", "questions = true\nauthority = true", "is true for an authority");
+    check("questions = true", "questions = true\nkind = \"government\"", "`authority` is missing");
     check("2026-10", "2026-13", "`periods.from` is `2026-13`");
     check("2027-03", "2026-09", "`periods` ends in 2026-09, before it begins in 2026-10");
     check("\"0.25\"", "0.25", "expected");

@@ -3,29 +3,31 @@
 //! Each step is an entry of the ledger with role, reason and the digest of what was seen. A proposal names a plan: which
 //! cells are measured, from which days, at which cost; nobody is counted for it. Source: governance §6.
 
-use access::{Agreement, Agreements, Officer};
+use access::{Agreement, Officer};
 use error::Code;
 use ledger::disk::{Disk, Machine};
 use ledger::{BOTH, Charge, ChargeId, Done, History, PlanHash, Record, State, Step, Withdrawal};
 use publication::Period;
 
-use super::freeze::frozen_name;
 use super::loss::checked;
 use super::officers::{approval, check_appointed, sign};
 use super::rules::operator;
-use super::{Run, calendar, ledger_error, lives, of_access};
+use super::{Run, calendar, ledger_error, lives};
 use crate::error::{Error, Result, io_error};
 use crate::instance::Instance;
 use crate::plan::PrivatePlan;
 use crate::policy::Approval;
 
+/// 8 digits of a plan's digest end the id of its proposal.
+const SHORT: usize = 8;
+
 /// What officers approve.
 #[derive(Clone, Copy, Debug)]
 pub enum Proposal<'a> {
-    /// The policy as it is written now.
+    /// The policy of the run.
     Policy,
-    /// The agreement of a partner as it is written now.
-    Agreement(&'a str),
+    /// An agreement as the officer saw it, whatever its file says by now.
+    Agreement(&'a Agreement),
     /// A proposal, or what was released already, by its id.
     Release(&'a str),
     /// That a partner, or everybody, is answered again.
@@ -59,7 +61,7 @@ impl Run<'_> {
         self.check_days(product, &snapshot)?;
         calendar::check(ledger.history(), self.policy, (self.policy.product(product)?, period))?;
         let hash = PlanHash(plan.hash()?).to_string();
-        let short = hash.get(..8).unwrap_or_default();
+        let short = hash.get(..SHORT).unwrap_or_default();
         let step = Step {
             done: Done::Proposed,
             of: format!("{product}-{period}-{short}"),
@@ -83,7 +85,7 @@ impl Run<'_> {
     ///
     /// # Errors
     /// `I64` for an unknown release; `I86` when the same officer has approved it, or it needs no approval; `I80` for an invalid
-    /// reason; `A08` for an officer who is not appointed; `A…` for an agreement that cannot be read; as [`ledger_error`].
+    /// reason; `A08` for an officer who is not appointed; as [`ledger_error`].
     pub fn approve(
         &self,
         subject: Proposal<'_>,
@@ -91,8 +93,7 @@ impl Run<'_> {
     ) -> Result<Approved> {
         let reason = checked(reason)?;
         let mut ledger = self.open_ledger()?;
-        let (of, hash, agreement) = self.named(subject, ledger.history())?;
-        let step = approval((of, hash), officer, reason);
+        let step = approval(self.named(subject, ledger.history())?, officer, reason);
         if ledger.history().decisions().repeats(&step) {
             let what = match subject {
                 Proposal::Thaw(_) => "the end of this freeze",
@@ -106,41 +107,40 @@ impl Run<'_> {
         }
         sign(&mut ledger, step.clone(), officer, &self.now())?;
         let approvals = ledger.history().decisions().approvals_of(&step);
-        if matches!(subject, Proposal::Policy) {
-            self.adopt(&mut ledger)?;
-        }
-        let is_complete =
-            |it: &Agreement| self.unrecorded(ledger.history(), it).is_some_and(|it| it.1 == 0);
-        if let Some(agreement) = agreement.filter(is_complete) {
-            self.record_agreement(&mut ledger, &agreement)?;
+        match subject {
+            Proposal::Policy => self.adopt(&mut ledger)?,
+            Proposal::Agreement(it)
+                if self.unrecorded(ledger.history(), it).is_some_and(|it| it.1 == 0) =>
+            {
+                self.record_agreement(&mut ledger, it)?;
+            }
+            _ => {}
         }
         Ok(Approved { step, approvals })
     }
 
-    /// What is approved, by name and digest, and the agreement if it is one.
-    fn named(
-        &self,
-        subject: Proposal<'_>,
-        history: &History,
-    ) -> Result<(String, String, Option<Agreement>)> {
+    /// What is approved, by name and digest.
+    fn named(&self, subject: Proposal<'_>, history: &History) -> Result<(String, String)> {
         match subject {
-            Proposal::Policy => Ok(("policy".to_owned(), self.policy.hash.clone(), None)),
-            Proposal::Agreement(partner) => {
-                let agreement =
-                    Agreements::of(&self.instance.root).get(partner).map_err(of_access)?;
-                check_approvable(history, &agreement, self.today())?;
-                Ok((Step::of_agreement(partner), agreement.digest(), Some(agreement)))
+            // An approval that nothing uses up would let anybody bring this policy back later.
+            Proposal::Policy if history.decisions().policy() == Some(&self.policy.hash) => {
+                Err(Error::input(Code::I86, "this policy holds already"))
+            }
+            Proposal::Policy => Ok((Step::of_policy(), self.policy.hash.clone())),
+            Proposal::Agreement(it) => {
+                check_approvable(history, it, self.today())?;
+                Ok((Step::of_agreement(it.partner.as_str()), it.digest()))
             }
             Proposal::Release(id) => {
-                plan_of(history, id).map(|it| (id.to_owned(), it, None)).ok_or_else(|| {
+                plan_of(history, id).map(|it| (id.to_owned(), it)).ok_or_else(|| {
                     Error::input(Code::I64, format!("there is no proposal or release `{id}`"))
                         .remedy("`quorate release propose PRODUCT --period PERIOD` makes one")
                 })
             }
             Proposal::Thaw(partner) => {
-                let of = frozen_name(partner);
+                let of = Step::of_freeze(partner);
                 let found = history.decisions().frozen().find(|it| it.of == of);
-                let found = found.map(|it| (it.of.clone(), it.hash.clone(), None));
+                let found = found.map(|it| (it.of.clone(), it.hash.clone()));
                 found.ok_or_else(|| Error::input(Code::I86, format!("{of} is not frozen")))
             }
         }
@@ -232,7 +232,12 @@ fn check_approvable(history: &History, own: &Agreement, today: jiff::civil::Date
 /// The digest of the plan of a proposal, or of a published or held release.
 fn plan_of(history: &History, id: &str) -> Option<String> {
     let proposed = history.entries().iter().rev().find_map(|it| match &it.record {
-        Record::Step(step) if step.done == Done::Proposed && step.of == id => {
+        // Proposals are not signed, so one counts only under the id that its digest gives it.
+        Record::Step(step)
+            if step.done == Done::Proposed
+                && step.of == id
+                && step.hash.get(..SHORT).is_some_and(|it| id.ends_with(&format!("-{it}"))) =>
+        {
             Some(step.hash.clone())
         }
         _ => None,

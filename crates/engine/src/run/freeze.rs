@@ -21,9 +21,6 @@ use crate::error::{Error, Result, io_error};
 use crate::instance::{FREEZING, Instance, listed, private_folder, write_new};
 use crate::keys::random_name;
 
-/// The name that a freeze uses for all output.
-const EVERYTHING: &str = "everything";
-
 /// The freezes that hold at one moment.
 #[derive(Clone, Debug)]
 pub struct Frozen {
@@ -52,7 +49,7 @@ pub fn freeze(
     let hash = blake3::hash(random_name()?.as_bytes()).to_hex().to_string();
     let (by, role) =
         officer.map_or_else(|| (operator(), "operator"), |it| (it.id().to_owned(), "officer"));
-    let (folder, of, role) = (root.join(FREEZING), frozen_name(partner), role.to_owned());
+    let (folder, of, role) = (root.join(FREEZING), Step::of_freeze(partner), role.to_owned());
     let (draft, path) = (folder.join(&hash), folder.join(format!("{hash}.json")));
     let step = Step { done: Done::Frozen, of, hash, by, role, reason, signature: None };
     private_folder(&folder)?;
@@ -141,7 +138,7 @@ impl Frozen {
         let sellers =
             Agreements::of(&self.root).get(partner).map(|it| it.chain).unwrap_or_default();
         let names = sellers.iter().map(|it| Some(it.partner.as_str())).chain([Some(partner), None]);
-        names.map(frozen_name).any(|name| self.steps.iter().any(|it| it.of == name))
+        names.map(Step::of_freeze).any(|name| self.steps.iter().any(|it| it.of == name))
     }
 
     pub(super) fn into_steps(self) -> Vec<Step> {
@@ -169,11 +166,6 @@ impl Frozen {
     }
 }
 
-/// How a step names what is frozen.
-pub(super) fn frozen_name(partner: Option<&str>) -> String {
-    partner.map_or_else(|| EVERYTHING.to_owned(), |it| format!("partner {it}"))
-}
-
 /// The freezes that are not yet in the ledger, with their files.
 fn waiting(root: &Path) -> Result<Vec<(PathBuf, Step)>> {
     let mut found = Vec::new();
@@ -196,8 +188,7 @@ fn waiting(root: &Path) -> Result<Vec<(PathBuf, Step)>> {
 fn unreadable(path: &Path) -> Step {
     let made = path.metadata().and_then(|it| it.modified()).ok();
     let hash = blake3::hash(format!("{} {made:?}", path.display()).as_bytes()).to_hex().to_string();
-    let [of, by, role, reason] =
-        [EVERYTHING, "unknown", "operator", "a file in `freezing` states no reason"]
-            .map(str::to_owned);
-    Step { done: Done::Frozen, of, hash, by, role, reason, signature: None }
+    let [by, role, reason] =
+        ["unknown", "operator", "a file in `freezing` states no reason"].map(str::to_owned);
+    Step { done: Done::Frozen, of: Step::of_freeze(None), hash, by, role, reason, signature: None }
 }

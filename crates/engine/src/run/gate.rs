@@ -1,7 +1,8 @@
 //! Access control: what role, login and agreement allow. Every command and protocol passes this gate before anything is
 //! read or charged.
 //!
-//! (1) A login restricted to released tables cannot ask questions. (2) The role allows the action. (3) The agreement of
+//! (1) A login restricted to released tables cannot ask questions, nor can a shell where officers approve releases.
+//! (2) The role allows the action. (3) The agreement of
 //! the partner, as it is written now, names what is wanted. (4) It is the one in the ledger, or has the approvals to become
 //! that, and so are those of its sellers. A refusal follows from these, the ledger and the date, never from rows. Source: governance §1, §2.
 
@@ -11,6 +12,7 @@ use ledger::Ledger;
 
 use super::{Partner, Run, check_open};
 use crate::error::{Error, Result};
+use crate::policy::Approval;
 
 /// Who asks.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,13 +55,15 @@ impl Run<'_> {
     pub fn allow(&self, partner: &Partner, wanted: &Use<'_>) -> Result<()> {
         self.check_open(&partner.name)?;
         let party = match &partner.who {
+            Who::Operator if wanted.question && self.policy.approval == Approval::Officers => {
+                return Err(without_login());
+            }
             Who::Operator => return Ok(()),
             Who::Nobody => return Err(Error::policy(Code::A08, "nobody has logged in")),
             Who::Party(party) => party,
         };
         if wanted.question && !party.questions {
-            return Err(Error::policy(Code::A08, "this token is for released tables only")
-                .remedy("log in with a token made with --questions, or with a password"));
+            return Err(without_login());
         }
         let wanted = Use { purpose: &party.purpose, ..*wanted };
         let agreements = Agreements::of(&self.instance.root);
@@ -78,6 +82,12 @@ impl Run<'_> {
         }
         Ok(ledger)
     }
+}
+
+fn without_login() -> Error {
+    Error::policy(Code::A08, "this login is for released tables only")
+        .allowed("an analyst's password, or a token made with --questions; the command line, unless officers approve releases")
+        .remedy("log in as an analyst, with psql or in the portal's console")
 }
 
 /// What accounts and agreements say, as an error of the product.

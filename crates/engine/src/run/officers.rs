@@ -83,13 +83,22 @@ impl Roster {
         self.settle((id, &key), (operator(), reason))
     }
 
-    /// Records that an officer approves the nomination of `nominee`, an id; the second approval appoints.
+    /// Records that an officer approves the nomination of `nominee`, an id, with the `key` that the officer saw; the second
+    /// approval appoints.
     ///
     /// # Errors
-    /// `I86` when no nomination waits, or this officer has approved it; `A08` for somebody who is not appointed; `I80`
+    /// `I86` when no nomination with this key waits, or this officer has approved it; `A08` for somebody who is not appointed; `I80`
     /// for an invalid reason; as [`ledger_error`].
-    pub fn approve(&mut self, nominee: &str, (officer, reason): (&Officer, &str)) -> Result<Seat> {
+    pub fn approve(
+        &mut self,
+        (nominee, key): (&str, &str),
+        (officer, reason): (&Officer, &str),
+    ) -> Result<Seat> {
         let (reason, own) = (checked(reason)?, self.nomination(nominee)?);
+        if own.key != key {
+            let what = "the nomination has another key now; nothing was approved";
+            return Err(Error::input(Code::I86, what).remedy(LIST));
+        }
         if own.approved_by.contains(officer.id()) {
             return Err(Error::input(
                 Code::I86,
@@ -97,7 +106,7 @@ impl Roster {
             )
             .remedy("another officer approves it too"));
         }
-        let step = approval((format!("nomination of {nominee}"), own.hash), officer, reason);
+        let step = approval((Step::of_nomination(nominee), own.hash), officer, reason);
         sign(&mut self.ledger, step, officer, &self.now)?;
         self.settle((nominee, &own.key), (officer.id().to_owned(), reason))
     }
@@ -113,7 +122,7 @@ impl Roster {
         }
         match self.nominate(new, REASON)? {
             Seat::Appointed => Ok(Some(Seat::Appointed)),
-            Seat::Nominated(_) => self.approve(new.id(), (old, REASON)).map(Some),
+            Seat::Nominated(it) => self.approve((new.id(), &it.key), (old, REASON)).map(Some),
         }
     }
 

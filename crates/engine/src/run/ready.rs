@@ -8,6 +8,7 @@ use std::sync::{Mutex, PoisonError};
 use error::Code;
 use ledger::State;
 use ledger::disk::{Disk, Machine};
+use publication::Publication;
 
 use super::{Run, verify_ledger};
 use crate::error::{Error, Result};
@@ -52,6 +53,21 @@ impl Run<'_> {
     /// # Errors
     /// `F08` for one that is not; a fault when one cannot be read; `I64` when there is no such release.
     pub fn check_published(&self, release: &str) -> Result<()> {
+        let (folder, digest) = self.folder_of(release)?;
+        self.look_at(&folder, &digest)
+    }
+
+    /// A published release, or answer, with all its rows.
+    ///
+    /// # Errors
+    /// As [`Self::check_published`].
+    pub fn published(&self, release: &str) -> Result<Publication> {
+        let (folder, digest) = self.folder_of(release)?;
+        publish::read(&Machine, &folder, &digest)
+    }
+
+    /// The folder of a published release, and the digest of its manifest.
+    fn folder_of(&self, release: &str) -> Result<(PathBuf, String)> {
         let history = self.history()?;
         let found = history.charges().into_iter().find_map(|it| match it.state {
             State::Published(own) if own.release == release => Some((it.charge.subject, own)),
@@ -59,8 +75,9 @@ impl Run<'_> {
         });
         let (product, own) = found.ok_or_else(|| {
             Error::input(Code::I64, format!("there is no published release `{release}`"))
+                .remedy("`quorate release list` shows them")
         })?;
-        self.look_at(&self.instance.published_dir(&product).join(release), &own.manifest_hash)
+        Ok((self.instance.published_dir(&product).join(release), own.manifest_hash))
     }
 
     /// Verifies a published folder, unless it is unchanged.

@@ -104,6 +104,8 @@ impl Run<'_> {
 
     /// The partners who are owed a notice: those whose agreement names its product and month, and all who downloaded it.
     ///
+    /// Reads in SQL are not recorded, so a partner whose agreement has changed since the release is owed one too.
+    ///
     /// # Errors
     /// A fault when agreements or ledger cannot be read.
     pub fn owed(&self, notice: &Notice) -> Result<Vec<String>> {
@@ -114,8 +116,16 @@ impl Run<'_> {
             it.products.contains(&notice.product) && it.periods.contains(&notice.period)
         });
         let took = downloads(&history, "").filter(|it| it.release == notice.release);
+        let since = history.entries().iter().map(|it| &it.record).skip_while(
+            |it| !matches!(it, Record::Publication(it) if it.release == notice.release),
+        );
+        let changed = since.filter_map(|it| match it {
+            Record::Agreement(it) if !it.changes.is_empty() => Some(it.partner.clone()),
+            _ => None,
+        });
         let mut owed: Vec<String> = agreed
             .map(|it| it.partner.to_string())
+            .chain(changed)
             .chain(took.map(|it| it.partner.clone()))
             .collect();
         owed.sort();

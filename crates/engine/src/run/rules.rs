@@ -7,11 +7,13 @@
 use access::system_user;
 use error::Code;
 use ledger::{BOTH, Decisions, History, Ledger, Rules};
+use privacy::Budget;
 use serde::Serialize;
 
 use super::{Run, ledger_error};
 use crate::error::{Error, Result};
 use crate::policy::{Approval, Policy};
+use crate::product::WIDE;
 
 /// How a policy differs from the one in the ledger.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -56,11 +58,16 @@ impl Run<'_> {
 }
 
 /// How many officers are still to approve a policy. Ending approvals takes two, or one could do alone what needs two.
+/// So does a first policy with caps above every preset, where there are officers or it asks for them.
 ///
-/// The ledger asks for one, so that older ledgers still verify.
+/// The ledger asks for less, so that older ledgers still verify.
 fn approvals_missing(decisions: &Decisions, policy: &Policy) -> usize {
-    if decisions.needs_officers() && policy.approval == Approval::None {
-        return BOTH.saturating_sub(decisions.approvals(&policy.hash));
+    let by_officers = policy.approval == Approval::Officers;
+    let starts_high = decisions.policy().is_none()
+        && (by_officers || !decisions.officers.is_founding())
+        && policy.caps.rho.nano() > Budget::USUAL.rho.nano().saturating_mul(WIDE.get());
+    if starts_high || decisions.needs_officers() && !by_officers {
+        return BOTH.saturating_sub(decisions.approvals_of_policy(&policy.hash));
     }
     decisions.missing(&policy.hash, &policy.limits())
 }
@@ -97,10 +104,9 @@ pub(super) fn due(run: &Run<'_>, history: &History) -> Result<Option<Rules>> {
         }
         (true, missing) => {
             let officers = if missing == 1 { "an officer has" } else { "two officers have" };
-            let what = format!(
-                "the policy allows more than the previous one, and {officers} to approve it"
-            );
-            Err(Error::policy(Code::P12, what).allowed("the limits of the previous policy").remedy(
+            let other = if before.is_some() { "the previous policy" } else { "the preset `wide`" };
+            let what = format!("the policy allows more than {other}, and {officers} to approve it");
+            Err(Error::policy(Code::P12, what).allowed(format!("the limits of {other}")).remedy(
                 "`quorate policy diff` shows the difference, `quorate policy approve --by NAME --reason TEXT` \
                  approves it; nothing was charged",
             ))

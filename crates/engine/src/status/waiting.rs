@@ -87,7 +87,7 @@ pub(super) fn of(status: &Status, inbox: &Inbox) -> Vec<Waiting> {
     }
     if inbox.policy.approvals_missing > 0 {
         all.push(Who::Officer.has(
-            "the policy allows more than the previous one",
+            "the policy allows more than was approved",
             format!("`quorate policy diff`, then `quorate policy approve {AS_OFFICER}`"),
         ));
     }

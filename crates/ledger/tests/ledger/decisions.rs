@@ -26,6 +26,8 @@ fn held() -> (Place, Publication) {
 fn a_held_release_is_published_only_as_an_officer_saw_it() {
     let (place, held) = held();
     assert!(place.open().announce(held.clone(), AT).is_err());
+    approve(&mut place.open(), ("a-proposal", "ab"), "ada");
+    assert!(place.open().announce(held.clone(), AT).is_err(), "approved as something else");
     approve(&mut place.open(), ("r", "ab"), "ada");
     approve(&mut place.open(), ("r", "cd"), "ada");
     assert!(place.open().publish(&held.charge, "r", "cd", AT).is_err(), "other values");
@@ -34,7 +36,7 @@ fn a_held_release_is_published_only_as_an_officer_saw_it() {
     let history = place.history();
     assert_eq!(history.charges()[0].state, State::Published(held));
     let schemas: Vec<_> = history.entries().iter().filter_map(|it| it.schema).collect();
-    assert_eq!(schemas, [1, 2, 1, 1, 1]);
+    assert_eq!(schemas, [1, 2, 1, 1, 1, 1]);
 }
 
 #[test]

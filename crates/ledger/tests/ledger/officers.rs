@@ -22,9 +22,17 @@ fn step(hash: &str, by: &str) -> Step {
 }
 
 /// Whether the ledger takes an approval in the name of `by`, signed with the key of `holder`.
-fn approve(place: &Place, hash: &str, (by, holder): (&str, &str)) -> bool {
+fn approve(place: &Place, hash: &str, signer: (&str, &str)) -> bool {
+    let history = place.history();
+    let nomination = history.decisions().officers.nominations().find(|it| it.hash == hash);
+    let of = nomination.map_or_else(Step::of_policy, |it| Step::of_nomination(&it.officer));
+    approve_as(place, (&of, hash), signer)
+}
+
+fn approve_as(place: &Place, (of, hash): (&str, &str), (by, holder): (&str, &str)) -> bool {
     let mut ledger = place.open();
-    let step = step(hash, by).signed(ledger.next_place(), |it| key(holder).sign(it).to_bytes());
+    let step = Step { of: of.to_owned(), ..step(hash, by) };
+    let step = step.signed(ledger.next_place(), |it| key(holder).sign(it).to_bytes());
     ledger.note(step, AT).is_ok()
 }
 
@@ -54,7 +62,27 @@ fn an_approval_needs_the_signature_of_an_officer_for_its_position_and_content() 
     assert!(place.open().note(Step { hash: "a".to_owned(), ..signed.clone() }, AT).is_err());
     place.open().note(signed.clone(), AT).unwrap();
     assert!(place.open().note(signed, AT).is_err(), "the same signature again");
-    assert_eq!(place.history().decisions().approvals("a"), 1);
+    assert_eq!(place.history().decisions().approvals_of_policy("a"), 1);
+}
+
+/// Anybody on the machine can write a freeze, and so choose the digest that officers sign when they end it.
+#[test]
+fn the_end_of_a_freeze_approves_nothing_else_that_has_its_digest() {
+    let (place, eve) = (founded(), ("eve", "eve"));
+    let hash = nominate(&place, eve);
+    let [all, one] = [None, Some("shop")].map(Step::of_freeze);
+    for of in [&all, &one] {
+        let frozen = Step { done: Done::Frozen, of: of.clone(), ..step(&hash, "engineer") };
+        place.open().note(frozen, AT).unwrap();
+    }
+    for (of, still_frozen) in [(&one, 1), (&all, 0)] {
+        assert!(["ada", "dan"].iter().all(|it| approve_as(&place, (of, &hash), (it, it))));
+        let history = place.history();
+        let decisions = history.decisions();
+        assert_eq!(decisions.frozen().count(), still_frozen);
+        assert_eq!((decisions.approvals(&hash), decisions.approvals_of_policy(&hash)), (0, 0));
+        assert!(!change(&place, Change::Appointed, eve, AT));
+    }
 }
 
 #[test]

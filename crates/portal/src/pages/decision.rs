@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use access::{Act, Agreements, Happened, Officer};
+use access::{Act, Agreement, Agreements, Happened, Officer};
 use axum::Extension;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Redirect, Response};
@@ -64,11 +64,15 @@ fn written(run: &Run<'_>, step: Step, id: &str) -> Result<Option<(String, Value)
             Some((policy.hash, json!(changes)))
         }
         Step::Agreement => {
-            let agreement = Agreements::of(&run.instance.root).get(id).map_err(of_access)?;
+            let agreement = agreement(run, id)?;
             Some((agreement.digest(), json!(agreement.text)))
         }
         _ => None,
     })
+}
+
+fn agreement(run: &Run<'_>, partner: &str) -> Result<Agreement> {
+    Agreements::of(&run.instance.root).get(partner).map_err(of_access)
 }
 
 pub async fn take(Extension(visit): Visiting) -> Answer<Response> {
@@ -95,11 +99,13 @@ async fn confirmed(visit: &Arc<Visit>) -> Answer<()> {
         };
         let officer = officer.map_err(of_access)?;
         let deciding = (&officer, visit.field("reason"));
-        let is_seen = |run: &Run<'_>| {
-            Ok(written(run, step, id)?.is_none_or(|it| it.0 == visit.field("seen")))
-        };
         let decided = |run: &Run<'_>| {
-            is_seen(run).and_then(|it| it.then(|| decide(run, (step, id), deciding)).transpose())
+            // The file is read once: what is compared with the page is what is signed.
+            let agreement = (step == Step::Agreement).then(|| agreement(run, id)).transpose()?;
+            let digest = agreement.as_ref().map(Agreement::digest);
+            let digest = digest.or_else(|| (step == Step::Policy).then(|| run.policy.hash.clone()));
+            let is_seen = digest.is_none_or(|it| it == visit.field("seen"));
+            is_seen.then(|| decide(run, (step, id, agreement.as_ref()), deciding)).transpose()
         };
         // A freeze must work even if the policy files are invalid.
         let is_of_policy = matches!(step, Step::Policy | Step::Approve | Step::Publish);
@@ -119,7 +125,7 @@ async fn confirmed(visit: &Arc<Visit>) -> Answer<()> {
 /// Records a decision in the ledger; returns what the audit log is told, as by the command line.
 fn decide(
     run: &Run<'_>,
-    (step, id): (Step, &str),
+    (step, id, agreement): (Step, &str, Option<&Agreement>),
     by: (&Officer, &str),
 ) -> Result<Option<(Happened, String)>> {
     let partner = Some(id).filter(|it| !it.is_empty());
@@ -136,8 +142,9 @@ fn decide(
                 .and(recalled)
                 .map(|_| None);
         }
-        Step::Approve => Proposal::Release(id),
-        Step::Agreement => Proposal::Agreement(id),
+        Step::Approve | Step::Agreement => {
+            agreement.map_or(Proposal::Release(id), Proposal::Agreement)
+        }
         Step::Policy => Proposal::Policy,
         Step::Thaw => Proposal::Thaw(partner),
     };

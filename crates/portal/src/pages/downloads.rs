@@ -1,7 +1,6 @@
-//! Downloads: the rows that a page shows, one file of a release, or all its files. Each is recorded before it is sent.
+//! Downloads: the rows that a page shows, one file of a release, all its files, or an export. Each is recorded before it is sent.
 
 use std::io::{self, Cursor, Write};
-use std::path::Path as Folder;
 use std::sync::Arc;
 
 use arrow::array::{ArrayRef, RecordBatch, StringArray};
@@ -12,14 +11,26 @@ use axum::extract::Path;
 use axum::response::Response;
 use engine::Error;
 use error::{Code, io_error};
+use formats::{About, File, Licence, Tables};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
 use crate::cells::wanted;
 use crate::page::{Answer, Refusal, attachment, saved};
-use crate::visit::Visiting;
+use crate::visit::{Visit, Visiting};
 
 pub const CSV: &str = "text/csv; charset=utf-8";
+const ZIP: &str = "application/zip";
+
+/// What writes the files of an export.
+type Format = fn(&Tables) -> formats::Result<Vec<File>>;
+
+/// The exports by name; several files are packed.
+pub const EXPORTS: [(&str, Format); 3] = [
+    ("data.xlsx", |it| Ok(vec![formats::xlsx(it)?])),
+    ("data.gpkg", |it| Ok(vec![formats::geopackage(it)?])),
+    ("sdmx.zip", |it| Ok([vec![formats::sdmx_structure(it)?], formats::sdmx_csv(it)?].concat())),
+];
 
 /// The rows of a table that have the values which the request gives, with all columns of `released.<product>`.
 pub async fn rows(Extension(visit): Visiting, Path(name): Path<String>) -> Answer<Response> {
@@ -75,21 +86,55 @@ pub async fn archive(Extension(visit): Visiting, Path(id): Path<String>) -> Answ
     let (names, folder) = (service.files(&id).await?, service.releases_dir().join(&id));
     service.download(&reader, (&id, "release.zip")).await?;
     let packed = service.reading(&reader, move |_, _| {
-        zipped(&folder, &names).map_err(|cause| io_error("pack", &folder, &cause))
+        let read = |name: &String| Ok((name.clone(), std::fs::read(folder.join(name))?));
+        zipped(names.iter().map(read)).map_err(|cause| io_error("pack", &folder, &cause))
     });
-    Ok(attachment(
-        &format!("{id}.zip"),
-        "application/zip",
-        service.delivered(&reader, packed.await?)?,
-    ))
+    Ok(attachment(&format!("{id}.zip"), ZIP, service.delivered(&reader, packed.await?)?))
 }
 
-fn zipped(folder: &Folder, names: &[String]) -> io::Result<Vec<u8>> {
+/// A release in a format of other programs, under the licence of the reader's agreement.
+pub async fn export(
+    Extension(visit): Visiting,
+    Path((id, name)): Path<(String, String)>,
+) -> Answer<Response> {
+    let (reader, service) = (visit.reader()?, visit.portal.service);
+    let offered = service.releases(&reader).await?.into_iter().find(|it| it.id == id);
+    let format = EXPORTS.iter().find(|it| it.0 == name);
+    let ((release, &(_, write)), licence) =
+        offered.zip(format).zip(licence(&visit)).ok_or_else(Refusal::not_found)?;
+    // An export holds the whole release in memory, so one is made at a time.
+    let turn = visit.portal.exporting.lock().await;
+    service.download(&reader, (&id, &name)).await?;
+    let made = service.reading(&reader, move |_, _| {
+        let (_turn, run) = (turn, service.run());
+        let summary = engine::product::named(&release.product)?.summary;
+        let about = About { publisher: &run.instance.config.name, summary };
+        let geography = Arc::clone(&run.policy.geography);
+        formats::written(&run.published(&release.id)?, about, (licence, geography), write)
+    });
+    let (kind, file) = match <[File; 1]>::try_from(made.await?) {
+        Ok([file]) => (file.kind.media_type(), file.bytes),
+        Err(files) => {
+            let packed = zipped(files.into_iter().map(|it| Ok((it.path, it.bytes))));
+            (ZIP, packed.map_err(|cause| Error::fault_from(Code::F20, cause))?)
+        }
+    };
+    Ok(attachment(&format!("{id}-{name}"), kind, service.delivered(&reader, file)?))
+}
+
+/// The licence of a visitor's agreement, if exports can cite it.
+pub fn licence(visit: &Visit) -> Option<Licence> {
+    let own = visit.portal.service.agreement(&visit.login.as_ref()?.user)?.terms.licence?;
+    own.url.starts_with("https://").then_some(Licence { name: own.name, url: own.url })
+}
+
+fn zipped(files: impl Iterator<Item = io::Result<(String, Vec<u8>)>>) -> io::Result<Vec<u8>> {
     let options = SimpleFileOptions::default().compression_method(CompressionMethod::Deflated);
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
-    for name in names {
+    for file in files {
+        let (name, bytes) = file?;
         zip.start_file(name, options.compression_level(Some(1)))?;
-        zip.write_all(&std::fs::read(folder.join(name))?)?;
+        zip.write_all(&bytes)?;
     }
     Ok(zip.finish()?.into_inner())
 }

@@ -77,7 +77,7 @@ pub async fn freeze(Extension(visit): Visiting) -> Answer {
         let decisions = history.decisions();
         let frozen = decisions.frozen().map(|it| {
             let partner = it.of.strip_prefix("partner ");
-            json!({ "partner": partner, "reason": it.reason, "approvals": decisions.approvals(&it.hash) })
+            json!({ "partner": partner, "reason": it.reason, "approvals": decisions.approvals_of(it) })
         });
         // A partner whose agreement is invalid can be frozen too.
         let files = Agreements::of(&run.instance.root).all().map_err(of_access)?;

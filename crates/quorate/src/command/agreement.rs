@@ -3,9 +3,10 @@
 use std::fmt::Write;
 use std::path::Path;
 
+use access::Agreements;
 use clap::Subcommand;
 use engine::policy::Policy;
-use engine::run::{Checked, Proposal, agreements};
+use engine::run::{Checked, Proposal, agreements, of_access};
 use engine::{Clock, Error, Instance, Result, SystemClock};
 use error::Code;
 use serde_json::{Value, json};
@@ -34,7 +35,8 @@ impl Agreement {
         let instance = Instance::open(folder)?;
         let policy = Policy::read(&instance)?;
         if let Self::Approve { partner, deciding } = self {
-            return deciding.approve((&instance, &policy), Proposal::Agreement(&partner), output);
+            let own = Agreements::of(&instance.root).get(&partner).map_err(of_access)?;
+            return deciding.approve((&instance, &policy), Proposal::Agreement(&own), output);
         }
         if let Self::List = self {
             return list(&instance, &policy, output);

@@ -129,6 +129,19 @@ impl Deciding {
         subject: Proposal<'_>,
         output: &Output,
     ) -> Result<()> {
+        // What is shown before the password is what is signed, whatever happens to the files meanwhile.
+        match subject {
+            Proposal::Policy => {
+                let found = with_run(instance, policy, |run| run.policy_difference())?;
+                let caps = format!("caps of rho {} a month", policy.caps.rho);
+                let changes = if found.before.is_some() { found.changes.join("\n") } else { caps };
+                Output::note(&format!("you approve this policy:\n{changes}"));
+            }
+            Proposal::Agreement(it) => {
+                Output::note(&format!("you approve this agreement:\n{}", it.text.trim_end()));
+            }
+            Proposal::Release(_) | Proposal::Thaw(_) => {}
+        }
         let accounts = accounts(instance)?;
         let officer = officer(&accounts, &self.by)?;
         let approve = |run: Run<'_>| run.approve(subject, (&officer, &self.reason));

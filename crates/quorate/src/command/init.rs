@@ -39,7 +39,7 @@ impl Preset {
     const fn times(self) -> NonZeroU64 {
         match self {
             Self::Strict => NonZeroU64::MIN,
-            Self::Wide => NonZeroU64::MIN.saturating_add(3),
+            Self::Wide => product::WIDE,
         }
     }
 }

@@ -105,8 +105,17 @@ impl Officer {
                 say(&name, roster(&instance)?.nominate(&candidate, &reason)?)
             }
             Self::Approve { name, deciding } => {
+                let id = id(&name);
+                let nominee =
+                    all.iter().find_map(|it| it.nomination.as_ref().filter(|_| it.id == id));
+                let key = nominee.map_or("", |it| it.key.as_str());
+                if nominee.is_some() {
+                    Output::note(&format!(
+                        "you approve the key {key}; compare it with {name} first"
+                    ));
+                }
                 let by = officer(&accounts, &deciding.by)?;
-                say(&name, roster(&instance)?.approve(&id(&name), (&by, &deciding.reason))?)
+                say(&name, roster(&instance)?.approve((&id, key), (&by, &deciding.reason))?)
             }
             Self::Reject { name, reason } => {
                 roster(&instance)?.reject(&id(&name), &reason)?;

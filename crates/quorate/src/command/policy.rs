@@ -83,6 +83,9 @@ fn diff(instance: &Instance, policy: &policy::Policy, output: &Output) -> Result
     let found = with_run(instance, policy, |run| run.policy_difference())?;
     let (changes, missing) = (&found.changes, found.approvals_missing);
     output.result(&found, || match (&found.before, changes.is_empty()) {
+        (None, _) if missing > 0 => {
+            format!("the first policy has caps above every preset; approvals missing: {missing}")
+        }
         (None, _) => "no policy was recorded yet: the first charge records this one".to_owned(),
         (Some(_), true) => "the policy matches the one recorded in the ledger".to_owned(),
         (Some(_), false) => {

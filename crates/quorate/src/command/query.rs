@@ -4,7 +4,7 @@ use std::path::Path;
 
 use access::{Name, Role, Trail};
 use clap::Args;
-use engine::policy::{Policy, Within};
+use engine::policy::{Approval, Policy, Within};
 use engine::run::{Partner, Party, Program, Run, of_access};
 use engine::{Instance, Result};
 use publication::Period;
@@ -65,7 +65,8 @@ impl Query {
             Some(name) => {
                 let (role, partner) = (Role::Analyst, Name::new(name).map_err(of_access)?);
                 let (purpose, partner) = (self.purpose.clone(), Some(partner));
-                let party = Party { role, partner, purpose, questions: true };
+                let party =
+                    Party { role, partner, purpose, questions: policy.approval == Approval::None };
                 Partner::of(&instance, &policy, party)?
             }
         };

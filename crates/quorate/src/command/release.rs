@@ -11,11 +11,10 @@ use engine::policy::{Approval, Policy};
 use engine::report::bound;
 use engine::run::{Outcome, Partner, Party, Program, Run, check_open, of_access, read_ledger};
 use engine::vault::Vault;
-use engine::{Error, Instance, Result, product, publish};
+use engine::{Error, Instance, Result, product};
 use error::Code;
 use formats::Licence;
 use ledger::State;
-use ledger::disk::Machine;
 use publication::{Manifest, Period, about};
 use serde_json::json;
 
@@ -150,32 +149,20 @@ impl ExportArguments {
     fn run(self, instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
         let history = read_ledger(instance)?;
         check_open(instance, &history, "operator")?;
-        let charges = history.charges();
-        let mut published = charges.iter().filter_map(|it| match &it.state {
-            State::Published(own) => {
-                Some((own.release.as_str(), own.manifest_hash.as_str(), &it.charge.subject))
-            }
-            State::Held(_) | State::Abandoned => None,
-        });
-        let Some((id, digest, product)) = published.find(|it| it.0 == self.id) else {
-            return Err(Error::input(
-                Code::I64,
-                format!("there is no published release `{}`", self.id),
-            )
-            .remedy("`quorate release list` shows them"));
-        };
+        let id = self.id.as_str();
+        let publication = with_run(instance, policy, |run| run.published(id))?;
         if self.to.exists() {
             return Err(Error::input(Code::I65, "the folder already exists")
                 .at(self.to.display())
                 .allowed("a folder that does not exist yet; nothing is overwritten"));
         }
-        let path = instance.published_dir(product).join(id);
-        let publication = publish::read(&Machine, &path, digest)?;
         engine::run::write_proofs(instance)?;
         let geography = Vault::open(instance)?.geography()?;
         let licence = Licence { name: self.licence, url: self.licence_url };
-        let about =
-            formats::About { publisher: &instance.config.name, summary: summary(product.name())? };
+        let about = formats::About {
+            publisher: &instance.config.name,
+            summary: summary(&publication.manifest.product)?,
+        };
         let files = formats::files(&publication, about, licence, geography)?;
         if let Some(partner) = &self.partner {
             let partner = Partner::of(

@@ -52,7 +52,8 @@ impl Served {
             ("homes", "residents", ""),
         ] {
             let text = format!(
-                "purposes = [\"transport\"]\nproducts = [\"{product}\"]\nquestions = true\nareas = [{areas}]\n\
+                "licence = {{ name = \"Open\", url = \"https://example.org\" }}\n\
+                 purposes = [\"transport\"]\nproducts = [\"{product}\"]\nquestions = true\nareas = [{areas}]\n\
                  share = \"1\"\nexpires = 2099-12-31\n[periods]\nfrom = \"2026-10\"\n"
             );
             fs::write(data.join(format!("agreements/{partner}.toml")), text).unwrap();

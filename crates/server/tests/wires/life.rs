@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use access::{NewToken, NewUser, Officer, Role, Scope};
+use access::{Agreements, NewToken, NewUser, Officer, Role, Scope};
 use engine::policy::Policy;
 use engine::run::{Proposal, Run, Stage, Standing, give_up, lives, read_ledger};
 use ledger::{Ledger, Record};
@@ -40,7 +40,7 @@ pub fn governed() -> (Serving, [Officer; 2]) {
     let new = NewUser { name: "second", role: Role::Officer, partner: None };
     accounts.add(&new, PASSWORD, jiff::Timestamp::UNIX_EPOCH).unwrap();
     let officers = [first, accounts.officer("second", PASSWORD).unwrap()];
-    approve(&serving.operator.run(), Proposal::Agreement("partner-1"), &officers);
+    approve_agreement(&serving.operator.run(), &officers);
     (serving, officers)
 }
 
@@ -48,6 +48,11 @@ pub fn approve(run: &Run<'_>, subject: Proposal<'_>, officers: &[Officer]) {
     for officer in officers {
         run.approve(subject, (officer, "as agreed")).unwrap();
     }
+}
+
+fn approve_agreement(run: &Run<'_>, officers: &[Officer]) {
+    let agreement = Agreements::of(&run.instance.root).get("partner-1").unwrap();
+    approve(run, Proposal::Agreement(&agreement), officers);
 }
 
 /// Proposes residents, has these officers approve, and runs it; returns the id of the held release.
@@ -156,7 +161,7 @@ fn a_release_is_held_published_superseded_and_withdrawn_and_its_recipients_are_t
     }
     // Whoever downloaded a release is told of it, whatever its agreement names now.
     serving.agree("\"residents\", ", "");
-    approve(&run, Proposal::Agreement("partner-1"), &officers[..1]);
+    approve_agreement(&run, &officers[..1]);
     assert_eq!(
         parsed(&get(&serving, "buyer", "/v1/notices"))["notices"].as_array().unwrap().len(),
         3
@@ -188,16 +193,30 @@ fn a_release_is_held_published_superseded_and_withdrawn_and_its_recipients_are_t
 }
 
 #[test]
+fn an_officer_signs_the_agreement_that_was_shown_and_no_policy_twice() {
+    let (serving, officers) = governed();
+    let run = serving.operator.run();
+    serving.agree("questions = true", "questions = false");
+    let shown = Agreements::of(&run.instance.root).get("partner-1").unwrap();
+    serving.agree("questions = true", "questions = true # swapped meanwhile");
+    approve(&run, Proposal::Agreement(&shown), &officers[..1]);
+    assert_eq!(get(&serving, "buyer", "/v1/releases").status, 403);
+
+    approve(&run, Proposal::Policy, &officers[..1]);
+    assert_eq!(run.approve(Proposal::Policy, (&officers[1], "spare")).unwrap_err().code(), "I86");
+}
+
+#[test]
 fn one_officer_cannot_turn_a_public_authority_into_another_partner() {
     let (serving, officers) = governed();
-    let (run, partner) = (serving.operator.run(), Proposal::Agreement("partner-1"));
+    let run = serving.operator.run();
     let authority = "questions = false\nauthority = true\ntwin_evaluated = 2020-01-01";
     serving.agree("questions = true", authority);
-    approve(&run, partner, &officers);
+    approve_agreement(&run, &officers);
     serving.agree("questions = true", "questions = false");
     for officer in officers.chunks(1) {
         assert_eq!(get(&serving, "buyer", "/v1/releases").status, 403);
-        approve(&run, partner, officer);
+        approve_agreement(&run, officer);
     }
     assert_eq!(get(&serving, "buyer", "/v1/releases").status, 200);
 }

@@ -65,6 +65,8 @@ const PAGES: &[(&str, &str, Need)] = &[
     ("/files/{release}", "/files/@1", File(1)),
     ("/files/{release}/{file}", "/files/@0/report.html", File(0)),
     ("/files/{release}/{file}", "/files/@1/data.csv", File(1)),
+    // No agreement here has the licence that an export needs.
+    ("/exports/{release}/{file}", "/exports/@1/data.xlsx", Never),
     ("/files/{release}/{file}", "/files/@0/..%2F..%2Fledger%2Fentries.log", Never),
     ("/inbox/{release}", "/inbox/@1", Held),
     ("/inbox", "/inbox", Office),
