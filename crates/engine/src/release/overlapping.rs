@@ -2,6 +2,7 @@
 //!
 //! Afterwards a cumulative series never falls and ends at the audience, no part exceeds its whole, and no union exceeds
 //! the sum of its parts. Each interval stays that of its own measurement, widened if necessary to hold the new figure.
+//! The solver finds the nearest such figures; should it fail, the smaller side of each broken rule is raised.
 //! A function of printed figures and public lists. Proof: ../release.md. Source: products §12.
 
 use std::collections::BTreeMap;
@@ -55,21 +56,35 @@ pub(super) fn reconcile(plan: &PrivatePlan, tables: &mut [Table]) {
         });
         nearest(&measured.collect::<Vec<_>>(), plan.floor.people().into(), &sets.rules)
     });
-    let mut people: Vec<u64> = match solved {
-        Some(sizes) => sizes.into_iter().map(whole).collect(),
-        None => figures().map(|it| it.people).collect(),
+    let people = match solved {
+        // Rounding may leave a part one above its whole.
+        Some(sizes) => {
+            let nested = sets.rules.iter().filter(|it| it.wholes.len() == 1);
+            raised(sizes.into_iter().map(whole).collect(), &nested)
+        }
+        None => raised(figures().map(|it| it.people).collect(), &sets.rules.iter()),
     };
-    // Rounding may leave a part one above its whole.
-    let nested = || sets.rules.iter().filter(|it| it.wholes.len() == 1);
-    while let Some(rule) = nested().find(|it| people[it.part] > people[it.wholes[0]]) {
-        people[rule.wholes[0]] = people[rule.part];
-    }
     for (&(table, at), people) in sets.cells.iter().zip(people) {
         let figure = &mut tables[table].figures[at];
         figure.people = people.max(plan.floor.people().into());
         figure.interval.low = figure.interval.low.min(figure.people);
         figure.interval.high = figure.interval.high.max(figure.people);
     }
+}
+
+/// The sizes after raising a whole of each rule until all rules hold; none grows beyond the largest, so this ends.
+fn raised<'own>(
+    mut people: Vec<u64>,
+    rules: &(impl Iterator<Item = &'own Within> + Clone),
+) -> Vec<u64> {
+    let lack = |rule: &Within, people: &[u64]| {
+        let lack = people[rule.part].saturating_sub(rule.wholes.iter().map(|it| people[*it]).sum());
+        rule.wholes.last().copied().zip(Some(lack).filter(|it| *it > 0))
+    };
+    while let Some((whole, more)) = rules.clone().find_map(|it| lack(it, &people)) {
+        people[whole] += more;
+    }
+    people
 }
 
 #[expect(
@@ -167,5 +182,19 @@ impl Sets {
                 }
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn without_the_solver_every_rule_still_holds() {
+        // Day one, day two, and both days together.
+        let within = |part, wholes: &[usize]| Within { part, wholes: wholes.to_vec() };
+        let rules = [within(0, &[2]), within(1, &[2]), within(2, &[0, 1])];
+        assert_eq!(raised(vec![60, 70, 200], &rules.iter()), [60, 140, 200]);
+        assert_eq!(raised(vec![90, 70, 80], &rules.iter()), [90, 70, 90]);
     }
 }
