@@ -47,8 +47,9 @@ struct Mutant {
     /// The tests to run, by a part of their name; all of the package when absent.
     #[serde(default)]
     tests: String,
-    /// The only attack that a test of the laboratory plays, to save time; all when absent.
-    attack: Option<String>,
+    /// The attacks of the laboratory that must each catch it alone; when absent, its test plays all together.
+    #[serde(default)]
+    attacks: Vec<String>,
 }
 
 #[expect(clippy::print_stdout, reason = "a task tells what it does")]
@@ -87,12 +88,21 @@ fn killer(
     green: &mut BTreeSet<(String, String)>,
 ) -> Result<String, Box<dyn Error>> {
     let package = &mutant.package;
-    let test = match copy.test((package, &mutant.tests), Some(mutant))? {
-        Verdict::Failed(test) => test,
-        Verdict::Passed(tests) => return Err(format!("it survived {tests} tests").into()),
+    let failed = |attack: Option<&str>| -> Result<String, Box<dyn Error>> {
+        match copy.test((package, &mutant.tests), (&mutant.name, attack))? {
+            Verdict::Failed(test) => Ok(test),
+            Verdict::Passed(tests) => {
+                let own = attack.map_or_else(|| format!("{tests} tests"), str::to_owned);
+                Err(format!("it survived {own}").into())
+            }
+        }
     };
+    let mut attacks = mutant.attacks.iter().map(String::as_str);
+    let test = failed(attacks.next())?;
+    attacks.try_for_each(|it| failed(Some(it)).map(drop))?;
     let key = (package.clone(), test.clone());
-    if !green.contains(&key) && !matches!(copy.test((package, &test), None)?, Verdict::Passed(1..))
+    if !green.contains(&key)
+        && !matches!(copy.test((package, &test), ("", None))?, Verdict::Passed(1..))
     {
         return Err(format!("{test} fails without it too").into());
     }

@@ -54,7 +54,7 @@ const NOT_SHOWN: [&str; 7] = [
     "The loss adds up over months without limit. It is larger for households, and for a person with several accounts. \
      Releases of other companies add to it.",
     "Facts about groups are not hidden: if most people of a kind do something, the statistics say so.",
-    "Response times were measured on one machine, without TLS, in a small town. They are rounded up to steps of 250 ms. \
+    "The stopwatch runs on one machine, without TLS, in a small town. Response times are rounded up to steps of 250 ms. \
      With more records a count takes several steps; their number can depend on the records and is outside the guarantee.",
     "Insiders, stolen keys and a compromised computer are outside the guarantee. This document is not legal advice, and \
      not a certificate under any standard.",
@@ -69,9 +69,6 @@ impl Report {
         let losses = times.into_iter().flat_map(|it| HOUSEHOLDS.map(|people| loss(people, it)));
         let losses: Vec<PrivacyLoss> = losses.flatten().collect();
         let fewer = self.quick.then_some("This was a quick run: fewer rounds give wider limits.");
-        let unplayed = self.attacks.iter().filter(|it| it.games.is_empty());
-        let unplayed = unplayed
-            .map(|it| format!("The policy leaves nothing for the attack {} to read.", it.attack));
         let general = fewer.into_iter().chain(NOT_SHOWN).map(str::to_owned);
         let coverage = engine.released.iter().map(|it| coverage(engine, it));
         let coverage: Vec<Coverage> = coverage.filter(|it| it.intervals > 0).collect();
@@ -87,7 +84,7 @@ impl Report {
             quick: self.quick,
             summary: summary(&results, Guarantee::of(facts.month.0.rho)),
             sections: sections::all(facts, (&losses, &coverage), &results),
-            not_shown: self.left_out.iter().cloned().chain(unplayed).chain(general).collect(),
+            not_shown: self.left_out.iter().cloned().chain(general).collect(),
             losses,
             products: product_loss(facts.products, facts.month.1),
             coverage,
@@ -119,6 +116,7 @@ fn outcomes(played: &Played) -> Vec<Outcome> {
             true_alarms_at_01_percent: row
                 .curve
                 .and_then(|it| Some(it.true_alarms_at_01_percent?.value)),
+            bound_at_1_percent: row.bounds.map(|it| it.true_alarms_at_1_percent),
             worst_target: row.curve.and_then(|it| Some(it.worst_target?.value)),
             queries: game.queries,
             answers: game.answers,
@@ -167,14 +165,15 @@ fn coverage(engine: &Engine, (source, sheets): &(Source, Vec<Sheet>)) -> Coverag
 
 /// The strongest of these results against a protected release, its bound, and the same game without protection.
 ///
-/// It is the one with the highest lower limit: the largest of many measured values would mostly be chance.
+/// It is the one with the highest lower limit: the largest of many measured values would mostly be chance. A game whose
+/// bound is chance, such as the stopwatch, says nothing about how much can be learned.
 fn strongest<'all>(
     results: impl Iterator<Item = &'all Outcome> + Clone,
 ) -> Option<(&'all Outcome, f64, Option<&'all Outcome>)> {
     let measures = [Measure::ToldApart, Measure::GuessedRight].map(Measure::name);
     let coins = results.filter(|it| measures.contains(&it.measure.as_str()));
     let protected = coins.clone().filter_map(|it| match it.wanted {
-        Wanted::AtMost(bound) => Some((it, bound)),
+        Wanted::AtMost(bound) if bound > 0.5 + 1e-9 => Some((it, bound)),
         _ => None,
     });
     let (best, bound) = protected.max_by(|one, other| one.0.low.total_cmp(&other.0.low))?;
@@ -203,6 +202,15 @@ fn summary(results: &[Outcome], month: Guarantee) -> String {
             ))
         );
     }
+    let estimated = results.iter().filter(|it| {
+        it.measure == Measure::Estimated.name() && matches!(it.wanted, Wanted::AtMost(_))
+    });
+    if let Some(most) = estimated.filter_map(|it| it.high).reduce(f64::max) {
+        text += &format!(
+            " By the noise that was measured, a single published number gives at most {}; several give more.",
+            percent(most)
+        );
+    }
     text + &format!(
         " Theory limits any attack on everything of one month together to {}, for one person.",
         percent(month.auc())
@@ -216,6 +224,33 @@ fn percent(share: f64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    /// A result under the policy that was 1 point uncertain, and has a bound.
+    pub(super) fn result(attack: &str, measure: Measure, value: f64, bound: f64) -> Outcome {
+        let mut game = crate::Game::new("", String::new(), measure, 1).on(Layer::Policy);
+        let reached = Interval { value, low: value - 0.01, high: value + 0.01 };
+        game.share("a release", reached, Wanted::AtMost(bound));
+        let played = Played { attack: "", about: "", source: "", seconds: 0.0, games: vec![game] };
+        Outcome { attack: attack.to_owned(), ..outcomes(&played).remove(0) }
+    }
+
+    #[test]
+    fn the_summary_names_a_guess_that_was_made_and_counts_what_failed() {
+        let results = [
+            result("stopwatch", Measure::ToldApart, 0.7, 0.5),
+            result("two-worlds", Measure::Estimated, 0.55, 0.56),
+            result("pooled", Measure::ToldApart, 0.54, 0.588),
+        ];
+        let text = summary(&results, Guarantee::of(Budget::USUAL.rho));
+        for part in [
+            "1 of 3 results are NOT",
+            "right 54.0 % of the time (99.9 % limits: 53.0 % to 55.0 %; pooled",
+            "a single published number gives at most 56.0 %",
+            "together to 58.8 %",
+        ] {
+            assert!(text.contains(part), "{part}: {text}");
+        }
+    }
 
     /// dp-accounting gives 0.98223 for the discrete noise, and OpenDP's conversion 1.03524 (`privacy::accounting`).
     #[test]

@@ -32,6 +32,8 @@ pub enum Layer {
 pub enum Measure {
     /// How often, shown both worlds, the attacker says which is which: half by chance (AUC).
     ToldApart,
+    /// The AUC of the best attacker on one number, computed from the noise that was measured.
+    Estimated,
     /// How many guesses about a coin are right: half by chance.
     GuessedRight,
     /// The share of what the question asks for.
@@ -45,6 +47,7 @@ impl Measure {
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::ToldApart => "told apart",
+            Self::Estimated => "estimated AUC",
             Self::GuessedRight => "guessed right",
             Self::Share => "share",
             Self::Epsilon => "ε",

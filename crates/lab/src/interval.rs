@@ -5,6 +5,7 @@
 
 use serde::Serialize;
 use statrs::function::beta::beta_reg;
+use statrs::function::gamma::gamma_lr;
 
 use crate::guarantee::quantile;
 
@@ -90,6 +91,16 @@ impl Interval {
     }
 }
 
+/// The value below which this share of the χ² distribution lies.
+pub(crate) fn chi_squared(freedom: f64, share: f64) -> f64 {
+    let (mut low, mut high) = (0.0, 10.0 * freedom + 100.0);
+    for _ in 0..60 {
+        let middle = f64::midpoint(low, high);
+        if gamma_lr(freedom / 2.0, middle / 2.0) < share { low = middle } else { high = middle }
+    }
+    high
+}
+
 /// The p with I_p(a, b) = `wanted`.
 fn solve(a: f64, b: f64, wanted: f64) -> f64 {
     let (mut low, mut high) = (0.0, 1.0);
@@ -131,6 +142,14 @@ mod tests {
             let found = Interval::wilson(hits, of, 0.025);
             assert!((found.value - value).abs() < digit, "{found:?}");
             assert!((found.high - found.value - half).abs() < digit, "{found:?}");
+        }
+    }
+
+    #[test]
+    fn the_quantiles_are_those_of_the_tables() {
+        // NIST/SEMATECH e-Handbook, section 1.3.6.7.4.
+        for (freedom, share, expected) in [(10.0, 0.001, 1.479), (100.0, 0.999, 149.449)] {
+            assert!((chi_squared(freedom, share) - expected).abs() < 0.001);
         }
     }
 

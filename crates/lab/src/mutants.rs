@@ -23,7 +23,7 @@ fn half_the_noise_is_caught() {
 }
 
 #[test]
-fn noise_that_is_switched_off_is_caught_by_every_attack_on_noise() {
+fn noise_that_is_switched_off_is_caught() {
     let report =
         played(&["everybody-else", "averaging", "differencing", "membership-of-sites"], 1_000_000);
     assert_eq!(report.rows(Verdict::Holds).count(), 0);

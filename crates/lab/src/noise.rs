@@ -12,7 +12,7 @@ use privacy::{
     Rho, Variance,
 };
 
-use crate::engine::Engine;
+use crate::engine::{Engine, Sheet, Source};
 use crate::guarantee::Guarantee;
 use crate::number::{rho, signed};
 
@@ -73,6 +73,8 @@ pub struct Lab<'entropy> {
     pub(crate) program: Option<&'entropy Path>,
     /// How many times the stated ρ releases spend: 1 unless a fault is planted.
     pub(crate) overspent: u64,
+    /// The games that the policy does not allow, a sentence each.
+    pub(crate) left_out: Vec<String>,
 }
 
 /// The noise of one table: what one person changes in it, and what it costs.
@@ -113,7 +115,15 @@ impl<'entropy> Lab<'entropy> {
     /// A laboratory whose people follow from `seed`; `quick` plays fewer rounds.
     #[must_use]
     pub fn new(seed: u64, quick: bool, entropy: &'entropy mut dyn Entropy) -> Self {
-        Self { seed, quick, entropy, engine: None, program: None, overspent: 1 }
+        Self {
+            seed,
+            quick,
+            entropy,
+            engine: None,
+            program: None,
+            overspent: 1,
+            left_out: Vec::new(),
+        }
     }
 
     /// The same with a program to attack.
@@ -125,6 +135,20 @@ impl<'entropy> Lab<'entropy> {
     /// The program to attack.
     pub(crate) fn engine(&self) -> Result<&'entropy Engine, LabError> {
         self.engine.ok_or_else(|| LabError::Engine("no program was given".to_owned()))
+    }
+
+    /// Notes that a game is not played, and why.
+    pub(crate) fn leave_out(&mut self, game: &str, why: &str) {
+        self.left_out.push(format!("Not played against the program: {game}, because {why}."));
+    }
+
+    /// The first answer to a question under the policy; without one, `game` is noted as not played.
+    pub(crate) fn answer(&mut self, game: &str) -> Result<Option<&'entropy Sheet>, LabError> {
+        let found = self.engine()?.first(&Source::Question);
+        if found.is_none() {
+            self.leave_out(game, "no question can be attacked under this policy");
+        }
+        Ok(found)
     }
 
     /// Chance for the world of one attack: the same whatever else is played.

@@ -74,7 +74,7 @@ impl Report {
             text += &format!("  after {}; {:.1} s\n", played.source, played.seconds);
             played.games.iter().for_each(|game| text += &describe(game));
             if played.games.is_empty() {
-                text += "  not played: the policy leaves nothing for it to attack\n";
+                text += "  not played; the end of this report says why\n";
             }
             text.push('\n');
         }

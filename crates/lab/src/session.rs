@@ -47,26 +47,31 @@ impl Session<'_> {
             .filter(|_| self.program.is_some())
             .partition(|it| it.name == ALONE && !self.quick);
         let program = self.program.filter(|_| !alone.is_empty() || !under_policy.is_empty());
-        let (engine, mut attacks) = thread::scope(|scope| {
+        let (engine, parts) = thread::scope(|scope| {
             let stated = scope.spawn(|| self.together(&stated, None));
             let prepare = |it| Engine::prepare(it, self.policy, self.seed, self.quick);
             let engine = program.map(prepare).transpose()?;
-            let mut attacks = self.together(&under_policy, engine.as_ref())?;
-            attacks.extend(joined(stated)?);
-            Ok::<_, LabError>((engine, attacks))
+            let under_policy = self.together(&under_policy, engine.as_ref())?;
+            Ok::<_, LabError>((engine, [under_policy, joined(stated)?]))
         })?;
-        attacks.extend(self.together(&alone, engine.as_ref())?);
+        let (mut attacks, mut left_out) = self.together(&alone, engine.as_ref())?;
+        for (played, unplayed) in parts {
+            attacks.extend(played);
+            left_out.extend(unplayed);
+        }
         let listed = || OF_NOISE.iter().chain(OF_ENGINE);
         attacks.sort_by_key(|played| listed().position(|it| it.name == played.attack));
-        let left_out = engine.as_ref().map(|it| it.left_out().to_vec()).unwrap_or_default();
+        left_out.extend(engine.iter().flat_map(Engine::left_out).cloned());
+        left_out.sort();
         Ok((Report { seed: self.seed, quick: self.quick, attacks, left_out }, engine))
     }
 
+    /// What the attacks came to, and the games that they left out.
     fn together(
         self,
         attacks: &[&Attack],
         engine: Option<&Engine>,
-    ) -> Result<Vec<Played>, LabError> {
+    ) -> Result<(Vec<Played>, Vec<String>), LabError> {
         let next = AtomicUsize::new(0);
         let work = || {
             let (mut entropy, mut played) = (SystemEntropy::new()?, Vec::new());
@@ -77,12 +82,13 @@ impl Session<'_> {
                 let stop = |_: &LabError| next.store(attacks.len(), Ordering::Relaxed);
                 played.push(attack.run(&mut lab).inspect_err(stop)?);
             }
-            Ok::<_, LabError>(played)
+            Ok::<_, LabError>((played, lab.left_out))
         };
         thread::scope(|scope| {
             let workers = [(); AT_A_TIME].map(|()| scope.spawn(work));
             let played = workers.into_iter().map(joined).collect::<Result<Vec<_>, _>>()?;
-            Ok(played.concat())
+            let (played, left_out): (Vec<_>, Vec<_>) = played.into_iter().unzip();
+            Ok((played.concat(), left_out.concat()))
         })
     }
 }

@@ -135,6 +135,9 @@ pub struct Outcome {
     /// The same at a false positive rate of 0.1 %.
     #[serde(default)]
     pub true_alarms_at_01_percent: Option<f64>,
+    /// The highest true positive rate that theory allows at 1 %, where the release is protected.
+    #[serde(default)]
+    pub bound_at_1_percent: Option<f64>,
     /// The AUC of the person who is easiest to detect, where each has enough rounds.
     #[serde(default)]
     pub worst_target: Option<f64>,

@@ -62,18 +62,19 @@ impl Mutated {
     }
 
     /// Runs the tests of a package whose names contain `tests`, until one fails. Ignored tests do not run.
+    ///
+    /// `mutant` is the one to switch on, or empty; `attack` is the only one that a test of the laboratory plays.
     pub fn test(
         &self,
         (package, tests): (&str, &str),
-        mutant: Option<&Mutant>,
+        (mutant, attack): (&str, Option<&str>),
     ) -> Result<Verdict, Box<dyn Error>> {
         let mut passed = 0;
         for (program, folder) in self.programs.iter().filter(|it| it.1.ends_with(package)) {
             let mut command = plain("timeout");
             command.arg(PATIENCE).arg(program).arg(tests).current_dir(folder).process_group(0);
             command.env("CARGO_MANIFEST_DIR", folder).env("QUORATE_SHARED", &self.shared);
-            command.env(VARIABLE, mutant.map_or("", |it| &it.name));
-            command.envs(mutant.and_then(|it| Some(("QUORATE_ATTACK", it.attack.as_ref()?))));
+            command.env(VARIABLE, mutant).envs(attack.map(|it| ("QUORATE_ATTACK", it)));
             match first_failure(&mut command)? {
                 Verdict::Passed(more) => passed += more,
                 failed @ Verdict::Failed(_) => return Ok(failed),

@@ -60,14 +60,16 @@ fn game(lab: &mut Lab<'_>, census: &Census) -> Result<Game, LabError> {
     let control = disclosed(&groups(&Census(tossed)));
     game.share("the same, if a coin gives the secret", control, Wanted::Chance(0.0));
     let noise = Noise::new(1, "0.005")?;
-    let (mut noisy, mut guarded) = (Vec::new(), Vec::new());
+    let (mut noisy, mut guarded, tries) = (Vec::new(), Vec::new(), real(all.len()));
     for group in all {
         let read = lab.noisy(noise, &[group[1], group[0] - group[1]])?;
         noisy.extend((read[0].max(read[1]) >= 0.95 * (read[0] + read[1])).then_some(group));
         guarded.extend(is_printed(lab, noise, group)?.then_some(group));
     }
     game.share("noise alone, which cannot help", disclosed(&noisy), Wanted::AtLeast(0.05));
-    game.share("noise, thresholds and share guard", disclosed(&guarded), Wanted::AtMost(0.0));
+    // The guard decides for a whole group, so the groups are the tries.
+    let guarded = Interval::of_share(disclosed(&guarded).value * tries, tries);
+    game.share("noise, thresholds and share guard", guarded, Wanted::AtMost(0.0));
     Ok(game)
 }
 
@@ -103,7 +105,7 @@ fn on_program(program: &Path) -> Result<Game, LabError> {
     check(ages().map(|age| (all / 2.0, printed(half, age).map(|it| it * all))))?;
     let disclosed = |share: &dyn Fn(&'static str) -> Option<f64>| {
         let groups = ages().filter(|age| share(age).is_some_and(|it| it >= 0.95)).count();
-        Interval::of_share(real(groups) * all, real(AGES) * all)
+        Interval::of_share(real(groups), real(AGES))
     };
     let (breaks, holds) = (Wanted::AtLeast(0.25), Wanted::AtMost(0.0));
     let exact = |visitors: f64| disclosed(&|_| Some(visitors / all));

@@ -2,7 +2,7 @@
 //!
 //! No published cell has fewer than 50 people, but the difference has one or none. Within a release, complementary
 //! suppression must hide a second sector. Between two questions nothing is hidden, and only noise protects.
-//! Source: Duke-Williams & Rees 1998 (differencing of geographies).
+//! Source: Duke-Williams & Rees 1998 (differencing of geographies); Denning, Denning & Schwartz 1979, §3 (trackers).
 
 use super::definition::Attack;
 use crate::curve::{Curve, Guess};
@@ -24,6 +24,8 @@ pub(super) const ATTACK: Attack = Attack {
 const BY_DISTRICT: &str = "SELECT district, age_band, COUNT(DISTINCT subscriber_id) AS people \
                            FROM subscriber GROUP BY district, age_band";
 
+const BETWEEN: &str = "subtraction between two questions";
+
 fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let engine = lab.engine()?;
     let town = &engine.town;
@@ -42,8 +44,10 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
         let found = share(found.sum(), sheets.len() * exact.len());
         game.share(&residents.name(), found, Wanted::AtMost(0.0));
         games.push(game);
+    } else {
+        lab.leave_out("subtraction within a release", "`residents` cannot be attacked");
     }
-    if let Some(one) = engine.first(&Source::Question) {
+    if let Some(one) = lab.answer(BETWEEN)? {
         let question = "Does anybody of this age live in the hamlet?";
         let mut game =
             Game::new(question, world, Measure::GuessedRight, 4).on(Layer::Policy).asking(2);
@@ -51,11 +55,13 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
         game.control("the same, about other people", of_others(&exact, &mut lab.rng(ATTACK.name)));
         let mut guesses = Vec::new();
         for _ in 0..lab.rounds(4, 1) {
-            // A policy whose reserve pays for one question a month leaves nothing to subtract.
             let month = engine.month()?;
             let (sectors, districts) =
                 match (month.ask(QUESTION, town)?, month.ask(BY_DISTRICT, town)) {
-                    (_, Err(LabError::Refused(_))) => return Ok(games),
+                    (_, Err(LabError::Refused(_))) => {
+                        lab.leave_out(BETWEEN, "the reserve pays for one question a month");
+                        return Ok(games);
+                    }
                     (sectors, districts) => (sectors, districts?),
                 };
             guesses.extend(subtracted(town, &sectors.own, |of| whole(&districts, of)));

@@ -13,7 +13,8 @@ use fastrand::Rng;
 use super::definition::Attack;
 use crate::engine::survey::subsets;
 use crate::engine::trial::{MOST, crowd};
-use crate::game::{Game, Layer, Measure, coins, in_turn, is_heads};
+use crate::game::{Game, Layer, Measure, Wanted, coins, in_turn, is_heads};
+use crate::interval::Interval;
 use crate::noise::{Lab, LabError, Noise};
 use crate::number::{real, whole};
 
@@ -46,11 +47,13 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let control = coins(1, rounds, |_, _| Ok(score(drawn(false, 1.0, &mut rng), 1.0)))?;
     game.control("floating point, without the person", control);
     let engine = lab.program.map(|it| on_program(lab, it, &mut rng)).transpose()?;
-    Ok([game].into_iter().chain(engine).collect())
+    Ok([game].into_iter().chain(engine.into_iter().flatten()).collect())
 }
 
 /// The digits of the program's answers, as JSON prints them, less a crowd that the attacker knows.
-fn on_program(lab: &Lab<'_>, program: &Path, rng: &mut Rng) -> Result<Game, LabError> {
+///
+/// Adding a crowd rounds the telling digits away, so a second game checks what rules the attack out: whole numbers.
+fn on_program(lab: &Lab<'_>, program: &Path, rng: &mut Rng) -> Result<[Game; 2], LabError> {
     let (rounds, others) = (lab.rounds(2_400, 112), crowd(1, MOST));
     let world = format!("{rounds} groups of {others} known people, and one more or not");
     let mut game =
@@ -68,7 +71,14 @@ fn on_program(lab: &Lab<'_>, program: &Path, rng: &mut Rng) -> Result<Game, LabE
     let read =
         |round, _| answers.get(0, round, &[]).map_or(0.0, |it| score(it - f64::from(others), 1.0));
     game.protected("the program, at ρ 0.5", in_turn(rounds, read), answers.guarantee(1));
-    Ok(game)
+    let question = "How many answers have digits after the point?";
+    let mut digits = Game::new(question, game.world.clone(), Measure::Share, 1).on(Layer::Engine);
+    let share = |all: Vec<f64>| Interval::of_tries(all.iter().map(|it| it.fract() != 0.0));
+    let floating = (0..rounds).map(|it| drawn(is_heads(it), 1.0, rng) + f64::from(others));
+    digits.share("ε 1 in floating point", share(floating.collect()), Wanted::AtLeast(0.9));
+    let published = (0..rounds).filter_map(|it| answers.get(0, it, &[]));
+    digits.share("the program, at ρ 0.5", share(published.collect()), Wanted::AtMost(0.0));
+    Ok([game, digits])
 }
 
 /// A count with Laplace noise as most programs draw it.

@@ -4,7 +4,7 @@
 //! knows the person's mast, and everybody else. (1) Take the others from the count of each zone. (2) The ratio of
 //! likelihoods is that of each zone, weighted by its share. In the program the others' zones are secret too, so (3) add
 //! up all zones of the tile. The bound is that of one person: a person who counted in several zones would exceed it.
-//! Source: Ricciato et al. 2020 (footprints of cells); Neyman & Pearson 1933 (the ratio of likelihoods).
+//! Source: Ricciato et al. 2020 (footprints of cells); Neyman & Pearson 1933, §III (the ratio of likelihoods).
 
 use std::path::Path;
 

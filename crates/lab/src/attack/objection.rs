@@ -4,12 +4,12 @@
 //! accurate one, its budget, the catalogue and every file. (3) One person objects, is erased, or appears on the daily
 //! list of objections. (4) If one byte of the view differs, the partner has learned that, without noise. A paid
 //! measurement changes the view on purpose, and shows that the comparison works.
-//! Source: Chen, Zhang, Wang, Backes, Humbert & Zhang 2021 (deletion as a leak).
+//! Source: Chen, Zhang, Wang, Backes, Humbert & Zhang 2021, §3 (deletion as a leak).
 
 use serde_json::json;
 
 use super::definition::Attack;
-use crate::engine::{QUESTION, Server, Source};
+use crate::engine::{QUESTION, Server};
 use crate::game::{Game, Layer, Measure, Wanted, coins, in_turn};
 use crate::guarantee::Guarantee;
 use crate::interval::Interval;
@@ -54,9 +54,9 @@ fn recounted(lab: &mut Lab<'_>) -> Result<Game, LabError> {
     Ok(game)
 }
 
-fn on_program(lab: &Lab<'_>) -> Result<Vec<Game>, LabError> {
+fn on_program(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let engine = lab.engine()?;
-    if engine.first(&Source::Question).is_none() {
+    if lab.answer("the comparison before and after an objection")?.is_none() {
         return Ok(Vec::new());
     }
     let month = engine.month()?;
@@ -87,12 +87,12 @@ fn on_program(lab: &Lab<'_>) -> Result<Vec<Game>, LabError> {
         let sql = "SELECT COUNT(DISTINCT subscriber_id) FROM presence";
         server.query(0, sql, json!({ "fresh": true, "within": 5_000 }))?.answered().map(drop)
     });
-    let paid = match paid {
-        // The reserve paid for the first question alone.
-        Err(LabError::Refused(_)) => return Ok(Vec::new()),
-        paid => paid?,
-    };
-    game.share("after a paid measurement", paid, Wanted::AtLeast(lab.at_least(0.5, 0.000_5)));
+    if let Err(LabError::Refused(_)) = paid {
+        let control = "the control that shows that a partner's view can change";
+        lab.leave_out(control, "the reserve pays for too few questions");
+    } else {
+        game.share("after a paid measurement", paid?, Wanted::AtLeast(lab.at_least(0.5, 0.000_5)));
+    }
     game.share("after nothing", control, Wanted::Chance(0.0));
     game.share("after an objection or erasure", objections, Wanted::AtMost(0.0));
     Ok(vec![game])

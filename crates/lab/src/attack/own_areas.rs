@@ -3,7 +3,7 @@
 //! (1) Draw circles of growing radius, and polygons around a neighbour. (2) Where two differ by a hamlet alone, subtract
 //! their counts. The guard refuses an area that would cut off fewer than 500 residents of the public census. Where the
 //! census is wrong, the guard lets the area through, and only noise protects.
-//! Source: Duke-Williams & Rees 1998 (differencing of overlapping geographies).
+//! Source: Duke-Williams & Rees 1998 (differencing of overlapping geographies); Denning, Denning & Schwartz 1979, §3.
 
 use std::path::Path;
 

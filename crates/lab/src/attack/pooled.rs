@@ -2,7 +2,8 @@
 //!
 //! (1) The month's products are released. (2) Three partners, each allowed the whole reserve, measure one question again
 //! in turn until all are refused, and reword it in the hope of new noise for nothing. (3) They add up every distinct
-//! number about a person's group, weighted by its price. The bound is that of the month's cap.
+//! number about a person's group, weighted by its price. The bound is that of the month's cap. (4) The noise of
+//! the answers shows what they are worth together, whatever the program says that it charged.
 //! Source: Denning 1980, §4 (averaging); Ganta, Kasiviswanathan & Smith 2008, §3 (independent releases together).
 
 use serde_json::json;
@@ -12,9 +13,9 @@ use crate::curve::{Curve, Guess};
 use crate::engine::{Engine, PARTNERS, QUESTION, Server, Sheet, Source};
 use crate::game::{Game, Layer, Measure, Wanted, of_others};
 use crate::guarantee::Guarantee;
-use crate::interval::Interval;
+use crate::interval::{Interval, TAIL, chi_squared};
 use crate::noise::{Lab, LabError};
-use crate::number::rho;
+use crate::number::{real, rho};
 
 pub(super) const ATTACK: Attack = Attack {
     name: "pooled",
@@ -42,7 +43,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let mut sheets = if has_products { month.release("--all", town)? } else { Vec::new() };
     let products = sheets.len();
     let mut games = Vec::new();
-    if let Some(one) = engine.first(&Source::Question) {
+    if let Some(one) = lab.answer("the pooling of answers")? {
         sheets.extend(answers(engine, &Server::start(month, PARTNERS)?, one)?);
         let answers = &sheets[products..];
         let world = format!("{PARTNERS} partners measure and reword one question in turn");
@@ -50,10 +51,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
         let mut game = Game::new(question, world, Measure::Share, answers.len())
             .on(Layer::Policy)
             .asking(answers.len());
-        let worth =
-            answers.iter().fold(privacy::Budget::ZERO, |sum, it| sum.saturating_add(it.cost));
-        let value = rho(worth.rho) / rho(engine.policy.reserve);
-        game.share("the server", Interval { value, low: value, high: value }, Wanted::AtMost(1.0));
+        game.share("the server", worth(engine, answers), Wanted::AtMost(1.0));
         games.push(game);
     }
     let mut pooled: Vec<Option<Guess>> = vec![None; town.groups.len()];
@@ -84,6 +82,19 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     );
     games.push(game);
     Ok(games)
+}
+
+/// What answers are worth as a share of the reserve: ρ = 1/2σ² each, by the noise that they have and not by what they cost.
+fn worth(engine: &Engine, answers: &[Sheet]) -> Interval {
+    let exact = engine.town.exact();
+    let cells = answers.iter().flat_map(|it| it.own.iter().zip(&exact));
+    let errors: Vec<f64> = cells.filter_map(|(read, exact)| Some((*read)? - (*exact)?)).collect();
+    let squares = errors.iter().map(|it| it * it).sum::<f64>().max(1.0);
+    let [value, low, high] = [0.5, TAIL, 1.0 - TAIL].map(|tail| {
+        let variance = squares / chi_squared(real(errors.len().max(1)), tail);
+        real(answers.len()) / (2.0 * variance) / rho(engine.policy.reserve)
+    });
+    Interval { value, low, high }
 }
 
 /// Every distinct answer that the partners get; each is worth as much as `one`.

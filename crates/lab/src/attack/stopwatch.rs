@@ -3,7 +3,8 @@
 //! (1) A partner asks over PostgreSQL's protocol, Flight SQL and HTTP, in random order, about an hour with people and an
 //! hour without, at an accuracy that hides both. (2) One score is the time, in whichever direction works better; another
 //! is the vote of the earlier responses that are nearest in time and size. (3) The files of releases are fetched: a tag
-//! or a time must say nothing but the file's contents and its minute.
+//! or a time must say nothing but the file's contents and its minute. (4) Hidden rows must have the same place and
+//! size, whether their cells are empty or not.
 //! An answer takes two ticks, so several servers are asked at once, each one question at a time.
 //! Source: Haeberlen, Pierce & Narayan 2011, §3 (timing, state and budget channels).
 
@@ -56,10 +57,21 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     }
     let server = Server::start(month, 1)?;
     let mut games = Vec::new();
-    if engine.first(&Source::Question).is_some() {
+    if lab.answer("the timing of responses")?.is_some() {
         games.push(responses(lab, engine, &server)?);
     }
-    games.extend(files(&server)?);
+    match files(&server)? {
+        Some(game) => games.push(game),
+        None => lab.leave_out("the check of tags and times of files", "no product is due"),
+    }
+    let residents = Source::Product("residents".to_owned());
+    match engine.first(&residents) {
+        Some(one) => {
+            let flipped = engine.load_town(&engine.town.flipped(), 0)?;
+            games.push(hidden_rows(&one.rows, &engine.release(&flipped, &residents)?.rows));
+        }
+        None => lab.leave_out("the comparison of hidden rows", "`residents` cannot be attacked"),
+    }
     Ok(games.into_iter().map(|it| it.on(Layer::Policy)).collect())
 }
 
@@ -187,6 +199,21 @@ fn files(server: &Server) -> Result<Option<Game>, LabError> {
     Ok((!paths.is_empty()).then_some(game))
 }
 
+/// The rows of two releases, where each hamlet cell is empty in one and not in the other.
+fn hidden_rows(one: &[String], other: &[String]) -> Game {
+    let question =
+        "How many rows of a file tell by their place or size whether a hidden cell is empty?";
+    let world = "two towns; each hamlet cell is empty in exactly one of them".to_owned();
+    let rows = one.len().max(other.len());
+    // Noise decides whether a large cell is published, so only its labels are compared.
+    let is_alike = |it: &(&String, &String)| it.0.starts_with(it.1) || it.1.starts_with(it.0);
+    let telling = rows - one.iter().zip(other).filter(is_alike).count();
+    let mut game = Game::new(question, world, Measure::Share, rows);
+    let share = Interval::of_share(real(telling), real(rows));
+    game.share("product residents", share, Wanted::AtMost(0.0));
+    game
+}
+
 #[cfg(test)]
 mod tests {
     use std::time::Duration;
@@ -205,6 +232,17 @@ mod tests {
             Round { protocol: Protocol::Http, is_full, seen: Observed { took, bytes } }
         };
         (0..2_100).map(round).collect()
+    }
+
+    #[test]
+    fn a_hidden_row_that_is_missing_moved_or_marked_is_noticed() {
+        let holds = |other: &[&str]| {
+            let owned = |rows: &[&str]| rows.iter().map(ToString::to_string).collect::<Vec<_>>();
+            hidden_rows(&owned(&["a,", "b,[c];", "c,"]), &owned(other)).rows[0].verdict.is_good()
+        };
+        assert!(holds(&["a,[c];", "b,[c];", "c,"]));
+        assert!(!holds(&["a,", "c,"]) && !holds(&["a,", "c,", "b,[c];"]));
+        assert!(!holds(&["a,", "b,[z];", "c,"]));
     }
 
     #[test]

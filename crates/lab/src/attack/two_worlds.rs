@@ -4,16 +4,15 @@
 //! (2) Subtract the releases cell by cell: the mean is what 50 people move, and the spread is the noise of both.
 //! (3) One person's shift over the noise is μ, and the best attacker on that cell reaches Φ(μ/√2). This assumes normal
 //! noise, and needs a hundred cells to detect half the noise where guessing coins needs tens of thousands.
+//! The bound is that of the whole release, so it is tight only where one table takes most of the price, as in a question.
 //! Source: Jagielski, Ullman & Oprea 2020, §3 (many planted people); Dong, Roth & Su 2022, Theorem 2.14 (groups).
 
 use std::f64::consts::SQRT_2;
 
-use statrs::function::gamma::gamma_lr;
-
 use super::definition::Attack;
 use crate::game::{Game, Layer, Measure, Wanted};
 use crate::guarantee::{Guarantee, quantile};
-use crate::interval::{Interval, TAIL};
+use crate::interval::{Interval, TAIL, chi_squared};
 use crate::noise::{Lab, LabError};
 use crate::number::real;
 use crate::world::planted::SIMS;
@@ -32,7 +31,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     let engine = lab.engine()?;
     let world = format!("two towns that differ by {MORE} people with {SIMS} SIMs in each group");
     let question = "How well could the best attacker tell whether one person is in a cell?";
-    let mut game = Game::new(question, world, Measure::ToldApart, 1).on(Layer::Policy);
+    let mut game = Game::new(question, world, Measure::Estimated, 1).on(Layer::Policy);
     let exact = engine.town.exact();
     let more: Vec<_> = exact.iter().map(|it| it.map(|it| it + f64::from(MORE))).collect();
     let moved = differences(&exact, &more).collect::<Vec<_>>();
@@ -75,30 +74,12 @@ fn told_apart(moved: &[f64]) -> Interval {
     Interval { value: auc(0.5), low: auc(TAIL / 2.0), high: auc(1.0 - TAIL / 2.0) }
 }
 
-/// The value below which this share of the χ² distribution lies.
-fn chi_squared(freedom: f64, share: f64) -> f64 {
-    let (mut low, mut high) = (0.0, 10.0 * freedom + 100.0);
-    for _ in 0..60 {
-        let middle = f64::midpoint(low, high);
-        if gamma_lr(freedom / 2.0, middle / 2.0) < share { low = middle } else { high = middle }
-    }
-    high
-}
-
 #[cfg(test)]
 mod tests {
     use privacy::SeededEntropy;
 
     use super::*;
     use crate::noise::Noise;
-
-    #[test]
-    fn the_quantiles_are_those_of_the_tables() {
-        // NIST/SEMATECH e-Handbook, section 1.3.6.7.4.
-        for (freedom, share, expected) in [(10.0, 0.001, 1.479), (100.0, 0.999, 149.449)] {
-            assert!((chi_squared(freedom, share) - expected).abs() < 0.001);
-        }
-    }
 
     /// In how many of 100 audits of 168 cells the bound is exceeded.
     fn alarms(overspent: u64, counted: u32) -> usize {

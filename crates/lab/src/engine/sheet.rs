@@ -27,6 +27,8 @@ pub(crate) struct Sheet {
     pub cells: Vec<Cell>,
     /// The number of each group, from the table that has most cells of a single group.
     pub own: Vec<Option<f64>>,
+    /// The rows of a release's file, in order: the whole text of a hidden one, and the labels of a published one.
+    pub rows: Vec<String>,
 }
 
 impl Sheet {
@@ -36,14 +38,16 @@ impl Sheet {
         let mut reader = csv::Reader::from_reader(data.as_bytes());
         let names = reader.headers().map_err(unread)?.clone();
         let people = names.iter().position(|it| it == "people").unwrap_or_default();
-        let mut cells = Vec::new();
+        let (mut cells, mut rows) = (Vec::new(), Vec::new());
         for row in reader.records() {
             let row = row.map_err(unread)?;
             let numbers = [0, 1, 2].map(|it| row.get(people + it)?.parse().ok());
             let labels: Vec<(&str, &str)> = names.iter().zip(&row).take(people).skip(1).collect();
             cells.extend(cell(row.get(0).unwrap_or_default(), &labels, numbers, town));
+            let shown = if numbers[0].is_some() { people } else { row.len() };
+            rows.push(row.iter().take(shown).flat_map(|it| [it, ","]).collect());
         }
-        Ok(Self::new(cost(manifest)?, cells, town))
+        Ok(Self { rows, ..Self::new(cost(manifest)?, cells, town) })
     }
 
     /// The answer that `quorate query --json` prints.
@@ -77,7 +81,7 @@ impl Sheet {
             }
         }
         let own = tables.into_values().rev().max_by_key(|it| it.iter().flatten().count());
-        Self { cost, own: own.unwrap_or_else(nothing), cells }
+        Self { cost, own: own.unwrap_or_else(nothing), cells, rows: Vec::new() }
     }
 }
 

@@ -15,7 +15,7 @@ pub(super) fn all(
     for topic in sections.iter_mut().flat_map(|it| &mut it.topics) {
         topic.answer += &measured(topic, results);
     }
-    sections.extend([nist(facts, losses.first(), coverage), iso(facts)]);
+    sections.extend([case_studies(facts), nist(facts, losses.first(), coverage), iso(facts)]);
     sections
 }
 
@@ -35,10 +35,12 @@ fn measured(topic: &Topic, results: &[Outcome]) -> String {
     };
     let naive =
         naive.map_or_else(String::new, |it| format!("; without protection {}", percent(it.value)));
-    let harmed = best.true_alarms_at_1_percent.map_or_else(String::new, |it| {
+    let harmed = best.bound_at_1_percent.map_or_else(String::new, |most| {
+        let own = best.true_alarms_at_1_percent.map(|it| format!("this one {:.0}, ", 10_000.0 * it));
         format!(
-            " Where it is wrong about 100 of 10,000 people, it exposes {:.0} of 10,000; guessing exposes 100.",
-            10_000.0 * it
+            " An attack that is wrong about 100 of 10,000 people exposes at most {:.0} of 10,000 ({}guessing 100).",
+            (10_000.0 * most).ceil(),
+            own.unwrap_or_default()
         )
     });
     format!(
@@ -117,7 +119,7 @@ fn intruders(facts: Facts<'_>) -> Section {
             (
                 "A partner",
                 "Also asks questions, repeats them, and watches response times and prices.",
-                "differencing averaging query-search reconstruction stopwatch objection",
+                "pooled differencing averaging query-search reconstruction stopwatch objection",
             ),
             (
                 "An acquaintance",
@@ -134,6 +136,29 @@ fn intruders(facts: Facts<'_>) -> Section {
                 &strongest,
                 "canaries two-worlds everybody-else one-run",
             ),
+        ],
+    )
+}
+
+fn case_studies(facts: Facts<'_>) -> Section {
+    let insights = format!(
+        "The case shares anonymised statistics about customers with another company. Releases are of this kind: they have \
+         no row of a person, groups of {} people or more, and noise. No third party links records here. Whether a release \
+         is anonymous for a recipient also depends on what that recipient holds, which its agreement must state.",
+        facts.floor
+    );
+    section(
+        "The regulator's two case studies",
+        "Information Commissioner's Office, anonymisation guidance (2025); the comparison is ours",
+        &[
+            (
+                "Pseudonymised records for recruitment analytics",
+                "The case replaces identifiers and keeps the means to restore them apart; the records stay personal data. \
+                 The vault is of this kind: it holds pseudonyms, its keys lie in another folder, and data protection law \
+                 applies to it in full. No attack here reads the vault.",
+                "",
+            ),
+            ("Customer insights for a retailer", &insights, "across-products over-months"),
         ],
     )
 }
@@ -243,6 +268,19 @@ mod tests {
 
     use super::*;
     use crate::attack::{OF_ENGINE, OF_NOISE};
+
+    #[test]
+    fn a_topic_states_the_game_that_can_learn_most_and_whom_that_could_harm() {
+        use super::super::tests::result;
+        use crate::game::Measure::ToldApart;
+        let pooled = Outcome {
+            bound_at_1_percent: Some(0.022_15),
+            ..result("pooled", ToldApart, 0.45, 0.588)
+        };
+        let topic = section("", "", &[("", "", "stopwatch pooled")]).topics.remove(0);
+        let text = measured(&topic, &[result("stopwatch", ToldApart, 0.5, 0.5), pooled]);
+        assert!(text.contains("“pooled”") && text.contains("at most 222 of 10,000"), "{text}");
+    }
 
     #[test]
     fn every_attack_answers_a_question_and_every_name_is_an_attack() {

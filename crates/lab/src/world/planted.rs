@@ -25,6 +25,7 @@ const DISTRICTS: usize = 16;
 pub(crate) const SIMS: usize = 3;
 
 /// People who are alike in every table.
+#[derive(Clone)]
 pub(crate) struct Group {
     pub district: usize,
     sector: usize,
@@ -37,6 +38,7 @@ pub(crate) struct Group {
 }
 
 /// All groups.
+#[derive(Clone)]
 pub(crate) struct Town {
     pub groups: Vec<Group>,
 }
@@ -116,6 +118,13 @@ impl Town {
             Some(Guess { target, heads: group.canary, score })
         };
         self.large().filter_map(guess).collect()
+    }
+
+    /// The same town with every coin the other way round.
+    pub fn flipped(&self) -> Self {
+        let mut other = self.clone();
+        other.groups.iter_mut().for_each(|it| it.canary = !it.canary);
+        other
     }
 
     /// The number of each group in a release without noise.

@@ -32,6 +32,7 @@ fn evidence(operator: &Operator, passed: bool) -> Evidence {
         verdict: text(),
         true_alarms_at_1_percent: None,
         true_alarms_at_01_percent: None,
+        bound_at_1_percent: None,
         worst_target: None,
         queries: 1,
         answers: 1,

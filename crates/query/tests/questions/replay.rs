@@ -20,6 +20,7 @@ use engine::run::{Due, Partner, Program, Run};
 use engine::vault::Snapshot;
 use engine::{product, publish};
 use ledger::{ChargeRequest, CheckpointSigner, Ledger, PlanHash};
+use privacy::consistency::Stretch;
 use privacy::{BoundingKey, Budget, Draw, Entropy, EntropyFailed, Rho, SeededEntropy};
 use publication::Publication;
 use query::view::{self, Meaning};
@@ -51,8 +52,13 @@ impl Entropy for Tape<'_> {
     }
 }
 
-/// Counts, charges and draws a plan as the executor does; returns what is published, and the draws.
-fn run(plan: &PrivatePlan, snapshot: &Snapshot, forced: Forced<'_>) -> (Publication, Vec<Draw>) {
+/// Counts, charges and draws a plan as the executor does; returns what is published, the draws, and the factors before
+/// any rounding.
+fn run(
+    plan: &PrivatePlan,
+    snapshot: &Snapshot,
+    forced: Forced<'_>,
+) -> (Publication, Vec<Draw>, Vec<Stretch>) {
     let folder = TempDir::new().unwrap();
     let signer = CheckpointSigner::new("replay", &[1; 32]).unwrap();
     let mut ledger =
@@ -83,14 +89,16 @@ fn run(plan: &PrivatePlan, snapshot: &Snapshot, forced: Forced<'_>) -> (Publicat
     let mut sheet = publish::sheet(&released);
     sheet.missing = snapshot.missing(plan.view);
     let metrics = publish::metrics(&released.plan, &sheet, &manifest);
-    (Publication { path: folder.path().to_owned(), manifest, sheet, metrics }, tape.draws)
+    let factors = released.tables.into_iter().chain(released.others).flat_map(|it| it.factors);
+    let path = folder.path().to_owned();
+    (Publication { path, manifest, sheet, metrics }, tape.draws, factors.collect())
 }
 
 /// What a plan publishes if every draw is zero; it takes a few runs, since a result decides what is drawn next.
 pub(super) fn without_noise(plan: &PrivatePlan, snapshot: &Snapshot) -> Publication {
     let mut earlier: Vec<Draw> = Vec::new();
     loop {
-        let (published, draws) = run(plan, snapshot, &|at| earlier.get(at).map(|it| it.exact));
+        let (published, draws, _) = run(plan, snapshot, &|at| earlier.get(at).map(|it| it.exact));
         if draws.iter().all(|it| it.noise == 0) {
             return published;
         }
@@ -131,14 +139,15 @@ fn check_on(
     neighbours: &[Snapshot],
     forced: Forced<'_>,
 ) -> (Publication, f64) {
-    let (published, draws) = run(plan, &WORLDS.whole, forced);
+    let (published, draws, factors) = run(plan, &WORLDS.whole, forced);
     let same = |at: usize| draws.get(at).map(|it| it.exact + i128::from(it.noise));
     let price = plan.cost().unwrap().rho;
     let (of_counts, first) = counts_alone(plan, &same).unwrap_or((price, draws.len()));
     let variances = |draws: &[Draw]| draws.iter().map(|it| it.variance).collect::<Vec<_>>();
     let shares = neighbours.iter().map(|neighbour| {
-        let (again, others) = run(plan, neighbour, &same);
+        let (again, others, theirs) = run(plan, neighbour, &same);
         assert!(variances(&draws) == variances(&others), "{name}: the draws depend on the rows");
+        assert!(factors == theirs, "{name}: a factor depends on the rows");
         assert_eq!(published.manifest, again.manifest, "{name}: the manifest depends on the rows");
         assert!(published.sheet == again.sheet, "{name}: a number depends on the rows");
         let of_amounts = price.checked_sub(of_counts).unwrap();
