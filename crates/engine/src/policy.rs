@@ -218,6 +218,7 @@ impl Policy {
         let codes = own.zoned(codes, &snapshot.zones)?;
         lists::check_known(product, &codes)?;
         let families = own.families_in(snapshot.period);
+        lists::check_apart(product, &families, &codes)?;
         let families = families.iter().zip(&own.weighings);
         let told_apart = families.filter(|it| tells_rows_apart(it.0, &codes));
         let days = snapshot.days_of_each_kind(own.product.view);

@@ -117,8 +117,8 @@ pub fn price(
             .fold(1, u64::saturating_mul)
     };
     // The code lists decide whether people are clipped, so that a question has one form all month.
-    let (most, may_clip) = clip::kept(cells(&|it| codes.list(*it).labels().len()));
-    let limit = if may_clip { most } else { clip::kept(cells(&bins)).0 };
+    let (most, may_clip) = clip::kept(question.view, cells(&|it| codes.list(*it).labels().len()));
+    let limit = if may_clip { most } else { clip::kept(question.view, cells(&bins)).0 };
     let supposed = supposed(&rows, bins, policy)?;
     let norm = if may_clip { supposed } else { limit };
     let cost = |limit| policy.questions.price(asking.within, limit, policy.reserve);

@@ -10,7 +10,7 @@
 use std::collections::BTreeMap;
 
 use privacy::{Budget, CellLimit, Delta, RelativeWeight, Rho};
-use publication::Publication;
+use publication::{Publication, View};
 
 use super::margins::Margins;
 use crate::plan::{Family, Marginal, PrivatePlan, Quality, Weights};
@@ -33,10 +33,13 @@ pub struct Weighing {
     pub coarse_totals: bool,
 }
 
-/// How many cells of rows that have `cells` in all are kept of a person, and whether that may clip anybody.
+/// How many cells of a view's rows that have `cells` in all are kept of a person, and whether that may clip anybody.
+///
+/// Places by sites multiply, so those views keep as many as the kernel allows.
 #[must_use]
-pub fn kept(cells: u64) -> (CellLimit, bool) {
-    let most = u32::try_from(cells.max(1)).unwrap_or(u32::MAX).min(KEPT);
+pub fn kept(view: View, cells: u64) -> (CellLimit, bool) {
+    let most = if view.is_crossed() { CellLimit::MAX.cells() } else { KEPT };
+    let most = u32::try_from(cells.max(1)).unwrap_or(u32::MAX).min(most);
     (CellLimit::new(most).unwrap_or(CellLimit::ONE), cells > WHOLE)
 }
 
@@ -64,7 +67,8 @@ fn family_of(
         return family.clone();
     };
     let has_one_row = family.rows.iter().any(|it| it.is_of_routine());
-    let (kept, may_clip) = kept(if has_one_row { 1 } else { plan.cells_of(&family.rows) });
+    let (kept, may_clip) =
+        kept(plan.view, if has_one_row { 1 } else { plan.cells_of(&family.rows) });
     if !may_clip {
         let quality = Quality { cells_rho: None, ..quality.clone() };
         return Family { limit: kept, quality: Some(quality), ..family.clone() };
@@ -280,8 +284,9 @@ mod tests {
         assert_eq!(sites.quality.as_ref().unwrap().weighed_by, None);
         // Nobody has more categories than there are.
         assert!(categories.marginals.iter().all(|it| it.weights.is_none()));
-        assert_eq!(kept(24), (CellLimit::new(24).unwrap(), false));
-        assert_eq!(kept(1 << 40), (CellLimit::new(KEPT).unwrap(), true));
+        assert_eq!(kept(View::Visit, 24), (CellLimit::new(24).unwrap(), false));
+        assert_eq!(kept(View::Visit, 1 << 40), (CellLimit::new(KEPT).unwrap(), true));
+        assert_eq!(kept(View::StaySite, 1 << 40), (CellLimit::MAX, true));
     }
 
     #[test]

@@ -37,7 +37,6 @@ pub(super) fn read(
     }
     let is_combined = rows().any(|it| *it == Dimension::Combination);
     let lengths = if is_combined { 2..=COMBINED_MAX } else { 1..=MEMBERS_MAX };
-    let mut seen: Vec<&String> = Vec::new();
     for (name, members) in &stated {
         if name.trim().is_empty() || [ALL, ANY, OTHER].contains(&name.as_str()) {
             let allowed = format!("any name except {ALL}, {ANY} and {OTHER}");
@@ -50,16 +49,11 @@ pub(super) fn read(
                 allowed,
             );
         }
-        // Combinations of two lists with a common member would have the same sum, and reveal hidden ones.
-        if !is_combined {
-            seen.clear();
-        }
-        for member in members {
-            if seen.contains(&member) {
-                let allowed = "each member once in a list; in web_overlap, in one list only";
-                return wrong(format!("list `{name}` repeats `{member}`"), allowed.to_owned());
+        for (at, member) in members.iter().enumerate() {
+            if members[..at].contains(member) {
+                let allowed = "each member once in a list".to_owned();
+                return wrong(format!("list `{name}` repeats `{member}`"), allowed);
             }
-            seen.push(member);
         }
     }
     check_tables(families, path)?;
@@ -94,6 +88,39 @@ pub(super) fn check_known(product: &str, codes: &Codes) -> Result<()> {
         .at(format!("{product}.toml: lists.{}", list.name))
         .allowed(format!("sites, categories and brands of dim_site{}", guess.unwrap_or_default()))
         .remedy("correct the list; nothing was charged"))
+}
+
+/// Refuses lists of combinations that share a site: the audience of that site could be summed in both, and reveal a hidden
+/// combination.
+///
+/// # Errors
+/// `P06` in that case.
+pub(super) fn check_apart(product: &str, families: &[Family], codes: &Codes) -> Result<()> {
+    if families.iter().all(|it| !it.rows.contains(&Dimension::Combination)) {
+        return Ok(());
+    }
+    let lists: Vec<_> = codes.named().all().iter().zip(codes.named().bits()).collect();
+    let member = |list: &NamedList, bits: u64| {
+        let at = usize::try_from(bits.trailing_zeros()).ok()?;
+        Some(format!("`{}` of list `{}`", list.members.get(at)?, list.name))
+    };
+    for (at, (one, sites)) in lists.iter().enumerate() {
+        for (other, theirs) in &lists[at + 1..] {
+            let mut both = sites.iter().zip(*theirs).filter(|it| *it.0 != 0 && *it.1 != 0);
+            if let Some((one, other)) =
+                both.find_map(|it| member(one, *it.0).zip(member(other, *it.1)))
+            {
+                return Err(Error::policy(
+                    Code::P06,
+                    format!("{one} and {other} have a site in common"),
+                )
+                .at(format!("{product}.toml: lists"))
+                .allowed("each site in one list only, also as a part of a brand or category")
+                .remedy("put both into one list; nothing was charged"));
+            }
+        }
+    }
+    Ok(())
 }
 
 /// The most cells that one person can be in, if the rows of a family are of lists: nobody is clipped there.

@@ -119,7 +119,7 @@ fn with_lists(lists: &'static str) -> impl Fn(String) -> String {
     }
 }
 
-const PAIRS: &str = "a = ['bbc.co.uk', 'Shopping']\nb = ['theguardian.com', 'ebay.co.uk']";
+const PAIRS: &str = "a = ['bbc.co.uk', 'amazon.co.uk']\nb = ['theguardian.com', 'ebay.co.uk']";
 
 #[test]
 fn use_is_that_of_the_known_groups() {
@@ -168,10 +168,10 @@ fn overlap_is_that_of_the_known_groups_and_never_of_the_forty_nine() {
     check(
         &published("web_overlap", with_lists(PAIRS)),
         &[
-            ("duplication a bbc.co.uk Shopping", Some(400.0)),
+            ("duplication a bbc.co.uk amazon.co.uk", Some(400.0)),
             ("net_reach a", Some(1_549.0)),
-            ("incremental a bbc.co.uk Shopping", Some(549.0)),
-            ("cross_visiting_index a bbc.co.uk Shopping", Some(40.0 * 2_149.0 / 949.0)),
+            ("incremental a bbc.co.uk amazon.co.uk", Some(549.0)),
+            ("cross_visiting_index a bbc.co.uk amazon.co.uk", Some(40.0 * 2_149.0 / 949.0)),
             ("audience b theguardian.com", Some(600.0)),
             ("audience b ebay.co.uk", None),
             ("duplication_share b theguardian.com ebay.co.uk", None),
@@ -257,6 +257,24 @@ fn metrics_are_published_with_the_release_and_read_by_sql() {
 }
 
 #[test]
+fn each_product_draws_its_pictures() {
+    for (product, titles) in [
+        ("web_usage", &["Use by category", "Time of day by category"][..]),
+        (
+            "web_reach",
+            &["Largest audiences by list", "Cumulative reach", "Index by gender and age"],
+        ),
+        ("place_web", &["Map of the index by category"]),
+        ("profiles", &["Index by gender and age"]),
+    ] {
+        let operator = operator(product, |it| it).unwrap();
+        let made = operator.run().product(product, "2026-10".parse().unwrap()).unwrap();
+        let page = fs::read_to_string(made.publication.path.join("report.html")).unwrap();
+        assert!(titles.iter().all(|it| page.contains(it)), "{product}");
+    }
+}
+
+#[test]
 fn a_wrong_list_is_refused_by_name_before_any_charge() {
     let refused = |lists, expected: &str| {
         let planned = operator("web_overlap", with_lists(lists))
@@ -266,7 +284,9 @@ fn a_wrong_list_is_refused_by_name_before_any_charge() {
     };
     refused("a = ['bbc.co.uk', 'amazon.co.ku']", "did you mean `amazon.co.uk`");
     refused("a = ['bbc.co.uk']", "list `a` has the wrong number of members: 1");
-    refused("a = ['bbc.co.uk', 'News']\nb = ['Law', 'News']", "list `b` repeats `News`");
+    refused("a = ['News', 'News']", "list `a` repeats `News`");
+    let nested = "`bbc.co.uk` of list `a` and `News` of list `b` have a site in common";
+    refused("a = ['bbc.co.uk', 'Shopping']\nb = ['Law', 'News']", nested);
     refused("any = ['bbc.co.uk', 'News']", "cannot be called `any`");
     refused("", "names 0 lists");
 }
