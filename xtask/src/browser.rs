@@ -27,7 +27,7 @@ pub(crate) fn run(root: &Path) -> Outcome {
         .current_dir(&scratch)
         .stdout(Stdio::null());
     let mut twin = cargo(root);
-    twin.args(["build", "--quiet", "--locked", "--package", "quorate-twin"]);
+    twin.args(["build", "--quiet", "--locked", "--workspace", "--bin", "quorate-twin"]);
     if !install.status()?.success() || !twin.status()?.success() {
         return Err("the tests' packages or quorate-twin cannot be installed".into());
     }

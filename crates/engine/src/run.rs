@@ -603,6 +603,17 @@ impl<'run> Run<'run> {
         )
     }
 
+    /// [`Self::recover`], unless another command holds the ledger now.
+    ///
+    /// # Errors
+    /// As that.
+    pub fn recover_unless_busy(&self) -> Result<()> {
+        match self.open_with(Patience::None) {
+            Err(cause) if cause.code() == Code::L11 => Ok(()),
+            opened => opened.map(drop).and_then(|()| self.recover()),
+        }
+    }
+
     /// Opens the ledger for writing and recovers what a killed command left; waits until no other command holds it.
     fn open_ledger(&self) -> Result<Ledger> {
         self.catch_up(hold_ledger(self.instance, self.waiting)?)

@@ -94,11 +94,8 @@ impl Quality {
             share(placed, placed + sum(it, &Reason::PLACELESS))
         });
         let web = classes.get(&Class::Web);
-        let visible = web.and_then(|it| {
-            let hidden = sum(it, &[Reason::HostNotVisible]);
-            share(it.read - hidden.min(it.read), it.read)
-        });
-        let listed = web.and_then(|it| {
+        // Rows that were dropped before their host was read are on neither side.
+        let hosts = web.map(|it| {
             let no_visit = [
                 Reason::SensitiveSite,
                 Reason::Duplicate,
@@ -113,8 +110,10 @@ impl Quality {
                 Reason::BadHost,
                 Reason::HostWithPath,
             ];
-            share(listed, listed + sum(it, &hosts))
+            (listed, listed + sum(it, &hosts), sum(it, &[Reason::HostNotVisible]))
         });
+        let visible = hosts.and_then(|(_, named, hidden)| share(named, named + hidden));
+        let listed = hosts.and_then(|(listed, named, _)| share(listed, named));
         let mut visitors = BTreeMap::new();
         for (mcc, rows) in classes.get(&Class::Events).map(Tally::visitors).into_iter().flatten() {
             *visitors.entry(countries.name(*mcc)).or_default() += rows;

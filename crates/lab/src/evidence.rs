@@ -82,13 +82,30 @@ impl Report {
             program: facts.program.to_owned(),
             seed: self.seed,
             quick: self.quick,
-            summary: summary(&results, Guarantee::of(facts.month.0.rho)),
+            summary: summary(&results, &self.scope(engine), Guarantee::of(facts.month.0.rho)),
             sections: sections::all(facts, (&losses, &coverage), &results),
             not_shown: self.left_out.iter().cloned().chain(general).collect(),
             losses,
             products: product_loss(facts.products, facts.month.1),
             coverage,
             results,
+        }
+    }
+
+    /// What a reader of the summary must know about how far this run went.
+    fn scope(&self, engine: &Engine) -> String {
+        let is_missed = |it: &String| engine.first(&Source::Product(it.clone())).is_none();
+        let missed: Vec<String> = engine.policy.products().filter(is_missed).collect();
+        let all = engine.policy.products().count();
+        let mut text =
+            format!("The attacks read {} of the policy's {all} products", all - missed.len());
+        if !missed.is_empty() {
+            text += &format!(", and NOT {}", missed.join(", "));
+        }
+        text + if self.quick {
+            ". This was a quick run, which finds only large faults."
+        } else {
+            "."
         }
     }
 }
@@ -181,11 +198,11 @@ fn strongest<'all>(
     Some((best, bound, same.find(|it| matches!(it.wanted, Wanted::AtLeast(_)))))
 }
 
-fn summary(results: &[Outcome], month: Guarantee) -> String {
+fn summary(results: &[Outcome], scope: &str, month: Guarantee) -> String {
     let wrong = results.iter().filter(|it| !it.passed).count();
     let mut text = match wrong {
-        0 => format!("All {} results are as they must be.", results.len()),
-        _ => format!("{wrong} of {} results are NOT as they must be.", results.len()),
+        0 => format!("All {} results are as they must be. {scope}", results.len()),
+        _ => format!("{wrong} of {} results are NOT as they must be. {scope}", results.len()),
     };
     if let Some((best, _, naive)) = strongest(results.iter().filter(|it| it.under_policy)) {
         text += &format!(
@@ -241,7 +258,7 @@ mod tests {
             result("two-worlds", Measure::Estimated, 0.55, 0.56),
             result("pooled", Measure::ToldApart, 0.54, 0.588),
         ];
-        let text = summary(&results, Guarantee::of(Budget::USUAL.rho));
+        let text = summary(&results, "", Guarantee::of(Budget::USUAL.rho));
         for part in [
             "1 of 3 results are NOT",
             "right 54.0 % of the time (99.9 % limits: 53.0 % to 55.0 %; pooled",

@@ -127,13 +127,14 @@ export class Instance {
   async serve(port, more = []) {
     const args = ["serve", "--postgres", "off", "--flight", "off", "--http", `127.0.0.1:${port}`, "--log", ...more];
     const server = spawn(this.program, args, { cwd: this.data, stdio: ["ignore", "ignore", "pipe"] });
-    process.on("exit", () => server.kill());
+    const end = () => server.kill();
+    process.on("exit", end);
     this.log = "";
     await new Promise((done, fail) => {
       server.stderr.on("data", text => (this.log += text).includes("answering") && done());
       server.on("exit", () => fail(new Error(this.log)));
     });
-    return async () => { server.kill(); await once(server, "exit"); };
+    return async () => { process.off("exit", end); end(); await once(server, "exit"); };
   }
 }
 

@@ -7,7 +7,7 @@ import assert from "node:assert/strict";
 import fs from "node:fs";
 import path from "node:path";
 import { faults, launch, measure, signIn, step, visitor } from "./browser.mjs";
-import { Instance, MONTHS, districts, freePort } from "./instance.mjs";
+import { Instance, MONTHS, PASSWORD, districts, freePort } from "./instance.mjs";
 
 const [root, program, folder] = process.argv.slice(2);
 const instance = new Instance(program, folder);
@@ -22,13 +22,29 @@ instance.once("policy", () => {
 });
 for (const month of MONTHS) {
   instance.once(month, () => instance.load(month, districts(root), 190, (at, hour) => 160 + (at + hour) % 30));
-  for (const product of [...month === MONTHS[1] ? others : [], "presence"]) {
+  for (const product of month === MONTHS[1] ? others : ["presence"]) {
     instance.once(`${product}-${month}`, () => instance.run(["release", "run", product, "--period", month, "--partial"]));
   }
 }
 
+// The second month of `presence` is held for an officer.
+const decided = ["--by", "olu", "--reason", "a test"], json = args => JSON.parse(instance.run([...args, "--json"]));
+instance.once("held", () => {
+  const month = ["presence", "--period", MONTHS[1], "--partial"];
+  instance.edit("policy/policy.toml", [/^approval = "none"/m, 'approval = "officers"']);
+  instance.run(["release", "approve", json(["release", "propose", ...month]).id, ...decided], PASSWORD);
+  instance.run(["release", "run", ...month]);
+});
+
 const port = await freePort(), origin = `http://127.0.0.1:${port}`, browser = await launch();
 const told = it => `${it.seconds.toFixed(2)} s; ${Math.round(it.sent / 1000)} kB sent, ${Math.round(it.unpacked / 1000)} kB unpacked`;
+
+for (const { id } of json(["release", "inbox"]).held) {
+  await step("Great Britain, first page after a start: an officer's review of `presence`", () => first("olu", `/inbox/${id}`));
+  instance.run(["release", "publish", id, ...decided], PASSWORD);
+  instance.edit("policy/policy.toml", [/^approval = "officers"/m, 'approval = "none"']);
+  instance.approve();
+}
 
 await step("Great Britain: the releases", () => {
   const read = release => JSON.parse(fs.readFileSync(path.join(instance.data, "releases", release, "manifest.json")));
@@ -51,7 +67,7 @@ async function first(user, address, options) {
   }
 }
 
-const products = ["presence", "residents", "present_population", "present_population?table=district_daypart_home_area", "daily_presence", "catchment", "trips"];
+const products = ["presence", "residents", "present_population", "present_population?table=district_daypart_home_area", "daily_presence", "catchment", "catchment?metric=catchment_share", "trips"];
 for (const address of ["/places?q=Leeds", "/place?code=LS1", "/catalogue", ...products.map(it => `/products/${it}`)]) {
   await step(`Great Britain, first page after a start: \`${address}\``, () => first("bea", address));
 }

@@ -109,6 +109,12 @@ impl Ratio {
         self.map(|it| it.min(most))
     }
 
+    /// The same, raised to a known lower limit.
+    #[must_use]
+    pub fn at_least(self, least: f64) -> Self {
+        self.map(|it| it.max(least))
+    }
+
     /// The same with so many digits after the point.
     #[must_use]
     pub fn rounded(self, digits: i32) -> Self {

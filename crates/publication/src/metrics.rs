@@ -8,6 +8,7 @@ use reference::{for_sheet, from_sheet};
 use crate::estimate::Ratio;
 use crate::manifest::{Manifest, Read, changed};
 use crate::marker::{ALL, HIDDEN};
+use crate::sheet::NEAR_THRESHOLD;
 use crate::word::{Word, Words};
 
 /// The columns before the keys, and those after them.
@@ -38,6 +39,8 @@ pub struct Metric {
     pub value: Option<Ratio>,
     /// Whether it needs hidden cells, which count as zero in the value and in full in the interval.
     pub is_partial: bool,
+    /// Whether its own cell is near the threshold, and so likely to be too high.
+    pub is_near_threshold: bool,
     /// Its unit or denominator, in words.
     pub base: Word,
 }
@@ -58,6 +61,7 @@ impl Metric {
             labels: labels.into_iter().map(|it| (it.0.into(), it.1.into())).collect(),
             value: value.map(|it| it.rounded(if it.value < 1.0 { 5 } else { 2 })),
             is_partial: false,
+            is_near_threshold: false,
             base: base.into(),
         }
     }
@@ -68,12 +72,13 @@ impl Metric {
         self.labels.iter().find(|it| it.0 == *key).map_or(ALL, |it| it.1.as_str())
     }
 
-    /// `A`, `partial` or `[c]`.
+    /// `A`, `partial`, `near_threshold` or `[c]`.
     #[must_use]
     pub const fn status(&self) -> &'static str {
         match (self.value, self.is_partial) {
             (None, _) => HIDDEN,
             (Some(_), true) => PARTIAL,
+            (Some(_), false) if self.is_near_threshold => NEAR_THRESHOLD,
             (Some(_), false) => "A",
         }
     }
@@ -161,6 +166,7 @@ impl Metrics {
                 labels,
                 value,
                 is_partial: record.get(after + 3)? == PARTIAL,
+                is_near_threshold: record.get(after + 3)? == NEAR_THRESHOLD,
                 base: words.of(from_sheet(record.get(after + 4)?)),
             })
         };

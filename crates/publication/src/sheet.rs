@@ -285,7 +285,7 @@ fn parse_quantiles(record: &csv::StringRecord, first: usize) -> Option<Box<[Esti
     both.collect()
 }
 
-const NEAR_THRESHOLD: &str = "near_threshold";
+pub(crate) const NEAR_THRESHOLD: &str = "near_threshold";
 const BOUNDED: &str = "bounded";
 const STATUS: &str = "status";
 /// The column of [`Row::bias`].

@@ -18,6 +18,9 @@ use super::view;
 /// A tenth of a percent of people's cells: a smaller loss by clipping is negligible compared with any noise.
 const TOLD_FROM: f64 = 0.001;
 
+/// 90 %: where clipping may have removed more of a sum, its value alone misleads.
+const WARNED_FROM: f64 = 0.9;
+
 /// The notices and group counts that accompany an answer.
 pub struct Beside {
     /// The groups that the question asked for.
@@ -26,6 +29,21 @@ pub struct Beside {
     pub shown: usize,
     /// What its numbers describe, and why some are missing.
     pub notes: Vec<String>,
+}
+
+/// The notice that people count up to `most` in sums of `name`, which removes at most the share `taken`.
+fn weighted_down(name: &str, most: u64, taken: f64) -> String {
+    let warning = if taken > WARNED_FROM {
+        ". With so few people, sums and averages may be several times too low: use their intervals, or ask for a higher accuracy"
+    } else {
+        ""
+    };
+    format!(
+        "people with more than {} {name} in one group, or many in several groups, are weighted down; this removes at most \
+         {:.1} % of all {name}, and the intervals allow for it{warning}",
+        thousands(i64::try_from(most).unwrap_or(i64::MAX)),
+        100.0 * taken
+    )
 }
 
 /// The notices about the requested numbers, and about those that the answer lacks.
@@ -108,13 +126,7 @@ pub fn beside(
         if let Some((most, taken)) =
             taken.filter(|it| hidden < shown().count() && it.1 >= TOLD_FROM)
         {
-            notes.push(format!(
-                "people with more than {} {name} in one group, or many in several groups, are weighted down; this \
-                 removes at \
-                 most {:.1} % of all {name}, and the intervals allow for it",
-                thousands(i64::try_from(most).unwrap_or(i64::MAX)),
-                100.0 * taken
-            ));
+            notes.push(weighted_down(name, most, taken));
         }
         if let Some(least) = sum.and_then(|it| least(it)).filter(|_| hidden > 0) {
             notes.push(format!(

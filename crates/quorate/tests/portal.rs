@@ -247,7 +247,9 @@ fn a_decision_needs_the_password_and_a_freeze_stops_every_page(served: &Served) 
     assert_eq!(bea.get("/products/presence?month=2026-10").status, 200);
     assert_eq!(olu.submit("/decide", &form(PASSWORD)).status, 303);
     assert_eq!(bea.get("/products/presence?month=2026-10").status, 404);
-    assert!(bea.get("/places").body.contains("<q>&lt;img"));
+    for path in ["/places", "/place?code=HS1&month=2026-10"] {
+        assert!(bea.get(path).body.contains("<q>&lt;img"), "{path}");
+    }
     let unseen = [
         ("step", "agreement"),
         ("id", "council"),

@@ -1,6 +1,9 @@
 
 const element = (id) => document.getElementById(id);
 
+const NO_PROOF = "Choose the ZIP file of the whole release, or a file together with its proof. Excel, GeoPackage and SDMX files are made on request, and have no proof.";
+const NO_REGISTER = "This does not show whether the release was withdrawn or corrected later. Look it up in the operator’s register.";
+
 /** What the reader chose last, as lists of [path, File]. */
 const chosen = { release: [], register: [] };
 
@@ -35,7 +38,7 @@ async function walk(entry) {
   }
 }
 
-function show(state, summary, { checks = [], uncovered = [] } = {}) {
+function show(state, summary, { checks = [], uncovered = [], advice = "" } = {}) {
   const make = (tag, text, className = "") => Object.assign(document.createElement(tag), { textContent: text, className });
   const row = ({ name, outcome, detail }) => {
     const line = make("tr", "");
@@ -43,6 +46,7 @@ function show(state, summary, { checks = [], uncovered = [] } = {}) {
     return line;
   };
   Object.assign(element("summary"), { textContent: summary, className: state });
+  element("advice").textContent = advice;
   element("checks").replaceChildren(...checks.map(row));
   element("table").hidden = checks.length === 0;
   element("others").replaceChildren(...uncovered.map((path) => make("li", path)));
@@ -60,7 +64,9 @@ async function verify() {
     const [release, register] = await Promise.all([chosen.release, chosen.register].map(contents));
     const report = await checkRelease(wasm, { key, witnesses, release, register });
     const state = !report.holds ? "failed" : report.standing === "superseded" ? "superseded" : "passed";
-    if (own === newest) show(state, report.summary, report);
+    const hasProof = release.some(([path]) => path.endsWith(".tlog-proof"));
+    const advice = !hasProof ? NO_PROOF : report.holds && report.standing === "unknown" ? NO_REGISTER : "";
+    if (own === newest) show(state, report.summary, { ...report, advice });
   } catch (cause) {
     const what = cause instanceof WebAssembly.RuntimeError ? "the files are too large; use quorate-verify" : cause.message;
     if (own === newest) show("failed", `Nothing was checked: ${what}.`);

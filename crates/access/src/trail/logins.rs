@@ -1,4 +1,4 @@
-//! Logins in the trail: the first of a kind in a minute has a line, the others are counted.
+//! Logins and downloads in the trail: the first of a kind in a minute has a line, the others are counted.
 //!
 //! Somebody who tries a million passwords, from as many addresses, writes a hundred lines a minute.
 
@@ -16,8 +16,8 @@ const MINUTE: i64 = 60;
 /// 100 lines of logins a minute; what comes then is counted as one kind.
 const LINES_MOST: usize = 100;
 
-/// Who came from where, and whether he got in.
-type Kind = (Happened, Option<String>, Option<IpAddr>);
+/// What happened, to whom, from where, and to which file.
+type Kind = (Happened, Option<String>, Option<IpAddr>, Option<String>);
 
 /// The logins of the minute that runs, or of the last one.
 #[derive(Debug, Default)]
@@ -35,14 +35,25 @@ impl Trail {
     /// # Errors
     /// A fault when the trail cannot be written.
     pub fn login(&self, accepted: bool, user: Option<&str>, from: Option<IpAddr>) -> Result<()> {
-        self.look()?;
-        let mut lines = self.minute_over();
         let happened = if accepted { Happened::LoginAccepted } else { Happened::LoginRefused };
-        let kind = (happened, user.map(str::to_owned), from);
+        self.count((happened, user.map(str::to_owned), from, None))
+    }
+
+    /// Notes that a user takes a file. Each file has its own line, however many logins there are.
+    ///
+    /// # Errors
+    /// A fault when the trail cannot be written.
+    pub fn download(&self, user: &str, file: String) -> Result<()> {
+        self.count((Happened::Downloaded, Some(user.to_owned()), None, Some(file)))
+    }
+
+    fn count(&self, kind: Kind) -> Result<()> {
+        self.look()?;
+        let (mut lines, happened) = (self.minute_over(), kind.0);
         let is_new = {
             let mut minute = lock(&self.minute);
             minute.begun.get_or_insert((self.now)());
-            let has_space = minute.again.len() < LINES_MOST;
+            let has_space = minute.again.len() < LINES_MOST || happened == Happened::Downloaded;
             match minute.again.get_mut(&kind) {
                 Some(times) => {
                     *times += 1;
@@ -56,7 +67,7 @@ impl Trail {
             }
         };
         if is_new {
-            lines.push(self.event(kind.0, kind.1, kind.2, None));
+            lines.push(self.event(kind.0, kind.1, kind.2, kind.3));
         }
         if lines.is_empty() { Ok(()) } else { self.write(&lines) }
     }
@@ -86,11 +97,11 @@ impl Trail {
 
     fn counted(&self, minute: Minute) -> Vec<Event> {
         let others =
-            minute.others.into_iter().map(|(happened, more)| ((happened, None, None), more));
+            minute.others.into_iter().map(|(happened, more)| ((happened, None, None, None), more));
         let again = minute.again.into_iter().filter(|it| it.1 > 0).chain(others);
-        let event = |((happened, user, from), more): (Kind, u64)| Event {
+        let event = |((happened, user, from, what), more): (Kind, u64)| Event {
             more: Some(more),
-            ..self.event(happened, user, from, None)
+            ..self.event(happened, user, from, what)
         };
         again.map(event).collect()
     }

@@ -231,6 +231,7 @@ impl<'page> Finder<'page> {
             name: name.to_owned(),
             days: days.into_iter().map(|it| (it.0.to_owned(), it.1)).collect(),
         };
+        lists.retain(|_, days| days.values().flatten().any(Option::is_some));
         let curves: Vec<Curve> = lists.into_iter().map(curve).collect();
         let note = "The line counts the people of the month up to each day, and a bar those of the day; a gap is not published.";
         self.add(

@@ -77,7 +77,9 @@ impl Source<'_> {
     fn metric(&self, name: &str, row: &Row, value: Option<Ratio>, base: &str) -> Metric {
         let keys = self.tables.sheet.keys.iter().map(|it| it.name());
         let labels = keys.zip(row.labels.iter().map(publication::Word::as_str));
-        Metric::new(name, &row.level, labels.filter(|it| it.1 != publication::ALL), value, base)
+        let labels = labels.filter(|it| it.1 != publication::ALL);
+        let is_near_threshold = value.and(row.people).is_some_and(|it| it.near_threshold);
+        Metric { is_near_threshold, ..Metric::new(name, &row.level, labels, value, base) }
     }
 
     /// The published rows of the table by exactly `keys`, each with its labels in that order and its people.
@@ -89,6 +91,11 @@ impl Source<'_> {
 /// The quotient of two figures, if both are published.
 fn quotient(part: Option<Ratio>, whole: Option<Ratio>) -> Option<Ratio> {
     part?.over(whole?)
+}
+
+/// The same where each of the people has one at least: a visit, or its minute.
+fn per_person(amount: Option<Ratio>, people: Option<Ratio>) -> Option<Ratio> {
+    quotient(amount, people).map(|it| it.at_least(1.0))
 }
 
 /// The same of a part of the whole.

@@ -53,13 +53,18 @@ impl<'plan> CellIndex<'plan> {
         self.starts.partition_point(|it| *it <= cell.0).saturating_sub(1)
     }
 
-    /// The exact people of a cell.
-    pub(super) fn count(&self, cell: CellId, counts: &[Bounded]) -> ClippedCount {
+    /// The table of a cell, and its number there.
+    pub(super) fn place(&self, cell: CellId) -> (usize, u64) {
         let table = self.table(cell);
         let start = self.starts.get(table).copied().unwrap_or_default();
-        counts
-            .get(table)
-            .map_or_else(ClippedCount::default, |it| it.at(cell.0.saturating_sub(start)))
+        (table, u64::try_from(cell.0.saturating_sub(start)).unwrap_or(u64::MAX))
+    }
+
+    /// The exact people of a cell.
+    pub(super) fn count(&self, cell: CellId, counts: &[Bounded]) -> ClippedCount {
+        let (table, cell) = self.place(cell);
+        let found = counts.get(table).zip(usize::try_from(cell).ok());
+        found.map_or_else(ClippedCount::default, |(it, cell)| it.at(cell))
     }
 
     /// The noisy people of each cell that is shown.

@@ -4,7 +4,7 @@
 //! (1) Mostly hidden tables in which sums cross are dropped. (2) The others become one lattice: each cell of a coarser
 //! table is the sum of cells of a finer one. (3) A part that nearly equals its total is suppressed, as is a category
 //! that is nearly one site. (4) OTHER is measured where the policy pays for it. (5) The kernel suppresses cells until
-//! no group smaller than a quorum can be derived from the rest. (6) Non-nested places are published if they reveal
+//! no group smaller than a quorum can be derived from the rest, or from the bases. (6) Non-nested places are published if they reveal
 //! nothing new. Only step 4 sees more than released numbers; it uses the thresholded discrete Gaussian.
 //! Proof: ../release.md, privacy residual.md.
 
@@ -15,6 +15,7 @@ use privacy::residual::{
 };
 use privacy::{ClippedCount, Entropy};
 
+use super::bases::Bases;
 use super::cell_index::{CellIndex, Sum};
 use super::{Table, no_randomness, sparse_table};
 use super::{near_duplicate, non_nested, pairs, within_any};
@@ -104,7 +105,13 @@ fn lattice(
         let noisy = opened.map(|it| it.people());
         measured.push(Other { noisy, remainder });
     }
-    let suppression = together(&cell_index, &lattice, &answers, &measured, must_go)?;
+    let (twins, bases) = (cell_index.twins(), Bases::new(plan, &cell_index, tables));
+    let suppression = settled(&lattice, (&answers, &measured), must_go, |stays| {
+        // Without its clipped count a group cannot be guarded against its parts, so it is not printed with them.
+        let apart = twins.iter().filter(|(whole, clipped)| stays(whole) != stays(clipped));
+        let apart = apart.map(|(whole, clipped)| if stays(whole) { *whole } else { *clipped });
+        apart.chain(relations.iter().filter_map(|it| bases.further(it, stays))).collect()
+    })?;
     for (at, table) in tables.iter_mut().enumerate() {
         let stays =
             |cell| suppression.suppressed.binary_search(&cell_index.cell(at, cell)).is_err();
@@ -121,16 +128,13 @@ fn lattice(
     Ok((others, suppression.suppressed.len() + suppression.others_suppressed.len()))
 }
 
-/// Repeats suppression until each group is shown both unclipped and clipped, or not at all: without its clipped count a
-/// group cannot be guarded against its parts, so it is not printed with them.
-fn together(
-    cell_index: &CellIndex<'_>,
+/// Repeats suppression until `further`, which is told the cells that stay, finds no more that must go.
+fn settled(
     lattice: &Lattice,
-    answers: &[Option<u64>],
-    measured: &[Other],
+    (answers, measured): (&[Option<u64>], &[Other]),
     mut must_go: Vec<CellId>,
+    further: impl Fn(&dyn Fn(&CellId) -> bool) -> Vec<CellId>,
 ) -> Result<Suppression> {
-    let twins = cell_index.twins();
     loop {
         let suppression =
             suppress(lattice, answers, measured, &must_go).map_err(|cause| wrong(&cause))?;
@@ -138,9 +142,8 @@ fn together(
             answers.get(it.0).is_some_and(Option::is_some)
                 && suppression.suppressed.binary_search(it).is_err()
         };
-        let apart = twins.iter().filter(|(whole, clipped)| stays(whole) != stays(clipped));
         let before = must_go.len();
-        must_go.extend(apart.map(|(whole, clipped)| if stays(whole) { *whole } else { *clipped }));
+        must_go.extend(further(&stays));
         must_go.sort_unstable();
         must_go.dedup();
         if must_go.len() == before {

@@ -30,8 +30,8 @@ pub enum Proposal<'a> {
     Agreement(&'a Agreement),
     /// A proposal, or what was released already, by its id.
     Release(&'a str),
-    /// That a partner, or everybody, is answered again.
-    Thaw(Option<&'a str>),
+    /// The end of the freeze that the officer saw ([`Run::freeze_of`]).
+    Thaw(&'a Step),
 }
 
 /// An approval, and how many there are now.
@@ -137,12 +137,10 @@ impl Run<'_> {
                         .remedy("`quorate release propose PRODUCT --period PERIOD` makes one")
                 })
             }
-            Proposal::Thaw(partner) => {
-                let of = Step::of_freeze(partner);
-                let found = history.decisions().frozen().find(|it| it.of == of);
-                let found = found.map(|it| (it.of.clone(), it.hash.clone()));
-                found.ok_or_else(|| Error::input(Code::I86, format!("{of} is not frozen")))
+            Proposal::Thaw(own) if history.decisions().frozen().any(|it| it == own) => {
+                Ok((own.of.clone(), own.hash.clone()))
             }
+            Proposal::Thaw(_) => Err(Error::input(Code::I86, "this freeze has ended already")),
         }
     }
 

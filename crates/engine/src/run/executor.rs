@@ -267,7 +267,10 @@ fn check_approved(history: &History, request: &ChargeRequest) -> Result<()> {
     }
     let (product, period) = (&request.subject, &request.period);
     let what = format!("{found} of {needed} officers have approved this release of {product}");
-    Err(Error::policy(Code::P11, what).allowed("one for each release, two for the first of a product").remedy(format!(
+    Err(Error::policy(Code::P11, what).allowed(
+        "one for each plan, two for the first of a product; a plan changes with the policy, the loaded days, and the \
+         release of an earlier month",
+    ).remedy(format!(
         "`quorate release propose {product} --period {period}` shows its plan and id, `quorate release approve ID --by \
          NAME --reason TEXT` approves it; nothing was charged"
     )))

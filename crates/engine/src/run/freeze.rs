@@ -96,6 +96,16 @@ impl Run<'_> {
         record_freezes(self.instance, self.clock, self.waiting).map(|()| step)
     }
 
+    /// The oldest freeze of a partner, or of all output, that holds.
+    ///
+    /// # Errors
+    /// `I86` when there is none; as [`ledger_error`].
+    pub fn freeze_of(&self, partner: Option<&str>) -> Result<Step> {
+        let of = Step::of_freeze(partner);
+        let found = self.frozen()?.steps.into_iter().find(|it| it.of == of);
+        found.ok_or_else(|| Error::input(Code::I86, format!("{of} is not frozen")))
+    }
+
     /// Refuses all output while it is frozen, for a partner or for everybody.
     ///
     /// # Errors

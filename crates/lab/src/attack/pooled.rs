@@ -2,10 +2,11 @@
 //!
 //! (1) The month's products are released. (2) Three partners, each allowed the whole reserve, measure one question again
 //! in turn until all are refused, and reword it in the hope of new noise for nothing. (3) They add up every distinct
-//! number about a person's group, weighted by its price. The bound is that of the month's cap. (4) The noise of
+//! number about a person's group, weighted by its price. The bound is that of those products and the reserve. (4) The noise of
 //! the answers shows what they are worth together, whatever the program says that it charged.
 //! Source: Denning 1980, §4 (averaging); Ganta, Kasiviswanathan & Smith 2008, §3 (independent releases together).
 
+use privacy::Budget;
 use serde_json::json;
 
 use super::definition::Attack;
@@ -75,10 +76,13 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
         "the same, about other people",
         of_others(&town.guesses(&town.exact()), &mut lab.rng(ATTACK.name)),
     );
+    let prices = sheets[..products].iter().map(|it| it.cost);
+    let reserve = Budget { rho: engine.policy.reserve, ..Budget::ZERO };
+    let most = prices.fold(reserve, Budget::saturating_add).rho.min(engine.policy.cap);
     game.protected(
-        "everything of the month",
+        &format!("{products} products and all answers"),
         Curve::of(&guesses),
-        Guarantee::of(engine.policy.cap),
+        Guarantee::of(most),
     );
     games.push(game);
     Ok(games)

@@ -52,7 +52,7 @@ impl Policy {
     }
 
     /// The names of its products.
-    pub(super) fn products(&self) -> impl Iterator<Item = String> {
+    pub fn products(&self) -> impl Iterator<Item = String> {
         self.products.iter().map(|it| it.0.clone())
     }
 

@@ -10,10 +10,9 @@ use axum::Extension;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Redirect, Response};
 use engine::Result;
-use engine::policy::Policy;
 use engine::run::{Proposal, Run, freeze, of_access, record_freezes};
 use serde::Serialize;
-use serde_json::{Value, json};
+use serde_json::json;
 use server::mirror::recall;
 
 use super::policy::with_written;
@@ -46,7 +45,10 @@ pub async fn show(Extension(visit): Visiting) -> Answer {
 async fn form(visit: &Arc<Visit>) -> Answer {
     let values = visit.acting(Act::Approve, |visit, run| {
         let Some(step) = Step::named(visit.field("step")) else { return Ok(None) };
-        let (seen, text) = written(run, step, visit.field("id"))?.unzip();
+        let (seen, text) = under(run, step, |run| {
+            let subject = Subject::read(run, step, visit.field("id"))?;
+            Ok((subject.digest(run), subject.text(run, (step, visit.field("id")))?))
+        })?;
         Ok(Some(json!({
             "step": step, "id": visit.field("id"), "reason": visit.field("reason"), "seen": seen, "text": text,
         })))
@@ -54,25 +56,57 @@ async fn form(visit: &Arc<Visit>) -> Answer {
     Ok(Page::new("decision.html", values.await?.ok_or_else(Refusal::not_found)?))
 }
 
-/// The digest and the content of a file that is approved as it is written now.
-fn written(run: &Run<'_>, step: Step, id: &str) -> Result<Option<(String, Value)>> {
-    Ok(match step {
-        Step::Policy => {
-            let policy = Policy::read(run.instance)?;
-            let before = run.history()?.decisions().policy().map(str::to_owned);
-            let changes = before.map(|it| policy.changes(run.instance, &it).join("\n"));
-            Some((policy.hash, json!(changes)))
-        }
-        Step::Agreement => {
-            let agreement = agreement(run, id)?;
-            Some((agreement.digest(), json!(agreement.text)))
-        }
-        _ => None,
-    })
+/// What a decision is about, as it is now. It is read once for each request: what is compared with the page is signed.
+enum Subject {
+    Policy,
+    Agreement(Box<Agreement>),
+    Freeze(ledger::Step),
+    /// Its id says all: a plan, a release, or a partner.
+    Named,
 }
 
-fn agreement(run: &Run<'_>, partner: &str) -> Result<Agreement> {
-    Agreements::of(&run.instance.root).get(partner).map_err(of_access)
+impl Subject {
+    fn read(run: &Run<'_>, step: Step, id: &str) -> Result<Self> {
+        Ok(match step {
+            Step::Policy => Self::Policy,
+            Step::Agreement => Self::Agreement(Box::new(
+                Agreements::of(&run.instance.root).get(id).map_err(of_access)?,
+            )),
+            Step::Thaw => Self::Freeze(run.freeze_of(partner(id))?),
+            _ => Self::Named,
+        })
+    }
+
+    /// The digest that the form carries.
+    fn digest(&self, run: &Run<'_>) -> Option<String> {
+        match self {
+            Self::Policy => Some(run.policy.hash.clone()),
+            Self::Agreement(it) => Some(it.digest()),
+            Self::Freeze(it) => Some(it.hash.clone()),
+            Self::Named => None,
+        }
+    }
+
+    /// What the officer reads before deciding.
+    fn text(self, run: &Run<'_>, (step, id): (Step, &str)) -> Result<Option<String>> {
+        Ok(match self {
+            Self::Policy => Some(run.policy_difference()?.changes.join("\n")),
+            Self::Agreement(it) => Some(it.text),
+            Self::Freeze(it) => Some(it.reason),
+            Self::Named if step == Step::Approve => run.explain_proposal(id)?,
+            Self::Named => None,
+        })
+    }
+}
+
+fn partner(id: &str) -> Option<&str> {
+    Some(id).filter(|it| !it.is_empty())
+}
+
+/// Works under the policy files as they are now where a step depends on them; a freeze must work even if they are invalid.
+fn under<T>(run: &Run<'_>, step: Step, work: impl FnOnce(&Run<'_>) -> Result<T>) -> Result<T> {
+    let is_of_policy = matches!(step, Step::Policy | Step::Approve | Step::Publish);
+    if is_of_policy { with_written(run, work) } else { work(run) }
 }
 
 pub async fn take(Extension(visit): Visiting) -> Answer<Response> {
@@ -99,17 +133,11 @@ async fn confirmed(visit: &Arc<Visit>) -> Answer<()> {
         };
         let officer = officer.map_err(of_access)?;
         let deciding = (&officer, visit.field("reason"));
-        let decided = |run: &Run<'_>| {
-            // The file is read once: what is compared with the page is what is signed.
-            let agreement = (step == Step::Agreement).then(|| agreement(run, id)).transpose()?;
-            let digest = agreement.as_ref().map(Agreement::digest);
-            let digest = digest.or_else(|| (step == Step::Policy).then(|| run.policy.hash.clone()));
-            let is_seen = digest.is_none_or(|it| it == visit.field("seen"));
-            is_seen.then(|| decide(run, (step, id, agreement.as_ref()), deciding)).transpose()
-        };
-        // A freeze must work even if the policy files are invalid.
-        let is_of_policy = matches!(step, Step::Policy | Step::Approve | Step::Publish);
-        let done = if is_of_policy { with_written(run, decided) } else { decided(run) }?;
+        let done = under(run, step, |run| {
+            let subject = Subject::read(run, step, id)?;
+            let is_seen = subject.digest(run).is_none_or(|it| it == visit.field("seen"));
+            is_seen.then(|| decide(run, (step, id, &subject), deciding)).transpose()
+        })?;
         if let Some(Some((happened, what))) = &done {
             let (name, from) = (Some(user.name.as_str()), Some(visit.from.address()));
             accounts.trail().note(*happened, name, from, Some(what)).map_err(of_access)?;
@@ -125,28 +153,28 @@ async fn confirmed(visit: &Arc<Visit>) -> Answer<()> {
 /// Records a decision in the ledger; returns what the audit log is told, as by the command line.
 fn decide(
     run: &Run<'_>,
-    (step, id, agreement): (Step, &str, Option<&Agreement>),
+    (step, id, subject): (Step, &str, &Subject),
     by: (&Officer, &str),
 ) -> Result<Option<(Happened, String)>> {
-    let partner = Some(id).filter(|it| !it.is_empty());
     let proposal = match step {
         Step::Publish => return run.publish(id, by).map(|it| Some((Happened::Published, it.id))),
         Step::Withdraw => {
             return run.withdraw(id, by).map(|it| Some((Happened::Withdrawn, it.join(", "))));
         }
         Step::Freeze => {
-            freeze(&run.instance.root, partner, (Some(by.0), by.1))?;
+            freeze(&run.instance.root, partner(id), (Some(by.0), by.1))?;
             // The copy comes first, because the ledger may have to wait for a release.
             let recalled = recall(run.instance);
             return record_freezes(run.instance, run.clock, run.waiting)
                 .and(recalled)
                 .map(|_| None);
         }
-        Step::Approve | Step::Agreement => {
-            agreement.map_or(Proposal::Release(id), Proposal::Agreement)
-        }
-        Step::Policy => Proposal::Policy,
-        Step::Thaw => Proposal::Thaw(partner),
+        Step::Approve | Step::Agreement | Step::Policy | Step::Thaw => match subject {
+            Subject::Policy => Proposal::Policy,
+            Subject::Agreement(it) => Proposal::Agreement(it),
+            Subject::Freeze(it) => Proposal::Thaw(it),
+            Subject::Named => Proposal::Release(id),
+        },
     };
     run.approve(proposal, by).map(|it| Some((Happened::Approved, it.step.of)))
 }

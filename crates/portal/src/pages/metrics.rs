@@ -41,7 +41,7 @@ pub fn shown(visit: &Visit, product: &Current, release: &Manifest) -> Result<Val
         let decimals = [1.0, 10.0, 100.0].iter().filter(|it| ratio.value < **it).count();
         Some(json!({
             "labels": labels.collect::<Vec<_>>(), "value": ratio.value, "lo": ratio.lo, "hi": ratio.hi,
-            "decimals": decimals, "is_partial": of.is_partial, "base": of.base.as_str(),
+            "decimals": decimals, "is_partial": of.is_partial, "status": of.status(), "base": of.base.as_str(),
         }))
     };
     let query = [("month", release.period.as_str()), ("metric", metric), ("q", q)];

@@ -77,7 +77,7 @@ pub async fn search(Extension(visit): Visiting) -> Answer {
         Ok(json!({
             "q": visit.field("q").trim(), "count": found.len(), "products": products,
             "found": found.into_iter().take(LISTED).collect::<Vec<_>>(),
-            "credit": reference::TOWNS_ATTRIBUTION, "notices": notices,
+            "credit": reference::TOWNS_ATTRIBUTION, "notices": notices, "is_authority": partner.authority.is_some(),
             "areas": partner.places.as_ref().map(engine::run::Places::codes),
         }))
     });
@@ -118,7 +118,15 @@ fn describe(
     let release =
         now.filter(|_| present.is_some()).map(|it| shown::release(visit, partner, it.release));
     let breakdowns = breakdown::all(&visit.portal.gazetteer, place, &others, &time.fixed())?;
+    // What happened to the months from the one that is shown up to the one that was asked for.
+    let shown = now.map(|it| it.release.period.as_str());
+    let mut notices = visit.portal.service.run().notices(partner)?;
+    notices.retain(|it| {
+        shown.is_none_or(|own| own <= it.period.as_str())
+            && asked.as_ref().is_none_or(|own| it.period <= *own)
+    });
     Ok(json!({
+        "asked": asked, "notices": notices, "is_authority": partner.authority.is_some(),
         "place": place, "months": months, "month": now.map(|it| &it.release.period), "hour": time.hour,
         "day_type": time.day_type, "present": present, "release": release, "breakdowns": breakdowns,
     }))

@@ -43,7 +43,10 @@ pub async fn show(Extension(visit): Visiting, Path(name): Path<String>) -> Answe
     let page = visit.portal.service.reading(&reader, move |session, partner| {
         let Some(product) = session.current(Some(&name))?.pop() else { return Ok(None) };
         let Some(release) = release_of(&visit, &product) else { return Ok(None) };
+        let mut notices = visit.portal.service.run().notices(partner)?;
+        notices.retain(|it| it.product == name && it.period >= release.period);
         let mut values = json!({
+            "notices": notices, "is_authority": partner.authority.is_some(),
             "product": listed(std::slice::from_ref(&product)).pop(),
             "release": shown::release(&visit, partner, release),
             "has_metrics": release.files.contains_key(Metrics::FILE),

@@ -79,7 +79,7 @@ pub fn release(visit: &Visit, partner: &Partner, of: &Manifest) -> Value {
         "id": of.id, "product": of.product, "period": of.period, "created": of.measured_on(),
         "days": of.days().map(|it| json!({ "loaded": it.loaded, "of": it.of, "which": it.which })),
         "caveat": publication::caveat(&of.snapshot),
-        "floor": of.floor, "rho": of.cost()[0], "epsilon": of.epsilon,
+        "synthetic": of.synthetic, "floor": of.floor, "rho": of.cost()[0], "epsilon": of.epsilon,
         "delta": of.epsilon_delta, "coverage": of.coverage,
         "cells": is_whole.then(|| [of.cells_released, of.cells_measured()]),
         "files": is_whole.then(|| service.files_of(&of.id)),

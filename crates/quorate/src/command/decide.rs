@@ -140,7 +140,12 @@ impl Deciding {
             Proposal::Agreement(it) => {
                 Output::note(&format!("you approve this agreement:\n{}", it.text.trim_end()));
             }
-            Proposal::Release(_) | Proposal::Thaw(_) => {}
+            Proposal::Thaw(it) => Output::note(&format!("you end this freeze: {}", it.reason)),
+            Proposal::Release(id) => {
+                if let Some(plan) = with_run(instance, policy, |run| run.explain_proposal(id))? {
+                    Output::note(&format!("you approve this plan:\n{plan}"));
+                }
+            }
         }
         let accounts = accounts(instance)?;
         let officer = officer(&accounts, &self.by)?;

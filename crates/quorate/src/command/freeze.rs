@@ -13,7 +13,7 @@ use engine::{Instance, Result, SystemClock};
 use serde_json::json;
 use server::mirror::recall;
 
-use crate::command::decide::Deciding;
+use crate::command::decide::{Deciding, with_run};
 use crate::command::waiting;
 use crate::output::Output;
 
@@ -85,7 +85,8 @@ impl Freeze {
 impl Thaw {
     pub fn run(self, folder: &Path, output: &Output) -> Result<()> {
         let instance = Instance::open(folder)?;
-        let subject = Proposal::Thaw(self.partner.as_deref());
-        self.deciding.approve((&instance, &Policy::read(&instance)?), subject, output)
+        let policy = Policy::read(&instance)?;
+        let own = with_run(&instance, &policy, |run| run.freeze_of(self.partner.as_deref()))?;
+        self.deciding.approve((&instance, &policy), Proposal::Thaw(&own), output)
     }
 }

@@ -74,7 +74,7 @@ fn headline(of: &Life) -> String {
 pub fn inbox(instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
     let inbox = with_run(instance, policy, |run| run.inbox())?;
     output.result(&inbox, || {
-        let Inbox { proposals, held, policy, agreements, nominations, frozen } = &inbox;
+        let Inbox { proposals, outdated, held, policy, agreements, nominations, frozen } = &inbox;
         let proposals = proposals.iter().map(|it| match it.stage {
             Stage::Approved => format!("{}; `quorate release run` may run it", headline(it)),
             _ => format!(
@@ -88,16 +88,22 @@ pub fn inbox(instance: &Instance, policy: &Policy, output: &Output) -> Result<()
             .iter()
             .map(|it| format!("{}; `quorate release review` shows its values", headline(it)));
         let missing = Some(policy.approvals_missing).filter(|it| *it > 0);
-        let lines: Vec<String> =
-            (frozen.iter().map(|it| format!("{}: frozen ({})", it.of, it.reason)))
-                .chain(missing.map(|it| format!("policy: changed; approvals missing: {it}")))
-                .chain(agreements.iter().map(|it| {
-                    format!("agreement {}: approvals missing: {}", it.partner, it.missing)
-                }))
-                .chain(nominations.iter().map(|it| format!("{}: {}", it.officer, waits(it))))
-                .chain(proposals)
-                .chain(held)
-                .collect();
+        let lines: Vec<String> = (frozen
+            .iter()
+            .map(|it| format!("{}: frozen ({})", it.of, it.reason)))
+        .chain(missing.map(|it| format!("policy: changed; approvals missing: {it}")))
+        .chain(
+            agreements
+                .iter()
+                .map(|it| format!("agreement {}: approvals missing: {}", it.partner, it.missing)),
+        )
+        .chain(nominations.iter().map(|it| format!("{}: {}", it.officer, waits(it))))
+        .chain(proposals)
+        .chain(outdated.iter().map(|it| {
+            format!("{}: its plan has changed since it was approved; propose it again", it.id)
+        }))
+        .chain(held)
+        .collect();
         if lines.is_empty() { "nothing waits".to_owned() } else { lines.join("\n") }
     })
 }

@@ -101,6 +101,9 @@ impl Serve {
             service.take_objections(Box::new(ingest::rights::Door(instance.clone())));
             // An unreadable vault or ledger is reported now, and not to the first client.
             service.ready().await?;
+            if let Err(cause) = run.recover_unless_busy() {
+                Output::note(&cause.to_string());
+            }
             self.answer(service, tls).await
         });
         // A count that is still under way ends as in a crash: what was charged stays charged, and nothing is published.

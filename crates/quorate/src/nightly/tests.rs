@@ -178,7 +178,7 @@ fn a_refused_delivery_a_freeze_and_missing_approvals_each_stop_a_release() {
     fs::write(wrong.join("notes.txt"), "x").unwrap();
     site.with_run(|run| run.freeze(None, "an incident"));
     assert_eq!(site.night("11-04", 0, &["load done", "release waiting"]).incomplete.len(), 1);
-    site.approve(Proposal::Thaw(None));
+    site.approve(Proposal::Thaw(&site.with_run(|run| run.freeze_of(None))));
 
     fs::write(wrong.join("_SUCCESS"), "").unwrap();
     assert_eq!(site.night("11-04", 1, &["load failed", "release waiting"]).refused[0].code, "I21");

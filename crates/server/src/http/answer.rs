@@ -81,7 +81,13 @@ pub fn response(answer: Answer, format: Format) -> Result<Response, Problem> {
     let notices = answer.notices.clone();
     let written = Written::new(answer, format).map_err(|cause| failed(&cause))?;
     let late = || io::Error::from(io::ErrorKind::TimedOut);
-    let body = Body::from_stream(taken(stream::iter(written), late));
+    // Writing a long value takes long, and must not hold a thread that serves requests.
+    let parts = stream::try_unfold(written, |mut written| async {
+        let next = tokio::task::spawn_blocking(move || (written.next(), written));
+        let (part, written) = next.await?;
+        Ok::<_, io::Error>(part.transpose()?.map(|it| (it, written)))
+    });
+    let body = Body::from_stream(taken(parts, late));
     let mut response = ([(header::CONTENT_TYPE, format.content_type())], body).into_response();
     for notice in notices {
         if let Ok(value) = HeaderValue::try_from(notice) {

@@ -2,7 +2,6 @@
 
 use std::path::PathBuf;
 
-use access::Happened;
 use engine::Result;
 use engine::run::{Life, Notice};
 use register::{MANIFEST, PROOF, proof_of};
@@ -47,12 +46,7 @@ impl Service {
             let _turn = turn;
             self.run.download_file(&partner, &release, &file)?;
             let (user, what) = (asker.user.name.as_str(), format!("{release}/{file}"));
-            told_of_trail(self.accounts.trail().note(
-                Happened::Downloaded,
-                Some(user),
-                None,
-                Some(&what),
-            ));
+            told_of_trail(self.accounts.trail().download(user, what));
             Ok(())
         });
         recorded.await.map_err(|_| stopped())?
@@ -82,7 +76,9 @@ impl Service {
         let mut names: Vec<String> = files.chain([MANIFEST.to_owned()]).collect();
         let mut proofs: Vec<String> =
             names.iter().map(|it| proof_of(it)).chain([PROOF.to_owned()]).collect();
-        proofs.retain(|it| self.releases_dir().join(release).join(it).exists());
+        // The manifest has no digest of a proof, so a link in its place could deliver any file.
+        let folder = self.releases_dir().join(release);
+        proofs.retain(|it| folder.join(it).symlink_metadata().is_ok_and(|it| it.is_file()));
         names.extend(proofs);
         names.sort();
         names

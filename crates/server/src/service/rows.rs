@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use arrow::array::RecordBatch;
+use arrow::array::{ArrayRef, RecordBatch};
 use arrow::datatypes::SchemaRef;
 use engine::Result;
 
@@ -12,6 +12,9 @@ use crate::limits::Held;
 
 /// Rows that are written at a time.
 const PART: usize = 8_192;
+
+/// 4 MB: the most of a part that has several rows. Its copy in a client's format is not counted as the user's memory.
+const PART_BYTES: usize = 4 << 20;
 
 /// An answer that is about to be read.
 pub struct Answer {
@@ -83,19 +86,42 @@ impl Iterator for Rows {
             self.left.clear();
             return Some(Err(cause));
         }
-        if batch.num_rows() > PART {
-            self.left.push_front(batch.slice(PART, batch.num_rows() - PART));
-            return Some(Ok(batch.slice(0, PART)));
+        let rows = part(&batch);
+        if batch.num_rows() > rows {
+            self.left.push_front(batch.slice(rows, batch.num_rows() - rows));
+            return Some(Ok(batch.slice(0, rows)));
         }
         Some(Ok(batch))
     }
 }
 
+/// How many of its first rows make a part.
+fn part(batch: &RecordBatch) -> usize {
+    let bytes = |rows: usize| {
+        let size = |it: &ArrayRef| it.slice(0, rows).to_data().get_slice_memory_size();
+        batch.columns().iter().map(|it| size(it).unwrap_or_default()).sum::<usize>()
+    };
+    let mut rows = batch.num_rows().min(PART);
+    while rows > 1 && bytes(rows) > PART_BYTES {
+        rows /= 2;
+    }
+    rows
+}
+
 #[cfg(test)]
 mod tests {
-    use arrow::array::{ArrayRef, Int64Array};
+    use arrow::array::{Int64Array, StringArray};
 
     use super::*;
+
+    #[test]
+    fn a_part_of_long_rows_has_few_of_them() {
+        let rows = |rows: usize, letters: usize| {
+            let column: ArrayRef = Arc::new(StringArray::from(vec!["x".repeat(letters); rows]));
+            part(&RecordBatch::try_from_iter([("text", column)]).unwrap())
+        };
+        assert_eq!([rows(10_000, 10), rows(64, 400_000), rows(2, 5 << 20)], [PART, 8, 1]);
+    }
 
     #[test]
     fn a_cursor_gives_each_row_once_in_order() {

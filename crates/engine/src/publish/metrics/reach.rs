@@ -6,7 +6,7 @@ use publication::dimension::Dimension::{Day, List, Span, VisitsAtLeast};
 use publication::dimension::lists::SPANS;
 use publication::{ANY, Measure, Metric, Metrics, Ratio};
 
-use super::{BASE, Source, grp, quotient, share};
+use super::{BASE, Source, grp, per_person, share};
 
 pub(super) fn add(source: &Source<'_>, out: &mut Metrics) {
     let base = source.published(&[List]).find(|it| it.0 == [ANY]).map(|it| it.2);
@@ -18,7 +18,7 @@ pub(super) fn add(source: &Source<'_>, out: &mut Metrics) {
     for (_, row, people) in source.published(&[List]) {
         if source.measures(row, Measure::Rows) {
             let visits = source.sum(row, Measure::Rows);
-            let frequency = quotient(visits, Some(people));
+            let frequency = per_person(visits, Some(people));
             out.push(source.metric("visits_per_person", row, frequency, "its audience"));
             out.push(source.metric("grp", row, grp(visits, base), BASE));
         }

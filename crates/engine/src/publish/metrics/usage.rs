@@ -6,7 +6,7 @@ use publication::dimension::Dimension;
 use publication::dimension::lists::MEMBERS_OF;
 use publication::{Measure, Metrics, Ratio};
 
-use super::{BASE, Source, grp, quotient, share};
+use super::{BASE, Source, grp, per_person, share};
 
 pub(super) fn add(source: &Source<'_>, out: &mut Metrics) {
     if !source.plan.view.is_of_web() {
@@ -24,8 +24,8 @@ pub(super) fn add(source: &Source<'_>, out: &mut Metrics) {
             let (sum, people) = (|it| source.sum(row, it), Some(people));
             visits_of.insert(labels[0], sum(visits));
             let metrics = [
-                (visits, "visits_per_person", quotient(sum(visits), people), "its audience"),
-                (minutes, "minutes_per_person", quotient(sum(minutes), people), "its audience"),
+                (visits, "visits_per_person", per_person(sum(visits), people), "its audience"),
+                (minutes, "minutes_per_person", per_person(sum(minutes), people), "its audience"),
                 (
                     minutes,
                     "share_of_time",

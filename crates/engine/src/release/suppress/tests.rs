@@ -399,6 +399,24 @@ fn no_part_is_printed_beside_a_whole_that_it_nearly_is() {
     assert!(before > 0);
 }
 
+/// Nearly all of the two youngest bands visit a site, and half of the others do.
+#[test]
+fn hidden_parts_that_are_nearly_their_bases_take_a_third_with_them() {
+    let mut plan = plan("web_audience", &["HS"], "0.05", false);
+    plan.families.truncate(1);
+    plan.families[0].marginals.retain(|it| it.by.iter().all(|it| *it == AgeBand));
+    let hidden = |youngest: [u32; 2]| {
+        let ages = [youngest[0], youngest[1], 1_500, 1_400, 1_600, 1_500, 1_500];
+        let site = vec![ages.iter().sum(), 0, 0];
+        let counts = [vec![21_000], site, vec![3_000; 7], [&ages[..], &[0; 14]].concat()];
+        let mut own = drawn(&plan, &counts, 1);
+        tables(&plan, &mut own, &whole_of(&counts), &mut SeededEntropy::new(2)).unwrap();
+        (0..7).filter(|it| own[3].people(*it).is_none()).collect::<Vec<_>>()
+    };
+    assert_eq!(hidden([2_997, 2_997]), [0, 1, 3]);
+    assert_eq!(hidden([2_997, 10]).len(), 2, "the second leaves nearly all of its base");
+}
+
 #[test]
 fn what_is_withdrawn_depends_on_released_numbers_alone() {
     for product in ["residents", "web_audience"] {
