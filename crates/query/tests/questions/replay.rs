@@ -199,6 +199,21 @@ fn no_person_pays_more_for_coarse_totals_than_is_charged() {
     check("presence after coarse totals", &plan);
 }
 
+/// Losses are measured only if the histogram shows that people are clipped, and in this world nobody is. So its draws, which
+/// follow that of its gate, are forced to show many people with one cell and a few with two.
+#[test]
+fn no_person_pays_more_for_rescaling_than_is_charged() {
+    let plan = WORLDS.policy.plan("web_audience", &WORLDS.whole, None).unwrap();
+    let histogram = |at: usize| match at {
+        1 => Some(900),
+        2 => Some(60),
+        3..=12 => Some(0),
+        _ => None,
+    };
+    assert!(run(&plan, &WORLDS.whole, &histogram).2.iter().any(|it| it.factor > 1.0));
+    check_on("rescaling", &plan, &WORLDS.neighbours, &histogram);
+}
+
 #[test]
 fn no_person_pays_more_for_an_aggregate_than_is_charged() {
     in_session(|run, session| {
