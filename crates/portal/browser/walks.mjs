@@ -98,7 +98,7 @@ await step("Buyer: slider, map, table, downloads and the twin's sample", async (
   await bea.getByRole("heading", { name: "How many at 17:00?" }).waitFor();
   assert.equal(await bea.locator(".big").first().innerText(), number(instance.published(month, "LS1", 17).average_day));
   await Promise.all([bea.waitForEvent("load"), bea.locator(".chart a rect").nth(17).click()]);
-  assert.equal((await download(bea, "The numbers on this page")).buffer.toString().trim().split("\n").length, 1 + 48);
+  assert.equal((await download(bea, "The main table of this page")).buffer.toString().trim().split("\n").length, 1 + 48);
   zip = await download(bea, "The whole release");
   const own = fs.readFileSync(path.join(instance.data, "releases", zip.name.replace(".zip", ""), "data.csv"));
   assert((await download(bea, "All tables (CSV)")).buffer.equals(own));

@@ -205,7 +205,7 @@ fn no_person_pays_more_for_coarse_totals_than_is_charged() {
 fn no_person_pays_more_for_rescaling_than_is_charged() {
     let plan = WORLDS.policy.plan("web_audience", &WORLDS.whole, None).unwrap();
     let histogram = |at: usize| match at {
-        1 => Some(900),
+        1 => Some(10_000),
         2 => Some(60),
         3..=12 => Some(0),
         _ => None,
