@@ -5,6 +5,7 @@
 use privacy::SeededEntropy;
 
 use crate::game::Row;
+use crate::interval::Interval;
 use crate::noise::Lab;
 use crate::report::Report;
 
@@ -40,9 +41,10 @@ fn every_attack_reaches_what_was_reached_elsewhere() {
         ("alike", 0, "exact shares of groups of 50", 0.3..=1.0),
         ("query-search", 0, "noise at ρ 0.05", 0.47..=0.53),
     ] {
-        let value = row(attack, game, release).reached.value;
-        println!("{attack}, {release}: {value:.3}");
-        assert!(range.contains(&value), "{attack}, {release}: {value}");
+        let Interval { value, low, high } = row(attack, game, release).reached;
+        println!("{attack}, {release}: {value:.3} ({low:.3} to {high:.3}), expected {range:?}");
+        // A good attack lies near its bound, so its value is often above it: only its lower limit refutes the bound.
+        assert!(value >= *range.start() && low <= *range.end(), "{attack}, {release}");
     }
     assert!(row("trajectories", 0, "noise at ρ 0.05").reached.high <= 0.05);
     let paths = |release| row("trajectories", 2, release).reached.value;
