@@ -137,7 +137,6 @@ pub struct Model {
     appointed: Names,
     /// Who approved the nomination of `sock`, and who the policy.
     for_sock: Names,
-    for_policy: Names,
     terms: Terms,
     /// Who approved these terms; none once they are in force.
     for_terms: Option<Names>,
@@ -154,7 +153,6 @@ impl Default for Model {
         Self {
             appointed: ["ada", "dan"].into(),
             for_sock: Names::new(),
-            for_policy: Names::new(),
             terms: Terms::Full,
             for_terms: None,
             recorded: Terms::Full,
@@ -232,7 +230,6 @@ impl Model {
     fn decide(&mut self, what: Decision, user: User) -> bool {
         let name = user.name;
         match what {
-            Decision::Policy => return self.for_policy.insert(name),
             Decision::Agreement if self.for_terms.as_mut().is_some_and(|it| it.insert(name)) => {
                 let needed =
                     if [self.terms, self.recorded].contains(&Terms::Authority) { 2 } else { 1 };
@@ -267,6 +264,7 @@ impl Model {
                 self.appointed.extend((self.for_sock.len() == 2).then_some("sock"));
             }
             Decision::Removal if self.appointed.remove("dan") => drop(self.for_sock.remove("dan")),
+            // Also the policy, which holds already.
             _ => return false,
         }
         true

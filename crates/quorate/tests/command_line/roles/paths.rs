@@ -134,8 +134,11 @@ pub fn all() -> Vec<Path> {
         ..path(Route::Page(request.trim_start_matches('?')), need)
     });
     let wires = [Wire::Command, Wire::Postgres, Wire::Flight, Wire::Http, Wire::Console];
-    let statements =
-        STATEMENTS.iter().flat_map(|it| wires.map(|wire| path(Route::Sql(wire, it.0), it.1)));
+    // Officers approve here, so the command line asks no questions.
+    let need = |wire, need| if (wire, need) == (Wire::Command, Question) { Never } else { need };
+    let statements = STATEMENTS
+        .iter()
+        .flat_map(|it| wires.map(|wire| path(Route::Sql(wire, it.0), need(wire, it.1))));
     let endpoints = ENDPOINTS.iter().map(|it| path(it.1, it.2));
     let commands = COMMANDS.iter().map(|it| path(Route::Command(it.0), it.1));
     pages.chain(endpoints).chain(statements).chain(commands).collect()
