@@ -52,7 +52,12 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
         let mut game = Game::new(question, world, Measure::Share, answers.len())
             .on(Layer::Policy)
             .asking(answers.len());
-        game.share("the server", worth(engine, answers), Wanted::AtMost(1.0));
+        // The price is exact, but the program's own word; the noise is independent, but measured.
+        let paid = answers.iter().fold(Budget::ZERO, |sum, it| sum.saturating_add(it.cost));
+        let value = rho(paid.rho) / rho(engine.policy.reserve);
+        let by_price = Interval { value, low: value, high: value };
+        game.share("the server, by their price", by_price, Wanted::AtMost(1.0));
+        game.share("the server, by their noise", worth(engine, answers), Wanted::AtMost(1.0));
         games.push(game);
     }
     let mut pooled: Vec<Option<Guess>> = vec![None; town.groups.len()];
