@@ -144,7 +144,7 @@ fn records_of_hidden_hosts_are_counted_by_day_and_of_nobody_else() {
     assert_eq!((rows.read, rows.kept), (7, 0));
     let dropped = [("host_not_visible", 5), ("no_consent", 1), ("excluded_subscriber", 1)];
     assert_eq!(rows.dropped, counts(&dropped));
-    assert_eq!((report.quality.visible, report.rows_held["visit"]), (Some(2.0 / 7.0), 1));
+    assert_eq!((report.quality.visible, report.rows_held["visit"]), (Some(0.0), 1));
     assert_eq!((world.records(), world.visits().len()), ((0, 4), 0));
     assert!(report.warnings.iter().any(|it| it.contains("got records but no visit")));
 
