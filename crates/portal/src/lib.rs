@@ -56,7 +56,7 @@ struct Portal {
     /// Authenticates forms and sign-ins that this process began.
     key: Key,
     /// Held while an export is made.
-    exporting: tokio::sync::Mutex<()>,
+    exporting: std::sync::Mutex<()>,
 }
 
 /// The routes of the portal, for the life of the program.
@@ -74,7 +74,7 @@ pub fn routes(service: &'static Service, options: Options) -> Result<Router> {
         register: RegisterReader::new(service.run().instance)?,
         sessions: Sessions::default(),
         key: Key::new()?,
-        exporting: tokio::sync::Mutex::default(),
+        exporting: std::sync::Mutex::default(),
     }));
     let visited = pages::routes().merge(sign_in::routes());
     let visited = visited.layer(from_fn_with_state(portal, visit::around));

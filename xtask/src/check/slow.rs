@@ -124,6 +124,7 @@ const STEPS: [Step; 18] = [
             "--ignored",
             "--nocapture",
             "acceptance::",
+            "query_search::",
         ],
     },
     Step {

@@ -1,7 +1,7 @@
 //! Downloads: the rows that a page shows, one file of a release, all its files, or an export. Each is recorded before it is sent.
 
 use std::io::{self, Cursor, Write};
-use std::sync::Arc;
+use std::sync::{Arc, PoisonError};
 
 use arrow::array::{ArrayRef, RecordBatch, StringArray};
 use arrow::csv::Writer;
@@ -102,24 +102,30 @@ pub async fn export(
     let format = EXPORTS.iter().find(|it| it.0 == name);
     let ((release, &(_, write)), licence) =
         offered.zip(format).zip(licence(&visit)).ok_or_else(Refusal::not_found)?;
-    // An export holds the whole release in memory, so one is made at a time.
-    let turn = visit.portal.exporting.lock().await;
     service.download(&reader, (&id, &name)).await?;
+    let exporting = &visit.portal.exporting;
     let made = service.reading(&reader, move |_, _| {
-        let (_turn, run) = (turn, service.run());
+        // An export holds the whole release in memory, so one is made at a time. The lock comes after the user's turn:
+        // a user whose turns are all taken must not hold it.
+        let (_alone, run) =
+            (exporting.lock().unwrap_or_else(PoisonError::into_inner), service.run());
         let summary = engine::product::named(&release.product)?.summary;
         let about = About { publisher: &run.instance.config.name, summary };
         let geography = Arc::clone(&run.policy.geography);
-        formats::written(&run.published(&release.id)?, about, (licence, geography), write)
+        packed(formats::written(&run.published(&release.id)?, about, (licence, geography), write)?)
     });
-    let (kind, file) = match <[File; 1]>::try_from(made.await?) {
-        Ok([file]) => (file.kind.media_type(), file.bytes),
-        Err(files) => {
-            let packed = zipped(files.into_iter().map(|it| Ok((it.path, it.bytes))));
-            (ZIP, packed.map_err(|cause| Error::fault_from(Code::F20, cause))?)
-        }
-    };
+    let (kind, file) = made.await?;
     Ok(attachment(&format!("{id}-{name}"), kind, service.delivered(&reader, file)?))
+}
+
+/// The media type and the bytes of one file, or of the archive of several.
+fn packed(files: Vec<File>) -> engine::Result<(&'static str, Vec<u8>)> {
+    match <[File; 1]>::try_from(files) {
+        Ok([file]) => Ok((file.kind.media_type(), file.bytes)),
+        Err(files) => zipped(files.into_iter().map(|it| Ok((it.path, it.bytes))))
+            .map(|it| (ZIP, it))
+            .map_err(|cause| Error::fault_from(Code::F20, cause)),
+    }
 }
 
 /// The licence of a visitor's agreement, if exports can cite it.
