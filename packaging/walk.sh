@@ -32,7 +32,7 @@ part() {
 
 # The sandbox is tight, and the server can still start both kinds of process that compute statements.
 sandbox() {
-    for unit in quorate-serve.service quorate-run.service; do
+    for unit in quorate-{serve,run,scheduler,worker}.service; do
         systemd-analyze verify --man=no "$unit" &&
             systemd-analyze security --offline=true --threshold=24 "$unit" | sed -n 's/.*Overall \(.*[0-9]\) .*/walk: \1/p' || return
     done
@@ -44,7 +44,7 @@ sandbox() {
     }
     ask '^/usr/lib/postgresql/[0-9]+/bin/postgres' || return
     echo 'SERVE_OPTIONS="--postgres 127.0.0.1:5433 --postgres-programs off"' > /etc/default/quorate-secrets
-    ask '^/proc/self/exe.worker' || return
+    ask '^/proc/self/exe.compute' || return
     rm /etc/default/quorate-secrets
     echo "walk: a private PostgreSQL and a worker answer inside the sandbox"
 }

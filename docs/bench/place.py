@@ -210,12 +210,11 @@ def present(address, own, locate):
         places = [(it[1], it[2], address if it[3] in slept else locate(it[3])) for it in pieces]
         when, kind = f"{PERIOD}-{day:02}", "weekday" if day in WORKING else "weekend"
         for hour in range(24):
-            away, _, sector = min((max(0, start - 12 * hour, 12 * hour - end), start, it) for start, end, it in places)
-            if away <= 6:
-                yield from [("district_hour_day_type", (DISTRICT[sector], str(hour), kind)), ("lad_day_hour", (LAD[sector], when, str(hour)))]
-                if hour in MIDDLES:
-                    yield "district_day_daypart", (DISTRICT[sector], when, MIDDLES[hour])
-                    yield "district_daypart_home_area", (AREA[address], DISTRICT[sector], MIDDLES[hour])
+            _, _, sector = min((max(0, start - 12 * hour, 12 * hour - end), start, it) for start, end, it in places)
+            yield from [("district_hour_day_type", (DISTRICT[sector], str(hour), kind)), ("lad_day_hour", (LAD[sector], when, str(hour)))]
+            if hour in MIDDLES:
+                yield "district_day_daypart", (DISTRICT[sector], when, MIDDLES[hour])
+                yield "district_daypart_home_area", (AREA[address], DISTRICT[sector], MIDDLES[hour])
 
 
 def longest(stays, steps):
@@ -404,6 +403,31 @@ for name, table, measure, select, true in [
         kept = printed.total() / before.total()
         line += [abs(kept - 1), error(Counter({a: b / kept for a, b in printed.items()}), before)]
     print(f"| {name} | " + " | ".join(f"{it:.2f}" for it in line) + " |")
+
+print("\njourneys and activity, in published cells: cells, published / true, error, half of the median interval")
+cells_of = lambda product, table, measure: {
+    tuple(it for it in row[1 : list(sheet.columns).index("people")] if it != "all"): [int(row[measure + it]) for it in ("", "_lo", "_hi")]
+    for path in data.glob(f"releases/{product}-*/data.csv")
+    for sheet in [pd.read_csv(path, dtype=str, keep_default_na=False)]
+    for _, row in sheet[(sheet.level == table) & sheet[measure].str.isdigit()].iterrows()
+}
+guests, away = (pd.read_csv(operator / "truth" / it, dtype={"country": str}) for it in ("visitors.csv", "abroad.csv"))
+by_country = lambda table, column: Counter({(country,): it for country, it in table.groupby("country")[column].sum().items()})
+# The raw records of everybody, by the hour of the clock and the district of the cell's mast.
+district_of = pd.DataFrame([(cell, DISTRICT[NEAREST[mast]]) for cell, mast in mast_of.items()], columns=["cell_id", "district"])
+used = duckdb.sql(f"""
+    select district, (event_time // 3600000 + 1) % 24 as hour, count_if(type like 'call%') as calls, count_if(type like 'sms%') as texts, sum(volume_down) / 1e6 as megabytes
+    from '{raw}/events/*.parquet' join district_of using (cell_id) group by all""").df()
+by_hour = lambda column: Counter({(it.district, str(it.hour)): getattr(it, column) for it in used.itertuples()})
+for name, cells, true in [
+    ("inbound nights", cells_of("inbound", "country_overnight", "nights"), by_country(guests, "nights")),
+    ("outbound people with a night", cells_of("outbound", "country_overnight", "people"), by_country(away, "people")),
+    *((it, cells_of("activity", table, it), by_hour(it)) for table, it in (("calls", "calls"), ("texts", "texts"), ("data", "megabytes"))),
+]:
+    if cells:
+        found, true = Counter({a: b[0] for a, b in cells.items()}), Counter({it: true[it] for it in cells})
+        width = np.median([(high - low) / 2 / value for value, low, high in cells.values()])
+        print(f"| {name} | {len(cells)} | {found.total() / true.total():.2f} | {error(found, true):.2f} | {width:.2f} |")
 
 print("\ninvariants")
 ends = [released.get((it, "rows"), {}) for it in ("outflow", "inflow")]

@@ -25,7 +25,7 @@ const QUICK: [&str; 13] = [
 ];
 
 /// What a shipped crate never depends on: our crates, then libraries.
-const NEVER: [(&str, &str); 18] = [
+const NEVER: [(&str, &str); 19] = [
     ("error", "quorate- arrow datafusion tokio"),
     ("privacy", "quorate- arrow datafusion tokio jiff"),
     ("reference", "quorate- arrow datafusion tokio"),
@@ -47,6 +47,7 @@ const NEVER: [(&str, &str); 18] = [
     ),
     ("ingest", "quorate-query quorate-server quorate-simulator quorate-formats axum pgwire tonic"),
     ("query", "quorate-ingest quorate-server quorate-simulator quorate-formats axum pgwire tonic"),
+    ("cluster", "quorate-query quorate-server quorate-portal quorate-simulator"),
     ("portal", "quorate-ingest quorate-simulator"),
     ("backup", "quorate-ingest quorate-query quorate-server quorate-simulator axum pgwire tonic"),
     ("server", "quorate-backup quorate-ingest quorate-simulator quorate-formats quorate-twin"),
@@ -54,9 +55,9 @@ const NEVER: [(&str, &str); 18] = [
 
 /// The engine's modules, in the order in which a record, a plan and a release pass through them; each imports only
 /// earlier ones.
-const ROOMS: [&str; 18] = [
-    "clock", "instance", "report", "keys", "vault", "requests", "plan", "product", "policy",
-    "evidence", "count", "release", "publish", "run", "status", "law", "texts", "lib",
+const ROOMS: [&str; 19] = [
+    "clock", "instance", "report", "keys", "vault", "workers", "requests", "plan", "product",
+    "policy", "evidence", "count", "release", "publish", "run", "status", "law", "texts", "lib",
 ];
 
 /// The dependencies of one of our packages, without the package itself.
@@ -103,6 +104,16 @@ fn no_crate_stands_on_what_it_must_never_import() {
             assert_eq!(all.iter().find(is), None, "below {package}");
         }
     }
+}
+
+#[test]
+fn only_the_crate_cluster_knows_ballista() {
+    let crates =
+        std::fs::read_dir(crate::root().join("crates")).unwrap().map(|it| it.unwrap().path());
+    let knows = |it: &std::path::PathBuf| {
+        std::fs::read_to_string(it.join("Cargo.toml")).unwrap().contains("ballista")
+    };
+    assert_eq!(crates.filter(knows).collect::<Vec<_>>(), [crate::root().join("crates/cluster")]);
 }
 
 /// The modules that a source file of the engine names, without its tests.

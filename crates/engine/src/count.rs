@@ -9,9 +9,12 @@ mod bounded;
 mod counters;
 mod crossing;
 mod derived_row;
+mod homes;
+mod inputs;
 mod list_cells;
 mod month;
 mod person;
+mod ranges;
 mod row_map;
 mod scan;
 mod sorted_rows;
@@ -27,21 +30,19 @@ use datafusion::execution::TaskContext;
 use datafusion::physical_plan::{ExecutionPlan, ExecutionPlanProperties};
 use error::Code;
 use futures::StreamExt;
-use jiff::civil::Date;
 use privacy::{BoundingKey, PartSums};
-use publication::View;
+use tokio::runtime::Runtime;
 
 use crate::error::{Error, Result};
 use crate::plan::PrivatePlan;
 use crate::vault::Snapshot;
-use bound_and_count::{BoundAndCountExec, OF_REGIONS, QUALITY_PEOPLE, Row, Settings};
+use bound_and_count::{BoundAndCountExec, OF_REGIONS, QUALITY_PEOPLE, Row, Settings, Whom};
 pub(crate) use bounded::Bounded;
 pub(crate) use counters::{Counters, Counts, QualityCounts};
-use crossing::Crossing;
-use list_cells::ListCells;
-use month::Ground;
-use row_map::{Columns, OTHER_DAY, in_detail};
-use sorted_rows::RowKind;
+pub use homes::homes_for_next_month;
+use inputs::Input;
+pub(crate) use ranges::count_on;
+pub use ranges::count_range;
 pub(crate) use tally::TallySpec;
 #[cfg(test)]
 pub(crate) use {person::Person, tally::Tally};
@@ -89,6 +90,11 @@ impl Sealed {
         self.counters.into_people()
     }
 
+    /// Whether two counts gave the same aggregates.
+    pub(crate) fn equals(&self, other: &Self) -> bool {
+        self.counters == other.counters
+    }
+
     /// Opens the aggregates for the one function that draws noise over them.
     pub(crate) fn into_counters(self) -> Counters {
         self.counters
@@ -113,19 +119,36 @@ pub fn bound_and_count(
     (threads, limit): (usize, Option<Duration>),
 ) -> Result<Sealed> {
     let spec = TallySpec::of(plan)?;
-    let none = spec.counters()?;
-    let Some(physical) = physical_plan(plan, snapshot, spec, key, threads)? else {
-        return Ok(Sealed { counters: none });
-    };
-    let runtime = tokio::runtime::Builder::new_multi_thread()
+    let mut counters = spec.counters()?;
+    if snapshot.persons > 0 {
+        let (ranges, inputs) = (ranges(snapshot.persons, threads), inputs::of(plan, snapshot));
+        let (scans, whom) = (scans(snapshot, &inputs, &ranges)?, Whom::of(plan, snapshot));
+        let settings = Settings::of(plan, snapshot, spec, &inputs)?;
+        let count = BoundAndCountExec::new(scans, settings, (ranges, whom), key);
+        add(&mut counters, run(Arc::new(count), (threads, limit))?)?;
+    }
+    Ok(Sealed { counters })
+}
+
+/// Runs the operator, and returns the cells of all its partitions.
+fn run(
+    count: Arc<dyn ExecutionPlan>,
+    (threads, limit): (usize, Option<Duration>),
+) -> Result<impl Iterator<Item = Row>> {
+    let batches = runtime(threads)?.block_on(within(limit, collect(count)))?;
+    let columns = batches.iter().map(rows).collect::<Option<Vec<_>>>().ok_or_else(outside)?;
+    Ok(columns.into_iter().flatten())
+}
+
+fn runtime(threads: usize) -> Result<Runtime> {
+    let built = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(threads.max(1))
         .enable_time()
-        .build()
-        .map_err(|cause| {
-            Error::fault(Code::F06, format!("cannot start the threads for counting: {cause}"))
-                .caused_by(cause)
-        })?;
-    seal(none, &runtime.block_on(within(limit, collect(physical)))?)
+        .build();
+    built.map_err(|cause| {
+        Error::fault(Code::F06, format!("cannot start the threads for counting: {cause}"))
+            .caused_by(cause)
+    })
 }
 
 /// Waits for a count until the time limit; unfinished work ends with its runtime.
@@ -140,81 +163,17 @@ fn stopped(cause: &dyn std::fmt::Display) -> Error {
         .remedy("nothing was charged or released; check the vault and run again")
 }
 
-/// The physical plan; `None` when the snapshot holds nobody.
-fn physical_plan(
-    plan: &PrivatePlan,
+/// The scans of the vault's own files: people, and then each table of rows.
+fn scans(
     snapshot: &Snapshot,
-    spec: TallySpec,
-    key: BoundingKey,
-    threads: usize,
-) -> Result<Option<Arc<dyn ExecutionPlan>>> {
-    if snapshot.persons == 0 {
-        return Ok(None);
-    }
-    let ranges = ranges(snapshot.persons, threads);
+    inputs: &[Input<'_>],
+    ranges: &[Range<u32>],
+) -> Result<Vec<Arc<dyn ExecutionPlan>>> {
     let people: Vec<_> = snapshot.people.iter().map(Into::into).collect();
-    let attributes = ["person", "token", "gender", "age_band", "sector"];
-    let people = scan::scan(&people, &attributes, &ranges)?;
-    let (tables, mut columns): (&[_], Vec<&str>) = match plan.view {
-        View::Subscriber => (&[], Vec::new()),
-        View::Presence => (&snapshot.presence, vec!["person", "district"]),
-        View::Visit => (&snapshot.visit, vec!["person", "site"]),
-        View::Stay
-        | View::Trip
-        | View::Routine
-        | View::ZonePresence
-        | View::Present
-        | View::Pair
-        | View::Inbound
-        | View::Outbound
-        | View::LocatedVisit
-        | View::StaySite => {
-            (&snapshot.stays.days, vec!["person", "start", "steps", "mast", "kind"])
-        }
-    };
-    if matches!(plan.view, View::Presence | View::Visit) {
-        columns.extend(Columns::of(plan).names());
-    }
-    let ground =
-        plan.view.is_of_stays().then(|| Ground::of(snapshot, plan).map(Arc::new)).transpose()?;
-    let days = snapshot.days(plan.view);
-    // A crossed view reads the visits of its days after all days of stays.
-    let visits = snapshot.visit.iter().filter(|it| plan.view.is_crossed() && days.contains(&it.0));
-    let of_visits: Vec<&str> =
-        ["person", "site"].into_iter().chain(Columns::of(plan).names()).collect();
-    let inputs = tables.iter().map(|it| (it, &columns)).chain(visits.map(|it| (it, &of_visits)));
-    let kinds =
-        inputs.clone().map(|((day, _), _)| row_kind(plan, *day, snapshot.is_free(*day))).collect();
     let rows = inputs
-        .map(|((_, path), columns)| scan::scan(&[snapshot.stays.table(path)], columns, &ranges))
-        .collect::<Result<_>>()?;
-    let settings = Settings {
-        spec,
-        kinds,
-        view: plan.view,
-        ground,
-        in_kilometres: plan.sums(publication::Measure::Kilometres),
-        lists: ListCells::of(plan, &days),
-        crossing: plan.view.is_crossed().then(|| Crossing::of(plan, &days)).transpose()?,
-        ranges,
-        excluded: snapshot.excluded.as_slice().into(),
-        guests: (plan.view == View::Inbound).then(|| snapshot.stays.guests.as_slice().into()),
-        key,
-    };
-    Ok(Some(Arc::new(BoundAndCountExec::new(people, rows, settings))))
-}
-
-fn row_kind(plan: &PrivatePlan, day: Date, weekend: bool) -> RowKind {
-    if in_detail(plan) {
-        let of_period = u8::try_from(day.day() - 1).ok().filter(|_| plan.period.contains(day));
-        let (day, columns) = (of_period.unwrap_or(OTHER_DAY), Columns::of(plan));
-        return RowKind::Detailed { weekend, day, columns };
-    }
-    match plan.view {
-        View::Presence => RowKind::Presence { weekend },
-        // No other view reads rows by their kind.
-        _ => RowKind::Visit,
-    }
+        .iter()
+        .map(|it| scan::scan(&[snapshot.stays.table(it.path)], &it.kind.columns(), ranges));
+    std::iter::once(scan::scan(&people, &inputs::PEOPLE, ranges)).chain(rows).collect()
 }
 
 /// Cuts people into at most `threads` ranges of nearly equal length.
@@ -252,27 +211,32 @@ async fn collect(plan: Arc<dyn ExecutionPlan>) -> Result<Vec<RecordBatch>> {
     Ok(all)
 }
 
-/// Adds the partitions' cells together.
-fn seal(mut counters: Counters, batches: &[RecordBatch]) -> Result<Sealed> {
-    let fault = || Error::fault(Code::F03, "a counted cell lies outside its table");
-    for batch in batches {
-        let small = |at: usize| batch.column(at).as_any().downcast_ref::<UInt32Array>();
-        let large = |at: usize| batch.column(at).as_any().downcast_ref::<UInt64Array>();
-        let (marginals, parts) = small(0).zip(small(1)).ok_or_else(fault)?;
-        let (cells, people, units) =
-            large(2).zip(small(3)).zip(large(4)).map(|((a, b), c)| (a, b, c)).ok_or_else(fault)?;
-        let places = marginals.values().iter().zip(parts.values()).zip(cells.values());
-        let counts = people.values().iter().zip(units.values());
-        for (((&table, &part), &cell), (&people, &units)) in places.zip(counts) {
-            let row = Row { table, part, cell, people, units };
-            add(&mut counters, &row).ok_or_else(fault)?;
-        }
-    }
-    Ok(Sealed { counters })
+/// The rows of a partition's batch; `None` for other columns.
+fn rows(batch: &RecordBatch) -> Option<impl Iterator<Item = Row> + use<>> {
+    let small = |at: usize| batch.column(at).as_any().downcast_ref::<UInt32Array>().cloned();
+    let large = |at: usize| batch.column(at).as_any().downcast_ref::<UInt64Array>().cloned();
+    let (tables, parts, cells, people, units) =
+        (small(0)?, small(1)?, large(2)?, small(3)?, large(4)?);
+    Some((0..batch.num_rows()).map(move |at| Row {
+        table: tables.value(at),
+        part: parts.value(at),
+        cell: cells.value(at),
+        people: people.value(at),
+        units: units.value(at),
+    }))
+}
+
+/// Adds the cells of partitions to those of the others.
+fn add(counters: &mut Counters, rows: impl IntoIterator<Item = Row>) -> Result<()> {
+    rows.into_iter().try_for_each(|it| add_row(counters, &it)).ok_or_else(outside)
+}
+
+fn outside() -> Error {
+    Error::fault(Code::F03, "a counted cell lies outside its table")
 }
 
 /// Adds one row of a partition's batch; `None` for one that does not belong to the plan.
-fn add(counters: &mut Counters, row: &Row) -> Option<()> {
+fn add_row(counters: &mut Counters, row: &Row) -> Option<()> {
     let table = usize::try_from(row.table).ok()?;
     if let Some(counts) = counters.tables.get_mut(table) {
         return match row.part.checked_sub(1) {

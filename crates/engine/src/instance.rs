@@ -20,7 +20,7 @@ mod edit;
 pub mod format;
 mod rights;
 
-pub use config::{Config, Delivers, Nightly, Retention};
+pub use config::{Cluster, Config, Delivers, Nightly, Retention};
 pub use disk::{free, size};
 pub use edit::set_keys_dir;
 pub use rights::private_folder;
@@ -32,7 +32,7 @@ pub(crate) const HELD: &str = "held";
 pub(crate) const FREEZING: &str = "freezing";
 
 const TEMPLATE: &str = include_str!("../templates/quorate.toml");
-const MAPPINGS: [(&str, &str); 11] = [
+const MAPPINGS: [(&str, &str); 12] = [
     ("opt_out.toml", include_str!("../templates/mapping/opt_out.toml")),
     ("customers.toml", include_str!("../templates/mapping/customers.toml")),
     ("cells.toml", include_str!("../templates/mapping/cells.toml")),
@@ -44,6 +44,7 @@ const MAPPINGS: [(&str, &str); 11] = [
     ("holidays.toml", include_str!("../templates/mapping/holidays.toml")),
     ("countries.toml", include_str!("../templates/mapping/countries.toml")),
     ("population.toml", include_str!("../templates/mapping/population.toml")),
+    ("names.toml", include_str!("../templates/mapping/names.toml")),
 ];
 
 /// An opened instance.

@@ -75,6 +75,11 @@ impl BoundingSecret {
         key(instance, &format!("bounding-{period}.key")).map(Self)
     }
 
+    /// The bytes, from which the keys of a cluster's ranges are derived too.
+    pub(crate) const fn bytes(&self) -> &[u8; 32] {
+        &self.0
+    }
+
     /// The bounding key of the plan with this hash: the same for every retry of one plan.
     #[must_use]
     pub fn for_plan(&self, plan: &[u8; 32]) -> [u8; 16] {
@@ -85,6 +90,25 @@ impl BoundingSecret {
         }
         bounding
     }
+}
+
+const CLUSTER: &str = "cluster.key";
+
+/// The secret from which the certificates of a cluster's nodes are signed, made when it is not there.
+///
+/// # Errors
+/// A fault when it cannot be read, is damaged or cannot be made.
+pub fn cluster_authority(instance: &Instance) -> Result<[u8; 32]> {
+    key(instance, CLUSTER)
+}
+
+/// Destroys that secret: no certificate that was signed so far is accepted by nodes that get new ones.
+///
+/// # Errors
+/// A fault of the machine.
+pub fn end_cluster_authority(instance: &Instance) -> Result<()> {
+    let path = instance.keys_dir()?.join(CLUSTER);
+    life::wipe(&path).or_else(absent_is_fine).map_err(|cause| io_error("destroy", &path, &cause))
 }
 
 const CHECKPOINT: &str = "checkpoint.key";

@@ -19,6 +19,7 @@ pub mod run;
 pub mod status;
 pub mod texts;
 pub mod vault;
+pub mod workers;
 
 // In every module, `crate::error` refers to the error crate.
 use ::error;

@@ -45,6 +45,7 @@ pub use explain::{at, explain, times};
 pub use fit::Fitted;
 pub use forecast::{Expected, Forecast, ForecastBasis, chance};
 pub use lines::{Line, figures, lines};
+pub use place::MarketShares;
 pub use questions::{QuestionPolicy, questions};
 pub use safeguards::{Purpose, Safeguards};
 pub use within::Within;
@@ -62,6 +63,8 @@ pub struct Policy {
     pub safeguards: Safeguards,
     /// Whether a charge needs valid evidence of the laboratory.
     pub evidence: EvidenceRule,
+    /// Whether loads carry each person's night homes into the next month.
+    pub links_months: bool,
     /// How many people the operator serves, as it says in public.
     pub people: Option<u32>,
     /// The largest share of people's cells that clipping may remove.
@@ -111,10 +114,30 @@ pub struct ProductPolicy {
     pub places: BTreeSet<String>,
     /// Days of known events, which are in no baseline of a series.
     pub event_days: Vec<jiff::civil::Date>,
+    /// What turns its figures of foreign SIMs into those of all networks.
+    pub market_shares: MarketShares,
     /// Its tables.
     pub families: Vec<Family>,
     /// How the cells of each family are weighed, if they are.
     pub weighings: Vec<Option<clip::Weighing>>,
+}
+
+/// Whether the policy of a data folder carries homes from each month to the next; not if there is no policy yet.
+///
+/// # Errors
+/// As [`Policy::read`], for `policy.toml` alone.
+pub fn links_months(instance: &Instance) -> Result<bool> {
+    let path = instance.policy_dir().join("policy.toml");
+    // A policy that is being edited holds up no load, unless it speaks of this.
+    match fs::read_to_string(&path) {
+        Ok(text) if text.lines().any(|it| it.trim_start().starts_with("link_months")) => {
+            Ok(file::PolicyFile::parse(&path, &text)?.links_months())
+        }
+        Err(cause) if cause.kind() != std::io::ErrorKind::NotFound => {
+            Err(io_error("read", &path, &cause))
+        }
+        _ => Ok(false),
+    }
 }
 
 impl Policy {
@@ -170,6 +193,7 @@ impl Policy {
         }
         products.sort_by_key(|it| product::ALL.iter().position(|of| of.name == it.product.name));
         let policy = Self {
+            links_months: main.links_months(),
             floor: main.floor(&path)?,
             coverage: main.coverage(&path, geography)?,
             geography: Arc::clone(geography),

@@ -53,7 +53,7 @@ impl Product {
 }
 
 /// All products, in the order in which `release run --all` takes them.
-pub const ALL: [&Product; 19] = [
+pub const ALL: [&Product; 22] = [
     &residents::RESIDENTS,
     &presence::PRESENCE,
     &web_audience::WEB_AUDIENCE,
@@ -67,6 +67,9 @@ pub const ALL: [&Product; 19] = [
     &place::DAILY_PRESENCE,
     &place::INBOUND,
     &place::OUTBOUND,
+    &place::HOME_AGREEMENT,
+    &place::MIGRATION,
+    &place::ACTIVITY,
     &zone_visitors::ZONE_VISITORS,
     &audience::WEB_USAGE,
     &audience::WEB_REACH,
@@ -80,9 +83,6 @@ pub const ALL: [&Product; 19] = [
 /// # Errors
 /// [`Error`] `P03` naming the products that there are.
 pub fn named(name: &str) -> Result<&'static Product> {
-    if name == "migration" {
-        return Err(place::no_migration());
-    }
     ALL.into_iter().find(|it| it.name == name).ok_or_else(|| {
         let names: Vec<&str> = ALL.iter().map(|it| it.name).collect();
         Error::policy(Code::P03, format!("there is no product `{name}`"))
@@ -118,7 +118,7 @@ pub fn write_preset(folder: &Path, times: NonZeroU64) -> Result<()> {
     Ok(())
 }
 
-const fn templates() -> [(&'static str, &'static str); 20] {
+const fn templates() -> [(&'static str, &'static str); 23] {
     [
         ("policy.toml", include_str!("../templates/policy/policy.toml")),
         ("residents.toml", residents::RESIDENTS.template),
@@ -138,6 +138,9 @@ const fn templates() -> [(&'static str, &'static str); 20] {
         ("present_population.toml", place::PRESENT_POPULATION.template),
         ("inbound.toml", place::INBOUND.template),
         ("outbound.toml", place::OUTBOUND.template),
+        ("home_agreement.toml", place::HOME_AGREEMENT.template),
+        ("migration.toml", place::MIGRATION.template),
+        ("activity.toml", place::ACTIVITY.template),
         ("daily_presence.toml", place::DAILY_PRESENCE.template),
         ("zone_visitors.toml", zone_visitors::ZONE_VISITORS.template),
     ]

@@ -24,7 +24,7 @@ pub(crate) use extension::repeat;
 pub use folder::{Draft, read, read_manifest, recover};
 pub(crate) use folder::{finish, read_shown};
 pub use manifest::manifest;
-pub use metrics::{Baselines, derived_from, metrics};
+pub use metrics::{Baselines, derived_from, metrics, on_all_networks};
 pub use page::{Account, overview};
 pub use sheet::sheet;
 pub(crate) use weights::{WeightBasis, weighted};

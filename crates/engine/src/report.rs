@@ -60,6 +60,8 @@ pub fn render(report: &Report) -> String {
     web(&mut slots, report);
     if !report.movement.is_empty() {
         slots.insert("movement", movement::tables(&report.movement));
+    }
+    if !report.movement.is_empty() && report.costs.iter().any(|it| it.product != "activity") {
         slots.insert("inferred", Html::default().text(publication::INFERRED));
     }
     if report.costs.iter().any(|it| it.product == "inbound") {

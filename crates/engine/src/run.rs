@@ -8,6 +8,7 @@ mod agreements;
 mod answers;
 mod approval;
 mod calendar;
+mod compare;
 mod earlier;
 mod evidence;
 mod executor;
@@ -20,6 +21,7 @@ mod inbox;
 mod incident;
 mod instalments;
 mod life;
+mod look_back;
 mod loss;
 mod officers;
 mod partner;
@@ -49,6 +51,7 @@ pub use agreements::{Checked, Recipient, agreements};
 pub use answers::Answers;
 pub use approval::{Approved, Proposal};
 pub use calendar::{DueProducts, due_products};
+pub use compare::{Comparison, compare};
 pub use earlier::Earlier;
 use error::Code;
 pub use executor::Cost;
@@ -84,7 +87,7 @@ use self::executor::{Executor, Page, Purse};
 use self::instalments::{Growth, Next};
 use self::published::{Folder, PublishedIndex, RESIDENTS};
 use crate::clock::{Clock, SystemClock};
-use crate::count::bound_and_count;
+use crate::count::{bound_and_count, count_on};
 use crate::error::{Error, Result};
 use crate::instance::Instance;
 use crate::keys::{BoundingSecret, checkpoint_signer};
@@ -95,6 +98,7 @@ use crate::report;
 use crate::vault::lock::Reading;
 use crate::vault::population::Census;
 use crate::vault::{Snapshot, Vault};
+use crate::workers::Workers;
 
 /// The program that runs a release.
 #[derive(Clone, Copy, Debug)]
@@ -265,7 +269,7 @@ impl<'run> Run<'run> {
         let census = vault.population()?.map(|it| (it.census(&snapshot.geography), since));
         // The census says nothing of visitors from abroad.
         let census = census.filter(|_| plan.view != publication::View::Inbound);
-        let title = format!("{product} {}", snapshot.period);
+        let (title, names) = (format!("{product} {}", snapshot.period), vault.names()?);
         let page = |publication: &Publication, history: &History| {
             let account = Account {
                 instance: &self.instance.config.name,
@@ -276,6 +280,7 @@ impl<'run> Run<'run> {
                 synthetic: self.instance.config.synthetic,
                 grounds: vault.grounds(period),
                 truth: None,
+                names: &names,
             };
             report::render(&overview(&title, std::slice::from_ref(publication), account))
         };
@@ -546,12 +551,17 @@ impl<'run> Run<'run> {
         let hash = plan.hash()?;
         let request = self.request((&plan, snapshot), hash, &asked.partner.name)?;
         let secret = BoundingSecret::of(self.instance, snapshot.period)?;
-        let key = BoundingKey::from_bytes(secret.for_plan(&hash));
+        let key = secret.for_plan(&hash);
         let mut entropy =
             SystemEntropy::new().map_err(|cause| Error::fault_from(Code::F07, cause))?;
         let attached = if plan.is_question() { Vec::new() } else { self.evidence()?.files() };
         let mut executor = Executor {
             attached: &attached,
+            market_shares: self
+                .policy
+                .product(plan.subject.name())
+                .ok()
+                .map(|it| &it.market_shares),
             disk: Arc::new(Machine),
             ledger,
             releases: self.instance.published_dir(&plan.subject),
@@ -573,17 +583,29 @@ impl<'run> Run<'run> {
             },
         };
         let count = |plan: &PrivatePlan| {
-            vault.check_whole(snapshot.period, plan.view)?;
-            let threads = self.instance.config.threads;
+            let workers = Workers::of(self.instance)?;
+            // Workers authenticate what they read, and it was verified when it was written for them.
+            if workers.is_none() {
+                vault.check_whole(snapshot.period, plan.view)?;
+            }
+            let count = |limit| match &workers {
+                Some(workers) => {
+                    count_on(workers, (self.instance, vault, snapshot), plan, (key, limit))
+                }
+                None => bound_and_count(
+                    plan,
+                    snapshot,
+                    BoundingKey::from_bytes(key),
+                    (self.instance.config.threads, limit),
+                ),
+            };
             let begun = Instant::now();
             let counted = if plan.is_question() {
-                let limit = Some(self.policy.questions.time_limit());
-                incident::patient(self, plan, || {
-                    bound_and_count(plan, snapshot, key, (threads, limit))
-                })
+                incident::patient(self, plan, || count(Some(self.policy.questions.time_limit())))
             } else {
-                bound_and_count(plan, snapshot, key, (threads, None)).map(Some)
+                count(None).map(Some)
             };
+            drop(workers);
             // Its duration depends on the data, and the charge that follows is observable (privacy model §12).
             (self.pace)(begun);
             counted

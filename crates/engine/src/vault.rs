@@ -29,13 +29,17 @@ mod encrypted;
 pub mod facts;
 pub mod guests;
 mod holdings;
+pub mod homes;
 pub mod lock;
 pub mod manifest;
 pub mod masts;
+pub mod names;
 pub mod own_zones;
 pub mod places;
 pub mod population;
+pub mod ranges;
 pub mod stay;
+pub mod storage;
 pub mod table;
 mod today;
 pub mod visit;
@@ -54,6 +58,9 @@ pub const VISITS_A_DAY_MAX: u64 = 100;
 
 /// 26 hours: the cap on one person's minutes in a day.
 pub const MINUTES_A_DAY_MAX: u64 = 1_560;
+
+/// The most calls, texts and megabytes of a person for each loaded day that a sum allows for.
+pub const SERVICES_A_DAY_MAX: [u64; 3] = [50, 100, 5_000];
 
 /// An opened vault: what its manifest said at that moment.
 #[derive(Debug, PartialEq, Eq)]
@@ -80,6 +87,8 @@ pub struct Snapshot {
     pub visit: Vec<(Date, PathBuf)>,
     /// Sealed days of presence, ascending.
     pub presence: Vec<(Date, PathBuf)>,
+    /// The days of presence that also have calls, texts and data.
+    pub activity: BTreeSet<Date>,
     /// Sealed days of stays; none for days that an earlier version loaded.
     pub stays: Stays,
     /// People who objected after they were loaded, and visitors from abroad, ascending: a scan of customers drops them.
@@ -106,17 +115,11 @@ impl Snapshot {
             View::Subscriber => &[][..],
             View::Visit => &self.visit,
             View::Presence => &self.presence,
-            View::Stay
-            | View::Trip
-            | View::Routine
-            | View::ZonePresence
-            | View::Present
-            | View::Pair
-            | View::Inbound
-            | View::Outbound => &self.stays.days,
+            View::Activity => return &self.days(View::Presence) & &self.activity,
             View::LocatedVisit | View::StaySite => {
                 return &self.days(View::Stay) & &self.days(View::Visit);
             }
+            _ => &self.stays.days,
         };
         days.iter().map(|it| it.0).filter(|it| self.period.contains(*it)).collect()
     }
@@ -141,15 +144,9 @@ pub fn about_days(view: View, days: impl Iterator<Item = Date>) -> String {
         View::Subscriber => return "people".to_owned(),
         View::Visit => "web".to_owned(),
         View::Presence => "presence".to_owned(),
-        View::Stay
-        | View::Trip
-        | View::Routine
-        | View::ZonePresence
-        | View::Present
-        | View::Pair
-        | View::Inbound
-        | View::Outbound => "stays".to_owned(),
+        View::Activity => "activity".to_owned(),
         View::LocatedVisit | View::StaySite => "stays+web".to_owned(),
+        _ => "stays".to_owned(),
     };
     let mut days = days.map(Date::day).peekable();
     while let Some(first) = days.next() {
@@ -199,7 +196,11 @@ impl Snapshot {
     /// The location error of each place, if the rows of a view have places.
     #[must_use]
     pub fn places(&self, view: View) -> PlaceErrors {
-        if view == View::Presence { self.places.clone() } else { PlaceErrors::default() }
+        if matches!(view, View::Presence | View::Activity) {
+            self.places.clone()
+        } else {
+            PlaceErrors::default()
+        }
     }
 
     /// Whether a day counts as one of the weekend.
@@ -260,7 +261,16 @@ impl Vault {
             people: record.people.iter().map(|it| self.present(it)).collect::<Result<_>>()?,
             visit: self.days(&record.visit)?,
             presence: self.days(&record.presence)?,
+            activity: record.activity.iter().filter_map(|it| it.parse().ok()).collect(),
             stays: Stays {
+                earlier_homes: self
+                    .record(period)
+                    .earlier_homes
+                    .days
+                    .values()
+                    .map(|it| self.present(it))
+                    .collect::<Result<_>>()?,
+                months_linked: record.months_linked,
                 days: self.days(&self.record(period).stay)?,
                 guests,
                 key: StayKey::read(&self.keys, period)?,
@@ -346,6 +356,7 @@ impl Vault {
             self.manifest.periods.get(&period.to_string()).cloned().unwrap_or_default();
         if life::destroyed_on(&self.keys, period).is_ok_and(|it| it.is_some()) {
             record.stay = manifest::TableRecord::default();
+            record.earlier_homes = manifest::TableRecord::default();
         }
         record
     }
@@ -385,7 +396,7 @@ impl Vault {
     pub fn check(&self) -> Result<()> {
         for period in self.periods()? {
             self.snapshot(period)?;
-            [View::Visit, View::Presence, View::Stay]
+            [View::Visit, View::Presence, View::Migration]
                 .into_iter()
                 .try_for_each(|it| self.check_whole(period, it))?;
         }
@@ -398,24 +409,13 @@ impl Vault {
     /// `F10` naming the first of them.
     pub(crate) fn check_whole(&self, period: Period, view: View) -> Result<()> {
         let record = self.record(period);
-        let days = match view {
-            View::Subscriber => None,
-            View::Visit => Some(&record.visit),
-            View::Presence => Some(&record.presence),
-            View::Stay
-            | View::Trip
-            | View::Routine
-            | View::ZonePresence
-            | View::Present
-            | View::Pair
-            | View::Inbound
-            | View::Outbound => Some(&record.stay),
-            View::LocatedVisit | View::StaySite => {
-                self.check_whole(period, View::Visit)?;
-                Some(&record.stay)
-            }
-        };
-        let days = days.into_iter().flat_map(|it| it.days.values());
+        let tables = [
+            (view.is_of_web(), &record.visit),
+            (matches!(view, View::Presence | View::Activity), &record.presence),
+            (view.is_of_stays(), &record.stay),
+            (view == View::Migration, &record.earlier_homes),
+        ];
+        let days = tables.into_iter().filter(|it| it.0).flat_map(|it| it.1.days.values());
         record.people.iter().chain(days).try_for_each(|it| self.whole(it).map(drop))?;
         if view.is_of_stays() { self.stay_key(period).map(drop) } else { Ok(()) }
     }

@@ -147,6 +147,12 @@ impl Error {
         self.code
     }
 
+    /// What went wrong, without the other parts.
+    #[must_use]
+    pub fn what(&self) -> &str {
+        &self.what
+    }
+
     /// The family.
     #[must_use]
     pub const fn kind(&self) -> Kind {
@@ -175,11 +181,31 @@ impl Error {
             || matches!(self.kind(), Kind::Policy | Kind::Budget)
     }
 
+    /// Begins what went wrong with the circumstance in which it did.
+    #[must_use]
+    pub fn within(mut self, circumstance: impl fmt::Display) -> Self {
+        self.what = format!("{circumstance}, {}", self.what).into();
+        self
+    }
+
     /// The parts by name, for machine-readable output.
     #[must_use]
     pub fn to_json(&self) -> serde_json::Value {
         serde_json::json!({ "error": { "code": self.code.as_str(), "what": self.what, "place": self.excerpt, "where": self.place,
             "allowed": self.allowed, "do": self.remedy } })
+    }
+
+    /// The wrong input (`I…`) or the fault of which another process wrote [`Self::to_json`].
+    #[must_use]
+    pub fn from_json(text: &str) -> Option<Self> {
+        let json: serde_json::Value = serde_json::from_str(text).ok()?;
+        let part = |name: &str| json["error"][name].as_str().map(Box::<str>::from);
+        let code =
+            *Code::ALL.iter().find(|it| Some(it.as_str()) == json["error"]["code"].as_str())?;
+        let kind = if code.as_str().starts_with('I') { Kind::Input } else { Kind::Fault };
+        let (excerpt, place, allowed, remedy) =
+            (part("place"), part("where"), part("allowed"), part("do"));
+        Some(Self { excerpt, place, allowed, remedy, ..Self::new(kind, code, part("what")?) })
     }
 }
 

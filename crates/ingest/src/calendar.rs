@@ -8,6 +8,7 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan};
 use publication::Period;
+use serde::{Deserialize, Serialize};
 
 use crate::key::FIRST_DAY;
 use crate::reason::Reason;
@@ -35,7 +36,7 @@ pub struct Moment {
 }
 
 /// A local day.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 struct Day {
     number: u8,
     date: Date,
@@ -43,6 +44,7 @@ struct Day {
 }
 
 /// The quarter hours of two months.
+#[derive(Serialize, Deserialize)]
 pub struct Calendar {
     period: Period,
     start_ms: i64,

@@ -34,7 +34,7 @@ const NO_END: i32 = 47_482;
 pub const COARSE: u32 = 1 << 31;
 
 /// A deployment of a cell: its location during an inclusive range of day numbers.
-#[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
+#[derive(Clone, Copy, Debug, PartialEq, PartialOrd, Serialize, Deserialize)]
 pub struct Deployment {
     first_day: u8,
     last_day: u8,
@@ -78,7 +78,7 @@ fn days_at_two_places(listed: &[Listed]) -> DaySet {
 }
 
 /// The cells of a period.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 pub struct Cells {
     deployments: Vec<Deployment>,
     /// The numbers of a cell's deployments, and the days of the first: most events need no other memory than this entry.

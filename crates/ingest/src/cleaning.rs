@@ -6,6 +6,7 @@
 //! multimno, event semantic cleaning.
 
 use reference::Point;
+use serde::{Deserialize, Serialize};
 
 /// 10 km: a device is never this far from itself; smaller distances are normal radio behaviour.
 const FAR_M: f64 = 10_000.0;
@@ -14,7 +15,7 @@ const FAR_M: f64 = 10_000.0;
 const FAST_M_PER_S: f64 = 55.0;
 
 /// What became of events that sorting brought together.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Dropped {
     /// The same event again.
     pub duplicates: u64,

@@ -27,7 +27,7 @@ pub struct Country {
 }
 
 /// The countries that are known; without a list, any code is accepted.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Countries {
     by_mcc: BTreeMap<i64, Country>,
 }

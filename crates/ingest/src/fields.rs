@@ -113,6 +113,8 @@ pub mod events {
     pub const TIME: IntegerField = IntegerField::of(Class::Events, "time");
     pub const CELL_ID: TextField = TextField::of(Class::Events, "cell_id");
     pub const MCC: IntegerField = IntegerField::of(Class::Events, "mcc");
+    pub const TYPE: TextField = TextField::of(Class::Events, "type");
+    pub const BYTES: IntegerField = IntegerField::of(Class::Events, "bytes");
 }
 
 /// The columns of [`Class::Web`].
@@ -177,4 +179,14 @@ pub mod population {
     pub const GENDER: TextField = TextField::of(Class::Population, "gender");
     pub const AGE: IntegerField = IntegerField::of(Class::Population, "age");
     pub const AGE_BAND: TextField = TextField::of(Class::Population, "age_band");
+}
+
+/// The columns of [`Class::Names`].
+pub mod names {
+    use super::{Class, RealField, TextField};
+
+    pub const NAME: TextField = TextField::of(Class::Names, "name");
+    pub const ZONE: TextField = TextField::of(Class::Names, "zone");
+    pub const LATITUDE: RealField = RealField::of(Class::Names, "latitude");
+    pub const LONGITUDE: RealField = RealField::of(Class::Names, "longitude");
 }

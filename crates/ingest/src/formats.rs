@@ -6,6 +6,7 @@ use std::path::Path;
 
 use encoding_rs::Encoding;
 use error::Code;
+use serde::{Deserialize, Serialize};
 
 use crate::mapping::{CsvOptions, Format, Mapping};
 use error::{Error, Result};
@@ -42,7 +43,7 @@ pub fn is_json(mapping: &Mapping, label: &str) -> bool {
 }
 
 /// How a file is compressed.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Packing {
     /// Not at all.
     #[default]

@@ -8,19 +8,42 @@ use std::path::Path;
 use std::sync::Arc;
 
 use arrow::array::{UInt32Array, UInt64Array};
+use arrow::datatypes::DataType;
 use reference::SiteList;
 use serde::Serialize;
 
-use crate::calendar::{Calendar, DaySet};
+use crate::calendar::Calendar;
 use crate::cells::{COARSE, Cells};
-use crate::key::{COLUMNS, Key, day_of};
+use crate::key::{Key, Row};
 use crate::schema::Class;
-use crate::sort::TakeRows;
 use engine::vault::Vault;
 use engine::vault::batch::Batch;
 use engine::vault::manifest::{PeriodRecord, Stored, TableRecord};
 use engine::vault::table::{self, TableWriter};
 use error::Result;
+
+/// The columns of rows that wait; earlier versions wrote only the first two.
+const COLUMNS: [(&str, DataType); 3] =
+    [("key", DataType::UInt64), ("beside", DataType::UInt32), ("activity", DataType::UInt32)];
+
+/// Calls `each` with the rows of a table that were held back, some at a time.
+///
+/// # Errors
+/// `F10` when the table is damaged; any error of `each`.
+pub fn read(path: &Path, mut each: impl FnMut(&[Row]) -> Result<()>) -> Result<()> {
+    table::read(path, |batch| {
+        let (keys, beside): (&UInt64Array, &UInt32Array) =
+            (table::column(batch, 0, path)?, table::column(batch, 1, path)?);
+        let activity: Option<&UInt32Array> =
+            (batch.num_columns() > 2).then(|| table::column(batch, 2, path)).transpose()?;
+        let row = |at| Row {
+            key: keys.value(at),
+            beside: beside.value(at),
+            activity: activity.map_or(0, |it| it.value(at)),
+        };
+        each(&(0..keys.len()).map(row).collect::<Vec<_>>())
+    })
+}
 
 /// A row that waits for its day.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -30,6 +53,9 @@ pub struct WaitingRow {
     second: u32,
     /// The district or the site; none for a web record that is no visit.
     what: Option<String>,
+    /// Calls, texts and kilobytes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    activity: Option<[u32; 3]>,
 }
 
 /// The rows of some persons that wait in a period.
@@ -57,18 +83,17 @@ pub fn rows_of(
     let mut waiting = Vec::new();
     let mut add = |table: &TableRecord, what: &dyn Fn(Key, u32) -> Option<String>| {
         let Some(stored) = &table.held else { return Ok(()) };
-        let path = vault.present(stored)?;
-        table::read(&path, |batch| {
-            let keys: &UInt64Array = table::column(batch, 0, &path)?;
-            let beside: &UInt32Array = table::column(batch, 1, &path)?;
-            let rows = keys.values().iter().map(|it| Key::unpack(*it)).zip(beside.values());
-            waiting.extend(rows.filter(|it| ordinals.contains(&it.0.person)).map(
-                |(key, beside)| WaitingRow {
-                    day: calendar.date(key.day).map_or_else(String::new, |it| it.to_string()),
-                    second: key.second,
-                    what: what(key, *beside),
-                },
-            ));
+        read(&vault.present(stored)?, |rows| {
+            let own = rows
+                .iter()
+                .map(|it| (Key::unpack(it.key), it))
+                .filter(|it| ordinals.contains(&it.0.person));
+            waiting.extend(own.map(|(key, row)| WaitingRow {
+                day: calendar.date(key.day).map_or_else(String::new, |it| it.to_string()),
+                second: key.second,
+                what: what(key, row.beside),
+                activity: (row.activity != 0).then(|| row.used()),
+            }));
             Ok(())
         })
     };
@@ -83,26 +108,21 @@ pub fn rows_of(
 /// # Errors
 /// `F10` when the table is damaged.
 pub fn count(path: &Path, class: Class, sites: &SiteList) -> Result<u64> {
-    let is_mark = |key: u64, beside: u32| {
-        class == Class::Web && sites.site(Key::unpack_hit(key, beside).0.what).is_none()
+    let is_mark = |it: &Row| {
+        class == Class::Web && sites.site(Key::unpack_hit(it.key, it.beside).0.what).is_none()
     };
-    let mut rows = 0;
-    table::read(path, |batch| {
-        let keys: &UInt64Array = table::column(batch, 0, path)?;
-        let beside: &UInt32Array = table::column(batch, 1, path)?;
-        let all = keys.values().iter().zip(beside.values());
-        let waiting = all.filter(|it| !is_mark(*it.0, *it.1)).count();
-        rows += u64::try_from(waiting).unwrap_or_default();
+    let mut count = 0;
+    read(path, |rows| {
+        count += u64::try_from(rows.iter().filter(|it| !is_mark(it)).count()).unwrap_or_default();
         Ok(())
     })?;
-    Ok(rows)
+    Ok(count)
 }
 
-/// Splits sorted rows: those of accepted days are passed on, the others are held back.
+/// Writes the rows that are held back.
 pub struct Held<'batch> {
     batch: &'batch Batch,
     file: String,
-    taken: DaySet,
     writer: Option<TableWriter>,
     /// Rows held back.
     pub rows: u64,
@@ -111,32 +131,17 @@ pub struct Held<'batch> {
 impl<'batch> Held<'batch> {
     /// Holds rows back in the table that will be `file` in the vault.
     #[must_use]
-    pub const fn new(batch: &'batch Batch, file: String, taken: DaySet) -> Self {
-        Self { batch, file, taken, writer: None, rows: 0 }
+    pub const fn new(batch: &'batch Batch, file: String) -> Self {
+        Self { batch, file, writer: None, rows: 0 }
     }
 
-    /// Hands rows of days that are taken to `take`.
+    /// Appends sorted rows.
     ///
     /// # Errors
-    /// A fault when the disk is full, and any error of `take`.
-    pub fn part(&mut self, keys: &[u64], beside: &[u32], take: &mut TakeRows<'_>) -> Result<()> {
-        let mut from = 0;
-        for day in keys.chunk_by(|left, right| day_of(*left) == day_of(*right)) {
-            let to = from + day.len();
-            let beside = beside.get(from..to).unwrap_or_default();
-            from = to;
-            let Some(number) = day.first().map(|it| day_of(*it)) else { continue };
-            if self.taken >> number & 1 == 1 {
-                take(day, beside)?;
-            } else {
-                self.hold(day, beside)?;
-            }
-        }
-        Ok(())
-    }
-
-    fn hold(&mut self, keys: &[u64], beside: &[u32]) -> Result<()> {
+    /// A fault when the disk is full.
+    pub fn hold(&mut self, rows: &[Row]) -> Result<()> {
         let writer = match &mut self.writer {
+            _ if rows.is_empty() => return Ok(()),
             Some(writer) => writer,
             none => none.insert(TableWriter::create(
                 &self.file,
@@ -144,10 +149,12 @@ impl<'batch> Held<'batch> {
                 &COLUMNS,
             )?),
         };
-        self.rows += u64::try_from(keys.len()).unwrap_or_default();
-        let keys = UInt64Array::from_iter_values(keys.iter().copied());
-        let beside = UInt32Array::from_iter_values(beside.iter().copied());
-        writer.write(vec![Arc::new(keys), Arc::new(beside)])
+        self.rows += u64::try_from(rows.len()).unwrap_or_default();
+        writer.write(vec![
+            Arc::new(UInt64Array::from_iter_values(rows.iter().map(|it| it.key))),
+            Arc::new(UInt32Array::from_iter_values(rows.iter().map(|it| it.beside))),
+            Arc::new(UInt32Array::from_iter_values(rows.iter().map(|it| it.activity))),
+        ])
     }
 
     /// The table of rows held back, if any.

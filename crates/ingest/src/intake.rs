@@ -9,12 +9,14 @@ use std::sync::Arc;
 use arrow::array::{Int64Array, StringArray};
 use reference::SiteList;
 use roaring::RoaringBitmap;
+use serde::{Deserialize, Serialize};
 
 use crate::calendar::{Calendar, DaySet, Moment};
 use crate::cells::{COARSE, Cells, FirstDeployment};
 use crate::countries::Countries;
 use crate::fields::{events, web};
-use crate::key::{FIRST_DAY, Key, TAGS_MAX, lasted};
+use crate::key::{FIRST_DAY, Key, Row, TAGS_MAX, lasted};
+use crate::mapping::Mapping;
 use crate::missed::Event;
 use crate::network::country_of;
 use crate::pseudonym::Pseudonymiser;
@@ -37,6 +39,7 @@ const HOUR_MS: i64 = 3_600_000;
 const TOGETHER: usize = 512;
 
 /// Everything that rows are checked against.
+#[derive(Serialize, Deserialize)]
 pub struct Intake {
     /// Reads ids.
     pub ids: IdReader,
@@ -55,6 +58,7 @@ pub struct Intake {
     /// Which of them are disabled by sensitive places.
     pub shut: Shut,
     /// The public list of sites.
+    #[serde(with = "crate::wire::sites")]
     pub sites: Arc<SiteList>,
     /// The rules for hosts, by the name of each web mapping that does not match exactly.
     pub hosts: BTreeMap<String, Hosts>,
@@ -67,7 +71,7 @@ pub struct Intake {
 }
 
 /// Which days of a table are sealed, in the period and in the one before.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub struct SealedSet {
     /// Those days.
     pub days: DaySet,
@@ -102,22 +106,6 @@ impl SealedSet {
     }
 }
 
-/// Rows as sortable numbers, each with its payload.
-pub struct Packed {
-    /// The rows ([`Key`]).
-    pub keys: Vec<u64>,
-    /// The number of the cell's deployment, a country ([`ABROAD`]), or the payload of a web record.
-    pub beside: Vec<u32>,
-}
-
-impl Packed {
-    /// Empty, with capacity for the given number of rows.
-    #[must_use]
-    pub fn with_capacity(rows: usize) -> Self {
-        Self { keys: Vec::with_capacity(rows), beside: Vec::with_capacity(rows) }
-    }
-}
-
 impl Intake {
     /// Adds a chunk of a file to `packed`. A web record that is no visit is counted among the dropped, and leaves a
     /// marker without host or time for the visibility rate.
@@ -127,9 +115,9 @@ impl Intake {
         file: &SourceFile,
         finder: &mut SiteFinder<'_>,
         tally: &mut Tally,
-        packed: &mut Packed,
+        packed: &mut Vec<Row>,
     ) {
-        let (columns, before) = (Columns::of(chunk, file.mapping.class), packed.keys.len());
+        let (columns, before) = (Columns::of(chunk, &file.mapping), packed.len());
         let (mut marks, mut by_day, mut span) = (Vec::new(), [0_u64; 64], (i64::MAX, i64::MIN));
         let rows: Vec<(usize, u64)> = chunk.numbered().collect();
         let all_known =
@@ -156,8 +144,10 @@ impl Intake {
                 let hour = usize::try_from(at.rem_euclid(DAY_MS) / HOUR_MS).unwrap_or_default();
                 tally.by_hour[hour] += 1;
                 tally.midnights += u64::from(key.second == 0 || at.rem_euclid(DAY_MS) == 0);
-                packed.keys.push(key.pack());
-                packed.beside.push(beside);
+                let activity = columns
+                    .used
+                    .map_or(0, |it| Row::activity(text_of(it.0, row), value_of(it.1, row)));
+                packed.push(Row { key: key.pack(), beside, activity });
             }
         }
         for (day, rows) in (0..).zip(by_day).filter(|it| it.1 > 0) {
@@ -168,8 +158,8 @@ impl Intake {
         }
         if file.mapping.class == Class::Web {
             let mut lengths = [0_u64; 33];
-            for beside in &packed.beside[before..] {
-                let digits = u32::BITS - lasted(*beside).leading_zeros();
+            for row in &packed[before..] {
+                let digits = u32::BITS - lasted(row.beside).leading_zeros();
                 lengths[usize::try_from(digits).unwrap_or_default()] += 1;
             }
             for (digits, visits) in (0..).zip(lengths).filter(|it| it.1 > 0) {
@@ -177,8 +167,7 @@ impl Intake {
             }
         }
         for (key, beside) in marks.into_iter().map(|it| it.pack_hit(0)) {
-            packed.keys.push(key.pack());
-            packed.beside.push(beside);
+            packed.push(Row { key: key.pack(), beside, activity: 0 });
         }
     }
 
@@ -356,10 +345,13 @@ struct Columns<'chunk> {
     numbers: &'chunk Int64Array,
     /// The bytes of web records.
     bytes: Option<&'chunk Int64Array>,
+    /// The types and the bytes of events, if the mapping names either.
+    used: Option<(&'chunk StringArray, &'chunk Int64Array)>,
 }
 
 impl<'chunk> Columns<'chunk> {
-    fn of(chunk: &'chunk Chunk, class: Class) -> Self {
+    fn of(chunk: &'chunk Chunk, mapping: &Mapping) -> Self {
+        let class = mapping.class;
         let (id, time, name, number) = match class {
             Class::Web => (web::SUBSCRIBER_ID, web::TIME, web::HOST, web::DURATION_S),
             _ => (events::SUBSCRIBER_ID, events::TIME, events::CELL_ID, events::MCC),
@@ -370,6 +362,9 @@ impl<'chunk> Columns<'chunk> {
             names: chunk.text(name),
             numbers: chunk.integer(number),
             bytes: (class == Class::Web).then(|| chunk.integer(web::BYTES)),
+            used: mapping
+                .has_activity()
+                .then(|| (chunk.text(events::TYPE), chunk.integer(events::BYTES))),
         }
     }
 }

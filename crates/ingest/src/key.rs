@@ -4,11 +4,7 @@
 //! `day:6 person:27 site:14 second:17`, with the two high bits of the site and the duration in seconds as payload. So a
 //! sort touches one plain column.
 
-use arrow::datatypes::DataType;
-
-/// The columns of a sorted row.
-pub const COLUMNS: [(&str, DataType); 2] =
-    [("key", DataType::UInt64), ("beside", DataType::UInt32)];
+use serde::{Deserialize, Serialize};
 
 /// 2^27, 134 million: more people than most operators have subscribers in one country.
 pub const PERSONS_MAX: u32 = 1 << 27;
@@ -30,6 +26,68 @@ const _: () = assert!(
         && PERSONS_MAX.ilog2() + SECONDS_MAX.ilog2() + 6 + TAGS_MAX.ilog2() == 64
         && TAGS_MAX.ilog2() + u32::BITS - LASTED_BITS == u16::BITS
 );
+
+/// A row while it is sorted.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Row {
+    /// Its [`Key`].
+    pub key: u64,
+    /// The number of the cell's deployment, a country, or the payload of a web record.
+    pub beside: u32,
+    /// Whether an event is a call or a text, in the two highest bits, and its kilobytes.
+    pub activity: u32,
+}
+
+const CALL: u32 = 1 << 31;
+const TEXT: u32 = 1 << 30;
+
+impl Row {
+    /// The bytes of a row without its activity, and with it.
+    pub const NARROW: usize = 12;
+    pub const WIDE: usize = 16;
+
+    /// The activity of an event of this type, with so many bytes; these are rounded to kilobytes.
+    #[must_use]
+    pub fn activity(kind: Option<&str>, bytes: Option<i64>) -> u32 {
+        let kilobytes = bytes.unwrap_or_default().max(0).saturating_add(500) / 1_000;
+        let kilobytes = u32::try_from(kilobytes).unwrap_or(u32::MAX).min(TEXT - 1);
+        match kind {
+            Some("call") => CALL | kilobytes,
+            Some("text") => TEXT | kilobytes,
+            _ => kilobytes,
+        }
+    }
+
+    /// Its calls, texts and kilobytes.
+    #[must_use]
+    pub fn used(&self) -> [u32; 3] {
+        [
+            (self.activity & CALL != 0).into(),
+            (self.activity & TEXT != 0).into(),
+            self.activity % TEXT,
+        ]
+    }
+
+    /// Fills [`Self::NARROW`] or [`Self::WIDE`] bytes.
+    pub fn write(self, out: &mut [u8]) {
+        out[..8].copy_from_slice(&self.key.to_le_bytes());
+        out[8..Self::NARROW].copy_from_slice(&self.beside.to_le_bytes());
+        if let Some(rest) = out.get_mut(Self::NARROW..Self::WIDE) {
+            rest.copy_from_slice(&self.activity.to_le_bytes());
+        }
+    }
+
+    /// The rows that were written with this width.
+    pub fn all_of(bytes: &[u8], width: usize) -> impl Iterator<Item = Self> {
+        bytes.chunks_exact(width.max(Self::NARROW)).map(|own| {
+            let word = |at: usize| {
+                own.get(at..).and_then(<[u8]>::first_chunk).map_or(0, |it| u32::from_le_bytes(*it))
+            };
+            let key = own.first_chunk().map_or(0, |it| u64::from_le_bytes(*it));
+            Self { key, beside: word(8), activity: word(Self::NARROW) }
+        })
+    }
+}
 
 /// A person somewhere, or at a site, at a second of a day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -77,12 +135,6 @@ impl Key {
     pub fn unpack_hit(key: u64, beside: u32) -> (Self, u32) {
         let key = Self::unpack(key);
         (Self { what: key.what + (beside >> LASTED_BITS) * TAGS_MAX, ..key }, lasted(beside))
-    }
-
-    /// Whether the other belongs to the same person on the same day.
-    #[must_use]
-    pub const fn same_day(self, other: Self) -> bool {
-        self.day == other.day && self.person == other.person
     }
 }
 

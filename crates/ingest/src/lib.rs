@@ -58,6 +58,7 @@ mod schema;
 mod seal;
 mod sensitive;
 pub mod shapes;
+mod shuffle;
 mod site;
 mod site_list;
 mod sort;
@@ -69,6 +70,7 @@ mod tally;
 mod told;
 mod unreadable;
 mod versions;
+mod wire;
 mod zones;
 
 use std::collections::BTreeSet;
@@ -81,10 +83,10 @@ use publication::Period;
 use declare::Declaration;
 use engine::clock::Clock;
 use engine::instance::{Instance, free};
-use engine::vault::Vault;
 use engine::vault::batch::{Batch, sweep};
 use engine::vault::lock::{VaultLock, WhileRead};
 use engine::vault::manifest::PeriodRecord;
+use engine::vault::{Vault, ranges};
 use error::{Error, Result};
 use load::{Load, Setting};
 use months::Months;
@@ -102,6 +104,7 @@ pub use quarantine::{Quarantine, WaitingFile};
 pub use report::{FileReport, IngestReport, PeopleCount, ReplacedDay, RowCount, UnreadableValues};
 use schema::Class;
 pub use schema::accepted_values;
+pub use shuffle::{read_part, seal_range};
 pub use tally::Examples;
 
 /// Loads `sources` (folders with `_SUCCESS`, or single files) into the vault.
@@ -273,13 +276,21 @@ fn take_in(
         if purpose == Purpose::Load {
             // Before the commit: a crash in between leaves row locations that the next load writes again.
             let folder = instance.quarantine_dir().join(report.name());
-            let period = waiting.as_ref().map_or(&report.period, |it| &it.period);
-            book.write_quarantine(&folder, &report.batch, period)?;
+            let month = waiting.as_ref().map_or(&report.period, |it| &it.period);
+            book.write_quarantine(&folder, &report.batch, month)?;
             // The report too, so that no loaded batch lacks one; it is written again with its duration.
             report.write(&instance.reports_dir(), &quality_page::render(&report))?;
             batch.commit(&manifest)?;
             let beside = new.iter().filter(|it| it.is_of_other_month);
             Quarantine::forget_hours(instance, &beside.map(known).collect::<Vec<_>>())?;
+            if let Err(cause) =
+                Vault::open(instance).and_then(|it| ranges::complete(instance, &it, &[period]))
+            {
+                report.warnings.push(format!(
+                    "the batch is loaded, but the next count must copy it for the workers: {}",
+                    cause.what()
+                ));
+            }
         }
     }
     if let (Some(waiting), Purpose::Load) = (waiting, options.purpose) {

@@ -3,11 +3,13 @@
 //! As in the CSV reader, a row ends with `\n`, `\r` or both, and an empty line is not a row. A file that contains a
 //! quote gets no marks, because a quoted field may contain a line break.
 
+use serde::{Deserialize, Serialize};
+
 /// 1 MiB between marks: any sizeable file gets several parts, at a few bytes each.
 const STEP_BYTES: u64 = 1 << 20;
 
 /// The first byte of a row.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mark {
     /// Where it is in the file.
     pub offset: u64,

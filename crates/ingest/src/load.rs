@@ -47,6 +47,7 @@ use error::{Error, Result, io_error};
 
 mod days;
 mod guests;
+mod homes;
 mod masts;
 mod persons;
 mod public;
@@ -200,12 +201,13 @@ impl<'door> Load<'door> {
         report: &mut IngestReport,
     ) -> Result<(Manifest, Book)> {
         let of = |class| files.iter().filter(move |it| it.mapping.class == class);
-        let customers_before = self.record.customers();
+        let (customers_before, persons_before) = (self.record.customers(), self.record.persons);
         self.zones(of(Class::Zones))?;
         self.holidays(of(Class::Holidays))?;
         let postcodes = self.postcodes(of(Class::Postcodes))?.of_country(self.ids.country());
         let countries = self.countries(of(Class::Countries))?;
         let population = self.population(of(Class::Population))?;
+        self.names(of(Class::Names))?;
         let sites = self.sites(of(Class::Web))?;
         let (cells, of_cells) = self.cells(of(Class::Cells))?;
         let built = self.with_new_masts(of(Class::Cells).next().map(|_| &cells), |load| {
@@ -213,6 +215,8 @@ impl<'door> Load<'door> {
             load.customers(of(Class::Customers), &postcodes, report)
         })?;
         report.warnings.extend(self.moved()?);
+        let first = (persons_before, customers_before == 0);
+        report.warnings.extend(self.earlier_homes(of(Class::Customers), first)?);
         self.people_of_rows(of(Class::Events).chain(of(Class::Web)))?;
         let objections = self.check_objections(files, report);
         if self.purpose == Purpose::Load {
@@ -230,7 +234,7 @@ impl<'door> Load<'door> {
         self.guests(of(Class::Events), &cells, &countries)?;
         let masts = self.masts(&cells, &shut, built)?;
         let intake = self.intake(cells, shut, sites, countries.clone())?;
-        self.presence(files, (&intake, masts.as_ref()), report)?;
+        self.presence(files, (&intake, masts), report)?;
         self.visit(files, &intake, report)?;
         match (self.book.check_shares().and(objections), self.purpose) {
             (Err(refusal), Purpose::Load) => return Err(refusal),
@@ -270,7 +274,14 @@ impl<'door> Load<'door> {
             self.record.homes = random_name()?;
         }
         self.record.batches.push(batch.to_owned());
-        // A file whose days were read again is recorded once.
+        // A file whose days were read again is recorded once, with the columns that it was last read with.
+        for own in &mut self.record.loaded {
+            if let Some(again) =
+                files.iter().find(|it| (&own.mapping, &own.hash) == (&it.mapping.name, &it.hash))
+            {
+                own.attributes = Some(again.mapping.attributes());
+            }
+        }
         let is_known = |it: &&SourceFile| {
             let mut loaded = self.record.loaded.iter();
             loaded.any(|own| (&own.mapping, &own.hash) == (&it.mapping.name, &it.hash))
@@ -452,7 +463,7 @@ impl<'door> Load<'door> {
         shut: Shut,
         (sites, hosts): (SiteList, BTreeMap<String, Hosts>),
         countries: Countries,
-    ) -> Result<Arc<Intake>> {
+    ) -> Result<Intake> {
         let before = self.vault.record(self.period.before()?);
         let sealed = |table: fn(&PeriodRecord) -> &TableRecord| {
             let own = |it: Date| if self.period.contains(it) { &self.record } else { &before };
@@ -471,7 +482,7 @@ impl<'door> Load<'door> {
         let (presence, visit) = (sealed(|it| &it.presence), sealed(|it| &it.visit));
         let register = self.people.seal(&mut self.record)?;
         self.instance.config.check_memory(register.bytes())?;
-        Ok(Arc::new(Intake {
+        Ok(Intake {
             ids: self.ids.clone(),
             pseudonymiser: self.pseudonymiser.clone(),
             register,
@@ -485,7 +496,7 @@ impl<'door> Load<'door> {
             countries,
             presence,
             visit,
-        }))
+        })
     }
 }
 

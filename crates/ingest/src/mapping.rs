@@ -17,6 +17,7 @@ use serde::Deserialize;
 use crate::network::country_of;
 use crate::schema::{Class, Kind};
 use crate::store::Beside;
+use crate::wire::Origin;
 use engine::vault::manifest::Basis;
 use error::choices;
 use error::{Error, Result, io_error};
@@ -40,6 +41,9 @@ use spelling::{OneOrMore, SpellingKeys, Values};
 use time_format::offset_of;
 pub use time_format::{TimeFormat, Written};
 pub use web::{Match, SitesFrom, VisitRules};
+
+/// The columns of events from which activity is counted.
+const ACTIVITY: [&str; 2] = ["type", "bytes"];
 
 /// 5 %: the share of rows that may be unusable before the whole batch is refused.
 const BAD_SHARE_MAX: f64 = 0.05;
@@ -105,6 +109,8 @@ pub struct Mapping {
     pub contract: ContractMode,
     /// Quarantined share of rows above which the batch is refused.
     pub bad_share_max: f64,
+    /// What it was made from.
+    pub origin: Origin,
 }
 
 /// How a file is encoded.
@@ -249,7 +255,17 @@ impl Mapping {
     /// The columns of a customer record that it fills; none for a mapping of another class.
     pub fn attributes(&self) -> BTreeSet<String> {
         let filled = self.columns.keys().chain(self.constants.keys());
-        filled.filter(|_| self.class == Class::Customers).cloned().collect()
+        let is_of_activity = |it: &str| self.class == Class::Events && ACTIVITY.contains(&it);
+        filled.filter(|it| self.class == Class::Customers || is_of_activity(it)).cloned().collect()
+    }
+
+    /// Whether its events say what they are, or how many bytes they took.
+    #[must_use]
+    pub fn has_activity(&self) -> bool {
+        self.class == Class::Events
+            && ACTIVITY
+                .iter()
+                .any(|it| self.columns.contains_key(*it) || self.constants.contains_key(*it))
     }
 
     /// The mapping for a file of a table that keeps names and values of columns outside of its files.
@@ -259,6 +275,7 @@ impl Mapping {
             return self;
         }
         let mut own = Self::clone(&self);
+        own.origin.beside = [beside.constants.clone(), beside.names.clone()];
         for (name, pieces) in &self.columns {
             let pieces: Vec<Piece> = pieces.iter().map(|it| it.beside(beside)).collect();
             if let [Piece::Value(value)] = pieces.as_slice() {
@@ -316,6 +333,11 @@ impl Mapping {
         Ok(Self {
             name: path.file_stem().unwrap_or_default().to_string_lossy().into_owned(),
             path: path.to_owned(),
+            origin: Origin {
+                text: text.into(),
+                home: home.iana_name().map(str::to_owned),
+                ..Origin::default()
+            },
             class: keys.class,
             files: keys.files.iter().map(|it| Pattern::new(it)).collect(),
             format: keys.format,

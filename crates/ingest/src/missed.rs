@@ -7,7 +7,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::calendar::Calendar;
 use crate::reason::Reason;
@@ -65,14 +65,14 @@ pub struct Event {
 }
 
 /// What events without a place name.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Missed {
     cells: BTreeMap<Box<str>, Cell>,
     /// Events of no cell, or of cells beyond the limit.
     others: u64,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 struct Cell {
     reason: Reason,
     events: u64,

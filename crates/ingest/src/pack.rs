@@ -1,208 +1,169 @@
-//! The operator that reads source files and yields rows as sortable numbers.
+//! The rows of a table's source files become sealed rows: read, sort, seal.
 //!
-//! Partitions take the next file from one list, so that two cores share many files evenly. Which
-//! partition read a file changes nothing: what follows sorts everything.
+//! On one machine, threads take the next file from one list. Which thread read a file changes nothing, since everything is
+//! sorted afterwards. `shuffle.rs` does the same steps on a cluster.
 
-use std::collections::VecDeque;
-use std::fmt;
-use std::path::PathBuf;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::mpsc::channel;
 
-use arrow::array::{ArrayRef, RecordBatch, UInt32Array, UInt64Array};
-use arrow::datatypes::{Field, Schema, SchemaRef};
-use datafusion::common::tree_node::TreeNodeRecursion;
-use datafusion::common::{DataFusionError, Result};
-use datafusion::execution::{SendableRecordBatchStream, TaskContext};
-use datafusion::physical_expr::{EquivalenceProperties, PhysicalExpr};
-use datafusion::physical_plan::execution_plan::{Boundedness, EmissionType};
-use datafusion::physical_plan::stream::RecordBatchReceiverStreamBuilder;
-use datafusion::physical_plan::{
-    DisplayAs, DisplayFormatType, ExecutionPlan, Partitioning, PlanProperties,
-};
-use tokio::sync::mpsc::UnboundedSender;
-
-use crate::intake::{Intake, Packed};
-use crate::key::COLUMNS;
-use crate::rows::SourceRows;
+use crate::held;
+use crate::intake::Intake;
+use crate::key::Row;
+use crate::rows::{SourceRows, parts as parts_of};
+use crate::seal::{SealedRows, Sealer};
 use crate::site::SiteFinder;
+use crate::sort::{Buckets, Run, SortLimits, Sorter, Spilled, in_order};
 use crate::source::SourceFile;
 use crate::tally::Tally;
+use error::{Error, Result};
 
-/// 131,072 rows, 1.5 MB, are sorted at a time: sorting a batch is quicker than merging many.
-const BATCH_ROWS: usize = 1 << 17;
+/// 16 MB: what one reader needs to hold a few chunks.
+const READER_BYTES: u64 = 16_000_000;
 
-/// Two batches: a reader is never far ahead of the sort.
-const BATCHES_AHEAD: usize = 2;
-
-/// What a reader reports while it reads.
-pub enum News {
-    /// More was read.
-    Read {
-        /// The number of additional rows.
-        rows: u64,
-        /// The approximate number of additional bytes.
-        bytes: u64,
-    },
-    /// A file is read; this is what became of its rows.
-    Done {
-        /// Position of the file.
-        file: usize,
-        /// What became of its rows.
-        tally: Box<Tally>,
-    },
+/// The files of one table, and what is done with their rows.
+pub struct Table<'load> {
+    /// The files.
+    pub files: &'load [SourceFile],
+    /// The rows that an earlier batch held back.
+    pub waiting: Option<PathBuf>,
+    /// What rows are checked against.
+    pub intake: &'load Intake,
+    /// What seals them.
+    pub sealer: &'load Sealer,
+    /// All persons are below it.
+    pub persons: u32,
 }
 
-/// Reads files of one table; see the head of this file.
-pub struct PackExec {
-    files: Arc<[SourceFile]>,
-    held: Arc<[PathBuf]>,
-    waiting: Arc<Mutex<VecDeque<usize>>>,
-    intake: Arc<Intake>,
-    news: UnboundedSender<News>,
-    schema: SchemaRef,
-    properties: Arc<PlanProperties>,
-}
+/// Hears of so many more rows and bytes that were read.
+pub type Hear<'hear> = dyn FnMut(u64, u64) + 'hear;
 
-impl PackExec {
-    /// Reads `files` in `partitions` streams, and the tables of rows that earlier batches `held` back.
-    #[must_use]
-    pub fn new(
-        files: Vec<SourceFile>,
-        held: Vec<PathBuf>,
-        intake: Arc<Intake>,
-        news: UnboundedSender<News>,
-        partitions: usize,
-    ) -> Self {
-        let fields = COLUMNS.map(|(name, kind)| Field::new(name, kind, false));
-        let schema = Arc::new(Schema::new(fields.to_vec()));
-        let properties = PlanProperties::new(
-            EquivalenceProperties::new(Arc::clone(&schema)),
-            Partitioning::UnknownPartitioning(partitions),
-            EmissionType::Incremental,
-            Boundedness::Bounded,
-        );
-        Self {
-            waiting: Arc::new(Mutex::new((0..files.len()).collect())),
-            files: files.into(),
-            held: held.into(),
-            intake,
-            news,
-            schema,
-            properties: Arc::new(properties),
+/// Takes sealed rows, in order.
+pub type Take<'take> = dyn FnMut(SealedRows) -> Result<()> + 'take;
+
+impl Table<'_> {
+    /// Hands all sealed rows to `take`; returns what became of the rows of each file.
+    ///
+    /// # Errors
+    /// That of the first file that cannot be read; a fault when the disk is full; any error of `take`.
+    pub fn seal_here(
+        &self,
+        limits: SortLimits<'_>,
+        hear: &mut Hear<'_>,
+        take: &mut Take<'_>,
+    ) -> Result<Vec<Tally>> {
+        let readers = usize::try_from(limits.memory / READER_BYTES).unwrap_or(usize::MAX);
+        let readers = readers.min(limits.threads).max(1);
+        // Fewer files than threads are read in parts.
+        let parts = self.parts(|_| readers.div_ceil(self.files.len().max(1)))?;
+        let (readers, buckets) =
+            (readers.min(parts.len()).max(1), Buckets::to_sort(&(0..self.persons)));
+        let memory = limits.memory / u64::try_from(readers).unwrap_or(1);
+        let (next, has_failed, (news, heard)) =
+            (AtomicUsize::new(0), AtomicBool::new(false), channel());
+        let read_all = |number: usize, news: std::sync::mpsc::Sender<(u64, u64)>| {
+            let (mut spilled, mut tallies) = (Spilled::new(limits.spill), Vec::new());
+            let mut sorter = Sorter::new(buckets, memory, |it| spilled.take(it));
+            if let Some(path) = self.waiting.as_deref().filter(|_| number == 0) {
+                take_waiting(path, &mut sorter).map_err(|it| (0, it))?;
+            }
+            let turns = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
+            for (at, (file, part)) in turns.map_while(|at| Some((at, parts.get(at)?))) {
+                let goes_on = |rows, bytes| {
+                    news.send((rows, bytes)).is_ok() && !has_failed.load(Ordering::Relaxed)
+                };
+                let tally = read(part, self.intake, &mut sorter, goes_on);
+                tallies.push((
+                    at,
+                    *file,
+                    tally
+                        .inspect_err(|_| has_failed.store(true, Ordering::Relaxed))
+                        .map_err(|it| (at, it))?,
+                ));
+            }
+            let last = sorter.finish();
+            spilled.runs.push(last);
+            Ok((spilled.runs, tallies))
+        };
+        let outcomes: Vec<Result<_, (usize, Error)>> = std::thread::scope(|scope| {
+            let each = std::iter::repeat_n(news, readers).enumerate();
+            let each: Vec<_> =
+                each.map(|(number, news)| scope.spawn(move || read_all(number, news))).collect();
+            for (rows, bytes) in &heard {
+                hear(rows, bytes);
+            }
+            each.into_iter()
+                .map(|it| it.join().unwrap_or_else(|it| std::panic::resume_unwind(it)))
+                .collect()
+        });
+        if let Some((_, cause)) =
+            outcomes.iter().filter_map(|it| it.as_ref().err()).min_by_key(|it| it.0)
+        {
+            return Err(cause.clone());
         }
+        let (runs, tallies): (Vec<Vec<Run>>, Vec<_>) = outcomes.into_iter().flatten().unzip();
+        let runs: Vec<Run> = runs.into_iter().flatten().collect();
+        in_order((&runs, buckets), limits, |rows| self.sealer.seal(rows), take)?;
+        let mut tallies: Vec<_> = tallies.into_iter().flatten().collect();
+        tallies.sort_by_key(|it| it.0);
+        Ok(self.by_file(tallies.into_iter().map(|it| (it.1, it.2))))
+    }
+
+    /// The files, each in up to `count` parts, with the position of the file.
+    ///
+    /// # Errors
+    /// When a file cannot be read.
+    pub fn parts(&self, count: impl Fn(&SourceFile) -> usize) -> Result<Vec<(usize, SourceFile)>> {
+        let mut parts = Vec::new();
+        for (at, file) in self.files.iter().enumerate() {
+            let own =
+                if count(file) > 1 { parts_of(file, count(file))? } else { vec![file.clone()] };
+            parts.extend(own.into_iter().map(|it| (at, it)));
+        }
+        Ok(parts)
+    }
+
+    /// Joins the tallies of parts, each given with the position of its file.
+    pub fn by_file(&self, parts: impl Iterator<Item = (usize, Tally)>) -> Vec<Tally> {
+        let mut all = vec![Tally::default(); self.files.len()];
+        parts.for_each(|(file, tally)| all[file].join(&tally));
+        all
     }
 }
 
-/// Reads one file to its end, handing each batch to `send`; stops early when nobody listens.
-fn read(
-    at: usize,
+/// Hands the rows that an earlier batch held back to a sorter.
+///
+/// # Errors
+/// `F10` when their table is damaged; any error of the sorter.
+pub fn take_waiting(path: &Path, sorter: &mut Sorter<'_>) -> Result<()> {
+    held::read(path, |rows| sorter.take(rows))
+}
+
+/// Reads one file to its end, or until `goes_on`, which hears of the rows and bytes, says no.
+///
+/// # Errors
+/// When the file cannot be read; any error of the sorter.
+pub fn read(
     file: &SourceFile,
     intake: &Intake,
-    news: &UnboundedSender<News>,
-    mut send: impl FnMut(Packed) -> Result<bool>,
-) -> Result<bool> {
-    let fault = |cause: error::Error| DataFusionError::External(Box::new(cause));
+    sorter: &mut Sorter<'_>,
+    goes_on: impl Fn(u64, u64) -> bool,
+) -> Result<Tally> {
     let mut finder = SiteFinder::new(&intake.sites, intake.hosts.get(&file.mapping.name));
-    let mut tally = Tally::default();
-    let mut rows = SourceRows::open(file).map_err(fault)?;
-    let (mut bytes_done, mut packed) = (0, Packed::with_capacity(BATCH_ROWS));
-    while let Some(chunk) = rows.next_chunk().map_err(fault)? {
+    let (mut tally, mut rows) = (Tally::default(), SourceRows::open(file)?);
+    let (mut bytes_done, mut packed) = (0, Vec::<Row>::new());
+    while let Some(chunk) = rows.next_chunk()? {
         chunk.note(&file.mapping, &mut tally);
-        if packed.keys.len() + chunk.rows > BATCH_ROWS
-            && !send(std::mem::replace(&mut packed, Packed::with_capacity(BATCH_ROWS)))?
-        {
-            return Ok(false);
-        }
+        packed.clear();
         intake.pack(&chunk, file, &mut finder, &mut tally, &mut packed);
-        let (before, now) = (bytes_done, rows.bytes_done());
-        bytes_done = now;
-        let read = u64::try_from(chunk.rows).unwrap_or_default();
-        let read = News::Read { rows: read, bytes: now.saturating_sub(before) };
-        if news.send(read).is_err() {
-            return Ok(false);
+        sorter.take(&packed)?;
+        let before = std::mem::replace(&mut bytes_done, rows.bytes_done());
+        if !goes_on(
+            u64::try_from(chunk.rows).unwrap_or_default(),
+            bytes_done.saturating_sub(before),
+        ) {
+            break;
         }
     }
-    Ok(send(packed)? && news.send(News::Done { file: at, tally: Box::new(tally) }).is_ok())
-}
-
-fn batch(schema: &SchemaRef, mut packed: Packed) -> Result<RecordBatch> {
-    // The sort counts the capacity of a batch, and not its rows.
-    packed.keys.shrink_to_fit();
-    packed.beside.shrink_to_fit();
-    let columns: Vec<ArrayRef> =
-        vec![Arc::new(UInt64Array::from(packed.keys)), Arc::new(UInt32Array::from(packed.beside))];
-    Ok(RecordBatch::try_new(Arc::clone(schema), columns)?)
-}
-
-impl ExecutionPlan for PackExec {
-    fn name(&self) -> &'static str {
-        "PackExec"
-    }
-
-    fn properties(&self) -> &Arc<PlanProperties> {
-        &self.properties
-    }
-
-    fn children(&self) -> Vec<&Arc<dyn ExecutionPlan>> {
-        Vec::new()
-    }
-
-    fn apply_expressions(
-        &self,
-        _visit: &mut dyn FnMut(&Arc<dyn PhysicalExpr>) -> Result<TreeNodeRecursion>,
-    ) -> Result<TreeNodeRecursion> {
-        Ok(TreeNodeRecursion::Continue)
-    }
-
-    fn with_new_children(
-        self: Arc<Self>,
-        _children: Vec<Arc<dyn ExecutionPlan>>,
-    ) -> Result<Arc<dyn ExecutionPlan>> {
-        Ok(self)
-    }
-
-    fn execute(&self, partition: usize, _: Arc<TaskContext>) -> Result<SendableRecordBatchStream> {
-        let schema = Arc::clone(&self.schema);
-        let mut stream = RecordBatchReceiverStreamBuilder::new(Arc::clone(&schema), BATCHES_AHEAD);
-        let out = stream.tx();
-        let (files, waiting) = (Arc::clone(&self.files), Arc::clone(&self.waiting));
-        let (intake, news) = (Arc::clone(&self.intake), self.news.clone());
-        let held = if partition == 0 { Arc::clone(&self.held) } else { Arc::default() };
-        stream.spawn_blocking(move || {
-            for path in held.iter() {
-                let each = |rows: &RecordBatch| {
-                    let rows = RecordBatch::try_new(Arc::clone(&schema), rows.columns().to_vec())
-                        .map_err(|_| {
-                        engine::vault::manifest::damaged(path, "rows held back")
-                    })?;
-                    // Nobody listens any more when the sort has failed: it says why.
-                    let _ = out.blocking_send(Ok(rows));
-                    Ok(())
-                };
-                engine::vault::table::read(path, each)
-                    .map_err(|cause| DataFusionError::External(Box::new(cause)))?;
-            }
-            let next = || waiting.lock().unwrap_or_else(PoisonError::into_inner).pop_front();
-            while let Some((at, file)) = next().and_then(|at| Some((at, files.get(at)?))) {
-                let send = |packed| Ok(out.blocking_send(batch(&schema, packed)).is_ok());
-                if !read(at, file, &intake, &news, send)? {
-                    break;
-                }
-            }
-            Ok(())
-        });
-        Ok(stream.build())
-    }
-}
-
-impl DisplayAs for PackExec {
-    fn fmt_as(&self, _: DisplayFormatType, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "PackExec: {} files", self.files.len())
-    }
-}
-
-impl fmt::Debug for PackExec {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.fmt_as(DisplayFormatType::Default, out)
-    }
+    Ok(tally)
 }

@@ -7,9 +7,10 @@
 
 use crate::subscriber_id::SubscriberId;
 use engine::keys::PseudonymKey;
+use serde::{Deserialize, Serialize};
 
 /// Makes pseudonyms of one period.
-#[derive(Clone)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct Pseudonymiser {
     subscriber: [u8; 32],
     account: [u8; 32],

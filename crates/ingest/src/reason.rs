@@ -3,8 +3,10 @@
 //! A row that is wrong is quarantined. Any other row that is not loaded is dropped by rule.
 //! docs/mapping.md explains each reason.
 
+use serde::{Deserialize, Serialize};
+
 /// Why a row is not in the vault.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Reason {
     /// The subscriber id is empty.
     NullId,

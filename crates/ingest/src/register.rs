@@ -14,6 +14,7 @@ use arrow::array::{BooleanArray, FixedSizeBinaryArray, RecordBatch, UInt8Array, 
 use arrow::datatypes::DataType;
 use bytes::{Buf, BufMut};
 use error::Code;
+use serde::{Deserialize, Serialize};
 
 use crate::key::PERSONS_MAX;
 use crate::spill::Row;
@@ -22,7 +23,7 @@ use engine::vault::table::{self, TableWriter};
 use error::Result;
 
 /// The status of a pseudonym: a person, with or without consent, or the reason why its rows are not loaded.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Status(u32);
 
 const CONSENT: u32 = 1 << 31;
@@ -108,7 +109,7 @@ impl Status {
 }
 
 /// All known pseudonyms of a period.
-#[derive(Default)]
+#[derive(Default, Serialize, Deserialize)]
 pub struct Register {
     pseudonyms: Vec<u128>,
     statuses: Vec<Status>,

@@ -24,6 +24,7 @@ use engine::vault::batch::{Batch, sweep};
 use engine::vault::compact::Compaction;
 use engine::vault::lock::{VaultLock, WhileRead};
 use engine::vault::manifest::{PeriodRecord, TableRecord};
+use engine::vault::ranges;
 use engine::vault::table::read_persons;
 use error::{Error, Result, io_error};
 
@@ -78,6 +79,9 @@ pub fn purge(instance: &Instance, on: Today, mode: Mode) -> Result<Purged> {
     let _lock = VaultLock::take(instance)?;
     let vault = Vault::open(instance)?;
     let name = random_name()?;
+    // A policy that cannot be read neither stops a purge, nor ends homes that cannot be brought back.
+    let are_linked = !instance.policy_dir().join("policy.toml").exists()
+        || engine::policy::links_months(instance).unwrap_or(true);
     let mut purged = Purged::default();
     let batch = Batch::begin(&instance.vault_dir(), &name)?;
     let (mut manifest, mut without_stays) = (vault.manifest().clone(), Vec::new());
@@ -96,12 +100,15 @@ pub fn purge(instance: &Instance, on: Today, mode: Mode) -> Result<Purged> {
             ("visit", &mut record.visit, is_over(rows)?),
             ("presence", &mut record.presence, is_over(rows)?),
             ("stay", &mut record.stay, are_stays_over),
+            ("earlier homes", &mut record.earlier_homes, are_stays_over || !are_linked),
         ] {
             if is_expired && !table.is_empty() {
                 *table = TableRecord::default();
                 purged.tables.entry(period.to_string()).or_default().push(name);
             }
         }
+        record.activity.retain(|it| record.presence.days.contains_key(it));
+        record.months_linked.take_if(|_| are_stays_over || !are_linked);
         if let Some(rows) = compact((&vault, &batch), &name, period, &mut record)? {
             purged.rows.insert(period.to_string(), rows);
         }
@@ -130,7 +137,8 @@ pub fn purge(instance: &Instance, on: Today, mode: Mode) -> Result<Purged> {
         let is_left = manifest.periods.contains_key(&period.to_string());
         Ok(!is_left && today > period.days_after(instance.config.retention.people)?)
     })?;
-    Ok(purged)
+    // Last, since a cluster's storage may be out of reach; the next purge then makes up for it.
+    ranges::sweep(instance, Some(&manifest)).map(|()| purged)
 }
 
 /// Removes the rows of excluded people, and nothing else; the caller holds the lock of the vault.
@@ -144,7 +152,8 @@ pub(crate) fn remove_excluded(instance: &Instance) -> Result<()> {
         manifest.periods.insert(period.to_string(), record);
     }
     batch.commit(&manifest)?;
-    sweep(instance, &manifest, WhileRead::Wait)
+    sweep(instance, &manifest, WhileRead::Wait)?;
+    ranges::sweep(instance, Some(&manifest))
 }
 
 /// Writes the tables of a period without its excluded people; returns how many rows went, or `None` if that was done before.
@@ -157,7 +166,11 @@ fn compact(
     let excluded = record.excluded.clone().filter(|it| record.compacted.as_ref() != Some(it));
     let Some(excluded) = excluded else { return Ok(None) };
     let gone = read_persons(&vault.present(&excluded)?)?;
-    let key = if record.stay.is_empty() { None } else { vault.stay_key(period)? };
+    let key = if record.stay.is_empty() && record.earlier_homes.is_empty() {
+        None
+    } else {
+        vault.stay_key(period)?
+    };
     let mut compaction = Compaction::new(vault, batch, gone, name.to_owned(), key);
     compaction.run(record, person_of)?;
     Ok(Some(compaction.rows))

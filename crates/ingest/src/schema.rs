@@ -30,6 +30,8 @@ pub enum Class {
     Countries,
     /// Residents by zone, as a census counted them.
     Population,
+    /// Public names of roads and places.
+    Names,
 }
 
 /// What the values of a column are.
@@ -101,6 +103,15 @@ const SIM_ROLES: Kind = Kind::Code(&[
     Code { name: "other", words: &[] },
 ]);
 
+const EVENT_TYPES: Kind = Kind::Code(&[
+    Code { name: "call", words: &["call_mo", "call_mt", "voice", "moc", "mtc"] },
+    Code { name: "text", words: &["sms", "sms_mo", "sms_mt", "mms"] },
+    Code {
+        name: "other",
+        words: &["data", "data_start", "data_end", "gprs", "lu", "handover", "attach", "detach"],
+    },
+]);
+
 const OPT_OUT: &[Column] = &[must("subscriber_id", Kind::Text), may("opt_out", Kind::Flag)];
 
 const CUSTOMERS: &[Column] = &[
@@ -133,6 +144,8 @@ const EVENTS: &[Column] = &[
     must("time", Kind::Time),
     must("cell_id", Kind::Text),
     may("mcc", Kind::Integer),
+    may("type", EVENT_TYPES),
+    may("bytes", Kind::Integer),
 ];
 
 const WEB: &[Column] = &[
@@ -173,9 +186,16 @@ const POPULATION: &[Column] = &[
     may("age_band", Kind::Text),
 ];
 
+const NAMES: &[Column] = &[
+    must("name", Kind::Text),
+    may("zone", Kind::Text),
+    may("latitude", Kind::Real),
+    may("longitude", Kind::Real),
+];
+
 impl Class {
     /// All, in the order in which they are documented.
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 12] = [
         Self::OptOut,
         Self::Customers,
         Self::Cells,
@@ -187,6 +207,7 @@ impl Class {
         Self::Holidays,
         Self::Countries,
         Self::Population,
+        Self::Names,
     ];
 
     /// The canonical columns, in the order in which every chunk of rows holds them.
@@ -204,6 +225,7 @@ impl Class {
             Self::Holidays => HOLIDAYS,
             Self::Countries => COUNTRIES,
             Self::Population => POPULATION,
+            Self::Names => NAMES,
         }
     }
 
@@ -224,7 +246,12 @@ impl Class {
     pub const fn is_reference(self) -> bool {
         matches!(
             self,
-            Self::Zones | Self::Postcodes | Self::Holidays | Self::Countries | Self::Population
+            Self::Zones
+                | Self::Postcodes
+                | Self::Holidays
+                | Self::Countries
+                | Self::Population
+                | Self::Names
         )
     }
 
@@ -243,6 +270,7 @@ impl Class {
             Self::Holidays => "holidays",
             Self::Countries => "countries",
             Self::Population => "population",
+            Self::Names => "names",
         }
     }
 }

@@ -10,6 +10,7 @@ use std::fs;
 use std::path::Path;
 
 use reference::Point;
+use serde::{Deserialize, Serialize};
 
 use crate::cells::Deployment;
 use crate::fields::sensitive_places;
@@ -34,7 +35,7 @@ pub struct SensitivePlaces {
 }
 
 /// What the sensitive places disable.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Shut {
     /// For each deployment of a cell, whether it is disabled.
     pub deployments: Vec<bool>,

@@ -12,6 +12,7 @@ use error::Code;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use roaring::RoaringTreemap;
+use serde::{Deserialize, Serialize};
 
 use crate::delta::{self, Tables};
 use crate::formats::{Packing, is_plain_csv, is_wide};
@@ -22,7 +23,7 @@ use crate::store::{Beside, Listed, Object, Stores};
 use error::{Error, Result, io_error};
 
 /// A file to load.
-#[derive(Clone)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct SourceFile {
     /// What the user calls it.
     pub path: PathBuf,
@@ -63,7 +64,7 @@ pub struct SourceFile {
 }
 
 /// A part of a file that can be read in parallel with the others.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Part {
     /// Where it is.
     pub extent: Extent,
@@ -72,7 +73,7 @@ pub struct Part {
 }
 
 /// Where a part is in its file.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Extent {
     /// Row groups of Parquet.
     Groups(Range<usize>),

@@ -9,23 +9,23 @@ use std::fmt::Display;
 use std::io::{self, Read};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError};
-use std::time::Duration;
+use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
 use bytes::Bytes;
 use error::Code;
 use futures::TryStreamExt;
 use jiff::Timestamp;
-use object_store::aws::AmazonS3Builder;
 use object_store::local::LocalFileSystem;
 use object_store::path::Path as Key;
-use object_store::{ObjectMeta, ObjectStore, ObjectStoreExt, RetryConfig};
+use object_store::{ObjectMeta, ObjectStore, ObjectStoreExt};
 use parquet::errors::ParquetError;
 use parquet::file::reader::{ChunkReader, Length};
 use percent_encoding::percent_decode_str;
 use roaring::RoaringTreemap;
+use serde::{Deserialize, Serialize};
 use tokio::runtime::{Handle, Runtime};
 
+use engine::vault::storage;
 use error::{Error, Result, io_error};
 
 /// 4 MiB: what one request brings.
@@ -48,8 +48,11 @@ pub struct Place {
 }
 
 /// A file.
-#[derive(Clone)]
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(try_from = "Address", into = "Address")]
 pub struct Object {
+    /// Its bucket, unless it is a file of this machine.
+    bucket: Option<Arc<str>>,
     store: Arc<dyn ObjectStore>,
     key: Key,
     runtime: Handle,
@@ -57,6 +60,28 @@ pub struct Object {
     pub bytes: u64,
     /// When it was last written.
     pub modified: Timestamp,
+}
+
+/// An [`Object`] as a worker finds it again: bucket, key, size and time.
+type Address = (Option<Arc<str>>, String, u64, Timestamp);
+
+impl From<Object> for Address {
+    fn from(it: Object) -> Self {
+        (it.bucket, it.key.into(), it.bytes, it.modified)
+    }
+}
+
+impl TryFrom<Address> for Object {
+    type Error = Error;
+
+    fn try_from((bucket, key, bytes, modified): Address) -> Result<Self> {
+        static STORES: LazyLock<Result<Stores>> = LazyLock::new(Stores::new);
+        let root = bucket.as_ref().map_or_else(|| "/".to_owned(), |it| format!("{S3}{it}"));
+        let Place { store, runtime, .. } =
+            STORES.as_ref().map_err(Clone::clone)?.open(Path::new(&root))?;
+        let key = Key::parse(key).map_err(|cause| wrong(Path::new(&root), &cause))?;
+        Ok(Self { bucket, store, key, runtime, bytes, modified })
+    }
 }
 
 /// A file below a place.
@@ -122,7 +147,10 @@ impl Stores {
     pub fn open(&self, name: &Path) -> Result<Place> {
         let (store, key): (Arc<dyn ObjectStore>, Key) =
             if let Some(S3Address { bucket, prefix }) = s3_address(name) {
-                (Arc::new(s3(name, bucket)?), Key::from(prefix))
+                (
+                    Arc::new(storage::bucket(bucket).map_err(|cause| wrong(name, &cause))?),
+                    Key::from(prefix),
+                )
             } else {
                 let whole = std::fs::canonicalize(name).map_err(|cause| match cause.kind() {
                     io::ErrorKind::NotFound => {
@@ -196,6 +224,7 @@ impl Place {
         // A time beyond the calendar is as old as can be.
         let modified = Timestamp::from_millisecond(meta.last_modified.timestamp_millis());
         Object {
+            bucket: s3_address(&self.name).map(|it| it.bucket.into()),
             store: Arc::clone(&self.store),
             key: meta.location,
             runtime: self.runtime.clone(),
@@ -334,17 +363,6 @@ fn s3_address(name: &Path) -> Option<S3Address<'_>> {
     let address = name.to_str()?.strip_prefix(S3)?;
     let (bucket, prefix) = address.split_once('/').unwrap_or((address, ""));
     Some(S3Address { bucket, prefix })
-}
-
-fn s3(name: &Path, bucket: &str) -> Result<impl ObjectStore + use<>> {
-    // An unreachable store is reported within half a minute.
-    let retry = RetryConfig {
-        max_retries: 3,
-        retry_timeout: Duration::from_secs(30),
-        ..RetryConfig::default()
-    };
-    let built = AmazonS3Builder::from_env().with_bucket_name(bucket).with_retry(retry).build();
-    built.map_err(|cause| wrong(name, &cause))
 }
 
 fn wrong(name: &Path, cause: &dyn Display) -> Error {

@@ -19,6 +19,7 @@ use std::borrow::Cow;
 
 use error::Code;
 use reference::{MobileNumber, Numbering};
+use serde::{Deserialize, Serialize};
 
 use crate::letters::plain;
 use crate::reason::Reason;
@@ -66,10 +67,23 @@ impl SubscriberId<'_> {
 }
 
 /// Reads subscriber ids and the ids of accounts.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "String", into = "String")]
 pub struct IdReader {
     /// How the operator's country writes its numbers; none when ids are not phone numbers.
     numbering: Option<Numbering>,
+}
+
+impl From<String> for IdReader {
+    fn from(frozen: String) -> Self {
+        Self { numbering: Numbering::parse(&frozen) }
+    }
+}
+
+impl From<IdReader> for String {
+    fn from(reader: IdReader) -> Self {
+        reader.frozen()
+    }
 }
 
 impl IdReader {

@@ -9,7 +9,7 @@ use std::path::Path;
 
 use error::Code;
 use roaring::RoaringTreemap;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::calendar::DaySet;
 use crate::missed::Missed;
@@ -29,7 +29,7 @@ pub struct Examples {
 }
 
 /// What became of the rows of one file.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Tally {
     /// Rows read.
     pub read: u64,
@@ -41,8 +41,10 @@ pub struct Tally {
     pub missed: Missed,
     counts: BTreeMap<Reason, u64>,
     waiting: BTreeMap<Reason, RoaringTreemap>,
+    #[serde(deserialize_with = "crate::wire::by_column")]
     nulls: BTreeMap<&'static str, u64>,
     visitors: BTreeMap<i64, u64>,
+    #[serde(deserialize_with = "crate::wire::by_column")]
     unreadable: BTreeMap<&'static str, Unreadable>,
     /// Instants that name no zone, where the mapping gives none either.
     pub without_zone: u64,

@@ -5,6 +5,8 @@
 
 use std::collections::BTreeMap;
 
+use serde::{Deserialize, Serialize};
+
 use crate::schema::Kind;
 
 /// 1,000 locations per reason: enough to find the cause.
@@ -20,7 +22,7 @@ pub const NO_HOUR: &str = "an hour skipped by summer time";
 const LOOKS_MAX: usize = 64;
 
 /// Values of a column that are there and cannot be read.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Unreadable {
     /// How many.
     pub count: u64,

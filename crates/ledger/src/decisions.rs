@@ -52,6 +52,7 @@ impl Limits {
             approved: false,
             caps_year: None,
             evidence: false,
+            links_months: false,
         }
     }
 
@@ -70,6 +71,7 @@ impl Limits {
         let is_laxer = self.floor < before.floor
             || before.approved && !self.approved
             || before.evidence && !self.evidence
+            || before.approved && !before.links_months && self.links_months
             || is_above(year(self), year(before));
         usize::from(is_raised || is_laxer || is_above(reserve(self), reserve(before)))
     }
@@ -198,6 +200,12 @@ impl Decisions {
     #[must_use]
     pub fn needs_officers(&self) -> bool {
         self.limits.as_ref().is_some_and(|it| it.approved)
+    }
+
+    /// Whether a load may link months: where officers approve, only under a policy of the ledger that does.
+    #[must_use]
+    pub fn allows_linking(&self) -> bool {
+        self.limits.as_ref().is_none_or(|it| !it.approved || it.links_months)
     }
 
     /// The digest of the agreement that holds for a partner; none before the first was recorded.

@@ -296,6 +296,9 @@ pub struct Limits {
     /// Whether a charge needs valid evidence of the laboratory.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub evidence: bool,
+    /// Whether loads carry each person's homes from one month to the next.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub links_months: bool,
 }
 
 /// What was done about a release, an agreement, a policy or a partner.

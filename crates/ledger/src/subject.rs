@@ -12,15 +12,18 @@ pub enum Subject {
     Product(String),
     /// A question, which the reserve pays for.
     Question,
+    /// The part of a product's price that an earlier month pays, because the product reads it. Nothing is published under it.
+    LookBack,
 }
 
 impl Subject {
-    /// The name of the product, or `question`.
+    /// The name of the product, or else `question` or `look_back`.
     #[must_use]
     pub fn name(&self) -> &str {
         match self {
             Self::Product(name) => name,
             Self::Question => "question",
+            Self::LookBack => "look_back",
         }
     }
 
@@ -33,7 +36,8 @@ impl Subject {
 
 impl From<&str> for Subject {
     fn from(name: &str) -> Self {
-        if name == Self::Question.name() { Self::Question } else { Self::Product(name.to_owned()) }
+        let own = [Self::Question, Self::LookBack].into_iter().find(|it| it.name() == name);
+        own.unwrap_or_else(|| Self::Product(name.to_owned()))
     }
 }
 

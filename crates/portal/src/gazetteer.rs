@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use engine::policy::Policy;
+use engine::vault::names::PlaceName;
 use publication::dimension::Dimension;
 use reference::{District, Geography, Level, Town};
 use serde::Serialize;
@@ -15,6 +16,8 @@ pub struct Gazetteer {
     entries: Vec<Entry>,
     /// Each town with the words of its name, the largest first.
     towns: Vec<(Town, Vec<String>)>,
+    /// The roads and places that the operator brought, by their plain names.
+    roads: BTreeMap<String, Vec<PlaceName>>,
 }
 
 /// A result of a search.
@@ -23,6 +26,8 @@ pub struct Found<'all> {
     pub entry: &'all Entry,
     /// The town that was searched for, if the district holds its centre.
     pub town: Option<&'all str>,
+    /// The road or place that was searched for, if the district has one of that name.
+    pub road: Option<&'all str>,
 }
 
 /// A district, and where it lies.
@@ -49,8 +54,12 @@ impl Entry {
 }
 
 impl Gazetteer {
-    pub fn new(policy: &Policy) -> Self {
-        Self::of(&policy.geography, &policy.coverage)
+    pub fn new(policy: &Policy, names: Vec<PlaceName>) -> Self {
+        let mut all = Self::of(&policy.geography, &policy.coverage);
+        for it in names {
+            all.roads.entry(plain(&it.name)).or_default().push(it);
+        }
+        all
     }
 
     fn of(geography: &Arc<Geography>, coverage: &[String]) -> Self {
@@ -77,7 +86,7 @@ impl Gazetteer {
         };
         let entries = (0..).zip(&geography.districts).map(entry).collect();
         let towns = geography.towns().into_iter().map(|it| (it, words(it.name))).collect();
-        Self { geography: Arc::clone(geography), entries, towns }
+        Self { geography: Arc::clone(geography), entries, towns, roads: BTreeMap::new() }
     }
 
     /// Each district with its entry.
@@ -90,7 +99,7 @@ impl Gazetteer {
     }
 
     /// The covered districts that a text names, the best matches first: a postcode, the centres of towns with that name,
-    /// the other districts of that name, and then parts of names.
+    /// the other districts of that name, those with such a road, and then parts of names.
     pub fn search(&self, text: &str) -> Vec<Found<'_>> {
         let wanted = plain(text);
         let sector = self.geography.sector_of_postcode(text);
@@ -108,6 +117,10 @@ impl Gazetteer {
                 towns.entry(sector.district).and_modify(|it| *it = own.min(*it)).or_insert(own);
             }
         }
+        let roads = self.roads.get(&wanted).map_or(&[][..], Vec::as_slice);
+        let road = |district: u16| {
+            roads.iter().find(|it| it.district == district).map(|it| it.name.as_str())
+        };
         let rank = |number: u16, it: &Entry| {
             let (name, area, town) = (plain(&it.name), plain(&it.area), towns.get(&number));
             let matches = [
@@ -115,6 +128,7 @@ impl Gazetteer {
                 town.is_some_and(|it| !it.0.0),
                 town.is_some(),
                 name == wanted,
+                road(number).is_some(),
                 name.contains(&wanted),
                 area.contains(&wanted)
                     || it.within(Level::Area).map(plain).as_ref() == Some(&wanted),
@@ -126,7 +140,13 @@ impl Gazetteer {
         let mut found: Vec<_> = all.filter_map(|(at, it)| Some((rank(at, it)?, at, it))).collect();
         found.sort_by_key(|&(rank, _, it)| (rank, it.within(Level::Area), it.code.len(), &it.code));
         let found = found.into_iter();
-        found.map(|(_, at, entry)| Found { entry, town: towns.get(&at).map(|it| it.1) }).collect()
+        found
+            .map(|(_, at, entry)| Found {
+                entry,
+                town: towns.get(&at).map(|it| it.1),
+                road: road(at),
+            })
+            .collect()
     }
 
     /// The name of a value of a key, if the key holds places and the place has a name.

@@ -70,7 +70,10 @@ pub fn routes(service: &'static Service, options: Options) -> Result<Router> {
         provider: options.oidc.as_deref().map(Provider::new).transpose()?,
         options,
         languages: Languages::read()?,
-        gazetteer: Gazetteer::new(service.run().policy),
+        gazetteer: Gazetteer::new(
+            service.run().policy,
+            engine::vault::Vault::open(service.run().instance)?.names()?,
+        ),
         register: RegisterReader::new(service.run().instance)?,
         sessions: Sessions::default(),
         key: Key::new()?,

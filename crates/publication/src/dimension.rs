@@ -127,6 +127,8 @@ pub enum Dimension {
     Mcc,
     /// Whether a journey has a night.
     Journey,
+    /// The smallest place that has both the night home and the home of the customer record.
+    HomeAgreement,
 }
 
 impl Dimension {
@@ -183,6 +185,7 @@ impl Dimension {
             Self::AlsoInLad => "also_in_lad",
             Self::Mcc => "mcc",
             Self::Journey => "journey",
+            Self::HomeAgreement => "home_agreement",
         }
     }
 
@@ -250,6 +253,7 @@ impl Dimension {
                 | Self::DaysAway
                 | Self::TripsADay
                 | Self::Radius
+                | Self::HomeAgreement
         )
     }
 
@@ -291,7 +295,7 @@ pub const GENDERS_PLUS: [&str; 2] = ["F+", "M+"];
 pub const DAY_TYPES: [&str; 2] = ["weekday", "weekend"];
 
 /// The public values of one dimension, and the position of each value of the vault among them.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CodeList {
     labels: Arc<[String]>,
     positions: Arc<[u32]>,
@@ -692,7 +696,7 @@ impl Codes {
 }
 
 /// Every dimension, in the order in which hashes and files name them.
-pub const ALL: [Dimension; 49] = [
+pub const ALL: [Dimension; 50] = [
     Dimension::List,
     Dimension::Combination,
     Dimension::VisitsAtLeast,
@@ -734,6 +738,7 @@ pub const ALL: [Dimension; 49] = [
     Dimension::DaysAway,
     Dimension::TripsADay,
     Dimension::Radius,
+    Dimension::HomeAgreement,
     Dimension::Site,
     Dimension::Brand,
     Dimension::Category,

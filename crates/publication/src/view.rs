@@ -36,6 +36,10 @@ pub enum View {
     LocatedVisit,
     /// One row for each stay and each site that its person visited on any loaded day.
     StaySite,
+    /// One row for each district, day and hour in which a person made calls, one for texts, and one for data.
+    Activity,
+    /// One row for each person whose home of the last six months lies in another authority than that of the six before.
+    Migration,
 }
 
 impl View {
@@ -50,8 +54,15 @@ impl View {
                 | Self::ZonePresence
                 | Self::Present
                 | Self::Pair
+                | Self::Migration
         ) || self.is_crossed()
             || self.is_of_journeys()
+    }
+
+    /// How many months before its own it reads; each of them pays too.
+    #[must_use]
+    pub const fn earlier_months(self) -> u8 {
+        if matches!(self, Self::Migration) { 11 } else { 0 }
     }
 
     /// Whether its rows are journeys across the border.
@@ -106,12 +117,29 @@ pub enum Measure {
     Kilometres,
     /// Nights of journeys that have any.
     Nights,
+    /// Calls of the people who made or took any.
+    Calls,
+    /// Texts of the people who sent or got any.
+    Texts,
+    /// Megabytes of the people who used half of one or more in an hour and district.
+    Megabytes,
 }
 
 impl Measure {
     /// Every measure, in the order of columns.
-    pub const ALL: [Self; 5] =
-        [Self::Rows, Self::Minutes, Self::AverageDay, Self::Kilometres, Self::Nights];
+    pub const ALL: [Self; 8] = [
+        Self::Rows,
+        Self::Minutes,
+        Self::AverageDay,
+        Self::Kilometres,
+        Self::Nights,
+        Self::Calls,
+        Self::Texts,
+        Self::Megabytes,
+    ];
+
+    /// Those of the view of activity, each of which has its own rows.
+    pub const SERVICES: [Self; 3] = [Self::Calls, Self::Texts, Self::Megabytes];
 
     /// The name in files and plans.
     #[must_use]
@@ -122,6 +150,9 @@ impl Measure {
             Self::AverageDay => "average_day",
             Self::Kilometres => "kilometres",
             Self::Nights => "nights",
+            Self::Calls => "calls",
+            Self::Texts => "texts",
+            Self::Megabytes => "megabytes",
         }
     }
 }

@@ -48,13 +48,7 @@ pub fn read(
                 "COUNT(DISTINCT subscriber_id), COUNT(*), SUM(minutes), AVG(minutes), MEDIAN(minutes), \
                  percentile_cont(0.9) WITHIN GROUP (ORDER BY minutes)"
             }
-            View::Subscriber
-            | View::Presence
-            | View::Routine
-            | View::Present
-            | View::Pair
-            | View::Inbound
-            | View::Outbound => "COUNT(DISTINCT subscriber_id), COUNT(*)",
+            _ => "COUNT(DISTINCT subscriber_id), COUNT(*)",
         };
         mark(refuse(&RULE, found).allowed(allowed), asking.sql, name)
     };

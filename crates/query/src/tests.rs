@@ -46,6 +46,7 @@ fn snapshot(period: Period) -> Snapshot {
         people: Vec::new(),
         visit: period.days().map(|it| (it, PathBuf::new())).collect(),
         presence: period.days().map(|it| (it, PathBuf::new())).collect(),
+        activity: BTreeSet::new(),
         stays: Stays {
             days: period.days().map(|it| (it, PathBuf::new())).collect(),
             ..Stays::default()

@@ -219,9 +219,14 @@ pub const fn of(view: View) -> &'static ViewSpec {
     match view {
         View::Subscriber => &SUBSCRIBER,
         View::Visit => &VISIT,
-        View::Presence => &PRESENCE,
+        View::Presence | View::Activity => &PRESENCE,
         // Only products read the others, which are made of stays.
-        View::Stay | View::Present | View::Pair | View::Inbound | View::Outbound => &stays::STAY,
+        View::Stay
+        | View::Present
+        | View::Pair
+        | View::Inbound
+        | View::Outbound
+        | View::Migration => &stays::STAY,
         View::Trip => &stays::TRIP,
         View::Routine => &stays::ROUTINE,
         View::ZonePresence => &stays::ZONE_PRESENCE,
@@ -260,10 +265,7 @@ impl ViewSpec {
     /// The bins in which quantiles of a measure are reported; empty if it has no quantiles.
     #[must_use]
     pub const fn edges(&self, measure: Measure) -> &'static [u64] {
-        match measure {
-            Measure::Rows | Measure::AverageDay | Measure::Kilometres | Measure::Nights => &[],
-            Measure::Minutes => self.minutes_edges,
-        }
+        if matches!(measure, Measure::Minutes) { self.minutes_edges } else { &[] }
     }
 }
 

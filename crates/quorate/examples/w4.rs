@@ -95,6 +95,9 @@ fn load(instance: &Instance, sources: &[PathBuf]) -> Outcome<serde_json::Value> 
     Ok(serde_json::json!({
         "seconds": seconds,
         "megabytes": peak_megabytes()?,
+        "people": engine::vault::Vault::open(instance)?.record(PERIOD.parse()?).persons,
+        "stay_bytes": engine::instance::size(&instance.vault_dir().join(PERIOD).join("stay")),
+        "presence_bytes": engine::instance::size(&instance.vault_dir().join(PERIOD).join("presence")),
         "rows": report.rows.values().map(|it| it.read).sum::<u64>(),
         "kept": report.rows.values().map(|it| it.kept).sum::<u64>(),
     }))

@@ -4,6 +4,8 @@ pub mod agreement;
 pub mod backup;
 pub mod calendar;
 pub mod check;
+#[cfg(feature = "cluster")]
+pub mod cluster;
 pub mod config;
 pub mod custody;
 pub mod decide;
@@ -65,11 +67,15 @@ pub fn program_path() -> Result<std::path::PathBuf> {
 
 /// The digest of the program that runs.
 pub fn code_hash() -> Result<String> {
+    static HASH: std::sync::OnceLock<String> = std::sync::OnceLock::new();
+    if let Some(known) = HASH.get() {
+        return Ok(known.clone());
+    }
     let path = program_path()?;
     let mut hasher = blake3::Hasher::new();
     let read = std::fs::File::open(&path).and_then(|file| hasher.update_reader(file).map(drop));
     read.map_err(|cause| error::io_error("read", &path, &cause))?;
-    Ok(hasher.finalize().to_hex().to_string())
+    Ok(HASH.get_or_init(|| hasher.finalize().to_hex().to_string()).clone())
 }
 
 /// The day on which something is to be destroyed: the clock's, if the newest month is near it or the operator vouches for it.

@@ -195,6 +195,7 @@ fn write_page(
         policy,
         history: &history,
         sites,
+        names: &[],
         synthetic: true,
         grounds: publications
             .first()

@@ -78,9 +78,19 @@ enum Command {
     Query(command::query::Query),
     /// Serve partners' queries over the network.
     Serve(command::serve::Serve),
+    /// Queue the tasks of a cluster; needs no data folder.
+    #[cfg(feature = "cluster")]
+    Scheduler(command::cluster::Scheduler),
+    /// Load and count for a cluster; needs no data folder.
+    #[cfg(feature = "cluster")]
+    Worker(command::cluster::Worker),
+    /// Issue the certificates of a cluster, check it, and fill its storage.
+    #[cfg(feature = "cluster")]
+    #[command(subcommand)]
+    Cluster(command::cluster::Cluster),
     /// Execute statements for a server; started by the server.
     #[command(hide = true)]
-    Worker,
+    Compute,
     /// Supervise PostgreSQL for a server; started by the server.
     #[command(hide = true)]
     Keeper {
@@ -191,9 +201,12 @@ fn main() -> ExitCode {
         // Whatever is made of an instance, by whichever library, is the operator's alone.
         umask(Mode::from_bits_truncate(0o077));
     }
-    if !matches!(arguments.command, Command::Doctor(_) | Command::Worker | Command::Keeper { .. }) {
+    if !matches!(arguments.command, Command::Doctor(_) | Command::Compute | Command::Keeper { .. })
+    {
         command::doctor::warn(&folder);
     }
+    #[cfg(feature = "cluster")]
+    engine::workers::provide(command::cluster::dispatch);
     let outcome = match arguments.command {
         Command::Demo(demo) => demo.run(&output),
         Command::Simulate(simulate) => simulate.run(&output),
@@ -219,7 +232,13 @@ fn main() -> ExitCode {
         Command::Query(query) => query.run(&folder, &output),
         Command::Serve(serve) => serve.run(&folder, &output),
         Command::Mirror(mirror) => mirror.run(&folder, &output),
-        Command::Worker => server::worker::run(),
+        #[cfg(feature = "cluster")]
+        Command::Scheduler(scheduler) => scheduler.run(&output),
+        #[cfg(feature = "cluster")]
+        Command::Worker(worker) => worker.run(),
+        #[cfg(feature = "cluster")]
+        Command::Cluster(cluster) => cluster.run(&folder, &output),
+        Command::Compute => server::worker::run(),
         Command::Keeper { programs, folder, started: true, .. } => {
             server::keeper::start(&programs, &folder)
         }

@@ -2,12 +2,19 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
+#[cfg(feature = "cluster")]
+#[path = "command_line/cluster.rs"]
+mod cluster;
 #[path = "command_line/law.rs"]
 mod law;
 #[path = "command_line/nightly.rs"]
 mod nightly;
+#[path = "command_line/object_store.rs"]
+mod object_store;
 #[path = "command_line/officers.rs"]
 mod officers;
+#[path = "command_line/place.rs"]
+mod place;
 #[path = "command_line/roles.rs"]
 mod roles;
 
@@ -893,7 +900,7 @@ fn a_server_has_workers_that_know_nothing_and_end_with_it() {
         assert!(begun.elapsed() < Duration::from_secs(20), "{workers:?}");
         std::thread::yield_now();
     }
-    let alone = world.command(&["worker"]).stdin(Stdio::null()).output().unwrap();
+    let alone = world.command(&["compute"]).stdin(Stdio::null()).output().unwrap();
     assert_eq!(alone.status.code(), Some(1));
     assert!(String::from_utf8(alone.stderr).unwrap().contains("[F17]"));
 }
@@ -908,7 +915,7 @@ fn the_program_has_a_manual_and_says_what_it_does_not_understand_to_machines_too
     assert!(run(&["man", folder.to_str().unwrap()]).status.success());
     let page = fs::read_to_string(folder.join("quorate-release-run.1")).unwrap();
     assert!(page.contains("quorate\\-release\\-run") || page.contains("quorate-release-run"));
-    assert!(!folder.join("quorate-worker.1").exists(), "nobody calls it");
+    assert!(!folder.join("quorate-compute.1").exists(), "nobody calls it");
     let reply = run(&["--json", "release", "rnu"]);
     assert_eq!(reply.status.code(), Some(2));
     let reply: Value = serde_json::from_slice(&reply.stdout).unwrap();

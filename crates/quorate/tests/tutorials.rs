@@ -20,6 +20,9 @@ const TUTORIALS: [&str; 2] = ["docs/tutorial-operator.md", "docs/tutorial.md"];
 /// The page whose simulation is made smaller for the test.
 const AUDIENCE: &str = "docs/audience.md";
 
+/// The page that starts a scheduler and a worker.
+const CLUSTER: &str = "docs/cluster.md";
+
 /// The page that `packaging/walk.sh` runs.
 const WALK: &str = "docs/operating.md";
 
@@ -102,6 +105,15 @@ fn the_named_questions_about_audiences_are_answered() {
     run(&commands(AUDIENCE).replace("--subscribers 100000", "--subscribers 1000"));
 }
 
+#[test]
+#[cfg(feature = "cluster")]
+fn a_cluster_starts_on_one_machine() {
+    let free = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
+    let script = commands(CLUSTER).replace("127.0.0.1:50050", &free.to_string());
+    let said = run(&format!("trap 'kill $(jobs -p) 2> /dev/null || true' EXIT\n{script}"));
+    assert!(said.contains("residents            equal"), "{said}");
+}
+
 /// The commands that need root and packages run in `cargo xtask check --slow --step packages`.
 #[test]
 fn an_instance_is_operated_from_its_first_night_to_a_restore() {
@@ -172,8 +184,11 @@ fn no_page_has_commands_that_are_not_run() {
         let files = fs::read_dir(project().join(folder)).unwrap().map(|it| it.unwrap().path());
         for file in files.filter(|it| it.extension().is_some_and(|it| it == "md")) {
             let page = format!("{folder}{}", file.file_name().unwrap().display());
-            let is_run =
-                TUTORIALS.iter().chain(&MANUALS).chain(&[AUDIENCE, WALK]).any(|it| *it == page);
+            let is_run = TUTORIALS
+                .iter()
+                .chain(&MANUALS)
+                .chain(&[AUDIENCE, CLUSTER, WALK])
+                .any(|it| *it == page);
             // A test must not sign and push a version.
             assert_eq!(
                 is_run || page == "docs/releasing.md",

@@ -16,8 +16,8 @@ use crate::Outcome;
 /// 500 MB for ours: less than the largest size needs, so that its sort spills.
 const MEMORY: u64 = 500_000_000;
 
-/// 2 GB for ours alone: the register of pseudonyms takes 41 bytes of each SIM.
-const ALONE_MEMORY: u64 = 2_000_000_000;
+/// 2.5 GB for ours alone: the register of pseudonyms takes 41 bytes of each SIM, and may have half.
+const ALONE_MEMORY: u64 = 2_500_000_000;
 
 /// 2 GB for the peer.
 const PEER_MEMORY: u64 = 2_000_000_000;

@@ -17,7 +17,7 @@ struct Step {
     command: &'static [&'static str],
 }
 
-const STEPS: [Step; 18] = [
+const STEPS: [Step; 19] = [
     Step {
         name: "gate",
         title: "How often a cell at the floor is shown, over ten million draws",
@@ -58,6 +58,22 @@ const STEPS: [Step; 18] = [
             "--ignored",
             "--nocapture",
             "nightly::",
+        ],
+    },
+    Step {
+        name: "cluster",
+        title: "A load, a release and a question on a cluster, under a hundred schedules of faults",
+        command: &[
+            "test",
+            "--locked",
+            "--quiet",
+            "--workspace",
+            "--test",
+            "command_line",
+            "--",
+            "--ignored",
+            "--nocapture",
+            "cluster::",
         ],
     },
     Step {
@@ -195,11 +211,12 @@ const STEPS: [Step; 18] = [
 const FILE: &str = "docs/slow-check.md";
 
 /// The names of all steps, in order.
-pub(super) const NAMES: [&str; 18] = [
+pub(super) const NAMES: [&str; 19] = [
     "gate",
     "sim",
     "crash",
     "nightly",
+    "cluster",
     "roles",
     "protocols",
     "month",

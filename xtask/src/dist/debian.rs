@@ -17,13 +17,15 @@ use super::{Dist, Package, VERSION, below, output};
 use crate::Outcome;
 
 /// The files of `packaging/` in the package `quorate`, and where they go.
-const FILES: [(&str, &str); 9] = [
+const FILES: [(&str, &str); 11] = [
     ("debian/default", "etc/default/quorate"),
     ("monitoring/alerts.yml", "usr/share/quorate/monitoring/alerts.yml"),
     ("monitoring/dashboard.json", "usr/share/quorate/monitoring/dashboard.json"),
     ("systemd/quorate-run.service", "lib/systemd/system/quorate-run.service"),
     ("systemd/quorate-run.timer", "lib/systemd/system/quorate-run.timer"),
     ("systemd/quorate-serve.service", "lib/systemd/system/quorate-serve.service"),
+    ("systemd/quorate-scheduler.service", "lib/systemd/system/quorate-scheduler.service"),
+    ("systemd/quorate-worker.service", "lib/systemd/system/quorate-worker.service"),
     ("systemd/sandbox.conf", "lib/systemd/system/quorate-.service.d/10-sandbox.conf"),
     ("systemd/sysusers.conf", "usr/lib/sysusers.d/quorate.conf"),
     ("systemd/tmpfiles.conf", "usr/lib/tmpfiles.d/quorate.conf"),

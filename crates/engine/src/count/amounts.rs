@@ -45,7 +45,7 @@ impl Amounts {
             }
             // A person has one row a day, place and hour.
             Measure::Rows | Measure::AverageDay => self.rows,
-            Measure::Minutes | Measure::Kilometres | Measure::Nights => self.minutes,
+            _ => self.minutes,
         }
     }
 }

@@ -23,72 +23,132 @@ use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, Partitioning, PlanProperties,
 };
-use publication::View;
+use publication::{Measure, View};
+use serde::{Deserialize, Serialize};
 
 use super::counters::Counters;
 use super::crossing::Crossing;
 use super::derived_row::DerivedRow;
+use super::inputs::Input;
 use super::list_cells::ListCells;
 use super::month::{Ground, Month};
+use super::person::Person;
 use super::row_map::ROW_BITS;
 use super::sorted_rows::{Block, PeopleCursor, RowCursor, RowKind};
 use super::tally::{Tally, TallySpec};
+use crate::plan::PrivatePlan;
+use crate::vault::Snapshot;
 use crate::vault::stay::Segment;
 use privacy::BoundingKey;
 
 /// Counts distinct people in bounded cells; see the head of this file.
 pub struct BoundAndCountExec {
-    people: Arc<dyn ExecutionPlan>,
-    rows: Vec<Arc<dyn ExecutionPlan>>,
+    /// People, and then the tables of rows.
+    inputs: Vec<Arc<dyn ExecutionPlan>>,
     settings: Settings,
+    /// The people of each partition.
+    ranges: Vec<Range<u32>>,
+    whom: Whom,
+    /// The key of the ranks by which cells are kept.
+    key: BoundingKey,
     properties: Arc<PlanProperties>,
 }
 
 /// The ordinal of a visitor from abroad, and the code of their country.
 type Guest = (u32, u16);
 
-/// Everything that the operator needs in addition to its inputs: plain data.
-#[derive(Clone)]
+/// What the operator counts, and how: plain data that says nothing of anybody.
+#[derive(Clone, Serialize, Deserialize)]
 pub struct Settings {
     /// What to count.
-    pub spec: TallySpec,
+    spec: TallySpec,
     /// How to read each row input, in order.
     pub kinds: Vec<RowKind>,
     /// The view: people themselves, or rows of people.
-    pub view: View,
+    view: View,
     /// What the rows are derived with, if the inputs are days of stays.
-    pub ground: Option<Arc<Ground>>,
+    ground: Option<Arc<Ground>>,
     /// Whether the length of a trip is its kilometres, and not its minutes.
-    pub in_kilometres: bool,
+    in_kilometres: bool,
     /// What turns a person's visits into cells, if the plan is by named lists.
-    pub lists: Option<ListCells>,
-    /// What pairs stays with visits, if the view is crossed; the last inputs are then days of visits.
-    pub crossing: Option<Crossing>,
-    /// The people of each partition.
-    pub ranges: Vec<Range<u32>>,
+    lists: Option<ListCells>,
+    /// What pairs stays with visits, if the view is crossed.
+    crossing: Option<Crossing>,
+}
+
+impl Settings {
+    /// The settings of a plan with these counters and inputs.
+    ///
+    /// # Errors
+    /// `P03` when the plan asks for what its view does not have; `F10` when the masts cannot be read.
+    pub fn of(
+        plan: &PrivatePlan,
+        snapshot: &Snapshot,
+        spec: TallySpec,
+        inputs: &[Input<'_>],
+    ) -> error::Result<Self> {
+        let (view, days) = (plan.view, snapshot.days(plan.view));
+        Ok(Self {
+            spec,
+            kinds: inputs.iter().map(|it| it.kind).collect(),
+            view,
+            ground: view
+                .is_of_stays()
+                .then(|| Ground::of(snapshot, plan).map(Arc::new))
+                .transpose()?,
+            in_kilometres: plan.sums(Measure::Kilometres),
+            lists: ListCells::of(plan, &days),
+            crossing: view.is_crossed().then(|| Crossing::of(plan, &days)).transpose()?,
+        })
+    }
+}
+
+/// Whom the operator counts.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Whom {
     /// People who objected or were erased, ascending: never counted.
-    pub excluded: Arc<[u32]>,
+    excluded: Arc<[u32]>,
     /// The visitors from abroad with their countries, ascending, if they are counted instead of customers.
-    pub guests: Option<Arc<[Guest]>>,
-    /// The key of the ranks by which cells are kept.
-    pub key: BoundingKey,
+    guests: Option<Arc<[Guest]>>,
+}
+
+impl Whom {
+    /// The people of a plan.
+    #[must_use]
+    pub fn of(plan: &PrivatePlan, snapshot: &Snapshot) -> Self {
+        let guests = (plan.view == View::Inbound).then(|| snapshot.stays.guests.as_slice().into());
+        Self { excluded: snapshot.excluded.as_slice().into(), guests }
+    }
+
+    /// The same of one range, without a word of anybody else.
+    #[must_use]
+    pub fn within(&self, range: &Range<u32>) -> Self {
+        fn part<T: Copy>(all: &[T], range: &Range<u32>, ordinal: fn(&T) -> u32) -> Arc<[T]> {
+            let [from, to] =
+                [range.start, range.end].map(|edge| all.partition_point(|it| ordinal(it) < edge));
+            all[from..to].into()
+        }
+        let guests = self.guests.as_ref().map(|it| part(it, range, |it| it.0));
+        Self { excluded: part(&self.excluded, range, |it| *it), guests }
+    }
 }
 
 impl BoundAndCountExec {
-    /// Wires the operator to its inputs.
+    /// Wires the operator to its inputs: people, and then the tables of rows.
     #[must_use]
     pub fn new(
-        people: Arc<dyn ExecutionPlan>,
-        rows: Vec<Arc<dyn ExecutionPlan>>,
+        inputs: Vec<Arc<dyn ExecutionPlan>>,
         settings: Settings,
+        (ranges, whom): (Vec<Range<u32>>, Whom),
+        key: BoundingKey,
     ) -> Self {
         let properties = Arc::new(PlanProperties::new(
             EquivalenceProperties::new(schema()),
-            Partitioning::UnknownPartitioning(settings.ranges.len()),
+            Partitioning::UnknownPartitioning(ranges.len()),
             EmissionType::Final,
             Boundedness::Bounded,
         ));
-        Self { people, rows, settings, properties }
+        Self { inputs, settings, ranges, whom, key, properties }
     }
 }
 
@@ -104,23 +164,31 @@ fn schema() -> SchemaRef {
 
 /// Reads one partition to its end and returns its counters.
 async fn count(
-    mut people: PeopleCursor,
-    mut rows: Vec<RowCursor>,
+    (mut people, mut rows): (PeopleCursor, Vec<RowCursor>),
     range: Range<u32>,
-    settings: Settings,
+    (settings, whom, key): (Settings, Whom, BoundingKey),
 ) -> Result<RecordBatch> {
-    let mut tally = Tally::new(settings.spec, settings.key)
+    let mut tally = Tally::new(settings.spec, key)
         .map_err(|cause| DataFusionError::External(Box::new(cause)))?;
     if let Some(ground) = settings.ground {
-        let month = Month::new(ground, settings.view).in_kilometres(settings.in_kilometres);
-        let month = (month, settings.crossing);
-        count_stays(
-            (people, rows),
-            &range,
-            (&settings.excluded, settings.guests.as_deref()),
-            month,
-            &mut tally,
-        )
+        let mut month = Month::new(ground, settings.view).in_kilometres(settings.in_kilometres);
+        let mut crossing = settings.crossing;
+        each_person((people, rows), &range, |ordinal, person, days, beside| {
+            let days = days.iter().map(|it| it.0);
+            if let Some(guests) = &whom.guests {
+                let Ok(at) = guests.binary_search_by_key(&ordinal, |it| it.0) else { return };
+                let country =
+                    DerivedRow { sectors: [0, guests[at].1], ..DerivedRow::default() }.pack();
+                tally.add(person, &month.rows(person, days).iter().map(|it| it | country));
+            } else if whom.excluded.binary_search(&ordinal).is_err() {
+                let own = match (&mut crossing, settings.view) {
+                    (Some(crossing), _) => crossing.rows(month.rows(person, days), beside),
+                    (None, View::Migration) => month.migration(person, days, beside),
+                    (None, _) => month.rows(person, days),
+                };
+                tally.add(person, &own.iter().copied());
+            }
+        })
         .await?;
         return batch(&tally.into_counters());
     }
@@ -130,7 +198,7 @@ async fn count(
         let mut rest = &chunk[..];
         for (offset, &person) in (0_u32..).zip(block.people()) {
             let own = rows_of(offset, &mut rest);
-            if settings.excluded.binary_search(&(block.start() + offset)).is_ok() {
+            if whom.excluded.binary_search(&(block.start() + offset)).is_ok() {
                 continue;
             }
             if settings.view == View::Subscriber {
@@ -166,46 +234,33 @@ fn rows_of<'chunk>(offset: u32, rest: &mut &'chunk [u64]) -> &'chunk [u64] {
     own
 }
 
-/// Adds each person of one partition to `tally`, with the rows that `month` derives from the person's segments.
-async fn count_stays(
-    (mut people, mut days): (PeopleCursor, Vec<RowCursor>),
+/// The segments that a person has on a day, and those of the people who follow.
+type Day<'block> = (&'block [Segment], &'block [Segment]);
+
+/// Calls `each` for every person of a range, with the person's segments of each day and rows of the other tables.
+pub(super) async fn each_person(
+    (mut people, tables): (PeopleCursor, Vec<RowCursor>),
     range: &Range<u32>,
-    (excluded, guests): (&[u32], Option<&[Guest]>),
-    (mut month, mut crossing): (Month, Option<Crossing>),
-    tally: &mut Tally,
+    mut each: impl FnMut(u32, Person, &[Day<'_>], &[u64]),
 ) -> Result<()> {
-    let of_visits = crossing.as_ref().map_or(0, Crossing::days);
-    let (mut web, mut visits) = (days.split_off(days.len().saturating_sub(of_visits)), Vec::new());
+    let (mut days, mut others): (Vec<_>, Vec<_>) =
+        tables.into_iter().partition(RowCursor::is_of_stays);
+    let mut beside = Vec::new();
     let mut chunks: Vec<Vec<Segment>> = vec![Vec::new(); days.len()];
     while let Some(block) = people.next_block(range).await? {
-        take_rows(&mut web, &block, &mut visits).await?;
-        let mut later_visits = &visits[..];
+        take_rows(&mut others, &block, &mut beside).await?;
+        let mut later = &beside[..];
         for (cursor, chunk) in days.iter_mut().zip(&mut chunks) {
             chunk.clear();
             cursor.take_segments(block.start()..block.end(), chunk).await?;
         }
-        // For each day, the segments of the last person, and those of the people to come.
-        let mut parts: Vec<(&[Segment], &[Segment])> =
-            chunks.iter().map(|it| it.split_at(0)).collect();
+        let mut parts: Vec<Day<'_>> = chunks.iter().map(|it| it.split_at(0)).collect();
         for (ordinal, &person) in (block.start()..).zip(block.people()) {
             for part in &mut parts {
                 *part =
                     part.1.split_at(part.1.iter().take_while(|it| it.person == ordinal).count());
             }
-            let visits = rows_of(ordinal - block.start(), &mut later_visits);
-            if let Some(guests) = guests {
-                let Ok(at) = guests.binary_search_by_key(&ordinal, |it| it.0) else { continue };
-                let country =
-                    DerivedRow { sectors: [0, guests[at].1], ..DerivedRow::default() }.pack();
-                tally.add(
-                    person,
-                    &month.rows(person, parts.iter().map(|it| it.0)).iter().map(|it| it | country),
-                );
-            } else if excluded.binary_search(&ordinal).is_err() {
-                let own = month.rows(person, parts.iter().map(|it| it.0));
-                let own = crossing.as_mut().map_or(own, |it| it.rows(own, visits));
-                tally.add(person, &own.iter().copied());
-            }
+            each(ordinal, person, &parts, rows_of(ordinal - block.start(), &mut later));
         }
     }
     Ok(())
@@ -223,6 +278,7 @@ pub(super) const QUALITY_PEOPLE: u64 = 6;
 pub(super) const OF_REGIONS: u32 = 1;
 
 /// One row of a batch.
+#[derive(Serialize, Deserialize)]
 pub(super) struct Row {
     pub table: u32,
     pub part: u32,
@@ -279,7 +335,7 @@ impl ExecutionPlan for BoundAndCountExec {
     }
 
     fn children(&self) -> Vec<&Arc<dyn ExecutionPlan>> {
-        std::iter::once(&self.people).chain(&self.rows).collect()
+        self.inputs.iter().collect()
     }
 
     fn apply_expressions(
@@ -294,11 +350,8 @@ impl ExecutionPlan for BoundAndCountExec {
         children: Vec<Arc<dyn ExecutionPlan>>,
         _options: ReplaceChildrenOptions,
     ) -> Result<Arc<dyn ExecutionPlan>> {
-        let mut children = children.into_iter();
-        let people = children.next().ok_or_else(|| {
-            DataFusionError::Internal("BoundAndCountExec needs an input of people".to_owned())
-        })?;
-        Ok(Arc::new(Self::new(people, children.collect(), self.settings.clone())))
+        let people = (self.ranges.clone(), self.whom.clone());
+        Ok(Arc::new(Self::new(children, self.settings.clone(), people, self.key)))
     }
 
     fn with_new_children(
@@ -314,19 +367,14 @@ impl ExecutionPlan for BoundAndCountExec {
         partition: usize,
         context: Arc<TaskContext>,
     ) -> Result<SendableRecordBatchStream> {
-        let range = self.settings.ranges.get(partition).cloned().ok_or_else(|| {
-            DataFusionError::Internal(format!("there is no partition {partition}"))
-        })?;
-        let people = PeopleCursor::new(self.people.execute(partition, Arc::clone(&context))?);
-        let rows = self
-            .rows
-            .iter()
-            .zip(&self.settings.kinds)
-            .map(|(input, kind)| {
-                Ok(RowCursor::new(input.execute(partition, Arc::clone(&context))?, *kind))
-            })
-            .collect::<Result<Vec<_>>>()?;
-        let counting = count(people, rows, range, self.settings.clone());
+        let missing = || DataFusionError::Internal(format!("there is no partition {partition}"));
+        let range = self.ranges.get(partition).cloned().ok_or_else(missing)?;
+        let mut streams = self.inputs.iter().map(|it| it.execute(partition, Arc::clone(&context)));
+        let people = PeopleCursor::new(streams.next().ok_or_else(missing)??);
+        let rows =
+            streams.zip(&self.settings.kinds).map(|(rows, kind)| Ok(RowCursor::new(rows?, *kind)));
+        let cursors = (people, rows.collect::<Result<Vec<_>>>()?);
+        let counting = count(cursors, range, (self.settings.clone(), self.whom.clone(), self.key));
         let stream = futures::stream::once(counting);
         Ok(Box::pin(RecordBatchStreamAdapter::new(schema(), stream)))
     }
@@ -338,7 +386,7 @@ impl DisplayAs for BoundAndCountExec {
             out,
             "BoundAndCountExec: marginals={}, tables={}",
             self.settings.spec.marginals(),
-            self.rows.len()
+            self.settings.kinds.len()
         )
     }
 }

@@ -7,7 +7,7 @@ use privacy::{CellLimit, PartSums};
 use crate::vault::visit::Records;
 
 /// Exact counts of one table, one class of people after the other where they are clipped.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, PartialEq)]
 pub(crate) struct Counts {
     pub(super) people: Vec<u32>,
     /// The sums of the same people, in plan order. If people are clipped by their amounts, the sums are stored class by
@@ -40,8 +40,20 @@ pub(crate) struct QualityCounts {
     pub visibility_by_region: Vec<PartSums>,
 }
 
+impl PartialEq for QualityCounts {
+    fn eq(&self, other: &Self) -> bool {
+        let sums = |it: &Self| {
+            let all = [&it.coverage, &it.frame, &it.visibility]
+                .into_iter()
+                .chain(&it.visibility_by_region);
+            all.map(|it| it.parts()).collect::<Vec<_>>()
+        };
+        (self.people, &self.classes, sums(self)) == (other.people, &other.classes, sums(other))
+    }
+}
+
 /// The counts of a plan.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, PartialEq)]
 pub(crate) struct Counters {
     /// One per marginal, in plan order.
     pub tables: Vec<Counts>,

@@ -11,6 +11,7 @@ use error::Code;
 use jiff::civil::Date;
 use publication::dimension::Dimension;
 use publication::{Filter, View};
+use serde::{Deserialize, Serialize};
 
 use super::derived_row::{DerivedLookups, time};
 use super::row_map::{numbered, part};
@@ -19,7 +20,7 @@ use crate::error::{Error, Result};
 use crate::plan::PrivatePlan;
 
 /// Pairs the rows of one person after another; its lists are only room, and are emptied for each.
-#[derive(Clone)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct Crossing {
     view: View,
     families: Vec<Sides>,
@@ -31,7 +32,7 @@ pub struct Crossing {
 }
 
 /// How the two halves of a family's cells are found.
-#[derive(Clone)]
+#[derive(Clone, Serialize, Deserialize)]
 struct Sides {
     stay: DerivedLookups,
     web: Vec<Term>,
@@ -57,12 +58,6 @@ impl Crossing {
             sites: Vec::new(),
             rows: Vec::new(),
         })
-    }
-
-    /// How many days of visits it reads.
-    #[must_use]
-    pub fn days(&self) -> usize {
-        usize::try_from(self.days.count_ones()).unwrap_or_default()
     }
 
     /// The numbered rows of a person with these packed stays, or hours of stays in order of time, and visits in detail.

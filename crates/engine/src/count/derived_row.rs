@@ -27,7 +27,7 @@ pub struct DerivedRow {
     pub weekend: bool,
     /// The position of its day among those of the period.
     pub day: u8,
-    /// The local hour in which it began.
+    /// The local hour in which it began; a routine has the position of its `home_agreement` there.
     pub hour: u8,
     /// Its length; that of a trip is in kilometres where these are summed, and that of a journey in nights.
     pub minutes: u16,
@@ -113,7 +113,7 @@ fn take(row: u64, bits: &Range<u32>) -> usize {
 /// The bits of a dimension.
 fn bits(dimension: Dimension) -> Range<u32> {
     match dimension {
-        Dimension::Hour | Dimension::Daypart => HOUR,
+        Dimension::Hour | Dimension::Daypart | Dimension::HomeAgreement => HOUR,
         Dimension::Day => DAY,
         Dimension::DayType => WEEKEND,
         _ => match BANDS.iter().position(|it| it.contains(&dimension)) {
@@ -170,14 +170,16 @@ pub const fn dimensions(view: View) -> &'static [Dimension] {
             D::DaysAway,
             D::TripsADay,
             D::Radius,
+            D::HomeAgreement,
         ],
+        View::Migration => &[D::OriginLad, D::DestinationLad],
         View::ZonePresence => {
             &[D::Zone, D::Day, D::Hour, D::Daypart, D::DayType, D::ZoneSegment, D::Night, D::Dwell]
         }
         View::LocatedVisit | View::StaySite => {
             &[D::PresentIn, D::PresentLad, D::Zone, D::Day, D::Hour, D::Daypart, D::Segment]
         }
-        View::Subscriber | View::Presence | View::Visit => &[],
+        View::Subscriber | View::Presence | View::Visit | View::Activity => &[],
     }
 }
 

@@ -9,12 +9,13 @@ use std::iter::repeat_n;
 use jiff::civil::Date;
 use publication::dimension::lists::{Lists, SPANS, VISITS_AT_LEAST};
 use publication::dimension::{Dimension, NOWHERE};
+use serde::{Deserialize, Serialize};
 
 use super::row_map::{OTHER_DAY, numbered, part};
 use crate::plan::PrivatePlan;
 
 /// Finds the cells of one person after another; its lists are only room, and are emptied for each.
-#[derive(Clone)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct ListCells {
     lists: Lists,
     /// The position of each site number on the site list.
@@ -29,7 +30,7 @@ pub struct ListCells {
 }
 
 /// What one person did at the sites of a list.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy, Default, Serialize, Deserialize)]
 struct Use {
     /// A bit for each member.
     members: u64,

@@ -9,6 +9,7 @@
 
 mod anchors;
 mod journeys;
+mod migration;
 mod present;
 mod rows;
 #[cfg(test)]
@@ -21,10 +22,13 @@ use std::sync::Arc;
 use jiff::civil::Date;
 use publication::View;
 use reference::{Geography, Network};
+use serde::{Deserialize, Serialize};
 
+use super::derived_row::NO_SECTOR;
 use super::person::Person;
 use crate::error::Result;
 use crate::plan::PrivatePlan;
+use crate::vault::homes::EarlierHome;
 use crate::vault::stay::{
     DAYTIME, GAP_STEPS_MAX, LocalDay, NIGHT_GAP_STEPS_MAX, STAY_STEPS_MIN, Segment, SegmentKind,
 };
@@ -36,6 +40,7 @@ use zones::Zones;
 const WAKING: Range<u8> = 8..20;
 
 /// The public facts that stays are read with.
+#[derive(Serialize, Deserialize)]
 pub struct Ground {
     network: Network,
     geography: Arc<Geography>,
@@ -45,7 +50,7 @@ pub struct Ground {
 }
 
 /// A loaded day.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Serialize, Deserialize)]
 struct Day {
     /// Its position in the period.
     number: u8,
@@ -59,6 +64,14 @@ impl Ground {
     /// # Errors
     /// `F10` when its masts cannot be read.
     pub fn of(snapshot: &Snapshot, plan: &PrivatePlan) -> Result<Self> {
+        Ok(Self { zones: Zones::of(plan), ..Self::without_zones(snapshot)? })
+    }
+
+    /// The ground of a snapshot.
+    ///
+    /// # Errors
+    /// As [`Self::of`].
+    pub fn without_zones(snapshot: &Snapshot) -> Result<Self> {
         let stays = &snapshot.stays;
         let network = stays.masts.as_deref().map(masts::read).transpose()?.unwrap_or_default();
         let day = |date: Date| {
@@ -71,7 +84,7 @@ impl Ground {
             network,
             geography: Arc::clone(&snapshot.geography),
             days,
-            zones: Zones::of(plan),
+            zones: Zones::default(),
         })
     }
 
@@ -156,27 +169,39 @@ impl Month {
         Self { in_kilometres, ..self }
     }
 
-    /// The packed rows of a person; `days` has the person's segments of each loaded day.
-    pub fn rows<'day>(
+    /// The night home of a person; `days` has the person's segments of each loaded day.
+    pub fn home<'day>(
         &mut self,
         person: Person,
         days: impl Iterator<Item = &'day [Segment]>,
+    ) -> migration::Home {
+        self.locate(person, days);
+        migration::home(&self.settle(person), &self.ground)
+    }
+
+    /// The packed row of a person who moved, given the packed homes of `earlier` months.
+    pub fn migration<'day>(
+        &mut self,
+        person: Person,
+        days: impl Iterator<Item = &'day [Segment]>,
+        earlier: &[u64],
     ) -> &[u64] {
-        let ground = &*self.ground;
-        self.pieces.clear();
+        let (now, earlier) =
+            (self.home(person, days), earlier.iter().copied().map(EarlierHome::unpack));
         self.rows.clear();
-        if self.view == View::Outbound {
-            journeys::outbound(
-                ground.days.iter().copied().zip(days),
-                &mut self.tally,
-                &mut self.rows,
-            );
-            return &self.rows;
-        }
-        for (&day, segments) in ground.days.iter().zip(days) {
-            // A mast that a later list of sensitive places shut has no sector.
+        self.rows.extend(migration::row(now, earlier, &self.ground));
+        &self.rows
+    }
+
+    /// Replaces the pieces by a person's segments, each in its sector.
+    fn locate<'day>(&mut self, person: Person, days: impl Iterator<Item = &'day [Segment]>) {
+        self.pieces.clear();
+        for (&day, segments) in self.ground.days.iter().zip(days) {
+            // A mast that a later list of sensitive places shut has no sector, and nor has a country abroad. People who
+            // are there are present nowhere else.
             self.pieces.extend(segments.iter().filter_map(|it| {
-                let sector = ground.network.sector(it.mast, person.token)?;
+                let sector = self.ground.network.sector(it.mast, person.token);
+                let sector = sector.or((self.view == View::Present).then_some(NO_SECTOR))?;
                 Some(Piece {
                     day,
                     start: it.start,
@@ -187,7 +212,34 @@ impl Month {
                 })
             }));
         }
+    }
+
+    /// Joins the pieces over midnight and places those at home; returns the person's home and workplace.
+    fn settle(&mut self, person: Person) -> Anchors {
+        let ground = &*self.ground;
+        join_over_midnight(&mut self.pieces, &ground.network);
+        place_at_home(&mut self.pieces, person.sector, &ground.network, &mut self.tally);
+        Anchors::of(&self.pieces, person.sector, ground, &mut self.tally)
+    }
+
+    /// The packed rows of a person; `days` has the person's segments of each loaded day.
+    pub fn rows<'day>(
+        &mut self,
+        person: Person,
+        days: impl Iterator<Item = &'day [Segment]>,
+    ) -> &[u64] {
+        self.rows.clear();
+        if self.view == View::Outbound {
+            journeys::outbound(
+                self.ground.days.iter().copied().zip(days),
+                &mut self.tally,
+                &mut self.rows,
+            );
+            return &self.rows;
+        }
+        self.locate(person, days);
         if self.view == View::Present {
+            let ground = &*self.ground;
             for day in self.pieces.chunk_by_mut(|one, other| one.day.number == other.day.number) {
                 present::rest_at_home(day, person.sector, &ground.network);
                 place_at_home(day, person.sector, &ground.network, &mut self.tally);
@@ -195,9 +247,7 @@ impl Month {
             }
             return &self.rows;
         }
-        join_over_midnight(&mut self.pieces, &ground.network);
-        place_at_home(&mut self.pieces, person.sector, &ground.network, &mut self.tally);
-        let anchors = Anchors::of(&self.pieces, person.sector, ground, &mut self.tally);
+        let (anchors, ground) = (self.settle(person), &*self.ground);
         let life = rows::Life { pieces: &self.pieces, anchors, ground };
         match self.view {
             View::StaySite if ground.zones.are_named() => {

@@ -46,10 +46,12 @@ pub struct Lookups {
     place: Vec<u32>,
     /// By kind of day, day and hour.
     time: Vec<u32>,
+    /// The only service whose rows are in a cell; 0 for rows that are not of activity.
+    service: u64,
 }
 
 /// The columns of detailed rows, other than person and place, that a plan needs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Columns {
     /// The hour: rows are grouped or filtered by it.
     pub hour: bool,
@@ -101,13 +103,15 @@ pub const OTHER_DAY: u8 = 31;
 
 /// 2047: more minutes than a day has, so that none is lost.
 const MINUTES_MAX: u16 = (1 << HOUR_AT) - 1;
+/// 16 rows hold 32 GB in an hour, which bounds the memory of one person.
+const ROWS_OF_AMOUNT_MAX: u64 = 16;
 const HOUR_AT: u32 = 11;
 const DAY_AT: u32 = 16;
 const WEEKEND_AT: u32 = 21;
 const PLACE_AT: u32 = 22;
-/// 38 bits in all.
+/// 38 bits in all; a row of activity has the number of its service above them.
 const DETAIL_BITS: u32 = PLACE_AT + u16::BITS;
-const _: () = assert!(MINUTES_MAX > 24 * 60 && DETAIL_BITS <= ROW_BITS);
+const _: () = assert!(MINUTES_MAX > 24 * 60 && DETAIL_BITS + 2 <= ROW_BITS);
 const _: () = assert!(OTHER_DAY < 1 << (WEEKEND_AT - DAY_AT) && 24 < 1 << (DAY_AT - HOUR_AT));
 
 impl Detail {
@@ -119,6 +123,17 @@ impl Detail {
             | u64::from(self.day.min(OTHER_DAY)) << DAY_AT
             | u64::from(self.hour.min(OTHER_DAY)) << HOUR_AT
             | u64::from(self.minutes.min(MINUTES_MAX))
+    }
+
+    /// The packed rows of so many calls, texts and kilobytes at its place and time. An amount takes the place of the minutes,
+    /// in several rows if it is too large for one; half a megabyte is rounded up.
+    pub fn of_activity(self, [calls, texts, kilobytes]: [u32; 3]) -> impl Iterator<Item = u64> {
+        let (most, megabytes) = (u64::from(MINUTES_MAX), (u64::from(kilobytes) + 500) / 1_000);
+        (1_u64..).zip([calls.into(), texts.into(), megabytes]).flat_map(move |(service, amount)| {
+            let parts = (0..amount.div_ceil(most).min(ROWS_OF_AMOUNT_MAX))
+                .map(move |it| most.min(amount - it * most));
+            parts.map(move |it| service << DETAIL_BITS | self.pack() | it)
+        })
     }
 }
 
@@ -136,7 +151,7 @@ pub fn part(row: u64, dimension: Dimension) -> usize {
 
 impl Lookups {
     /// The lists of these terms of rows.
-    fn of(terms: Vec<Term>) -> Result<Self> {
+    fn of(terms: Vec<Term>, service: u64) -> Result<Self> {
         let of_time = |it: &Term| OF_TIME.contains(&it.dimension());
         let (time, place): (Vec<Term>, Vec<Term>) = terms.into_iter().partition(of_time);
         let list = |terms: &[Term], from: u32, to: u32| {
@@ -149,6 +164,7 @@ impl Lookups {
         Ok(Self {
             place: list(&place, PLACE_AT, DETAIL_BITS)?,
             time: list(&time, HOUR_AT, PLACE_AT)?,
+            service,
         })
     }
 
@@ -160,7 +176,7 @@ impl Lookups {
         };
         let place = part(&self.place, PLACE_AT, DETAIL_BITS)?;
         let time = part(&self.time, HOUR_AT, PLACE_AT)?;
-        Some(u64::from(place) + u64::from(time))
+        (row >> DETAIL_BITS & 3 == self.service).then(|| u64::from(place) + u64::from(time))
     }
 }
 
@@ -173,9 +189,7 @@ fn too_many() -> Error {
 pub fn amount(row: u64, measure: Measure) -> u64 {
     match measure {
         Measure::Rows | Measure::AverageDay => 1,
-        Measure::Minutes | Measure::Kilometres | Measure::Nights => {
-            (row & u64::from(MINUTES_MAX)).max(1)
-        }
+        _ => (row & u64::from(MINUTES_MAX)).max(1),
     }
 }
 
@@ -188,15 +202,17 @@ pub fn in_detail(plan: &PrivatePlan) -> bool {
             && !it.marginals.iter().any(Marginal::has_amounts)
     };
     let is_usage = plan.view.is_of_web() && !plan.families.iter().all(is_plain);
-    (plan.is_question() || is_dated || is_usage) && plan.view != View::Subscriber
+    (plan.is_question() || is_dated || is_usage || plan.view == View::Activity)
+        && plan.view != View::Subscriber
 }
 
 impl RowMap {
-    /// The map for a family of `plan` with these rows.
+    /// The map for a family of `plan`.
     ///
     /// # Errors
     /// [`Error`] `P03` for rows, a filter or a measure that the view does not have.
-    pub fn of(plan: &PrivatePlan, rows: &[Dimension]) -> Result<Self> {
+    pub fn of(plan: &PrivatePlan, family: &Family) -> Result<Self> {
+        let rows = &family.rows[..];
         check_measures(plan)?;
         if plan.view.is_crossed() || rows.iter().any(|it| it.is_of_lists()) {
             let own =
@@ -215,7 +231,7 @@ impl RowMap {
             };
         }
         let (allowed, listed): (&[_], _) = match plan.view {
-            View::Presence => (&[Dimension::PresentIn], Dimension::PresentIn),
+            View::Presence | View::Activity => (&[Dimension::PresentIn], Dimension::PresentIn),
             _ => (&[Dimension::Site, Dimension::Brand, Dimension::Category], Dimension::Site),
         };
         let known = |it: &Dimension| allowed.contains(it) || OF_TIME.contains(it);
@@ -231,7 +247,8 @@ impl RowMap {
         terms.push(Term::listed(plan, listed));
         let confined = filters().map(|it: &Filter| Term::confined(plan, it));
         terms.extend(confined.collect::<Result<Vec<_>>>()?);
-        Lookups::of(terms).map(Self::Detailed)
+        let service = (1..).zip(Measure::SERVICES).find(|it| family.service() == Some(it.1));
+        Lookups::of(terms, service.map_or(0, |it| it.0)).map(Self::Detailed)
     }
 
     /// The number in the column `site` of a row of visits.
@@ -276,6 +293,10 @@ fn check_measures(plan: &PrivatePlan) -> Result<()> {
     }
     if plan.marginals().filter_map(|it| it.1.quantiles.as_ref()).any(|it| minutes(&it.measure)) {
         return Err(no_such(plan.view, "ranked by minutes"));
+    }
+    let is_of_one_service = |it: &Family| it.service().is_some() == (plan.view == View::Activity);
+    if !plan.families.iter().all(is_of_one_service) {
+        return Err(no_such(plan.view, "summed in these measures"));
     }
     // A row has one length.
     if plan.sums(Measure::Nights) && !plan.view.is_of_journeys() {

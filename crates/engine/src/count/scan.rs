@@ -42,7 +42,29 @@ pub fn scan(
     columns: &[&str],
     ranges: &[Range<u32>],
 ) -> Result<Arc<dyn ExecutionPlan>> {
-    let readable = files.iter().map(|it| VaultFile::open(*it)).collect::<Result<Vec<_>>>()?;
+    let readable =
+        files.iter().map(|it| VaultFile::of(it.path, it.open()?)).collect::<Result<Vec<_>>>()?;
+    plan(&readable, files.iter().any(|it| cipher::is_encrypted(it.path)), columns, ranges)
+}
+
+/// The same of one table that is in memory.
+///
+/// # Errors
+/// As [`scan`].
+pub fn of_bytes(
+    table: Plain,
+    columns: &[&str],
+    ranges: &[Range<u32>],
+) -> Result<Arc<dyn ExecutionPlan>> {
+    plan(&[VaultFile::of(Path::new("/range"), table)?], true, columns, ranges)
+}
+
+fn plan(
+    readable: &[VaultFile<'_>],
+    is_encrypted: bool,
+    columns: &[&str],
+    ranges: &[Range<u32>],
+) -> Result<Arc<dyn ExecutionPlan>> {
     let Some(first) = readable.first() else {
         return Err(Error::fault(Code::F05, "a scan needs at least one file"));
     };
@@ -61,8 +83,8 @@ pub fn scan(
         })
         .collect::<Result<Vec<_>>>()?;
     let mut source = ParquetSource::new(schema);
-    if files.iter().any(|it| cipher::is_encrypted(it.path)) {
-        let [only] = &readable[..] else {
+    if is_encrypted {
+        let [only] = readable else {
             return Err(Error::fault(Code::F05, "an encrypted file is scanned alone"));
         };
         source = source.with_parquet_file_reader_factory(Arc::new(only.opened.clone()));
@@ -86,8 +108,7 @@ struct VaultFile<'path> {
 }
 
 impl<'path> VaultFile<'path> {
-    fn open(table: Source<'path>) -> Result<Self> {
-        let (path, file) = (table.path, table.open()?);
+    fn of(path: &'path Path, file: Plain) -> Result<Self> {
         let metadata = ArrowReaderMetadata::load(&file, ArrowReaderOptions::new())
             .map_err(|cause| broken(path, &cause.to_string()))?;
         let schema = Arc::clone(metadata.schema());

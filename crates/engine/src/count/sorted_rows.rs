@@ -7,13 +7,15 @@ use datafusion::arrow::array::{Array, RecordBatch, UInt8Array, UInt16Array, UInt
 use datafusion::common::{DataFusionError, Result};
 use datafusion::execution::SendableRecordBatchStream;
 use futures::StreamExt;
+use serde::{Deserialize, Serialize};
 
 use super::person::Person;
 use super::row_map::{Columns, Detail, ROW_BITS, presence_cell};
+use crate::vault::homes::{self, EarlierHome};
 use crate::vault::stay::Segment;
 
 /// How a row of a table names its cell.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RowKind {
     /// `visit`: the site number, or a count of other records (`vault/visit.rs`).
     Visit,
@@ -28,9 +30,44 @@ pub enum RowKind {
         weekend: bool,
         /// The position of the day in the period.
         day: u8,
+        /// Whether its place is a site, and not a district.
+        is_of_web: bool,
         /// The columns that are read in addition to person and place.
         columns: Columns,
     },
+    /// `presence` of one day with its activity: a row in detail for each service that was used.
+    Activity {
+        /// Saturday, Sunday or a holiday.
+        weekend: bool,
+        /// The position of the day in the period.
+        day: u8,
+    },
+    /// The segments of one day.
+    Stay,
+    /// The homes of earlier months, packed.
+    EarlierHomes,
+}
+
+impl RowKind {
+    /// The columns that are read, in order.
+    #[must_use]
+    pub fn columns(self) -> Vec<&'static str> {
+        match self {
+            Self::Visit => vec!["person", "site"],
+            Self::Presence { .. } => vec!["person", "district", "hour"],
+            Self::Detailed { is_of_web, columns, .. } => {
+                ["person", if is_of_web { "site" } else { "district" }]
+                    .into_iter()
+                    .chain(columns.names())
+                    .collect()
+            }
+            Self::Activity { .. } => {
+                vec!["person", "district", "hour", "calls", "texts", "kilobytes"]
+            }
+            Self::Stay => vec!["person", "start", "steps", "mast", "kind"],
+            Self::EarlierHomes => homes::COLUMNS.map(|it| it.0).to_vec(),
+        }
+    }
 }
 
 /// Consecutive people, dense in their ordinal.
@@ -116,6 +153,11 @@ impl RowCursor {
         Self { stream, kind, batch: None, at: 0, last: 0 }
     }
 
+    /// Whether it reads segments.
+    pub fn is_of_stays(&self) -> bool {
+        self.kind == RowKind::Stay
+    }
+
     /// Appends the rows of people `from..until` as `(person - from) << ROW_BITS | cell`; drops earlier.
     pub async fn take_until(&mut self, until: u32, from: u32, out: &mut Vec<u64>) -> Result<()> {
         let kind = self.kind;
@@ -137,7 +179,35 @@ impl RowCursor {
                         packed(people[row], cell.into())
                     }));
                 }
-                RowKind::Detailed { weekend, day, columns } => {
+                RowKind::Activity { weekend, day } => {
+                    let (district, hour): (&UInt16Array, &UInt8Array) =
+                        (column(batch, 1)?, column(batch, 2)?);
+                    let used: [&UInt32Array; 3] =
+                        [column(batch, 3)?, column(batch, 4)?, column(batch, 5)?];
+                    for (row, person) in (begin..end).zip(&people[begin..end]) {
+                        let at = Detail {
+                            place: district.value(row),
+                            weekend,
+                            day,
+                            hour: hour.value(row),
+                            minutes: 0,
+                        };
+                        out.extend(
+                            at.of_activity(used.map(|it| it.value(row)))
+                                .map(|it| packed(*person, it)),
+                        );
+                    }
+                }
+                RowKind::EarlierHomes => {
+                    let (sector, slot): (&UInt16Array, &UInt8Array) =
+                        (column(batch, 1)?, column(batch, 2)?);
+                    let home = |row| EarlierHome::of(sector.value(row), slot.value(row)).pack();
+                    out.extend((begin..end).map(|row| packed(people[row], home(row))));
+                }
+                RowKind::Stay => {
+                    return Err(DataFusionError::Internal("segments are not packed".to_owned()));
+                }
+                RowKind::Detailed { weekend, day, columns, .. } => {
                     let of_day = Detail { weekend, day, ..Detail::default() }.pack();
                     let first = out.len();
                     out.extend(people[begin..end].iter().map(|&person| packed(person, of_day)));

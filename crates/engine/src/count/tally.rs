@@ -86,7 +86,7 @@ impl TallySpec {
             .iter()
             .map(|family| {
                 Ok(FamilySpec {
-                    rows: RowMap::of(plan, &family.rows)?,
+                    rows: RowMap::of(plan, family)?,
                     row_cells: Term::by(plan, &family.rows)?.1,
                     limit: family.limit.cells(),
                     classes: family.classes(),

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use arrow::array::{ArrayRef, RecordBatch, UInt8Array, UInt16Array, UInt32Array};
-use jiff::civil::date;
+use jiff::civil::{Date, date};
 use parquet::arrow::ArrowWriter;
 use parquet::file::properties::WriterProperties;
 use privacy::{CellLimit, Floor};
@@ -17,8 +17,8 @@ use tempfile::TempDir;
 mod clipped;
 mod questions;
 
-use publication::Period;
 use publication::dimension::{Codes, Dimension};
+use publication::{Period, View};
 
 use super::*;
 use crate::plan::{Family, Marginal, Weights};
@@ -124,6 +124,7 @@ fn snapshot(folder: &Path, people: &[Someone]) -> Snapshot {
         people: vec![path],
         visit: days("visit"),
         presence: days("presence"),
+        activity: BTreeSet::new(),
         stays: crate::vault::stay::Stays::default(),
         excluded: Vec::new(),
         persons: u32::try_from(people.len()).unwrap(),

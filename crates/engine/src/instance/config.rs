@@ -1,5 +1,6 @@
 //! `quorate.toml`, checked: every key known, every value in range.
 
+mod cluster;
 mod nightly;
 mod schema;
 
@@ -13,6 +14,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use crate::error::{Error, Result};
+pub use cluster::Cluster;
 pub use nightly::{Delivers, Nightly};
 
 /// 256 MB: below it the program, its readers and writers leave no memory for sorting.
@@ -53,6 +55,8 @@ pub struct Config {
     pub retention: Retention,
     /// What `quorate run` does.
     pub run: Nightly,
+    /// The other machines that count and load; none if this one does everything.
+    pub cluster: Option<Cluster>,
 }
 
 /// How many days after the end of its period stored data is kept.
@@ -148,6 +152,8 @@ struct Written {
     late_days: u16,
     #[serde(default)]
     run: nightly::WrittenRun,
+    #[schema(nullable = false)]
+    cluster: Option<cluster::WrittenCluster>,
     #[serde(default)]
     numbers: Numbers,
     #[serde(default)]
@@ -266,6 +272,7 @@ impl Config {
             format: written.format.unwrap_or(super::format::UNNUMBERED),
             name: written.name,
             run: written.run.check(root)?,
+            cluster: written.cluster.map(|it| it.check(root)).transpose()?,
             timezone,
             keys_dir,
             memory,

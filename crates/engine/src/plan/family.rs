@@ -212,6 +212,13 @@ impl Family {
         table.weights.is_some() && !self.is_on_rows(table) && self.marginals.iter().any(is_whole)
     }
 
+    /// The service that it sums, if it is of activity: only rows of that service are in its cells.
+    #[must_use]
+    pub fn service(&self) -> Option<Measure> {
+        let mut sums = self.marginals.iter().flat_map(|it| &it.sums).map(|it| it.measure);
+        sums.find(|it| Measure::SERVICES.contains(it))
+    }
+
     /// How many classes of people are counted apart: one where nobody is clipped.
     #[must_use]
     pub fn classes(&self) -> usize {

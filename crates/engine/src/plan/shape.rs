@@ -48,8 +48,10 @@ pub fn untied(families: &[Family]) -> Option<Untied> {
         });
     }
     let rows = || families.iter().map(|it| &it.rows);
-    let twice = |(at, own): &(usize, &Vec<Dimension>)| rows().take(*at).any(|it| it == *own);
-    if rows().enumerate().any(|it| twice(&it)) {
+    let twice = |(at, own): &(usize, &Family)| {
+        families[..*at].iter().any(|it| it.rows == own.rows && it.service() == own.service())
+    };
+    if families.iter().enumerate().any(|it| twice(&it)) {
         return Some(Untied {
             what: "two families have the same rows, and so count the same people twice".to_owned(),
             allowed: "each value of `rows` once in a product",

@@ -88,10 +88,19 @@ impl Policy {
         self.products.iter().filter(move |it| it.schedule.is_due(month))
     }
 
+    /// The products that such a month pays for, each once for every release that reads the month.
+    pub fn paid_by(&self, month: u8) -> impl Iterator<Item = &ProductPolicy> {
+        self.products.iter().flat_map(move |own| {
+            let later =
+                (0..=own.product.view.earlier_months()).map(move |it| (month - 1 + it) % 12 + 1);
+            later.filter(|it| own.schedule.is_due(*it)).map(move |_| own)
+        })
+    }
+
     /// What these products cost each person, without the reserve.
     #[must_use]
     pub fn cost_of(&self, month: u8) -> Budget {
-        let costs = self.due(month).map(|it| it.cost().unwrap_or(Budget::MAX));
+        let costs = self.paid_by(month).map(|it| it.cost().unwrap_or(Budget::MAX));
         costs.fold(Budget::ZERO, Budget::saturating_add)
     }
 

@@ -65,6 +65,7 @@ impl Policy {
             approved: self.approval == Approval::Officers,
             caps_year: self.caps_year.map(|it| [it.rho.to_string(), it.delta.to_string()]),
             evidence: self.evidence == EvidenceRule::Required,
+            links_months: self.links_months,
         }
     }
 

@@ -11,25 +11,28 @@ use publication::{Measure, View};
 use reference::Geography;
 use serde::{Deserialize, Deserializer};
 
-use super::ProductPolicy;
 use super::QuestionPolicy;
 use super::Safeguards;
 use super::allot::allot;
 use super::calendar::{Every, MONTHS, Schedule};
 use super::changes::{Approval, EvidenceRule};
 use super::clip::Weighing;
+use super::{MarketShares, ProductPolicy};
 use crate::error::choices;
 use crate::error::{Error, Result};
 use crate::plan::{BiasAtMost, Family, Marginal, Quality, Remainder, Sum, coarse_totals, untied};
 use crate::product::{self, Product};
 use crate::vault::stay::{KILOMETRES_A_DAY_MAX, STAYS_A_DAY_MAX};
-use crate::vault::{MINUTES_A_DAY_MAX, VISITS_A_DAY_MAX};
+use crate::vault::{MINUTES_A_DAY_MAX, SERVICES_A_DAY_MAX, VISITS_A_DAY_MAX};
 
 /// 128: the web records of a person that the visibility looks at.
 const VISITS: u32 = 128;
 
 /// 31: sums allow for a whole month, until it is known how many days were loaded.
 pub(super) const DAYS_MAX: u64 = 31;
+
+/// 13: twelve months that are compared, and one in which the last is released.
+const LINK_MONTHS: u8 = 13;
 
 /// `policy.toml`.
 #[derive(Deserialize)]
@@ -44,6 +47,7 @@ pub(super) struct PolicyFile {
     #[serde(default)]
     pub evidence: EvidenceRule,
     pub people: Option<u32>,
+    link_months: Option<u8>,
     #[serde(default)]
     pub bias_at_most: BiasAtMost,
     #[serde(default = "quarter")]
@@ -96,6 +100,11 @@ pub(super) struct ProductFile {
     /// Days of known events, which are in no baseline of a series.
     #[serde(default)]
     event_days: Vec<jiff::civil::Date>,
+    /// The share of foreign SIMs that use this network.
+    market_share: Option<f64>,
+    /// The same by mobile country code.
+    #[serde(default)]
+    market_share_by_country: BTreeMap<String, f64>,
     family: Vec<FamilyPart>,
 }
 
@@ -145,6 +154,13 @@ struct TablePart {
     /// For the nights of journeys.
     #[serde(default, deserialize_with = "exact_if_any")]
     nights_rho: Option<Rho>,
+    /// For the calls, the texts or the megabytes of its people.
+    #[serde(default, deserialize_with = "exact_if_any")]
+    calls_rho: Option<Rho>,
+    #[serde(default, deserialize_with = "exact_if_any")]
+    texts_rho: Option<Rho>,
+    #[serde(default, deserialize_with = "exact_if_any")]
+    megabytes_rho: Option<Rho>,
     /// For what is left of each coarser table's cell, measured once more.
     #[serde(default, deserialize_with = "exact_if_any")]
     other_rho: Option<Rho>,
@@ -207,7 +223,23 @@ impl PolicyFile {
         let file: Self = parse(path, text)?;
         let assessment = "the id of the impact assessment that covers the releases";
         check_text(path, "dpia", &file.dpia, assessment)?;
-        Ok(file)
+        let wrong = |what: &str| {
+            Error::policy(Code::P03, what).at(format!("{}: link_months", path.display()))
+        };
+        match (file.link_months, file.products.contains_key("migration")) {
+            (Some(LINK_MONTHS), _) | (None, false) => Ok(file),
+            (Some(_), _) => Err(wrong("months can be linked for 13 months, or not at all").allowed("link_months = 13")),
+            (None, true) => Err(wrong(
+                "migration compares a person's homes over 13 months, and this policy links nobody from one month to the next",
+            )
+            .allowed("link_months = 13, above the first table")
+            .remedy("declare it if your impact assessment covers that; or compare `residents` of two months for the net change")),
+        }
+    }
+
+    /// Whether homes are carried from each month to the next.
+    pub const fn links_months(&self) -> bool {
+        self.link_months.is_some()
     }
 
     pub fn floor(&self, path: &Path) -> Result<Floor> {
@@ -294,6 +326,10 @@ impl ProductFile {
             lists,
             places,
             event_days: self.event_days,
+            market_shares: MarketShares {
+                all: self.market_share,
+                by_country: self.market_share_by_country,
+            },
             families,
             weighings,
         };
@@ -428,7 +464,8 @@ impl FamilyPart {
             let average_day = |rho| Sum { measure: Measure::AverageDay, cap: Some(23), most: None, rho, days: Some([23, 10]) };
             let sums = table.average_day_rho.map(average_day).into_iter();
             let sums = table.rows_sum(path, product)?.into_iter().chain(table.minutes_sum(path, product)?).chain(sums);
-            let sums = sums.chain(table.kilometres_sum(path, product)?).chain(table.nights_sum(path, has_nights)?).collect();
+            let sums = sums.chain(table.kilometres_sum(path, product)?).chain(table.nights_sum(path, has_nights)?);
+            let sums = sums.chain(table.sums_of_activity()).collect();
             let rho = table.rho.unwrap_or_default();
             Ok(Marginal { name: table.name, rows: table.rows, by: table.by, rho, delta, weights: None, sums, quantiles: None })
         });
@@ -456,6 +493,16 @@ impl FamilyPart {
 }
 
 impl TablePart {
+    /// The sums of calls, texts and megabytes that it pays for.
+    fn sums_of_activity(&self) -> impl Iterator<Item = Sum> + use<> {
+        let prices = [self.calls_rho, self.texts_rho, self.megabytes_rho];
+        Measure::SERVICES.into_iter().zip(SERVICES_A_DAY_MAX).zip(prices).filter_map(
+            |((measure, most), rho)| {
+                Some(Sum { measure, cap: None, most: Some(DAYS_MAX * most), rho: rho?, days: None })
+            },
+        )
+    }
+
     /// The sum of the nights of its journeys, if it pays for one.
     fn nights_sum(&self, path: &Path, has_nights: bool) -> Result<Option<Sum>> {
         let Some(rho) = self.nights_rho else { return Ok(None) };

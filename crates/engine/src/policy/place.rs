@@ -1,5 +1,6 @@
 //! What the policy of a product of place may say beyond that of others: lists of districts, pairs and dated series.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
 use error::Code;
@@ -13,6 +14,15 @@ use crate::plan::Family;
 
 /// 50: the most districts that are paired with each other, since their cells grow by the square.
 const PAIRED_MAX: usize = 50;
+
+/// The shares of foreign SIMs that use this operator's network, from public sources; each is above 0 and at most 1.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct MarketShares {
+    /// That of all countries together, and of any that has none of its own.
+    pub all: Option<f64>,
+    /// By mobile country code.
+    pub by_country: BTreeMap<String, f64>,
+}
 
 /// A warning for the file of a series that still sets a price for quality figures.
 pub(super) fn unused_quality(file: &PolicyText) -> Option<String> {
@@ -53,6 +63,38 @@ impl ProductPolicy {
         let mut tables = self.families.iter().flat_map(|it| &it.marginals);
         if self.product.view == View::Inbound && tables.any(|it| !it.by.is_empty()) {
             return wrong("visitors from abroad have no customer record", "tables without `by`");
+        }
+        let (shares, is_activity) = (&self.market_shares, self.product.view == View::Activity);
+        if *shares != MarketShares::default() && self.product.view != View::Inbound {
+            return wrong(
+                "a market share is set, but the product counts customers",
+                "market_share in inbound",
+            );
+        }
+        let is_country = |it: &String| it.parse::<u16>().is_ok_and(|it| (200..800).contains(&it));
+        let mut values = shares.all.iter().chain(shares.by_country.values());
+        if !values.all(|it| (0.01..=1.0).contains(it)) || !shares.by_country.keys().all(is_country)
+        {
+            return wrong(
+                "a market share is out of range",
+                "shares of 0.01 to 1, by mobile country codes of 200 to 799",
+            );
+        }
+        // A total of the same service, less its published parts, could be the calls of a few people.
+        let of_service = |own: &Family| {
+            let is_alone =
+                self.families.iter().filter(|it| it.service() == own.service()).count() == 1;
+            is_alone && matches!(&own.marginals[..], [it] if it.rows && it.sums.len() == 1)
+        };
+        if self
+            .families
+            .iter()
+            .any(|it| it.service().is_some() != is_activity || is_activity && !of_service(it))
+        {
+            return wrong(
+                "calls, texts or megabytes are not summed as they must be",
+                "in activity, at most one family for each of calls_rho, texts_rho and megabytes_rho, with one table that has it",
+            );
         }
         let is_plain = |family: &Family| matches!(&family.marginals[..], [it] if it.rows && it.by.is_empty() && it.sums.is_empty());
         let needs_plain = self.product.is_series() || self.product.view == View::Pair;

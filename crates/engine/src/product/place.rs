@@ -3,17 +3,15 @@
 //! A new policy has their files but does not list them, so none is released or paid for until an officer adds it.
 //! Source: products §11.
 
-use error::Code;
 use publication::View;
 use publication::dimension::Dimension::{
     AlsoIn, AlsoInLad, Day, DayType, Daypart, DaysAway, Destination, DestinationActivity,
-    DestinationLad, DistanceBand, Dwell, HomeDistance, Hour, Journey, Mcc, Night, NightHome,
-    NightHomeLad, Origin, OriginActivity, OriginLad, PresentIn, PresentLad, Purpose, Radius,
-    Segment, TripsADay, VisitFrequency, Workplace, WorkplaceLad,
+    DestinationLad, DistanceBand, Dwell, HomeAgreement, HomeDistance, Hour, Journey, Mcc, Night,
+    NightHome, NightHomeLad, Origin, OriginActivity, OriginLad, PresentIn, PresentLad, Purpose,
+    Radius, Segment, TripsADay, VisitFrequency, Workplace, WorkplaceLad,
 };
 
 use super::Product;
-use crate::error::Error;
 
 /// People and their stays by place, segment and length.
 pub const VISITORS: Product = Product {
@@ -146,9 +144,36 @@ pub const OUTBOUND: Product = Product {
     template: include_str!("../../templates/policy/outbound.toml"),
 };
 
-/// The refusal of internal migration, which compares a person's homes of two half-years.
-pub fn no_migration() -> Error {
-    let what = "migration needs a pseudonym key that lives for 13 months, and each month has a key of its own";
-    Error::policy(Code::P03, what)
-        .remedy("compare the releases of `residents` of two months for the net change")
-}
+/// People by how far their night home agrees with their customer record.
+pub const HOME_AGREEMENT: Product = Product {
+    name: "home_agreement",
+    summary: "people by whether their night home lies in the sector, district or authority of their address",
+    view: View::Routine,
+    rows: &[&[HomeAgreement]],
+    template: include_str!("../../templates/policy/home_agreement.toml"),
+};
+
+/// People who moved house between two half-years.
+pub const MIGRATION: Product = Product {
+    name: "migration",
+    summary: "people whose night home moved from one local authority to another between two half-years",
+    view: View::Migration,
+    rows: &[&[OriginLad, DestinationLad]],
+    template: include_str!("../../templates/policy/migration.toml"),
+};
+
+/// Calls, texts and data, with the people who used each.
+pub const ACTIVITY: Product = Product {
+    name: "activity",
+    summary: "calls, texts and megabytes by district and hour, with the people who used each service",
+    view: View::Activity,
+    rows: &[
+        &[PresentIn, Hour],
+        &[PresentIn, Hour, DayType],
+        &[PresentIn, Daypart],
+        &[PresentIn, Daypart, DayType],
+        &[PresentIn],
+        &[Hour, DayType],
+    ],
+    template: include_str!("../../templates/policy/activity.toml"),
+};

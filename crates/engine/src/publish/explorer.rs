@@ -9,12 +9,20 @@ use reference::{Geography, Level};
 
 use super::movement::{levels, product_of};
 use crate::report::{Explorer, Figures, Key, Spot};
+use crate::vault::names::PlaceName;
 
 /// 150,000 figures, about 5 MB: the places with the most people that fit get pictures.
 const FIGURES_MAX: usize = 150_000;
 
+/// 100,000 names of roads and places, about 2 MB.
+const NAMES_MAX: usize = 100_000;
+
 /// The figures, places and towns of the releases of place among some.
-pub(super) fn explorer(publications: &[Publication], land: &Geography) -> Explorer {
+pub(super) fn explorer(
+    publications: &[Publication],
+    land: &Geography,
+    names: &[PlaceName],
+) -> Explorer {
     let own = || publications.iter().filter(|it| product_of(it).is_some());
     let mut figures: Vec<Figures> = own().flat_map(figures).collect();
     let left_out = keep_busiest(&mut figures);
@@ -42,7 +50,20 @@ pub(super) fn explorer(publications: &[Publication], land: &Geography) -> Explor
     let towns = towns.collect();
     let missing =
         own().filter_map(|it| it.sheet.missing.0.get(&Dimension::Day)).flatten().cloned().collect();
-    Explorer { spots, towns, figures, missing, left_out }
+    let mut roads = BTreeMap::<String, Vec<String>>::new();
+    let mut known = names.iter().filter_map(|it| {
+        let district = land.districts.get(usize::from(it.district))?;
+        districts.contains(district.code.as_str()).then_some((&district.code, &it.name))
+    });
+    let all = known.clone().count();
+    // Either every road is found or none, so that a search which finds nothing means something.
+    if all <= NAMES_MAX {
+        known
+            .by_ref()
+            .for_each(|(code, name)| roads.entry(code.clone()).or_default().push(name.clone()));
+    }
+    let roads_left_out = known.count();
+    Explorer { spots, towns, roads, roads_left_out, figures, missing, left_out }
 }
 
 /// Each measure and metric of each table that is by a place.

@@ -4,6 +4,7 @@
 //! A derived count of people is a sum of published cells, and so has a quorum; none is a difference.
 //! Source: products §12, §13.
 
+mod market;
 mod overlap;
 mod place;
 mod profile;
@@ -13,6 +14,7 @@ mod tests;
 mod uplift;
 mod usage;
 
+pub use market::on_all_networks;
 pub use place::derived_from;
 pub use uplift::Baselines;
 

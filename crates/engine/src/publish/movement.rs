@@ -10,7 +10,7 @@ use crate::report::{Movement, MovementCell};
 /// The product of a release, if it is one of place beyond `presence`.
 pub(super) fn product_of(publication: &Publication) -> Option<&'static Product> {
     let own = product::named(&publication.manifest.product).ok()?;
-    (own.view.is_of_stays() && !own.view.is_of_web()).then_some(own)
+    (own.view.is_of_stays() && !own.view.is_of_web() || own.view == View::Activity).then_some(own)
 }
 
 /// The rows of each table of a release, with its keys and their positions in a row.
@@ -48,6 +48,9 @@ pub(super) fn tables(publication: &Publication, geography: &Geography) -> Vec<Mo
                 Measure::AverageDay => "Average day",
                 Measure::Kilometres => "Kilometres",
                 Measure::Nights => "Nights",
+                Measure::Calls => "Calls",
+                Measure::Texts => "Texts",
+                Measure::Megabytes => "Megabytes",
                 Measure::Rows if product.view.is_of_journeys() => "Journeys",
                 Measure::Minutes => "Minutes",
                 Measure::Rows if product.view == View::Trip => "Trips",

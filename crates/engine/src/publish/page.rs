@@ -29,6 +29,8 @@ pub struct Account<'page> {
     pub history: &'page History,
     /// The sites' labels.
     pub sites: &'page SiteList,
+    /// The names of roads and places.
+    pub names: &'page [crate::vault::names::PlaceName],
     /// Whether the people were simulated.
     pub synthetic: bool,
     /// Who and what was left out of it.
@@ -78,7 +80,7 @@ pub fn overview(title: &str, publications: &[Publication], account: Account<'_>)
     let geography = &*account.policy.geography;
     let residents = tables("residents").map(|it| residents(it, geography));
     let presence = tables("presence").map(presence).unwrap_or_default();
-    let explorer = super::explorer::explorer(publications, geography);
+    let explorer = super::explorer::explorer(publications, geography, account.names);
     // Outlines lie under flows and rings.
     let is_mapped = |it: &Figures| {
         it.keys.get(1).is_some_and(|it| it.level.is_some() || it.name == "home_distance")
@@ -378,6 +380,9 @@ fn budget(period: &str, manifests: &[&Manifest], policy: &Policy, history: &Hist
         let own = manifests.iter().any(|it| it.ledger_entry == charged.charge.id.as_str());
         let product = match charged.state {
             State::Published(_) | State::Held(_) => charged.charge.subject.into(),
+            State::Abandoned if charged.charge.subject == ledger::Subject::LookBack => {
+                "later releases of migration".to_owned()
+            }
             State::Abandoned if own => charged.charge.subject.into(),
             State::Abandoned => format!("{} (abandoned)", charged.charge.subject),
         };

@@ -9,9 +9,9 @@ const middleOf = { "00-06": "03:00", "06-10": "08:00", "10-16": "13:00", "16-20"
 const titles = {
   segment: "Who is there", dwell: "How long they stay", visit_frequency: "How often they come", home_distance: "How far they live",
   area: "Where they live", lad: "Where they live", district: "Where they live", also_in: "Where else they stay", also_in_lad: "Where else they stay",
-  median_dwell: "Median stay, minutes", returning_share: "Came on several days", visitor_to_resident_ratio: "Others per resident", outflow: "Trips that begin here", inflow: "Trips that end here",
+  median_dwell: "Median stay, minutes", returning_share: "Came on several days", visitor_to_resident_ratio: "Others per resident", move: "People who moved house", outflow: "Trips that begin here", inflow: "Trips that end here",
 };
-const units = { average_day: "People on an average day", people: "People", rows: "Stays or trips" };
+const units = { average_day: "People on an average day", people: "People", rows: "Stays or trips", calls: "Calls", texts: "Texts", megabytes: "Megabytes" };
 
 /** How the numbers of a measure are written. */
 function writer(measure) {
@@ -28,12 +28,17 @@ function startExplorer() {
   for (const it of explorer.spots.filter(it => it.level === "lad")) offer(it.name, it.code);
   for (const it of explorer.spots.filter(it => it.level === "district")) offer([...new Set([it.code, it.name, within(it)])].filter(Boolean).join(", "), it.code);
   at("spots").append(...[...names.keys()].map(value => h("option", { value })));
+  // Roads are found, but are too many to be offered.
+  for (const [code, roads] of Object.entries(explorer.roads ?? {})) for (const name of roads) offer(`${name} (${code})`, code);
   const find = event => {
     event.preventDefault();
     const wanted = at("spot").value.trim().toLowerCase();
     const tests = [it => it === wanted, it => it.startsWith(`${wanted},`) || it.startsWith(`${wanted} (`), it => it.includes(wanted)];
-    const found = wanted && tests.map(test => [...names.keys()].find(it => test(it.toLowerCase()))).find(Boolean);
-    if (found) { change({ spot: names.get(found) }); drawCards(); } else if (wanted) at("spot-status").textContent = `No town, authority or district of this release is called “${at("spot").value}”.`;
+    const [found, ...others] = (wanted && tests.map(test => [...names.keys()].filter(it => test(it.toLowerCase()))).find(it => it.length)) || [];
+    const namesakes = others.filter(it => it.toLowerCase().startsWith(`${wanted} (`));
+    if (found) { change({ spot: names.get(found) }); drawCards(); }
+    if (namesakes.length) at("spot-status").textContent = `This is ${found}. There are also: ${namesakes.slice(0, 20).join(", ")}${namesakes.length > 20 ? ` and ${namesakes.length - 20} more` : ""}.`;
+    if (!found && wanted) at("spot-status").textContent = `No town, authority or district of this release is called “${at("spot").value}”.${explorer.roads_left_out ? " This page has no room for the names of its roads; the portal finds them." : ""}`;
   };
   at("search").addEventListener("submit", find);
   at("spot").addEventListener("change", find);
@@ -136,6 +141,7 @@ function cardsOf(view, of) {
     const lines = key("day_type").labels.map(day_type => [plain(day_type), key("hour").labels.map(hour => get({ hour, day_type }))]).filter(([, all]) => all.some(Boolean));
     return [lineCard(`Hour by hour in ${spot.name}`, `${unit}, at each full hour`, key("hour").labels, lines)];
   }
+  if (key("hour") && rest.length === 1) return [lineCard(`${unit} in ${spot.name}`, "In each hour of the day, over all loaded days", key("hour").labels, [[unit, key("hour").labels.map(hour => get({ hour }))]])];
   const isPart = key("daypart") && rest.length === 2;
   const [other] = rest.filter(it => !isPart || it.name !== "daypart");
   if (!other || rest.length > 1 && !isPart) return [];

@@ -44,6 +44,10 @@ pub struct Explorer {
     pub spots: Vec<Spot>,
     /// The name of each town, and the code of the district of its centre.
     pub towns: Vec<(&'static str, String)>,
+    /// The names of roads and places that the operator brought, by the code of their district.
+    pub roads: std::collections::BTreeMap<String, Vec<String>>,
+    /// How many more there are, for which the page has no room.
+    pub roads_left_out: usize,
     /// The published figures.
     pub figures: Vec<Figures>,
     /// The days without data, which are not hidden.

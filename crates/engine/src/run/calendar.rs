@@ -59,6 +59,14 @@ pub(super) fn check(
     let cost = |it: &ProductPolicy| it.cost().unwrap_or(Budget::MAX);
     let waiting =
         policy.due(period.month()).filter(|of| published(history, of).all(|it| it != period));
+    // Later releases that read this month, less those that have paid for it.
+    let paid = history.charges().into_iter().map(|it| it.charge);
+    let paid = paid
+        .filter(|it| it.subject == ledger::Subject::LookBack && it.period == period.to_string());
+    let looks_back = |it: &&ProductPolicy| it.product.view.earlier_months() > 0;
+    let own_month = policy.due(period.month()).filter(looks_back).count();
+    let waiting = waiting
+        .chain(policy.paid_by(period.month()).filter(looks_back).skip(own_month + paid.count()));
     let free =
         waiting.map(cost).fold(left_for_products(history, period, policy), Budget::saturating_sub);
     let free = free.least(free_of_year(history, policy, period));

@@ -28,6 +28,7 @@ fn release(root: &Path, plan: PrivatePlan, reserve: Budget, seed: u64) -> Result
     let (folder, page) =
         if plan.is_question() { ("answers", None) } else { ("releases", Some(page)) };
     let mut executor = Executor {
+        market_shares: None,
         attached: &[],
         disk: Arc::new(Machine),
         ledger: ledger(root),

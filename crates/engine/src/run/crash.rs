@@ -126,6 +126,7 @@ impl<'codes> World<'codes> {
         entropy: &'own mut dyn Entropy,
     ) -> Executor<'own> {
         Executor {
+            market_shares: None,
             attached: &[],
             disk: Arc::new(self.disk.clone()),
             ledger,

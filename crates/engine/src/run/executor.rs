@@ -17,19 +17,21 @@ use std::sync::Arc;
 use error::Code;
 use jiff::{RoundMode, Timestamp, TimestampRound, Unit};
 use ledger::disk::Disk;
-use ledger::{ChargeError, ChargeId, ChargeRequest, Correction, History, Ledger, Rules, State};
+use ledger::{
+    ChargeError, ChargeId, ChargeRequest, Correction, History, Ledger, Rules, State, Subject,
+};
 use privacy::{Accountant, Budget, Entropy, Overspent, Spending, Strata};
 use publication::{Manifest, Metrics, Missing, Period, PlaceErrors, Publication, Sheet};
 
 use super::instalments::Growth;
 use super::published::PublishedIndex;
-use super::{Outcome, approval, ledger_error, series};
+use super::{Outcome, approval, ledger_error, look_back, series};
 use crate::clock::Clock;
 use crate::count::{STOPPED, Sealed};
 use crate::error::{Error, Result};
 use crate::instance::HELD;
 use crate::plan::{DRAWS, PrivatePlan};
-use crate::policy::Approval;
+use crate::policy::{Approval, MarketShares};
 use crate::publish;
 use crate::publish::{Draft, WeightBasis, recover, weighted};
 use crate::release::{Released, release, release_after_totals, unanswered};
@@ -65,6 +67,8 @@ pub(super) struct Executor<'executor> {
     pub approval: Approval,
     /// More files for the folder of a product, by name; the manifest covers them.
     pub attached: &'executor [(&'static str, Vec<u8>)],
+    /// What turns figures of foreign SIMs into those of all networks.
+    pub market_shares: Option<&'executor MarketShares>,
     /// Why a release is measured again; empty when it is not.
     pub reason: &'executor str,
     /// The policy that the ledger must have before a charge, if it has another.
@@ -118,7 +122,9 @@ impl Executor<'_> {
         let yearly = rules
             .as_ref()
             .map_or(history.decisions().caps_of_year(), |it| it.limits.caps_of_year());
-        yearly.map_or(Ok(()), |it| afford_year(history, &request, it))?;
+        let look_back = look_back::charges(history, &plan, &request)?;
+        yearly.map_or(Ok(()), |it| afford_year(history, (&look_back, &request), it))?;
+        look_back.iter().try_for_each(|it| self.afford_product(it))?;
         let (census, since) = self.census.take().unzip();
         let residents = since.map(|it| index.residents(&plan, it)).transpose()?.flatten();
         let name = format!("{}-{}", plan.subject, plan.period);
@@ -135,11 +141,8 @@ impl Executor<'_> {
             adopted.inspect_err(|_| draft.clear())?;
         }
         let charged = Some(request.cost);
-        let receipt = match growth {
-            Some(it) => self.ledger.charge_days(request, it.days.clone(), &now),
-            None => self.ledger.charge(request, &now),
-        };
-        let receipt = receipt.map_err(charge_refused).inspect_err(|_| draft.clear())?;
+        let receipt =
+            self.pay((look_back, request), growth, &now).inspect_err(|_| draft.clear())?;
         let released = match sealed {
             Some(sealed) if totals.is_some() => {
                 let stopped = || Error::fault(STOPPED, "the count stopped");
@@ -178,6 +181,7 @@ impl Executor<'_> {
             if let Some(growth) = growth {
                 growth.baselines.add(&sheet, &mut metrics);
             }
+            self.market_shares.inspect(|it| publish::on_all_networks(it, &sheet, &mut metrics));
             if metrics != Metrics::default() {
                 draft.write(Metrics::FILE, &metrics.to_csv()?, &mut manifest)?;
             }
@@ -198,6 +202,23 @@ impl Executor<'_> {
         record(&mut self.ledger, entry, &now).map_err(|cause| ledger_error(&cause))?;
         draft.publish(&id)?;
         Ok(Outcome { publication, charged, unweighted, held })
+    }
+
+    /// Charges the earlier months that a plan reads, and then its own month, whose receipt opens it.
+    fn pay(
+        &mut self,
+        (look_back, own): (Vec<ChargeRequest>, ChargeRequest),
+        growth: Option<&Growth>,
+        now: &str,
+    ) -> Result<ledger::Receipt> {
+        for earlier in look_back {
+            let _opens_nothing = self.ledger.charge(earlier, now).map_err(charge_refused)?;
+        }
+        let receipt = match growth {
+            Some(it) => self.ledger.charge_days(own, it.days.clone(), now),
+            None => self.ledger.charge(own, now),
+        };
+        receipt.map_err(charge_refused)
     }
 
     /// The entry of a new release; that of a product supersedes the current one of its month.
@@ -239,19 +260,27 @@ impl Executor<'_> {
                 self.reserve,
                 (&request.partner, self.allowance),
             )?;
-        } else {
-            series::check(plan, index)?;
-            if self.approval == Approval::Officers {
-                check_approved(history, request)?;
-            }
+            let mut accountant =
+                history.accountant(&request.period, request.caps, request.strata.as_ref());
+            return accountant.charge(request.cost).map_err(|cause| budget_spent(&cause));
         }
-        let caps = if plan.is_question() {
-            request.caps
-        } else {
-            caps_of_products(history, &request.period, (request.caps, self.reserve))
-        };
-        let mut accountant = history.accountant(&request.period, caps, request.strata.as_ref());
-        accountant.charge(request.cost).map_err(|cause| budget_spent(&cause))
+        series::check(plan, index)?;
+        if self.approval == Approval::Officers {
+            check_approved(history, request)?;
+        }
+        self.afford_product(request)
+    }
+
+    /// Refuses the charge of a product that its month cannot pay beside the reserve.
+    fn afford_product(&self, request: &ChargeRequest) -> Result<()> {
+        let (history, period) = (self.ledger.history(), &request.period);
+        let caps = caps_of_products(history, period, (request.caps, self.reserve));
+        let paid = history.accountant(period, caps, request.strata.as_ref()).charge(request.cost);
+        paid.map_err(|cause| match request.subject {
+            Subject::LookBack => budget_spent(&cause)
+                .at(format!("the budget of {period}, which this release reads too")),
+            _ => budget_spent(&cause),
+        })
     }
 }
 
@@ -355,10 +384,15 @@ impl Purse<'_> {
 }
 
 /// Refuses a charge that would take twelve consecutive months above their caps.
-fn afford_year(history: &History, request: &ChargeRequest, yearly: Budget) -> Result<()> {
+fn afford_year(
+    history: &History,
+    (look_back, request): (&[ChargeRequest], &ChargeRequest),
+    yearly: Budget,
+) -> Result<()> {
     let mut accountant =
         history.year(&request.period, [request.caps, yearly], request.strata.as_ref());
-    accountant.charge(request.cost).map_err(|cause| {
+    let cost = look_back.iter().map(|it| it.cost).fold(request.cost, Budget::saturating_add);
+    accountant.charge(cost).map_err(|cause| {
         Error::budget(Code::L01, format!("in twelve consecutive months {cause}")).remedy(
             "nothing was charged; see `quorate ledger budget`, and caps_year in policy.toml",
         )

@@ -92,6 +92,7 @@ pub fn rules(history: &History) -> Result<Option<Rules>> {
         approved: false,
         caps_year: None,
         evidence: false,
+        links_months: false,
     };
     let (hash, by) = ("00".to_owned(), "system-user-0".to_owned());
     let rules = Rules { hash, limits, changes: Vec::new(), by };

@@ -7,12 +7,12 @@ use std::collections::BTreeSet;
 
 use error::Code;
 use jiff::civil::Date;
-use publication::View;
 use publication::dimension::Dimension;
+use publication::{Measure, View};
 
 use crate::error::{Error, Result};
 use crate::instance::Instance;
-use crate::plan::PrivatePlan;
+use crate::plan::{Family, PrivatePlan};
 use crate::policy::{Approval, ProductPolicy};
 use crate::vault::{Snapshot, Vault};
 
@@ -43,6 +43,26 @@ pub fn check(
             let what =
                 format!("{product} needs stays, and {loaded} of {of} days of {period} have them");
             return Err(missing(what).allowed(format!("{least} or more")).remedy(remedy));
+        }
+        if plan.view == View::Activity {
+            let told = Vault::open(instance)?.attributes(period).unwrap_or_default();
+            let column = |it: &Family| {
+                if it.service() == Some(Measure::Megabytes) { "bytes" } else { "type" }
+            };
+            let lacking =
+                plan.families.iter().map(column).find(|it| loaded == 0 || !told.contains(*it));
+            if let Some(column) = lacking {
+                return Err(missing(format!("{product} needs the column `{column}` of events, and no load of {period} had it"))
+                    .allowed("events that were loaded with `type` for calls and texts, and `bytes` for data")
+                    .remedy("name it in the mapping, and load the days again with `quorate ingest --replace DAYS`; or remove its families from the policy file; nothing was charged"));
+            }
+        }
+        let (linked, needed) =
+            (snapshot.stays.months_linked.unwrap_or_default(), plan.view.earlier_months());
+        if linked < needed {
+            return Err(missing(format!("{product} needs the homes of the {needed} months before {period}, and has those of {linked}"))
+                .allowed("twelve consecutive months with stays, each with its customer record loaded under `link_months = 13`")
+                .remedy("release it for a later month; nothing was charged"));
         }
         if loaded == 0 {
             return Err(missing(format!("{product} needs `{class}`, and no day of {period} is loaded for it"))

@@ -210,7 +210,9 @@ impl Lives {
                     life.steps.push(Taken::by(entry, what, step));
                 }
             }
-            Record::Charge(charge) if !charge.subject.is_question() => self.run(entry, charge),
+            Record::Charge(charge) if matches!(charge.subject, ledger::Subject::Product(_)) => {
+                self.run(entry, charge);
+            }
             Record::Hold(own) => self.release(entry, own, Stage::Held),
             Record::Publication(own) => {
                 self.release(entry, own, Stage::Published);

@@ -49,6 +49,7 @@ fn release(
     let ledger = Ledger::open_on(Arc::new(Machine), &dir, &anchor, signer, Patience::None);
     let request = ChargeRequest { period: plan.period.to_string(), ..request(&plan) };
     let mut executor = Executor {
+        market_shares: None,
         attached: &[],
         disk: Arc::new(Machine),
         ledger: ledger.unwrap(),

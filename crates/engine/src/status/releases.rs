@@ -220,16 +220,9 @@ impl Judge<'_> {
         let (web, stays) = (("web", &record.visit), ("events", &record.stay));
         let tables = match view {
             View::Visit => vec![web],
-            View::Stay
-            | View::Trip
-            | View::Routine
-            | View::ZonePresence
-            | View::Present
-            | View::Pair
-            | View::Inbound
-            | View::Outbound => vec![stays],
             View::LocatedVisit | View::StaySite => vec![stays, web],
-            View::Subscriber | View::Presence => vec![("events", &record.presence)],
+            view if view.is_of_stays() => vec![stays],
+            _ => vec![("events", &record.presence)],
         };
         let absent =
             |day: Date| tables.iter().filter(move |it| !it.1.days.contains_key(&day.to_string()));

@@ -79,7 +79,11 @@ pub(super) fn of(
             ),
         ),
         ("rows_days", retention.rows.to_string()),
-        ("stays", stays(retention.stays.min(retention.rows), retention.stays > 0)),
+        (
+            "stays",
+            stays(retention.stays.min(retention.rows), retention.stays > 0)
+                + &more_kept(instance, policy)?,
+        ),
         ("people_days", retention.people.to_string()),
         ("reports_days", retention.reports.to_string()),
         ("sources", sources(&Vault::open(instance)?)),
@@ -87,6 +91,18 @@ pub(super) fn of(
     ]);
     slots.extend(report(&transparency(instance, policy, history, quarter)?));
     Ok(slots)
+}
+
+/// What is kept beside stays, where the operator has asked for it.
+fn more_kept(instance: &Instance, policy: &Policy) -> Result<String> {
+    let homes = " Although the key changes each month, we carry the area where each person sleeps from month to month, \
+                 for 13 months, to count moves of house.";
+    let activity = " For each district and hour we also store a person's number of calls and texts, and the volume of data.";
+    let is_active =
+        Vault::open(instance)?.manifest().periods.values().any(|it| !it.activity.is_empty());
+    let kept =
+        [(policy.links_months, homes), (is_active || policy.product("activity").is_ok(), activity)];
+    Ok(kept.into_iter().filter(|it| it.0).map(|it| it.1).collect())
 }
 
 /// What is kept of stays, which are finer than any other record.

@@ -44,10 +44,10 @@ struct Cipher {
 }
 
 impl Cipher {
-    fn new(key: &StayKey, nonce: [u8; NONCE], path: &Path) -> Self {
+    fn new(key: &[u8; 32], nonce: [u8; NONCE], path: &Path) -> Self {
         let name = path.file_name().unwrap_or_default().as_encoded_bytes();
         let day = name.iter().copied().take_while(|it| *it != b'.').collect();
-        Self { stream: StreamBE32::new(&(*key.bytes()).into(), &nonce.into()), day }
+        Self { stream: StreamBE32::new(&(*key).into(), &nonce.into()), day }
     }
 }
 
@@ -61,7 +61,7 @@ pub(super) struct Encrypting<W> {
 
 impl<W: Write> Encrypting<W> {
     /// Starts the file at `path`.
-    pub(super) fn new(mut inner: W, path: &Path, key: Option<&StayKey>) -> io::Result<Self> {
+    pub(super) fn new(mut inner: W, path: &Path, key: Option<&[u8; 32]>) -> io::Result<Self> {
         let mut cipher = None;
         if let Some(key) = key {
             let mut nonce = [0; NONCE];
@@ -111,10 +111,28 @@ impl<W: Write> Write for Encrypting<W> {
     }
 }
 
+/// Where stored bytes are.
+#[derive(Clone)]
+enum Body {
+    File(Arc<File>),
+    Memory(Bytes),
+}
+
+impl Body {
+    fn read_at(&self, at: usize, into: &mut [u8]) -> io::Result<()> {
+        match self {
+            Self::File(file) => {
+                file.read_exact_at(into, u64::try_from(at).map_err(io::Error::other)?)
+            }
+            Self::Memory(bytes) => bytes.get(at..).unwrap_or_default().read_exact(into),
+        }
+    }
+}
+
 /// The plain bytes of a table, whether it is stored so or encrypted.
 #[derive(Clone)]
 pub struct Plain {
-    file: Arc<File>,
+    body: Body,
     cipher: Option<Arc<Cipher>>,
     length: usize,
 }
@@ -125,20 +143,39 @@ impl Plain {
     /// # Errors
     /// When it cannot be read, or has no valid header.
     pub fn open(path: &Path, key: Option<&StayKey>) -> io::Result<Self> {
-        let file = Arc::new(File::open(path)?);
+        let file = File::open(path)?;
         let stored = usize::try_from(file.metadata()?.len()).map_err(io::Error::other)?;
+        let body = Body::File(Arc::new(file));
         if !is_encrypted(path) {
-            return Ok(Self { file, cipher: None, length: stored });
+            return Ok(Self { body, cipher: None, length: stored });
         }
         let key = key.ok_or_else(|| invalid("it is encrypted, and its key is missing"))?;
+        Self::encrypted((body, stored), path, key.bytes())
+    }
+
+    /// Opens the bytes that were encrypted for the name `path`.
+    pub(super) fn of_bytes(bytes: Bytes, path: &Path, key: &[u8; 32]) -> io::Result<Self> {
+        let stored = bytes.len();
+        Self::encrypted((Body::Memory(bytes), stored), path, key)
+    }
+
+    fn encrypted((body, stored): (Body, usize), path: &Path, key: &[u8; 32]) -> io::Result<Self> {
         let (mut magic, mut nonce) = ([0; MAGIC.len()], [0; NONCE]);
-        (&*file).read_exact(&mut magic)?;
-        (&*file).read_exact(&mut nonce)?;
-        let body = stored.saturating_sub(HEADER);
-        let length = body.checked_sub(TAG * body.div_ceil(CHUNK + TAG));
+        body.read_at(0, &mut magic)?;
+        body.read_at(MAGIC.len(), &mut nonce)?;
+        let chunks = stored.saturating_sub(HEADER);
+        let length = chunks.checked_sub(TAG * chunks.div_ceil(CHUNK + TAG));
         let length = length.filter(|it| *it > 0 && magic == *MAGIC);
         let length = length.ok_or_else(|| invalid("it is not an encrypted table"))?;
-        Ok(Self { file, cipher: Some(Arc::new(Cipher::new(key, nonce, path))), length })
+        Ok(Self { body, cipher: Some(Arc::new(Cipher::new(key, nonce, path))), length })
+    }
+
+    /// Authenticates every byte.
+    ///
+    /// # Errors
+    /// When one was changed.
+    pub fn check(&self) -> io::Result<()> {
+        io::copy(&mut self.reader(0), &mut io::sink()).map(drop)
     }
 
     /// `length` bytes from `start` on.
@@ -148,18 +185,15 @@ impl Plain {
     pub fn range(&self, start: usize, length: usize) -> io::Result<Bytes> {
         let end = start.checked_add(length).filter(|it| *it <= self.length);
         let end = end.ok_or(io::ErrorKind::UnexpectedEof)?;
-        let read_at = |at: usize, into: &mut [u8]| {
-            self.file.read_exact_at(into, u64::try_from(at).map_err(io::Error::other)?)
-        };
         let Some(cipher) = &self.cipher else {
             let mut bytes = vec![0; length];
-            return read_at(start, &mut bytes).map(|()| bytes.into());
+            return self.body.read_at(start, &mut bytes).map(|()| bytes.into());
         };
         let (mut bytes, mut chunk) = (Vec::with_capacity(length + 2 * CHUNK), Vec::new());
         for number in start / CHUNK..end.div_ceil(CHUNK) {
             let left = self.length - number * CHUNK;
             chunk.resize(left.min(CHUNK) + TAG, 0);
-            read_at(HEADER + number * (CHUNK + TAG), &mut chunk)?;
+            self.body.read_at(HEADER + number * (CHUNK + TAG), &mut chunk)?;
             let number = u32::try_from(number).map_err(io::Error::other)?;
             let opened =
                 cipher.stream.decrypt_in_place(number, left <= CHUNK, &cipher.day, &mut chunk);
@@ -178,7 +212,7 @@ impl Plain {
 
 impl fmt::Debug for Plain {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.file.fmt(out)
+        write!(out, "{} bytes", self.length)
     }
 }
 
@@ -232,7 +266,7 @@ mod tests {
     const NAME: &str = "2026-10-01.parquet.enc";
 
     fn encrypted(plain: &[u8]) -> Vec<u8> {
-        let mut out = Encrypting::new(Vec::new(), Path::new(NAME), Some(&KEY)).unwrap();
+        let mut out = Encrypting::new(Vec::new(), Path::new(NAME), Some(KEY.bytes())).unwrap();
         plain.chunks(5_000).for_each(|it| out.write_all(it).unwrap());
         out.finish().unwrap()
     }

@@ -57,7 +57,9 @@ impl<'vault> Compaction<'vault> {
         for people in &mut record.people {
             self.blank(people)?;
         }
-        for table in [&mut record.visit, &mut record.presence, &mut record.stay] {
+        for table in
+            [&mut record.visit, &mut record.presence, &mut record.stay, &mut record.earlier_homes]
+        {
             self.table(table, person_of_key)?;
         }
         for guests in &mut record.guests {

@@ -11,7 +11,7 @@ use serde::Serialize;
 use super::stay::{LocalDay, STEP_MINUTES, Segment, SegmentKind, Stays};
 use super::table::{self, column};
 use super::visit::Records;
-use super::{Vault, masts};
+use super::{Vault, homes, masts};
 use crate::error::Result;
 
 /// What is stored about a person in one period.
@@ -30,6 +30,9 @@ pub struct PersonCopy {
     pub other_web_records: BTreeMap<String, Records>,
     /// Day, time, length and mast.
     pub stay: Vec<Stay>,
+    /// The sectors of the night home, by how many months earlier it was.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub earlier_homes: BTreeMap<u8, Vec<String>>,
 }
 
 /// Where the person stayed or passed.
@@ -61,6 +64,9 @@ pub struct Presence {
     day: String,
     hour: u8,
     district: String,
+    /// Calls, texts and kilobytes, where they are stored.
+    #[serde(flatten)]
+    activity: BTreeMap<String, u32>,
 }
 
 /// What the person visited.
@@ -84,6 +90,10 @@ impl Vault {
         let guest = snapshot.stays.guests.iter().find(|it| ordinals.contains(&it.0));
         let mut copy =
             PersonCopy { stay, visitor_from: guest.map(|it| it.1), ..PersonCopy::default() };
+        for home in homes::of_persons(&snapshot.stays, ordinals)? {
+            let sector = land.sectors.get(usize::from(home.sector)).map(|it| it.code.clone());
+            copy.earlier_homes.entry(home.months_ago).or_default().extend(sector);
+        }
         for path in &snapshot.people {
             table::read(path, |batch| {
                 let (person, gender): (&UInt32Array, &UInt8Array) =
@@ -105,11 +115,16 @@ impl Vault {
                 let (person, district): (&UInt32Array, &UInt16Array) =
                     (column(batch, 0, path)?, column(batch, 1, path)?);
                 let hour: &UInt8Array = column(batch, 2, path)?;
+                let schema = batch.schema();
+                let used = (3..batch.num_columns())
+                    .map(|at| Ok((schema.field(at).name(), column(batch, at, path)?)));
+                let used: Vec<(&String, &UInt32Array)> = used.collect::<Result<_>>()?;
                 let own = (0..person.len()).filter(|row| ordinals.contains(&person.value(*row)));
                 copy.presence.extend(own.map(|row| {
                     let district = land.districts.get(usize::from(district.value(row)));
                     let district = district.map_or_else(String::new, |it| it.code.clone());
-                    Presence { day: day.to_string(), hour: hour.value(row), district }
+                    let activity = used.iter().map(|it| (it.0.clone(), it.1.value(row))).collect();
+                    Presence { day: day.to_string(), hour: hour.value(row), district, activity }
                 }));
                 Ok(())
             })?;

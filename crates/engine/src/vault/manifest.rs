@@ -64,6 +64,9 @@ pub struct Reference {
     pub countries: Option<Stored>,
     /// Residents by zone.
     pub population: Option<Stored>,
+    /// Names of roads and places.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub names: Option<Stored>,
     /// Public holidays, ISO dates.
     pub holidays: BTreeSet<String>,
 }
@@ -71,9 +74,16 @@ pub struct Reference {
 impl Reference {
     /// Every file of it.
     pub fn files(&self) -> impl Iterator<Item = &Stored> {
-        [&self.zones, &self.own_zones, &self.postcodes, &self.countries, &self.population]
-            .into_iter()
-            .flatten()
+        [
+            &self.zones,
+            &self.own_zones,
+            &self.postcodes,
+            &self.countries,
+            &self.population,
+            &self.names,
+        ]
+        .into_iter()
+        .flatten()
     }
 }
 
@@ -207,6 +217,15 @@ pub struct PeriodRecord {
     /// Stays; earlier versions kept none.
     #[serde(default, skip_serializing_if = "TableRecord::is_empty")]
     pub stay: TableRecord,
+    /// The days of presence that also have calls, texts and data.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub activity: BTreeSet<String>,
+    /// The night homes of earlier months, with one table for each batch that brought people who have any.
+    #[serde(default, skip_serializing_if = "TableRecord::is_empty")]
+    pub earlier_homes: TableRecord,
+    /// How many months directly before this one they cover.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub months_linked: Option<u8>,
     /// The network that the masts of stays point into.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub masts: Option<Stored>,
@@ -217,6 +236,12 @@ pub struct PeriodRecord {
 }
 
 impl PeriodRecord {
+    /// Its tables of what people did.
+    #[must_use]
+    pub const fn tables(&self) -> [&TableRecord; 4] {
+        [&self.visit, &self.presence, &self.stay, &self.earlier_homes]
+    }
+
     /// How many persons are not visitors from abroad.
     #[must_use]
     pub const fn customers(&self) -> u32 {
@@ -247,7 +272,7 @@ pub struct Loaded {
     pub hash: String,
     /// What it was called.
     pub file: String,
-    /// The columns of a customer record that its mapping fills; empty for other files. Earlier versions did not record
+    /// The columns of a customer record, or of activity, that its mapping fills. Earlier versions did not record
     /// them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub attributes: Option<BTreeSet<String>>,
@@ -345,8 +370,7 @@ impl Manifest {
     pub fn stored(&self) -> impl Iterator<Item = &Stored> {
         let periods = self.periods.values().flat_map(|record| {
             let lists = record.people.iter().chain(&record.pseudonyms).chain(&record.cells);
-            let tables =
-                record.visit.files().chain(record.presence.files()).chain(record.stay.files());
+            let tables = record.tables().into_iter().flat_map(TableRecord::files);
             let lists = lists.chain(&record.sensitive).chain(&record.places).chain(&record.masts);
             lists.chain(tables).chain(&record.excluded).chain(&record.guests)
         });

@@ -10,7 +10,7 @@ use arrow::array::{RecordBatch, UInt8Array, UInt16Array, UInt32Array};
 use error::Code;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::table::{Source, column};
 use crate::error::{Error, Result};
@@ -48,6 +48,10 @@ pub const ABROAD: u32 = 1 << 30;
 pub struct Stays {
     /// Sealed days, ascending.
     pub days: Vec<(Date, PathBuf)>,
+    /// The night homes of earlier months; together sorted by person.
+    pub earlier_homes: Vec<PathBuf>,
+    /// How many months directly before this one they cover.
+    pub months_linked: Option<u8>,
     /// The network that mast numbers point into.
     pub masts: Option<PathBuf>,
     /// The zone of local days and hours.
@@ -68,12 +72,20 @@ impl Stays {
 
 impl Default for Stays {
     fn default() -> Self {
-        Self { days: Vec::new(), masts: None, zone: TimeZone::UTC, guests: Vec::new(), key: None }
+        Self {
+            days: Vec::new(),
+            earlier_homes: Vec::new(),
+            months_linked: None,
+            masts: None,
+            zone: TimeZone::UTC,
+            guests: Vec::new(),
+            key: None,
+        }
     }
 }
 
 /// What a person did during a segment.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SegmentKind {
     /// Remained at one place for 15 minutes or more.
@@ -109,7 +121,7 @@ impl SegmentKind {
 }
 
 /// A row of the table of stays.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Segment {
     /// The person.
     pub person: u32,
@@ -161,7 +173,7 @@ impl Segment {
 }
 
 /// The hours of a local day in steps: the day of a clock change has 23 or 25 hours.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LocalDay {
     /// The first step of each hour, and of the next day.
     starts: [u16; 25],

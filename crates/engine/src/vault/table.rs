@@ -92,7 +92,8 @@ impl TableWriter {
         let schema = Arc::new(Schema::new(columns.iter().map(field).collect::<Vec<_>>()));
         let out = File::create(&path).map_err(|cause| io_error("create", &path, &cause))?;
         let out = Digested { hasher: blake3::Hasher::new(), inner: BufWriter::new(out) };
-        let out = Encrypting::new(out, &path, key).map_err(|it| io_error("write", &path, &it))?;
+        let out = Encrypting::new(out, &path, key.map(StayKey::bytes))
+            .map_err(|it| io_error("write", &path, &it))?;
         let writer = ArrowWriter::try_new(out, Arc::clone(&schema), Some(properties()?))
             .map_err(|cause| unwritable(&path, cause))?;
         Ok(Self { file: file.to_owned(), path, schema, writer })
@@ -208,7 +209,7 @@ pub fn read_persons(path: &Path) -> Result<Vec<u32>> {
     Ok(persons)
 }
 
-fn properties() -> Result<WriterProperties> {
+pub(super) fn properties() -> Result<WriterProperties> {
     let level = ZstdLevel::try_new(1).map_err(|it| Error::fault(Code::F11, it.to_string()))?;
     Ok(WriterProperties::builder()
         .set_created_by("quorate".to_owned())

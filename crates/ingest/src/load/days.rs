@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use error::Code;
 use jiff::civil::Date;
-use tokio::sync::mpsc::unbounded_channel;
 
 use super::Load;
 use crate::calendar::DaySet;
@@ -16,18 +15,21 @@ use crate::mixed::{check_clock, doubtful_nights};
 use crate::months::dates_of_files;
 use crate::name_dates::dates;
 use crate::options::{Progress, Purpose};
-use crate::pack::{News, PackExec};
+use crate::pack::{self, Take};
 use crate::reason::Reason;
 use crate::report::IngestReport;
-use crate::rows::parts as parts_of;
 use crate::schema::Class;
-use crate::seal::{DayTable, DayWriter, PresenceSealer, PresenceTable, SealedDays};
-use crate::seal::{Masts, StaySealer, StayTable, VisitSealer, VisitTable};
-use crate::sort::{SortLimits, TakeRows, run};
+use crate::seal::{
+    DayTable, DayWriter, Masts, Of, Places, PresenceTable, SealedDays, Sealer, StayGround,
+    StayTable, VisitTable,
+};
+use crate::sort::SortLimits;
 use crate::source::SourceFile;
 use crate::tally::Tally;
 use engine::vault::manifest::TableRecord;
 use engine::vault::table::row_count;
+use engine::vault::visit::NO_HOUR;
+use engine::workers::Workers;
 use error::{Error, Result};
 
 /// 48 MB: the program and its tables of reference.
@@ -36,52 +38,66 @@ const PROGRAM_BYTES: u64 = 48_000_000;
 /// A day with a twentieth of another's rows may be the first minutes after it, and not a day of the file.
 const FEW_ROWS: u64 = 20;
 
-/// 16 MB: what one sorted stream needs to hold a few batches, twice each.
-const STREAM_BYTES: u64 = 16_000_000;
-
 impl Load<'_> {
     /// Seals the presence of people from event files, and their stays if there are `masts`.
     pub(super) fn presence(
         &mut self,
         files: &[SourceFile],
-        (intake, masts): (&Arc<Intake>, Option<&Masts>),
+        (intake, masts): (&Intake, Option<Masts>),
         report: &mut IngestReport,
     ) -> Result<()> {
         let record = std::mem::take(&mut self.record.presence);
         let declared = self.declared(files, Class::Events, intake.presence)?;
-        let writer = self.writer::<PresenceTable>(intake, declared, &record)?;
-        let stays = masts.map(|masts| {
-            let writer = self.writer::<StayTable>(intake, declared, &self.record.stay)?;
-            // Replayed rows alone do not make the stays of a day that has none.
-            let known = self.calendar.set(|it| self.record.stay.days.contains_key(&it.to_string()));
-            let days = self.calendar.days().filter(|it| (declared | known) >> it.0 & 1 == 1);
-            StaySealer::new(writer, masts, days, &self.instance.zone())
-        });
-        let deployments = intake.cells.deployments();
-        let mut sealer = PresenceSealer::new(
-            writer,
-            stays.transpose()?,
-            &intake.calendar,
-            &intake.guests,
-            deployments,
-        );
-        let taken = declared | intake.presence.days;
-        let table = Table { class: Class::Events, name: PresenceTable::NAME, taken, record };
-        let mut record = self.sort(table, files, intake, report, &mut |keys, deployments| {
-            sealer.take(keys, deployments)
+        // Replayed rows alone give a day neither the stays nor the activity that it lacks.
+        let with_stays =
+            declared | self.calendar.set(|it| self.record.stay.days.contains_key(&it.to_string()));
+        let mut events = files.iter().filter(|it| it.mapping.class == Class::Events);
+        let is_active = events.any(|it| it.mapping.has_activity());
+        let was_active = self.calendar.set(|it| self.record.activity.contains(&it.to_string()));
+        let active = was_active & !declared | if is_active { declared } else { 0 };
+        let mut writer =
+            self.writer::<PresenceTable>(intake, declared, &record)?.with_activity(active);
+        let stays =
+            masts.as_ref().map(|_| self.writer::<StayTable>(intake, declared, &self.record.stay));
+        let mut stays = stays.transpose()?;
+        let days = self.calendar.days().filter(|it| with_stays >> it.0 & 1 == 1);
+        let ground =
+            masts.map(|it| StayGround::new(it, days, &self.instance.zone())).transpose()?;
+        let of = Of::Events(Box::new(Places::new(
+            intake.cells.deployments(),
+            intake.guests.clone(),
+            ground,
+        )));
+        let sealer = Sealer {
+            calendar: Arc::clone(&intake.calendar),
+            taken: declared | intake.presence.days,
+            of,
+        };
+        let table = Table { class: Class::Events, name: PresenceTable::NAME, sealer, record };
+        let mut record = self.sort(table, files, intake, report, &mut |rows| {
+            rows.presence.into_iter().try_for_each(|it| writer.push(rows.day, it))?;
+            let Some(stays) = &mut stays else { return Ok(()) };
+            rows.stays.into_iter().try_for_each(|it| stays.push(rows.day, it))
         })?;
-        sealer.finish()?;
-        for (reason, rows) in [
-            (Reason::Duplicate, sealer.dropped.duplicates),
-            (Reason::SameTimeElsewhere, sealer.dropped.elsewhere),
-            (Reason::SuspiciousJump, sealer.dropped.jumps),
-        ] {
-            self.book.take_back(Class::Events, reason, rows);
-        }
-        let (sealed, stays) = sealer.sealed()?;
+        let (sealed, stays) =
+            (writer.finish()?, stays.map(DayWriter::finish).transpose()?.unwrap_or_default());
+        self.record.activity = self
+            .calendar
+            .days()
+            .filter(|it| active >> it.0 & 1 == 1)
+            .map(|it| it.1.to_string())
+            .collect();
         self.note_stays(&sealed, stays, report);
         self.check_days(files, Class::Events, &sealed, report)?;
         self.note(&mut record, sealed, PresenceTable::NAME, report)?;
+        let mut anew = report.days_sealed_anew.get(PresenceTable::NAME).into_iter().flatten();
+        if anew.any(|it| self.record.activity.contains(it)) {
+            report.warnings.push(
+                "calls, texts and data that arrived later are not added to those of the same person, district and hour; \
+                 to include them, load all files of the day with --replace"
+                    .to_owned(),
+            );
+        }
         self.record.presence = record;
         Ok(())
     }
@@ -105,19 +121,25 @@ impl Load<'_> {
     pub(super) fn visit(
         &mut self,
         files: &[SourceFile],
-        intake: &Arc<Intake>,
+        intake: &Intake,
         report: &mut IngestReport,
     ) -> Result<()> {
         let record = std::mem::take(&mut self.record.visit);
         let declared = self.declared(files, Class::Web, intake.visit)?;
-        let writer = self.writer::<VisitTable>(intake, declared, &record)?;
-        let mut sealer = VisitSealer::new(writer, &intake.calendar, &intake.sites);
-        let taken = declared | intake.visit.days;
-        let table = Table { class: Class::Web, name: VisitTable::NAME, taken, record };
-        let mut record = self
-            .sort(table, files, intake, report, &mut |keys, seconds| sealer.take(keys, seconds))?;
-        self.book.take_back(Class::Web, Reason::Duplicate, sealer.duplicates);
-        let (sealed, without_visits) = sealer.finish()?;
+        let mut writer = self.writer::<VisitTable>(intake, declared, &record)?;
+        let (calendar, of) = (Arc::clone(&intake.calendar), Of::Web(Arc::clone(&intake.sites)));
+        let sealer = Sealer { calendar, taken: declared | intake.visit.days, of };
+        let table = Table { class: Class::Web, name: VisitTable::NAME, sealer, record };
+        let (mut with_records, mut with_visits): (DaySet, DaySet) = (0, 0);
+        let mut record = self.sort(table, files, intake, report, &mut |rows| {
+            with_records |= u64::from(rows.held.is_empty()) << rows.day;
+            with_visits |= u64::from(rows.visits.iter().any(|it| it.hour != NO_HOUR)) << rows.day;
+            rows.visits.into_iter().try_for_each(|it| writer.push(rows.day, it))
+        })?;
+        let without =
+            self.calendar.days().filter(|it| (with_records & !with_visits) >> it.0 & 1 == 1);
+        let (sealed, without_visits) =
+            (writer.finish()?, without.map(|it| it.1).collect::<Vec<Date>>());
         self.check_days(files, Class::Web, &sealed, report)?;
         if let Some(first) = without_visits.first() {
             report.warnings.push(format!(
@@ -207,16 +229,16 @@ impl Load<'_> {
         Ok(DayWriter::new(self.batch, month, declared, before, (number, self.stay_key.clone())))
     }
 
-    /// Hands the rows of a table to `take` in order; returns its record with the rows held back.
+    /// Hands the sealed rows of a table to `take` in order; returns its record with the rows held back.
     fn sort(
         &mut self,
         table: Table,
         files: &[SourceFile],
-        intake: &Arc<Intake>,
+        intake: &Intake,
         report: &mut IngestReport,
-        take: &mut TakeRows<'_>,
+        take: &mut Take<'_>,
     ) -> Result<TableRecord> {
-        let Table { class, name, taken, mut record } = table;
+        let Table { class, name, sealer, mut record } = table;
         let files: Vec<SourceFile> =
             files.iter().filter(|it| it.mapping.class == class).cloned().collect();
         if files.is_empty() {
@@ -224,62 +246,55 @@ impl Load<'_> {
         }
         let stage = class.name();
         let bytes_total = files.iter().map(|it| it.bytes).sum();
-        let threads = self.instance.config.threads;
-        let (news, heard) = unbounded_channel();
-        let shares = usize::try_from(self.instance.config.memory / STREAM_BYTES).unwrap_or(threads);
-        let partitions = threads.min(shares).max(1);
-        // Fewer files than threads are read in parts.
-        let count = if files.len() < partitions { partitions.div_ceil(files.len()) } else { 1 };
-        let mut parts = Vec::new();
-        let mut of_file = Vec::new();
-        for (at, file) in files.iter().enumerate() {
-            let own = if count > 1 { parts_of(file, count)? } else { vec![file.clone()] };
-            of_file.extend(own.iter().map(|_| at));
-            parts.extend(own);
-        }
-        let partitions = partitions.min(parts.len()).max(1);
         let waiting = record.held.take().map(|it| self.vault.present(&it)).transpose()?;
-        let waiting: Vec<_> = waiting.into_iter().collect();
-        for path in &waiting {
+        if let Some(path) = &waiting {
             self.book.readmit(class, held::count(path, class, &intake.sites)?);
         }
-        let pack = PackExec::new(parts, waiting, Arc::clone(intake), news, partitions);
-        let spill = self.batch.spill_dir();
+        let table = pack::Table {
+            files: &files,
+            waiting,
+            intake,
+            sealer: &sealer,
+            persons: self.record.persons,
+        };
         // The register is in memory all the while, and a quarter is for readers and writers; sorting gets the
         // rest, and never less than an eighth.
-        let all = self.instance.config.memory;
-        let in_use = intake.register.bytes() + PROGRAM_BYTES + all / 4;
-        let memory = all.saturating_sub(in_use).max(all / 8);
-        let limits = SortLimits { memory, threads, spill: &spill };
-        let (mut rows, mut bytes_done) = (0, 0);
-        let mut tallies = Vec::new();
-        let progress = &mut *self.progress;
-        let mut hear = |it| {
-            match it {
-                News::Read { rows: more, bytes } => {
-                    rows += more;
-                    bytes_done += bytes;
-                }
-                News::Done { file, tally } => tallies.push((file, tally)),
-            }
+        let (all, spill) = (self.instance.config.memory, self.batch.spill_dir());
+        let memory =
+            all.saturating_sub(intake.register.bytes() + PROGRAM_BYTES + all / 4).max(all / 8);
+        let (mut rows, mut bytes_done, progress) = (0, 0, &mut *self.progress);
+        let mut hear = |more_rows, more_bytes| {
+            (rows, bytes_done) = (rows + more_rows, bytes_done + more_bytes);
             progress(Progress { stage, rows, bytes_done, bytes_total });
         };
         let file = format!("{}/held-{name}-{}.parquet", self.period, self.record.batches.len());
-        let mut kept_back = Held::new(self.batch, file, taken);
-        run(pack, limits, heard, &mut hear, &mut |keys, beside| {
-            kept_back.part(keys, beside, take)
-        })?;
+        let (mut kept_back, mut dropped) = (Held::new(self.batch, file), [0; 3]);
+        let mut take = |sealed: crate::seal::SealedRows| {
+            let own = [sealed.dropped.duplicates, sealed.dropped.elsewhere, sealed.dropped.jumps];
+            dropped = [0, 1, 2].map(|at| dropped[at] + own[at]);
+            kept_back.hold(&sealed.held)?;
+            take(sealed)
+        };
+        let on_workers = self.instance.config.cluster.as_ref().is_some_and(|it| it.loads);
+        let by_file = match on_workers.then(|| Workers::of(self.instance)).transpose()?.flatten() {
+            Some(workers) => table.seal_on((&workers, memory), &mut hear, &mut take)?,
+            None => table.seal_here(
+                SortLimits { memory, threads: self.instance.config.threads, spill: &spill },
+                &mut hear,
+                &mut take,
+            )?,
+        };
         progress(Progress { stage, rows, bytes_done: bytes_total, bytes_total });
-        let mut by_file: Vec<Tally> = files.iter().map(|_| Tally::default()).collect();
-        for (part, tally) in tallies {
-            if let Some(whole) = of_file.get(part).and_then(|at| by_file.get_mut(*at)) {
-                whole.join(&tally);
-            }
-        }
         self.check_names(&files, &by_file, &record, report)?;
         self.book.note(doubtful_nights(files.iter().zip(&by_file)));
         for (file, tally) in files.iter().zip(by_file) {
             self.book.add(file, tally);
+        }
+        for (reason, rows) in [Reason::Duplicate, Reason::SameTimeElsewhere, Reason::SuspiciousJump]
+            .into_iter()
+            .zip(dropped)
+        {
+            self.book.take_back(class, reason, rows);
         }
         report.rows_held.insert(name, kept_back.rows);
         record.held = kept_back.finish()?;
@@ -457,7 +472,6 @@ impl Load<'_> {
 struct Table {
     class: Class,
     name: &'static str,
-    /// The days whose rows are loaded; the others are held back.
-    taken: DaySet,
+    sealer: Sealer,
     record: TableRecord,
 }

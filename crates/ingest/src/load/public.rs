@@ -1,25 +1,28 @@
 //! Public facts that a batch brings: where people live, which days are holidays, what a census counted.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use arrow::array::UInt16Array;
 use error::Code;
 use jiff::ToSpan;
 use jiff::civil::Date;
+use reference::Level;
 
 use super::Load;
 use crate::countries::Countries;
-use crate::fields::holidays;
+use crate::fields::{holidays, names};
+use crate::location::Locator;
 use crate::postcodes::Postcodes;
 use crate::quality::Coverage;
 use crate::reason::Reason;
-use crate::rows::value_of;
+use crate::rows::{Chunk, text_of, value_of};
 use crate::source::SourceFile;
 use crate::{census, zones};
 use engine::vault::manifest::Stored;
+use engine::vault::names::PlaceName;
 use engine::vault::population::Population;
-use engine::vault::table;
+use engine::vault::{facts, table};
 use error::{Error, Result};
 
 impl Load<'_> {
@@ -164,6 +167,45 @@ impl Load<'_> {
         }
         self.manifest.reference.population = Some(population.seal(self.batch)?);
         Ok(population)
+    }
+
+    /// The newest list of names.
+    pub(super) fn names<'file>(
+        &mut self,
+        files: impl Iterator<Item = &'file SourceFile>,
+    ) -> Result<()> {
+        let mut files = files.peekable();
+        let Some(first) = files.peek() else { return Ok(()) };
+        let known = if adds_to_what_is_known(first) { self.vault.names()? } else { Vec::new() };
+        let (mut all, land) = (BTreeSet::from_iter(known), Arc::clone(&self.geography));
+        let locator = Locator::new(&land);
+        let district = |chunk: &Chunk, row: usize| {
+            if let Some(zone) = text_of(chunk.text(names::ZONE), row) {
+                let sector = land.sector_index(zone).or_else(|| land.sector_of_postcode(zone));
+                let of_sector = || Some(land.sectors.get(usize::from(sector?))?.district);
+                land.zone_in(Level::District, zone).or_else(of_sector).ok_or(Reason::UnknownZone)
+            } else {
+                let [lat, lon] =
+                    [names::LATITUDE, names::LONGITUDE].map(|it| value_of(chunk.real(it), row));
+                locator.district(lat.zip(lon))
+            }
+        };
+        for file in files {
+            let tally = self.read("names", file, |_, chunk, tally| {
+                for (row, number) in chunk.numbered() {
+                    let name = text_of(chunk.text(names::NAME), row)
+                        .map(str::to_owned)
+                        .ok_or(Reason::EmptyRow);
+                    let own = name
+                        .and_then(|name| Ok(PlaceName { name, district: district(chunk, row)? }));
+                    all.extend(tally.add(number, own));
+                }
+                Ok(())
+            })?;
+            self.book.add(file, tally);
+        }
+        self.manifest.reference.names = Some(facts::write(self.batch, "names", all.iter())?);
+        Ok(())
     }
 
     /// People of the period compared with adult residents, region by region; empty without a census.

@@ -30,10 +30,12 @@ pub trait DayTable {
     const IS_ENCRYPTED: bool = false;
     /// Its columns.
     const COLUMNS: &'static [(&'static str, DataType)];
+    /// How many of them, at the end, only a day with activity has.
+    const OF_ACTIVITY: usize = 0;
     /// A row.
     type Row: Copy;
     /// Rows as columns.
-    fn columns(rows: &[Self::Row]) -> Vec<ArrayRef>;
+    fn columns(rows: &[Self::Row]) -> impl Iterator<Item = ArrayRef>;
     /// The rows of a batch of the table at `path`.
     ///
     /// # Errors
@@ -70,6 +72,8 @@ pub struct DayWriter<'batch, T: DayTable> {
     period: Period,
     calendar: &'batch Calendar,
     declared: DaySet,
+    /// The days that have activity.
+    active: DaySet,
     /// The days that were sealed before, with where their tables are; no location for those whose rows are replaced.
     before: BTreeMap<String, (Stored, Option<PathBuf>)>,
     number: usize,
@@ -100,6 +104,7 @@ impl<'batch, T: DayTable> DayWriter<'batch, T> {
             period,
             calendar,
             declared,
+            active: 0,
             before,
             number,
             key,
@@ -110,6 +115,18 @@ impl<'batch, T: DayTable> DayWriter<'batch, T> {
             written: 0,
             sealed: SealedDays::default(),
         }
+    }
+
+    /// The same, with the columns of activity on these days.
+    #[must_use]
+    pub fn with_activity(self, active: DaySet) -> Self {
+        Self { active, ..self }
+    }
+
+    /// The columns of a day.
+    fn columns(&self, day: u8) -> &'static [(&'static str, DataType)] {
+        &T::COLUMNS
+            [..T::COLUMNS.len() - if self.active >> day & 1 == 1 { 0 } else { T::OF_ACTIVITY }]
     }
 
     /// Appends a row of `day`; days come in order.
@@ -184,7 +201,7 @@ impl<'batch, T: DayTable> DayWriter<'batch, T> {
             Some((stored, _)) => renamed(&stored.file, &self.number.to_string()),
             None => format!("{}/{}/{date}.parquet{suffix}", self.period, T::NAME),
         };
-        TableWriter::with_key(&file, self.batch.path(&file)?, T::COLUMNS, self.key.as_ref())
+        TableWriter::with_key(&file, self.batch.path(&file)?, self.columns(day), self.key.as_ref())
     }
 
     fn close(&mut self) -> Result<()> {
@@ -204,8 +221,9 @@ impl<'batch, T: DayTable> DayWriter<'batch, T> {
     }
 
     fn flush(&mut self) -> Result<()> {
+        let width = self.open.as_ref().map_or(0, |it| self.columns(it.0).len());
         if let (Some((_, writer)), false) = (&mut self.open, self.rows.is_empty()) {
-            writer.write(T::columns(&self.rows))?;
+            writer.write(T::columns(&self.rows).take(width).collect())?;
             self.written += u64::try_from(self.rows.len()).unwrap_or_default();
             self.rows.clear();
         }

@@ -4,12 +4,13 @@
 //! duration; minutes are rounded to the nearest, the hour is that of the start. Nothing crosses local midnight.
 
 use reference::{VISIT_GAP_SECONDS, VISIT_TAIL_SECONDS};
+use serde::{Deserialize, Serialize};
 
 use crate::calendar::Calendar;
 use crate::key::Key;
 
 /// One visit as stored.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Visit {
     /// The person.
     pub person: u32,

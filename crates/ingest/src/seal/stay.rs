@@ -3,6 +3,7 @@
 //! A person with several devices is followed on one of them each day: one that left its first place if there is any,
 //! and then the one with the most events. A tablet at home therefore does not interrupt a day at work.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -11,8 +12,9 @@ use arrow::datatypes::DataType;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use reference::Network;
+use serde::{Deserialize, Serialize};
 
-use super::day::{DayTable, DayWriter, SealedDays};
+use super::day::DayTable;
 use super::segment::{Segmenter, Sighting};
 use crate::cells::COARSE;
 use engine::vault::stay::{ABROAD, LocalDay, Segment};
@@ -33,14 +35,15 @@ impl DayTable for StayTable {
     ];
     type Row = Segment;
 
-    fn columns(rows: &[Segment]) -> Vec<ArrayRef> {
-        vec![
+    fn columns(rows: &[Segment]) -> impl Iterator<Item = ArrayRef> {
+        let all: [ArrayRef; _] = [
             Arc::new(UInt32Array::from_iter_values(rows.iter().map(|it| it.person))),
             Arc::new(UInt16Array::from_iter_values(rows.iter().map(|it| it.start))),
             Arc::new(UInt16Array::from_iter_values(rows.iter().map(|it| it.steps))),
             Arc::new(UInt32Array::from_iter_values(rows.iter().map(|it| it.mast))),
             Arc::new(UInt8Array::from_iter_values(rows.iter().map(|it| it.kind.code()))),
-        ]
+        ];
+        all.into_iter()
     }
 
     fn rows(batch: &RecordBatch, path: &Path) -> Result<Vec<Segment>> {
@@ -54,6 +57,7 @@ impl DayTable for StayTable {
 }
 
 /// The masts that events are at.
+#[derive(Serialize, Deserialize)]
 pub struct Masts {
     /// All masts of the period.
     pub network: Network,
@@ -61,40 +65,47 @@ pub struct Masts {
     pub of_deployment: Vec<Option<u32>>,
 }
 
-/// Writes the segments of one person and day after another.
-pub struct StaySealer<'batch> {
-    writer: DayWriter<'batch, StayTable>,
-    masts: &'batch Masts,
+/// The public facts that stays are found with.
+#[derive(Serialize, Deserialize)]
+pub struct StayGround {
+    masts: Masts,
     /// The days that get stays, by number.
-    days: [Option<LocalDay>; 64],
+    days: BTreeMap<u8, LocalDay>,
+}
+
+impl StayGround {
+    /// The ground of some days, each with its number and date.
+    ///
+    /// # Errors
+    /// A fault when the zone cannot place a day.
+    pub fn new(
+        masts: Masts,
+        days: impl Iterator<Item = (u8, Date)>,
+        zone: &TimeZone,
+    ) -> Result<Self> {
+        let days = days.map(|(number, date)| Ok((number, LocalDay::new(date, zone)?)));
+        Ok(Self { masts, days: days.collect::<Result<_>>()? })
+    }
+}
+
+/// Finds the segments of one person and day after another.
+pub struct StaySealer<'ground> {
+    ground: &'ground StayGround,
     segmenter: Segmenter,
     /// The events of the device that is followed so far, and of the one that is compared with it.
     followed: Vec<Sighting>,
     other: Vec<Sighting>,
 }
 
-impl<'batch> StaySealer<'batch> {
-    /// Starts with nothing; `days` are the numbers and dates of the days that get stays.
-    ///
-    /// # Errors
-    /// A fault when the zone cannot place a day.
-    pub fn new(
-        writer: DayWriter<'batch, StayTable>,
-        masts: &'batch Masts,
-        days: impl Iterator<Item = (u8, Date)>,
-        zone: &TimeZone,
-    ) -> Result<Self> {
-        let mut local = [None; 64];
-        for (number, date) in days {
-            local[usize::from(number & 63)] = Some(LocalDay::new(date, zone)?);
-        }
-        let (followed, other) = (Vec::new(), Vec::new());
-        Ok(Self { writer, masts, days: local, segmenter: Segmenter::default(), followed, other })
+impl<'ground> StaySealer<'ground> {
+    /// Starts with nothing.
+    pub fn new(ground: &'ground StayGround) -> Self {
+        Self { ground, segmenter: Segmenter::default(), followed: Vec::new(), other: Vec::new() }
     }
 
     /// Takes the events of one of a person's devices, ascending: second and number of the deployment.
     pub fn take_device(&mut self, events: &[(u32, u32)]) {
-        let Masts { network, of_deployment } = self.masts;
+        let Masts { network, of_deployment } = &self.ground.masts;
         self.other.clear();
         self.other.extend(events.iter().filter_map(|&(second, deployment)| {
             let mast = match deployment & !COARSE {
@@ -111,26 +122,16 @@ impl<'batch> StaySealer<'batch> {
         }
     }
 
-    /// Writes the day of the person whose devices were taken.
-    ///
-    /// # Errors
-    /// A fault when the disk is full.
-    pub fn end_day(&mut self, day: u8, person: u32) -> Result<()> {
-        if let Some(local) = &self.days[usize::from(day & 63)] {
-            let network = &self.masts.network;
-            for segment in self.segmenter.segments(person, &self.followed, local, network) {
-                self.writer.push(day, segment)?;
-            }
+    /// Appends the segments of the person whose devices were taken.
+    pub fn end_day(&mut self, (day, person): (u8, u32), out: &mut Vec<Segment>) {
+        if let Some(local) = self.ground.days.get(&day) {
+            out.extend(self.segmenter.segments(
+                person,
+                &self.followed,
+                local,
+                &self.ground.masts.network,
+            ));
         }
         self.followed.clear();
-        Ok(())
-    }
-
-    /// What was sealed.
-    ///
-    /// # Errors
-    /// A fault when the disk is full.
-    pub fn finish(self) -> Result<SealedDays> {
-        self.writer.finish()
     }
 }

@@ -8,6 +8,7 @@ use std::path::Path;
 use error::{Code, Error, Result, io_error};
 use hashbrown::HashMap;
 use reference::{HostKind, SiteList, known_hosts};
+use serde::{Deserialize, Serialize};
 
 use super::{is_sensitive, plain};
 use crate::mapping::Mapping;
@@ -15,7 +16,7 @@ use crate::reason::Reason;
 use crate::site_list::{Table, domain};
 
 /// For each host of a rule, the position of its site or why its records are no visits.
-#[derive(Debug, Default)]
+#[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Hosts(HashMap<Box<str>, Result<u32, Reason>>);
 
 impl Hosts {

@@ -68,4 +68,8 @@ fn a_policy_that_stops_requiring_evidence_needs_an_officer() {
         [optional.approvals_needed(&required), required.approvals_needed(&optional)],
         [1, 0]
     );
+    // So does one that begins to link months, where officers approve.
+    let approved = Limits { approved: true, ..optional };
+    let linking = Limits { links_months: true, ..approved.clone() };
+    assert_eq!([linking.approvals_needed(&approved), approved.approvals_needed(&linking)], [1, 0]);
 }

@@ -44,6 +44,7 @@ fn policy(hash: &str, year: Option<&str>) -> Rules {
         approved: false,
         caps_year: year.map(|it| [it.to_owned(), "1e-9".to_owned()]),
         evidence: false,
+        links_months: false,
     };
     Rules { hash: hash.to_owned(), limits, changes: Vec::new(), by: "test".to_owned() }
 }

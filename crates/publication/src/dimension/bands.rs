@@ -106,6 +106,10 @@ pub const ACTIVITIES: [&str; 3] = ["home", "work", "other"];
 /// The kinds of journeys, in code-list order.
 pub const JOURNEYS: [&str; 2] = ["excursion", "overnight"];
 
+/// How far a night home agrees with the home of the customer record, in code-list order; the first that is true counts.
+pub const AGREEMENTS: [&str; 6] =
+    ["no night home", "no address", "same sector", "same district", "same authority", "elsewhere"];
+
 /// The one value by which the lists of `night` and `visit_frequency` are indexed.
 #[must_use]
 pub fn night_and_frequency(is_night: bool, frequency: u8) -> u8 {
@@ -135,6 +139,7 @@ pub(super) fn list(dimension: Dimension) -> CodeList {
         Dimension::OriginActivity => return shared(9, |it| it / 3, words(&ACTIVITIES)),
         Dimension::DestinationActivity => return shared(9, |it| it % 3, words(&ACTIVITIES)),
         Dimension::Journey => words(&JOURNEYS),
+        Dimension::HomeAgreement => words(&AGREEMENTS),
         // Countries have the codes from 200 to 799.
         Dimension::Mcc => {
             return CodeList::filtered((0..800).map(|it| (it >= 200).then(|| it.to_string())));

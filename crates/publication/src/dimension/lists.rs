@@ -3,6 +3,8 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
 use super::{CodeList, Codes, Dimension, NOWHERE};
 use crate::marker::ANY;
 
@@ -22,7 +24,7 @@ pub const VISITS_AT_LEAST: [usize; 4] = [2, 3, 5, 10];
 pub const MEMBERS_OF: [Dimension; 3] = [Dimension::Site, Dimension::Category, Dimension::Brand];
 
 /// A list as a policy states it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NamedList {
     /// Its name.
     pub name: String,
@@ -31,7 +33,7 @@ pub struct NamedList {
 }
 
 /// The named lists of a plan.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Lists {
     named: Arc<[NamedList]>,
     /// For each list and each site number of the vault, a bit for each member that contains the site.

@@ -42,8 +42,11 @@ impl Loss {
 
     /// The loss of some months of the year.
     fn of_months(policy: &Policy, months: &[u8]) -> Self {
-        let parts: Vec<Budget> =
-            months.iter().flat_map(|it| policy.due(*it)).flat_map(ProductPolicy::parts).collect();
+        let parts: Vec<Budget> = months
+            .iter()
+            .flat_map(|it| policy.paid_by(*it))
+            .flat_map(ProductPolicy::parts)
+            .collect();
         Self::of(
             &parts,
             months.iter().fold(Budget::ZERO, |sum, _| sum.saturating_add(policy.reserve)),

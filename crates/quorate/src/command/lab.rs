@@ -104,7 +104,8 @@ impl Evidence {
         let today = evidence::day(SystemClock.now());
         let year = times(policy.caps, 12).unwrap_or(Budget::MAX);
         let year = year.least(policy.caps_year.unwrap_or(Budget::MAX));
-        let parts = |month| policy.due(month).flat_map(ProductPolicy::parts).collect::<Vec<_>>();
+        let parts =
+            |month| policy.paid_by(month).flat_map(ProductPolicy::parts).collect::<Vec<_>>();
         let price = |parts: &Vec<Budget>| parts.iter().map(|it| it.rho.nano()).sum::<u64>();
         let products = (1..=12).map(parts).max_by_key(price).unwrap_or_default();
         let mut evidence = report.evidence(

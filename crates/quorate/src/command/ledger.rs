@@ -82,6 +82,7 @@ fn state<'own>(history: &'own History, charged: &'own Charged) -> (&'static str,
     match &charged.state {
         State::Published(it) => ("published", &it.release),
         State::Held(it) => ("held", &it.release),
+        State::Abandoned if charged.charge.subject == ledger::Subject::LookBack => ("paid", "-"),
         State::Abandoned => {
             history.entries().iter().find_map(withdrawn).unwrap_or(("abandoned", "-"))
         }
@@ -140,6 +141,7 @@ fn show(instance: &Instance, id: &str, output: &Output) -> Result<()> {
             State::Published(it) | State::Held(it) => {
                 let _ = writeln!(text, "  release   {release}\n  manifest  {}", it.manifest_hash);
             }
+            State::Abandoned if state == "paid" => text.push_str("  A release of a later month reads this month too.\n"),
             State::Abandoned if state == "withdrawn" => {
                 let _ = writeln!(text, "  {release} was withdrawn. Its charge still counts.");
             }

@@ -194,7 +194,7 @@ fn summary(product: &str) -> Result<&'static str> {
         ledger::Subject::Question => {
             Ok("The answer to a question about a month of a mobile operator's customers.")
         }
-        ledger::Subject::Product(name) => Ok(product::named(&name)?.summary),
+        other => Ok(product::named(other.name())?.summary),
     }
 }
 

@@ -216,7 +216,7 @@ fn workers() -> Result<Launch> {
         Error::fault(Code::F06, format!("cannot find the path of this program: {cause}"))
             .caused_by(cause)
     })?;
-    Ok(Launch { program, arguments: vec!["worker".to_owned()] })
+    Ok(Launch { program, arguments: vec!["compute".to_owned()] })
 }
 
 fn failed(cause: &std::io::Error, at: SocketAddr, flag: &str) -> Error {

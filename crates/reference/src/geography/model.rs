@@ -1,9 +1,11 @@
 //! The lists of a geography, and look-ups in them.
 
+use serde::{Deserialize, Serialize};
+
 use super::level::Level;
 
 /// A postcode sector, e.g. `AB1 2`. Numbers are positions in the lists of [`Geography`].
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Sector {
     /// `AB1 2`.
     pub code: String,
@@ -30,7 +32,7 @@ pub struct Sector {
 pub type Ring = Vec<(f64, f64)>;
 
 /// A postcode district, e.g. `AB1`.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct District {
     /// `AB1`.
     pub code: String,
@@ -49,11 +51,12 @@ pub struct District {
     /// Live postcodes.
     pub postcodes: u32,
     /// Approximate outline, from a tessellation of sector points: the ring of its largest part first.
+    #[serde(skip)]
     pub outline: Vec<Ring>,
 }
 
 /// A coded place with a name.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Place {
     /// Its code.
     pub code: String,
@@ -62,7 +65,7 @@ pub struct Place {
 }
 
 /// All places, each list sorted by code.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Geography {
     /// Postcode sectors.
     pub sectors: Vec<Sector>,
@@ -78,7 +81,9 @@ pub struct Geography {
     pub lads: Vec<Place>,
     /// Outlines that say where a zone is, by level and number. The built-in ones do not: they are drawn from what is
     /// nearest to a sector's point.
+    #[serde(skip)]
     pub(super) outlines: Vec<(Level, u16, Vec<Ring>)>,
+    #[serde(skip)]
     pub(super) attribution: &'static str,
     pub(super) hash: String,
 }

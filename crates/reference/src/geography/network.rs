@@ -2,13 +2,15 @@
 //!
 //! Everything here follows from the topology and public places, never from anybody's rows. Source: products §10.
 
+use serde::{Deserialize, Serialize};
+
 use super::point::Point;
 
 /// 100 m: cells within this distance of each other belong to one mast.
 pub const MAST_M: f64 = 100.0;
 
 /// A mast and its Voronoi tile.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Mast {
     /// Latitude, degrees.
     pub lat: f64,
@@ -21,7 +23,7 @@ pub struct Mast {
 }
 
 /// The part of a mast's people who are in one sector.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SectorShare {
     /// The number of the sector.
     pub sector: u16,
@@ -30,7 +32,7 @@ pub struct SectorShare {
 }
 
 /// Masts by number.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Network {
     masts: Vec<Mast>,
     points: Vec<Point>,

@@ -1,10 +1,12 @@
 //! Distances between places, fast enough for every row: unit vectors, no trigonometry a row.
 
+use serde::{Deserialize, Serialize};
+
 /// The mean radius of the earth, metres. Source: IUGG 1980, R1.
 const RADIUS_M: f64 = 6_371_008.8;
 
 /// A place as a unit vector.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Point([f64; 3]);
 
 impl Point {

@@ -17,7 +17,7 @@ const WORKING_HOURS: Range<u8> = 9..18;
 /// A place that a person returns to.
 #[derive(Clone, Copy)]
 pub struct Anchor {
-    mast: u32,
+    pub(super) mast: u32,
     /// The person's sector at its mast.
     pub sector: u16,
 }
@@ -70,6 +70,19 @@ impl Anchors {
     /// The sector of the night home, or else of the customer record.
     pub(super) fn home_sector(&self) -> u16 {
         self.home.map_or(self.address, |it| it.sector)
+    }
+
+    /// The position of the person in the code list of `home_agreement`.
+    pub(super) fn agreement(&self, ground: &Ground) -> u8 {
+        let sector = |number: u16| ground.geography.sectors.get(usize::from(number));
+        match (self.home.and_then(|it| sector(it.sector)), sector(self.address)) {
+            (None, _) => 0,
+            (_, None) => 1,
+            (Some(night), Some(address)) if night.code == address.code => 2,
+            (Some(night), Some(address)) if night.district == address.district => 3,
+            (Some(night), Some(address)) if night.lad == address.lad => 4,
+            _ => 5,
+        }
     }
 
     /// Whether a piece is at the home.

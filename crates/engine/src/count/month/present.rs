@@ -7,10 +7,7 @@ use reference::Network;
 
 use super::Piece;
 use crate::count::derived_row::{DerivedRow, NO_SECTOR};
-use crate::vault::stay::{DAYTIME, GAP_STEPS_MAX, STEP_MINUTES, SegmentKind};
-
-/// 30 minutes: a segment says where a person is for this long before and after it.
-const TOLERANCE_STEPS: u16 = 30 / STEP_MINUTES;
+use crate::vault::stay::{DAYTIME, GAP_STEPS_MAX, SegmentKind};
 
 /// Extends the first and the last piece of a day to midnight, if its mast serves the home and the silence has at most two
 /// hours of daytime.
@@ -26,14 +23,14 @@ pub(super) fn rest_at_home(day: &mut [Piece], home: u16, network: &Network) {
     }
 }
 
-/// A packed row for each full hour that has a piece of the day within the tolerance: the nearest, or the earlier of two.
+/// A packed row for each full hour, at the nearest piece of the day or the earlier of two; none where that has no sector.
 pub(super) fn snapshots(day: &[Piece]) -> impl Iterator<Item = u64> {
     (0..24).filter_map(move |hour| {
         let span = day.first()?.day.local.span(hour..hour + 1);
         let away = |it: &&Piece| {
             it.start.saturating_sub(span.start).max(span.start.saturating_sub(it.end))
         };
-        let piece = day.iter().min_by_key(away).filter(|it| away(it) <= TOLERANCE_STEPS)?;
+        let piece = day.iter().min_by_key(away).filter(|it| it.sector != NO_SECTOR)?;
         let (weekend, day) = (piece.day.is_free, piece.day.number);
         let row = DerivedRow {
             sectors: [piece.sector, NO_SECTOR],

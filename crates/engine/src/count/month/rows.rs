@@ -247,6 +247,7 @@ impl Life<'_> {
             sectors: [self.anchors.home, self.anchors.work]
                 .map(|it| it.map_or(NO_SECTOR, |it| it.sector)),
             bands: bands.map(Option::unwrap_or_default),
+            hour: self.anchors.agreement(self.ground),
             ..DerivedRow::default()
         })
     }

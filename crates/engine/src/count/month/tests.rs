@@ -95,8 +95,9 @@ fn stays_from(first: i8, home: u16, days: &[&str]) -> Vec<u64> {
     rows_from(first, View::Stay, home, days).into_iter().map(|it| it | no_ring).collect()
 }
 
+/// The routine of somebody whose night home, if there is one, is in the sector of the address.
 fn routine(masts: &[u16], bands: [u8; 3]) -> [u64; 1] {
-    [row((1, 0, 0), masts, bands)]
+    [row((1, if masts.is_empty() { 0 } else { 2 }, 0), masts, bands)]
 }
 
 const COMMUTE: &str = "0:00-7:30@0 >7:45-7:55@3 8:10-17:00@6 17:30-18:30@9 19:00-24:00@0";
@@ -130,7 +131,11 @@ fn somebody_who_never_moves_is_a_resident_without_trips_or_work() {
         row((20, 0, 1_440), &[0], [0, 5, night_and_frequency(false, 2)])
     );
     assert!(rows(View::Trip, 0, &month).is_empty());
-    assert_eq!(rows(View::Routine, 5, &month), routine(&[0], [0, 0, 0]), "wherever the address is");
+    assert_eq!(
+        rows(View::Routine, 5, &month),
+        [row((1, 4, 0), &[0], [0; 3])],
+        "an address in the same authority"
+    );
     assert!(rows(View::Routine, 0, &["?9:00-9:10@0"]).is_empty());
 }
 
@@ -263,7 +268,7 @@ fn present(day: u8, runs: &[(std::ops::RangeInclusive<u8>, u16)]) -> Vec<u64> {
 }
 
 #[test]
-fn a_person_is_in_one_place_at_each_hour_that_has_a_segment_within_half_an_hour() {
+fn a_person_is_in_one_place_at_each_hour_of_a_day_with_a_segment() {
     let hours = |day: &str| rows(View::Present, 0, &[day]);
     assert_eq!(
         hours(COMMUTE),
@@ -271,19 +276,29 @@ fn a_person_is_in_one_place_at_each_hour_that_has_a_segment_within_half_an_hour(
     );
     assert_eq!(
         hours("11:00-11:30@4 12:30-13:25@8"),
-        present(1, &[(11..=12, 4), (13..=13, 8)]),
+        present(1, &[(0..=12, 4), (13..=23, 8)]),
         "the earlier of two"
     );
-    assert_eq!(hours("?11:35-12:25@4"), present(1, &[(12..=12, 4)]));
+    assert_eq!(hours("?11:35-12:25@4"), present(1, &[(0..=23, 4)]));
+    assert_eq!(
+        hours("6:00-8:00@4 *12:00-20:00@208"),
+        present(1, &[(0..=10, 4)]),
+        "not while abroad"
+    );
+    assert!(hours("").is_empty());
 }
 
 #[test]
 fn a_silent_night_is_spent_at_home_and_no_day_depends_on_another() {
-    let hours = |day: &str| rows(View::Present, 0, &[day]);
-    assert_eq!(hours("?10:00-10:10@0 ?19:50-20:00@0"), present(1, &[(0..=10, 0), (20..=23, 0)]));
-    assert_eq!(hours("?10:05-10:15@0 ?19:45-19:55@0"), present(1, &[(10..=10, 0), (20..=20, 0)]));
-    let (evening, morning) = ("20:00-21:00@5", "6:00-7:00@5");
-    let both = [present(1, &[(20..=21, 5)]), present(2, &[(6..=7, 5)])].concat();
+    let hours = |day: &str| rows(View::Present, 15, &[day]);
+    assert_eq!(hours("?10:00-10:10@15 ?19:50-20:00@15"), present(1, &[(0..=23, 15)]));
+    assert_eq!(
+        hours("?10:05-10:15@15 ?19:45-19:55@15"),
+        present(1, &[(0..=23, 16)]),
+        "by the mast's shares"
+    );
+    let (evening, morning) = ("20:00-21:00@5", "6:00-7:00@9");
+    let both = [present(1, &[(0..=23, 5)]), present(2, &[(0..=23, 9)])].concat();
     assert_eq!(rows(View::Present, 0, &[evening, morning]), both, "away from home");
     assert_eq!(
         rows_from(25, View::Present, 0, &[AT_HOME]),

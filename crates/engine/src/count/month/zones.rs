@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 
 use publication::dimension::Dimension;
 use publication::dimension::bands::DWELL;
+use serde::{Deserialize, Serialize};
 
 use super::Piece;
 use super::rows::{Life, PASSER, RESIDENT, VISIT_GAP_STEPS_MAX, VISITOR, WORKER, row_at};
@@ -19,7 +20,7 @@ use crate::vault::stay::STEP_MINUTES;
 type Members = BTreeMap<u16, Vec<u16>>;
 
 /// The zones of the first and the second place of a row; `None` where a plan reads the sector.
-#[derive(Default)]
+#[derive(Default, Serialize, Deserialize)]
 pub struct Zones(pub(super) [Option<Members>; 2]);
 
 impl Zones {

@@ -6,12 +6,12 @@
 use std::collections::BTreeMap;
 
 use publication::dimension::Dimension::{
-    self, Dwell, HomeDistance, Radius, Segment, TripsADay, VisitFrequency,
+    self, Dwell, HomeAgreement, HomeDistance, Radius, Segment, TripsADay, VisitFrequency,
 };
 use publication::dimension::bands::{DWELL, STAYERS, VISIT_FREQUENCIES};
 use publication::{Measure, Metric, Metrics, Ratio, Row, View};
 
-use super::{Source, quotient, share};
+use super::{Source, per_person, quotient, share};
 use crate::plan::{Family, Marginal, PrivatePlan};
 
 /// 24 hours: a stay is cut at midnight.
@@ -49,7 +49,7 @@ fn derivations(plan: &PrivatePlan, family: &Family, table: &Marginal) -> Vec<Der
     let by_home = is_catchment && table.by.iter().any(|it| it.is_home());
     let has_table =
         |rows, by: &[Dimension]| family.marginals.iter().any(|it| it.rows == rows && it.by == by);
-    let all: [(bool, Derivation); 13] = [
+    let all: [(bool, Derivation); 17] = [
         (by(VisitFrequency), (&["unique_visitors", "returning_share"], visitors)),
         (by(VisitFrequency) && sums(Measure::Rows), (&["visits", "visits_per_person"], visits)),
         (by(Segment), (&["visitor_to_resident_ratio"], visitor_ratio)),
@@ -63,6 +63,10 @@ fn derivations(plan: &PrivatePlan, family: &Family, table: &Marginal) -> Vec<Der
         (sums(Measure::Nights) && sums(Measure::Rows), (&["nights_per_journey"], journey_length)),
         (by(TripsADay), (&["trips_a_day_share"], by_trips)),
         (by(Radius), (&["radius_share"], by_radius)),
+        (by(HomeAgreement), (&["agreement_share"], by_agreement)),
+        (sums(Measure::Calls), (&["calls_per_person"], of_service)),
+        (sums(Measure::Texts), (&["texts_per_person"], of_service)),
+        (sums(Measure::Megabytes), (&["megabytes_per_person"], of_service)),
     ];
     all.into_iter().filter(|it| it.0).map(|it| it.1).collect()
 }
@@ -269,6 +273,20 @@ fn by_trips(table: &Table<'_>, out: &mut Metrics) {
 
 fn by_radius(table: &Table<'_>, out: &mut Metrics) {
     table.shares(out, "radius_share", [Radius, TripsADay]);
+}
+
+fn by_agreement(table: &Table<'_>, out: &mut Metrics) {
+    table.shares(out, "agreement_share", [HomeAgreement; 2]);
+}
+
+fn of_service(table: &Table<'_>, out: &mut Metrics) {
+    for service in Measure::SERVICES {
+        table.each(
+            out,
+            (&format!("{}_per_person", service.name()), "people who used the service"),
+            |(_, row)| per_person(table.source.sum(row, service), row.people.map(Ratio::from)),
+        );
+    }
 }
 
 /// The pairs have passed their guard (`release/pairs.rs`).

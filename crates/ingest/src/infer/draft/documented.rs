@@ -24,6 +24,7 @@ impl Draft {
         let is_level = |word: &str| Level::ALL.iter().any(|it| it.name() == word.to_lowercase());
         let is_said = |class: Class| match class {
             Class::Zones => named(class, "level").is_some_and(|it| it.all(is_level)),
+            Class::Names => file.contains("names"),
             Class::Holidays => file.contains("holiday"),
             Class::SensitivePlaces => {
                 file.contains("sensitive") || named(class, "radius_m").is_some() && lacks("cell_id")

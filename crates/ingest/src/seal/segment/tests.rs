@@ -48,6 +48,15 @@ fn a_stay_lasts_fifteen_minutes_or_more() {
     check("9:02:29@3 9:32:30@3", "Stay 9:00-9:35@3");
 }
 
+/// The first day of multimno's case `data_test_0001`. It has the same two stays, widened by 5 minutes, and no rule of speed.
+#[test]
+fn the_published_case_of_multimno_has_its_two_stays() {
+    check(
+        "1:00@3 1:01@3 2:02@3 3:03@3 3:44@10 3:55@11 4:40@10 7:17@3 7:18@3 7:20@10",
+        "Stay 1:00-3:05@3, Stay 3:45-4:40@10, Move 7:15-7:20@3, Move 7:20-7:25@10",
+    );
+}
+
 #[test]
 fn an_event_joins_only_if_it_is_near_every_mast_of_the_segment() {
     check("9:00@3 9:20@4 9:40@3 10:00@4", "Stay 9:00-10:00@3");

@@ -4,9 +4,12 @@ use std::fmt::Write;
 use std::fs;
 use std::num::NonZeroU64;
 use std::path::Path;
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 
+use arrow::array::{ArrayRef, UInt8Array, UInt16Array, UInt32Array};
 use engine::policy::Policy;
+use engine::vault::homes::{self, EarlierHome};
+use engine::vault::table::TableWriter;
 use engine::vault::{Snapshot, Vault};
 use engine::{Instance, SystemClock, product};
 use ingest::IngestOptions;
@@ -52,10 +55,13 @@ pub static WORLDS: LazyLock<Worlds> = LazyLock::new(|| {
         // With the same keys, everybody else has the same pseudonym in both.
         instance.config.keys_dir = folder.path().join("keys");
         instance.config.threads = 1;
+        for column in ["type = ", "bytes = "] {
+            edit(&instance.root.join("mapping/events.toml"), &format!("# {column}"), column);
+        }
         let options = IngestOptions { period: Some(period), ..IngestOptions::default() };
         ingest::ingest(&instance, std::slice::from_ref(&raw), &options, &SystemClock, &mut |_| ())
             .unwrap();
-        (with_guests(Vault::open(&instance).unwrap().snapshot(period).unwrap()), instance)
+        (widened(&instance, period), instance)
     };
     add_extreme_person(&raw, "steady", 0);
     let (without_roaming, _) = load("without-roaming");
@@ -71,6 +77,7 @@ pub static WORLDS: LazyLock<Worlds> = LazyLock::new(|| {
     product::write_preset(&instance.policy_dir(), NonZeroU64::new(10).unwrap()).unwrap();
     let main = instance.policy_dir().join("policy.toml");
     edit(&main, "coverage = []", &format!("coverage = {areas:?}"));
+    edit(&main, "# link_months", "link_months");
     edit(&main, "rho = \"0.0005\"", "rho = \"0.01\"");
     // Two zones, one within the other, around the fullest cell.
     let cells = fs::read_to_string(raw.join("cells.csv")).unwrap();
@@ -78,7 +85,7 @@ pub static WORLDS: LazyLock<Worlds> = LazyLock::new(|| {
     let zones = [8_000.0, 60_000.0]
         .map(|it| (format!("{it} m"), Shape::circle((place(1), place(2)), it).unwrap()));
     own_zones::add(&instance, &zones, Adding { snaps: true, ..Adding::default() }).unwrap();
-    let whole = with_guests(Vault::open(&instance).unwrap().snapshot(period).unwrap());
+    let whole = widened(&instance, period);
     Worlds {
         _folder: folder,
         policy: Policy::read(&instance).unwrap(),
@@ -88,9 +95,31 @@ pub static WORLDS: LazyLock<Worlds> = LazyLock::new(|| {
     }
 });
 
-/// Everybody is a visitor from abroad as well, which only `inbound` reads.
-fn with_guests(mut snapshot: Snapshot) -> Snapshot {
+/// The snapshot of a month. Everybody is a visitor from abroad as well, which only `inbound` reads; and moved from Bolton to Bury
+/// six months ago, which only `migration` reads.
+fn widened(instance: &Instance, period: Period) -> Snapshot {
+    let mut snapshot = Vault::open(instance).unwrap().snapshot(period).unwrap();
     snapshot.stays.guests = (0..snapshot.persons).map(|it| (it, 208)).collect();
+    let first_of =
+        |district| snapshot.geography.sectors.iter().position(|it| it.code.starts_with(district));
+    let towns = ["BL9 ", "BL1 "].map(|it| u16::try_from(first_of(it).unwrap()).unwrap());
+    let home = |months_ago| EarlierHome {
+        months_ago,
+        rank: 0,
+        sector: towns[usize::from(months_ago / 6)],
+    };
+    let rows =
+        || (0..snapshot.persons).flat_map(|person| (1..12).map(move |it| (person, home(it))));
+    let path = tempfile::tempdir_in(&instance.root).unwrap().keep().join("homes.parquet");
+    let mut table =
+        TableWriter::with_key("homes.parquet", path.clone(), &homes::COLUMNS, None).unwrap();
+    let columns: Vec<ArrayRef> = vec![
+        Arc::new(UInt32Array::from_iter_values(rows().map(|it| it.0))),
+        Arc::new(UInt16Array::from_iter_values(rows().map(|it| it.1.sector))),
+        Arc::new(UInt8Array::from_iter_values(rows().map(|it| it.1.slot()))),
+    ];
+    table.write(columns).and_then(|()| table.finish()).unwrap();
+    snapshot.stays.earlier_homes = vec![path];
     snapshot
 }
 
@@ -159,7 +188,8 @@ fn add_extreme_person(raw: &Path, name: &str, moves: usize) {
                 masts[if step % 144 < 36 { 0 } else { moves * (step / 4) * 7 % masts.len() }];
             // The one who moves spends the first night abroad.
             let (cell, country) = if moves == 1 && step < 36 { ("", 208) } else { (mast, 1) };
-            writeln!(events, "{id},{time},call_mt,{cell},60,0,{country},1").unwrap();
+            let kind = ["call_mt", "sms_mo", "data_start"][step % 3];
+            writeln!(events, "{id},{time},{kind},{cell},60,900000000,{country},1").unwrap();
             let site = &sites[step % if moves == 0 { 3 } else { sites.len() }].domain;
             writeln!(web, "{time},{id},{site},sni,1000,3000,{mast}").unwrap();
         }

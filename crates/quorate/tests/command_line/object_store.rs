@@ -1,8 +1,6 @@
 //! A bucket of an S3-compatible store is a source like a folder: the program against a server on
 //! loopback.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
-
 use std::fs;
 use std::net::SocketAddr;
 use std::path::Path;
@@ -18,7 +16,7 @@ use tokio::net::TcpListener;
 use tokio::runtime::Runtime;
 
 /// Serves the folders below `root` as buckets; ends with the runtime.
-fn serve(root: &Path) -> (Runtime, SocketAddr) {
+pub fn serve(root: &Path) -> (Runtime, SocketAddr) {
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build().unwrap();
     let files = s3s_fs::FileSystem::new(root).unwrap();
     let mut service = S3ServiceBuilder::new(files);
@@ -41,9 +39,18 @@ fn quorate(root: &Path, store: SocketAddr, secret: &str, arguments: &[&str]) -> 
     let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
     command.args(arguments).arg("--json").current_dir(root);
     command.env("XDG_STATE_HOME", root.join("state"));
-    command.env("AWS_ENDPOINT_URL", format!("http://{store}")).env("AWS_ALLOW_HTTP", "true");
-    command.env("AWS_ACCESS_KEY_ID", "key").env("AWS_SECRET_ACCESS_KEY", secret);
-    command.env("AWS_REGION", "eu-west-2").output().unwrap()
+    command.envs(access(store, secret)).output().unwrap()
+}
+
+/// The variables by which a program reaches the store.
+pub fn access(store: SocketAddr, secret: &str) -> [(&'static str, String); 5] {
+    [
+        ("AWS_ENDPOINT_URL", format!("http://{store}")),
+        ("AWS_ALLOW_HTTP", "true".to_owned()),
+        ("AWS_ACCESS_KEY_ID", "key".to_owned()),
+        ("AWS_SECRET_ACCESS_KEY", secret.to_owned()),
+        ("AWS_REGION", "eu-west-2".to_owned()),
+    ]
 }
 
 #[test]

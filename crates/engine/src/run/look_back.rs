@@ -1,0 +1,44 @@
+//! A release that reads earlier months is also charged to each of them, before its own charge.
+//!
+//! A crash between these charges leaves some months paid and nothing drawn; the next run pays only the others. Source: privacy model §7.
+
+use ledger::{ChargeRequest, History, PlanHash, Subject};
+
+use crate::error::Result;
+use crate::plan::PrivatePlan;
+
+/// The unpaid charges of the earlier months that a plan reads, the oldest first; their receipts open no plan.
+///
+/// # Errors
+/// A fault when a month lies outside the calendar.
+pub(super) fn charges(
+    history: &History,
+    plan: &PrivatePlan,
+    own: &ChargeRequest,
+) -> Result<Vec<ChargeRequest>> {
+    let (mut all, mut period) = (Vec::new(), plan.period);
+    for _ in 0..plan.view.earlier_months() {
+        period = period.before()?;
+        all.push(ChargeRequest {
+            plan: PlanHash(
+                *blake3::keyed_hash(&own.plan.0, period.to_string().as_bytes()).as_bytes(),
+            ),
+            subject: Subject::LookBack,
+            period: period.to_string(),
+            snapshot: format!("homes for {} {}", plan.subject, plan.period),
+            partner: own.partner.clone(),
+            strata: None,
+            ..*own
+        });
+    }
+    if !all.is_empty() {
+        // Each charge of the plan itself has used up one of every month.
+        let charges = history.charges();
+        let times = |plan: &PlanHash| {
+            charges.iter().filter(|it| it.charge.plan_hash == plan.to_string()).count()
+        };
+        all.retain(|it| times(&it.plan) <= times(&own.plan));
+    }
+    all.reverse();
+    Ok(all)
+}

@@ -1,0 +1,236 @@
+//! Products of place on records that are written by hand, so that every figure is known.
+
+use std::collections::BTreeMap;
+use std::fmt::Write;
+use std::fs;
+
+use jiff::ToSpan;
+use jiff::civil::{Date, date};
+
+use crate::World;
+
+/// A postcode and a cell in each of Manchester (E08000003), Leeds (E08000035) and Bristol (E06000023).
+const TOWNS: [(&str, &str); 3] =
+    [("M1 1AE", "53.4808,-2.2374"), ("LS1 4AP", "53.7965,-1.5478"), ("BS1 4DJ", "51.4520,-2.5970")];
+
+/// A data folder that keeps everything and lists one product.
+fn world(product: &str) -> World {
+    let world = World::new();
+    world.json(&["init", "data"]);
+    world.keep_everything();
+    let listed = "residents = \"residents.toml\"\npresence = \"presence.toml\"\nweb_audience = \"web_audience.toml\"\n";
+    world.edit("data/policy/policy.toml", listed, &format!("{product} = \"{product}.toml\"\n"));
+    world
+}
+
+/// An event: the person, the hour in UTC, the town, and `type,volume_down,mcc`.
+type Event = (u32, i64, usize, &'static str);
+
+/// Loads one day; all customers have their address in the first town.
+fn load(
+    world: &World,
+    day: Date,
+    customers: u32,
+    events: impl Iterator<Item = Event>,
+) -> serde_json::Value {
+    let folder = world.path(&format!("raw-{day}"));
+    fs::create_dir_all(folder.join("events")).unwrap();
+    let mut cells = "cell_id,latitude,longitude,valid_date_start,valid_date_end\n".to_owned();
+    TOWNS
+        .iter()
+        .enumerate()
+        .for_each(|(at, it)| writeln!(cells, "c{at},{},2019-01-01,", it.1).unwrap());
+    let mut record = "subscriber_id,account_id,gender,birth_year,postcode,start_date,end_date,user_is_holder,opt_out,\
+                      consent_vas,sim_role\n"
+        .to_owned();
+    for it in 0..customers {
+        writeln!(
+            record,
+            "00101{it:010},A{it},F,1970,{},2018-03-01,,true,false,true,phone",
+            TOWNS[0].0
+        )
+        .unwrap();
+    }
+    let midnight =
+        day.to_datetime(jiff::civil::Time::MIN).duration_since(date(1970, 1, 1).into()).as_secs();
+    let mut rows = "subscriber_id,event_time,cell_id,type,volume_down,mcc\n".to_owned();
+    for (person, hour, town, rest) in events {
+        let time = (midnight + 3_600 * hour + i64::from(person % 60)) * 1_000;
+        writeln!(rows, "00101{person:010},{time},c{town},{rest}").unwrap();
+    }
+    let names = "name,latitude,longitude\nPiccadilly Gardens,53.4808,-2.2374\n".to_owned();
+    let files = [
+        ("cells.csv", cells),
+        ("customers.csv", record),
+        ("names.csv", names),
+        ("_SUCCESS", String::new()),
+    ];
+    for (name, text) in files.into_iter().chain([(format!("events/{day}.csv").as_str(), rows)]) {
+        fs::write(folder.join(name), text).unwrap();
+    }
+    world.data(&["ingest", folder.to_str().unwrap()])
+}
+
+/// A night in a town.
+fn night(person: u32, town: usize) -> [Event; 2] {
+    [0, 5].map(|hour| (person, hour, town, "data_start,0,1"))
+}
+
+/// Releases a product; returns the rows of one of its files.
+fn release(
+    world: &World,
+    (product, period): (&str, &str),
+    file: &str,
+) -> Vec<BTreeMap<String, String>> {
+    let released = world.data(&["release", "run", product, "--period", period]);
+    let path = world.path("data/releases").join(released[0]["id"].as_str().unwrap()).join(file);
+    csv::Reader::from_path(path).unwrap().deserialize().map(Result::unwrap).collect()
+}
+
+/// Checks a published figure against the truth, by three times its interval: the noise is the system's.
+fn check(row: &BTreeMap<String, String>, column: &str, truth: f64) {
+    let [value, low, high] =
+        ["", "_lo", "_hi"].map(|it| row[&format!("{column}{it}")].parse::<f64>().unwrap());
+    assert!(
+        (value - 3.0 * (value - low)..=value + 3.0 * (high - value)).contains(&truth),
+        "{truth}: {row:?}"
+    );
+    assert!((value - truth).abs() < truth / 2.0, "{truth}: {row:?}");
+}
+
+fn published(rows: Vec<BTreeMap<String, String>>) -> Vec<BTreeMap<String, String>> {
+    rows.into_iter().filter(|it| it["people"].parse::<u32>().is_ok()).collect()
+}
+
+#[test]
+fn migration_counts_who_moved_between_two_half_years_and_charges_all_twelve_months() {
+    let world = world("migration");
+    let arguments = ["release", "run", "migration", "--period", "2026-06"];
+    assert!(world.refused(&["policy", "check"], 3, "P03").contains("link_months"));
+    world.edit("data/policy/policy.toml", "# link_months", "link_months");
+    for month in 0..12 {
+        // 900 move to Leeds at the turn of the year, 900 spend two months in Bristol, and 30 move there.
+        let town = move |person| match (person, month) {
+            (0..900, 6..) => 1,
+            (900..1_800, 7..=8) | (1_800..1_830, 6..) => 2,
+            _ => 0,
+        };
+        let day = date(2025, 7, 15) + month.months();
+        load(&world, day, 2_000, (0..2_000).flat_map(|it| night(it, town(it))));
+        if month == 5 {
+            let early =
+                world.refused(&["release", "run", "migration", "--period", "2025-12"], 1, "I53");
+            assert!(early.contains("has those of 5"), "{early}");
+        }
+    }
+    // Somebody who comes late, when the stays of May are gone, changes nothing for the others.
+    let late = fs::read_to_string(world.path("raw-2026-06-15/customers.csv")).unwrap()
+        + "001019999999999,B1,F,1970,M1 1AE,2018-03-01,,true,false,true,phone\n";
+    fs::write(world.path("customers.csv"), late).unwrap();
+    world.data(&["keys", "destroy", "2026-05", "--yes", "--clock-is-right"]);
+    world.data(&["ingest", "--period", "2026-06", "customers.csv"]);
+    assert!(
+        String::from_utf8(world.run(&["--config", "data/quorate.toml", "text", "dpia"]).stdout)
+            .unwrap()
+            .contains("for 13 months")
+    );
+    let [moved] = &published(release(&world, ("migration", "2026-06"), "data.csv"))[..] else {
+        panic!()
+    };
+    assert_eq!([&moved["origin_lad"], &moved["destination_lad"]], ["E08000003", "E08000035"]);
+    check(moved, "people", 900.0);
+    world.data(&arguments);
+    let budget = world.data(&["ledger", "budget"]);
+    let spent: Vec<_> =
+        budget.as_array().unwrap().iter().map(|it| it["spent"]["rho"].as_str().unwrap()).collect();
+    assert_eq!(spent, ["0.001"; 12], "once for each month, although it was run twice");
+    assert_eq!(world.data(&["ledger", "verify"])["holds"], true);
+}
+
+#[test]
+fn activity_sums_calls_texts_and_megabytes_with_the_people_who_used_each() {
+    let world = world("activity");
+    world.edit("data/mapping/events.toml", "# type = ", "type = ");
+    world.edit("data/mapping/events.toml", "# bytes = ", "bytes = ");
+    let day = |person| {
+        let events =
+            [(10, "voice,0,1"), (10, "voice,0,1"), (12, "sms,0,1"), (14, "data_start,3000000,1")];
+        // Two calls in one second would be one event.
+        events
+            .into_iter()
+            .enumerate()
+            .map(move |(at, it)| (person, it.0 + i64::from(at == 1), 0, it.1))
+    };
+    load(&world, date(2026, 1, 15), 8_000, (0..8_000).flat_map(day));
+    let rows = published(release(&world, ("activity", "2026-01"), "data.csv"));
+    let cells: Vec<_> = rows
+        .iter()
+        .map(|it| format!("{} {} {}", it["level"], it["present_in"], it["hour"]))
+        .collect();
+    assert_eq!(cells, ["calls M1 10", "calls M1 11", "texts M1 12", "data M1 14"]);
+    for (row, (column, truth)) in
+        rows.iter().zip([("calls", 8e3), ("calls", 8e3), ("texts", 8e3), ("megabytes", 24e3)])
+    {
+        check(row, "people", 8e3);
+        check(row, column, truth);
+    }
+    let released = world.data(&["release", "run", "activity", "--period", "2026-01"]);
+    let page =
+        world.path("data/releases").join(released[0]["id"].as_str().unwrap()).join("report.html");
+    assert!(fs::read_to_string(page).unwrap().contains("Piccadilly Gardens"));
+}
+
+#[test]
+fn home_agreement_counts_who_sleeps_at_the_address() {
+    let world = world("home_agreement");
+    load(
+        &world,
+        date(2026, 2, 15),
+        6_000,
+        (0..6_000).flat_map(|it| night(it, usize::from(it >= 4_000))),
+    );
+    let rows = published(release(&world, ("home_agreement", "2026-02"), "data.csv"));
+    assert_eq!(
+        rows.iter().map(|it| &it["home_agreement"]).collect::<Vec<_>>(),
+        ["same sector", "elsewhere"]
+    );
+    check(&rows[0], "people", 4e3);
+    check(&rows[1], "people", 2e3);
+}
+
+#[test]
+fn a_market_share_scales_visitors_from_abroad_once() {
+    let world = world("inbound");
+    world.edit("data/mapping/events.toml", "[columns]", "keep_visitors = true\n[columns]");
+    world.edit("data/policy/inbound.toml", "# market_share = 0.3", "market_share = 0.25");
+    world.edit(
+        "data/policy/inbound.toml",
+        "# market_share_by_country = { 208 = 0.45 }",
+        "market_share_by_country = { 208 = 0.5 }",
+    );
+    let guest = |it: u32| {
+        [0, 6].map(|hour| {
+            (10_000 + it, hour, 0, if it < 3_000 { "data_start,0,208" } else { "data_start,0,262" })
+        })
+    };
+    load(
+        &world,
+        date(2026, 1, 15),
+        1_000,
+        (0..1_000).flat_map(|it| night(it, 0)).chain((0..6_000).flat_map(guest)),
+    );
+    let (table, metrics) =
+        ["data.csv", "metrics.csv"].map(|it| release(&world, ("inbound", "2026-01"), it)).into();
+    let scaled: Vec<_> =
+        metrics.iter().filter(|it| it["metric"] == "sims_on_all_networks").collect();
+    let table = published(table);
+    assert!(table.len() >= 2 && scaled.len() == table.len());
+    for (own, all) in table.iter().zip(scaled) {
+        let factor = if own["mcc"] == "208" { 2 } else { 4 };
+        assert_eq!(
+            all["value"],
+            (own["people"].parse::<u32>().unwrap() * factor).to_string(),
+            "{own:?}"
+        );
+    }
+}
