@@ -1,6 +1,6 @@
 //! Converts a row of events or web records to a sortable number, or gives the reason for rejecting it.
 //!
-//! The raw id is read, turned into a pseudonym and dropped in [`Intake::meet`]; what remains is a day, a person's
+//! The raw id is read and turned into a pseudonym in [`Intake::pack`], and goes no further; what remains is a day, a person's
 //! ordinal, a second, and a place or a site.
 
 use std::collections::BTreeMap;
@@ -21,6 +21,7 @@ use crate::missed::Event;
 use crate::network::country_of;
 use crate::pseudonym::Pseudonymiser;
 use crate::reason::Reason;
+use crate::recent::{Identity, RecentIds};
 use crate::register::{Register, Status};
 use crate::rows::{Chunk, text_of, value_of, without_nought};
 use crate::schema::Class;
@@ -34,9 +35,6 @@ use engine::vault::visit::Records;
 
 const DAY_MS: i64 = 86_400_000;
 const HOUR_MS: i64 = 3_600_000;
-
-/// 512 rows are looked up together: their pseudonyms take 8 KB and stay in the nearest cache.
-const TOGETHER: usize = 512;
 
 /// Everything that rows are checked against.
 #[derive(Serialize, Deserialize)]
@@ -113,19 +111,31 @@ impl Intake {
         &self,
         chunk: &Chunk,
         file: &SourceFile,
-        finder: &mut SiteFinder<'_>,
+        (recent, finder): (&mut RecentIds, &mut SiteFinder<'_>),
         tally: &mut Tally,
         packed: &mut Vec<Row>,
     ) {
         let (columns, before) = (Columns::of(chunk, &file.mapping), packed.len());
         let (mut marks, mut by_day, mut span) = (Vec::new(), [0_u64; 64], (i64::MAX, i64::MIN));
         let rows: Vec<(usize, u64)> = chunk.numbered().collect();
-        let all_known =
-            rows.chunks(TOGETHER).flat_map(|it| self.meet(columns, file.mapping.class, it));
-        for (&(row, number), known) in rows.iter().zip(all_known) {
+        // Each lookup has its own loop, so that the processor fetches the memory of several rows at once.
+        let ids = rows.iter().map(|it| text_of(columns.ids, it.0).unwrap_or_default());
+        let pseudonym_of = |id: &str| {
+            let id = self.ids.read(Some(id).filter(|it| !it.is_empty()))?;
+            Ok(self.pseudonymiser.subscriber(&id))
+        };
+        let identities = recent.identify(ids, pseudonym_of, &self.register);
+        let deployment = |&(row, _): &(usize, u64)| {
+            let cell = text_of(columns.names, row).filter(|_| file.mapping.class != Class::Web);
+            cell.map(|it| self.cells.first_deployment(without_nought(it))).unwrap_or_default()
+        };
+        let deployments: Vec<FirstDeployment> = rows.iter().map(deployment).collect();
+        for ((&(row, number), known), first) in rows.iter().zip(identities).zip(deployments) {
             let (outcome, visitor) = match file.mapping.class {
                 Class::Web => (self.hit(columns, row, known, file, (finder, &mut marks)), None),
-                _ => (self.event(columns, row, known, file), value_of(columns.numbers, row)),
+                _ => {
+                    (self.event(columns, row, (known, first), file), value_of(columns.numbers, row))
+                }
             };
             let is_home = |it| file.mapping.home_mcc.contains(&country_of(it));
             tally.at_home += u64::from(visitor.is_some_and(is_home));
@@ -171,39 +181,11 @@ impl Intake {
         }
     }
 
-    /// Looks up the people and the cell locations of some rows. Each lookup has its own loop, so that the processor
-    /// fetches the memory of several rows at once.
-    fn meet(&self, columns: Columns<'_>, class: Class, rows: &[(usize, u64)]) -> Vec<Known> {
-        let mut last = (None, Err(Reason::NullId));
-        let read = rows.iter().map(|it| {
-            let text = text_of(columns.ids, it.0);
-            // What a phone does at one moment is often several rows.
-            if text != last.0 {
-                let id = self.ids.read(text);
-                last = (text, id.map(|it| self.pseudonymiser.subscriber(&it)));
-            }
-            last.1
-        });
-        let read: Vec<Result<u128, Reason>> = read.collect();
-        // A row without an id is refused before any lookup.
-        let pseudonyms: Vec<u128> = read.iter().map(|it| it.unwrap_or_default()).collect();
-        let mut statuses = Vec::with_capacity(rows.len());
-        self.register.find_all(&pseudonyms, &mut statuses);
-        let deployment = |row: usize| {
-            let cell = (class != Class::Web).then(|| text_of(columns.names, row)).flatten();
-            cell.map(|it| self.cells.first_deployment(without_nought(it))).unwrap_or_default()
-        };
-        let known = read.into_iter().zip(statuses).zip(rows.iter().map(|it| deployment(it.0)));
-        known
-            .map(|((pseudonym, status), deployment)| Known { pseudonym, status, deployment })
-            .collect()
-    }
-
     fn hit(
         &self,
         columns: Columns<'_>,
         row: usize,
-        known: Known,
+        known: &Identity,
         file: &SourceFile,
         (finder, marks): (&mut SiteFinder<'_>, &mut Vec<Key>),
     ) -> Result<(Key, u32), Reason> {
@@ -228,7 +210,7 @@ impl Intake {
         &self,
         columns: Columns<'_>,
         row: usize,
-        known: Known,
+        (known, first): (&Identity, FirstDeployment),
         file: &SourceFile,
     ) -> Result<(Key, u32), Reason> {
         let mcc = value_of(columns.numbers, row).map(country_of);
@@ -248,7 +230,7 @@ impl Intake {
             let cell = text_of(columns.names, row).ok_or(Reason::UnknownCell)?;
             self.cells.deployment(without_nought(cell), day)
         };
-        let deployment = match (known.deployment.on(day).map_or_else(later, Ok), foreign) {
+        let deployment = match (first.on(day).map_or_else(later, Ok), foreign) {
             // A customer in a network of another country.
             (Err(Reason::UnknownCell), Some(country)) if !self.guests.contains(admitted.person) => {
                 ABROAD | u32::from(u16::try_from(country).map_err(|_| Reason::UnknownCountry)?)
@@ -284,7 +266,7 @@ impl Intake {
         &self,
         columns: Columns<'_>,
         (at, row): (usize, u64),
-        known: Known,
+        known: &Identity,
         reason: Reason,
         tally: &mut Tally,
     ) {
@@ -304,11 +286,11 @@ impl Intake {
         &self,
         columns: Columns<'_>,
         row: usize,
-        known: Known,
+        known: &Identity,
         file: &SourceFile,
         sealed: SealedSet,
     ) -> Result<Admitted, Reason> {
-        let Known { pseudonym, status, .. } = known;
+        let Identity { pseudonym, status } = *known;
         let pseudonym = pseudonym?;
         let instant = value_of(columns.instants, row).ok_or(Reason::BadTime)?;
         let moment = self.calendar.locate(instant).ok_or(SealedSet::beyond(file))?;
@@ -367,14 +349,6 @@ impl<'chunk> Columns<'chunk> {
                 .then(|| (chunk.text(events::TYPE), chunk.integer(events::BYTES))),
         }
     }
-}
-
-/// What the register says of a row's id, and the topology of its cell.
-#[derive(Clone, Copy)]
-struct Known {
-    pseudonym: Result<u128, Reason>,
-    status: Option<Status>,
-    deployment: FirstDeployment,
 }
 
 /// A person at a moment.

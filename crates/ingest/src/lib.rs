@@ -48,6 +48,7 @@ mod quality;
 mod quality_page;
 mod quarantine;
 mod reason;
+mod recent;
 mod register;
 mod replace;
 mod report;

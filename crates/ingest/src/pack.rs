@@ -10,6 +10,7 @@ use std::sync::mpsc::channel;
 use crate::held;
 use crate::intake::Intake;
 use crate::key::Row;
+use crate::recent::RecentIds;
 use crate::rows::{SourceRows, parts as parts_of};
 use crate::seal::{SealedRows, Sealer};
 use crate::site::SiteFinder;
@@ -151,11 +152,11 @@ pub fn read(
 ) -> Result<Tally> {
     let mut finder = SiteFinder::new(&intake.sites, intake.hosts.get(&file.mapping.name));
     let (mut tally, mut rows) = (Tally::default(), SourceRows::open(file)?);
-    let (mut bytes_done, mut packed) = (0, Vec::<Row>::new());
+    let (mut bytes_done, mut packed, mut recent) = (0, Vec::<Row>::new(), RecentIds::default());
     while let Some(chunk) = rows.next_chunk()? {
         chunk.note(&file.mapping, &mut tally);
         packed.clear();
-        intake.pack(&chunk, file, &mut finder, &mut tally, &mut packed);
+        intake.pack(&chunk, file, (&mut recent, &mut finder), &mut tally, &mut packed);
         sorter.take(&packed)?;
         let before = std::mem::replace(&mut bytes_done, rows.bytes_done());
         if !goes_on(

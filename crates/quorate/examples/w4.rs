@@ -92,12 +92,16 @@ fn load(instance: &Instance, sources: &[PathBuf]) -> Outcome<serde_json::Value> 
     let options = IngestOptions { period: Some(PERIOD.parse()?), ..IngestOptions::default() };
     let report = ingest(instance, sources, &options, &SystemClock, &mut |_| ())?;
     let seconds = SystemClock.now().duration_since(started).as_secs_f64();
+    let bytes = |table: &str| -> u64 {
+        let days = files(&instance.vault_dir().join(PERIOD).join(table)).unwrap_or_default();
+        days.iter().filter_map(|it| it.metadata().ok()).map(|it| it.len()).sum()
+    };
     Ok(serde_json::json!({
         "seconds": seconds,
         "megabytes": peak_megabytes()?,
         "people": engine::vault::Vault::open(instance)?.record(PERIOD.parse()?).persons,
-        "stay_bytes": engine::instance::size(&instance.vault_dir().join(PERIOD).join("stay")),
-        "presence_bytes": engine::instance::size(&instance.vault_dir().join(PERIOD).join("presence")),
+        "stay_bytes": bytes("stay"),
+        "presence_bytes": bytes("presence"),
         "rows": report.rows.values().map(|it| it.read).sum::<u64>(),
         "kept": report.rows.values().map(|it| it.kept).sum::<u64>(),
     }))

@@ -118,6 +118,10 @@ fn paid(price: Rho, one: &[Draw], other: &[Draw]) -> f64 {
 
 /// The price of a plan without its sums and quantiles, and how many of its draws come before theirs.
 fn counts_alone(plan: &PrivatePlan, forced: Forced<'_>) -> Option<(Rho, usize)> {
+    // There the sum says whose people are counted, so the plan is held against its whole price.
+    if plan.families.iter().any(|it| it.service().is_some()) {
+        return None;
+    }
     let mut counts = plan.clone();
     for table in counts.families.iter_mut().flat_map(|it| &mut it.marginals) {
         (table.sums, table.quantiles) = (Vec::new(), None);

@@ -1,0 +1,103 @@
+//! Remembers the ids that a reader met last, so that an id that comes again is neither hashed nor looked up again.
+//!
+//! Guarantee: a row gets what a lookup of its own id would give. The ids stay in this reader's memory, as the rows that
+//! it reads do. Measured: docs/decisions/0050-sorting.md.
+
+use arrow::array::{ArrayBuilder, StringDictionaryBuilder};
+use arrow::datatypes::UInt32Type;
+
+use crate::reason::Reason;
+use crate::register::{Register, Status};
+
+/// 16,384 ids are kept from one chunk to the next: with their table they fit the processor's cache.
+const IDS_MAX: usize = 1 << 14;
+
+/// 262,144 rows: the dictionary takes 4 bytes for each.
+const ROWS_MAX: usize = 1 << 18;
+
+/// 512 pseudonyms are looked up together: they take 8 KB and stay in the nearest cache.
+const TOGETHER: usize = 512;
+
+/// What an id refers to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Identity {
+    /// Its pseudonym, or why it has none.
+    pub pseudonym: Result<u128, Reason>,
+    /// Its entry in the register.
+    pub status: Option<Status>,
+}
+
+/// The ids of the last rows of one file.
+#[derive(Default)]
+pub struct RecentIds {
+    dictionary: StringDictionaryBuilder<UInt32Type>,
+    /// One for each entry of the dictionary.
+    identities: Vec<Identity>,
+}
+
+impl RecentIds {
+    /// The identity of each id of a chunk; an empty id stands for a missing one.
+    pub fn identify<'text>(
+        &mut self,
+        ids: impl Iterator<Item = &'text str>,
+        pseudonym_of: impl Fn(&str) -> Result<u128, Reason>,
+        register: &Register,
+    ) -> impl Iterator<Item = &Identity> {
+        if self.identities.len() > IDS_MAX || self.dictionary.len() > ROWS_MAX {
+            self.dictionary.finish();
+            self.identities.clear();
+        }
+        let (known, mut new) = (self.identities.len(), Vec::new());
+        let number = |id: &'text str| {
+            // The limits above keep the numbers far below 32 bits.
+            let number = self.dictionary.append(id).ok().and_then(|it| usize::try_from(it).ok());
+            if number == Some(known + new.len()) {
+                new.push(id);
+            }
+            number.unwrap_or(usize::MAX)
+        };
+        let numbers: Vec<usize> = ids.map(number).collect();
+        let mut statuses = Vec::new();
+        for some in new.chunks(TOGETHER) {
+            let read: Vec<_> = some.iter().map(|it| pseudonym_of(it)).collect();
+            // A row without an id is refused before its status is used.
+            let pseudonyms: Vec<u128> = read.iter().map(|it| it.unwrap_or_default()).collect();
+            register.find_all(&pseudonyms, &mut statuses);
+            let both = read.into_iter().zip(&statuses);
+            self.identities.extend(both.map(|it| Identity { pseudonym: it.0, status: *it.1 }));
+        }
+        let identities = &self.identities;
+        numbers.into_iter().map(|it| &identities[it])
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::register::ALWAYS;
+
+    #[test]
+    fn each_row_gets_the_identity_of_its_own_id_whatever_was_forgotten() {
+        let pseudonym_of =
+            |id: &str| id.parse::<u128>().map(|it| it << 100).map_err(|_| Reason::NullId);
+        let mut register = Register::default().growing();
+        let entry = |it: u32| (u128::from(it) << 100, ALWAYS, Status::person(it, true));
+        register.add(&(1..40_000).map(entry).collect::<Vec<_>>());
+        let (register, mut recent) = (register.finish(), RecentIds::default());
+        let mut seeded = fastrand::Rng::with_seed(3);
+        // Many ids fill the dictionary, and then many rows of few ids do.
+        for most in [50_000; 8].into_iter().chain([10; 30]) {
+            let numbers: Vec<u32> = (0..10_000).map(|_| seeded.u32(0..most)).collect();
+            let text = |it: &u32| if *it == 0 { String::new() } else { it.to_string() };
+            let ids: Vec<String> = numbers.iter().map(text).collect();
+            let expected = numbers.iter().zip(&ids).map(|(&number, id)| Identity {
+                pseudonym: pseudonym_of(id),
+                status: (1..40_000).contains(&number).then(|| Status::person(number, true)),
+            });
+            let found = recent.identify(ids.iter().map(String::as_str), pseudonym_of, &register);
+            assert!(found.copied().eq(expected));
+            assert!(recent.identities.len() <= IDS_MAX + ids.len());
+            assert!(recent.dictionary.len() <= ROWS_MAX + ids.len());
+        }
+    }
+}
