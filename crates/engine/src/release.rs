@@ -5,6 +5,7 @@
 //! (ARCHITECTURE.md, invariant 2). The histogram of cells per person is drawn first, and L is chosen from it.
 //! Proof: release.md. Source: privacy model §3, §6, §8.
 
+mod bands;
 mod bases;
 mod cell_index;
 mod coarse_totals;

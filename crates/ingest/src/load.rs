@@ -202,6 +202,7 @@ impl<'door> Load<'door> {
     ) -> Result<(Manifest, Book)> {
         let of = |class| files.iter().filter(move |it| it.mapping.class == class);
         let (customers_before, persons_before) = (self.record.customers(), self.record.persons);
+        let objected_before = self.record.objected;
         self.zones(of(Class::Zones))?;
         self.holidays(of(Class::Holidays))?;
         let postcodes = self.postcodes(of(Class::Postcodes))?.of_country(self.ids.country());
@@ -215,6 +216,7 @@ impl<'door> Load<'door> {
             load.customers(of(Class::Customers), &postcodes, report)
         })?;
         report.warnings.extend(self.moved()?);
+        report.warnings.extend(self.carried_before(objected_before)?);
         let first = (persons_before, customers_before == 0);
         report.warnings.extend(self.earlier_homes(of(Class::Customers), first)?);
         self.people_of_rows(of(Class::Events).chain(of(Class::Web)))?;

@@ -3,17 +3,14 @@
 //! Guarantee: a row gets what a lookup of its own id would give. The ids stay in this reader's memory, as the rows that
 //! it reads do. Measured: docs/decisions/0050-sorting.md.
 
-use arrow::array::{ArrayBuilder, StringDictionaryBuilder};
-use arrow::datatypes::UInt32Type;
+use hashbrown::HashMap;
+use smallvec::SmallVec;
 
 use crate::reason::Reason;
 use crate::register::{Register, Status};
 
 /// 16,384 ids are kept from one chunk to the next: with their table they fit the processor's cache.
 const IDS_MAX: usize = 1 << 14;
-
-/// 262,144 rows: the dictionary takes 4 bytes for each.
-const ROWS_MAX: usize = 1 << 18;
 
 /// 512 pseudonyms are looked up together: they take 8 KB and stay in the nearest cache.
 const TOGETHER: usize = 512;
@@ -30,8 +27,8 @@ pub struct Identity {
 /// The ids of the last rows of one file.
 #[derive(Default)]
 pub struct RecentIds {
-    dictionary: StringDictionaryBuilder<UInt32Type>,
-    /// One for each entry of the dictionary.
+    /// The position of each id's identity.
+    numbers: HashMap<SmallVec<[u8; 24]>, usize>,
     identities: Vec<Identity>,
 }
 
@@ -43,18 +40,18 @@ impl RecentIds {
         pseudonym_of: impl Fn(&str) -> Result<u128, Reason>,
         register: &Register,
     ) -> impl Iterator<Item = &Identity> {
-        if self.identities.len() > IDS_MAX || self.dictionary.len() > ROWS_MAX {
-            self.dictionary.finish();
+        if self.identities.len() > IDS_MAX {
+            self.numbers.clear();
             self.identities.clear();
         }
-        let (known, mut new) = (self.identities.len(), Vec::new());
+        let mut new = Vec::new();
         let number = |id: &'text str| {
-            // The limits above keep the numbers far below 32 bits.
-            let number = self.dictionary.append(id).ok().and_then(|it| usize::try_from(it).ok());
-            if number == Some(known + new.len()) {
+            self.numbers.get(id.as_bytes()).copied().unwrap_or_else(|| {
+                let next = self.numbers.len();
+                self.numbers.insert(SmallVec::from_slice(id.as_bytes()), next);
                 new.push(id);
-            }
-            number.unwrap_or(usize::MAX)
+                next
+            })
         };
         let numbers: Vec<usize> = ids.map(number).collect();
         let mut statuses = Vec::new();
@@ -85,8 +82,7 @@ mod tests {
         register.add(&(1..40_000).map(entry).collect::<Vec<_>>());
         let (register, mut recent) = (register.finish(), RecentIds::default());
         let mut seeded = fastrand::Rng::with_seed(3);
-        // Many ids fill the dictionary, and then many rows of few ids do.
-        for most in [50_000; 8].into_iter().chain([10; 30]) {
+        for most in [50_000, 10, 50_000, 50_000, 3_000, 50_000, 50_000] {
             let numbers: Vec<u32> = (0..10_000).map(|_| seeded.u32(0..most)).collect();
             let text = |it: &u32| if *it == 0 { String::new() } else { it.to_string() };
             let ids: Vec<String> = numbers.iter().map(text).collect();
@@ -97,7 +93,6 @@ mod tests {
             let found = recent.identify(ids.iter().map(String::as_str), pseudonym_of, &register);
             assert!(found.copied().eq(expected));
             assert!(recent.identities.len() <= IDS_MAX + ids.len());
-            assert!(recent.dictionary.len() <= ROWS_MAX + ids.len());
         }
     }
 }

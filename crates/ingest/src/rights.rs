@@ -118,17 +118,17 @@ pub fn leave_out(
     let mut objectors = Objectors::read(&vault, instance)?;
     ids.iter().try_for_each(|it| objectors.add(it))?;
     let (mut periods, mut unlinkable) = (Vec::new(), Vec::new());
-    let mut held = vec![false; ids.len()];
+    let mut found = vec![Vec::new(); ids.len()];
     for period in vault.periods()? {
         let Some(month) = Month::of(instance, &vault, period)? else {
             unlinkable.push(period.to_string());
             continue;
         };
         let (mut changes, mut persons) = (Changes::default(), BTreeSet::new());
-        for (id, held) in ids.iter().zip(&mut held) {
+        for (id, found) in ids.iter().zip(&mut found) {
             let (pseudonym, statuses) = month.find(id);
             let known = statuses.iter().any(|it| *it != Status::FORETOLD);
-            *held |= known;
+            found.extend(known.then(|| period.to_string()));
             let status = if known { Status::OUT } else { Status::FORETOLD };
             changes.targets.push((pseudonym, ALWAYS, Target::Known(status)));
             persons.extend(statuses.iter().filter_map(|it| it.holder()));
@@ -149,6 +149,7 @@ pub fn leave_out(
         manifest.periods.insert(period.to_string(), record);
         periods.push(period.to_string());
     }
+    let held: Vec<bool> = found.iter().map(|it| !it.is_empty()).collect();
     check_lines(&reader, &ids, &held)?;
     manifest.objectors = Some(objectors.write(&batch, &name)?);
     batch.commit(&manifest)?;
@@ -157,20 +158,21 @@ pub fn leave_out(
     }
     let at = clock.now();
     let at = Timestamp::from_second(at.as_second()).unwrap_or(at).to_string();
-    let receipts = held
+    let receipts = found
         .into_iter()
-        .map(|held| receipt(instance, (request, held), &at, (&periods, &unlinkable)));
+        .map(|found| receipt(instance, (request, found), &at, (&periods, &unlinkable)));
     let receipts = receipts.collect::<Result<Vec<_>>>()?;
     requests::log(instance, &receipts).map(|()| receipts)
 }
 
-/// What somebody is told, of whom something is `held` or not.
+/// What somebody is told, whose number was `found` in some of the `periods`.
 fn receipt(
     instance: &Instance,
-    (request, held): (Request, bool),
+    (request, found): (Request, Vec<String>),
     at: &str,
     (periods, unlinkable): (&[String], &[String]),
 ) -> Result<SubjectReceipt> {
+    let held = !found.is_empty();
     let (rows, said) = match request {
         _ if !held => (
             "we hold nothing of this number; the objection is kept, and applies if the number is loaded later",
@@ -193,6 +195,14 @@ fn receipt(
     } else {
         vec!["We hold nothing of this number.".to_owned(), said.to_owned()]
     };
+    let without: Vec<&str> =
+        periods.iter().filter(|it| !found.contains(it)).map(String::as_str).collect();
+    if held && !without.is_empty() {
+        effect.push(format!(
+            "This number is not in the records of {}. If you had another number then, make the same request for it.",
+            without.join(", ")
+        ));
+    }
     if !unlinkable.is_empty() {
         effect.push(format!(
             "Records of {} can no longer be linked to anybody, so any of yours among them may be counted until they expire.",
@@ -204,7 +214,7 @@ fn receipt(
         receipt: held.then(random_name).transpose()?,
         request,
         at: at.to_owned(),
-        periods: if held { periods.to_vec() } else { Vec::new() },
+        periods: found,
         remaining: remaining(instance, rows, unlinkable)?,
         unlinkable: unlinkable.to_vec(),
         effect,

@@ -187,7 +187,7 @@ pub struct MarginalRecord {
     /// Whether the table is hidden whole: fewer than half of its cells had enough people, and sums of other tables cross in it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub left_out: bool,
-    /// The measures that are summed in addition to people; none in releases of products.
+    /// The measures that are summed in addition to people.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub sums: Vec<SumRecord>,
     /// The measure whose quantiles are published in addition to people; none in releases of products.

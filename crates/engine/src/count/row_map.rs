@@ -126,9 +126,13 @@ impl Detail {
     }
 
     /// The packed rows of so many calls, texts and kilobytes at its place and time. An amount takes the place of the minutes,
-    /// in several rows if it is too large for one; half a megabyte is rounded up.
+    /// in several rows if it is too large for one. The rest of a megabyte is rounded up in proportion to its size, by a hash of
+    /// the row itself, so that sums are unbiased.
     pub fn of_activity(self, [calls, texts, kilobytes]: [u32; 3]) -> impl Iterator<Item = u64> {
-        let (most, megabytes) = (u64::from(MINUTES_MAX), (u64::from(kilobytes) + 500) / 1_000);
+        let mixed = |it: u64| (it ^ it >> 31).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+        let dither =
+            (mixed(mixed(u64::from(kilobytes) << DETAIL_BITS | self.pack())) >> 32) % 1_000;
+        let (most, megabytes) = (u64::from(MINUTES_MAX), (u64::from(kilobytes) + dither) / 1_000);
         (1_u64..).zip([calls.into(), texts.into(), megabytes]).flat_map(move |(service, amount)| {
             let parts = (0..amount.div_ceil(most).min(ROWS_OF_AMOUNT_MAX))
                 .map(move |it| most.min(amount - it * most));
@@ -354,5 +358,25 @@ fn row_lookup(view: View, rows: &[Dimension], codes: &Codes) -> Result<Vec<u32>>
         .allowed(
             "subscriber: none; presence: present_in, hour, day_type; visit: site, brand or category",
         )),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn megabytes_are_rounded_without_bias() {
+        for kilobytes in [20, 300, 510, 1_400, 3_000] {
+            let at = |(place, hour)| Detail { place, hour, ..Detail::default() };
+            let all = (0..1_000).flat_map(|place| (0..24).map(move |hour| at((place, hour))));
+            let rows = all.flat_map(|it| it.of_activity([0, 0, kilobytes]));
+            let megabytes: u64 = rows.map(|it| it & u64::from(MINUTES_MAX)).sum();
+            // Four standard deviations of 24,000 fair coins.
+            assert!(
+                megabytes.abs_diff(24 * u64::from(kilobytes)) < 310,
+                "{kilobytes}: {megabytes}"
+            );
+        }
     }
 }

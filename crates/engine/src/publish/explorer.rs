@@ -39,6 +39,14 @@ pub(super) fn explorer(
     let listed = spots.iter().filter(|it| is_listed(it));
     let lads: BTreeSet<String> = listed.filter_map(|it| it.lad.clone()).collect();
     spots.retain(|it| is_listed(it) || it.level == Level::Lad.name() && lads.contains(&it.code));
+    let zones = named.iter().filter(|it| it.0 == Dimension::Zone.name());
+    spots.extend(zones.map(|&(_, name)| Spot {
+        level: Dimension::Zone.name(),
+        code: name.to_owned(),
+        name: name.to_owned(),
+        at: None,
+        lad: None,
+    }));
     let districts: BTreeSet<&str> =
         spots.iter().filter(|it| it.lad.is_some()).map(|it| it.code.as_str()).collect();
     let towns = land.towns().into_iter().filter_map(|town| {
@@ -71,8 +79,8 @@ fn figures(publication: &Publication) -> Vec<Figures> {
     let (sheet, mut all) = (&publication.sheet, Vec::new());
     for (mut keys, rows) in levels(publication) {
         // A table is about the place of a stay, and about a home only if it has no other place.
-        keys.sort_by_key(|it| (it.1.level().is_none(), it.1.is_home()));
-        if keys.first().is_none_or(|it| it.1.level().is_none())
+        keys.sort_by_key(|it| (level(it.1).is_none(), it.1.is_home()));
+        if keys.first().is_none_or(|it| level(it.1).is_none())
             || rows[0].labels.iter().any(|it| *it == OTHER)
         {
             continue;
@@ -126,6 +134,11 @@ fn figures(publication: &Publication) -> Vec<Figures> {
     all
 }
 
+/// The kind of place that a key has; own zones are one.
+fn level(key: Dimension) -> Option<&'static str> {
+    key.level().map(Level::name).or_else(|| (key == Dimension::Zone).then(|| key.name()))
+}
+
 /// The labels of one key of a table.
 struct List<'rows> {
     /// Its position in a row.
@@ -153,7 +166,7 @@ impl<'rows> List<'rows> {
             self.positions.iter().map(|it| (*it.0, *it.1)).collect();
         labels.sort_unstable_by_key(|it| it.1);
         let labels = labels.into_iter().map(|it| it.0.to_owned()).collect();
-        Key { name: self.dimension.name(), level: self.dimension.level().map(Level::name), labels }
+        Key { name: self.dimension.name(), level: level(self.dimension), labels }
     }
 }
 
@@ -204,7 +217,7 @@ fn spots(land: &Geography) -> Vec<Spot> {
             level: level.name(),
             code: code.clone(),
             name: name.clone(),
-            at: (degrees(lon), degrees(lat)),
+            at: Some((degrees(lon), degrees(lat))),
             lad,
         })
     };

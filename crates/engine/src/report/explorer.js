@@ -7,7 +7,7 @@ const weekdays = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Satur
 const weekdayOf = date => (new Date(date).getUTCDay() + 6) % 7;
 const middleOf = { "00-06": "03:00", "06-10": "08:00", "10-16": "13:00", "16-20": "18:00", "20-24": "22:00" };
 const titles = {
-  segment: "Who is there", dwell: "How long they stay", visit_frequency: "How often they come", home_distance: "How far they live",
+  segment: "Who is there", zone_segment: "Who is there", zone_arrivals: "Who arrives", dwell: "How long they stay", visit_frequency: "How often they come", home_distance: "How far they live",
   area: "Where they live", lad: "Where they live", district: "Where they live", also_in: "Where else they stay", also_in_lad: "Where else they stay",
   median_dwell: "Median stay, minutes", returning_share: "Came on several days", visitor_to_resident_ratio: "Others per resident", move: "People who moved house", outflow: "Trips that begin here", inflow: "Trips that end here",
 };
@@ -19,11 +19,15 @@ function writer(measure) {
   return /ratio|_per_/.test(measure) ? value => value.toFixed(value < 10 ? 2 : 1) : group;
 }
 
+/** A name as it is compared: without case, accents, apostrophes and points. */
+const searchable = name => name.normalize("NFD").replace(/[\p{M}'’.]/gu, "").trim().toLowerCase().replace(/ rd\b/, " road");
+
 function startExplorer() {
   if (!explorer.figures?.length) { at("explorer").hidden = true; return; }
   const names = new Map();
   const offer = (name, code) => names.has(name) || names.set(name, code);
   const within = spot => spotOf("lad", spot?.lad)?.name;
+  for (const it of explorer.spots.filter(it => it.level === "zone")) offer(it.name, it.code);
   for (const [name, code] of explorer.towns) offer(`${name} (${code})`, code);
   for (const it of explorer.spots.filter(it => it.level === "lad")) offer(it.name, it.code);
   for (const it of explorer.spots.filter(it => it.level === "district")) offer([...new Set([it.code, it.name, within(it)])].filter(Boolean).join(", "), it.code);
@@ -32,10 +36,12 @@ function startExplorer() {
   for (const [code, roads] of Object.entries(explorer.roads ?? {})) for (const name of roads) offer(`${name} (${code})`, code);
   const find = event => {
     event.preventDefault();
-    const wanted = at("spot").value.trim().toLowerCase();
+    const typed = searchable(at("spot").value);
+    // A whole postcode stands for its district.
+    const wanted = typed.match(/^([a-z]{1,2}\d[a-z\d]?) \d([a-z]{2})?$/)?.[1] ?? typed;
     const tests = [it => it === wanted, it => it.startsWith(`${wanted},`) || it.startsWith(`${wanted} (`), it => it.includes(wanted)];
-    const [found, ...others] = (wanted && tests.map(test => [...names.keys()].filter(it => test(it.toLowerCase()))).find(it => it.length)) || [];
-    const namesakes = others.filter(it => it.toLowerCase().startsWith(`${wanted} (`));
+    const [found, ...others] = (wanted && tests.map(test => [...names.keys()].filter(it => test(searchable(it)))).find(it => it.length)) || [];
+    const namesakes = others.filter(it => searchable(it).startsWith(`${wanted} (`));
     if (found) { change({ spot: names.get(found) }); drawCards(); }
     if (namesakes.length) at("spot-status").textContent = `This is ${found}. There are also: ${namesakes.slice(0, 20).join(", ")}${namesakes.length > 20 ? ` and ${namesakes.length - 20} more` : ""}.`;
     if (!found && wanted) at("spot-status").textContent = `No town, authority or district of this release is called “${at("spot").value}”.${explorer.roads_left_out ? " This page has no room for the names of its roads; the portal finds them." : ""}`;
@@ -55,7 +61,7 @@ function busiestSpot(test) {
 }
 
 function drawCards() {
-  const asked = spotOf("district", state.spot) ?? spotOf("lad", state.spot) ?? busiestSpot(it => it.level === "district") ?? busiestSpot(() => true);
+  const asked = spotOf("zone", state.spot) ?? spotOf("district", state.spot) ?? spotOf("lad", state.spot) ?? busiestSpot(it => it.level === "district") ?? busiestSpot(() => true);
   const district = asked?.level === "district" ? asked : busiestSpot(it => it.lad === asked?.code);
   const chosen = { district, lad: spotOf("lad", asked?.lad), [asked?.level]: asked };
   const views = explorer.figures.map(it => viewOf(it, chosen[it.keys[0].level])).filter(it => it?.cells.length);
@@ -135,13 +141,18 @@ function barCard(title, note, rows, show, picture = barPicture) {
 function cardsOf(view, of) {
   const { rest, spot, get, key, measure } = view;
   const isTrip = /origin|destination/.test(view.keys[0].name);
-  const unit = measure === "rows" ? isTrip ? "Trips" : "Stays" : units[measure] ?? plain(measure);
+  const isOfAnyDay = measure === "people" && view.keys[0].name.startsWith("present") && (key("hour") || key("daypart"));
+  const unit = measure === "rows" ? isTrip ? "Trips" : "Stays" : isOfAnyDay ? "People seen on at least one day" : units[measure] ?? plain(measure);
   if (key("day")) return datedCards(view, of);
   if (key("hour") && key("day_type") && rest.length === 2) {
     const lines = key("day_type").labels.map(day_type => [plain(day_type), key("hour").labels.map(hour => get({ hour, day_type }))]).filter(([, all]) => all.some(Boolean));
     return [lineCard(`Hour by hour in ${spot.name}`, `${unit}, at each full hour`, key("hour").labels, lines)];
   }
-  if (key("hour") && rest.length === 1) return [lineCard(`${unit} in ${spot.name}`, "In each hour of the day, over all loaded days", key("hour").labels, [[unit, key("hour").labels.map(hour => get({ hour }))]])];
+  if (key("hour") && rest.length === 1) return [lineCard(`${plain(view.table)} in ${spot.name}`, `${unit}, in each hour of the day, over all loaded days`, key("hour").labels, [[unit, key("hour").labels.map(hour => get({ hour }))]])];
+  if (key("zone_segment") && key("dwell")) {
+    const rows = zone_segment => key("dwell").labels.map(dwell => [dwell, get({ zone_segment, dwell })]);
+    return key("zone_segment").labels.filter(it => rows(it).some(it => it[1])).map(it => barCard(`How long ${it}s stay: ${spot.name}`, unit, rows(it), group));
+  }
   const isPart = key("daypart") && rest.length === 2;
   const [other] = rest.filter(it => !isPart || it.name !== "daypart");
   if (!other || rest.length > 1 && !isPart) return [];

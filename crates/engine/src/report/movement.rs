@@ -65,8 +65,8 @@ pub struct Spot {
     pub code: String,
     /// Its name.
     pub name: String,
-    /// Longitude and latitude of its middle, degrees.
-    pub at: (f64, f64),
+    /// Longitude and latitude of its middle, degrees; none for an own zone.
+    pub at: Option<(f64, f64)>,
     /// The authority in which most of a district lies.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lad: Option<String>,

@@ -1,7 +1,7 @@
 //! Carries each person's night homes into the next month, where the policy declares `link_months`.
 //!
 //! (1) The customer record is read once more, and each id that names a person is pseudonymised for both months. (2) A new person
-//! is linked if the same id names a person of the month before, and the contract began before this month. (3) That month's home, and the earlier ones that it holds, are
+//! is linked if the same id names a person of the month before, and the contract is old enough to be the same. (3) That month's home, and the earlier ones that it holds, are
 //! stored under the new ordinal. No key outlives its month for this.
 //! Guarantee: a person is linked to at most one person of the month before, and to at most one of the month after, by that
 //! person's own record. Source: privacy model §7; products §11.
@@ -91,6 +91,22 @@ impl Load<'_> {
         self.store_homes(month, &links, first).map(|()| None)
     }
 
+    /// A warning if more than `objected` people object now, and a later month already holds their homes.
+    pub(super) fn carried_before(&self, objected: u64) -> Result<Option<String>> {
+        let has_homes = |it: &Period| {
+            *it > self.period && !self.vault.record(*it).earlier_homes.days.is_empty()
+        };
+        let later = self.vault.periods()?.into_iter().rfind(has_homes);
+        let later = later.filter(|_| self.record.objected > objected);
+        Ok(later.map(|last| {
+            format!(
+                "the months up to {last} already hold the homes of people who now object in {}, and `migration` \
+                 counts them: give their numbers to `quorate subject object`",
+                self.period
+            )
+        }))
+    }
+
     fn store_homes(&mut self, month: Period, links: &[(u32, u32)], first: u32) -> Result<()> {
         if links.is_empty() {
             return Ok(());
@@ -153,7 +169,8 @@ impl Load<'_> {
         let then = Named { register: &register, tokens: self.tokens(before)? };
         let (tokens, own) = (self.tokens(&self.record)?, std::mem::take(&mut self.people.register));
         let (now, mut links) = (Named { register: &own, tokens }, Vec::new());
-        let begins = (self.period.first_day() - jiff::civil::date(1970, 1, 1)).get_days();
+        let number = |it: Period| (it.first_day() - jiff::civil::date(1970, 1, 1)).get_days();
+        let (this_month, last_month) = (number(self.period), number(self.period.before()?));
         for file in files {
             self.read("homes", file, |load, chunk, _| {
                 for (row, _) in chunk.numbered() {
@@ -165,7 +182,8 @@ impl Load<'_> {
                     let account =
                         load.ids.account(account.filter(|it| !file.mapping.accounts.is_none(it)));
                     let Ok(account) = account else { continue };
-                    // A contract that began in this month may have the number of somebody else.
+                    // A new contract may have the number of somebody else, who in the month before had it first.
+                    let begins = if account.is_some() { this_month } else { last_month + 1 };
                     if value_of(chunk.day(customers::START_DATE), row)
                         .is_some_and(|it| it >= begins)
                     {

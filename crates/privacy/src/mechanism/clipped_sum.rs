@@ -187,12 +187,14 @@ impl ClippedSum {
         let published = part * seen().map(|it| (it.1 - sigma).max(0.0) * amount(it.0)).sum::<f64>();
         let bounds = (0..=self.last.0).map(|at| {
             let class = AmountClass(at);
-            let lost = |it: usize| (amount(it) - whole(class.edge())).max(0.0);
+            // Everybody in a class is scaled alike, so those below its edge end below the bound.
+            let left = |it: usize| amount(it.min(at));
+            let lost = |it: usize| amount(it) - left(it);
             let deviation = |classes: usize| {
                 sigma * (0..classes).map(|it| lost(it).powi(2)).sum::<f64>().sqrt()
             };
             let taken = seen().map(|it| it.1 * lost(it.0)).sum::<f64>().max(0.0);
-            let kept = seen().map(|it| it.1 * amount(it.0).min(whole(class.edge())));
+            let kept = seen().map(|it| it.1 * left(it.0));
             let kept = kept.sum::<f64>().max(1.0);
             let of_all = people.iter().enumerate().map(|it| it.1 * lost(it.0)).sum::<f64>();
             let (unsure, of_any) = (deviation(seen().count()), deviation(people.len()));
@@ -452,6 +454,21 @@ mod tests {
             assert!(bound.class.edge() <= 4 && figure.edges.is_some(), "{bound:?}");
             assert!(figure.value.abs_diff(4_000_000) < 1_000, "{figure:?}");
         }
+    }
+
+    #[test]
+    fn what_clipping_takes_of_equal_people_is_put_back() {
+        // 1,500 people have 200 each in one of many cells, and so lie low in the class that ends at 256.
+        let (sums, mut entropy) = (sums("0.024"), SeededEntropy::new(7));
+        let of_class = |all: u64| {
+            AmountClass::all().map(move |it| if it == AmountClass::holding(200) { all } else { 0 })
+        };
+        let people: Vec<u64> = of_class(1_500).collect();
+        let bound = sums.bound(&gate(), &people, 1_000.0, &mut entropy).unwrap();
+        let drawn = sums.release(&gate(), bound, of_class(300_000), &mut entropy).unwrap();
+        let figure = sums.figures(bound, &[drawn])[0];
+        assert!(bound.class.edge() < 200, "{bound:?}");
+        assert!(figure.value.abs_diff(300_000) < 15_000, "{figure:?}");
     }
 
     #[test]

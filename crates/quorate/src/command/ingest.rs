@@ -258,7 +258,7 @@ fn describe_waiting(report: &IngestReport) -> String {
     {
         let _ = writeln!(
             text,
-            "{table}: {} has {} rows instead of {}; published numbers do not change, and new measurements are \
+            "{table}: {} has {} rows, and had {}; published numbers do not change, and new measurements are \
              charged",
             day.day,
             thousands(day.rows),

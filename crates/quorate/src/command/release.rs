@@ -15,7 +15,7 @@ use engine::{Error, Instance, Result, product};
 use error::Code;
 use formats::Licence;
 use ledger::State;
-use publication::{Manifest, Period, about};
+use publication::{Manifest, Period, Publication, about};
 use serde_json::json;
 
 use crate::command::decide::{Named, Propose, with_run};
@@ -316,7 +316,8 @@ pub fn run(
         })?;
         if !outcome.existed() {
             let manifest = &outcome.publication.manifest;
-            for note in series_notes(manifest) {
+            for note in series_notes(manifest).into_iter().chain(hidden_sums(&outcome.publication))
+            {
                 Output::note(&format!("{product}: {note}"));
             }
             if let (None, Some(earlier)) = (&manifest.series, of_other_days(instance, manifest)?) {
@@ -361,6 +362,26 @@ pub fn series_notes(manifest: &Manifest) -> Vec<String> {
         ));
     }
     notes
+}
+
+/// A note for each sum that is hidden in most published cells of its table.
+fn hidden_sums(Publication { manifest, sheet, .. }: &Publication) -> impl Iterator<Item = String> {
+    let sums = manifest
+        .marginals
+        .iter()
+        .flat_map(|table| table.sums.iter().map(move |it| (&table.name, it.measure)));
+    sums.filter_map(|(table, measure)| {
+        let at = sheet.measures.iter().position(|it| *it == measure)?;
+        let shown = sheet.rows.iter().filter(|it| it.level == **table && it.people.is_some());
+        let (all, hidden) = (shown.clone().count(), shown.filter(|it| it.sums[at].is_none()).count());
+        let name = measure.name();
+        (2 * hidden > all).then(|| {
+            format!(
+                "`{name}` is hidden in {hidden} of the {all} published cells of `{table}`: a sum must be 50 times what \
+                 one person can add, and far above its noise; use more days, larger places or a higher `{name}_rho`"
+            )
+        })
+    })
 }
 
 /// The newest release of the same month and product that is of other days.

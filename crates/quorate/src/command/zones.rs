@@ -195,6 +195,9 @@ impl Choice {
     }
 }
 
+/// 5 sectors: in a smaller zone, most masts also cover sectors outside it.
+const FEW_SECTORS: usize = 5;
+
 fn describe(zone: &Described) -> String {
     let (name, partner) = (&zone.name, zone.partner.as_deref().unwrap_or("everybody"));
     let (first, more) = zone.sectors.split_at(zone.sectors.len().min(12));
@@ -208,6 +211,9 @@ fn describe(zone: &Described) -> String {
     if let Some(covered) = zone.covered {
         let _ =
             write!(text, "\n  {:.0} % of the shape's area lies in these sectors", 100.0 * covered);
+    }
+    if zone.sectors.len() < FEW_SECTORS {
+        text += "\n  note: the people at a mast are divided among the sectors that it covers, so a zone this small may miss much of its crowd";
     }
     zone.notes.iter().fold(text, |text, it| format!("{text}\n  note: {it}")) + "\n"
 }

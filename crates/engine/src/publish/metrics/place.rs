@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use publication::dimension::Dimension::{
     self, Dwell, HomeAgreement, HomeDistance, Radius, Segment, TripsADay, VisitFrequency,
+    ZoneSegment,
 };
 use publication::dimension::bands::{DWELL, STAYERS, VISIT_FREQUENCIES};
 use publication::{Measure, Metric, Metrics, Ratio, Row, View};
@@ -53,7 +54,10 @@ fn derivations(plan: &PrivatePlan, family: &Family, table: &Marginal) -> Vec<Der
         (by(VisitFrequency), (&["unique_visitors", "returning_share"], visitors)),
         (by(VisitFrequency) && sums(Measure::Rows), (&["visits", "visits_per_person"], visits)),
         (by(Segment), (&["visitor_to_resident_ratio"], visitor_ratio)),
-        (by(Segment) && sums(Measure::Rows), (&["visits_per_person"], visits_of_cells)),
+        (
+            (by(Segment) || by(ZoneSegment)) && sums(Measure::Rows),
+            (&["visits_per_person"], visits_of_cells),
+        ),
         (by(Dwell) && sums(Measure::Rows), (&["dwell_share", "median_dwell"], dwell)),
         (by_home && has_table(true, &[]), (&["catchment_share"], catchment)),
         (by_home && has_table(false, &table.by), (&["penetration"], penetration)),
@@ -119,7 +123,9 @@ impl Table<'_> {
             for band in self.source.plan.codes.list(key).labels() {
                 let [part, rest] =
                     [true, false].map(|wanted| group.people(key, |it| (it == band) == wanted));
-                let value = Ratio::share(part, rest).filter(|_| group.is_mostly_shown());
+                // With all other bands hidden, the share would be 100 %.
+                let value = Ratio::share(part, rest)
+                    .filter(|_| rest.value > 0.0 && group.is_mostly_shown());
                 group.add(out, (name, "people of all bands"), Some((key, band)), value);
             }
         }

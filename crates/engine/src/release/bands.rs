@@ -1,0 +1,133 @@
+//! The guard of bands: two families that divide the people of one place add up to the same number.
+//!
+//! Segments, frequencies and rings each give a person one band in a place. If one such table is published whole, the hidden
+//! bands of another are the difference. So these must be two or more, and one of them must have passed its gate; until then
+//! the smallest published band is hidden. The decision uses only numbers that passed their gates.
+//! Proof: ../release.md. Source: privacy model §6.
+
+use std::collections::BTreeMap;
+
+use privacy::residual::CellId;
+use publication::dimension::Dimension;
+use publication::dimension::bands::PASSER;
+
+use super::Table;
+use super::cell_index::CellIndex;
+use crate::plan::PrivatePlan;
+
+/// The cells of one table that add up to the people of one place.
+struct Division {
+    family: usize,
+    /// Whether it is by attributes of people, whose sums the lattice protects.
+    is_in_lattice: bool,
+    /// Each with its noisy people, if it passed its gate.
+    cells: Vec<(CellId, Option<u64>)>,
+}
+
+/// The divisions of each place that has bands in a plan of several families.
+pub(super) struct Bands(Vec<Vec<Division>>);
+
+impl Bands {
+    pub(super) fn new(plan: &PrivatePlan, cell_index: &CellIndex<'_>, drawn: &[Table]) -> Self {
+        use Dimension::{HomeDistance, Segment, VisitFrequency, ZoneSegment};
+        let is_band =
+            |it: &Dimension| matches!(it, Segment | ZoneSegment | VisitFrequency | HomeDistance);
+        let mut places = BTreeMap::<(Vec<Dimension>, u64), Vec<Division>>::new();
+        let families = plan.families.iter().enumerate();
+        let tables =
+            families.flat_map(|(at, own)| own.marginals.iter().map(move |it| (at, own, it)));
+        for (table, (family, own, marginal)) in tables.enumerate().filter(|it| it.1.2.rows) {
+            let place: Vec<Dimension> =
+                own.rows.iter().copied().filter(|it| !is_band(it)).collect();
+            let mut others = plan.families.iter().filter(|it| it.rows != own.rows);
+            if !others.any(|it| it.rows.iter().filter(|it| !is_band(it)).eq(&place)) {
+                continue;
+            }
+            let dimensions = PrivatePlan::dimensions(own, marginal);
+            let position = |cell: u64, at: usize| {
+                cell / plan.cells_of(&dimensions[at + 1..]) % plan.cells_of(&dimensions[at..=at])
+            };
+            // Who only passes a district is in no other table of it.
+            let passers = dimensions.iter().position(|it| *it == Segment).and_then(|at| {
+                let labels = plan.codes.list(Segment).labels();
+                Some((at, (0..).zip(labels).find(|it| it.1 == PASSER)?.0))
+            });
+            let mut of_table = BTreeMap::<u64, Vec<_>>::new();
+            for cell in 0..plan.cells(own, marginal) {
+                if passers.is_some_and(|(at, passer)| position(cell, at) == passer) {
+                    continue;
+                }
+                let keys = own.rows.iter().enumerate().filter(|it| !is_band(it.1));
+                let number =
+                    keys.fold(0, |all, (at, it)| all * plan.cells_of(&[*it]) + position(cell, at));
+                let own = (cell_index.cell(table, cell), drawn[table].people(cell));
+                of_table.entry(number).or_default().push(own);
+            }
+            for (number, cells) in of_table {
+                let division = Division { family, is_in_lattice: !marginal.by.is_empty(), cells };
+                places.entry((place.clone(), number)).or_default().push(division);
+            }
+        }
+        Self(places.into_values().collect())
+    }
+
+    /// The cells that must go next, given those that stay.
+    pub(super) fn further(&self, stays: impl Fn(&CellId) -> bool) -> impl Iterator<Item = CellId> {
+        self.0.iter().filter_map(move |it| further(it, &stays))
+    }
+}
+
+/// The same in one place.
+fn further(divisions: &[Division], stays: impl Fn(&CellId) -> bool) -> Option<CellId> {
+    let smallest = |of: &Division| {
+        of.cells.iter().filter(|it| stays(&it.0)).min_by_key(|it| it.1).map(|it| it.0)
+    };
+    divisions.iter().filter(|it| !it.is_in_lattice).find_map(|own| {
+        let hidden: Vec<_> = own.cells.iter().filter(|it| !stays(&it.0)).collect();
+        let mut others = divisions.iter().filter(|it| it.family != own.family);
+        let whole = others.find(|it| it.cells.iter().all(|it| stays(&it.0)))?;
+        let is_all = hidden.len() == own.cells.len();
+        match hidden.len() {
+            0 => None,
+            // A hidden total must stay unknown, since the lattice relies on it.
+            1 if is_all => smallest(whole),
+            2.. if is_all || hidden.iter().any(|it| it.1.is_some()) => None,
+            _ => smallest(own),
+        }
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A total and two tables of three bands, for every outcome of their gates.
+    #[test]
+    fn no_hidden_band_is_the_difference_of_two_tables() {
+        let tables = [0..1, 1..4, 4..7];
+        for passed in 0_u32..1 << 7 {
+            let noisy =
+                |at: usize| (passed >> at & 1 == 1).then(|| 900 - 10 * u64::try_from(at).unwrap());
+            let division = |(family, cells): (usize, std::ops::Range<usize>)| Division {
+                family,
+                is_in_lattice: false,
+                cells: cells.map(|it| (CellId(it), noisy(it))).collect(),
+            };
+            let place = [0, 1, 2].map(|at| division((at, tables[at].clone())));
+            let mut shown = passed;
+            while let Some(cell) = further(&place, |it| shown >> it.0 & 1 == 1) {
+                shown &= !(1 << cell.0);
+            }
+            let masks = [0b1, 0b1110, 0b111_0000];
+            let is_known = masks.iter().any(|it| shown & it == *it);
+            for mask in masks.into_iter().filter(|it| is_known && shown & it != *it) {
+                let hidden = mask & !shown;
+                let has_quorum = hidden == mask || hidden & passed != 0;
+                assert!(hidden.count_ones() >= 2 && has_quorum, "{passed:07b} leaves {shown:07b}");
+            }
+            if passed == 0b111_1111 || masks.iter().all(|it| passed & it != *it) {
+                assert_eq!(shown, passed, "nothing is hidden without need");
+            }
+        }
+    }
+}
