@@ -82,7 +82,7 @@ fn of_transport(cause: &(dyn std::error::Error + 'static)) -> Status {
     // HTTP/2 passes on only the text of what TLS reports.
     if first.contains("invalid peer certificate") {
         Status::unauthenticated(format!(
-            "the scheduler's certificate has expired or is of another authority ({first})"
+            "this node's certificate is revoked or of another authority than the scheduler's, or that one has expired ({first})"
         ))
     } else if first.contains("fatal alert") {
         Status::unauthenticated(format!(
@@ -108,7 +108,7 @@ pub fn error(address: &str, status: &Status) -> Error {
         _ if is_final(status) => Error::input(Code::C01, what)
             .remedy("check the clocks; issue each node's certificate in this data folder, with `quorate cluster certificate`"),
         _ => Error::fault(Code::C02, what)
-            .remedy("start `quorate scheduler` and at least one `quorate worker`; `quorate cluster check` tries them"),
+            .remedy("start `quorate scheduler` and at least one `quorate worker`"),
     }
     .at(address)
 }

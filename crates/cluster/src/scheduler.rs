@@ -4,8 +4,8 @@
 
 use std::collections::BTreeMap;
 use std::convert::Infallible;
-use std::net::SocketAddr;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::net::{IpAddr, SocketAddr};
+use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::{Duration, Instant};
 
 use ballista_core::config::TaskSchedulingPolicy;
@@ -22,7 +22,6 @@ use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use hyper_util::server::conn::auto::Builder;
 use hyper_util::service::TowerToHyperService;
 use tokio::net::{TcpListener, TcpStream};
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio_rustls::TlsAcceptor;
 use tonic::Status;
 use tonic::body::Body;
@@ -38,6 +37,9 @@ const LOST: Duration = Duration::from_secs(15);
 
 /// How many connections may be in their handshake, so that strangers cannot use up the descriptors.
 const HANDSHAKES: usize = 256;
+
+/// How many of them may come from one address, so that one stranger cannot keep the nodes out.
+const HANDSHAKES_OF_ADDRESS: usize = 32;
 
 const SERVICE: &str = "/ballista.protobuf.SchedulerGrpc/";
 
@@ -69,19 +71,34 @@ impl Scheduler {
             let door = Arc::new(Door { ballista: ballista().await?, program, workers: Mutex::default() });
             let listener = TcpListener::bind(listen).await.map_err(taken)?;
             listening(listener.local_addr().map_err(taken)?)?;
-            let handshakes = Arc::new(Semaphore::new(HANDSHAKES));
+            let mut handshakes = Handshakes::default();
             let mut second = tokio::time::interval(Duration::from_secs(1));
             loop {
                 tokio::select! {
                     _ = second.tick() => door.expire(),
-                    accepted = listener.accept() => match (accepted, Arc::clone(&handshakes).try_acquire_owned()) {
-                        (Ok(peer), Ok(turn)) => drop(tokio::spawn(serve(Arc::clone(&door), acceptor.clone(), peer, turn))),
-                        (Ok(_), Err(_)) => {}
-                        (Err(_), _) => tokio::time::sleep(AGAIN).await,
+                    accepted = listener.accept() => match accepted.map(|it| (handshakes.turn(it.1.ip()), it)) {
+                        Ok((Some(turn), peer)) => drop(tokio::spawn(serve(Arc::clone(&door), acceptor.clone(), peer, turn))),
+                        Ok((None, _)) => {}
+                        Err(_) => tokio::time::sleep(AGAIN).await,
                     },
                 }
             }
         })
+    }
+}
+
+/// The addresses of the connections that are in their handshake.
+#[derive(Default)]
+struct Handshakes(Vec<Weak<IpAddr>>);
+
+impl Handshakes {
+    /// A place for one more, which lasts until it is dropped.
+    fn turn(&mut self, from: IpAddr) -> Option<Arc<IpAddr>> {
+        self.0.retain(|it| it.strong_count() > 0);
+        let own = self.0.iter().filter_map(Weak::upgrade).filter(|it| **it == from).count();
+        let turn =
+            (self.0.len() < HANDSHAKES && own < HANDSHAKES_OF_ADDRESS).then(|| Arc::new(from));
+        turn.inspect(|it| self.0.push(Arc::downgrade(it)))
     }
 }
 
@@ -112,7 +129,7 @@ async fn serve(
     door: Arc<Door>,
     acceptor: TlsAcceptor,
     (socket, from): (TcpStream, SocketAddr),
-    turn: OwnedSemaphorePermit,
+    turn: Arc<IpAddr>,
 ) {
     let _ = socket.set_nodelay(true);
     let shaken = tokio::time::timeout(SILENCE, acceptor.accept(socket))
@@ -228,6 +245,17 @@ fn is_allowed(role: Option<Role>, call: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_stranger_who_holds_handshakes_keeps_nobody_else_out() {
+        let (mut handshakes, from) = (Handshakes::default(), |it: u8| IpAddr::from([10, 0, 0, it]));
+        let held: Vec<_> = (0..1_000).filter_map(|_| handshakes.turn(from(0))).collect();
+        assert!(held.len() == HANDSHAKES_OF_ADDRESS && handshakes.turn(from(1)).is_some());
+        let others: Vec<_> = (1..=255).filter_map(|it| handshakes.turn(from(it))).collect();
+        assert_eq!(held.len() + others.len(), HANDSHAKES);
+        drop(held);
+        assert!(handshakes.turn(from(0)).is_some());
+    }
 
     #[test]
     fn each_role_has_only_its_own_requests() {

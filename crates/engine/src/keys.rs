@@ -147,6 +147,15 @@ pub fn checkpoint_signer(instance: &Instance) -> Result<CheckpointSigner> {
         .map_err(|cause| Error::fault_from(Code::F19, cause))
 }
 
+/// The name of an instance with 12 digits that follow from its signing key, so that no other folder is called so by chance.
+///
+/// # Errors
+/// As [`checkpoint_signer`].
+pub fn unique_name(instance: &Instance) -> Result<String> {
+    let digest = blake3::hash(checkpoint_signer(instance)?.verifier().to_string().as_bytes());
+    Ok(format!("{}-{}", instance.config.name, &digest.to_hex()[..12]))
+}
+
 /// A key that identifies people or signs the ledger. It must never change, or one person would count as two.
 ///
 /// The data folder keeps a digest of it, since folders are moved and keys are elsewhere.

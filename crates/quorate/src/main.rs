@@ -33,7 +33,7 @@ static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 #[command(name = "quorate", version, max_term_width = 100)]
 struct Arguments {
     /// Configuration of the data folder to work in.
-    #[arg(long, global = true, default_value = "quorate.toml", value_name = "FILE")]
+    #[arg(long, global = true, default_value = "quorate.toml", value_name = "FILE", value_parser = configuration)]
     config: PathBuf,
     /// Print machine-readable JSON.
     #[arg(long, global = true)]
@@ -187,6 +187,12 @@ impl Command {
                 | Self::Man { .. }
         )
     }
+}
+
+/// A data folder has one configuration, so another name would silently stand for it.
+fn configuration(text: &str) -> Result<PathBuf, &'static str> {
+    let path = Some(PathBuf::from(text)).filter(|it| it.ends_with("quorate.toml"));
+    path.ok_or("name the file quorate.toml of a data folder, such as data/quorate.toml")
 }
 
 fn main() -> ExitCode {

@@ -37,7 +37,7 @@ function startExplorer() {
   const find = event => {
     event.preventDefault();
     const typed = searchable(at("spot").value);
-    // A whole postcode stands for its district.
+    // A whole address code stands for its district.
     const wanted = typed.match(/^([a-z]{1,2}\d[a-z\d]?) \d([a-z]{2})?$/)?.[1] ?? typed;
     const tests = [it => it === wanted, it => it.startsWith(`${wanted},`) || it.startsWith(`${wanted} (`), it => it.includes(wanted)];
     const [found, ...others] = (wanted && tests.map(test => [...names.keys()].filter(it => test(searchable(it)))).find(it => it.length)) || [];

@@ -10,7 +10,6 @@ use std::path::Path;
 
 use arrow::array::{RecordBatch, UInt32Array};
 use error::Code;
-use jiff::{SignedDuration, Timestamp};
 use parquet::arrow::ArrowWriter;
 use publication::Period;
 
@@ -28,9 +27,6 @@ const VAULT: &str = "vault";
 
 /// The folder of what passes between the nodes during a load or a count.
 pub const JOBS: &str = "jobs";
-
-/// 2 days: no load or count lasts longer, so what is older was left by a killed one.
-const JOB_LASTS: SignedDuration = SignedDuration::from_hours(48);
 
 /// The ranges of one month.
 pub struct Ranges<'vault> {
@@ -190,13 +186,15 @@ pub fn synchronise(instance: &Instance, all: bool) -> Result<(usize, u64)> {
     let _lock = VaultLock::take(instance)?;
     let vault = Vault::open(instance)?;
     Storage::prepared(instance)?;
-    unread(instance, WhileRead::Wait, || sweep(instance, (!all).then_some(&vault.manifest)))?;
+    sweep(instance, (!all).then_some(&vault.manifest))?;
     complete(instance, &vault, &vault.periods()?)?;
     let listed = Storage::of(instance)?.map(|it| it.list(VAULT)).transpose()?.unwrap_or_default();
     Ok((listed.len(), listed.iter().map(|it| it.bytes).sum()))
 }
 
 /// Removes the ranges that no table of `manifest` leads to, or all without one, and what killed commands left.
+///
+/// The caller holds the lock of the vault, so no load runs; this waits until no count does.
 ///
 /// # Errors
 /// `C03` when the storage fails.
@@ -206,13 +204,12 @@ pub fn sweep(instance: &Instance, manifest: Option<&Manifest>) -> Result<()> {
     let periods = manifest.map_or(&none, |it| &it.periods).iter();
     let named = periods.flat_map(|(month, it)| tables(it).map(move |it| folder(month, it, people)));
     let named: BTreeSet<String> = named.collect();
-    let mut left = storage.list(VAULT)?;
-    // The clock of the storage has dated its objects, so it also says what is old.
-    let jobs = storage.list(JOBS)?;
-    let now = left.iter().chain(&jobs).map(|it| it.written).max().unwrap_or(Timestamp::MIN);
-    left.retain(|it| it.name.rsplit_once('/').is_none_or(|it| !named.contains(it.0)));
-    left.extend(jobs.into_iter().filter(|it| now.duration_since(it.written) > JOB_LASTS));
-    storage.remove(&left)
+    unread(instance, WhileRead::Wait, || {
+        let mut left = storage.list(VAULT)?;
+        left.retain(|it| it.name.rsplit_once('/').is_none_or(|it| !named.contains(it.0)));
+        left.extend(storage.list(JOBS)?);
+        storage.remove(&left)
+    })
 }
 
 fn people(instance: &Instance) -> u32 {

@@ -11,7 +11,6 @@ use std::time::Duration;
 
 use error::Code;
 use futures::{StreamExt, TryStreamExt, stream};
-use jiff::Timestamp;
 use object_store::aws::{AmazonS3, AmazonS3Builder};
 use object_store::local::LocalFileSystem;
 use object_store::path::Path as Key;
@@ -20,14 +19,18 @@ use parquet::file::reader::Length;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use tokio::runtime::Runtime;
+use tokio::time::timeout;
 
 use super::cipher::{Encrypting, Plain};
 use crate::error::{Error, Result};
 use crate::instance::Instance;
-use crate::keys::{fresh, random_name};
+use crate::keys::{fresh, random_name, unique_name};
 
 /// How many requests run at once.
 const REQUESTS: usize = 8;
+
+/// 30 s without the next name of a listing. Every count begins with one, so a frozen storage does not hold the ledger for long.
+const LISTING_SILENCE: Duration = Duration::from_secs(30);
 
 /// Requests run on threads of their own, so that any thread may wait for them.
 static RUNTIME: LazyLock<io::Result<Runtime>> = LazyLock::new(|| {
@@ -81,12 +84,12 @@ pub fn bucket(name: &str) -> object_store::Result<AmazonS3> {
 }
 
 impl Storage {
-    /// The storage of an instance's cluster; `None` without one.
+    /// The storage of an instance's cluster, in a folder that nothing else uses; `None` without a cluster.
     ///
     /// # Errors
     /// As [`Self::open`].
     pub fn of(instance: &Instance) -> Result<Option<Self>> {
-        let own = |it: &str| Self::open(&format!("{it}/{}", instance.config.name));
+        let own = |it: &str| Self::open(&format!("{it}/{}", unique_name(instance)?));
         instance.config.cluster.as_ref().map(|it| own(&it.storage)).transpose()
     }
 
@@ -98,7 +101,7 @@ impl Storage {
         if let Some(cluster) =
             instance.config.cluster.as_ref().filter(|it| !it.storage.starts_with("s3://"))
         {
-            let folder = Path::new(&cluster.storage).join(&instance.config.name);
+            let folder = Path::new(&cluster.storage).join(unique_name(instance)?);
             std::fs::create_dir_all(folder).map_err(|cause| failed(&cluster.storage, &cause))?;
         }
         Self::of(instance)
@@ -210,11 +213,20 @@ impl Storage {
     /// # Errors
     /// `C03` when the storage fails.
     pub fn list(&self, folder: &str) -> Result<Vec<Listed>> {
-        let all: Vec<_> = self.wait(self.store.list(Some(&self.key(folder))).try_collect())?;
+        let (mut names, mut all) = (self.store.list(Some(&self.key(folder))), Vec::new());
+        let all = self.wait(async move {
+            let silent = |_| object_store::Error::Generic {
+                store: "storage",
+                source: "no answer for 30 s".into(),
+            };
+            while let Some(next) = timeout(LISTING_SILENCE, names.next()).await.map_err(silent)? {
+                all.push(next?);
+            }
+            Ok(all)
+        })?;
         let listed = |it: object_store::ObjectMeta| {
             let name = it.location.prefix_match(&self.root)?.collect::<Key>().to_string();
-            let written = Timestamp::from_second(it.last_modified.timestamp()).ok()?;
-            Some(Listed { name, bytes: it.size, written })
+            Some(Listed { name, bytes: it.size })
         };
         Ok(all.into_iter().filter_map(listed).collect())
     }
@@ -265,8 +277,6 @@ pub struct Listed {
     pub name: String,
     /// Its size.
     pub bytes: u64,
-    /// When it was written.
-    pub written: Timestamp,
 }
 
 impl fmt::Debug for Storage {
@@ -294,6 +304,6 @@ pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T> {
 fn failed(address: &str, cause: &dyn Display) -> Error {
     Error::fault(Code::C03, format!("the cluster's storage failed: {cause}")).at(address).remedy(
         "check that every node can read and write there (for S3: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION, \
-         AWS_ENDPOINT_URL); `quorate cluster check` tries it",
+         AWS_ENDPOINT_URL, and AWS_ALLOW_HTTP=true for an address without TLS)",
     )
 }

@@ -109,7 +109,8 @@ fn a_release_has_the_zones_for_everybody_and_a_measured_zone_stays() {
     .unwrap();
     let file = operator.instance.policy_dir().join("zone_visitors.toml");
     let text = std::fs::read_to_string(&file).unwrap().replace("starts = 3", "starts = 1");
-    std::fs::write(&file, text.replace("\"0.001\"", "\"0.03\"")).unwrap();
+    std::fs::write(&file, text.replace("\"0.001\"", "\"0.03\"").replace("\"0.0003\"", "\"0.03\""))
+        .unwrap();
     operator.policy = Policy::read(&operator.instance).unwrap();
     operator.policy.questions.rho = "0.04".parse().unwrap();
     let release = || operator.run().product("zone_visitors", "2026-10".parse().unwrap());
@@ -120,9 +121,13 @@ fn a_release_has_the_zones_for_everybody_and_a_measured_zone_stays() {
     add(&operator, "home", HOME, 7.0, Some(&acme));
     let sheet = release().unwrap().publication.sheet;
     assert!(sheet.rows.iter().all(|it| it.labels.iter().any(|it| it == "office")));
-    let mut shown =
-        sheet.rows.iter().filter(|it| it.level == "zone_segment").filter_map(|it| it.people);
-    assert!(shown.next().unwrap().value.abs_diff(400) < 80 && shown.next().is_none());
+    let shown = |table: &str| -> Vec<i64> {
+        let rows = sheet.rows.iter().filter(|it| it.level == *table);
+        rows.filter_map(|it| Some(it.people?.value)).collect()
+    };
+    // All of them are workers, so the total less that segment would give the other three away.
+    assert!(matches!(shown("zone")[..], [all] if all.abs_diff(400) < 80));
+    assert!(shown("zone_segment").is_empty() && !shown("zone_dwell").is_empty());
     let sql = "SELECT COUNT(DISTINCT subscriber_id) FROM zone_presence WHERE zone = 'shop'";
     operator.in_session(|it| it.answer(&it.decide(sql).unwrap()).map(drop)).unwrap();
     let remove = |name: &str| own_zones::remove(&operator.instance, name, &|| ()).map(drop);

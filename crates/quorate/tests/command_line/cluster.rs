@@ -15,6 +15,7 @@ use std::io::{Read, Write};
 use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::PathBuf;
 
+use engine::keys::unique_name;
 use engine::vault::ranges::Ranges;
 use engine::vault::storage::Storage;
 use nix::sys::signal::Signal;
@@ -185,13 +186,30 @@ fn a_cluster_loads_and_counts_what_one_machine_does_and_only_cells_come_back() {
     cluster.run(&["query", QUESTION]);
 }
 
+#[test]
+fn the_storage_is_swept_of_what_a_killed_command_left_and_of_nothing_else() {
+    let world = prepared();
+    let (before, settings) = (tables(&world), world.path("data/quorate.toml"));
+    // The folder that holds the data folder, whose name the instance has.
+    let cluster = "[cluster]\nscheduler = \"127.0.0.1:1\"\nstorage = \"..\"\n";
+    fs::write(&settings, fs::read_to_string(&settings).unwrap() + cluster).unwrap();
+    world.data(&["cluster", "sync"]);
+    let all = fs::read_dir(world.path("")).unwrap().map(|it| it.unwrap());
+    let mut own = all.filter(|it| it.file_name().to_str().unwrap().starts_with("data-"));
+    let left = own.next().unwrap().path().join("jobs/killed");
+    fs::create_dir_all(&left).unwrap();
+    fs::write(left.join("rows"), "rows").unwrap();
+    world.data(&["cluster", "sync"]);
+    assert!(!left.join("rows").exists() && !before.is_empty() && tables(&world) == before);
+}
+
 /// The key that a task gets for its range opens no other.
 fn check_keys_of_ranges(world: &World) {
     let mut instance = engine::Instance::open(&world.path("data")).unwrap();
     instance.config.keys_dir =
         fs::read_dir(world.path("state/quorate")).unwrap().next().unwrap().unwrap().path();
-    let storage =
-        Storage::open(world.path("buckets/shared/quorate/data").to_str().unwrap()).unwrap();
+    let folder = world.path("buckets/shared/quorate").join(unique_name(&instance).unwrap());
+    let storage = Storage::open(folder.to_str().unwrap()).unwrap();
     let vault = engine::vault::Vault::open(&instance).unwrap();
     let ranges = Ranges::of(&instance, (&vault, &storage), PERIOD[1].parse().unwrap()).unwrap();
     let items: Vec<Value> =
