@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;
+use std::path::PathBuf;
 
 use jiff::ToSpan;
 use jiff::civil::{Date, date};
@@ -27,12 +28,12 @@ fn world(product: &str) -> World {
 type Event = (u32, i64, usize, &'static str);
 
 /// Loads one day; all customers have their address in the first town.
-fn load(
-    world: &World,
-    day: Date,
-    customers: u32,
-    events: impl Iterator<Item = Event>,
-) -> serde_json::Value {
+fn load(world: &World, day: Date, customers: u32, events: impl Iterator<Item = Event>) {
+    world.data(&["ingest", write(world, day, customers, events).to_str().unwrap()]);
+}
+
+/// Writes the files of that day; returns their folder.
+fn write(world: &World, day: Date, customers: u32, events: impl Iterator<Item = Event>) -> PathBuf {
     let folder = world.path(&format!("raw-{day}"));
     fs::create_dir_all(folder.join("events")).unwrap();
     let mut cells = "cell_id,latitude,longitude,valid_date_start,valid_date_end\n".to_owned();
@@ -68,7 +69,7 @@ fn load(
     for (name, text) in files.into_iter().chain([(format!("events/{day}.csv").as_str(), rows)]) {
         fs::write(folder.join(name), text).unwrap();
     }
-    world.data(&["ingest", folder.to_str().unwrap()])
+    folder
 }
 
 /// A night in a town.
@@ -145,6 +146,57 @@ fn migration_counts_who_moved_between_two_half_years_and_charges_all_twelve_mont
         budget.as_array().unwrap().iter().map(|it| it["spent"]["rho"].as_str().unwrap()).collect();
     assert_eq!(spent, ["0.001"; 12], "once for each month, although it was run twice");
     assert_eq!(world.data(&["ledger", "verify"])["holds"], true);
+}
+
+#[test]
+fn homes_follow_no_recycled_number_and_a_request_says_which_months_it_missed() {
+    let world = world("migration");
+    world.edit("data/policy/policy.toml", "# link_months", "link_months");
+    for day in [date(2026, 3, 15), date(2026, 4, 15)] {
+        let folder = write(&world, day, 200, (0..200).flat_map(|it| night(it, 1)));
+        let path = folder.join("customers.csv");
+        // Without an account, the first number is new since 10 March. The second one changes with the month.
+        let record = fs::read_to_string(&path).unwrap();
+        let record = record.replace(",A0,F,1970,M1 1AE,2018-03-01", ",,F,1970,M1 1AE,2026-03-10");
+        let second = format!("00101{:010},A1,", if day.month() == 3 { 1 } else { 999 });
+        fs::write(path, record.replace("001010000000001,A1,", &second)).unwrap();
+        world.data(&["ingest", folder.to_str().unwrap()]);
+    }
+    let request = |kind: &str, person: u32| {
+        fs::write(world.path("id.txt"), format!("00101{person:010}")).unwrap();
+        let mut command =
+            world.command(&["--json", "--config", "data/quorate.toml", "subject", kind]);
+        let output = command.stdin(fs::File::open(world.path("id.txt")).unwrap()).output().unwrap();
+        serde_json::from_slice::<serde_json::Value>(&output.stdout).unwrap()
+    };
+    let homes = |person| request("export", person)["periods"][1][1]["earlier_homes"].take();
+    assert_eq!(
+        [0, 2].map(|it| homes(it).as_object().is_some_and(|it| !it.is_empty())),
+        [false, true]
+    );
+    let receipt = request("erase", 1);
+    assert_eq!(receipt["periods"], serde_json::json!(["2026-03"]));
+    assert!(receipt["effect"].to_string().contains("not in the records of 2026-04"));
+    fs::write(world.path("opt_out.csv"), "subscriber_id\n001010000000002\n").unwrap();
+    let late = world.data(&["ingest", "--period", "2026-03", "opt_out.csv"]);
+    assert!(
+        late["warnings"].to_string().contains("up to 2026-04 already hold the homes"),
+        "{late}"
+    );
+}
+
+#[test]
+fn sums_that_are_hidden_in_most_cells_are_named() {
+    let world = world("activity");
+    world.edit("data/mapping/events.toml", "# type = ", "type = ");
+    world.edit("data/mapping/events.toml", "# bytes = ", "bytes = ");
+    world.edit("data/policy/activity.toml", "calls_rho = \"0.002\"", "calls_rho = \"0.000001\"");
+    load(&world, date(2026, 1, 15), 3_000, (0..3_000).map(|it| (it, 10, 0, "voice,0,1")));
+    let release = ["release", "run", "activity", "--period", "2026-01"];
+    let said = world.run(&[&["--config", "data/quorate.toml"][..], &release].concat()).stderr;
+    assert!(String::from_utf8(said).unwrap().contains("`calls` is hidden in 1 of the 1 published"));
+    // Another name would silently stand for quorate.toml.
+    assert!(!world.run(&["--config", "data/other.toml", "config", "check"]).status.success());
 }
 
 #[test]

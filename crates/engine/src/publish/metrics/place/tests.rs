@@ -137,3 +137,10 @@ fn shares_of_rings_pairs_and_mobility_and_the_length_of_a_trip() {
         expected
     );
 }
+
+#[test]
+fn no_band_has_a_share_of_everybody() {
+    let rows = ["agreement,same sector: 8000", "agreement,elsewhere: -"];
+    let shares = derived("home_agreement", "home_agreement", &rows);
+    assert!(shares.iter().all(|it| !it.contains("same sector")), "{shares:?}");
+}
