@@ -12,6 +12,9 @@ use crate::register::{Register, Status};
 /// 16,384 ids are kept from one chunk to the next: with their table they fit the processor's cache.
 const IDS_MAX: usize = 1 << 14;
 
+/// 32 chunks: where most ids were new, the table costs more than it saves, and is left alone for so long.
+const PAUSE: u8 = 32;
+
 /// 512 pseudonyms are looked up together: they take 8 KB and stay in the nearest cache.
 const TOGETHER: usize = 512;
 
@@ -30,6 +33,8 @@ pub struct RecentIds {
     /// The position of each id's identity.
     numbers: HashMap<SmallVec<[u8; 24]>, usize>,
     identities: Vec<Identity>,
+    /// For so many more chunks, an id is compared with that of the row before alone.
+    pause: u8,
 }
 
 impl RecentIds {
@@ -40,20 +45,30 @@ impl RecentIds {
         pseudonym_of: impl Fn(&str) -> Result<u128, Reason>,
         register: &Register,
     ) -> impl Iterator<Item = &Identity> {
-        if self.identities.len() > IDS_MAX {
+        let remembers = self.pause == 0;
+        if !remembers || self.identities.len() > IDS_MAX.min(self.numbers.len()) {
             self.numbers.clear();
             self.identities.clear();
         }
-        let mut new = Vec::new();
+        let (known, mut new) = (self.identities.len(), Vec::new());
         let number = |id: &'text str| {
-            self.numbers.get(id.as_bytes()).copied().unwrap_or_else(|| {
-                let next = self.numbers.len();
-                self.numbers.insert(SmallVec::from_slice(id.as_bytes()), next);
+            let next = known + new.len();
+            let found = if remembers {
+                self.numbers.get(id.as_bytes()).copied()
+            } else {
+                (new.last() == Some(&id)).then(|| next - 1)
+            };
+            found.unwrap_or_else(|| {
+                if remembers {
+                    self.numbers.insert(SmallVec::from_slice(id.as_bytes()), next);
+                }
                 new.push(id);
                 next
             })
         };
         let numbers: Vec<usize> = ids.map(number).collect();
+        let is_useless = remembers && 2 * new.len() > numbers.len();
+        self.pause = if is_useless { PAUSE } else { self.pause.saturating_sub(1) };
         let mut statuses = Vec::new();
         for some in new.chunks(TOGETHER) {
             let read: Vec<_> = some.iter().map(|it| pseudonym_of(it)).collect();
@@ -82,8 +97,10 @@ mod tests {
         register.add(&(1..40_000).map(entry).collect::<Vec<_>>());
         let (register, mut recent) = (register.finish(), RecentIds::default());
         let mut seeded = fastrand::Rng::with_seed(3);
-        for most in [50_000, 10, 50_000, 50_000, 3_000, 50_000, 50_000] {
-            let numbers: Vec<u32> = (0..10_000).map(|_| seeded.u32(0..most)).collect();
+        // Ids that drift fill the table; then it pauses, and is used again.
+        let drifting = (0..12).map(|it| 3_000 * it..3_000 * it + 4_000);
+        for some in drifting.chain([0..10, 0..50_000]).chain(std::iter::repeat_n(0..10, 40)) {
+            let numbers: Vec<u32> = (0..10_000).map(|_| seeded.u32(some.clone())).collect();
             let text = |it: &u32| if *it == 0 { String::new() } else { it.to_string() };
             let ids: Vec<String> = numbers.iter().map(text).collect();
             let expected = numbers.iter().zip(&ids).map(|(&number, id)| Identity {
@@ -94,5 +111,6 @@ mod tests {
             assert!(found.copied().eq(expected));
             assert!(recent.identities.len() <= IDS_MAX + ids.len());
         }
+        assert_eq!((recent.pause, recent.identities.len()), (0, 10));
     }
 }

@@ -1,4 +1,4 @@
-//! W5: placement, from raw events to sealed presence, compared with DuckDB on the same files of one day.
+//! W5: placement, from raw events to sealed stays and presence, compared with DuckDB on the same files of one day.
 //!
 //! Ours is the load, with the customer record already loaded: pseudonyms, objections, cells to districts, semantic
 //! cleaning, sort, hours in districts, seal. The peer only derives stays (a gap of at most 30 min, events of one time
@@ -88,8 +88,9 @@ pub(super) fn run(arguments: &Arguments, root: &Path) -> Outcome {
             }
         }
         fs::remove_dir_all(&data)?;
-        let mut runs =
-            vec![json!({ "of": "quorate, raw events to sealed presence", "runs": placed })];
+        let mut runs = vec![
+            json!({ "of": "quorate, raw events to sealed stays and presence", "runs": placed }),
+        ];
         if python.is_some() {
             runs.push(json!({ "of": "DuckDB, stays alone", "runs": stays }));
             runs.push(json!({ "of": "DuckDB, distinct people by area and hour", "runs": hours }));
