@@ -28,7 +28,7 @@ from scipy.spatial import ConvexHull, cKDTree
 operator, data = map(Path, sys.argv[1:3])
 raw, vault = operator / "raw", data / "vault"
 ((PERIOD, record),) = json.loads((vault / "manifest.json").read_text())["periods"].items()
-RADIUS, STAY, MOVE, UNDETERMINED = 6_371_008.8, 0, 1, 2
+RADIUS, STAY, MOVE, UNDETERMINED, ABROAD = 6_371_008.8, 0, 1, 2, 1 << 30
 
 
 def sphere(lat, lon):
@@ -201,16 +201,18 @@ def present(address, own, locate):
     """The rows of one person's places at each full hour."""
     for day, found in own.items():
         pieces = [[day, start, start + steps, mast, kind] for start, steps, mast, kind in found]
-        serves = lambda it: address in dict(SHARES[it[3]])
+        serves = lambda it: it[3] < ABROAD and address in dict(SHARES[it[3]])
         if serves(pieces[0]) and pieces[0][1] <= 120:
             pieces[0][1], pieces[0][4] = 0, STAY
         if serves(pieces[-1]) and pieces[-1][2] >= 240:
             pieces[-1][2], pieces[-1][4] = 288, STAY
         slept = {it[3] for it in pieces if it[4] == STAY and 2 * night(it) > it[2] - it[1] and serves(it)}
-        places = [(it[1], it[2], address if it[3] in slept else locate(it[3])) for it in pieces]
+        places = [(it[1], it[2], -1 if it[3] >= ABROAD else address if it[3] in slept else locate(it[3])) for it in pieces]
         when, kind = f"{PERIOD}-{day:02}", "weekday" if day in WORKING else "weekend"
         for hour in range(24):
             _, _, sector = min((max(0, start - 12 * hour, 12 * hour - end), start, it) for start, end, it in places)
+            if sector < 0:
+                continue
             yield from [("district_hour_day_type", (DISTRICT[sector], str(hour), kind)), ("lad_day_hour", (LAD[sector], when, str(hour)))]
             if hour in MIDDLES:
                 yield "district_day_daypart", (DISTRICT[sector], when, MIDDLES[hour])
@@ -228,7 +230,7 @@ def longest(stays, steps):
 def month(token, address, own, locate):
     """The rows of one person as (table, cell). A piece is [day, start, end, mast, kind]."""
     yield from present(address, own, locate)
-    pieces = [[day, start, start + steps, mast, kind] for day in sorted(own) for start, steps, mast, kind in own[day]]
+    pieces = [[day, start, start + steps, mast, kind] for day in sorted(own) for start, steps, mast, kind in own[day] if mast < ABROAD]
     for last, first in zip(pieces, pieces[1:]):
         gap, by_day = 288 - last[2] + first[1], overlap(last[2], 288, 96, 264) + overlap(0, first[1], 96, 264)
         is_short = first[0] == last[0] + 1 and gap <= 144 and by_day <= 24

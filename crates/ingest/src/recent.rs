@@ -46,6 +46,7 @@ impl RecentIds {
         register: &Register,
     ) -> impl Iterator<Item = &Identity> {
         let remembers = self.pause == 0;
+        // After a pause the table has none of the identities.
         if !remembers || self.identities.len() > IDS_MAX.min(self.numbers.len()) {
             self.numbers.clear();
             self.identities.clear();

@@ -1,13 +1,14 @@
 //! The guard of bands: two families that divide the people of one place add up to the same number.
 //!
 //! Segments, frequencies and rings each give a person one band in a place. If one such table is published whole, the hidden
-//! bands of another are the difference. So these must be two or more, and one of them must have passed its gate; until then
-//! the smallest published band is hidden. The decision uses only numbers that passed their gates.
+//! bands of another are the difference. So these must be two or more, and hold a quorum: one of them passed its gate, or the
+//! difference passes the guard. Until then the smallest published band is hidden. The decision uses only numbers that passed their gates.
 //! Proof: ../release.md. Source: privacy model §6.
 
 use std::collections::BTreeMap;
 
 use privacy::residual::CellId;
+use privacy::{Floor, derived};
 use publication::dimension::Dimension;
 use publication::dimension::bands::PASSER;
 
@@ -20,12 +21,23 @@ struct Division {
     family: usize,
     /// Whether it is by attributes of people, whose sums the lattice protects.
     is_in_lattice: bool,
-    /// Each with its noisy people, if it passed its gate.
-    cells: Vec<(CellId, Option<u64>)>,
+    cells: Vec<Cell>,
+}
+
+/// A cell as it was drawn.
+struct Cell {
+    id: CellId,
+    /// Its noisy people, if it passed its gate.
+    people: Option<u64>,
+    /// The guard's margin for two draws like its own.
+    margin: u64,
 }
 
 /// The divisions of each place that has bands in a plan of several families.
-pub(super) struct Bands(Vec<Vec<Division>>);
+pub(super) struct Bands {
+    places: Vec<Vec<Division>>,
+    floor: Floor,
+}
 
 impl Bands {
     pub(super) fn new(plan: &PrivatePlan, cell_index: &CellIndex<'_>, drawn: &[Table]) -> Self {
@@ -60,7 +72,12 @@ impl Bands {
                 let keys = own.rows.iter().enumerate().filter(|it| !is_band(it.1));
                 let number =
                     keys.fold(0, |all, (at, it)| all * plan.cells_of(&[*it]) + position(cell, at));
-                let own = (cell_index.cell(table, cell), drawn[table].people(cell));
+                let variance = drawn[table].mechanism.gate(cell).variance;
+                let own = Cell {
+                    id: cell_index.cell(table, cell),
+                    people: drawn[table].people(cell),
+                    margin: derived::margin(variance, variance),
+                };
                 of_table.entry(number).or_default().push(own);
             }
             for (number, cells) in of_table {
@@ -68,33 +85,48 @@ impl Bands {
                 places.entry((place.clone(), number)).or_default().push(division);
             }
         }
-        Self(places.into_values().collect())
+        Self { places: places.into_values().collect(), floor: plan.floor }
     }
 
     /// The cells that must go next, given those that stay.
     pub(super) fn further(&self, stays: impl Fn(&CellId) -> bool) -> impl Iterator<Item = CellId> {
-        self.0.iter().filter_map(move |it| further(it, &stays))
+        self.places.iter().filter_map(move |it| further(it, self.floor, &stays))
     }
 }
 
 /// The same in one place.
-fn further(divisions: &[Division], stays: impl Fn(&CellId) -> bool) -> Option<CellId> {
+fn further(
+    divisions: &[Division],
+    floor: Floor,
+    stays: impl Fn(&CellId) -> bool,
+) -> Option<CellId> {
     let smallest = |of: &Division| {
-        of.cells.iter().filter(|it| stays(&it.0)).min_by_key(|it| it.1).map(|it| it.0)
+        of.cells.iter().filter(|it| stays(&it.id)).min_by_key(|it| it.people).map(|it| it.id)
     };
     divisions.iter().filter(|it| !it.is_in_lattice).find_map(|own| {
-        let hidden: Vec<_> = own.cells.iter().filter(|it| !stays(&it.0)).collect();
+        let (shown, hidden): (Vec<_>, Vec<_>) = own.cells.iter().partition(|it| stays(&it.id));
         let mut others = divisions.iter().filter(|it| it.family != own.family);
-        let whole = others.find(|it| it.cells.iter().all(|it| stays(&it.0)))?;
-        let is_all = hidden.len() == own.cells.len();
+        let whole = others.find(|it| it.cells.iter().all(|it| stays(&it.id)))?;
+        let is_all = shown.is_empty();
         match hidden.len() {
             0 => None,
             // A hidden total must stay unknown, since the lattice relies on it.
             1 if is_all => smallest(whole),
-            2.. if is_all || hidden.iter().any(|it| it.1.is_some()) => None,
+            2.. if is_all || hidden.iter().any(|it| it.people.is_some()) => None,
+            2.. if leaves_a_quorum(whole, &shown, floor) => None,
             _ => smallest(own),
         }
     })
+}
+
+/// Whether the people of a whole table exceed some parts by a quorum and the margin of all their draws.
+fn leaves_a_quorum(whole: &Division, parts: &[&Cell], floor: Floor) -> bool {
+    let all = whole.cells.iter().filter_map(|it| it.people).sum();
+    // Two families clip the same people differently: a quarter more does not distinguish them.
+    let taken = parts.iter().filter_map(|it| it.people).map(|it| it + it.div_ceil(4)).sum();
+    let draws = whole.cells.iter().chain(parts.iter().copied());
+    let squares = draws.fold(0_u64, |sum, it| sum.saturating_add(it.margin.saturating_pow(2)));
+    derived::share_allowed(all, taken, floor, squares.div_ceil(2).isqrt() + 1)
 }
 
 #[cfg(test)]
@@ -111,11 +143,13 @@ mod tests {
             let division = |(family, cells): (usize, std::ops::Range<usize>)| Division {
                 family,
                 is_in_lattice: false,
-                cells: cells.map(|it| (CellId(it), noisy(it))).collect(),
+                cells: cells
+                    .map(|it| Cell { id: CellId(it), people: noisy(it), margin: 2_000 })
+                    .collect(),
             };
             let place = [0, 1, 2].map(|at| division((at, tables[at].clone())));
             let mut shown = passed;
-            while let Some(cell) = further(&place, |it| shown >> it.0 & 1 == 1) {
+            while let Some(cell) = further(&place, Floor::QUORUM, |it| shown >> it.0 & 1 == 1) {
                 shown &= !(1 << cell.0);
             }
             let masks = [0b1, 0b1110, 0b111_0000];
@@ -129,5 +163,19 @@ mod tests {
                 assert_eq!(shown, passed, "nothing is hidden without need");
             }
         }
+    }
+
+    #[test]
+    fn a_band_that_leaves_enough_of_its_total_stays() {
+        let hides = |all: u64| {
+            let cell = |(at, people)| Cell { id: CellId(at), people, margin: 100 };
+            let of = |family, cells| Division { family, is_in_lattice: false, cells };
+            let bands = [(1, Some(800)), (2, None), (3, None)].map(cell).into();
+            further(&[of(0, vec![cell((0, Some(all)))]), of(1, bands)], Floor::QUORUM, |it| {
+                it.0 < 2
+            })
+        };
+        // 800 and a quarter, the floor, and a margin of 101.
+        assert_eq!([807, 1_150, 1_151].map(hides), [Some(CellId(1)), Some(CellId(1)), None]);
     }
 }
