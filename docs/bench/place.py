@@ -414,17 +414,20 @@ cells_of = lambda product, table, measure: {
     for _, row in sheet[(sheet.level == table) & sheet[measure].str.isdigit()].iterrows()
 }
 guests, away = (pd.read_csv(operator / "truth" / it, dtype={"country": str}) for it in ("visitors.csv", "abroad.csv"))
+# The simulator counts midnights between days. Its guests are there from 00:00, so their first day has a night at 04:00 too.
+guests["nights"] += guests.people
 by_country = lambda table, column: Counter({(country,): it for country, it in table.groupby("country")[column].sum().items()})
 # The raw records of everybody, by the hour of the clock and the district of the cell's mast.
 district_of = pd.DataFrame([(cell, DISTRICT[NEAREST[mast]]) for cell, mast in mast_of.items()], columns=["cell_id", "district"])
 used = duckdb.sql(f"""
     select district, (event_time // 3600000 + 1) % 24 as hour, count_if(type like 'call%') as calls, count_if(type like 'sms%') as texts, sum(volume_down) / 1e6 as megabytes
     from '{raw}/events/*.parquet' join district_of using (cell_id) group by all""").df()
-by_hour = lambda column: Counter({(it.district, str(it.hour)): getattr(it, column) for it in used.itertuples()})
+by_hour = lambda column: Counter({(it.district, it.hour): getattr(it, column) for it in used.itertuples()})
+by_daypart = lambda column: summed(by_hour(column), lambda it: (it[0], daypart(12 * it[1])))
 for name, cells, true in [
     ("inbound nights", cells_of("inbound", "country_overnight", "nights"), by_country(guests, "nights")),
     ("outbound people with a night", cells_of("outbound", "country_overnight", "people"), by_country(away, "people")),
-    *((it, cells_of("activity", table, it), by_hour(it)) for table, it in (("calls", "calls"), ("texts", "texts"), ("data", "megabytes"))),
+    *((it, cells_of("activity", table, it), by_daypart(it)) for table, it in (("calls", "calls"), ("texts", "texts"), ("data", "megabytes"))),
 ]:
     if cells:
         found, true = Counter({a: b[0] for a, b in cells.items()}), Counter({it: true[it] for it in cells})

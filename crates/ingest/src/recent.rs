@@ -92,9 +92,9 @@ mod tests {
     #[test]
     fn each_row_gets_the_identity_of_its_own_id_whatever_was_forgotten() {
         let pseudonym_of =
-            |id: &str| id.parse::<u128>().map(|it| it << 100).map_err(|_| Reason::NullId);
+            |id: &str| id.parse::<u128>().map(|it| it << 112).map_err(|_| Reason::NullId);
         let mut register = Register::default().growing();
-        let entry = |it: u32| (u128::from(it) << 100, ALWAYS, Status::person(it, true));
+        let entry = |it: u32| (u128::from(it) << 112, ALWAYS, Status::person(it, true));
         register.add(&(1..40_000).map(entry).collect::<Vec<_>>());
         let (register, mut recent) = (register.finish(), RecentIds::default());
         let mut seeded = fastrand::Rng::with_seed(3);
