@@ -421,7 +421,7 @@ by_country = lambda table, column: Counter({(country,): it for country, it in ta
 district_of = pd.DataFrame([(cell, DISTRICT[NEAREST[mast]]) for cell, mast in mast_of.items()], columns=["cell_id", "district"])
 used = duckdb.sql(f"""
     select district, (event_time // 3600000 + 1) % 24 as hour, count_if(type like 'call%') as calls, count_if(type like 'sms%') as texts, sum(volume_down) / 1e6 as megabytes
-    from '{raw}/events/*.parquet' join district_of using (cell_id) group by all""").df()
+    from '{raw}/events/*.parquet' join district_of using (cell_id) where event_time > 0 group by all""").df()
 by_hour = lambda column: Counter({(it.district, it.hour): getattr(it, column) for it in used.itertuples()})
 by_daypart = lambda column: summed(by_hour(column), lambda it: (it[0], daypart(12 * it[1])))
 for name, cells, true in [

@@ -121,6 +121,17 @@ impl Of<'_> {
         Ok(Summed { measure: self.sum.measure, sigma, bound: None, values, edges })
     }
 
+    /// The share of a typical person's cell. Cells of activity are far more alike than those of sites, so their published people
+    /// say it; a bound for a larger cell would hide every sum.
+    fn typical_share(&self) -> f64 {
+        let float = |it: u64| u32::try_from(it).map_or(f64::INFINITY, f64::from);
+        if self.family.service().is_none() {
+            return ClippedSum::typical_share(float(self.plan.cells(self.family, self.marginal)));
+        }
+        let people = || self.table.cells.iter().map(|it| float(it.1));
+        people().map(|it| it * it).sum::<f64>() / people().sum::<f64>().powi(2)
+    }
+
     /// People are clipped by their total amount, whose bound is drawn first, using any opened gate of the table.
     fn clipped(&self, entropy: &mut dyn Entropy) -> Result<Summed> {
         let mechanism: ClippedSum = self.plan.clipped_sum(self.marginal, self.sum)?;
@@ -130,9 +141,8 @@ impl Of<'_> {
         };
         let by_class = |cell: usize| self.counts.by_class(self.which, cell);
         let people: Vec<u64> = by_class(self.counts.len()).collect();
-        let cells = u32::try_from(self.plan.cells(self.family, self.marginal));
-        let cells = cells.map_or(f64::INFINITY, f64::from);
-        let bound = mechanism.bound(self.gate(*first)?.gate(), &people, cells, entropy);
+        let bound =
+            mechanism.bound(self.gate(*first)?.gate(), &people, self.typical_share(), entropy);
         let bound = bound.map_err(no_randomness)?;
         let drawn = self.table.cells.iter().map(|(cell, _)| {
             let gate = self.gate(*cell)?.gate();

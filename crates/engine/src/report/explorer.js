@@ -159,7 +159,7 @@ function cardsOf(view, of) {
   const when = isPart ? measure === "average_day" || view.keys[0].name.startsWith("present") ? `, at ${middleOf[chosenPart()]}` : `, ${chosenPart()}` : "";
   const figure = label => get({ [other.name]: label, daypart: isPart ? chosenPart() : label });
   if (other.level === view.keys[0].level && !other.name.startsWith("also")) return flowCards(view, other, unit + when, isPart);
-  const title = `${titles[view.table] ?? (view.is_derived ? plain(measure) : titles[other.name] ?? plain(other.name))}: ${spot.name}`;
+  const title = `${titles[view.table] ?? (view.is_derived ? plain(measure) : titles[other.name] ?? plain(other.name === "daypart" ? view.table : other.name))}: ${spot.name}`;
   if (!other.level) {
     const rows = other.labels.map(label => [plain(label), figure(label)]);
     if (other.name !== "home_distance") return [barCard(title, view.is_derived ? "Share of its residents" : unit, rows, writer(measure))];

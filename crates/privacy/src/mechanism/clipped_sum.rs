@@ -148,10 +148,16 @@ impl ClippedSum {
         own.variance(AmountClass(EDGES.len() - 1)).map(|_| own)
     }
 
+    /// The share that a typical person's cell has of a table with so many cells, if these are as unlike as by Zipf's law.
+    #[must_use]
+    pub fn typical_share(cells: f64) -> f64 {
+        share_of_a_cell(cells)
+    }
+
     /// Draws the number of people in each class, given a gate of the same table, and chooses the norm with the least
     /// error in a typical person's cell.
     ///
-    /// `people` are those of each class; `cells` is how many cells the table has.
+    /// `people` are those of each class; `part` is the share of such a cell, from public or released numbers.
     ///
     /// # Errors
     /// [`EntropyFailed`] when there is no randomness; nothing is released then.
@@ -159,7 +165,7 @@ impl ClippedSum {
         &self,
         _gate: &dyn OpenGate,
         people: &[u64],
-        cells: f64,
+        part: f64,
         entropy: &mut dyn Entropy,
     ) -> Result<AmountBound, EntropyFailed> {
         let mut noisy = Vec::with_capacity(self.last.0 + 1);
@@ -169,17 +175,16 @@ impl ClippedSum {
             let drawn = self.classes.sample_for(exact.into(), entropy)?;
             noisy.push(display(exact.saturating_add(drawn)));
         }
-        Ok(self.least_error(&noisy, cells))
+        Ok(self.least_error(&noisy, part))
     }
 
     /// The bound that gives the narrowest interval in a cell that somebody is in, of those at which such a cell is published.
     ///
     /// Classes far above the heaviest one that is seen count in the upper end of intervals alone. Their noise would else decide
     /// the bound and move every estimate.
-    fn least_error(&self, people: &[f64], cells: f64) -> AmountBound {
+    fn least_error(&self, people: &[f64], part: f64) -> AmountBound {
         let sigma = self.classes.variance().to_f64().sqrt();
         let noise = self.sigma(AmountClass(0)).map_or(0.0, |it| Z95 * it);
-        let part = share_of_a_cell(cells);
         // Whoever is in a class has somewhat less than its edge.
         let amount = |it: usize| 0.85 * whole(EDGES[it]);
         let heaviest = people.iter().rposition(|it| *it > SEEN * sigma).unwrap_or_default();
@@ -400,7 +405,8 @@ mod tests {
         let (gate, sums, mut entropy) = (gate(), sums("0.002"), SeededEntropy::new(5));
         let (mut held, mut published) = (0, 0);
         for _ in 0..30 {
-            let bound = sums.bound(&gate, &world.people, 60.0, &mut entropy).unwrap();
+            let bound =
+                sums.bound(&gate, &world.people, share_of_a_cell(60.0), &mut entropy).unwrap();
             let draw = |own: &Vec<u64>| {
                 sums.release(&gate, bound, own.iter().copied(), &mut entropy).unwrap()
             };
@@ -464,7 +470,7 @@ mod tests {
             AmountClass::all().map(move |it| if it == AmountClass::holding(200) { all } else { 0 })
         };
         let people: Vec<u64> = of_class(1_500).collect();
-        let bound = sums.bound(&gate(), &people, 1_000.0, &mut entropy).unwrap();
+        let bound = sums.bound(&gate(), &people, share_of_a_cell(1_000.0), &mut entropy).unwrap();
         let drawn = sums.release(&gate(), bound, of_class(300_000), &mut entropy).unwrap();
         let figure = sums.figures(bound, &[drawn])[0];
         assert!(bound.class.edge() < 200, "{bound:?}");
@@ -475,7 +481,7 @@ mod tests {
     fn where_nobody_can_have_more_nobody_is_clipped() {
         let (sums, mut entropy) =
             (ClippedSum::new("0.0005".parse().unwrap(), 1), SeededEntropy::new(7));
-        let bound = sums.unwrap().bound(&gate(), &[900], 10.0, &mut entropy).unwrap();
+        let bound = sums.unwrap().bound(&gate(), &[900], 0.2, &mut entropy).unwrap();
         assert_eq!((bound.class.edge(), bound.likely, bound.most), (1, 0.0, 0.0));
     }
 }
