@@ -63,7 +63,8 @@ export class Instance {
   /** Every product that the program has a file for; `residents` comes first, because others are weighted by it. */
   products() {
     const files = fs.readdirSync(path.join(this.data, "policy")).filter(it => it.endsWith(".toml")).map(it => it.slice(0, -5));
-    return [...new Set(["residents", ...files.filter(it => it !== "policy")])];
+    // `migration` needs twelve loaded months.
+    return [...new Set(["residents", ...files.filter(it => it !== "policy" && it !== "migration")])];
   }
 
   /** Lists products for every month, and scales all their prices so that they add up to `rho`. */

@@ -1,4 +1,4 @@
-// Every table of every product that the program ships, released from a simulated operator and opened in the portal.
+// Every table of every product of one month that the program ships, released from a simulated operator and opened in the portal.
 //
 // Usage: node products.mjs REPOSITORY PROGRAM FOLDER; a folder that exists is reused.
 
@@ -11,7 +11,7 @@ const [, program, folder] = process.argv.slice(2), instance = new Instance(progr
 instance.once("all", () => {
   instance.create(["BL"]);
   instance.run(["simulate", "--dir", folder, "--subscribers", "20000", "--days", "4", "--varied", "--rate", "visitor=5", "--first-day", `${month}-01`]);
-  instance.edit("mapping/events.toml", [/^home_mcc = /m, "keep_visitors = true\n$&"]);
+  instance.edit("mapping/events.toml", [/^home_mcc = /m, "keep_visitors = true\n$&"], [/^# (?=(type|bytes) = )/gm, ""]);
   instance.run(["ingest", path.join(folder, "raw")]);
   instance.run(["zones", "add", "centre", "--circle", "53.578,-2.429,2500", "--snap"]);
   const products = instance.list(instance.products(), 0.48);
