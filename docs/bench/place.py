@@ -434,6 +434,17 @@ for name, cells, true in [
         width = np.median([(high - low) / 2 / value for value, low, high in cells.values()])
         print(f"| {name} | {len(cells)} | {found.total() / true.total():.2f} | {error(found, true):.2f} | {width:.2f} |")
 
+print("\nactivity: vault / raw, the error of its districts; in published cells bounding, noise")
+names = list(dict.fromkeys(DISTRICT))
+stored = pd.concat(pd.read_parquet(vault / it["file"]) for it in record["presence"]["days"].values()).groupby(["district", "hour"]).sum()
+for table, measure, column, unit in ("calls", "calls", "calls", 1), ("texts", "texts", "texts", 1), ("data", "megabytes", "kilobytes", 1e3):
+    own = summed({cell: it / unit for cell, it in stored[column].items()}, lambda it: (names[it[0]], daypart(12 * it[1])))
+    true, printed = by_daypart(measure), Counter({a: b[0] for a, b in cells_of("activity", table, measure).items()})
+    share, before = own.total() / true.total(), Counter({it: own[it] for it in printed})
+    kept = printed.total() / before.total()
+    line = [share, error(Counter({a: b / share for a, b in own.items()}), true), abs(kept - 1), error(Counter({a: b / kept for a, b in printed.items()}), before)]
+    print(f"| {measure} | " + " | ".join(f"{it:.2f}" for it in line) + " |")
+
 print("\ninvariants")
 ends = [released.get((it, "rows"), {}) for it in ("outflow", "inflow")]
 exact_ends = [summed(exact["rows"][it], lambda it: it[0]) for it in ("outflow", "inflow")]
