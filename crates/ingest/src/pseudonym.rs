@@ -1,7 +1,8 @@
 //! Pseudonymisation: the last place that sees the raw identifier.
 //!
 //! Takes an id as the operator knows it; returns 128 bits that mean nothing without the period's key.
-//! Guarantee: [`Pseudonymiser::digest`] is the only function that sees raw bytes, and it keeps none. Destroying the key
+//! Guarantee: [`Pseudonymiser::digest`] is the only function that makes pseudonyms, and it keeps no id; a
+//! reader holds its last ids in memory (`recent.rs`). Destroying the key
 //! makes the period unlinkable. Source: BLAKE3 keyed hash (O'Connor et al. 2020, §2.3), truncated to its first 128
 //! bits.
 
