@@ -20,7 +20,7 @@ use datafusion::logical_expr::{
     Volatility, create_udf,
 };
 use datafusion::sql::parser::Statement;
-use datafusion::sql::sqlparser::ast::{self, Visit, Visitor};
+use datafusion::sql::sqlparser::ast::{self, Visitor};
 use error::Code;
 use serde::{Deserialize, Serialize};
 
@@ -150,7 +150,7 @@ pub fn costed(statement: &Statement) -> Vec<String> {
     let mut costed = Costed(Vec::new());
     if let Statement::Statement(own) = statement {
         // The visitor never breaks.
-        let _ = own.visit(&mut costed);
+        let _ = crate::walk(own, &mut costed);
     }
     costed.0
 }

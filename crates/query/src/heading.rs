@@ -11,7 +11,7 @@ use std::sync::Arc;
 use arrow::datatypes::{Field, Schema, SchemaRef};
 use datafusion::sql::sqlparser::ast::{
     DataType, Expr, Ident, ObjectName, Query, Select, SelectItem, SetExpr, Statement,
-    TrimWhereField, VisitMut, VisitorMut,
+    TrimWhereField, VisitorMut,
 };
 
 /// The metadata key for a field's heading, if that differs from its name.
@@ -63,7 +63,7 @@ pub fn heading(field: &Field) -> &str {
 
 /// Names the columns of every SELECT, unless another of its columns has the same name.
 pub fn name_all(statement: &mut Statement) {
-    let _: ControlFlow<()> = statement.visit(&mut Named);
+    let _: ControlFlow<()> = crate::walk_mut(statement, &mut Named);
 }
 
 struct Named;

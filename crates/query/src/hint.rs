@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 
-use datafusion::sql::sqlparser::ast::{TableFactor, Visit, Visitor};
+use datafusion::sql::sqlparser::ast::{TableFactor, Visitor};
 use datafusion::sql::sqlparser::dialect::PostgreSqlDialect;
 use datafusion::sql::sqlparser::parser::Parser;
 use datafusion::sql::sqlparser::tokenizer::{Token, Tokenizer};
@@ -118,7 +118,7 @@ fn tables_of(sql: &str) -> Vec<TableUse> {
     let mut named = Named::default();
     for statement in Parser::parse_sql(&PostgreSqlDialect {}, sql).unwrap_or_default() {
         // The visitor never breaks.
-        let _: ControlFlow<()> = statement.visit(&mut named);
+        let _: ControlFlow<()> = crate::walk(&statement, &mut named);
     }
     named.0
 }

@@ -47,6 +47,7 @@ mod tables;
 mod total;
 mod unlike;
 pub mod view;
+mod walk;
 mod work;
 mod zones;
 
@@ -71,4 +72,5 @@ pub use size::{check_length, check_text};
 pub use snapshot_cache::{QueryContext, SnapshotCache};
 pub use spelling::{Unsupported, elements, spell};
 pub use statement::{Parsed, Text, parse, read};
+pub use walk::{walk, walk_mut};
 pub use work::{Named, Taking, Work};

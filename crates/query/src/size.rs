@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
-use datafusion::sql::sqlparser::ast::{Expr, ObjectName, Query, Select, Statement, Visit, Visitor};
+use datafusion::sql::sqlparser::ast::{Expr, ObjectName, Query, Select, Statement, Visitor};
 use datafusion::sql::sqlparser::dialect::PostgreSqlDialect;
 use datafusion::sql::sqlparser::keywords::Keyword;
 use datafusion::sql::sqlparser::tokenizer::{Token, Tokenizer};
@@ -182,7 +182,7 @@ fn is_operator(token: &Token) -> bool {
 /// `Q15`.
 pub fn check(statement: &Statement) -> Result<()> {
     let mut measure = Measure::default();
-    match statement.visit(&mut measure) {
+    match crate::walk(statement, &mut measure) {
         ControlFlow::Break(Above::Depth) => Err(too_much("nested expressions", DEPTH)),
         ControlFlow::Break(Above::Expressions) => Err(too_much("expressions", EXPRESSIONS)),
         ControlFlow::Break(Above::Tables) => Err(too_much("tables", TABLES)),

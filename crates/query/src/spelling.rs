@@ -9,8 +9,7 @@ use std::ops::ControlFlow;
 use datafusion::sql::sqlparser::ast::{
     Array, ArrayElemTypeDef, BinaryOperator, CastKind, CharacterLength, DataType, ExactNumberInfo,
     Expr, Fetch, Join, JoinConstraint, JoinOperator, LimitClause, OrderByKind, Query, SelectItem,
-    SetExpr, SetOperator, SetQuantifier, Statement, UnaryOperator, Value, VisitMut, VisitorMut,
-    visit_expressions,
+    SetExpr, SetOperator, SetQuantifier, Statement, UnaryOperator, Value, Visitor, VisitorMut,
 };
 
 /// A construct that the planner does not support.
@@ -25,7 +24,7 @@ pub struct Unsupported {
 /// Rewrites a statement for the planner; reports any construct that cannot be rewritten, and what to write instead.
 #[must_use]
 pub fn spell(statement: &mut Statement) -> Option<Unsupported> {
-    match statement.visit(&mut Spelled) {
+    match crate::walk_mut(statement, &mut Spelled) {
         ControlFlow::Break(wrong) => Some(wrong),
         ControlFlow::Continue(()) => None,
     }
@@ -250,12 +249,19 @@ fn computes_of_alias(query: &Query) -> bool {
         .collect();
     let is_name =
         |it: &Expr| matches!(it, Expr::Identifier(it) if names.contains(it.value.as_str()));
-    let found = order.iter().filter(|it| !is_name(&it.expr)).try_for_each(|it| {
-        visit_expressions(&it.expr, |own| {
-            if is_name(own) { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
-        })
-    });
-    found.is_break()
+    let mut others = order.iter().filter(|it| !is_name(&it.expr));
+    others.any(|it| crate::walk(&it.expr, &mut Any(&is_name)).is_break())
+}
+
+/// Breaks at the first expression that passes a test.
+struct Any<'test>(&'test dyn Fn(&Expr) -> bool);
+
+impl Visitor for Any<'_> {
+    type Break = ();
+
+    fn pre_visit_expr(&mut self, expression: &Expr) -> ControlFlow<()> {
+        if self.0(expression) { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
+    }
 }
 
 /// Whether a set operation depends on the number of duplicate rows.

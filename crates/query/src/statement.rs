@@ -4,7 +4,7 @@ use std::ops::ControlFlow;
 
 use datafusion::sql::parser::Statement;
 use datafusion::sql::sqlparser::ast::{
-    Expr, Ident, Statement as Ast, TableFactor, Visit, VisitMut, Visitor, VisitorMut,
+    Expr, Ident, Statement as Ast, TableFactor, Visitor, VisitorMut,
 };
 use datafusion::sql::sqlparser::dialect::PostgreSqlDialect;
 use datafusion::sql::sqlparser::parser::{Parser, ParserError};
@@ -17,7 +17,7 @@ use super::rule::size::too_much;
 use super::rule::statement::{Kind, kind, not_one};
 use super::rule::{set_operation, unknown};
 use super::spelling::{Unsupported, spell};
-use super::{rule, size};
+use super::{rule, size, walk, walk_mut};
 use crate::error::Result;
 
 /// A statement that may be asked. Only [`parse`] builds one, so it has passed the limits on size and depth.
@@ -141,10 +141,10 @@ fn accepted(sql: &str, statement: &Ast, mut explain: bool) -> Result<Parsed> {
             return Ok(Parsed { sql: sql.to_owned(), query, names: None, explain });
         }
     };
-    if query.visit(&mut Samples).is_break() {
+    if walk(&query, &mut Samples).is_break() {
         return Err(set_operation::below("TABLESAMPLE", sql, "tablesample"));
     }
-    if query.visit(&mut Computed).is_break() {
+    if walk(&query, &mut Computed).is_break() {
         return Err(refuse(&unknown::RULE, "a table function has a function as its argument")
             .allowed("plain values, as in generate_series(1, 24)"));
     }
@@ -181,9 +181,9 @@ fn not_sql(cause: &ParserError) -> crate::error::Error {
 pub fn of_first_table(statement: &Statement, column: &str) -> Option<Statement> {
     let Statement::Statement(own) = statement else { return None };
     let mut first = FirstTable(None);
-    let _ = own.visit(&mut first);
+    let _ = walk(own, &mut first);
     let mut own = own.as_ref().clone();
-    let _ = VisitMut::visit(&mut own, &mut Qualified(first.0?, column));
+    let _ = walk_mut(&mut own, &mut Qualified(first.0?, column));
     Some(Statement::Statement(Box::new(own)))
 }
 
@@ -248,10 +248,10 @@ impl Visitor for Computed {
 
     fn pre_visit_table_factor(&mut self, factor: &TableFactor) -> ControlFlow<()> {
         match factor {
-            TableFactor::Table { args: Some(given), .. } => given.args.visit(&mut Calls),
-            TableFactor::Function { args, .. } => args.visit(&mut Calls),
+            TableFactor::Table { args: Some(given), .. } => walk(&given.args, &mut Calls),
+            TableFactor::Function { args, .. } => walk(args, &mut Calls),
             TableFactor::TableFunction { expr: Expr::Function(it), .. } => {
-                it.args.visit(&mut Calls)
+                walk(&it.args, &mut Calls)
             }
             _ => ControlFlow::Continue(()),
         }

@@ -5,9 +5,7 @@
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 
-use datafusion::sql::sqlparser::ast::{
-    Expr, ObjectName, Query, Statement, TableFactor, Visit, Visitor,
-};
+use datafusion::sql::sqlparser::ast::{Expr, ObjectName, Query, Statement, TableFactor, Visitor};
 use datafusion::sql::sqlparser::tokenizer::Token;
 use query::{PROTECTED, RELEASED, Text, may_be_table, read, view};
 
@@ -20,7 +18,8 @@ pub fn is_of_catalog(text: &Text) -> bool {
     let asks = matches!(statement, Statement::Query(_));
     let mut others = Others::default();
     // A table function is not a catalog query unless the statement also reads a catalog relation.
-    asks && !statement.visit(&mut others).is_break() && (others.of_catalog || !others.makes_rows)
+    asks && !query::walk(statement, &mut others).is_break()
+        && (others.of_catalog || !others.makes_rows)
 }
 
 /// Whether a text reads people or calls one of our functions, which a PostgreSQL with only published data cannot
@@ -45,7 +44,7 @@ pub fn is_of_people(sql: &str) -> bool {
     if let Ok([statement]) = read(sql).as_deref()
         && !matches!(statement, Statement::Copy { .. })
     {
-        return statement.visit(&mut People).is_break();
+        return query::walk(statement, &mut People).is_break();
     }
     // The parser rejects this syntax, but its tokens still show the names.
     let Ok(pieces) = pieces(sql) else { return false };

@@ -9,7 +9,7 @@ use datafusion::sql::sqlparser::ast::{
     AccessExpr, ArrayElemTypeDef, BinaryOperator, CastKind, DataType, Expr, Function, FunctionArg,
     FunctionArgExpr, FunctionArguments, Ident, ObjectName, ObjectNamePart, Query, SelectItem,
     SetExpr, Statement, TableAliasColumnDef, TableFactor, UnaryOperator, Value, ValueWithSpan,
-    Visit, VisitMut, Visitor, VisitorMut,
+    Visitor, VisitorMut,
 };
 use datafusion::sql::sqlparser::dialect::PostgreSqlDialect;
 use datafusion::sql::sqlparser::parser::{Parser, ParserError};
@@ -41,7 +41,7 @@ pub fn rewrite(sql: &str, around: &dyn Surroundings) -> Result<(String, Names)> 
     if reads_nothing(statement) {
         name_all(statement);
     }
-    let _: ControlFlow<()> = statement.visit(&mut Words { around });
+    let _: ControlFlow<()> = query::walk_mut(statement, &mut Words { around });
     Ok((statement.to_string(), names))
 }
 
@@ -122,7 +122,7 @@ impl VisitorMut for Words<'_> {
 fn apart(body: &mut SetExpr) {
     match body {
         SetExpr::Select(select) => {
-            let _: ControlFlow<()> = VisitMut::visit(&mut select.projection, &mut Lists);
+            let _: ControlFlow<()> = query::walk_mut(&mut select.projection, &mut Lists);
             for (at, item) in select.projection.iter_mut().enumerate() {
                 if let SelectItem::UnnamedExpr(expr @ Expr::Value(_)) = item {
                     let alias = Ident::new(format!("c{at}"));
@@ -281,7 +281,7 @@ fn has_column(argument: &FunctionArg) -> bool {
             }
         }
     }
-    argument.visit(&mut Columns).is_break()
+    query::walk(argument, &mut Columns).is_break()
 }
 
 fn is_named(of: &DataType, name: &str) -> bool {
