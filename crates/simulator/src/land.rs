@@ -22,6 +22,9 @@ const FULL: (f64, f64) = (0.95, 1.08);
 /// One cell for so many postcodes: denser where people are.
 const POSTCODES_PER_CELL: u32 = 45;
 
+/// 500 m: shorter than a district is wide.
+const STEP_M: f64 = 500.0;
+
 /// A radio cell.
 #[derive(Clone, Debug)]
 pub(crate) struct Cell {
@@ -70,6 +73,32 @@ impl Land {
     pub fn distance_m(&self, from: u32, to: u32) -> f64 {
         let point = |at: u32| usize::try_from(at).ok().and_then(|at| self.points.get(at).copied());
         point(from).zip(point(to)).map_or(0.0, |(from, to)| distance_m(from, to))
+    }
+
+    /// The steps of the straight way between two homes, of about 500 m each.
+    pub fn steps(&self, from: u32, to: u32) -> u32 {
+        whole(self.distance_m(from, to) / STEP_M) + 1
+    }
+
+    /// The home nearest to the middle of a step of that way, as far as going from neighbour to neighbour finds it.
+    pub fn on_the_way(&self, from: u32, to: u32, step: u32) -> u32 {
+        let point = |at: u32| usize::try_from(at).ok().and_then(|at| self.points.get(at).copied());
+        let Some((one, other)) = point(from).zip(point(to)) else { return to };
+        let share = (f64::from(step) + 0.5) / f64::from(self.steps(from, to));
+        let here = (one.0 + share * (other.0 - one.0), one.1 + share * (other.1 - one.1));
+        let narrow = here.0.to_radians().cos();
+        let squared = |home: u32| {
+            point(home)
+                .map_or(f64::MAX, |it| (it.0 - here.0).powi(2) + ((it.1 - here.1) * narrow).powi(2))
+        };
+        let nearer = |home: &u32| {
+            let others = self.near_to(*home).iter().map(|it| (squared(*it), *it));
+            let nearest = others.min_by(|one, other| one.0.total_cmp(&other.0))?;
+            (nearest.0 < squared(*home)).then_some(nearest.1)
+        };
+        std::iter::successors(Some(if share < 0.5 { from } else { to }), nearer)
+            .last()
+            .unwrap_or(to)
     }
 
     /// The district in which people at a cell are counted; none where nobody is.

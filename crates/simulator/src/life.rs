@@ -153,8 +153,7 @@ impl Life<'_> {
         let Visit { place, days, .. } = Visit::of(self.world, self.land, visitor);
         for (start, _) in day.slots().filter(|_| days.contains(&day.position)) {
             for _ in 0..times(self.world.events_per_day / 24.0, &mut rng) {
-                let (at, cell) =
-                    self.moment((visitor, Stay { place, from_ms: 0 }), start, &mut rng);
+                let (at, cell) = self.moment((visitor, Stay::at(place)), start, &mut rng);
                 let (duration_s, volume) = (rng.u16(1..1800), rng.u32(1_000..5_000_000));
                 let who = visitor;
                 seen(Event { at, who, cell, volume, duration_s, kind: 4, is_stray: false });
@@ -166,7 +165,7 @@ impl Life<'_> {
     pub fn stray(&self, who: u32, customer: &Customer, day: &Day) -> (Event, Page) {
         let (index, number) = (u64::from(customer.index), u64::from(day.position));
         let mut rng = stream(self.world.seed, Purpose::Contract, index, 1 + number);
-        let stay = Stay { place: customer.home, from_ms: 0 };
+        let stay = Stay::at(customer.home);
         // At noon: on its own day in every zone.
         let (at, cell) = self.moment((customer.account, stay), 13 * HOUR_MS, &mut rng);
         let event = Event { at, who, cell, volume: 1_000, duration_s: 60, kind: 4, is_stray: true };
@@ -183,8 +182,8 @@ impl Life<'_> {
         start: u32,
         rng: &mut fastrand::Rng,
     ) -> (u32, u32) {
-        let at = start + rng.u32(stay.from_ms..HOUR_MS);
-        let cells = self.land.cells_at(self.world.seed, account, stay.place);
-        (at, cells[usize::from(rng.u32(0..5) == 0)])
+        let ms = rng.u32(if self.world.is_varied { 0 } else { stay.from_ms }..HOUR_MS);
+        let cells = self.land.cells_at(self.world.seed, account, stay.place_after(ms, self.land));
+        (start + ms, cells[usize::from(rng.u32(0..5) == 0)])
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! Nobody is in two places at once, and the way between them takes its time: what happens in an hour
 //! begins when the way from the place before is over, at 40 m/s. A way of more than an hour is not taken.
+//! In a varied world, phones are also used on the way, which is a straight line.
 
 use crate::chance::{Purpose, stream, whole};
 use crate::customers::{Customer, Role};
@@ -26,6 +27,25 @@ pub(crate) struct Stay {
     pub place: u32,
     /// Milliseconds of the hour until the customer is there.
     pub from_ms: u32,
+    /// The place of the hour before.
+    pub before: u32,
+}
+
+impl Stay {
+    /// A whole hour at one place.
+    pub const fn at(place: u32) -> Self {
+        Self { place, from_ms: 0, before: place }
+    }
+
+    /// Where the customer is after some milliseconds of the hour.
+    pub fn place_after(self, ms: u32, land: &Land) -> u32 {
+        if ms >= self.from_ms {
+            return self.place;
+        }
+        let steps = f64::from(land.steps(self.before, self.place));
+        let step = whole(steps * f64::from(ms) / f64::from(self.from_ms));
+        land.on_the_way(self.before, self.place, step)
+    }
 }
 
 /// A way between the home and another place, by their positions among the land's homes.
@@ -37,6 +57,8 @@ pub(crate) struct Trip {
     pub day: u16,
     /// The local hour at whose beginning it begins.
     pub hour: u8,
+    /// How long it takes.
+    pub way_ms: u32,
     pub is_commute: bool,
 }
 
@@ -100,18 +122,17 @@ impl Plan {
     pub fn trips(&self, day: u16) -> Option<[Trip; 2]> {
         let (away, first, second) = self.outing;
         let (from, to) = if self.at_night { (away, self.home) } else { (self.home, away) };
-        let is_commute = self.is_commute;
+        let Self { way_ms, is_commute, .. } = *self;
         (away != self.home).then_some([
-            Trip { from, to, day, hour: first, is_commute },
-            Trip { from: to, to: from, day, hour: second, is_commute },
+            Trip { from, to, day, hour: first, way_ms, is_commute },
+            Trip { from: to, to: from, day, hour: second, way_ms, is_commute },
         ])
     }
 
     /// Where the customer is in a local hour.
     pub fn stay(&self, hour: u8) -> Stay {
-        let place = self.place(hour);
-        let moved = hour > 0 && self.place(hour - 1) != place;
-        Stay { place, from_ms: if moved { self.way_ms } else { 0 } }
+        let [before, place] = [hour.saturating_sub(1), hour].map(|it| self.place(it));
+        Stay { place, from_ms: if before == place { 0 } else { self.way_ms }, before }
     }
 
     fn place(&self, hour: u8) -> u32 {

@@ -28,7 +28,7 @@ pub struct World {
     pub web_per_day: f64,
     /// Mean records that an idle SIM sends to listed sites in a day; only the floors of a mapping remove them.
     pub idle_per_day: f64,
-    /// Whether there are heavy and light users, shift workers, students, long commutes and journeys abroad.
+    /// Whether there are heavy and light users, shift workers, students, long commutes, journeys abroad and events on the way.
     pub is_varied: bool,
     /// How often everything else happens.
     pub rates: Rates,

@@ -101,7 +101,8 @@ fn simulate_with(
     places::cells(&land, &raw)?;
     places::sensitive(&land, &raw)?;
     let life = Life { world, land: &land, tastes: Tastes::new(world.seed, sites), sites };
-    let (population, basis) = (Population::new(world, &land), Basis::new(&land, geography, sites));
+    let (population, basis) =
+        (Population::new(world, &land), Basis::new(world, &land, geography, sites));
     let tables = Tables::new(world.format)?;
     let blocks = blocks(world, &land, pace.block_rows);
     let hand_over = HandOver::new(Files::create(&tables, &raw, &days)?, &blocks, pace.workers);

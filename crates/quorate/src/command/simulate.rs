@@ -33,7 +33,7 @@ pub struct Simulate {
     /// Mean records per SIM and day that apps send to listed sites while nobody looks.
     #[arg(long, default_value_t = 0, value_name = "N")]
     idle: u8,
-    /// Add heavy and light users, shift workers, students, long commutes and journeys abroad.
+    /// Add heavy and light users, shift workers, students, long commutes, journeys abroad and events on the way.
     #[arg(long)]
     varied: bool,
     /// The first day; all days must be in the same month. Another month with the same seed has the same people.

@@ -6,7 +6,7 @@ use std::path::Path;
 use reference::Sector;
 
 use super::files::table;
-use super::habits::Habits;
+use super::habits::{Habits, PURPOSES};
 use super::tally::Basis;
 use crate::error::SimulateError;
 use crate::place::Trip;
@@ -32,9 +32,17 @@ pub(super) struct Moves {
 }
 
 impl Moves {
-    /// Adds a person who lives at `home`, with all their trips, and the categories of their sites.
-    pub fn person(&mut self, basis: &Basis, home: u32, trips: &[Trip], categories: &[usize]) {
+    /// Adds a person who lives at `home` on some days, with all their trips, and the categories of their sites.
+    pub fn person(
+        &mut self,
+        basis: &Basis,
+        (home, days): (u32, u16),
+        trips: &[Trip],
+        categories: &[usize],
+    ) {
         self.habits.person(basis, home, trips);
+        self.habits.stays(basis, (home, days), trips);
+        self.habits.ways(basis, home, trips);
         let sector = |place: u32| basis.geography.sectors.get(usize::from(basis.sector(place)));
         let away = |it: &Trip| sector(if it.to == home { it.from } else { it.to });
         let work = trips.iter().find(|it| it.is_commute).and_then(away);
@@ -88,7 +96,7 @@ impl Moves {
             format!("{district},{},{area},{people}", SEGMENTS[segment])
         });
         let trips = self.trips.iter().map(|(&(from, to, daypart, is_commute), trips)| {
-            let purpose = if is_commute { "home_work" } else { "home_other" };
+            let purpose = PURPOSES[usize::from(is_commute)];
             format!("{},{},{},{purpose},{trips}", lad(from), lad(to), DAYPARTS[daypart].0)
         });
         let commutes = self.commutes.iter();

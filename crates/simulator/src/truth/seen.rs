@@ -12,6 +12,9 @@ struct Person {
     gender: u8,
     band: u8,
     home: u32,
+    /// The days spent in the country as a customer, and the last of them.
+    days: u16,
+    last_day: Option<u16>,
 }
 
 /// Sees the people of a block.
@@ -57,7 +60,7 @@ impl Witness {
 
     fn person(&mut self, customer: &Customer, band: AgeBand) -> usize {
         let (gender, home) = (customer.gender.index(), customer.home);
-        self.people.push(Person { gender, band: band.index(), home });
+        self.people.push(Person { gender, band: band.index(), home, days: 0, last_day: None });
         self.people.len() - 1
     }
 
@@ -76,9 +79,14 @@ impl Witness {
         }
     }
 
-    /// Somebody went somewhere and back.
-    pub fn travelled(&mut self, person: usize, trips: [Trip; 2]) {
-        self.trips.get_mut(person).into_iter().for_each(|it| it.extend(trips));
+    /// A SIM of somebody spent a day in the country, perhaps going somewhere and back.
+    pub fn lived(&mut self, person: usize, day: &Day, trips: Option<[Trip; 2]>) {
+        if let Some(own) = self.people.get_mut(person) {
+            own.days += u16::from(own.last_day.replace(day.position) != Some(day.position));
+        }
+        if let Some((own, trips)) = self.trips.get_mut(person).zip(trips) {
+            own.extend(trips);
+        }
     }
 
     /// Somebody looked at a site.
@@ -101,7 +109,7 @@ impl Witness {
             let categories =
                 tally.looked_at(basis, (sector, person.gender, person.band), sites.unwrap_or(&[]));
             let trips = self.trips.get(at).map_or(&[][..], Vec::as_slice);
-            tally.moves.person(basis, person.home, trips, &categories);
+            tally.moves.person(basis, (person.home, person.days), trips, &categories);
         }
     }
 }

@@ -8,6 +8,7 @@ use super::Browsing;
 use super::moves::Moves;
 use super::roaming::Roaming;
 use crate::land::Land;
+use crate::settings::World;
 
 /// Hours of a weekday and of a weekend day.
 pub(super) const HOURS: usize = 48;
@@ -16,7 +17,9 @@ pub(super) const HOURS: usize = 48;
 pub(crate) struct Basis<'world> {
     pub geography: &'static Geography,
     pub list: &'static SiteList,
-    land: &'world Land,
+    pub(super) land: &'world Land,
+    /// Whether phones are used on the way; otherwise nobody is counted as a passer.
+    pub(super) has_passers: bool,
     /// Sites on the list that are not sensitive, as bits.
     open: Vec<u64>,
     /// The sites of each category, as bits.
@@ -24,7 +27,12 @@ pub(crate) struct Basis<'world> {
 }
 
 impl<'world> Basis<'world> {
-    pub fn new(land: &'world Land, geography: &'static Geography, list: &'static SiteList) -> Self {
+    pub fn new(
+        world: &World,
+        land: &'world Land,
+        geography: &'static Geography,
+        list: &'static SiteList,
+    ) -> Self {
         let words = list.sites.len().div_ceil(64);
         let mut open = vec![0; words];
         let mut categories = vec![vec![0; words]; list.categories.len()];
@@ -37,7 +45,7 @@ impl<'world> Basis<'world> {
                 }
             }
         }
-        Self { geography, list, land, open, categories }
+        Self { geography, list, land, has_passers: world.is_varied, open, categories }
     }
 
     /// Words that hold a bit for each site.

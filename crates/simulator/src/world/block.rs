@@ -177,8 +177,8 @@ impl<'world> Maker<'world> {
                 continue;
             }
             let person = witness.person_of(at);
-            if let Some((person, trips)) = person.zip(plan.trips(day.position)) {
-                witness.travelled(person, trips);
+            if let Some(person) = person {
+                witness.lived(person, day, plan.trips(day.position));
             }
             life.events((who, customer), day, &plan, |event, hour| {
                 if let Some((person, district)) = person.zip(life.land.counted_in(event.cell)) {

@@ -49,7 +49,8 @@ fn the_truth_is_what_a_slow_reader_of_the_raw_files_finds() {
 
 #[test]
 fn everybody_is_a_resident_once_and_every_trip_has_its_way_back() {
-    let (folder, summary) = made(&World { events_per_day: 0.0, web_per_day: 0.0, ..small() });
+    let world = World { events_per_day: 0.0, web_per_day: 0.0, is_varied: true, ..small() };
+    let (folder, summary) = made(&world);
     let rows = |name: &str| -> Vec<(Vec<String>, u64)> {
         let text = std::fs::read_to_string(folder.path().join("truth").join(name)).unwrap();
         let row = |line: &str| {
@@ -68,6 +69,15 @@ fn everybody_is_a_resident_once_and_every_trip_has_its_way_back() {
     for (labels, _) in rows("trips.csv") {
         assert_eq!(sum("trips.csv", 0, &labels[0]), sum("trips.csv", 1, &labels[0]));
     }
+    let total = |name: &str| rows(name).iter().map(|it| it.1).sum::<u64>();
+    assert_eq!(sum("lengths.csv", 0, "home_work"), sum("trips.csv", 3, "home_work"));
+    assert_eq!(total("lengths.csv"), total("trips.csv"));
+    assert!((summary.people * 9 / 10..=summary.people).contains(&total("radii.csv")));
+    assert!((1..total("trips.csv")).contains(&total("passers.csv")));
+    // Stays fill the days, but for the ways, the days abroad and those without a contract.
+    let minutes = rows("dwell.csv").into_iter().map(|it| it.0[1].parse::<u64>().unwrap() * it.1);
+    let all = summary.people * u64::from(world.days) * 24 * 60;
+    assert!((all * 9 / 10..all).contains(&minutes.sum()));
 }
 
 fn check_truth(world: &World) -> Summary {
