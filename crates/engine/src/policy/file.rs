@@ -449,7 +449,6 @@ impl FamilyPart {
             && self.rows.contains(&Dimension::DayType)
             || product.view == View::Present
             || product.sums_visits();
-        let has_nights = product.view.is_of_journeys() && !self.rows.contains(&Dimension::Journey);
         let tables = self.tables.into_iter().map(|table| {
             if let Some(other) = table.by.iter().find(|it| !it.partitions_people()) {
                 return Err(wrong(format!("table `{}` cannot use {other}", table.name)).allowed(
@@ -464,7 +463,7 @@ impl FamilyPart {
             let average_day = |rho| Sum { measure: Measure::AverageDay, cap: Some(23), most: None, rho, days: Some([23, 10]) };
             let sums = table.average_day_rho.map(average_day).into_iter();
             let sums = table.rows_sum(path, product)?.into_iter().chain(table.minutes_sum(path, product)?).chain(sums);
-            let sums = sums.chain(table.kilometres_sum(path, product)?).chain(table.nights_sum(path, has_nights)?);
+            let sums = sums.chain(table.kilometres_sum(path, product)?).chain(table.nights_sum(path, product)?);
             let sums = sums.chain(table.sums_of_activity()).collect();
             let rho = table.rho.unwrap_or_default();
             Ok(Marginal { name: table.name, rows: table.rows, by: table.by, rho, delta, weights: None, sums, quantiles: None })
@@ -504,16 +503,13 @@ impl TablePart {
     }
 
     /// The sum of the nights of its journeys, if it pays for one.
-    fn nights_sum(&self, path: &Path, has_nights: bool) -> Result<Option<Sum>> {
+    fn nights_sum(&self, path: &Path, product: &Product) -> Result<Option<Sum>> {
         let Some(rho) = self.nights_rho else { return Ok(None) };
-        if !has_nights {
-            let what = format!(
-                "table `{}` has nights_rho, but not all of its rows have nights",
-                self.name
-            );
+        if !product.view.is_of_journeys() {
+            let what = format!("table `{}` has nights_rho, but counts no journeys", self.name);
             return Err(Error::policy(Code::P03, what)
                 .at(path.display())
-                .allowed("nights_rho in inbound and outbound, where rows do not contain journey"));
+                .allowed("nights_rho in inbound and outbound"));
         }
         Ok(Some(Sum { measure: Measure::Nights, cap: None, most: Some(DAYS_MAX), rho, days: None }))
     }

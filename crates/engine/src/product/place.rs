@@ -53,6 +53,7 @@ pub const TRIPS: Product = Product {
         &[DestinationLad, Daypart],
         &[Origin, Daypart],
         &[Destination, Daypart],
+        &[OriginActivity, DestinationActivity, DistanceBand],
         &[Purpose, DistanceBand],
         &[OriginActivity, DestinationActivity],
         &[OriginLad, DestinationLad, OriginActivity, DestinationActivity],

@@ -13,6 +13,7 @@ use privacy::{
     AmountBound, ClippedSum, Entropy, NoisySum, SUM_BITS, WeightedSum, WeightedSumError,
 };
 use publication::Measure;
+use publication::dimension::Dimension;
 
 use super::{Table, no_randomness};
 use crate::count::Bounded;
@@ -132,6 +133,17 @@ impl Of<'_> {
         people().map(|it| it * it).sum::<f64>() / people().sum::<f64>().powi(2)
     }
 
+    /// Whether the sum is drawn for a cell: excursions have no nights, although each is counted with one unit.
+    fn has_sum(&self, cell: u64) -> bool {
+        let dimensions = PrivatePlan::dimensions(self.family, self.marginal);
+        let Some(at) = dimensions.iter().position(|it| *it == Dimension::Journey) else {
+            return true;
+        };
+        let kind = cell / self.plan.cells_of(&dimensions[at + 1..])
+            % self.plan.cells_of(&dimensions[at..=at]);
+        self.sum.measure != Measure::Nights || kind > 0
+    }
+
     /// People are clipped by their total amount, whose bound is drawn first, using any opened gate of the table.
     fn clipped(&self, entropy: &mut dyn Entropy) -> Result<Summed> {
         let mechanism: ClippedSum = self.plan.clipped_sum(self.marginal, self.sum)?;
@@ -144,14 +156,18 @@ impl Of<'_> {
         let bound =
             mechanism.bound(self.gate(*first)?.gate(), &people, self.typical_share(), entropy);
         let bound = bound.map_err(no_randomness)?;
-        let drawn = self.table.cells.iter().map(|(cell, _)| {
+        let drawn = self.table.cells.iter().filter(|it| self.has_sum(it.0)).map(|(cell, _)| {
             let gate = self.gate(*cell)?.gate();
             let at = usize::try_from(*cell).unwrap_or(usize::MAX);
             mechanism.release(gate, bound, by_class(at), entropy).map_err(not_drawn)
         });
         let drawn = drawn.collect::<Result<Vec<NoisySum>>>()?;
-        let figures = mechanism.figures(bound, &drawn).into_iter();
-        let (values, edges) = figures.map(|it| (it.value, it.edges)).unzip();
+        let mut figures = mechanism.figures(bound, &drawn).into_iter();
+        let figure = |cell: &(u64, u64)| {
+            let own = self.has_sum(cell.0).then(|| figures.next()).flatten();
+            own.map_or((0, None), |it| (it.value, it.edges))
+        };
+        let (values, edges) = self.table.cells.iter().map(figure).unzip();
         let sigma = mechanism.sigma(bound.class).map_err(|it| not_drawn(it.into()))?;
         Ok(Summed { measure, sigma, bound: Some(bound), values, edges })
     }

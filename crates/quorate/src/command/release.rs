@@ -15,7 +15,8 @@ use engine::{Error, Instance, Result, product};
 use error::Code;
 use formats::Licence;
 use ledger::State;
-use publication::{Manifest, Period, Publication, about};
+use publication::dimension::bands::JOURNEYS;
+use publication::{Manifest, Measure, Period, Publication, Row, about};
 use serde_json::json;
 
 use crate::command::decide::{Named, Propose, with_run};
@@ -373,6 +374,9 @@ fn hidden_sums(Publication { manifest, sheet, .. }: &Publication) -> impl Iterat
     sums.filter_map(|(table, measure)| {
         let at = sheet.measures.iter().position(|it| *it == measure)?;
         let shown = sheet.rows.iter().filter(|it| it.level == **table && it.people.is_some());
+        // An excursion has no nights to hide.
+        let is_excursion = |it: &Row| it.labels.iter().any(|it| *it == *JOURNEYS[0]);
+        let shown = shown.filter(|it| measure != Measure::Nights || !is_excursion(it));
         let (all, hidden) = (shown.clone().count(), shown.filter(|it| it.sums[at].is_none()).count());
         let name = measure.name();
         (2 * hidden > all).then(|| {

@@ -286,3 +286,22 @@ fn a_market_share_scales_visitors_from_abroad_once() {
         );
     }
 }
+
+#[test]
+fn one_table_has_excursions_and_overnight_journeys_and_nights_only_of_the_latter() {
+    let world = world("inbound");
+    world.edit("data/mapping/events.toml", "[columns]", "keep_visitors = true\n[columns]");
+    let guest = |it: u32| {
+        let hours = if it < 6_000 { [0, 3, 6] } else { [10, 12, 14] };
+        hours.map(|hour| (10_000 + it, hour, 0, "data_start,0,208"))
+    };
+    let customers = (0..1_000).flat_map(|it| night(it, 0));
+    load(&world, date(2026, 1, 15), 1_000, customers.chain((0..15_000).flat_map(guest)));
+    let mut rows = published(release(&world, ("inbound", "2026-01"), "data.csv"));
+    rows.retain(|it| it["level"] == "country_journey");
+    let [excursions, overnight] = &rows[..] else { panic!("{rows:?}") };
+    assert_eq!([&excursions["journey"], &excursions["nights"]], ["excursion", "[c]"]);
+    check(excursions, "rows", 9e3);
+    check(overnight, "rows", 6e3);
+    check(overnight, "nights", 6e3);
+}
