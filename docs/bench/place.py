@@ -1,6 +1,7 @@
 """Holds stays against a second implementation, and against the truth of a simulation (docs/place.md).
 
-    python place.py OPERATOR DATA     # the folder that `quorate simulate` wrote, and the one that loaded it
+    python place.py OPERATOR DATA           # the folder that `quorate simulate` wrote, and the one that loaded it
+    python place.py OPERATOR DATA BEFORE    # uplift alone; BEFORE is the simulation of the month before, also loaded into DATA
 
 Needs duckdb, pandas, pyarrow, scipy and pynacl. It knows the simulator's files, and days in October before the clocks change.
 (1) It segments the raw events of 2,000 phones and looks for the same days in the vault. (2) It derives stays, trips and
@@ -12,7 +13,7 @@ import json
 import sys
 import tomllib
 from collections import Counter, defaultdict
-from datetime import date
+from datetime import date, timedelta
 from functools import cache
 from io import BytesIO
 from itertools import groupby
@@ -27,7 +28,7 @@ from scipy.spatial import ConvexHull, cKDTree
 
 operator, data = map(Path, sys.argv[1:3])
 raw, vault = operator / "raw", data / "vault"
-((PERIOD, record),) = json.loads((vault / "manifest.json").read_text())["periods"].items()
+*earlier, (PERIOD, record) = sorted(json.loads((vault / "manifest.json").read_text())["periods"].items())
 RADIUS, STAY, MOVE, UNDETERMINED, ABROAD = 6_371_008.8, 0, 1, 2, 1 << 30
 
 
@@ -103,12 +104,18 @@ def plain(path):
     return BytesIO(b"".join(decrypt(it, path.name[:10].encode(), nonce, key) for it, nonce in zip(chunks, nonces)))
 
 
-days = {date.fromisoformat(day): vault / it["file"] for day, it in record["stay"]["days"].items()}
-sealed = defaultdict(dict)
-for day, path in days.items():
-    rows = zip(*(it.to_list() for _, it in pd.read_parquet(plain(path)).items()))
-    for person, own in groupby(rows, lambda it: it[0]):
-        sealed[person][day.day] = tuple(it[1:] for it in own)
+def stored_days(record):
+    """The files of a month's days, and the segments of each person by day."""
+    days = {date.fromisoformat(day): vault / it["file"] for day, it in record["stay"]["days"].items()}
+    sealed = defaultdict(dict)
+    for day, path in days.items():
+        rows = zip(*(it.to_list() for _, it in pd.read_parquet(plain(path)).items()))
+        for person, own in groupby(rows, lambda it: it[0]):
+            sealed[person][day.day] = tuple(it[1:] for it in own)
+    return days, sealed
+
+
+days, sealed = stored_days(record)
 count = sum(len(it) for own in sealed.values() for it in own.values())
 size = sum(it.stat().st_size for it in days.values())
 print(f"a person and day: {count / len(sealed) / len(days):.2f} segments, {size / len(sealed) / len(days):.1f} bytes")
@@ -167,8 +174,16 @@ def daypart(step):
     return band(step // 12, [6, 10, 16, 20], ["00-06", "06-10", "10-16", "16-20", "20-24"])
 
 
-def dwell(steps):
-    return band(5 * steps, [30, 60, 120, 240, 480], ["under 30 min", "30-60 min", "1-2 h", "2-4 h", "4-8 h", "8 h or more"])
+def distance(metres):
+    return band(metres, [2e3, 1e4, 5e4], ["0.5-2 km", "2-10 km", "10-50 km", "50 km or more"])
+
+
+def radius(metres):
+    return band(metres, [1e3, 2e3, 5e3, 1e4, 5e4], ["under 1 km", "1-2 km", "2-5 km", "5-10 km", "10-50 km", "50 km or more"])
+
+
+def dwell(minutes):
+    return band(minutes, [30, 60, 120, 240, 480], ["under 30 min", "30-60 min", "1-2 h", "2-4 h", "4-8 h", "8 h or more"])
 
 
 def night(piece):
@@ -197,7 +212,7 @@ def trips_a_day(trips, days):
     return ["none", "one", "two", "three or more"][min(3, int(trips / days + 0.5))]
 
 
-def present(address, own, locate):
+def present(address, own, locate, period=PERIOD, hours=range(24)):
     """The rows of one person's places at each full hour."""
     for day, found in own.items():
         pieces = [[day, start, start + steps, mast, kind] for start, steps, mast, kind in found]
@@ -208,8 +223,8 @@ def present(address, own, locate):
             pieces[-1][2], pieces[-1][4] = 288, STAY
         slept = {it[3] for it in pieces if it[4] == STAY and 2 * night(it) > it[2] - it[1] and serves(it)}
         places = [(it[1], it[2], -1 if it[3] >= ABROAD else address if it[3] in slept else locate(it[3])) for it in pieces]
-        when, kind = f"{PERIOD}-{day:02}", "weekday" if day in WORKING else "weekend"
-        for hour in range(24):
+        when, kind = f"{period}-{day:02}", "weekday" if day in WORKING else "weekend"
+        for hour in hours:
             _, _, sector = min((max(0, start - 12 * hour, 12 * hour - end), start, it) for start, end, it in places)
             if sector < 0:
                 continue
@@ -272,7 +287,7 @@ def month(token, address, own, locate):
         for it in visits:
             yield "district_segment", (district(it), ["resident", "worker", "visitor", "passer"][it[4]])
             if part is stays:
-                yield "district_dwell", (district(it), dwell(it[2] - it[1]))
+                yield "district_dwell", (district(it), dwell(5 * (it[2] - it[1])))
                 yield "district_frequency", (district(it), habits[district(it)][1])
                 yield "district_ring", (district(it), ring(district(it), address))
                 yield from [("district", (district(it),)), ("district_home_area", (AREA[address], district(it)))]
@@ -286,8 +301,7 @@ def month(token, address, own, locate):
             ends = LAD[sector[one]], LAD[sector[other]]
             commute = at_home(one) and at_work(other) or at_work(one) and at_home(other)
             purpose = "home_work" if commute else "home_other" if at_home(one) or at_home(other) else "other"
-            far = band(METRES[one][other], [2e3, 1e4, 5e4], ["0.5-2 km", "2-10 km", "10-50 km", "50 km or more"])
-            yield from [("flow", ends), ("flow_daypart", (*ends, when)), ("purpose_distance", (purpose, far))]
+            yield from [("flow", ends), ("flow_daypart", (*ends, when)), ("purpose_distance", (purpose, distance(METRES[one][other])))]
             yield from [("outflow", (ends[0], when)), ("inflow", (ends[1], when))]
             yield "ends", tuple("home" if at_home(it) else "work" if at_work(it) else "other" for it in (one, other))
             yield from [("kilometres", ends)] * int(METRES[one][other] / 1e3 + 0.5)
@@ -295,8 +309,11 @@ def month(token, address, own, locate):
     if stays:
         weights, at = [it[2] - it[1] for it in stays], points[[it[3] for it in stays]]
         spread = np.average(((at - np.average(at, 0, weights)) ** 2).sum(1), 0, weights) ** 0.5 * RADIUS
-        radii = ["under 1 km", "1-2 km", "2-5 km", "5-10 km", "10-50 km", "50 km or more"]
-        yield "trips_radius_home_lad", (trips_a_day(trips, len(own)), band(spread, [1e3, 2e3, 5e3, 1e4, 5e4], radii), LAD[address])
+        yield "trips_radius_home_lad", (trips_a_day(trips, len(own)), radius(spread), LAD[address])
+    if stays:
+        levels = ("same sector", range(len(LAD))), ("same district", DISTRICT), ("same authority", LAD)
+        shared = (name for name, of in levels if of[sector[home]] == of[address])
+        yield "agreement", ("no night home" if home is None else next(shared, "elsewhere"),)
     if home is not None and work is not None:
         yield "home_work", (LAD[sector[home]], LAD[sector[work]])
     if home is not None and locate != NEAREST.__getitem__:
@@ -304,14 +321,66 @@ def month(token, address, own, locate):
             homes[way][it] += 1
 
 
-people = pd.concat(pd.read_parquet(vault / it["file"]) for it in record["people"]).query("sector < 65535")
+def located(record, is_nearest):
+    """Each person of a month with their address, and the sectors of masts: their own, or by the program's shares."""
+    people = pd.concat(pd.read_parquet(vault / it["file"]) for it in record["people"]).query("sector < 65535")
+    for person, token, address in zip(people.person.to_list(), people.token.to_list(), people.sector.to_list()):
+        yield person, token, address, NEAREST.__getitem__ if is_nearest else cache(lambda mast: coin(mast, token))
+
+
+def truth(name, key, folder=operator):
+    counts = Counter()
+    for row in pd.read_csv(folder / "truth" / name).itertuples(index=False):
+        counts[key(row)] += row[-1]
+    return counts
+
+
+def truly_present(folder, days):
+    """The people of each district by day and hour."""
+    stays = truth("stays.csv", lambda it: (it.district, it.segment), folder)
+    beyond = truth("present.csv", lambda it: (it.district, it.day, it.hour), folder)
+    cells = ((place, day, hour) for place, _ in stays for day in days for hour in range(24))
+    return {(place, day, hour): stays[place, "resident"] + beyond[place, (day - min(days)).days + 1, hour] for place, day, hour in cells}
+
+
+def by_daypart_and_date(there):
+    return Counter({(place, str(day), MIDDLES[hour]): it for (place, day, hour), it in there.items() if hour in MIDDLES})
+
+
+def uplifts():
+    """Compares the published uplifts, in per cent, with those of exact and of true people."""
+    true, at_masts, exact = Counter(), Counter(), Counter()
+    for folder, (period, own) in (Path(sys.argv[3]), earlier[-1]), (operator, (PERIOD, record)):
+        assert pd.read_csv(vault / own["masts"]["file"]).latitude.equals(masts.latitude)
+        dates, segments = stored_days(own)
+        true += by_daypart_and_date(truly_present(folder, dates))
+        for counts, is_nearest in (at_masts, True), (exact, False):
+            for person, _, address, locate in located(own, is_nearest):
+                rows = present(address, segments.get(person, {}), locate, period, MIDDLES)
+                counts.update(cell for table, cell in rows if table == "district_day_daypart")
+
+    def uplift(counts, place, day, part):
+        weeks = [counts[place, str(date.fromisoformat(day) - timedelta(weeks=it)), part] for it in (1, 2, 3, 4)]
+        return 100 * counts[place, day, part] / np.median(weeks) - 100
+
+    table = pd.read_csv(max(data.glob(f"releases/daily_presence-{PERIOD}*/metrics.csv"))).query("metric == 'uplift'")
+    for name, counts in ("true", true), ("at_masts", at_masts), ("exact", exact):
+        table[name] = [uplift(counts, *it) for it in table[["present_in", "day", "daypart"]].values]
+    print(f"\nuplift: {table.exact.between(table.value_lo, table.value_hi).sum()} of {len(table)} intervals hold the exact one, {table.true.between(table.value_lo, table.value_hi).sum()} the true one")
+    print("true uplift: cells, its mean, the published mean; points of error, of that method, place, noise")
+    for name, own in table.groupby(pd.cut(table.true, [-100, -5, 5, np.inf]), observed=True):
+        errors = [abs(own[a] - own[b]).mean() for a, b in (("value", "true"), ("at_masts", "true"), ("exact", "at_masts"), ("value", "exact"))]
+        print(f"| {name} | {len(own)} | " + " | ".join(f"{it:.1f}" for it in (own.true.mean(), own.value.mean(), *errors)) + " |")
+
+
+if earlier:
+    sys.exit(uplifts())
 
 
 def counted(is_nearest):
     """The exact people and rows of each table, with masts in their own sectors or by the program's shares."""
     people_of, rows_of = defaultdict(Counter), defaultdict(Counter)
-    for person, token, address in zip(people.person.to_list(), people.token.to_list(), people.sector.to_list()):
-        locate = NEAREST.__getitem__ if is_nearest else cache(lambda mast: coin(mast, token))
+    for person, token, address, locate in located(record, is_nearest):
         for (table, cell), rows in Counter(month(token, address, sealed.get(person, {}), locate)).items():
             people_of[table][cell] += 1
             rows_of[table][cell] += rows
@@ -336,7 +405,7 @@ def summed(counts, key):
     return sums
 
 
-print(f"\npeople with a night home: {homes['true'].total() / len(people):.3f}; its error by sector, by district")
+print(f"\npeople with a night home: {homes['true'].total() / sum(1 for _ in located(record, True)):.3f}; its error by sector, by district")
 for way in "nearest", "shares", "shares with home":
     by_district = [summed(homes[it], DISTRICT.__getitem__) for it in (way, "true")]
     print(f"  {way:18} {error(homes[way], homes['true']):.3f} {error(*by_district):.3f}")
@@ -359,31 +428,28 @@ for (table, measure), cells in released.items():
 print("held, of:", {measure: it.tolist() for measure, it in held_of.items()})
 
 
-def truth(name, key):
-    counts = Counter()
-    for row in pd.read_csv(operator / "truth" / name).itertuples(index=False):
-        counts[key(row)] += row[-1]
-    return counts
-
-
 def of_segment(name):
     return lambda counts: Counter({cell[:1]: it for cell, it in counts.items() if cell[1] == name})
 
 
 stays = truth("stays.csv", lambda it: (it.district, it.segment))
-beyond = truth("present.csv", lambda it: (it.district, it.day, it.hour))
-there = {(place, day.day, hour): stays[place, "resident"] + beyond[place, day.day, hour] for place, _ in stays for day in days for hour in range(24)}
+there = truly_present(operator, days)
 on_average = Counter()
 for (place, day, hour), count in there.items():
-    on_average[place, str(hour), "weekday" if day in WORKING else "weekend"] += count / (len(WORKING) if day in WORKING else len(days) - len(WORKING))
-by_date = Counter({(place, f"{PERIOD}-{day:02}", MIDDLES[hour]): it for (place, day, hour), it in there.items() if hour in MIDDLES})
+    on_average[place, str(hour), "weekday" if day.day in WORKING else "weekend"] += count / (len(WORKING) if day.day in WORKING else len(days) - len(WORKING))
+purposes = truth("lengths.csv", lambda it: (it.purpose, distance(it.metres)))
+# Every simulated trip begins or ends at home, and has its way back.
+ENDS = {"home_work": "work", "home_other": "other"}
+ends = Counter({it: trips / 2 for away, trips in truth("lengths.csv", lambda it: ENDS[it.purpose]).items() for it in (("home", away), (away, "home"))})
 SECTOR, same = {name: at for at, name in enumerate(sectors.sector)}, lambda it: it
 pair = lambda it: tuple(it[:2])
 print("\nname: found / true, error, error after scaling; of that method, place; in published cells bounding, noise")
 for name, table, measure, select, true in [
     ("present, average day", "district_hour_day_type", "average_day", same, on_average),
-    ("present, by date", "district_day_daypart", "people", same, by_date),
+    ("present, by date", "district_day_daypart", "people", same, by_daypart_and_date(there)),
     *((f"{it}s by district", "district_segment", "people", of_segment(it), of_segment(it)(stays)) for it in ("resident", "worker", "visitor")),
+    ("passers by district", "district_segment", "people", of_segment("passer"), truth("passers.csv", lambda it: (it.district,))),
+    ("stays by length", "district_dwell", "rows", same, truth("dwell.csv", lambda it: (it.district, dwell(it.minutes)))),
     ("frequency", "district_frequency", "people", same, truth("visit_days.csv", lambda it: (it.district, frequency(it.days or len(days))))),
     ("catchment by home area", "district_home_area", "people", same, truth("stays.csv", lambda it: (it.home_area, it.district))),
     ("catchment by ring", "district_ring", "people", same, truth("visit_days.csv", lambda it: (it.district, ring(it.district, SECTOR[it.home_sector])))),
@@ -391,8 +457,14 @@ for name, table, measure, select, true in [
     ("commuting", "home_work", "people", same, truth("commutes.csv", pair)),
     ("trips by pair", "flow", "rows", same, truth("trips.csv", pair)),
     ("trips by pair and daypart", "flow_daypart", "rows", same, truth("trips.csv", lambda it: tuple(it[:3]))),
+    ("outflow by daypart", "outflow", "rows", same, truth("trips.csv", lambda it: (it.from_lad, it.daypart))),
+    ("inflow by daypart", "inflow", "rows", same, truth("trips.csv", lambda it: (it.to_lad, it.daypart))),
+    ("trips by purpose and distance", "purpose_distance", "rows", same, purposes),
+    ("trips by their ends", "ends", "rows", same, ends),
     ("kilometres by pair", "flow", "kilometres", same, Counter({a: b / 1e3 for a, b in truth("metres.csv", pair).items()})),
     ("trips a day", "trips_radius_home_lad", "people", lambda all: summed(all, lambda it: (it[0], it[-1])), truth("mobility.csv", lambda it: (trips_a_day(it.trips, len(days)), it.home_lad))),
+    ("radius of gyration", "trips_radius_home_lad", "people", lambda all: summed(all, lambda it: it[1:]), truth("radii.csv", lambda it: (radius(it.metres), it.home_lad))),
+    ("home agreement", "agreement", "people", same, truth("radii.csv", lambda it: ("same sector",))),
 ]:
     true = select(true) if name in ("cross-visits",) else true
     found, at_masts = select(exact[measure][table]), select(nearest[measure][table])
@@ -406,6 +478,9 @@ for name, table, measure, select, true in [
         line += [abs(kept - 1), error(Counter({a: b / kept for a, b in printed.items()}), before)]
     print(f"| {name} | " + " | ".join(f"{it:.2f}" for it in line) + " |")
 
+lengths = [summed(it, lambda it: it[1]) for it in (truth("dwell.csv", lambda it: (it.district, dwell(it.minutes))), exact["rows"]["district_dwell"])]
+print("\nshares of stays by length, true and found:", {name: [round(it[name] / it.total(), 2) for it in lengths] for name in map(dwell, (0, 30, 60, 120, 240, 480))})
+
 print("\njourneys and activity, in published cells: cells, published / true, error, half of the median interval")
 cells_of = lambda product, table, measure: {
     tuple(it for it in row[1 : list(sheet.columns).index("people")] if it != "all"): [int(row[measure + it]) for it in ("", "_lo", "_hi")]
@@ -416,7 +491,7 @@ cells_of = lambda product, table, measure: {
 guests, away = (pd.read_csv(operator / "truth" / it, dtype={"country": str}) for it in ("visitors.csv", "abroad.csv"))
 # The simulator counts midnights between days. Its guests are there from 00:00, so their first day has a night at 04:00 too.
 guests["nights"] += guests.people
-by_country = lambda table, column: Counter({(country,): it for country, it in table.groupby("country")[column].sum().items()})
+by_country = lambda table, column: Counter({(country, "overnight"): it for country, it in table.groupby("country")[column].sum().items()})
 # The raw records of everybody, by the hour of the clock and the district of the cell's mast.
 district_of = pd.DataFrame([(cell, DISTRICT[NEAREST[mast]]) for cell, mast in mast_of.items()], columns=["cell_id", "district"])
 used = duckdb.sql(f"""
@@ -425,8 +500,8 @@ used = duckdb.sql(f"""
 by_hour = lambda column: Counter({(it.district, it.hour): getattr(it, column) for it in used.itertuples()})
 by_daypart = lambda column: summed(by_hour(column), lambda it: (it[0], daypart(12 * it[1])))
 for name, cells, true in [
-    ("inbound nights", cells_of("inbound", "country_overnight", "nights"), by_country(guests, "nights")),
-    ("outbound people with a night", cells_of("outbound", "country_overnight", "people"), by_country(away, "people")),
+    ("inbound nights", cells_of("inbound", "country_journey", "nights"), by_country(guests, "nights")),
+    ("outbound people with a night", {a: b for a, b in cells_of("outbound", "country_journey", "people").items() if "overnight" in a}, by_country(away, "people")),
     *((it, cells_of("activity", table, it), by_daypart(it)) for table, it in (("calls", "calls"), ("texts", "texts"), ("data", "megabytes"))),
 ]:
     if cells:
@@ -441,8 +516,10 @@ for table, measure, column, unit in ("calls", "calls", "calls", 1), ("texts", "t
     own = summed({cell: it / unit for cell, it in stored[column].items()}, lambda it: (names[it[0]], daypart(12 * it[1])))
     true, printed = by_daypart(measure), Counter({a: b[0] for a, b in cells_of("activity", table, measure).items()})
     share, before = own.total() / true.total(), Counter({it: own[it] for it in printed})
-    kept = printed.total() / before.total()
-    line = [share, error(Counter({a: b / share for a, b in own.items()}), true), abs(kept - 1), error(Counter({a: b / kept for a, b in printed.items()}), before)]
+    line = [share, error(Counter({a: b / share for a, b in own.items()}), true)]
+    if printed:
+        kept = printed.total() / before.total()
+        line += [abs(kept - 1), error(Counter({a: b / kept for a, b in printed.items()}), before)]
     print(f"| {measure} | " + " | ".join(f"{it:.2f}" for it in line) + " |")
 
 print("\ninvariants")

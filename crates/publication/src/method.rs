@@ -5,7 +5,8 @@ use std::sync::LazyLock;
 /// The caveat of every release and answer about stays, trips or routines.
 pub const INFERRED: &str = "Use these figures to compare places and flows, not as totals. Stays and trips are inferred \
     from network events, and the intervals do not include that error. In a simulation with 12 events per phone and day, \
-    only 26 % of trips, 43 % of commuters and 65 % of visitors were found; with 48 events, 72 %, 71 % and 91 %.";
+    only 26 % of trips, 43 % of commuters and 65 % of visitors were found; with 48 events, 72 %, 71 % and 91 %. \
+    Silent phones also make stays look shorter and events smaller, and most passers are missed.";
 
 /// What every release and answer about the web can be compared with.
 pub const COMPARABLE: &str = "Compare these web figures with each other, and with months that have as many loaded days. \
