@@ -1,6 +1,7 @@
-"""Compares tables that are measured by themselves with the same tables derived from one finer table (decision 48).
+"""Compares tables that have a family of their own with the same tables in a shared family, or derived from one finer table (decision 48).
 
     python families.py PROGRAM DATA PERIOD     # a data folder of a simulation, with `keys_dir`; it is copied, and not changed
+    python families.py PROGRAM DATA PERIOD --shared     # the shared families alone
 
 Both ways pay the same rho in total. The reference is the table at 64 times its price, whose noise is an eighth.
 The error is the sum of absolute differences over the reference's total; a hidden cell counts as zero. Needs pandas.
@@ -41,10 +42,21 @@ COMPARISONS = [
 ]  # fmt: skip
 
 
+def family(rows, bound, quality, tables, times=1):
+    """A family of a product's file; a table is (name, by, prices), and prices are in ten-thousandths of rho."""
+    price = lambda it: f'"{it * times / 1e4:.4f}"'
+    key = lambda it: "rho" if it == "people" else f"{it}_rho"
+    prices = lambda own: ", ".join(f"{key(name)} = {price(it)}" for name, it in own.items() if name != "quality")
+    tables = ", ".join(f'{{ name = "{name}", by = {by.split()}, {prices(own)} }}' for name, by, own in tables)
+    return f'[[family]]\nrows = {rows.split()}\ncontribution_bound = {bound}\nquality_rho = {price(quality)}\ndelta = "1e-12"\ntables = [{tables}]\n'
+
+
 def released(product, rows, bound, prices, times=1):
-    """The published cells of one family; prices are in ten-thousandths of rho."""
-    rho = {name: f'"{it * times / 1e4:.4f}"' for name, it in prices.items()}
-    sums = "".join(f", {it}_rho = {rho[it]}" for it in ("rows", "nights") if it in rho)
+    """The published cells of a family with one table."""
+    return sheet_of(product, family(rows, bound, prices["quality"], [("all", "", prices)], times))
+
+
+def sheet_of(product, families):
     with tempfile.TemporaryDirectory() as folder:
         own = shutil.copytree(data, Path(folder, "data"))
         settings = (own / "quorate.toml").read_text()
@@ -53,10 +65,7 @@ def released(product, rows, bound, prices, times=1):
         policy = (own / "policy/policy.toml").read_text().split("[products]\n")[0]
         policy = re.sub(r'(\[caps\]\n(#.*\n)*)rho = ".*"', r'\1rho = "0.5"', policy)
         (own / "policy/policy.toml").write_text(f'{policy}[products]\n{product} = "{product}.toml"\n')
-        (own / f"policy/{product}.toml").write_text(
-            f'product = "{product}"\npurpose = "A comparison"\n[[family]]\nrows = {rows.split()}\ncontribution_bound = {bound}\n'
-            f'quality_rho = {rho["quality"]}\ndelta = "1e-12"\ntables = [{{ name = "all", rho = {rho["people"]}{sums} }}]\n'
-        )
+        (own / f"policy/{product}.toml").write_text(f'product = "{product}"\npurpose = "A comparison"\n{families}')
         done = subprocess.run([program, "release", "run", product, "--period", period], cwd=own, capture_output=True, text=True)
         if done.returncode:
             sys.exit(done.stderr)
@@ -76,7 +85,35 @@ def figures(sheet, rows, measure):
     return sheet[measure].astype(int).groupby([sheet[it] for it in rows.split()]).sum()
 
 
-print("| product | table | figure | cells | error, measured | error, derived |\n|---|---|---|---|---|---|")
+def shared():
+    """The people of districts by band: each in a family of its own, in the two default families, and in one."""
+    people = lambda it: dict(people=it)
+    segment, frequency, ring = ((it, it) for it in ("segment", "visit_frequency", "home_distance"))
+    total, area = ("district", ""), ("area", "area")
+    of_bands = lambda quality, *tables: family("present_in", 8, quality, [(*it, people(rho)) for it, rho in tables])
+    alone = lambda band, quality, rho, times=1: family(f"present_in {band[0]}", 8, quality, [(band[0], "", people(rho))], times)
+    ways = [
+        [alone(segment, 4, 20) + alone(frequency, 3, 16), of_bands(3, (total, 7), (area, 18)) + alone(ring, 3, 13)],
+        [of_bands(4, (total, 5), (segment, 20), (frequency, 14)), of_bands(3, (total, 7), (area, 18), (ring, 13))],
+        [of_bands(4, (total, 7), (segment, 22), (frequency, 16), (area, 20), (ring, 15))],
+    ]
+    ways = [[[sheet_of("visitors", it) for it in way] for _ in range(REPEATS)] for way in ways]
+    print("| table | cells | apart: published, error, in published cells | two families | one family |\n|---|---|---|---|---|")
+    for name, by in total, segment, frequency, area, ring:
+        exact = family(f"present_in {by}", 8, 4, [(name, "", people(20))], 64) if by not in ("", "area") else family("present_in", 8, 4, [(name, by, people(20))], 64)
+        cells = lambda sheet: figures(sheet[sheet.level == name], f"present_in {by}", "people")
+        reference, columns = cells(sheet_of("visitors", exact)), []
+        for way in ways:
+            found = [cells(next(it for it in sheets if name in it.level.values)) for sheets in way]
+            errors = [(len(it), reference.sub(it, fill_value=0).abs().sum() / reference.sum(), (it - reference[it.index]).abs().sum() / reference[it.index].sum()) for it in found]
+            columns.append("{:.0f}, {:.3f}, {:.3f}".format(*pd.DataFrame(errors).mean()))
+        print(f"| {name} | {len(reference)} | " + " | ".join(columns) + " |", flush=True)
+
+
+shared()
+if "--shared" in sys.argv:
+    sys.exit()
+print("\n| product | table | figure | cells | error, measured | error, derived |\n|---|---|---|---|---|---|")
 for product, finest, most, tables in COMPARISONS:
     together = pd.DataFrame([it[3] for it in tables]).sum().to_dict()
     # One family needs one measurement of its quality; the rest pays for its people.

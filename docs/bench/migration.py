@@ -3,21 +3,24 @@
     python migration.py PROGRAM FOLDER     # FOLDER is new
 
 It simulates 3 days in each month of a year. From July on, pairs of customers have each other's events, and so each other's homes.
-The release is made twice: at 100 times the price, which stands in for the exact figures, and at the default. Needs duckdb and pandas.
+It finds their homes and moves in the vault by itself, splits the error against the truth, and compares releases at the default price and at
+100 times that. Needs what place.py needs, and blake3.
 """
 
 import re
 import shutil
 import subprocess
 import sys
+from collections import Counter
 from pathlib import Path
 
 import duckdb
 import pandas as pd
+from blake3 import blake3
+from stays import LAD, STAY, Month, periods, sectors
 
 program, folder = sys.argv[1], Path(sys.argv[2]).absolute()
 YEAR, MOVERS, data = 2025, 12_000, folder / "data"
-sectors = pd.read_csv(Path(__file__).parents[2] / "crates/reference/pack/sectors.csv.gz")
 
 
 def run(*arguments, cwd=data):
@@ -61,18 +64,58 @@ for month in range(1, 13):
     run("ingest", raw)
 
 
+def one_place(one, other):
+    return 4 * len({*one} & {*other}) >= len(one) + len(other)
+
+
+def usual(homes):
+    """The home of some months, the latest first."""
+    known = [it for it in homes if it]
+    return max(known, key=lambda own: sum(one_place(own, it) for it in known)) if len(known) >= 3 else None
+
+
+def homes(month, ids, is_nearest):
+    """The home of each subscriber who is a person of a month: its sectors, the person's own first."""
+    found = {}
+    for person, _, address, locate in month.located(is_nearest):
+        pieces = month.pieces(month.sealed.get(person, {}))
+        found[person] = ()
+        if (mast := month.home([it for it in pieces if it[4] == STAY])) is not None:
+            own = month.sectors(pieces, address, locate)[mast]
+            tile = [it for it, _ in sorted(month.shares[mast], key=lambda it: (-it[1], it[0])) if it != own]
+            found[person] = (own,) if own == address or is_nearest else (own, *tile[:2])
+    key, known = (month.keys / f"pseudonym-{month.period}.key").read_bytes()[:32], month.table("pseudonyms")
+    person_of = dict(zip(known.pseudonym, known.person))
+    persons = {it: person_of.get(blake3(it.encode(), key=key).digest(16)) for it in ids}
+    return {it: found[person] for it, person in persons.items() if person in found}
+
+
+def moves(months):
+    """The exact people by the authorities of both half-years."""
+    counts = Counter()
+    for it in set.intersection(*map(set, months)):
+        after, before = (usual([own[it] for own in reversed(half)]) for half in (months[6:], months[:6]))
+        if before and after and not one_place(before, after) and LAD[before[0]] != LAD[after[0]]:
+            counts[LAD[before[0]], LAD[after[0]]] += 1
+    return pd.Series(counts)
+
+
 def released(*more):
     run("release", "run", "migration", "--period", f"{YEAR}-12", *more)
     table = pd.read_csv(max(data.glob("releases/migration-*/data.csv")), dtype=str).set_index(["origin_lad", "destination_lad"])
-    return table.people[table.people.str.isdigit()].astype(int)
+    return table[table.people.str.isdigit()][["people", "people_lo", "people_hi"]].astype(int).rename_axis([None, None])
 
 
-true = duckdb.sql("select origin_lad, destination_lad, count(*) as people from pairs where origin_lad <> destination_lad group by all").df()
-true = true.set_index(["origin_lad", "destination_lad"]).people
-printed = released()
-edit("policy/migration.toml", ('"0.001"', '"0.1"'))
-exact = released("--correct", "--reason", "A comparison")
-true = true.reindex(exact.index, fill_value=0)
-share, error = exact.sum() / true.sum(), lambda found, true: (found - true).abs().sum() / true.sum()
-print(f"{len(exact)} pairs of authorities, {(true == 0).sum()} of them without a true move: found {share:.2f}, error {error(exact, true):.2f}, pattern {error(exact / share, true):.2f}")
-print(f"{len(printed)} pairs at the default price: noise {error(printed, exact[printed.index]):.2f}")
+# One phone of each account stands for its person.
+ids = duckdb.sql(f"select min(subscriber_id) from '{raw}/customers.parquet' where sim_role = 'phone' and user_is_holder::boolean group by account_id")
+ids = [it for (it,) in ids.fetchall()]
+year = [[homes(month, ids, it) for it in (False, True)] for month in (Month(data, *it) for it in periods(data))]
+exact, at_masts = map(moves, zip(*year))
+true = pd.Series(Counter(duckdb.sql("select origin_lad, destination_lad from pairs where origin_lad <> destination_lad").fetchall()))
+share, error = exact.sum() / true.sum(), lambda found, other, of=true: found.sub(other, fill_value=0).abs().sum() / of.sum()
+print(f"{true.sum()} true moves: found {share:.2f}, error {error(exact, true):.2f}, pattern {error(exact / share, true):.2f}; method {error(at_masts, true):.2f}, place {error(exact, at_masts):.2f}")
+for price, more in ("0.001", ()), ("0.1", ("--correct", "--reason", "A comparison")):
+    edit("policy/migration.toml", ('"0.001"', f'"{price}"'))
+    table = released(*more)
+    own = exact.reindex(table.index, fill_value=0)
+    print(f"at rho {price}: {len(table)} pairs, {own.between(table.people_lo, table.people_hi).sum()} intervals hold the exact count, noise {error(table.people, own, own):.3f}")

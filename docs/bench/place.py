@@ -4,18 +4,15 @@
     python place.py OPERATOR DATA BEFORE    # uplift alone; BEFORE is the simulation of the month before, also loaded into DATA
 
 Needs duckdb, pandas, pyarrow, scipy and pynacl. It knows the simulator's files, and days in October before the clocks change.
-(1) It segments the raw events of 2,000 phones and looks for the same days in the vault. (2) It derives stays, trips and
-routines from the vault, without bounding or noise. (3) It compares these with each release, and splits the error against the truth.
+(1) It segments the raw events of 2,000 phones and looks for the same days in the vault. (2) It derives stays, trips,
+routines and journeys from the vault, without bounding or noise. (3) It compares these with each release, and splits the error against the truth.
 (4) It checks that flows balance, and that parts add up.
 """
 
-import json
 import sys
-import tomllib
 from collections import Counter, defaultdict
 from datetime import date, timedelta
 from functools import cache
-from io import BytesIO
 from itertools import groupby
 from math import dist
 from pathlib import Path
@@ -23,26 +20,14 @@ from pathlib import Path
 import duckdb
 import numpy as np
 import pandas as pd
-from nacl.bindings import crypto_aead_xchacha20poly1305_ietf_decrypt as decrypt
 from scipy.spatial import ConvexHull, cKDTree
+from stays import ABROAD, AREA, DISTRICT, LAD, MOVE, NO_SECTOR, RADIUS, STAY, UNDETERMINED, Month, night, overlap, periods, sectors, sphere
 
 operator, data = map(Path, sys.argv[1:3])
 raw, vault = operator / "raw", data / "vault"
-*earlier, (PERIOD, record) = sorted(json.loads((vault / "manifest.json").read_text())["periods"].items())
-RADIUS, STAY, MOVE, UNDETERMINED, ABROAD = 6_371_008.8, 0, 1, 2, 1 << 30
-
-
-def sphere(lat, lon):
-    lat, lon = np.radians(lat), np.radians(lon)
-    return np.stack([np.cos(lat) * np.cos(lon), np.cos(lat) * np.sin(lon), np.sin(lat)], axis=-1)
-
-
-sectors = pd.read_csv(Path(__file__).parents[2] / "crates/reference/pack/sectors.csv.gz")
-DISTRICT, LAD = list(sectors.sector.str.split().str[0]), list(sectors.lad)
-AREA = list(sectors.sector.str.extract("^([A-Z]+)")[0])
-masts = pd.read_csv(vault / record["masts"]["file"], dtype={"near": str, "shares": str}).fillna("")
-points = sphere(masts.latitude.values, masts.longitude.values)
-SHARES = [[tuple(map(int, it.split(":"))) for it in row.split()] for row in masts.shares]
+*earlier, (PERIOD, record) = periods(data)
+loaded = Month(data, PERIOD, record)
+masts, points, SHARES, NEAREST, days, sealed = loaded.masts, loaded.points, loaded.shares, loaded.nearest, loaded.days, loaded.sealed
 METRES = (RADIUS * np.linalg.norm(points[:, None] - points[None], axis=2)).tolist()
 
 # Tiles touch where the convex hull of the masts on the sphere has an edge.
@@ -51,13 +36,8 @@ for corners in ConvexHull(np.vstack([points, -points[:1]]), qhull_options="QbB Q
     for one in corners:
         if one < len(masts):
             NEAR[one] |= {it for it in corners if it < len(masts) and METRES[one][it] <= 10_000}
-stored = [{at, *map(int, row.split())} for at, row in enumerate(masts.near)]
-print(f"masts with the same neighbours: {sum(a == b for a, b in zip(NEAR, stored))} of {len(masts)}")
-NEAR = stored
-
-
-def overlap(start, end, first, last):
-    return max(0, min(end, last) - max(start, first))
+print(f"masts with the same neighbours: {sum(a == b for a, b in zip(NEAR, loaded.near))} of {len(masts)}")
+NEAR = loaded.near
 
 
 def segments(events):
@@ -95,27 +75,6 @@ def segments(events):
     return tuple((row[0], row[1] - row[0], row[2], kind) for row, kind in zip(rows, kinds) if row[1] > row[0])
 
 
-def plain(path):
-    """The Parquet bytes of an encrypted day of stays (docs/vault.md); `keys_dir` must be set in quorate.toml."""
-    keys = data / tomllib.loads((data / "quorate.toml").read_text())["keys_dir"]
-    key, stored = (keys / f"stays-{path.name[:7]}.key").read_bytes(), path.read_bytes()
-    chunks = [stored[at : at + 16_400] for at in range(24, len(stored), 16_400)]
-    nonces = [stored[5:24] + at.to_bytes(4, "big") + bytes([at == len(chunks) - 1]) for at in range(len(chunks))]
-    return BytesIO(b"".join(decrypt(it, path.name[:10].encode(), nonce, key) for it, nonce in zip(chunks, nonces)))
-
-
-def stored_days(record):
-    """The files of a month's days, and the segments of each person by day."""
-    days = {date.fromisoformat(day): vault / it["file"] for day, it in record["stay"]["days"].items()}
-    sealed = defaultdict(dict)
-    for day, path in days.items():
-        rows = zip(*(it.to_list() for _, it in pd.read_parquet(plain(path)).items()))
-        for person, own in groupby(rows, lambda it: it[0]):
-            sealed[person][day.day] = tuple(it[1:] for it in own)
-    return days, sealed
-
-
-days, sealed = stored_days(record)
 count = sum(len(it) for own in sealed.values() for it in own.values())
 size = sum(it.stat().st_size for it in days.values())
 print(f"a person and day: {count / len(sealed) / len(days):.2f} segments, {size / len(sealed) / len(days):.1f} bytes")
@@ -156,16 +115,6 @@ for (_, day), own in groupby(events, lambda it: it[:2]):
 print(f"days of phones whose segments are in the vault: {found[True]} of {found.total()}")
 
 
-def coin(mast, token):
-    value = token << 32 | mast
-    value = (value ^ value >> 30) * 0xBF58476D1CE4E5B9 % 2**64
-    value = (value ^ value >> 27) * 0x94D049BB133111EB % 2**64
-    value = (value ^ value >> 31) % sum(it[1] for it in SHARES[mast])
-    for sector, weight in SHARES[mast]:
-        if (value := value - weight) < 0:
-            return sector
-
-
 def band(value, edges, labels):
     return labels[sum(value >= it for it in edges)]
 
@@ -186,12 +135,7 @@ def dwell(minutes):
     return band(minutes, [30, 60, 120, 240, 480], ["under 30 min", "30-60 min", "1-2 h", "2-4 h", "4-8 h", "8 h or more"])
 
 
-def night(piece):
-    return piece[2] - piece[1] - overlap(piece[1], piece[2], 96, 240)
-
-
 WORKING = {it.day for it in days if it.weekday() < 5}
-NEAREST = cKDTree(sphere(sectors.lat.values, sectors.lon.values)).query(points)[1]
 homes = defaultdict(Counter)
 POINTS = sphere(sectors.lat.values, sectors.lon.values)
 MIDDLE = {name: sphere(*np.average(own[["lat", "lon"]], 0, own.postcodes)) for name, own in sectors.groupby(np.array(DISTRICT))}
@@ -234,33 +178,15 @@ def present(address, own, locate, period=PERIOD, hours=range(24)):
                 yield "district_daypart_home_area", (AREA[address], DISTRICT[sector], MIDDLES[hour])
 
 
-def longest(stays, steps):
-    time = Counter()
-    for it in stays:
-        time[it[3]] += steps(it)
-    mast = min((it for it in time if time[it]), key=lambda it: (-time[it], it), default=None)
-    return mast, [it for it in stays if mast is not None and it[3] in NEAR[mast]]
-
-
 def month(token, address, own, locate):
     """The rows of one person as (table, cell). A piece is [day, start, end, mast, kind]."""
     yield from present(address, own, locate)
-    pieces = [[day, start, start + steps, mast, kind] for day in sorted(own) for start, steps, mast, kind in own[day] if mast < ABROAD]
-    for last, first in zip(pieces, pieces[1:]):
-        gap, by_day = 288 - last[2] + first[1], overlap(last[2], 288, 96, 264) + overlap(0, first[1], 96, 264)
-        is_short = first[0] == last[0] + 1 and gap <= 144 and by_day <= 24
-        if is_short and first[3] in NEAR[last[3]] and 288 - last[1] + first[2] >= 3:
-            last[2], first[1], last[4], first[4] = 288, 0, STAY, STAY
+    pieces = loaded.pieces(own)
     stays = [it for it in pieces if it[4] == STAY]
-    slept = {it[3] for it in stays if 2 * night(it) > it[2] - it[1] and address in dict(SHARES[it[3]])}
-    sector = {mast: address if mast in slept else locate(mast) for mast in {it[3] for it in pieces}}
-    home, there = longest(stays, night)
-    nights = {it[0] for it in there if it[1] < 96} | {it[0] + 1 for it in there if it[2] > 240}
-    if len(nights) < min(10, (len(days) + 1) // 2) or 2 * sum(map(night, there)) < sum(map(night, stays)):
-        home = None
+    sector, home = loaded.sectors(pieces, address, locate), loaded.home(stays)
     at_home = lambda mast: sector[mast] == address if home is None else mast in NEAR[home]
     hours = lambda it: overlap(it[1], it[2], 108, 216) * (it[0] in WORKING)
-    work, there = longest(stays, hours)
+    work, there = loaded.longest(stays, hours)
     if work is not None and (len({it[0] for it in there if hours(it)}) < min(6, (len(WORKING) + 1) // 2) or at_home(work)):
         work = None
     at_work = lambda mast: work is not None and mast in NEAR[work]
@@ -317,15 +243,43 @@ def month(token, address, own, locate):
     if home is not None and work is not None:
         yield "home_work", (LAD[sector[home]], LAD[sector[work]])
     if home is not None and locate != NEAREST.__getitem__:
-        for way, it in ("true", address), ("nearest", NEAREST[home]), ("shares", coin(home, token)), ("shares with home", sector[home]):
+        for way, it in ("true", address), ("nearest", NEAREST[home]), ("shares", loaded.coin(home, token)), ("shares with home", sector[home]):
             homes[way][it] += 1
 
 
-def located(record, is_nearest):
-    """Each person of a month with their address, and the sectors of masts: their own, or by the program's shares."""
-    people = pd.concat(pd.read_parquet(vault / it["file"]) for it in record["people"]).query("sector < 65535")
-    for person, token, address in zip(people.person.to_list(), people.token.to_list(), people.sector.to_list()):
-        yield person, token, address, NEAREST.__getitem__ if is_nearest else cache(lambda mast: coin(mast, token))
+def journeys(spans, gap, stay_gap, night_steps):
+    """The main place and the nights of each journey. A span is (start, end, place, is a stay); no place ends a journey."""
+    runs = []
+    for before, it in zip([None, *spans], spans):
+        if it[2] is not None:
+            is_next = before and before[2] is not None and it[0] - before[1] <= gap
+            runs[-1].append(it) if is_next else runs.append([it])
+    for run in runs:
+        time, stays = Counter(), []
+        for before, (start, end, place, is_stay) in zip([None, *run], run):
+            if is_stay:
+                time[place] += end - start
+                is_next = before and before[3] and start - before[1] <= stay_gap
+                stays.append((stays.pop()[0] if is_next else start, end))
+        if any(end - start >= 36 for start, end in stays):
+            nights = sum(start < it <= end for start, end in stays if end - start >= night_steps for it in range(48, end + 1, 288))
+            yield min(time, key=lambda it: (-time[it], it)), nights
+
+
+def across_the_border(country, own, locate):
+    """The rows of a visitor from a country, or of a customer abroad, as (table, cell)."""
+    if country:
+        spans = [(288 * day + start, 288 * day + end, locate(mast), kind == STAY) for day, start, end, mast, kind in loaded.pieces(own)]
+        found = [("inbound", country, *it) for it in journeys(spans, 288, 0, 60)]
+    else:
+        spans = [(288 * day + at, 288 * day + at + steps, mast - ABROAD if mast >= ABROAD else None, True) for day in sorted(own) for at, steps, mast, _ in own[day]]
+        found = [("outbound", place, None, nights) for place, nights in journeys(spans, 864, 864, 40)]
+    for product, country, sector, nights in found:
+        cells = [(f"{product} country_journey", (str(country), "overnight" if nights else "excursion"))]
+        if nights and product == "inbound":
+            cells += [("inbound destination_overnight", (LAD[sector],)), ("inbound district", (DISTRICT[sector],))]
+        yield from cells
+        yield from [(f"nights of {table}", cell) for table, cell in cells] * nights
 
 
 def truth(name, key, folder=operator):
@@ -351,12 +305,12 @@ def uplifts():
     """Compares the published uplifts, in per cent, with those of exact and of true people."""
     true, at_masts, exact = Counter(), Counter(), Counter()
     for folder, (period, own) in (Path(sys.argv[3]), earlier[-1]), (operator, (PERIOD, record)):
-        assert pd.read_csv(vault / own["masts"]["file"]).latitude.equals(masts.latitude)
-        dates, segments = stored_days(own)
-        true += by_daypart_and_date(truly_present(folder, dates))
+        own = Month(data, period, own)
+        assert own.masts.latitude.equals(masts.latitude)
+        true += by_daypart_and_date(truly_present(folder, own.days))
         for counts, is_nearest in (at_masts, True), (exact, False):
-            for person, _, address, locate in located(own, is_nearest):
-                rows = present(address, segments.get(person, {}), locate, period, MIDDLES)
+            for person, _, address, locate in own.located(is_nearest):
+                rows = present(address, own.sealed.get(person, {}), locate, period, MIDDLES) if address != NO_SECTOR else ()
                 counts.update(cell for table, cell in rows if table == "district_day_daypart")
 
     def uplift(counts, place, day, part):
@@ -380,14 +334,19 @@ if earlier:
 def counted(is_nearest):
     """The exact people and rows of each table, with masts in their own sectors or by the program's shares."""
     people_of, rows_of = defaultdict(Counter), defaultdict(Counter)
-    for person, token, address, locate in located(record, is_nearest):
-        for (table, cell), rows in Counter(month(token, address, sealed.get(person, {}), locate)).items():
+    guests = dict(loaded.table("guests").values.tolist())
+    for person, token, address, locate in loaded.located(is_nearest):
+        own = sealed.get(person, {})
+        found = Counter(across_the_border(guests.get(person), own, locate))
+        found.update(month(token, address, own, locate) if address != NO_SECTOR else ())
+        for (table, cell), rows in found.items():
             people_of[table][cell] += 1
             rows_of[table][cell] += rows
-    loaded = {"weekday": len(WORKING), "weekend": len(days) - len(WORKING)}
-    average = lambda table: Counter({cell: it / loaded.get(cell[-1], len(days)) for cell, it in rows_of[table].items()})
+    kinds = {"weekday": len(WORKING), "weekend": len(days) - len(WORKING)}
+    average = lambda table: Counter({cell: it / kinds.get(cell[-1], len(days)) for cell, it in rows_of[table].items()})
     of_days = {it: average(it) for it in ("district_hour_day_type", "district_daypart_home_area")}
-    return {"people": people_of, "rows": rows_of, "average_day": of_days, "kilometres": {"flow": rows_of["kilometres"]}}
+    nights = {table.removeprefix("nights of "): it for table, it in rows_of.items() if table.startswith("nights of ")}
+    return {"people": people_of, "rows": rows_of, "average_day": of_days, "kilometres": {"flow": rows_of["kilometres"]}, "nights": nights}
 
 
 exact, nearest = counted(False), counted(True)
@@ -405,7 +364,7 @@ def summed(counts, key):
     return sums
 
 
-print(f"\npeople with a night home: {homes['true'].total() / sum(1 for _ in located(record, True)):.3f}; its error by sector, by district")
+print(f"\npeople with a night home: {homes['true'].total() / (loaded.table('people').sector != NO_SECTOR).sum():.3f}; its error by sector, by district")
 for way in "nearest", "shares", "shares with home":
     by_district = [summed(homes[it], DISTRICT.__getitem__) for it in (way, "true")]
     print(f"  {way:18} {error(homes[way], homes['true']):.3f} {error(*by_district):.3f}")
@@ -415,7 +374,9 @@ released, held_of = {}, defaultdict(lambda: np.zeros(2, int))
 for path in sorted(data.glob("releases/*/data.csv")):
     sheet = pd.read_csv(path, dtype=str, keep_default_na=False)
     keys = list(sheet.columns[1 : list(sheet.columns).index("people")])
+    product = path.parent.name.split("-")[0]
     for (table, rows), measure in ((a, b) for a in sheet.groupby("level") for b in exact):
+        table = f"{product} {table}" if product in ("inbound", "outbound") else table
         if measure in rows and len(rows := rows[rows[measure].str.isdigit()]):
             cells = [tuple(it for it in row if it != "all") for row in rows[keys].values]
             released[table, measure] = dict(zip(cells, rows[[measure, measure + "_lo", measure + "_hi"]].astype(int).values))
@@ -443,6 +404,11 @@ ENDS = {"home_work": "work", "home_other": "other"}
 ends = Counter({it: trips / 2 for away, trips in truth("lengths.csv", lambda it: ENDS[it.purpose]).items() for it in (("home", away), (away, "home"))})
 SECTOR, same = {name: at for at, name in enumerate(sectors.sector)}, lambda it: it
 pair = lambda it: tuple(it[:2])
+guests, away = (pd.read_csv(operator / "truth" / it, dtype={"country": str}) for it in ("visitors.csv", "abroad.csv"))
+# The simulator counts midnights between days. Its guests are there from 00:00, so their first day has a night at 04:00 too.
+guests["nights"] += guests.people
+by_country = lambda table, column: Counter({(country, "overnight"): it for country, it in table.groupby("country")[column].sum().items()})
+overnight = lambda all: Counter({cell: it for cell, it in all.items() if "overnight" in cell})
 print("\nname: found / true, error, error after scaling; of that method, place; in published cells bounding, noise")
 for name, table, measure, select, true in [
     ("present, average day", "district_hour_day_type", "average_day", same, on_average),
@@ -464,6 +430,10 @@ for name, table, measure, select, true in [
     ("kilometres by pair", "flow", "kilometres", same, Counter({a: b / 1e3 for a, b in truth("metres.csv", pair).items()})),
     ("trips a day", "trips_radius_home_lad", "people", lambda all: summed(all, lambda it: (it[0], it[-1])), truth("mobility.csv", lambda it: (trips_a_day(it.trips, len(days)), it.home_lad))),
     ("radius of gyration", "trips_radius_home_lad", "people", lambda all: summed(all, lambda it: it[1:]), truth("radii.csv", lambda it: (radius(it.metres), it.home_lad))),
+    ("inbound SIMs with a night, by country", "inbound country_journey", "people", overnight, by_country(guests, "people")),
+    ("inbound nights by country", "inbound country_journey", "nights", same, by_country(guests, "nights")),
+    ("inbound nights by district", "inbound district", "nights", same, Counter({(a,): b for a, b in guests.groupby("district").nights.sum().items()})),
+    ("customers with a night abroad, by country", "outbound country_journey", "people", overnight, by_country(away, "people")),
     ("home agreement", "agreement", "people", same, truth("radii.csv", lambda it: ("same sector",))),
 ]:
     true = select(true) if name in ("cross-visits",) else true
@@ -481,17 +451,13 @@ for name, table, measure, select, true in [
 lengths = [summed(it, lambda it: it[1]) for it in (truth("dwell.csv", lambda it: (it.district, dwell(it.minutes))), exact["rows"]["district_dwell"])]
 print("\nshares of stays by length, true and found:", {name: [round(it[name] / it.total(), 2) for it in lengths] for name in map(dwell, (0, 30, 60, 120, 240, 480))})
 
-print("\njourneys and activity, in published cells: cells, published / true, error, half of the median interval")
+print("\nactivity, in published cells: cells, published / true, error, half of the median interval")
 cells_of = lambda product, table, measure: {
     tuple(it for it in row[1 : list(sheet.columns).index("people")] if it != "all"): [int(row[measure + it]) for it in ("", "_lo", "_hi")]
     for path in data.glob(f"releases/{product}-*/data.csv")
     for sheet in [pd.read_csv(path, dtype=str, keep_default_na=False)]
     for _, row in sheet[(sheet.level == table) & sheet[measure].str.isdigit()].iterrows()
 }
-guests, away = (pd.read_csv(operator / "truth" / it, dtype={"country": str}) for it in ("visitors.csv", "abroad.csv"))
-# The simulator counts midnights between days. Its guests are there from 00:00, so their first day has a night at 04:00 too.
-guests["nights"] += guests.people
-by_country = lambda table, column: Counter({(country, "overnight"): it for country, it in table.groupby("country")[column].sum().items()})
 # The raw records of everybody, by the hour of the clock and the district of the cell's mast.
 district_of = pd.DataFrame([(cell, DISTRICT[NEAREST[mast]]) for cell, mast in mast_of.items()], columns=["cell_id", "district"])
 used = duckdb.sql(f"""
@@ -499,11 +465,8 @@ used = duckdb.sql(f"""
     from '{raw}/events/*.parquet' join district_of using (cell_id) where event_time > 0 group by all""").df()
 by_hour = lambda column: Counter({(it.district, it.hour): getattr(it, column) for it in used.itertuples()})
 by_daypart = lambda column: summed(by_hour(column), lambda it: (it[0], daypart(12 * it[1])))
-for name, cells, true in [
-    ("inbound nights", cells_of("inbound", "country_journey", "nights"), by_country(guests, "nights")),
-    ("outbound people with a night", {a: b for a, b in cells_of("outbound", "country_journey", "people").items() if "overnight" in a}, by_country(away, "people")),
-    *((it, cells_of("activity", table, it), by_daypart(it)) for table, it in (("calls", "calls"), ("texts", "texts"), ("data", "megabytes"))),
-]:
+for table, name in ("calls", "calls"), ("texts", "texts"), ("data", "megabytes"):
+    cells, true = cells_of("activity", table, name), by_daypart(name)
     if cells:
         found, true = Counter({a: b[0] for a, b in cells.items()}), Counter({it: true[it] for it in cells})
         width = np.median([(high - low) / 2 / value for value, low, high in cells.values()])

@@ -32,7 +32,7 @@ use privacy::{
     AmountClass, BinnedQuantile, Budget, CellLimit, CellsPerPerson, ClampedSum, ClippedSum, Floor,
     MechanismError, NormClass, Proportion, Quorum, RelativeWeight, Rho, WeightedSum,
 };
-use publication::dimension::{CodeList, Codes, Dimension};
+use publication::dimension::{CodeList, Codes, Dimension, bands};
 use publication::{Filter, Measure, Period, Publication, View, measured};
 use serde::Serialize;
 
@@ -432,19 +432,33 @@ impl PrivatePlan {
     /// Which kind of day a cell is of, by its place on the list of kinds; the first where the table is not by it.
     #[must_use]
     pub fn kind_of_day(&self, family: &Family, marginal: &Marginal, cell: u64) -> usize {
-        let (stride, kinds) = self.kinds_of_day(family, marginal);
-        usize::try_from(cell / stride % kinds).unwrap_or_default()
+        let kind = self.position(&Self::dimensions(family, marginal), Dimension::DayType, cell);
+        kind.and_then(|it| usize::try_from(it).ok()).unwrap_or_default()
     }
 
     /// How far cells of two kinds of day lie apart, and how many kinds there are.
     #[must_use]
     pub fn kinds_of_day(&self, family: &Family, marginal: &Marginal) -> (u64, u64) {
-        let dimensions = Self::dimensions(family, marginal);
-        let at = dimensions.iter().position(|it| *it == Dimension::DayType);
-        at.map_or((1, 1), |at| {
-            let stride = self.cells_of(&dimensions[at + 1..]);
-            (stride.max(1), length(self.codes.list(Dimension::DayType)).max(1))
-        })
+        self.axis(&Self::dimensions(family, marginal), Dimension::DayType).unwrap_or((1, 1))
+    }
+
+    /// How far the cells of two neighbouring values of `of` lie apart, and how many values it has.
+    fn axis(&self, dimensions: &[Dimension], of: Dimension) -> Option<(u64, u64)> {
+        let at = dimensions.iter().position(|it| *it == of)?;
+        Some((self.cells_of(&dimensions[at + 1..]).max(1), length(self.codes.list(of)).max(1)))
+    }
+
+    /// The position of a cell's value on the code list of `of`; `None` if `dimensions` lack it.
+    #[must_use]
+    pub fn position(&self, dimensions: &[Dimension], of: Dimension, cell: u64) -> Option<u64> {
+        self.axis(dimensions, of).map(|(stride, values)| cell / stride % values)
+    }
+
+    /// Whether a cell is of people who only pass a district; they count in no table but one by segment.
+    #[must_use]
+    pub fn is_of_passers(&self, dimensions: &[Dimension], cell: u64) -> bool {
+        let segment = self.position(dimensions, Dimension::Segment, cell);
+        segment.is_some_and(|it| usize::try_from(it) == Ok(bands::STAYERS.len()))
     }
 
     /// The number of cells in a marginal's public code list.

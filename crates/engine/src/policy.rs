@@ -241,7 +241,7 @@ impl Policy {
             own.codes((&snapshot.geography, &snapshot.sites), &self.coverage, snapshot.period);
         let codes = own.zoned(codes, &snapshot.zones)?;
         lists::check_known(product, &codes)?;
-        let families = own.families_in(snapshot.period);
+        let families = own.families_in(snapshot.period, &codes);
         lists::check_apart(product, &families, &codes)?;
         let families = families.iter().zip(&own.weighings);
         let told_apart = families.filter(|it| tells_rows_apart(it.0, &codes));
@@ -287,6 +287,9 @@ impl Policy {
         earlier: Option<&Publication>,
     ) -> Result<PrivatePlan> {
         let own = self.product(product)?;
+        let codes = own
+            .codes((&self.geography, &self.sites), &self.coverage, period)
+            .with_zones(for_everybody(&self.zones));
         let plan = PrivatePlan {
             subject: product.into(),
             edition: own.edition,
@@ -295,13 +298,11 @@ impl Policy {
             floor: self.floor,
             view: own.product.view,
             filters: Vec::new(),
-            families: own.families_in(period),
+            families: own.families_in(period, &codes),
             policy_hash: self.hash.clone(),
             extends: None,
             tops_up: None,
-            codes: own
-                .codes((&self.geography, &self.sites), &self.coverage, period)
-                .with_zones(for_everybody(&self.zones)),
+            codes,
         };
         Ok(weighed(plan, &own.weighings, earlier))
     }
@@ -452,8 +453,9 @@ fn of_days(family: Family, days: [u32; 2]) -> Family {
 /// again, and complementary suppression could not protect both together.
 fn tells_rows_apart(family: &Family, codes: &Codes) -> bool {
     let values = family.rows.iter().map(|it| codes.list(*it).labels().len());
-    // Not everybody is in a zone, even if there is only one.
+    // Not everybody is in a zone, even if there is only one; a single district has no bases (`families_in`).
     family.rows.is_empty()
+        || family.rows == [Dimension::PresentIn] && family.marginals.iter().all(|it| it.rows)
         || family.rows.contains(&Dimension::Zone)
         || values.product::<usize>() > 1
 }

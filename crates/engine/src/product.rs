@@ -45,6 +45,16 @@ impl Product {
         self.view == View::Present && self.rows.iter().all(|it| it.contains(&Dimension::Day))
     }
 
+    /// The bands of districts that `by` may name in its tables.
+    #[must_use]
+    pub fn bands(&self) -> Vec<Dimension> {
+        let band = |rows: &&[Dimension]| match **rows {
+            [Dimension::PresentIn, band] if band.divides_districts() => Some(band),
+            _ => None,
+        };
+        self.rows.iter().filter_map(band).collect()
+    }
+
     /// Whether its tables may sum the visits, minutes and days of sites.
     #[must_use]
     pub fn sums_visits(&self) -> bool {

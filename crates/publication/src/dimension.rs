@@ -205,6 +205,12 @@ impl Dimension {
         )
     }
 
+    /// Whether a person has exactly one value in each district of their stays: it is a band of that district.
+    #[must_use]
+    pub const fn divides_districts(self) -> bool {
+        matches!(self, Self::Segment | Self::VisitFrequency | Self::HomeDistance)
+    }
+
     /// Whether each value lies inside one value of `other`: itself, or an area around the home sector.
     #[must_use]
     pub fn is_within(self, other: Self) -> bool {

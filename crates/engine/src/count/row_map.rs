@@ -216,7 +216,7 @@ impl RowMap {
     /// # Errors
     /// [`Error`] `P03` for rows, a filter or a measure that the view does not have.
     pub fn of(plan: &PrivatePlan, family: &Family) -> Result<Self> {
-        let rows = &family.rows[..];
+        let rows = &family.finest()[..];
         check_measures(plan)?;
         if plan.view.is_crossed() || rows.iter().any(|it| it.is_of_lists()) {
             let own =

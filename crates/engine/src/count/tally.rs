@@ -2,7 +2,7 @@
 //!
 //! For each person whom the plan does not exclude: (1) map row cells to a family's cells, (2) keep at most L of them by
 //! keyed rank, (3) add one to each kept cell of every marginal of the family, within the person's class if people are
-//! clipped, (4) add the person's capped total in the cell to each sum, and one to its bin if quantiles are requested.
+//! clipped (a table by a band of districts takes that band from the kept cell), (4) add the person's capped total in the cell to each sum, and one to its bin if quantiles are requested.
 //! No set of people is built. A person who lacks an attribute that any marginal of the plan groups by is in no
 //! marginal, so that parts add up to their totals.
 //! Guarantee: one person changes a marginal by at most one in at most L cells, and in the same cells a sum by at most
@@ -40,8 +40,10 @@ pub struct TallySpec {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct FamilySpec {
     rows: RowMap,
-    /// Cells of the rows alone.
+    /// Cells of the rows with their bands.
     row_cells: u64,
+    /// How many combinations of bands a row cell has: one where no table is by a band.
+    bands: u64,
     limit: u32,
     /// How many classes of people there are: one where nobody is clipped.
     classes: usize,
@@ -58,6 +60,8 @@ struct MarginalSpec {
     terms: Vec<Term>,
     /// Cells of the partitioning dimensions alone.
     width: u64,
+    /// What each combination of the family's bands adds to a cell, or `None` for no cell; empty without bands.
+    of_bands: Vec<Option<u64>>,
     cells: u64,
     /// α² of each cell where people are clipped by it; none where all cells are full.
     clip: Option<Vec<u32>>,
@@ -87,7 +91,8 @@ impl TallySpec {
             .map(|family| {
                 Ok(FamilySpec {
                     rows: RowMap::of(plan, family)?,
-                    row_cells: Term::by(plan, &family.rows)?.1,
+                    row_cells: Term::by(plan, &family.finest())?.1,
+                    bands: plan.cells_of(&family.bands()),
                     limit: family.limit.cells(),
                     classes: family.classes(),
                     measured: family.quality.is_some(),
@@ -135,7 +140,17 @@ impl TallySpec {
 
 impl MarginalSpec {
     fn of(plan: &PrivatePlan, family: &Family, marginal: &Marginal) -> Result<Self> {
-        let (terms, width) = Term::by(plan, &marginal.by)?;
+        let (mut terms, width) = Term::by(plan, &marginal.by)?;
+        terms.retain(|it| it.dimension().partitions_people());
+        let bands = family.bands();
+        let of_bands = |it: u64| match marginal.band() {
+            Some(Dimension::Segment) => plan.position(&bands, Dimension::Segment, it),
+            _ if plan.is_of_passers(&bands, it) => None,
+            Some(band) => plan.position(&bands, band, it),
+            None => Some(0),
+        };
+        let combinations = if bands.is_empty() { 0 } else { plan.cells_of(&bands) };
+        let of_bands = (0..combinations).map(of_bands).collect();
         let (_, cells) = Term::by(plan, &PrivatePlan::dimensions(family, marginal))?;
         let square = |it: &RelativeWeight| u32::try_from(it.square()).unwrap_or(u32::MAX);
         // A person in any row cell is in exactly one cell of people, which takes no more of the norm.
@@ -155,6 +170,7 @@ impl MarginalSpec {
             rows: marginal.rows,
             terms,
             width,
+            of_bands,
             cells,
             clip,
             by_class,
@@ -186,6 +202,8 @@ pub struct Tally {
     amounts: Vec<Amounts>,
     /// The person's cell among the partitioning dimensions of each marginal.
     places: Vec<u64>,
+    /// The kept cells as one marginal of a family with bands has them, and their totals.
+    projected: (Vec<u64>, Vec<Amounts>),
 }
 
 impl Tally {
@@ -210,6 +228,7 @@ impl Tally {
             few: Few::new(),
             amounts: Vec::new(),
             places: Vec::new(),
+            projected: Default::default(),
         })
     }
 
@@ -245,6 +264,10 @@ impl Tally {
                 self.kept.extend(rows.clone().filter_map(|row| family.rows.cell(row)));
             }
             keep(&mut self.kept, limit, &self.key, person.token);
+            if family.bands > 1 {
+                // A person has one band of each kind in a district; the guarantee does not rely on that.
+                self.kept.dedup_by_key(|it| *it / family.bands);
+            }
             let class = family.class(at, &self.kept);
             if measured && few {
                 self.few.take(&self.kept, &mut self.amounts);
@@ -253,26 +276,14 @@ impl Tally {
             }
             for ((marginal, counts), place) in family.marginals.iter().zip(counts).zip(at) {
                 let first = if marginal.by_class { class.1 * marginal.cells } else { 0 };
-                let own_cells = || marginal.row_cells(&self.kept).iter();
-                let own_cells = || own_cells().map(|it| it * marginal.width + place);
-                let cells = || own_cells().map(|it| first + it);
-                counts.count(cells());
-                for (which, (measure, caps, most)) in (0..).zip(&marginal.sums) {
-                    let own = marginal.row_amounts(&self.amounts, *measure);
-                    if caps.is_empty() {
-                        marginal.add_clipped(counts, (which, *most), own_cells().zip(own));
-                        continue;
-                    }
-                    for (cell, amount) in cells().zip(own) {
-                        let kind = usize::try_from(cell / marginal.kind_stride).unwrap_or_default();
-                        let cap = caps.get(kind % caps.len().max(1)).copied().unwrap_or_default();
-                        counts.add_amount(which, cell, amount.min(cap));
-                    }
-                }
-                if let Some((measure, edges)) = &marginal.quantiles {
-                    let own = marginal.row_amounts(&self.amounts, *measure);
-                    cells().zip(own).for_each(|it| counts.add_bin(bin(edges, it.1), it.0));
-                }
+                let (kept, amounts, width) = if family.bands > 1 {
+                    marginal.project(&self.kept, &self.amounts, &mut self.projected);
+                    (&self.projected.0, &self.projected.1, 1)
+                } else {
+                    (&self.kept, &self.amounts, marginal.width)
+                };
+                let cells = marginal.row_cells(kept).iter().map(|it| it * width + place);
+                marginal.add(counts, first, &cells, amounts);
             }
             if !family.measured {
                 continue;
@@ -314,7 +325,8 @@ impl FamilySpec {
                     .unwrap_or(u64::MAX)
                     .saturating_mul(RelativeWeight::FULL.square()),
                 Some(squares) => {
-                    let cells = kept.iter().map(|row| row * marginal.width + place);
+                    let cells =
+                        kept.iter().filter_map(|it| Some(marginal.first_cell(*it)? + place));
                     let own = cells.filter_map(|it| squares.get(usize::try_from(it).ok()?));
                     own.map(|it| u64::from(*it)).sum()
                 }
@@ -336,6 +348,55 @@ impl MarginalSpec {
         let by_amount = by_amount.checked_mul(AmountClass::COUNT)?;
         let sums = self.sums.iter().map(|it| if it.1.is_empty() { by_amount } else { cells });
         Some(Counts::zero(cells, &sums.collect::<Vec<_>>(), bins))
+    }
+
+    /// The cell of the first group of people in a kept cell; `None` if the marginal does not count it.
+    fn first_cell(&self, kept: u64) -> Option<u64> {
+        let Some(bands) = u64::try_from(self.of_bands.len()).ok().filter(|it| *it > 0) else {
+            return Some(kept * self.width);
+        };
+        let own = (*self.of_bands.get(usize::try_from(kept % bands).ok()?)?)?;
+        Some(kept / bands * self.width + own)
+    }
+
+    /// Replaces `out` by the first cells of the kept cells that the marginal counts, and by their totals.
+    fn project(&self, kept: &[u64], amounts: &[Amounts], out: &mut (Vec<u64>, Vec<Amounts>)) {
+        out.0.clear();
+        out.1.clear();
+        for (at, cell) in kept.iter().enumerate() {
+            let Some(cell) = self.first_cell(*cell) else { continue };
+            out.0.push(cell);
+            out.1.extend(amounts.get(at).filter(|_| self.has_amounts()));
+        }
+    }
+
+    /// Counts a person in each of their cells, with their sums and bins; the cells of their class begin at `first`.
+    #[inline]
+    fn add(
+        &self,
+        counts: &mut Counts,
+        first: u64,
+        own_cells: &(impl Iterator<Item = u64> + Clone),
+        amounts: &[Amounts],
+    ) {
+        let cells = || own_cells.clone().map(|it| first + it);
+        counts.count(cells());
+        for (which, (measure, caps, most)) in (0..).zip(&self.sums) {
+            let own = self.row_amounts(amounts, *measure);
+            if caps.is_empty() {
+                self.add_clipped(counts, (which, *most), own_cells.clone().zip(own));
+                continue;
+            }
+            for (cell, amount) in cells().zip(own) {
+                let kind = usize::try_from(cell / self.kind_stride).unwrap_or_default();
+                let cap = caps.get(kind % caps.len().max(1)).copied().unwrap_or_default();
+                counts.add_amount(which, cell, amount.min(cap));
+            }
+        }
+        if let Some((measure, edges)) = &self.quantiles {
+            let own = self.row_amounts(amounts, *measure);
+            cells().zip(own).for_each(|it| counts.add_bin(bin(edges, it.1), it.0));
+        }
     }
 
     /// The person's kept row cells as the marginal has them: themselves, or a single cell for all rows.

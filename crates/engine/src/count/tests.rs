@@ -14,6 +14,7 @@ use proptest::prelude::*;
 use reference::{Geography, Site, SiteList};
 use tempfile::TempDir;
 
+mod bands;
 mod clipped;
 mod questions;
 

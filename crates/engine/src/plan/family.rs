@@ -1,8 +1,9 @@
 //! Clip families: the marginals between which anything is divided or subtracted.
 //!
 //! One family keeps one set of row cells a person; its marginals are projections of those kept
-//! cells, crossed with dimensions that partition people (privacy model §2, clip family).
+//! cells, crossed with dimensions that partition their people (privacy model §2, clip family).
 
+use std::collections::BTreeSet;
 use std::num::NonZeroU64;
 use std::sync::Arc;
 
@@ -219,6 +220,19 @@ impl Family {
         sums.find(|it| Measure::SERVICES.contains(it))
     }
 
+    /// The bands of districts that its tables are by, each once; a kept cell is a row cell with its bands.
+    #[must_use]
+    pub fn bands(&self) -> Vec<Dimension> {
+        let bands: BTreeSet<Dimension> = self.marginals.iter().filter_map(Marginal::band).collect();
+        bands.into_iter().collect()
+    }
+
+    /// The dimensions of a kept cell, slowest first.
+    #[must_use]
+    pub fn finest(&self) -> Vec<Dimension> {
+        [self.rows.clone(), self.bands()].concat()
+    }
+
     /// How many classes of people are counted apart: one where nobody is clipped.
     #[must_use]
     pub fn classes(&self) -> usize {
@@ -347,7 +361,7 @@ pub struct Marginal {
     pub name: String,
     /// Whether cells are row cells, or people with at least one row cell.
     pub rows: bool,
-    /// The dimensions that partition people.
+    /// The dimensions that partition the people of a cell: their attributes, or one band of a district.
     pub by: Vec<Dimension>,
     /// How people are clipped; absent when each counts whole in the cells that are kept.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -476,6 +490,12 @@ impl Marginal {
         let beside = self.sums.iter().map(|it| it.rho);
         let beside = beside.chain(self.quantiles.iter().map(|it| it.rho));
         beside.map(|rho| Budget { rho, delta: Delta::ZERO })
+    }
+
+    /// The band of districts that it is by, if any.
+    #[must_use]
+    pub fn band(&self) -> Option<Dimension> {
+        self.by.iter().copied().find(|it| it.divides_districts())
     }
 
     /// Whether anything of people's amounts is drawn beside the people.

@@ -57,6 +57,9 @@ pub fn untied(families: &[Family]) -> Option<Untied> {
             allowed: "each value of `rows` once in a product",
         });
     }
+    if let Some(wrong) = of_bands(families, with_people.len()) {
+        return Some(wrong);
+    }
     let lacks_total = |rows: Dimension| {
         let own = families.iter().find(|it| it.rows == [rows]);
         own.is_some_and(|it| !it.marginals.iter().any(|of| it.is_on_rows(of) && of.by.is_empty()))
@@ -87,6 +90,38 @@ pub fn untied(families: &[Family]) -> Option<Untied> {
             let beside = || tables.iter().copied().filter(|it| across(&it));
             beside().find_map(|it| not_of_sectors(it, tables)).or_else(|| among(&lattice))
         })
+    })
+}
+
+/// Bands of districts that the lattice cannot hold; `with_people` families have tables of people without rows.
+fn of_bands(families: &[Family], with_people: usize) -> Option<Untied> {
+    let wrong = |what: String, allowed| Some(Untied { what, allowed });
+    let family = families.iter().find(|it| !it.bands().is_empty())?;
+    let tables = families.iter().flat_map(|it| it.marginals.iter().map(move |of| (it, of)));
+    let mut banded = tables.filter_map(|(own, it)| Some((own, it, it.band()?)));
+    let is_right = |own: &Family, it: &Marginal| {
+        own.rows == [Dimension::PresentIn] && it.rows && it.by.len() == 1
+    };
+    if let Some((_, table, band)) = banded.find(|it| !is_right(it.0, it.1)) {
+        return wrong(
+            format!("table `{}` cannot use {band} in this way", table.name),
+            "segment, visit_frequency or home_distance alone in `by`, in a table on rows = [\"present_in\"]",
+        );
+    }
+    let divides = |it: &&Family| {
+        it.rows != family.rows
+            && it.rows.iter().filter(|it| !it.divides_districts()).eq(&family.rows)
+    };
+    if let Some(table) = families.iter().filter(divides).flat_map(|it| &it.marginals).next() {
+        return wrong(
+            format!("table `{}` divides the people of a district in a second family", table.name),
+            "all of segment, visit_frequency and home_distance in `by` of one family, or each in `rows` of its own",
+        );
+    }
+    // Passers and people without a ring would be in the base of one family, and not in that of the other.
+    (with_people > 1).then(|| Untied {
+        what: "two families count people without rows, and one of them has bands".to_owned(),
+        allowed: "tables with rows = false in one family only",
     })
 }
 
@@ -247,6 +282,27 @@ mod tests {
         check(&[&[Sector, District]], Some("more than one level"));
         check(&[&[Gender, AgeBand], &[AgeBand, Gender]], Some("the same cells"));
         check(&[&[Gender], &[GenderPlus], &[]], Some("F+ minus F"));
+    }
+
+    #[test]
+    fn bands_stand_beside_the_total_of_their_district_in_one_family() {
+        use Dimension::{Dwell, HomeDistance, PresentIn, PresentLad, Segment, VisitFrequency};
+        let what = |families: &[Family]| untied(families).map(|it| it.what).unwrap_or_default();
+        let parts = [(true, &[Segment][..]), (true, &[HomeDistance]), (true, &[Area])];
+        let shared = family(&[PresentIn], &[&parts[..], &[(true, &[]), (false, &[])]].concat());
+        let dwell = family(&[PresentIn, Dwell], &[(true, &[])]);
+        assert_eq!(what(&[shared.clone(), dwell]), "");
+        assert!(what(&[family(&[PresentIn], &parts)]).contains("no table shows"));
+        let second = family(&[PresentIn, VisitFrequency], &[(true, &[])]);
+        assert!(what(&[shared.clone(), second]).contains("in a second family"));
+        let bases = family(&[PresentLad], &[(true, &[]), (false, &[])]);
+        assert!(what(&[shared, bases]).contains("one of them has bands"));
+        let wrong = [
+            family(&[PresentLad], &[(true, &[Segment])]),
+            family(&[PresentIn], &[(false, &[Segment])]),
+            family(&[PresentIn], &[(true, &[Segment, Area])]),
+        ];
+        assert!(wrong.into_iter().all(|it| what(&[it]).contains("cannot use segment in this way")));
     }
 
     #[test]

@@ -449,11 +449,13 @@ impl FamilyPart {
             && self.rows.contains(&Dimension::DayType)
             || product.view == View::Present
             || product.sums_visits();
+        let bands = product.bands();
         let tables = self.tables.into_iter().map(|table| {
-            if let Some(other) = table.by.iter().find(|it| !it.partitions_people()) {
-                return Err(wrong(format!("table `{}` cannot use {other}", table.name)).allowed(
-                    "gender_plus, gender, age_band, sector, district, area, region (each person has one of each)",
-                ));
+            if let Some(other) = table.by.iter().find(|it| !it.partitions_people() && !bands.contains(it)) {
+                let bands: String = bands.iter().flat_map(|it| ["; ", it.name()]).collect();
+                return Err(wrong(format!("table `{}` cannot use {other}", table.name)).allowed(format!(
+                    "gender_plus, gender, age_band, sector, district, area, region, lad (each person has one of each){bands}"
+                )));
             }
             if table.average_day_rho.is_some() && !(table.rows && has_average_day) {
                 let what = format!("table `{}` has average_day_rho, but no day_type", table.name);

@@ -150,11 +150,15 @@ impl ProductPolicy {
         crossed.fold(codes.with_named(&self.lists), Codes::and_any)
     }
 
-    /// Its families in a period; those of a series keep every cell that a person can have in it.
-    pub(super) fn families_in(&self, period: Period) -> Vec<Family> {
+    /// Its families in a period; those of a series keep every cell that a person can have in it. The bases of a single
+    /// district would repeat its people, so they are left out.
+    pub(super) fn families_in(&self, period: Period, codes: &Codes) -> Vec<Family> {
+        let is_single =
+            self.product.view == View::Stay && codes.list(Dimension::PresentIn).labels().len() == 1;
         let of_period = |it: &Family| {
             let limit = it.cells_of_series(period).filter(|_| self.product.is_series());
-            Family { limit: limit.unwrap_or(it.limit), ..it.clone() }
+            let kept: Vec<bool> = it.marginals.iter().map(|it| it.rows || !is_single).collect();
+            Family { limit: limit.unwrap_or(it.limit), ..it.only(&kept) }
         };
         self.families.iter().map(of_period).collect()
     }

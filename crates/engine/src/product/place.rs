@@ -19,9 +19,11 @@ pub const VISITORS: Product = Product {
     summary: "residents, workers, visitors and passers of each district, with how long and how often they stay",
     view: View::Stay,
     rows: &[
+        &[PresentIn],
         &[PresentIn, Segment],
         &[PresentIn, Dwell],
         &[PresentIn, VisitFrequency],
+        &[PresentIn, HomeDistance],
         &[PresentIn, Segment, VisitFrequency],
         &[PresentIn, Segment, Night],
         &[PresentLad, Segment],

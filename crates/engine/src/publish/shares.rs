@@ -41,10 +41,11 @@ pub(super) fn of<'release>(
             may_be_said((own?, cell), (base?, group))?;
             quotient((own?, cell), (printed?, group))
         });
-        let composition = grouped.then(|| {
-            may_be_said((own?, cell), (parent?, row))?;
-            quotient((own?, cell), (parent?, row))
-        });
+        let composition =
+            (grouped && !released.plan.is_of_passers(&marginal.by, group)).then(|| {
+                may_be_said((own?, cell), (parent?, row))?;
+                quotient((own?, cell), (parent?, row))
+            });
         let of_base = with_rows.then(|| {
             may_be_said((base?, group), (everybody?, 0))?;
             quotient((printed?, group), (all?, 0))

@@ -1,5 +1,6 @@
 //! The guard of bands: two families that divide the people of one place add up to the same number.
 //!
+//! Tables of one family are in the lattice; this guard is for bands that are the rows of several.
 //! Segments, frequencies and rings each give a person one band in a place. If one such table is published whole, the hidden
 //! bands of another are the difference. So these must be two or more, and hold a quorum: one of them passed its gate, or the
 //! difference passes the guard. Until then the smallest published band is hidden. The decision uses only numbers that passed their gates.
@@ -10,7 +11,6 @@ use std::collections::BTreeMap;
 use privacy::residual::CellId;
 use privacy::{Floor, derived};
 use publication::dimension::Dimension;
-use publication::dimension::bands::PASSER;
 
 use super::Table;
 use super::cell_index::CellIndex;
@@ -41,9 +41,7 @@ pub(super) struct Bands {
 
 impl Bands {
     pub(super) fn new(plan: &PrivatePlan, cell_index: &CellIndex<'_>, drawn: &[Table]) -> Self {
-        use Dimension::{HomeDistance, Segment, VisitFrequency, ZoneSegment};
-        let is_band =
-            |it: &Dimension| matches!(it, Segment | ZoneSegment | VisitFrequency | HomeDistance);
+        let is_band = |it: &Dimension| it.divides_districts() || *it == Dimension::ZoneSegment;
         let mut places = BTreeMap::<(Vec<Dimension>, u64), Vec<Division>>::new();
         let families = plan.families.iter().enumerate();
         let tables =
@@ -56,22 +54,12 @@ impl Bands {
                 continue;
             }
             let dimensions = PrivatePlan::dimensions(own, marginal);
-            let position = |cell: u64, at: usize| {
-                cell / plan.cells_of(&dimensions[at + 1..]) % plan.cells_of(&dimensions[at..=at])
-            };
-            // Who only passes a district is in no other table of it.
-            let passers = dimensions.iter().position(|it| *it == Segment).and_then(|at| {
-                let labels = plan.codes.list(Segment).labels();
-                Some((at, (0..).zip(labels).find(|it| it.1 == PASSER)?.0))
-            });
             let mut of_table = BTreeMap::<u64, Vec<_>>::new();
-            for cell in 0..plan.cells(own, marginal) {
-                if passers.is_some_and(|(at, passer)| position(cell, at) == passer) {
-                    continue;
-                }
-                let keys = own.rows.iter().enumerate().filter(|it| !is_band(it.1));
+            let cells = 0..plan.cells(own, marginal);
+            for cell in cells.filter(|it| !plan.is_of_passers(&dimensions, *it)) {
+                let position = |of| plan.position(&dimensions, of, cell).unwrap_or_default();
                 let number =
-                    keys.fold(0, |all, (at, it)| all * plan.cells_of(&[*it]) + position(cell, at));
+                    place.iter().fold(0, |all, &it| all * plan.cells_of(&[it]) + position(it));
                 let variance = drawn[table].mechanism.gate(cell).variance;
                 let own = Cell {
                     id: cell_index.cell(table, cell),

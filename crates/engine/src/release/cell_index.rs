@@ -13,6 +13,9 @@ use super::Table;
 use crate::count::Bounded;
 use crate::plan::{Family, Marginal, PrivatePlan};
 
+/// The number of no cell: the people of a district have a stay there, so passers are no part of them.
+const IN_NONE: u64 = u64::MAX;
+
 /// All cells of a plan.
 pub(super) struct CellIndex<'plan> {
     plan: &'plan PrivatePlan,
@@ -240,7 +243,7 @@ impl<'plan> CellIndex<'plan> {
         children
     }
 
-    /// For each cell of `parts`: the cell of `whole` that it lies in.
+    /// For each cell of `parts`: the cell of `whole` that it lies in, or `IN_NONE`.
     pub(super) fn lies_in(&self, whole: usize, parts: usize) -> Vec<u64> {
         let dimensions = |at: usize| {
             let (family, table) = self.tables[at];
@@ -260,6 +263,11 @@ impl<'plan> CellIndex<'plan> {
                 }
             }
             cells = cells.iter().flat_map(|at| offsets.iter().map(move |it| at + it)).collect();
+        }
+        let by = &self.tables[parts].1.by;
+        if by.contains(&Dimension::Segment) && !coarse.contains(&Dimension::Segment) {
+            let passers = (0..).zip(&mut cells).filter(|it| self.plan.is_of_passers(by, it.0));
+            passers.for_each(|it| *it.1 = IN_NONE);
         }
         cells
     }

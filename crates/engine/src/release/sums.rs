@@ -122,11 +122,11 @@ impl Of<'_> {
         Ok(Summed { measure: self.sum.measure, sigma, bound: None, values, edges })
     }
 
-    /// The share of a typical person's cell. Cells of activity are far more alike than those of sites, so their published people
-    /// say it; a bound for a larger cell would hide every sum.
+    /// The share of a typical person's cell. Hours of activity and countries are not distributed like sites, so their
+    /// published people say it; a bound for a cell of another size would hide the sums or widen their intervals.
     fn typical_share(&self) -> f64 {
         let float = |it: u64| u32::try_from(it).map_or(f64::INFINITY, f64::from);
-        if self.family.service().is_none() {
+        if self.family.service().is_none() && !self.plan.view.is_of_journeys() {
             return ClippedSum::typical_share(float(self.plan.cells(self.family, self.marginal)));
         }
         let people = || self.table.cells.iter().map(|it| float(it.1));
@@ -136,12 +136,8 @@ impl Of<'_> {
     /// Whether the sum is drawn for a cell: excursions have no nights, although each is counted with one unit.
     fn has_sum(&self, cell: u64) -> bool {
         let dimensions = PrivatePlan::dimensions(self.family, self.marginal);
-        let Some(at) = dimensions.iter().position(|it| *it == Dimension::Journey) else {
-            return true;
-        };
-        let kind = cell / self.plan.cells_of(&dimensions[at + 1..])
-            % self.plan.cells_of(&dimensions[at..=at]);
-        self.sum.measure != Measure::Nights || kind > 0
+        let is_excursion = self.plan.position(&dimensions, Dimension::Journey, cell) == Some(0);
+        !(is_excursion && self.sum.measure == Measure::Nights)
     }
 
     /// People are clipped by their total amount, whose bound is drawn first, using any opened gate of the table.

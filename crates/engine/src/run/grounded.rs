@@ -77,7 +77,7 @@ pub fn check(
     }
     let by: BTreeSet<Dimension> = plan.marginals().flat_map(|it| it.1.by.clone()).collect();
     let needs = [
-        ("home", by.iter().any(|it| it.is_home()), &HOME[..]),
+        ("home", by.iter().any(|it| it.is_home() || *it == Dimension::HomeDistance), &HOME[..]),
         ("age", by.contains(&Dimension::AgeBand), &AGE[..]),
     ];
     if needs.iter().all(|it| !it.1) {

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use engine::plan::{Family, PrivatePlan};
+use engine::plan::{Family, Marginal, PrivatePlan};
 use engine::policy::{self, Line, Policy};
 use engine::publish::derived_from;
 use engine::run::left_for_products;
@@ -33,9 +33,11 @@ impl PlanArguments {
         // What a product that the policy does not list would cost.
         let unlisted =
             |name: &str| all.product(name).ok().filter(|_| policy.product(name).is_err())?.cost();
+        let listed = menus.iter().filter(|it| unlisted(it.0).is_none());
+        let plans: Vec<&PrivatePlan> = listed.map(|it| &it.2).collect();
         let of = |is_listed: bool| -> Vec<Value> {
             let own = menus.iter().filter(|it| unlisted(it.0).is_none() == is_listed);
-            own.map(|it| product(&it.2, &it.1)).collect()
+            own.map(|it| product(&it.2, &it.1, &plans)).collect()
         };
         let value = json!({
             "period": period.to_string(),
@@ -54,7 +56,7 @@ impl PlanArguments {
                     );
                 }
                 text.push_str(&table(product, steps));
-                text.push_str(&families(plan, steps));
+                text.push_str(&families(plan, steps, &plans));
             }
             let _ = write!(
                 text,
@@ -112,7 +114,7 @@ fn table(product: &str, steps: &[Vec<Line>]) -> String {
 }
 
 /// What each clip family costs, which tables it measures, and what follows from them at no cost.
-fn families(plan: &PrivatePlan, steps: &[Vec<Line>]) -> String {
+fn families(plan: &PrivatePlan, steps: &[Vec<Line>], others: &[&PrivatePlan]) -> String {
     let mut text = String::new();
     for family in &plan.families {
         let tables: Vec<&str> = family
@@ -127,6 +129,13 @@ fn families(plan: &PrivatePlan, steps: &[Vec<Line>]) -> String {
             names if names.is_empty() => writeln!(text),
             names => writeln!(text, "; derived at no cost: {names}"),
         };
+        for Repeated { product, tables, rho } in repeated(plan, family, others) {
+            let tables = tables.join(", ");
+            let _ = writeln!(
+                text,
+                "    rho {rho} of it pays for the people of {tables}, whom {product} counts too"
+            );
+        }
     }
     let now = QUARTERS.iter().position(|it| *it == 4).and_then(|it| steps.get(it));
     for line in now.into_iter().flatten().filter(|_| plan.is_series()) {
@@ -142,6 +151,33 @@ fn families(plan: &PrivatePlan, steps: &[Vec<Line>]) -> String {
     text + "\n"
 }
 
+/// Tables of a family that another product measures too, and what their people cost in this one.
+struct Repeated<'plan> {
+    product: &'plan str,
+    tables: Vec<&'plan str>,
+    rho: Rho,
+}
+
+/// What other products of the same view measure of a family's tables.
+fn repeated<'plan>(
+    plan: &PrivatePlan,
+    family: &'plan Family,
+    others: &[&'plan PrivatePlan],
+) -> Vec<Repeated<'plan>> {
+    let others = others.iter().filter(|it| it.view == plan.view && it.subject != plan.subject);
+    let of_product = |other: &&'plan PrivatePlan| {
+        let is_repeated = |own: &&Marginal| {
+            let own = PrivatePlan::dimensions(family, own);
+            other.marginals().any(|(of, it)| PrivatePlan::dimensions(of, it) == own)
+        };
+        let tables = || family.marginals.iter().filter(is_repeated);
+        let rho = Rho::from_nano(tables().map(|it| it.rho.nano()).sum()).ok()?;
+        let tables = tables().filter(|it| !family.is_twin(it)).map(|it| it.name.as_str()).collect();
+        Some(Repeated { product: other.subject.name(), tables, rho })
+    };
+    others.filter_map(of_product).filter(|it| !it.tables.is_empty()).collect()
+}
+
 /// The metrics of place that follow from a family's tables, each once.
 fn derived(plan: &PrivatePlan, family: &Family) -> Vec<&'static str> {
     let mut names: Vec<&str> =
@@ -151,7 +187,7 @@ fn derived(plan: &PrivatePlan, family: &Family) -> Vec<&'static str> {
     names
 }
 
-fn product(plan: &PrivatePlan, steps: &[Vec<Line>]) -> Value {
+fn product(plan: &PrivatePlan, steps: &[Vec<Line>], others: &[&PrivatePlan]) -> Value {
     let table = |lines: Vec<&Line>| {
         let step = |(quarters, line): (u64, &&Line)| {
             json!({
@@ -169,7 +205,15 @@ fn product(plan: &PrivatePlan, steps: &[Vec<Line>]) -> Value {
     };
     let family = |it: &Family| {
         let tables: Vec<&str> = it.marginals.iter().map(|it| it.name.as_str()).collect();
-        json!({ "rho": it.cost().map(|it| it.rho.to_string()), "tables": tables, "derived": derived(plan, it) })
+        let repeated = repeated(plan, it, others).into_iter().map(
+            |it| json!({ "product": it.product, "tables": it.tables, "rho": it.rho.to_string() }),
+        );
+        json!({
+            "rho": it.cost().map(|it| it.rho.to_string()),
+            "tables": tables,
+            "derived": derived(plan, it),
+            "also_measured_by": repeated.collect::<Vec<_>>(),
+        })
     };
     json!({
         "product": plan.subject.name(),

@@ -7,6 +7,7 @@ use std::path::PathBuf;
 
 use jiff::ToSpan;
 use jiff::civil::{Date, date};
+use serde_json::json;
 
 use crate::World;
 
@@ -175,7 +176,7 @@ fn homes_follow_no_recycled_number_and_a_request_says_which_months_it_missed() {
         [false, true]
     );
     let receipt = request("erase", 1);
-    assert_eq!(receipt["periods"], serde_json::json!(["2026-03"]));
+    assert_eq!(receipt["periods"], json!(["2026-03"]));
     assert!(receipt["effect"].to_string().contains("not in the records of 2026-04"));
     fs::write(world.path("opt_out.csv"), "subscriber_id\n001010000000002\n").unwrap();
     let late = world.data(&["ingest", "--period", "2026-03", "opt_out.csv"]);
@@ -230,6 +231,41 @@ fn activity_sums_calls_texts_and_megabytes_with_the_people_who_used_each() {
     let page =
         world.path("data/releases").join(released[0]["id"].as_str().unwrap()).join("report.html");
     assert!(fs::read_to_string(page).unwrap().contains("Piccadilly Gardens"));
+}
+
+/// 9,000 people sleep in Manchester on two days. 4,000 of them are in Leeds on the first, 3,000 on both.
+fn visitors_of_leeds(world: &World) {
+    for (day, visitors) in [(14, 7_000), (15, 3_000)] {
+        let in_leeds = |it| [12, 13].map(|hour| (it, hour, 1, "data_start,0,1"));
+        let events = (0..9_000).flat_map(|it| night(it, 0)).chain((0..visitors).flat_map(in_leeds));
+        load(world, date(2026, 2, day), 9_000, events);
+    }
+}
+
+#[test]
+fn a_single_district_has_its_people_and_their_frequencies_from_one_family() {
+    let world = world("visitors");
+    world.edit("data/policy/visitors.toml", "starts = 2", "starts = 2\nplaces = [\"LS1\"]");
+    let listed = "visitors = \"visitors.toml\"\ncatchment = \"catchment.toml\"\n# Products of aud";
+    world.edit(
+        "data/policy/policy.toml",
+        "visitors = \"visitors.toml\"\n# Products of aud",
+        listed,
+    );
+    let menu = world.data(&["policy", "menu"]);
+    let family = &menu["products"][0]["families"][0];
+    assert_eq!(family["tables"], json!(["district", "district_segment", "district_frequency"]));
+    let again = json!([{ "product": "catchment", "tables": ["district"], "rho": "0.0005" }]);
+    assert_eq!(family["also_measured_by"], again);
+    visitors_of_leeds(&world);
+    let mut rows = published(release(&world, ("visitors", "2026-02"), "data.csv"));
+    rows.retain(|it| it["level"] != "district_dwell");
+    // Everybody is a visitor, so that segment would repeat its district. An empty frequency takes the smallest with it.
+    let [all, new] = &rows[..] else { panic!("{rows:?}") };
+    assert_eq!([&all["level"], &new["visit_frequency"]], ["district", "new"]);
+    // The mast's tile gives some of them to other districts.
+    let [all, new] = [all, new].map(|it| it["people"].parse::<f64>().unwrap());
+    assert!(all > 3_500.0 && (new / all - 4.0 / 7.0).abs() < 0.05, "{new} of {all}");
 }
 
 #[test]

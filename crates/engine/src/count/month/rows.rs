@@ -102,7 +102,8 @@ impl Life<'_> {
                     DWELL.of(minutes.into()).unwrap_or_default(),
                     night_and_frequency(visit.is_at_night(), frequency.unwrap_or_default()),
                 ];
-                let sectors = [visit.sector, habit.map_or(NO_RING, |it| it.ring).into()];
+                let ring = habit.map_or_else(|| self.ring(self.district(&visit)), |it| it.ring);
+                let sectors = [visit.sector, ring.into()];
                 rows.push(
                     DerivedRow { sectors, minutes, bands, ..row_at(&visit, visit.start) }.pack(),
                 );
@@ -127,17 +128,21 @@ impl Life<'_> {
             kept.1 |= if is_same { next.1 } else { 0 };
             is_same
         });
-        let land = &self.ground.geography;
-        let home = land.sectors.get(usize::from(self.anchors.address));
-        let home = home.map(|it| Point::new(it.lat, it.lon));
         for packed in districts {
             let habit = Habit::of(*packed);
-            let middle = land.districts.get(usize::from(habit.district));
-            let ring = home
-                .zip(middle)
-                .and_then(|(home, it)| RINGS.of(home.distance_m(Point::new(it.lat, it.lon))));
-            *packed = Habit { ring: ring.unwrap_or(NO_RING), ..habit }.pack();
+            *packed = Habit { ring: self.ring(habit.district), ..habit }.pack();
         }
+    }
+
+    /// The band of the distance from the address to the middle of a district.
+    fn ring(&self, district: u16) -> u8 {
+        let land = &self.ground.geography;
+        let home = land.sectors.get(usize::from(self.anchors.address));
+        let ends = home.zip(land.districts.get(usize::from(district)));
+        let metres = ends.map(|(home, it)| {
+            Point::new(home.lat, home.lon).distance_m(Point::new(it.lat, it.lon))
+        });
+        metres.and_then(|it| RINGS.of(it)).unwrap_or(NO_RING)
     }
 
     /// Appends a packed row for each ordered pair of places with a stay; a place is a district's part in one authority.

@@ -44,15 +44,20 @@ pub(super) fn add(source: &Source<'_>, out: &mut Metrics) {
 }
 
 fn derivations(plan: &PrivatePlan, family: &Family, table: &Marginal) -> Vec<Derivation> {
-    let by = |it: Dimension| table.rows && family.rows.contains(&it);
+    let by = |it: Dimension| PrivatePlan::dimensions(family, table).contains(&it);
     let sums = |measure| table.sums.iter().any(|it| it.measure == measure);
-    let is_catchment = plan.subject == "catchment" && table.rows;
+    let is_catchment = matches!(plan.subject.name(), "catchment" | "visitors") && table.rows;
     let by_home = is_catchment && table.by.iter().any(|it| it.is_home());
     let has_table =
         |rows, by: &[Dimension]| family.marginals.iter().any(|it| it.rows == rows && it.by == by);
-    let all: [(bool, Derivation); 17] = [
-        (by(VisitFrequency), (&["unique_visitors", "returning_share"], visitors)),
-        (by(VisitFrequency) && sums(Measure::Rows), (&["visits", "visits_per_person"], visits)),
+    let has_total = family.rows == [Dimension::PresentIn] && has_table(true, &[]);
+    let is_total = has_total && table.rows && table.by.is_empty() && plan.subject == "visitors";
+    let all: [(bool, Derivation); 21] = [
+        (is_total, (&["unique_visitors"], visitors_of_total)),
+        (is_total && sums(Measure::Rows), (&["visits", "visits_per_person"], visits)),
+        (by(VisitFrequency) && !has_total, (&["unique_visitors"], visitors_of_bands)),
+        (by(VisitFrequency), (&["returning_share"], returning)),
+        (by(VisitFrequency) && sums(Measure::Rows) && !has_total, (&["visits", "visits_per_person"], visits)),
         (by(Segment), (&["visitor_to_resident_ratio"], visitor_ratio)),
         (
             (by(Segment) || by(ZoneSegment)) && sums(Measure::Rows),
@@ -61,7 +66,8 @@ fn derivations(plan: &PrivatePlan, family: &Family, table: &Marginal) -> Vec<Der
         (by(Dwell) && sums(Measure::Rows), (&["dwell_share", "median_dwell"], dwell)),
         (by_home && has_table(true, &[]), (&["catchment_share"], catchment)),
         (by_home && has_table(false, &table.by), (&["penetration"], penetration)),
-        (by(HomeDistance), (&["catchment_share"], rings)),
+        (by(HomeDistance) && has_total, (&["catchment_share"], rings_of_total)),
+        (by(HomeDistance) && !has_total, (&["catchment_share"], rings)),
         (plan.view == View::Pair, (&["cross_visit_share"], cross_visits)),
         (sums(Measure::Kilometres) && sums(Measure::Rows), (&["kilometres_per_trip"], trip_length)),
         (sums(Measure::Nights) && sums(Measure::Rows), (&["nights_per_journey"], journey_length)),
@@ -178,11 +184,20 @@ impl Group<'_> {
     }
 }
 
-fn visitors(table: &Table<'_>, out: &mut Metrics) {
-    let new = VISIT_FREQUENCIES.edges()[0].0;
+fn visitors_of_total(table: &Table<'_>, out: &mut Metrics) {
+    table.each(out, ("unique_visitors", "people with a stay"), |it| it.1.people.map(Ratio::from));
+}
+
+fn visitors_of_bands(table: &Table<'_>, out: &mut Metrics) {
     for it in table.over(&[VisitFrequency]).into_iter().filter(Group::is_mostly_shown) {
         let all = it.people(VisitFrequency, |_| true).rounded(0);
         it.add(out, ("unique_visitors", "people with a stay"), None, Some(all));
+    }
+}
+
+fn returning(table: &Table<'_>, out: &mut Metrics) {
+    let new = VISIT_FREQUENCIES.edges()[0].0;
+    for it in table.over(&[VisitFrequency]).into_iter().filter(Group::is_mostly_shown) {
         let [back, once] =
             [false, true].map(|is_new| it.people(VisitFrequency, |it| (it == new) == is_new));
         // With the new ones hidden, the share would be 100 %.
@@ -266,6 +281,15 @@ fn catchment(table: &Table<'_>, out: &mut Metrics) {
 fn penetration(table: &Table<'_>, out: &mut Metrics) {
     table.each(out, ("penetration", "people of that home with any stay"), |it| {
         Some(it.1.shares.reach?.1)
+    });
+}
+
+/// Each published ring has passed the guard beside its district.
+fn rings_of_total(table: &Table<'_>, out: &mut Metrics) {
+    let totals = table.source.published(&[Dimension::PresentIn]);
+    let totals: BTreeMap<&str, Ratio> = totals.map(|it| (it.0[0], it.2)).collect();
+    table.each(out, ("catchment_share", "people with a stay in the place"), |(labels, row)| {
+        share(row.people.map(Ratio::from), totals.get(labels[0]).copied())
     });
 }
 

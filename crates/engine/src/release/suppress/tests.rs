@@ -1,6 +1,7 @@
 //! Suppression releases of small worlds, before and after; and what an attacker makes of them.
 
 mod attacker;
+mod bands;
 
 use std::collections::BTreeSet;
 

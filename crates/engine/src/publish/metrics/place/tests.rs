@@ -11,11 +11,22 @@ use crate::publish::metrics;
 /// The metrics of a release with these keys and rows. A row ends with its people, stays and kilometres, each ± 10 or `-`; a
 /// hidden cell may have 200 people.
 fn derived(name: &str, keys: &str, rows: &[&str]) -> Vec<String> {
+    derived_of(name, |_| true, keys, rows)
+}
+
+/// The same where the policy has only some of the tables.
+fn derived_of(
+    name: &str,
+    is_kept: fn(&Marginal) -> bool,
+    keys: &str,
+    rows: &[&str],
+) -> Vec<String> {
     let folder = tempfile::TempDir::new().unwrap();
     product::write_templates(folder.path()).unwrap();
     let policy = Policy::read_folder(folder.path(), Geography::built_in()).unwrap();
     let plan =
         policy.with_unlisted().unwrap().outline(name, "2026-10".parse().unwrap(), None).unwrap();
+    let plan = plan.only(&plan.marginals().map(|it| is_kept(it.1)).collect::<Vec<_>>());
     let row = |text: &&str| {
         let (labels, figures) = text.split_once(": ").unwrap();
         let figure = |it: &str| {
@@ -62,8 +73,11 @@ fn derived(name: &str, keys: &str, rows: &[&str]) -> Vec<String> {
 }
 
 #[test]
-fn visitors_add_up_over_their_frequencies_and_a_hidden_band_widens_the_interval() {
+fn visitors_are_the_people_of_a_district_or_the_sum_of_its_frequencies() {
     let rows = [
+        "district,M1,all: 1000 2500",
+        "district,M2,all: 1100",
+        "district,M3,all: -",
         "district_frequency,M1,new: 600 700",
         "district_frequency,M1,2-4 days: 300 900",
         "district_frequency,M1,5 days or more: 100 900",
@@ -77,13 +91,18 @@ fn visitors_add_up_over_their_frequencies_and_a_hidden_band_widens_the_interval(
     ];
     let expected = [
         "unique_visitors M1: 1000",
-        "returning_share M1: 0.4",
-        "unique_visitors M2: 1000 to 1210.00",
-        "unique_visitors M4: 1000 to 1210.00",
+        "unique_visitors M2: 1100",
         "visits M1: 2500",
         "visits_per_person M1: 2.5",
+        "returning_share M1: 0.4",
     ];
     assert_eq!(derived("visitors", "present_in,visit_frequency", &rows), expected);
+    // Without a table of districts, a hidden band widens the interval of the sum.
+    let summed = ["M1: 1000", "M2: 1000 to 1210.00", "M4: 1000 to 1210.00"];
+    let alone = |it: &Marginal| it.name == "district_frequency";
+    let found = derived_of("visitors", alone, "present_in,visit_frequency", &rows[3..]);
+    assert_eq!(found[..3], summed.map(|it| format!("unique_visitors {it}")));
+    assert_eq!(found[4..], expected[2..4]);
 }
 
 #[test]
@@ -116,9 +135,16 @@ fn the_median_stay_lies_where_half_of_all_stays_are_reached() {
 
 #[test]
 fn shares_of_rings_pairs_and_mobility_and_the_length_of_a_trip() {
-    let rings = ["district_ring,M1,under 2 km: 750", "district_ring,M1,2-5 km: 250"];
-    let expected = ["catchment_share M1 under 2 km: 0.75", "catchment_share M1 2-5 km: 0.25"];
+    let rings = [
+        "district,M1,all: 1250",
+        "district_ring,M1,under 2 km: 750",
+        "district_ring,M1,2-5 km: 250",
+    ];
+    let expected = ["catchment_share M1 under 2 km: 0.6", "catchment_share M1 2-5 km: 0.2"];
     assert_eq!(derived("catchment", "present_in,home_distance", &rings), expected);
+    let expected = ["catchment_share M1 under 2 km: 0.75", "catchment_share M1 2-5 km: 0.25"];
+    let alone = |it: &Marginal| it.name == "district_ring";
+    assert_eq!(derived_of("catchment", alone, "present_in,home_distance", &rings[1..]), expected);
     let pairs = ["pair,A,A: 4000", "pair,A,B: 1000", "pair,B,A: 1000", "pair,B,B: 2000"];
     let expected = ["cross_visit_share A B: 0.25", "cross_visit_share B A: 0.5"];
     assert_eq!(derived("cross_visit", "present_lad,also_in_lad", &pairs), expected);

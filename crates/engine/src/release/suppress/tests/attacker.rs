@@ -57,7 +57,11 @@ impl<'all> Attacker<'all> {
             let cells = plan.cells(&plan.families[0], &plan.families[0].marginals[table]);
             let mut groups = vec![Vec::new(); usize::try_from(cells).unwrap()];
             for (group, cell) in cell_index.lies_in(table, last).into_iter().enumerate() {
-                groups[usize::try_from(cell).unwrap()].push(group);
+                // Passers are in no cell of other tables.
+                groups
+                    .get_mut(usize::try_from(cell).unwrap())
+                    .into_iter()
+                    .for_each(|it| it.push(group));
             }
             groups
         });

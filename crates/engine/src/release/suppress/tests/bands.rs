@@ -1,0 +1,66 @@
+//! Segments, frequencies and rings beside the people of their district.
+
+use super::*;
+use Dimension::{HomeDistance, PresentIn, Segment, VisitFrequency};
+
+/// The districts of an area, and their people by segment, frequency and ring.
+fn banded() -> PrivatePlan {
+    let mut plan = plan("web_audience", &["HS"], "0.004", false);
+    let table = |by: &[Dimension]| Marginal {
+        name: format!("{by:?}"),
+        rows: true,
+        by: by.to_vec(),
+        ..plan.families[0].marginals[0].clone()
+    };
+    let marginals = [&[][..], &[Segment], &[VisitFrequency], &[HomeDistance]].map(table).into();
+    plan.families = vec![Family { rows: vec![PresentIn], marginals, ..plan.families[0].clone() }];
+    PrivatePlan { view: View::Stay, ..plan }
+}
+
+/// Each district's people, cut into bands of very different sizes; passers come on top.
+fn counts(plan: &PrivatePlan, seed: u64) -> Vec<Vec<u32>> {
+    let (mut rng, mut tables) = (fastrand::Rng::with_seed(seed), vec![Vec::new(); 4]);
+    for _ in 0..plan.cells_of(&[PresentIn]) {
+        let all = rng.u32(3_000..4_000);
+        tables[0].push(all);
+        for (table, bands) in [(1, 3), (2, 3), (3, 6)] {
+            let part = |_| if rng.u8(0..6) == 0 { rng.u32(0..45) } else { rng.u32(300..600) };
+            let parts: Vec<u32> = (1..bands).map(part).collect();
+            tables[table].push(all - parts.iter().sum::<u32>());
+            tables[table].extend(parts);
+        }
+        tables[1].push([20, 9_000][rng.usize(0..2)]);
+    }
+    tables
+}
+
+#[test]
+fn no_hidden_band_follows_from_its_district_or_from_other_bands() {
+    let (plan, mut before) = (banded(), 0);
+    for seed in 0..3 {
+        let counts = counts(&plan, seed);
+        let drawn = drawn(&plan, &counts, seed);
+        let mut own = drawn.clone();
+        tables(&plan, &mut own, &whole_of(&counts), &mut SeededEntropy::new(1)).unwrap();
+        let passers = |it: &[Table]| it[1].cells.iter().filter(|it| it.0 % 4 == 3).count();
+        assert_eq!(passers(&own), passers(&drawn), "passers are no part of a district");
+        let cells = |it: &[Table]| it.iter().map(|it| it.cells.len()).sum::<usize>();
+        assert!(2 * cells(&own) > cells(&drawn), "{} of {}", cells(&own), cells(&drawn));
+        let (plan, others) = (plan.clone(), Vec::new());
+        let world = Suppression { plan, counts, drawn, tables: own, others, suppressed: 0 };
+        before += world.broken(&world.drawn, &[]);
+        assert_eq!(world.broken(&world.tables, &[]), 0, "{seed}");
+    }
+    assert!(before > 0);
+}
+
+#[test]
+fn a_district_is_the_sum_of_its_bands_without_passers() {
+    let plan = banded();
+    let (cell_index, counts) = (CellIndex::new(&plan), whole_of(&counts(&plan, 0)));
+    let (sums, people) = (cell_index.sums(), |it: &CellId| cell_index.count(*it, &counts).people());
+    assert_eq!(u64::try_from(sums.len()), Ok(3 * plan.cells_of(&[PresentIn])));
+    for Sum { relation, .. } in &sums {
+        assert_eq!(relation.children.iter().map(people).sum::<u64>(), people(&relation.parent));
+    }
+}
