@@ -443,7 +443,7 @@ impl PrivatePlan {
     }
 
     /// How far the cells of two neighbouring values of `of` lie apart, and how many values it has.
-    fn axis(&self, dimensions: &[Dimension], of: Dimension) -> Option<(u64, u64)> {
+    pub(crate) fn axis(&self, dimensions: &[Dimension], of: Dimension) -> Option<(u64, u64)> {
         let at = dimensions.iter().position(|it| *it == of)?;
         Some((self.cells_of(&dimensions[at + 1..]).max(1), length(self.codes.list(of)).max(1)))
     }

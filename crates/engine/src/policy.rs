@@ -149,6 +149,7 @@ impl Policy {
             format!("warning: {}: rename `cells_per_person` to `contribution_bound`", it.name)
         })
         .chain(self.files.iter().filter_map(place::unused_quality))
+        .chain(self.products.iter().filter_map(ProductPolicy::unused_bases))
     }
 
     /// Reads and checks the policy of a data folder.

@@ -107,6 +107,16 @@ fn headline(slots: &mut Slots, report: &Report) {
     if let Some(covers) = &report.covers {
         slots.insert("covers", Html::escaped(covers));
     }
+    if !report.omissions.is_empty() {
+        slots.insert("omissions", Html::escaped(&report.omissions.join(" ")));
+    }
+    if let Some((citation, files)) = &report.source {
+        let link = |links: Html, it: &&str| {
+            links.raw(" <a href=\"").text(it).raw("\">").text(it).raw("</a>")
+        };
+        slots.insert("citation", Html::escaped(citation));
+        slots.insert("files", Html::default().each(files, link));
+    }
 }
 
 fn people(slots: &mut Slots, report: &Report) {

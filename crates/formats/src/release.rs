@@ -116,7 +116,8 @@ fn facts(
         format!("Plan {}, policy {}, program {}.", of.plan_hash, of.policy_hash, of.code_hash),
         format!("Paid for by entry {} of the ledger.", of.series.as_ref().map_or(&of.ledger_entry, |it| &it.charge)),
     ];
-    notes.splice(0..0, publication::caveat(&of.snapshot).map(str::to_owned));
+    let caveat = publication::caveat(&of.snapshot).map(str::to_owned);
+    notes.splice(0..0, caveat.into_iter().chain(publication::omissions(of)));
     notes.extend(of.covers_in(|code| {
         let name = geography.zone(code).and_then(|it| geography.name_of(it.0, code));
         name.map_or_else(|| code.to_owned(), |name| format!("{name} ({code})"))

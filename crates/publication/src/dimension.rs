@@ -211,6 +211,12 @@ impl Dimension {
         matches!(self, Self::Segment | Self::VisitFrequency | Self::HomeDistance)
     }
 
+    /// Whether its values divide the people of a district, or nearly divide those of an own zone.
+    #[must_use]
+    pub const fn is_band_of_place(self) -> bool {
+        self.divides_districts() || matches!(self, Self::ZoneSegment)
+    }
+
     /// Whether each value lies inside one value of `other`: itself, or an area around the home sector.
     #[must_use]
     pub fn is_within(self, other: Self) -> bool {

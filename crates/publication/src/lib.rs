@@ -27,7 +27,7 @@ pub use manifest::{
     WeightsRecord,
 };
 pub use marker::{ALL, ANY, HIDDEN, OTHER};
-pub use method::{COMPARABLE, INFERRED, caveat};
+pub use method::{COMPARABLE, INFERRED, caveat, omissions};
 pub use metrics::{Metric, Metrics};
 pub use missing::{Days, MISSING, Missing, about, measured};
 pub use period::Period;

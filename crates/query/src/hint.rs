@@ -56,6 +56,13 @@ pub fn column_of(sql: &str, wrong: &str, known: &[String]) -> String {
     if let Some(guess) = called_elsewhere(wrong, &names).or_else(|| nearest(wrong, &names)) {
         return with(sql, wrong, guess);
     }
+    if wrong.eq_ignore_ascii_case("district")
+        && names.contains(&"area")
+        && names.contains(&"segment")
+    {
+        return "write `area` for the district of the stay; for that of the home, JOIN subscriber USING (subscriber_id)"
+            .to_owned();
+    }
     let all = || {
         view::ALL.into_iter().flat_map(|view| view.columns.iter().map(move |it| (view, it.name)))
     };

@@ -44,6 +44,8 @@ struct FamilySpec {
     row_cells: u64,
     /// How many combinations of bands a row cell has: one where no table is by a band.
     bands: u64,
+    /// How far the kept cells of two segments lie apart, and how many segments there are; passers are the last.
+    segments: Option<(u64, u64)>,
     limit: u32,
     /// How many classes of people there are: one where nobody is clipped.
     classes: usize,
@@ -93,6 +95,7 @@ impl TallySpec {
                     rows: RowMap::of(plan, family)?,
                     row_cells: Term::by(plan, &family.finest())?.1,
                     bands: plan.cells_of(&family.bands()),
+                    segments: plan.axis(&family.finest(), Dimension::Segment),
                     limit: family.limit.cells(),
                     classes: family.classes(),
                     measured: family.quality.is_some(),
@@ -288,7 +291,7 @@ impl Tally {
             if !family.measured {
                 continue;
             }
-            quality.coverage.count(!self.kept.is_empty());
+            quality.coverage.count(self.kept.iter().any(|it| !family.is_of_passers(*it)));
             if let Some(cap) = family.visits_cap {
                 let cap = CellLimit::new(cap).unwrap_or(limit);
                 let records =
@@ -312,6 +315,11 @@ impl Tally {
 }
 
 impl FamilySpec {
+    /// Whether a kept cell is a passer's; coverage leaves it out, since two families would otherwise differ by hidden passers.
+    fn is_of_passers(&self, kept: u64) -> bool {
+        self.segments.is_some_and(|(stride, values)| kept / stride % values + 1 == values)
+    }
+
     /// The class of a person, by place and number: the heaviest that any clipped marginal asks for.
     fn class(&self, places: &[u64], kept: &[u64]) -> (usize, u64) {
         if self.classes == 1 {

@@ -57,7 +57,8 @@ pub fn untied(families: &[Family]) -> Option<Untied> {
             allowed: "each value of `rows` once in a product",
         });
     }
-    if let Some(wrong) = of_bands(families, with_people.len()) {
+    if let Some(wrong) = of_bands(families, with_people.len()).or_else(|| of_banded_rows(families))
+    {
         return Some(wrong);
     }
     let lacks_total = |rows: Dimension| {
@@ -122,6 +123,28 @@ fn of_bands(families: &[Family], with_people: usize) -> Option<Untied> {
     (with_people > 1).then(|| Untied {
         what: "two families count people without rows, and one of them has bands".to_owned(),
         allowed: "tables with rows = false in one family only",
+    })
+}
+
+/// Bands in rows that add up to something which `release/bands.rs` does not compare them with.
+fn of_banded_rows(families: &[Family]) -> Option<Untied> {
+    let is_band = |it: &&Dimension| it.is_band_of_place();
+    let place = |it: &Family| it.rows.iter().filter(|it| !is_band(it)).copied().collect::<Vec<_>>();
+    families.iter().find_map(|own| {
+        let band = own.rows.iter().find(is_band)?;
+        if own.marginals.iter().any(|it| !own.is_on_rows(it)) {
+            return Some(Untied {
+                what: format!("a hidden group could be computed from a total of all values of {band}"),
+                allowed: "the same columns of segment, frequency and ring in every table",
+            });
+        }
+        let is_plain = own.rows.iter().filter(is_band).count() == 1
+            && own.marginals.iter().all(|it| it.by.is_empty());
+        let has_sibling = families.iter().any(|it| it.rows != own.rows && place(it) == place(own));
+        (has_sibling && !is_plain).then(|| Untied {
+            what: format!("a hidden group could be computed from the tables by {band} and those of another family"),
+            allowed: "one band and no `by` in a family, if another one counts the people of the same places",
+        })
     })
 }
 
@@ -303,6 +326,19 @@ mod tests {
             family(&[PresentIn], &[(true, &[Segment, Area])]),
         ];
         assert!(wrong.into_iter().all(|it| what(&[it]).contains("cannot use segment in this way")));
+    }
+
+    #[test]
+    fn bands_in_rows_have_no_total_or_attribute_that_another_table_has() {
+        use Dimension::{PresentIn, Segment, VisitFrequency};
+        let plain = |rows: &[Dimension]| family(rows, &[(true, &[])]);
+        let (total, segments) = (plain(&[PresentIn]), plain(&[PresentIn, Segment]));
+        let by_gender = family(&[PresentIn, Segment], &[(true, &[Gender])]);
+        assert!(untied(&[total.clone(), segments.clone()]).is_none());
+        assert!(untied(std::slice::from_ref(&by_gender)).is_none());
+        assert!(untied(&[total, by_gender]).is_some());
+        assert!(untied(&[segments, plain(&[PresentIn, Segment, VisitFrequency])]).is_some());
+        assert!(untied(&[family(&[Segment], &[(true, &[]), (false, &[])])]).is_some());
     }
 
     #[test]

@@ -32,15 +32,34 @@ pub(super) fn unused_quality(file: &PolicyText) -> Option<String> {
 }
 
 impl ProductPolicy {
+    /// A warning if its list of districts leaves out tables of the policy.
+    pub(super) fn unused_bases(&self) -> Option<String> {
+        let bases = self.families.iter().flat_map(|it| &it.marginals).filter(|it| !it.rows);
+        let names: Vec<&str> = bases.map(|it| it.name.as_str()).collect();
+        (!self.places.is_empty() && !names.is_empty()).then(|| {
+            format!(
+                "warning: {}.toml: with `places`, {} are neither measured nor charged, so there is no penetration, reach or index",
+                self.product.name,
+                names.join(", ")
+            )
+        })
+    }
+
     /// Refuses tables that a list of districts, a pair of places or a series cannot have.
     pub(super) fn check_place(&self, path: &Path) -> Result<()> {
         let wrong = |what: &str, allowed: &str| {
             Err(Error::policy(Code::P03, what).at(path.display()).allowed(allowed))
         };
         let by = |wanted| self.families.iter().filter(move |it| it.rows.contains(&wanted)).count();
-        if !self.places.is_empty() && by(Dimension::PresentIn) < self.families.len() {
-            let allowed = "places, if the rows of every family contain present_in";
-            return wrong("places is set, but a family is not by district", allowed);
+        let others = self.families.iter().filter(|it| !it.rows.contains(&Dimension::PresentIn));
+        if let Some(table) = others.flat_map(|it| &it.marginals).next()
+            && !self.places.is_empty()
+        {
+            let what = format!("places is set, but table `{}` is not by district", table.name);
+            return Err(Error::policy(Code::P03, what)
+                .at(path.display())
+                .allowed("places, if the rows of every family contain present_in")
+                .remedy("remove the [[family]] of that table, or the line `places`"));
         }
         if by(Dimension::AlsoIn) > 0 && !(2..=PAIRED_MAX).contains(&self.places.len()) {
             let allowed =
@@ -150,14 +169,15 @@ impl ProductPolicy {
         crossed.fold(codes.with_named(&self.lists), Codes::and_any)
     }
 
-    /// Its families in a period; those of a series keep every cell that a person can have in it. The bases of a single
-    /// district would repeat its people, so they are left out.
+    /// Its families in a period; those of a series keep every cell that a person can have in it. It has no bases where it has only some
+    /// districts: they would count the people of those, and not everybody with a stay.
     pub(super) fn families_in(&self, period: Period, codes: &Codes) -> Vec<Family> {
         let is_single =
             self.product.view == View::Stay && codes.list(Dimension::PresentIn).labels().len() == 1;
+        let has_bases = self.places.is_empty() && !is_single;
         let of_period = |it: &Family| {
             let limit = it.cells_of_series(period).filter(|_| self.product.is_series());
-            let kept: Vec<bool> = it.marginals.iter().map(|it| it.rows || !is_single).collect();
+            let kept: Vec<bool> = it.marginals.iter().map(|it| it.rows || has_bases).collect();
             Family { limit: limit.unwrap_or(it.limit), ..it.only(&kept) }
         };
         self.families.iter().map(of_period).collect()

@@ -100,6 +100,8 @@ pub fn overview(title: &str, publications: &[Publication], account: Account<'_>)
         about: about(&manifests),
         grounds: account.grounds,
         covers: manifests.iter().find_map(|it| it.covers_in(|code| named(geography, code))),
+        omissions: manifests.iter().flat_map(|it| publication::omissions(it)).collect(),
+        source: source(title, publications, account.instance),
         synthetic: account.synthetic,
         generated_by: account.program.to_owned(),
         instance: account.instance.to_owned(),
@@ -125,6 +127,20 @@ pub fn overview(title: &str, publications: &[Publication], account: Account<'_>)
         provenance: provenance(&manifests),
         period,
     }
+}
+
+/// The citation of a single release, and its files of figures.
+fn source(
+    title: &str,
+    publications: &[Publication],
+    by: &str,
+) -> Option<(String, Vec<&'static str>)> {
+    let [Publication { manifest, metrics, .. }] = publications else { return None };
+    let year = manifest.created.get(..4).unwrap_or_default();
+    let citation =
+        format!("{by} ({year}). {title}, {} [data set]. Release {}.", manifest.period, manifest.id);
+    let files = ["data.csv"].into_iter().chain((!metrics.rows.is_empty()).then_some("metrics.csv"));
+    Some((citation, files.collect()))
 }
 
 /// A place as people call it, with its code where that says something.

@@ -201,6 +201,12 @@ fn sum(
     let days = own.map_or(1, |it| it.cap_on(plan.kind_of_day(family, marginal, cell)));
     let days = i64::try_from(days).ok()?.max(1);
     let (value, lo, hi) = ((value + days / 2) / days, lo / days, (hi + days - 1) / days);
+    // Each of the people has a stay, a trip or a journey.
+    let is_counted = measure == Measure::Rows && plan.view.is_of_stays() && !plan.is_question();
+    let (value, lo, hi) = match estimate(table, cell).filter(|_| is_counted) {
+        Some(people) => (value.max(people.value), lo.max(people.lo), hi.max(people.value)),
+        None => (value, lo, hi),
+    };
     Some(Estimate { value, lo, hi, near_threshold: false }.of_sum())
 }
 

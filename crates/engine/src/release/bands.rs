@@ -41,7 +41,7 @@ pub(super) struct Bands {
 
 impl Bands {
     pub(super) fn new(plan: &PrivatePlan, cell_index: &CellIndex<'_>, drawn: &[Table]) -> Self {
-        let is_band = |it: &Dimension| it.divides_districts() || *it == Dimension::ZoneSegment;
+        let is_band = |it: &Dimension| it.is_band_of_place();
         let mut places = BTreeMap::<(Vec<Dimension>, u64), Vec<Division>>::new();
         let families = plan.families.iter().enumerate();
         let tables =

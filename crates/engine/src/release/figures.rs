@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use error::Code;
 use privacy::consistency::{Figure, Measured, Stretch, reconcile_stretched};
-use privacy::residual::{Lattice, Relation};
+use privacy::residual::{CellId, Lattice, Relation};
 
 use super::cell_index::CellIndex;
 use super::{Table, overlapping};
@@ -33,8 +33,12 @@ pub(super) fn add(plan: &PrivatePlan, tables: &mut [Table], others: &mut [Table]
         }
         factors.extend(cells().zip(&table.factors));
     }
-    let figures =
+    let mut figures =
         solve(&relations, &measured, |it| factors.get(&it).map_or(Stretch::NONE, |it| **it))?;
+    let is_banded: Vec<bool> = plan.marginals().map(|it| !it.0.bands().is_empty()).collect();
+    for sum in relations.iter().filter(|it| is_banded[cell_index.table(it.parent)]) {
+        add_up(sum, plan.floor.people().into(), &mut figures);
+    }
     for (at, table) in tables.iter_mut().enumerate() {
         let of = |cell: &(u64, u64)| figures.get(cell_index.cell(at, cell.0).0).copied().flatten();
         table.figures = table.cells.iter().filter_map(of).collect();
@@ -48,6 +52,29 @@ pub(super) fn add(plan: &PrivatePlan, tables: &mut [Table], others: &mut [Table]
             solve(&[], &measured, |it| table.factor(it))?.into_iter().flatten().collect();
     }
     Ok(())
+}
+
+/// Moves the parts of a sum equally until they add up to its whole, if all are published; none goes below `floor`.
+///
+/// Least squares uses one sum of each whole (consistency.md), and a district has one for each kind of band.
+fn add_up(sum: &Relation, floor: u64, figures: &mut [Option<Figure>]) -> Option<()> {
+    let of = |it: &CellId| Some(figures.get(it.0)?.as_ref()?.people);
+    let mut left = of(&sum.parent)?;
+    let mut parts: Vec<(u64, usize)> =
+        sum.children.iter().map(|it| Some((of(it)?, it.0))).collect::<Option<_>>()?;
+    parts.sort_unstable();
+    let (count, mut measured) =
+        (u64::try_from(parts.len()).ok()?, parts.iter().map(|it| it.0).sum::<u64>());
+    left.checked_sub(count * floor)?;
+    for (others, (people, at)) in (1..=count).rev().zip(parts) {
+        let own = ((people * others + left).saturating_sub(measured) / others).max(floor);
+        (left, measured) = (left - own, measured - people);
+        let figure = figures.get_mut(at)?.as_mut()?;
+        figure.people = own;
+        figure.interval.low = figure.interval.low.min(own);
+        figure.interval.high = figure.interval.high.max(own);
+    }
+    Some(())
 }
 
 fn numbers(table: &Table) -> impl Iterator<Item = Measured> + '_ {

@@ -9,7 +9,7 @@ const middleOf = { "00-06": "03:00", "06-10": "08:00", "10-16": "13:00", "16-20"
 const titles = {
   segment: "Who is there", zone_segment: "Who is there", zone_arrivals: "Who arrives", dwell: "How long they stay", visit_frequency: "How often they come", home_distance: "How far they live",
   area: "Where they live", lad: "Where they live", district: "Where they live", also_in: "Where else they stay", also_in_lad: "Where else they stay",
-  median_dwell: "Median stay, minutes", returning_share: "Came on several days", visitor_to_resident_ratio: "Others per resident", move: "People who moved house", outflow: "Trips that begin here", inflow: "Trips that end here",
+  unique_visitors: "People who stayed, residents too", visits: "Stays", visits_per_person: "Stays per person", median_dwell: "Median stay, minutes", returning_share: "Came on several days", visitor_to_resident_ratio: "Others per resident", move: "People who moved house", outflow: "Trips that begin here", inflow: "Trips that end here",
 };
 const units = { average_day: "People on an average day", people: "People", rows: "Stays or trips", calls: "Calls", texts: "Texts", megabytes: "Megabytes" };
 
@@ -38,12 +38,15 @@ function startExplorer() {
     event.preventDefault();
     const typed = searchable(at("spot").value);
     // A whole address code stands for its district.
-    const wanted = typed.match(/^([a-z]{1,2}\d[a-z\d]?) \d([a-z]{2})?$/)?.[1] ?? typed;
+    const code = typed.match(/^([a-z]{1,2}\d[a-z\d]?) \d([a-z]{2})?$/)?.[1];
+    // A town stands for its centre, unless that has a name of its own.
+    const wanted = code ?? ([...names.keys()].some(it => searchable(it).includes(typed)) ? typed : typed.replace(/( town| city)? cent(re|er)$/, ""));
     const tests = [it => it === wanted, it => it.startsWith(`${wanted},`) || it.startsWith(`${wanted} (`), it => it.includes(wanted)];
     const [found, ...others] = (wanted && tests.map(test => [...names.keys()].filter(it => test(searchable(it)))).find(it => it.length)) || [];
     const namesakes = others.filter(it => searchable(it).startsWith(`${wanted} (`));
     if (found) { change({ spot: names.get(found) }); drawCards(); }
     if (namesakes.length) at("spot-status").textContent = `This is ${found}. There are also: ${namesakes.slice(0, 20).join(", ")}${namesakes.length > 20 ? ` and ${namesakes.length - 20} more` : ""}.`;
+    if (!found && wanted) at("cards").replaceChildren();
     if (!found && wanted) at("spot-status").textContent = `No town, authority or district of this release is called “${at("spot").value}”.${explorer.roads_left_out ? " This page has no room for the names of its roads; the portal finds them." : ""}`;
   };
   at("search").addEventListener("submit", find);
@@ -62,7 +65,8 @@ function busiestSpot(test) {
 
 function drawCards() {
   const asked = spotOf("zone", state.spot) ?? spotOf("district", state.spot) ?? spotOf("lad", state.spot) ?? busiestSpot(it => it.level === "district") ?? busiestSpot(() => true);
-  const district = asked?.level === "district" ? asked : busiestSpot(it => it.lad === asked?.code);
+  const centre = explorer.towns.find(([name, code]) => name === asked?.name && spotOf("district", code)?.lad === asked.code)?.[1];
+  const district = asked?.level === "district" ? asked : busiestSpot(it => centre && it.code === centre) ?? busiestSpot(it => it.lad === asked?.code);
   const chosen = { district, lad: spotOf("lad", asked?.lad), [asked?.level]: asked };
   const views = explorer.figures.map(it => viewOf(it, chosen[it.keys[0].level])).filter(it => it?.cells.length);
   // A table is drawn once, by the first measure that gives a picture: its average day, its stays or trips, its people.
@@ -74,14 +78,16 @@ function drawCards() {
   const firstDrawn = ({ table }) => main.filter(it => it.table === table).map(drawn).find(it => it.length) ?? [];
   const cards = [...tables.flatMap(firstDrawn), ...shares.flatMap(drawn)];
   const focus = document.activeElement?.id;
-  const tiles = views.filter(it => !it.rest.length).map(tile);
+  const repeats = it => !it.is_derived && of(it, { people: "unique_visitors", rows: "visits" }[it.measure]);
+  const tiles = views.filter(it => !it.rest.length && !repeats(it)).map(tile);
   at("cards").replaceChildren(...[tiles.length ? h("dl", { class: "tiles" }, tiles) : null, selects(tables), ...cards.map(it => it.node)].filter(Boolean));
   for (const { frame, draw } of cards) frame.append(build(draw(frame.clientWidth), { role: "img", "aria-label": "Picture of the figures in the table below" }, []));
   if (focus && at(focus) !== document.activeElement) at(focus)?.focus();
   const shown = [...new Set(views.map(it => it.spot.name))];
   const leftOut = explorer.left_out ? ` The ${group(explorer.left_out)} places with the fewest people have no pictures here; the release’s data file has them.` : "";
   const lacking = shown.includes(asked?.name) ? "" : `This page has no figure of ${asked?.name} itself. `;
-  at("spot-status").textContent = lacking + (shown.length ? `Figures of ${shown.join(" and ")}. Bands and thin lines are 95% intervals; hatched means not published.` : whyHidden) + leftOut;
+  const why = asked?.level === "lad" && shown.includes(district?.name) ? `${district.name} is its ${district.code === centre ? "central" : "busiest"} district. ` : "";
+  at("spot-status").textContent = lacking + why + (shown.length ? `Figures of ${shown.join(" and ")}. Bands and thin lines are 95% intervals; hatched means not published.` : whyHidden) + leftOut;
 }
 
 /** The figures of one place: `get` takes a label for each further key, by name. */
@@ -161,7 +167,7 @@ function cardsOf(view, of) {
   if (other.level === view.keys[0].level && !other.name.startsWith("also")) return flowCards(view, other, unit + when, isPart);
   const title = `${titles[view.table] ?? (view.is_derived ? plain(measure) : titles[other.name] ?? plain(other.name === "daypart" ? view.table : other.name))}: ${spot.name}`;
   if (!other.level) {
-    const rows = other.labels.map(label => [plain(label), figure(label)]);
+    const rows = other.labels.map(label => [label === "new" ? "One day (new)" : plain(label), figure(label)]);
     if (other.name !== "home_distance") return [barCard(title, view.is_derived ? "Share of its residents" : unit, rows, writer(measure))];
     return [barCard(title, "People by the distance from their home; rings are not to scale", rows, group, ringPicture)];
   }

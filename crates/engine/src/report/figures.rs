@@ -24,6 +24,12 @@ pub struct Report {
     pub grounds: Grounds,
     /// The part of the country that it covers, if not all of it.
     pub covers: Option<String>,
+    /// Whom its releases leave out, and which sums lost much by clipping.
+    #[serde(skip)]
+    pub omissions: Vec<String>,
+    /// How to cite it, and the files of figures beside it, if it is the page of one release.
+    #[serde(skip)]
+    pub source: Option<(String, Vec<&'static str>)>,
     /// Whether the people were simulated.
     pub synthetic: bool,
     /// Program and version that wrote the page.

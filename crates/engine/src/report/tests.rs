@@ -62,6 +62,8 @@ fn report(name: &str, people: Option<Estimate>) -> Report {
         about: name.into(),
         grounds: Grounds { by_consent: true, keeps_out: true },
         covers: Some(name.into()),
+        omissions: vec![name.into()],
+        source: Some((name.into(), vec!["data.csv"])),
         movement: vec![movement(name, people)],
         explorer: Explorer::default(),
         audience: people.map(|it| pictures(name, it)).unwrap_or_default(),

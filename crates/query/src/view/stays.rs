@@ -47,6 +47,11 @@ pub(super) const STAY: ViewSpec = ViewSpec {
             Dimension::Night,
             "yes if most of the stay lay between 20:00 and 08:00, else no",
         ),
+        bin(
+            "visit_frequency",
+            Dimension::VisitFrequency,
+            "the person's loaded days with a stay in that district: new (one day), 2-4 days, 5 days or more",
+        ),
     ],
     most_a_day: [STAYS_A_DAY_MAX, MINUTES_A_DAY],
     minutes_edges: &MINUTES_EDGES,

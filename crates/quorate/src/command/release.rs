@@ -317,8 +317,8 @@ pub fn run(
         })?;
         if !outcome.existed() {
             let manifest = &outcome.publication.manifest;
-            for note in series_notes(manifest).into_iter().chain(hidden_sums(&outcome.publication))
-            {
+            let notes = series_notes(manifest).into_iter().chain(publication::omissions(manifest));
+            for note in notes.chain(hidden_sums(&outcome.publication)) {
                 Output::note(&format!("{product}: {note}"));
             }
             if let (None, Some(earlier)) = (&manifest.series, of_other_days(instance, manifest)?) {

@@ -269,6 +269,29 @@ fn a_single_district_has_its_people_and_their_frequencies_from_one_family() {
 }
 
 #[test]
+fn a_catchment_of_some_districts_has_no_base_and_says_whom_it_leaves_out() {
+    let world = world("catchment");
+    let path = world.path("data/policy/catchment.toml");
+    let text = format!("places = [\"LS1\", \"M1\"]\n{}", fs::read_to_string(&path).unwrap());
+    fs::write(&path, &text).unwrap();
+    assert!(world.refused(&["policy", "check"], 3, "P03").contains("table `lad`"));
+    fs::write(&path, text.rsplit_once("[[family]]").unwrap().0).unwrap();
+    let folder = write(&world, date(2026, 2, 14), 9_000, (0..9_000).flat_map(|it| night(it, 0)));
+    let record = fs::read_to_string(folder.join("customers.csv")).unwrap();
+    fs::write(folder.join("customers.csv"), record.replacen(TOWNS[0].0, "", 3_000)).unwrap();
+    world.data(&["ingest", folder.to_str().unwrap()]);
+    let said = |arguments: &[&str]| {
+        let output = world.run(&[&["--config", "data/quorate.toml"], arguments].concat());
+        String::from_utf8([output.stdout, output.stderr].concat()).unwrap()
+    };
+    assert!(said(&["policy", "check"]).contains("there is no penetration"));
+    let notes = said(&["release", "run", "catchment", "--period", "2026-02"]);
+    assert!(notes.contains("% of customers are in no table"), "{notes}");
+    let rows = release(&world, ("catchment", "2026-02"), "data.csv");
+    assert!(rows.iter().all(|it| it["level"].starts_with("district")));
+}
+
+#[test]
 fn home_agreement_counts_who_sleeps_at_the_address() {
     let world = world("home_agreement");
     load(

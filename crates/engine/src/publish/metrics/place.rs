@@ -18,6 +18,9 @@ use crate::plan::{Family, Marginal, PrivatePlan};
 /// 24 hours: a stay is cut at midnight.
 const STAY_MINUTES_MAX: u32 = 24 * 60;
 
+/// Published lengths stand for a district if they have four fifths of its stays.
+const NEARLY_ALL: f64 = 0.8;
+
 /// What is derived from a table, by the names of its metrics.
 type Derivation = (&'static [&'static str], fn(&Table<'_>, &mut Metrics));
 
@@ -57,7 +60,10 @@ fn derivations(plan: &PrivatePlan, family: &Family, table: &Marginal) -> Vec<Der
         (is_total && sums(Measure::Rows), (&["visits", "visits_per_person"], visits)),
         (by(VisitFrequency) && !has_total, (&["unique_visitors"], visitors_of_bands)),
         (by(VisitFrequency), (&["returning_share"], returning)),
-        (by(VisitFrequency) && sums(Measure::Rows) && !has_total, (&["visits", "visits_per_person"], visits)),
+        (
+            by(VisitFrequency) && sums(Measure::Rows) && !has_total,
+            (&["visits", "visits_per_person"], visits),
+        ),
         (by(Segment), (&["visitor_to_resident_ratio"], visitor_ratio)),
         (
             (by(Segment) || by(ZoneSegment)) && sums(Measure::Rows),
@@ -165,6 +171,16 @@ impl Group<'_> {
         self.cells.iter().map(|it| self.table.source.sum(it.1, Measure::Rows)).collect()
     }
 
+    /// The stays of each cell, if two or more published ones have nearly `all`; each other one may have the rest.
+    fn stays_of(&self, all: Ratio) -> Option<Vec<Ratio>> {
+        let each = || self.cells.iter().map(|it| self.table.source.sum(it.1, Measure::Rows));
+        let shown = Ratio::sum(each().flatten());
+        let noise = (all.hi - all.value).hypot(shown.value - shown.lo);
+        let rest = Ratio { value: 0.0, lo: 0.0, hi: (all.value - shown.value).max(0.0) + noise };
+        (each().flatten().count() > 1 && shown.value >= NEARLY_ALL * all.value)
+            .then(|| each().map(|it| it.unwrap_or(rest)).collect())
+    }
+
     /// Adds a metric about it, or about one band in it.
     fn add(
         &self,
@@ -174,7 +190,8 @@ impl Group<'_> {
         value: Option<Ratio>,
     ) {
         let labels = self.labels.iter().copied().chain(band.map(|it| (it.0.name(), it.1)));
-        let is_partial = self.cells.iter().any(|it| it.1.people.is_none());
+        let lacks_stays = self.table.keys.contains(&Dwell) && self.stays().is_none();
+        let is_partial = lacks_stays || self.cells.iter().any(|it| it.1.people.is_none());
         if value.is_some() {
             out.push(Metric {
                 is_partial,
@@ -215,14 +232,14 @@ fn visits(table: &Table<'_>, out: &mut Metrics) {
             out,
             ("visits_per_person", "people with a stay"),
             None,
-            quotient(visits, Some(people)),
+            per_person(visits, Some(people)),
         );
     }
 }
 
 fn visits_of_cells(table: &Table<'_>, out: &mut Metrics) {
     table.each(out, ("visits_per_person", "people of the cell"), |(_, row)| {
-        quotient(table.source.sum(row, Measure::Rows), row.people.map(Ratio::from))
+        per_person(table.source.sum(row, Measure::Rows), row.people.map(Ratio::from))
     });
 }
 
@@ -238,8 +255,14 @@ fn visitor_ratio(table: &Table<'_>, out: &mut Metrics) {
 }
 
 fn dwell(table: &Table<'_>, out: &mut Metrics) {
+    let totals = table.source.published(&[Dimension::PresentIn]);
+    let totals: BTreeMap<&str, Ratio> =
+        totals.filter_map(|it| Some((it.0[0], table.source.sum(it.1, Measure::Rows)?))).collect();
     for it in table.over(&[Dwell]) {
-        let Some(Ok(stays)) = it.stays().map(<[Ratio; 6]>::try_from) else { continue };
+        let all =
+            totals.get(it.labels[0].1).filter(|_| table.keys == [Dimension::PresentIn, Dwell]);
+        let stays = it.stays().or_else(|| it.stays_of(*all?));
+        let Some(Ok(stays)) = stays.map(<[Ratio; 6]>::try_from) else { continue };
         for (at, (band, _)) in DWELL.edges().iter().enumerate() {
             let rest = Ratio::sum(stays.iter().enumerate().filter(|it| it.0 != at).map(|it| *it.1));
             it.add(

@@ -134,6 +134,27 @@ fn the_median_stay_lies_where_half_of_all_stays_are_reached() {
 }
 
 #[test]
+fn hidden_lengths_widen_the_median_by_the_stays_that_the_district_has_left() {
+    let found = |all: u32| {
+        let total = format!("district,M1,all: 900 {all}");
+        let stays = DWELL.edges().iter().zip(["-", "500 600", "300 400", "-", "-", "-"]);
+        let rows = stays.map(|it| format!("district_dwell,M1,{}: {}", it.0.0, it.1));
+        let rows: Vec<String> = rows.chain([total]).collect();
+        let found = derived(
+            "visitors",
+            "present_in,dwell",
+            &rows.iter().map(String::as_str).collect::<Vec<_>>(),
+        );
+        found.into_iter().filter(|it| it.contains("dwell")).collect::<Vec<_>>()
+    };
+    // 500 of the 600 stays of 30 to 60 minutes are half of all; the hidden bands have about 100 more.
+    let [share, _, median] = &found(1_100)[..] else { panic!() };
+    assert!(share.starts_with("dwell_share M1 30-60 min: 0.6 to"), "{share}");
+    assert!(median.starts_with("median_dwell M1: 55 to "), "{median}");
+    assert!(found(1_300).is_empty());
+}
+
+#[test]
 fn shares_of_rings_pairs_and_mobility_and_the_length_of_a_trip() {
     let rings = [
         "district,M1,all: 1250",

@@ -1,6 +1,7 @@
 //! Segments, frequencies and rings beside the people of their district.
 
 use super::*;
+use crate::release::figures;
 use Dimension::{HomeDistance, PresentIn, Segment, VisitFrequency};
 
 /// The districts of an area, and their people by segment, frequency and ring.
@@ -36,7 +37,7 @@ fn counts(plan: &PrivatePlan, seed: u64) -> Vec<Vec<u32>> {
 
 #[test]
 fn no_hidden_band_follows_from_its_district_or_from_other_bands() {
-    let (plan, mut before) = (banded(), 0);
+    let (plan, mut before, mut complete) = (banded(), 0, 0);
     for seed in 0..3 {
         let counts = counts(&plan, seed);
         let drawn = drawn(&plan, &counts, seed);
@@ -46,12 +47,22 @@ fn no_hidden_band_follows_from_its_district_or_from_other_bands() {
         assert_eq!(passers(&own), passers(&drawn), "passers are no part of a district");
         let cells = |it: &[Table]| it.iter().map(|it| it.cells.len()).sum::<usize>();
         assert!(2 * cells(&own) > cells(&drawn), "{} of {}", cells(&own), cells(&drawn));
+        figures::add(&plan, &mut own, &mut []).unwrap();
+        for (table, bands, parts) in [(1, 4, 3), (2, 3, 3), (3, 6, 6)] {
+            for (district, _) in &own[0].cells {
+                let people = |table: usize, cell| Some(own[table].figure(cell)?.people);
+                let sum: Option<u64> =
+                    (0..parts).map(|it| people(table, district * bands + it)).sum();
+                assert!(sum.is_none() || sum == people(0, *district), "{seed} {table} {district}");
+                complete += usize::from(table > 1 && sum.is_some());
+            }
+        }
         let (plan, others) = (plan.clone(), Vec::new());
         let world = Suppression { plan, counts, drawn, tables: own, others, suppressed: 0 };
         before += world.broken(&world.drawn, &[]);
         assert_eq!(world.broken(&world.tables, &[]), 0, "{seed}");
     }
-    assert!(before > 0);
+    assert!(before > 0 && complete > 0);
 }
 
 #[test]
