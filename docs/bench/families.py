@@ -94,8 +94,8 @@ def shared():
     alone = lambda band, quality, rho, times=1: family(f"present_in {band[0]}", 8, quality, [(band[0], "", people(rho))], times)
     ways = [
         [alone(segment, 4, 20) + alone(frequency, 3, 16), of_bands(3, (total, 7), (area, 18)) + alone(ring, 3, 13)],
-        [of_bands(4, (total, 5), (segment, 20), (frequency, 14)), of_bands(3, (total, 7), (area, 18), (ring, 13))],
-        [of_bands(4, (total, 7), (segment, 22), (frequency, 16), (area, 20), (ring, 15))],
+        [of_bands(4, (total, 5), (segment, 20), (frequency, 17)), of_bands(3, (total, 7), (area, 18), (ring, 13))],
+        [of_bands(4, (total, 7), (segment, 22), (frequency, 19), (area, 20), (ring, 15))],
     ]
     ways = [[[sheet_of("visitors", it) for it in way] for _ in range(REPEATS)] for way in ways]
     print("| table | cells | apart: published, error, in published cells | two families | one family |\n|---|---|---|---|---|")

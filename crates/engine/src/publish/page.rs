@@ -137,8 +137,7 @@ fn source(
 ) -> Option<(String, Vec<&'static str>)> {
     let [Publication { manifest, metrics, .. }] = publications else { return None };
     let year = manifest.created.get(..4).unwrap_or_default();
-    let citation =
-        format!("{by} ({year}). {title}, {} [data set]. Release {}.", manifest.period, manifest.id);
+    let citation = format!("{by} ({year}). {title} [data set]. Release {}.", manifest.id);
     let files = ["data.csv"].into_iter().chain((!metrics.rows.is_empty()).then_some("metrics.csv"));
     Some((citation, files.collect()))
 }

@@ -276,15 +276,24 @@ fn dwell(table: &Table<'_>, out: &mut Metrics) {
             out,
             ("median_dwell", "minutes"),
             None,
-            Ratio::of(stays, median_minutes).map(|it| it.rounded(0)),
+            Ratio::of(stays, median_minutes).map(|it| of_whole_bands(it).rounded(0)),
         );
     }
 }
 
+/// The minutes at which a band of lengths begins; the last one ends at midnight.
+fn edge(band: usize) -> f64 {
+    f64::from(DWELL.edges().get(band).map_or(STAY_MINUTES_MAX, |it| it.1.max(15)))
+}
+
+/// A length whose interval has all of the bands that it reaches: nothing tells where in its band a stay lies.
+fn of_whole_bands(minutes: Ratio) -> Ratio {
+    let band = |it: f64| usize::from(DWELL.of(it).unwrap_or_default());
+    Ratio { lo: edge(band(minutes.lo)), hi: edge(band(minutes.hi) + 1), ..minutes }
+}
+
 /// The median length of stays, if those of each band are spread evenly over it.
 fn median_minutes(stays: [f64; 6]) -> f64 {
-    let edge =
-        |at: usize| f64::from(DWELL.edges().get(at).map_or(STAY_MINUTES_MAX, |it| it.1.max(15)));
     let mut left = stays.iter().sum::<f64>() / 2.0;
     for (at, own) in stays.into_iter().enumerate() {
         if left <= own {

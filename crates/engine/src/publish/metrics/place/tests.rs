@@ -11,22 +11,22 @@ use crate::publish::metrics;
 /// The metrics of a release with these keys and rows. A row ends with its people, stays and kilometres, each ± 10 or `-`; a
 /// hidden cell may have 200 people.
 fn derived(name: &str, keys: &str, rows: &[&str]) -> Vec<String> {
-    derived_of(name, |_| true, keys, rows)
+    derived_of(name, |_| (), keys, rows)
 }
 
-/// The same where the policy has only some of the tables.
+/// The same where the tables of the first family are changed.
 fn derived_of(
     name: &str,
-    is_kept: fn(&Marginal) -> bool,
+    change: fn(&mut Vec<Marginal>),
     keys: &str,
     rows: &[&str],
 ) -> Vec<String> {
     let folder = tempfile::TempDir::new().unwrap();
     product::write_templates(folder.path()).unwrap();
     let policy = Policy::read_folder(folder.path(), Geography::built_in()).unwrap();
-    let plan =
+    let mut plan =
         policy.with_unlisted().unwrap().outline(name, "2026-10".parse().unwrap(), None).unwrap();
-    let plan = plan.only(&plan.marginals().map(|it| is_kept(it.1)).collect::<Vec<_>>());
+    change(&mut plan.families[0].marginals);
     let row = |text: &&str| {
         let (labels, figures) = text.split_once(": ").unwrap();
         let figure = |it: &str| {
@@ -99,7 +99,11 @@ fn visitors_are_the_people_of_a_district_or_the_sum_of_its_frequencies() {
     assert_eq!(derived("visitors", "present_in,visit_frequency", &rows), expected);
     // Without a table of districts, a hidden band widens the interval of the sum.
     let summed = ["M1: 1000", "M2: 1000 to 1210.00", "M4: 1000 to 1210.00"];
-    let alone = |it: &Marginal| it.name == "district_frequency";
+    let alone = |tables: &mut Vec<Marginal>| {
+        let sums = tables[0].sums.clone();
+        tables.retain(|it| it.name == "district_frequency");
+        tables[0].sums = sums;
+    };
     let found = derived_of("visitors", alone, "present_in,visit_frequency", &rows[3..]);
     assert_eq!(found[..3], summed.map(|it| format!("unique_visitors {it}")));
     assert_eq!(found[4..], expected[2..4]);
@@ -150,7 +154,7 @@ fn hidden_lengths_widen_the_median_by_the_stays_that_the_district_has_left() {
     // 500 of the 600 stays of 30 to 60 minutes are half of all; the hidden bands have about 100 more.
     let [share, _, median] = &found(1_100)[..] else { panic!() };
     assert!(share.starts_with("dwell_share M1 30-60 min: 0.6 to"), "{share}");
-    assert!(median.starts_with("median_dwell M1: 55 to "), "{median}");
+    assert_eq!(median, "median_dwell M1: 55 to 60.00");
     assert!(found(1_300).is_empty());
 }
 
@@ -164,7 +168,7 @@ fn shares_of_rings_pairs_and_mobility_and_the_length_of_a_trip() {
     let expected = ["catchment_share M1 under 2 km: 0.6", "catchment_share M1 2-5 km: 0.2"];
     assert_eq!(derived("catchment", "present_in,home_distance", &rings), expected);
     let expected = ["catchment_share M1 under 2 km: 0.75", "catchment_share M1 2-5 km: 0.25"];
-    let alone = |it: &Marginal| it.name == "district_ring";
+    let alone = |tables: &mut Vec<Marginal>| tables.retain(|it| it.name == "district_ring");
     assert_eq!(derived_of("catchment", alone, "present_in,home_distance", &rings[1..]), expected);
     let pairs = ["pair,A,A: 4000", "pair,A,B: 1000", "pair,B,A: 1000", "pair,B,B: 2000"];
     let expected = ["cross_visit_share A B: 0.25", "cross_visit_share B A: 0.5"];
