@@ -5,6 +5,7 @@ use publication::dimension::bands::night_and_frequency;
 use reference::Level;
 
 use super::*;
+use crate::count::counters::Counters;
 use crate::count::derived_row::DerivedRow;
 use crate::plan::Sum;
 use Dimension::{HomeDistance, PresentIn, Segment, VisitFrequency};
@@ -23,8 +24,7 @@ fn banded(limit: u32) -> PrivatePlan {
     plan
 }
 
-/// The cell, people and stays of each cell with people, table by table.
-fn counted(spec: &TallySpec, people: &[&[Stay]]) -> Vec<Vec<(u64, u32, u64)>> {
+fn counters(spec: &TallySpec, people: &[&[Stay]]) -> Counters {
     let row = |&(district, segment, frequency, ring): &Stay| {
         let sector = Geography::built_in().sectors_of(Level::District, district).next().unwrap().0;
         let bands = [segment, 0, night_and_frequency(false, frequency)];
@@ -34,11 +34,16 @@ fn counted(spec: &TallySpec, people: &[&[Stay]]) -> Vec<Vec<(u64, u32, u64)>> {
     for (token, stays) in (0..).zip(people) {
         tally.add(Person { token, gender: 0, age_band: 0, sector: 0 }, &stays.iter().map(row));
     }
+    tally.into_counters()
+}
+
+/// The cell, people and stays of each cell with people, table by table.
+fn counted(spec: &TallySpec, people: &[&[Stay]]) -> Vec<Vec<(u64, u32, u64)>> {
     let cells = |it: &Counts| {
         let stays = |cell: u64| it.sums[0][usize::try_from(cell).unwrap()];
         it.some().map(|(cell, people)| (cell, people, stays(cell))).collect()
     };
-    tally.into_counters().tables.iter().map(cells).collect()
+    counters(spec, people).tables.iter().map(cells).collect()
 }
 
 #[test]
@@ -55,6 +60,17 @@ fn each_band_has_its_people_and_passers_count_by_segment_alone() {
     ];
     let spec = TallySpec::of(&banded(8)).unwrap();
     assert_eq!(counted(&spec, &[resident, visitor, passer]), expected);
+}
+
+#[test]
+fn the_share_of_people_with_a_cell_leaves_out_who_only_passes() {
+    let mut plan = banded(8);
+    plan.families[0].quality = clipped::clipped().families.remove(0).quality;
+    plan.families[0].quality.iter_mut().for_each(|it| it.visibility_rho = None);
+    let spec = TallySpec::of(&plan).unwrap();
+    let coverage = |stays: &[Stay]| counters(&spec, &[stays]).quality[0].coverage.parts();
+    assert_eq!(coverage(&[(1, 3, 0, 1)]), coverage(&[]));
+    assert_ne!(coverage(&[(1, 2, 0, 1)]), coverage(&[]));
 }
 
 #[test]

@@ -13,7 +13,7 @@ const KEPT: u32 = 3;
 const LIMIT: u32 = 2;
 
 /// Sites, sites by gender, and everybody whole and clipped; the first sites are large and weigh little.
-fn clipped() -> PrivatePlan {
+pub(super) fn clipped() -> PrivatePlan {
     let mut plan = plan(View::Visit, &[Site], KEPT, &[&[], &[GenderPlus]]);
     let limit = |cells: u32| CellLimit::new(cells).unwrap();
     let weigh = |plan: &PrivatePlan, at: usize| {

@@ -151,10 +151,10 @@ fn hidden_lengths_widen_the_median_by_the_stays_that_the_district_has_left() {
         );
         found.into_iter().filter(|it| it.contains("dwell")).collect::<Vec<_>>()
     };
-    // 500 of the 600 stays of 30 to 60 minutes are half of all; the hidden bands have about 100 more.
+    // 500 of the 600 stays of 30 to 60 minutes are half of all; about 100 more in longer bands could move it into the next.
     let [share, _, median] = &found(1_100)[..] else { panic!() };
     assert!(share.starts_with("dwell_share M1 30-60 min: 0.6 to"), "{share}");
-    assert_eq!(median, "median_dwell M1: 55 to 60.00");
+    assert_eq!(median, "median_dwell M1: 55 to 120.00");
     assert!(found(1_300).is_empty());
 }
 
