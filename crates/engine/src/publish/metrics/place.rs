@@ -259,8 +259,10 @@ fn dwell(table: &Table<'_>, out: &mut Metrics) {
     let totals: BTreeMap<&str, Ratio> =
         totals.filter_map(|it| Some((it.0[0], table.source.sum(it.1, Measure::Rows)?))).collect();
     for it in table.over(&[Dwell]) {
-        let all =
-            totals.get(it.labels[0].1).filter(|_| table.keys == [Dimension::PresentIn, Dwell]);
+        let all = match it.labels[..] {
+            [(key, district)] if key == Dimension::PresentIn.name() => totals.get(district),
+            _ => None,
+        };
         let stays = it.stays().or_else(|| it.stays_of(*all?));
         let Some(Ok(stays)) = stays.map(<[Ratio; 6]>::try_from) else { continue };
         for (at, (band, _)) in DWELL.edges().iter().enumerate() {
