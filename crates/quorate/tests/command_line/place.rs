@@ -363,4 +363,7 @@ fn one_table_has_excursions_and_overnight_journeys_and_nights_only_of_the_latter
     check(excursions, "rows", 9e3);
     check(overnight, "rows", 6e3);
     check(overnight, "nights", 6e3);
+    // Each has one journey, so noise alone would often print fewer journeys than people.
+    let number = |it: &String| it.parse::<u32>().unwrap();
+    assert!(rows.iter().all(|it| number(&it["rows"]) >= number(&it["people"])), "{rows:?}");
 }
