@@ -152,12 +152,16 @@ impl Of<'_> {
         let bound =
             mechanism.bound(self.gate(*first)?.gate(), &people, self.typical_share(), entropy);
         let bound = bound.map_err(no_randomness)?;
-        let drawn = self.table.cells.iter().filter(|it| self.has_sum(it.0)).map(|(cell, _)| {
-            let gate = self.gate(*cell)?.gate();
-            let at = usize::try_from(*cell).unwrap_or(usize::MAX);
-            mechanism.release(gate, bound, by_class(at), entropy).map_err(not_drawn)
-        });
-        let drawn = drawn.collect::<Result<Vec<NoisySum>>>()?;
+        let drawn =
+            self.table.cells.iter().filter(|it| self.has_sum(it.0)).map(|(cell, people)| {
+                let gate = self.gate(*cell)?.gate();
+                let at = usize::try_from(*cell).unwrap_or(usize::MAX);
+                Ok((
+                    mechanism.release(gate, bound, by_class(at), entropy).map_err(not_drawn)?,
+                    *people,
+                ))
+            });
+        let drawn = drawn.collect::<Result<Vec<(NoisySum, u64)>>>()?;
         let mut figures = mechanism.figures(bound, &drawn).into_iter();
         let figure = |cell: &(u64, u64)| {
             let own = self.has_sum(cell.0).then(|| figures.next()).flatten();

@@ -8,7 +8,6 @@
 //! Source: privacy model §3 (sums), §14.
 
 use num_bigint::BigUint;
-use num_integer::Roots;
 
 use super::cells_per_person::{Z95, share_of_a_cell};
 use super::clipping::display;
@@ -34,7 +33,10 @@ pub struct AmountClass(usize);
 
 impl AmountClass {
     /// How many classes there are.
-    pub const COUNT: usize = EDGES.len();
+    pub const COUNT: usize = EDGES.len() + 1;
+
+    /// People who have more than a table allows for. They are cut down to its last class, and counted apart to show that loss.
+    const BEYOND: Self = Self(EDGES.len());
 
     /// Every class, the lightest first.
     pub fn all() -> impl ExactSizeIterator<Item = Self> {
@@ -49,19 +51,22 @@ impl AmountClass {
 
     /// The class of a person, and the most that counts of each amount: no less than any, unless the edge of `last` is passed.
     ///
-    /// `amounts` are those of the person in each cell of one table, whatever is kept of the person.
+    /// `amounts` are those of the person in each cell of one table, whatever is kept of the person. Beyond that edge the largest
+    /// amounts are cut, as little as brings the norm down to it.
     #[must_use]
-    pub fn of(amounts: impl Iterator<Item = u64>, last: Self) -> (Self, u64) {
-        let (mut cells, mut norm) = (0_u64, 0_u128);
-        for amount in amounts {
-            cells += 1;
-            norm = norm.saturating_add(u128::from(amount) * u128::from(amount));
-        }
-        let own = EDGES.partition_point(|it| u128::from(*it) * u128::from(*it) < norm);
+    pub fn of(amounts: impl Iterator<Item = u64> + Clone, last: Self) -> (Self, u64) {
+        let square = |it: u64| u128::from(it) * u128::from(it);
+        let norm = move |most: u64| {
+            amounts.clone().fold(0_u128, |all, it| all.saturating_add(square(it.min(most))))
+        };
+        let whole = norm(u64::MAX);
+        let own = EDGES.partition_point(|it| square(*it) < whole);
         if own <= last.0 {
             return (Self(own), u64::MAX);
         }
-        (last, (last.edge() * last.edge() / cells.max(1)).sqrt())
+        let bits = (0..=AMOUNT_BITS).rev().map(|it| 1 << it);
+        let fits = |most: &u64| norm(*most) <= square(last.edge());
+        (Self::BEYOND, bits.fold(0, |most, bit| Some(most | bit).filter(fits).unwrap_or(most)))
     }
 
     /// Its place among all classes, from 0.
@@ -73,7 +78,7 @@ impl AmountClass {
     /// E: the greatest norm of a person of the class, in units of the measure.
     #[must_use]
     pub const fn edge(self) -> u64 {
-        EDGES[self.0]
+        EDGES[if self.0 < EDGES.len() { self.0 } else { EDGES.len() - 1 }]
     }
 
     /// φ of everybody in the class where norms are cut down to that of `bound`, in units of 2^−16.
@@ -90,7 +95,7 @@ pub struct ClippedSum {
     classes: DiscreteGaussian,
     /// What is left for the sums themselves.
     rho: Rho,
-    /// The class of whoever has as much as anybody can.
+    /// The class of whoever has as much as the table allows for.
     last: AmountClass,
 }
 
@@ -102,6 +107,9 @@ const SEEN: f64 = 4.0;
 
 /// Two classes above the heaviest one that is seen have people too, where amounts have a tail.
 const TAIL: usize = 2;
+
+/// People beyond the last class may have three times its edge: intervals allow for two edges that were cut.
+const CUT: f64 = 2.0;
 
 /// Half of ρ measures how much people contribute: that minimises the error among some ten thousand people with a few heavy ones.
 const MEASURED: u64 = 2;
@@ -116,6 +124,8 @@ pub struct AmountBound {
     likely: f64,
     /// What it takes at most, likewise.
     most: f64,
+    /// The norms that remain of all people, in published cells or not.
+    kept: f64,
 }
 
 /// The noisy sum of a cell, which is never published in this form.
@@ -136,7 +146,7 @@ pub struct SumFigure {
 }
 
 impl ClippedSum {
-    /// The sums of a table that cost `rho`, what people have included; nobody has more than `most` in all.
+    /// The sums of a table that cost `rho`, what people have included; whoever has more than `most` in all is cut down to about that.
     ///
     /// # Errors
     /// [`OutOfRange`] when ρ is below two billionths, which leaves nothing to measure with.
@@ -168,14 +178,19 @@ impl ClippedSum {
         part: f64,
         entropy: &mut dyn Entropy,
     ) -> Result<AmountBound, EntropyFailed> {
-        let mut noisy = Vec::with_capacity(self.last.0 + 1);
-        for class in 0..=self.last.0 {
+        let mut noisy = Vec::with_capacity(self.last.0 + 2);
+        for class in (0..=self.last.0).chain([AmountClass::BEYOND.0]) {
             let exact = people.get(class).and_then(|it| i64::try_from(*it).ok());
             let exact = exact.unwrap_or_default();
             let drawn = self.classes.sample_for(exact.into(), entropy)?;
             noisy.push(display(exact.saturating_add(drawn)));
         }
-        Ok(self.least_error(&noisy, part))
+        let sigma = self.classes.variance().to_f64().sqrt();
+        let beyond = noisy.pop().filter(|it| *it > SEEN * sigma).unwrap_or_default();
+        noisy[self.last.0] += beyond;
+        let bound = self.least_error(&noisy, part);
+        let cut = CUT * beyond * whole(self.last.edge());
+        Ok(AmountBound { most: bound.most + cut / bound.kept.max(1.0), ..bound })
     }
 
     /// The bound that gives the narrowest interval in a cell that somebody is in, of those at which such a cell is published.
@@ -208,13 +223,16 @@ impl ClippedSum {
             let likely = taken.powi(3) / (taken * taken + unsure * unsure).max(1.0);
             let error = noise * whole(class.edge()) + part.sqrt() * (taken + unsure);
             let is_hidden = self.least(class).map_or(true, |it| whole(it) > published);
-            ((is_hidden, error), AmountBound { class, likely: likely / kept, most: most / kept })
+            (
+                (is_hidden, error),
+                AmountBound { class, likely: likely / kept, most: most / kept, kept },
+            )
         });
         let order = |one: &(bool, f64), other: &(bool, f64)| {
             one.0.cmp(&other.0).then(one.1.total_cmp(&other.1))
         };
         let least = bounds.min_by(|one, other| order(&one.0, &other.0));
-        least.map_or(AmountBound { class: self.last, likely: 0.0, most: 0.0 }, |it| it.1)
+        least.map_or(AmountBound { class: self.last, likely: 0.0, most: 0.0, kept: 0.0 }, |it| it.1)
     }
 
     /// Draws the sum of a cell whose gate has opened; `sums` are those of the people of each class in it.
@@ -229,9 +247,9 @@ impl ClippedSum {
         entropy: &mut dyn Entropy,
     ) -> Result<NoisySum, WeightedSumError> {
         let variance = self.variance(bound.class)?;
-        let clipped = AmountClass::all()
-            .zip(sums)
-            .map(|(class, sum)| i128::from(sum) * i128::from(class.scale(bound.class)));
+        let clipped = AmountClass::all().zip(sums).map(|(class, sum)| {
+            i128::from(sum) * i128::from(class.min(self.last).scale(bound.class))
+        });
         let clipped: i128 = clipped.sum();
         let noise = DiscreteGaussian::new(variance).sample_for(clipped, entropy)?;
         let noisy = clipped.saturating_add(i128::from(noise)).max(0).unsigned_abs();
@@ -241,18 +259,20 @@ impl ClippedSum {
         })
     }
 
-    /// What is printed of the sums of a table, in their order.
+    /// What is printed of the sums of a table, in their order; each comes with the released people of its cell.
     ///
-    /// What clipping is likely to take is put back, as a share of all. A cell may have lost `GATHERED` times that share, and never more than all
-    /// cells together.
+    /// What clipping is likely to take is put back, as a share of all. A cell may have lost `GATHERED` times that share, or r² times if its
+    /// people have r times the usual amount each; but never more than all cells together.
     #[must_use]
-    pub fn figures(&self, bound: AmountBound, sums: &[NoisySum]) -> Vec<SumFigure> {
-        let published: f64 = sums.iter().map(|it| it.value).sum();
+    pub fn figures(&self, bound: AmountBound, sums: &[(NoisySum, u64)]) -> Vec<SumFigure> {
+        let all = sums.iter().map(|it| it.0.value).sum::<f64>().max(bound.kept);
+        let usual = usual_amount(sums);
         let sigma = self.sigma(bound.class).unwrap_or(f64::INFINITY);
         let least = self.least(bound.class).unwrap_or(u64::MAX);
-        let figure = |sum: &NoisySum| {
+        let figure = |own @ (sum, _): &(NoisySum, u64)| {
+            let gathered = (amount_each(own) / usual).powi(2).max(GATHERED);
             let value = sum.value * (1.0 + bound.likely);
-            let lost = (GATHERED * bound.most * sum.value).min(bound.most * published);
+            let lost = (gathered * bound.most * sum.value).min(bound.most * all);
             let around = of_sum(rounded(sum.value), sigma, least, lost.max(value - sum.value));
             let edges = (around.low, around.high.max(rounded(value)));
             SumFigure { value: rounded(value), edges: sum.is_of_many.then_some(edges) }
@@ -289,6 +309,23 @@ impl AmountBound {
     pub fn taken_at_most(&self) -> f64 {
         self.most / (1.0 + self.most)
     }
+}
+
+/// The amount of each person of a cell, on average; everybody has one unit or more.
+fn amount_each((sum, people): &(NoisySum, u64)) -> f64 {
+    (sum.value / whole(*people).max(1.0)).max(1.0)
+}
+
+/// That of the median person's cell.
+fn usual_amount(sums: &[(NoisySum, u64)]) -> f64 {
+    let mut cells: Vec<(f64, f64)> = sums.iter().map(|it| (amount_each(it), whole(it.1))).collect();
+    cells.sort_by(|one, other| one.0.total_cmp(&other.0));
+    let mut left = cells.iter().map(|it| it.1).sum::<f64>() / 2.0;
+    let median = cells.into_iter().find(|it| {
+        left -= it.1;
+        left <= 0.0
+    });
+    median.map_or(1.0, |it| it.0)
 }
 
 /// B in units of 2^−16.
@@ -345,14 +382,14 @@ mod tests {
 
         #[test]
         fn one_person_adds_no_more_than_the_bound_in_squares(
-            amounts in prop::collection::vec(1_u64..200_000, 1..40), bound in 0..AmountClass::COUNT,
-            last in 0..AmountClass::COUNT,
+            amounts in prop::collection::vec(1_u64..200_000, 1..40), bound in 0..EDGES.len(),
+            last in 0..EDGES.len(),
         ) {
             let last = AmountClass(last);
             let (class, most) = AmountClass::of(amounts.iter().copied(), last);
-            prop_assert!(class <= last);
+            prop_assert!(class <= last || class == AmountClass::BEYOND);
             let bound = AmountClass(bound);
-            let scale = class.scale(bound);
+            let scale = class.min(last).scale(bound);
             prop_assert!(scale > 0, "whoever is counted adds something");
             let norm: u128 = amounts.iter().map(|it| u128::from(*it.min(&most) * scale).pow(2)).sum();
             prop_assert!(norm <= u128::from(bound.edge() << AMOUNT_BITS).pow(2));
@@ -365,6 +402,7 @@ mod tests {
         people: Vec<u64>,
         by_class: Vec<Vec<u64>>,
         truth: Vec<u64>,
+        in_cells: Vec<u64>,
     }
 
     fn world(people: usize, spread: f64, are_heavy: bool) -> World {
@@ -375,6 +413,7 @@ mod tests {
             people: vec![0; AmountClass::COUNT],
             by_class: vec![vec![0; AmountClass::COUNT]; 60],
             truth: vec![0; 60],
+            in_cells: vec![0; 60],
         };
         for someone in 0..people {
             let active = spread * normal();
@@ -395,6 +434,7 @@ mod tests {
             for (site, amount) in own {
                 all.by_class[site][class.index()] += amount.min(most);
                 all.truth[site] += amount;
+                all.in_cells[site] += 1;
             }
         }
         all
@@ -410,7 +450,8 @@ mod tests {
             let draw = |own: &Vec<u64>| {
                 sums.release(&gate, bound, own.iter().copied(), &mut entropy).unwrap()
             };
-            let drawn: Vec<NoisySum> = world.by_class.iter().map(draw).collect();
+            let drawn: Vec<_> =
+                world.by_class.iter().map(draw).zip(world.in_cells.clone()).collect();
             let bound =
                 if reports_loss { bound } else { AmountBound { likely: 0.0, most: 0.0, ..bound } };
             for (own, truth) in sums.figures(bound, &drawn).iter().zip(&world.truth) {
@@ -437,6 +478,59 @@ mod tests {
     }
 
     #[test]
+    fn the_interval_of_a_cell_of_heavy_people_holds_what_they_lose() {
+        // 900 people make 240 trips each within one cell. Everybody else makes 6 or 12, and most of their cells are not published.
+        let in_class = |amount: u64, all: u64| {
+            let own = move |it| if it == AmountClass::holding(amount) { all } else { 0 };
+            AmountClass::all().map(own)
+        };
+        let mut far_too_low = 0;
+        for others in [20_000, 200_000, 5_000_000] {
+            let (sums, mut entropy) =
+                (ClippedSum::new("0.001".parse().unwrap(), 8_928).unwrap(), SeededEntropy::new(3));
+            let light = in_class(6, others).zip(in_class(12, others));
+            let people: Vec<u64> =
+                light.zip(in_class(240, 900)).map(|it| it.0.0 + it.0.1 + it.1).collect();
+            for _ in 0..20 {
+                let bound =
+                    sums.bound(&gate(), &people, share_of_a_cell(5_000.0), &mut entropy).unwrap();
+                let cells = [(240, 900), (6, 4_000), (12, 3_000)].map(|(each, all)| {
+                    (
+                        sums.release(&gate(), bound, in_class(each, each * all), &mut entropy)
+                            .unwrap(),
+                        all,
+                    )
+                });
+                let figure = sums.figures(bound, &cells)[0];
+                far_too_low += usize::from(figure.value < 150_000);
+                assert!(
+                    figure.edges.is_some_and(|it| it.1 >= 216_000),
+                    "{others}: {figure:?} {bound:?}"
+                );
+            }
+        }
+        assert!(far_too_low >= 10, "only {far_too_low} of 60 estimates need a long interval");
+    }
+
+    #[test]
+    fn people_beyond_the_last_class_lose_little_and_their_loss_is_said() {
+        let last = AmountClass::holding(64);
+        assert_eq!(AmountClass::of([70, 1, 1, 1].into_iter(), last), (AmountClass::BEYOND, 63));
+        // 2,000 people make 90 trips, where the table allows for 64.
+        let (sums, mut entropy) =
+            (ClippedSum::new("0.01".parse().unwrap(), 64).unwrap(), SeededEntropy::new(7));
+        let (class, most) = AmountClass::of([90].into_iter(), last);
+        let of_class =
+            |all: u64| AmountClass::all().map(move |it| if it == class { all } else { 0 });
+        let bound =
+            sums.bound(&gate(), &of_class(2_000).collect::<Vec<_>>(), 1.0, &mut entropy).unwrap();
+        let drawn = sums.release(&gate(), bound, of_class(2_000 * most), &mut entropy).unwrap();
+        let figure = sums.figures(bound, &[(drawn, 2_000)])[0];
+        assert!(figure.value.abs_diff(128_000) < 3_000, "{figure:?}");
+        assert!(figure.edges.unwrap().1 > 180_000 && bound.taken_at_most() > 0.29, "{figure:?}");
+    }
+
+    #[test]
     fn sums_have_the_noise_that_is_paid_for() {
         // σ = B/√(2·0.001) of one unit and 64.
         let (own, bound) = (sums("0.002"), AmountClass::holding(64));
@@ -456,7 +550,7 @@ mod tests {
         for _ in 0..200 {
             let bound = sums.bound(&gate(), &[10_000_000], 1.0, &mut entropy).unwrap();
             let drawn = sums.release(&gate(), bound, [4_000_000].into_iter(), &mut entropy);
-            let figure = sums.figures(bound, &[drawn.unwrap()])[0];
+            let figure = sums.figures(bound, &[(drawn.unwrap(), 4_000_000)])[0];
             assert!(bound.class.edge() <= 4 && figure.edges.is_some(), "{bound:?}");
             assert!(figure.value.abs_diff(4_000_000) < 1_000, "{figure:?}");
         }
@@ -472,7 +566,7 @@ mod tests {
         let people: Vec<u64> = of_class(1_500).collect();
         let bound = sums.bound(&gate(), &people, share_of_a_cell(1_000.0), &mut entropy).unwrap();
         let drawn = sums.release(&gate(), bound, of_class(300_000), &mut entropy).unwrap();
-        let figure = sums.figures(bound, &[drawn])[0];
+        let figure = sums.figures(bound, &[(drawn, 1_500)])[0];
         assert!(bound.class.edge() < 200, "{bound:?}");
         assert!(figure.value.abs_diff(300_000) < 15_000, "{figure:?}");
     }
