@@ -63,6 +63,10 @@ pub fn column_of(sql: &str, wrong: &str, known: &[String]) -> String {
         return "write `area` for the district of the stay; for that of the home, JOIN subscriber USING (subscriber_id)"
             .to_owned();
     }
+    if wrong.eq_ignore_ascii_case("day_type") && names.contains(&"hour") && names.contains(&"day") {
+        return "group by `day`, or list the days: WHERE day IN (…); `stay` has `day_type`, but its `hour` is when a stay began"
+            .to_owned();
+    }
     let all = || {
         view::ALL.into_iter().flat_map(|view| view.columns.iter().map(move |it| (view, it.name)))
     };

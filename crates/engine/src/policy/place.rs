@@ -169,6 +169,16 @@ impl ProductPolicy {
         crossed.fold(codes.with_named(&self.lists), Codes::and_any)
     }
 
+    /// A note that names those of its tables which are not `planned`, if there are any.
+    #[must_use]
+    pub fn unplanned(&self, planned: &[&str]) -> Option<String> {
+        let tables = self.families.iter().flat_map(|it| &it.marginals).map(|it| it.name.as_str());
+        let names: Vec<&str> = tables.filter(|it| !planned.contains(it)).collect();
+        let why = "A table is left out if its list of places or sites has fewer than two values, and a base if the product has only some districts";
+        (!names.is_empty())
+            .then(|| format!("not measured and not charged: {}. {why}", names.join(", ")))
+    }
+
     /// Its families in a period; those of a series keep every cell that a person can have in it. It has no bases where it has only some
     /// districts: they would count the people of those, and not everybody with a stay.
     pub(super) fn families_in(&self, period: Period, codes: &Codes) -> Vec<Family> {

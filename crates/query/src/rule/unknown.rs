@@ -153,6 +153,9 @@ pub fn no_function(said: &str) -> Option<Error> {
     let error = error.with_condition(Condition::UndefinedFunction);
     let error = error.allowed("the functions listed in docs/functions.md");
     Some(match nearest(name, &known) {
+        _ if name.starts_with("st_") => error.remedy(
+            "ask the operator for an own zone (`quorate zones add NAME --circle LAT,LON,METRES`), and use the view `zone_presence`",
+        ),
         Some(guess) => error.remedy(format!("write `{guess}` instead of `{name}`")),
         None => error.remedy("compute it in your own program, from the answer"),
     })

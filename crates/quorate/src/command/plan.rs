@@ -123,7 +123,9 @@ impl PlanArguments {
                     cost.delta,
                     policy::figures(lines)
                 );
-                if let Some(why) = empty(lines, policy) {
+                let tables: Vec<&str> = lines.iter().map(|it| it.name.as_str()).collect();
+                let unplanned = policy.product(product).ok().and_then(|it| it.unplanned(&tables));
+                for why in unplanned.into_iter().chain(empty(lines, policy)) {
                     let _ = writeln!(text, "{why}\n");
                 }
                 if let Some(recut) = recut {
@@ -234,7 +236,7 @@ fn forecast_basis(parts: &[Part]) -> String {
     }
     if lines().all(|it| it.forecast.is_none()) {
         text.push_str(
-            "How much will be published can be estimated after the first release, or with `people` in policy.toml. A \
+            "How much will be published can be estimated after the first release; `people` in policy.toml does it sooner only for tables of residents. A \
              table with few large groups is charged, even if nothing is published.\n",
         );
     }

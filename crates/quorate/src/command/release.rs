@@ -318,6 +318,8 @@ pub fn run(
         if !outcome.existed() {
             let manifest = &outcome.publication.manifest;
             let notes = series_notes(manifest).into_iter().chain(publication::omissions(manifest));
+            let tables: Vec<&str> = manifest.marginals.iter().map(|it| it.name.as_str()).collect();
+            let notes = notes.chain(policy.product(product)?.unplanned(&tables));
             for note in notes.chain(hidden_sums(&outcome.publication)) {
                 Output::note(&format!("{product}: {note}"));
             }
