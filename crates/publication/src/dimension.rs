@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::Arc;
 
-use reference::{AgeBand, Gender, Geography, Level, OwnZone, SiteList};
+use reference::{AgeBand, Gender, Geography, Level, OwnZone, Point, SiteList};
 use serde::{Deserialize, Serialize};
 
 use crate::marker::ANY;
@@ -422,6 +422,8 @@ pub struct Codes {
     with_any: BTreeSet<Dimension>,
     /// The vault's district number of each sector.
     districts: Arc<[u16]>,
+    /// The middle of each sector, and of each district.
+    middles: [Arc<[Point]>; 2],
     /// The postcode areas that the lists are cut to; all when empty.
     covered: Arc<[String]>,
     /// Regions and local authorities that lie in them only in part.
@@ -476,6 +478,10 @@ impl Codes {
             of_stays: of_stays.collect(),
             zones: Arc::default(),
             districts: geography.sectors.iter().map(|it| it.district).collect(),
+            middles: [
+                geography.sectors.iter().map(|it| Point::new(it.lat, it.lon)).collect(),
+                geography.districts.iter().map(|it| Point::new(it.lat, it.lon)).collect(),
+            ],
             gender: CodeList::whole(Gender::ALL.iter().map(|it| it.code().to_owned())),
             gender_plus: CodeList::grouped(
                 [0, 1, 0, 1].map(Some),
@@ -521,6 +527,13 @@ impl Codes {
     #[must_use]
     pub fn district_of(&self, sector: usize) -> Option<u16> {
         self.districts.get(sector).copied()
+    }
+
+    /// The position of the ring around a district in which a sector lies; both are given by the vault's numbers.
+    #[must_use]
+    pub fn ring(&self, sector: usize, district: usize) -> Option<u8> {
+        let [sectors, districts] = &self.middles;
+        bands::ring(*sectors.get(sector)?, *districts.get(district)?)
     }
 
     /// The code list of `dimension`.

@@ -14,6 +14,7 @@ use publication::dimension::Dimension;
 
 use super::Table;
 use super::cell_index::CellIndex;
+use super::draws::{self, Draw};
 use crate::plan::PrivatePlan;
 
 /// The cells of one table that add up to the people of one place.
@@ -21,16 +22,7 @@ struct Division {
     family: usize,
     /// Whether it is by attributes of people, whose sums the lattice protects.
     is_in_lattice: bool,
-    cells: Vec<Cell>,
-}
-
-/// A cell as it was drawn.
-struct Cell {
-    id: CellId,
-    /// Its noisy people, if it passed its gate.
-    people: Option<u64>,
-    /// The guard's margin for two draws like its own.
-    margin: u64,
+    cells: Vec<Draw>,
 }
 
 /// The divisions of each place that has bands in a plan of several families.
@@ -60,13 +52,7 @@ impl Bands {
                 let position = |of| plan.position(&dimensions, of, cell).unwrap_or_default();
                 let number =
                     place.iter().fold(0, |all, &it| all * plan.cells_of(&[it]) + position(it));
-                let variance = drawn[table].mechanism.gate(cell).variance;
-                let own = Cell {
-                    id: cell_index.cell(table, cell),
-                    people: drawn[table].people(cell),
-                    margin: derived::margin(variance, variance),
-                };
-                of_table.entry(number).or_default().push(own);
+                of_table.entry(number).or_default().push(Draw::of(cell_index, drawn, table, cell));
             }
             for (number, cells) in of_table {
                 let division = Division { family, is_in_lattice: !marginal.by.is_empty(), cells };
@@ -92,7 +78,8 @@ fn further(
         of.cells.iter().filter(|it| stays(&it.id)).min_by_key(|it| it.people).map(|it| it.id)
     };
     divisions.iter().filter(|it| !it.is_in_lattice).find_map(|own| {
-        let (shown, hidden): (Vec<_>, Vec<_>) = own.cells.iter().partition(|it| stays(&it.id));
+        let (shown, hidden): (Vec<&Draw>, Vec<&Draw>) =
+            own.cells.iter().partition(|it| stays(&it.id));
         let mut others = divisions.iter().filter(|it| it.family != own.family);
         let whole = others.find(|it| it.cells.iter().all(|it| stays(&it.id)))?;
         let is_all = shown.is_empty();
@@ -108,13 +95,12 @@ fn further(
 }
 
 /// Whether the people of a whole table exceed some parts by a quorum and the margin of all their draws.
-fn leaves_a_quorum(whole: &Division, parts: &[&Cell], floor: Floor) -> bool {
+fn leaves_a_quorum(whole: &Division, parts: &[&Draw], floor: Floor) -> bool {
     let all = whole.cells.iter().filter_map(|it| it.people).sum();
     // Two families clip the same people differently: a quarter more does not distinguish them.
     let taken = parts.iter().filter_map(|it| it.people).map(|it| it + it.div_ceil(4)).sum();
-    let draws = whole.cells.iter().chain(parts.iter().copied());
-    let squares = draws.fold(0_u64, |sum, it| sum.saturating_add(it.margin.saturating_pow(2)));
-    derived::share_allowed(all, taken, floor, squares.div_ceil(2).isqrt() + 1)
+    let margin = draws::margin(whole.cells.iter().chain(parts.iter().copied()));
+    derived::share_allowed(all, taken, floor, margin)
 }
 
 #[cfg(test)]
@@ -132,7 +118,7 @@ mod tests {
                 family,
                 is_in_lattice: false,
                 cells: cells
-                    .map(|it| Cell { id: CellId(it), people: noisy(it), margin: 2_000 })
+                    .map(|it| Draw { id: CellId(it), people: noisy(it), margin: 2_000 })
                     .collect(),
             };
             let place = [0, 1, 2].map(|at| division((at, tables[at].clone())));
@@ -156,7 +142,7 @@ mod tests {
     #[test]
     fn a_band_that_leaves_enough_of_its_total_stays() {
         let hides = |all: u64| {
-            let cell = |(at, people)| Cell { id: CellId(at), people, margin: 100 };
+            let cell = |(at, people)| Draw { id: CellId(at), people, margin: 100 };
             let of = |family, cells| Division { family, is_in_lattice: false, cells };
             let bands = [(1, Some(800)), (2, None), (3, None)].map(cell).into();
             further(&[of(0, vec![cell((0, Some(all)))]), of(1, bands)], Floor::QUORUM, |it| {

@@ -70,7 +70,7 @@ impl<'all> Bases<'all> {
 
     /// Whether a cell passes the guard beside its base; one that failed its gate counts as its threshold. `None` for a cell
     /// that has no base.
-    fn leaves_a_quorum(&self, of: CellId) -> Option<bool> {
+    pub(super) fn leaves_a_quorum(&self, of: CellId) -> Option<bool> {
         let (at, cell) = self.cell_index.place(of);
         let base = self.of_tables[at]?;
         let whole = base.first + cell % base.groups;

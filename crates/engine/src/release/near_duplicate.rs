@@ -1,8 +1,8 @@
-//! Near-duplicate groups of sites, which consist almost entirely of one part: none of their cells is published.
+//! Near duplicates: groups of sites, and authorities, that consist almost entirely of one part. None of their cells is published.
 //!
-//! Suppression treats each family separately. If a site is nearly its whole category or brand, or a brand nearly its
-//! whole category, the two count the same people, and each would reveal the other's suppressed cells. The decision uses
-//! only numbers that passed their gates.
+//! Suppression treats each family separately. If a site is nearly its whole category or brand, a brand nearly its
+//! whole category, or a district nearly its authority, the two count the same people, and each would reveal the other's
+//! suppressed cells. The decision uses only numbers that passed their gates.
 //! Proof: ../release.md.
 
 use std::collections::BTreeSet;
@@ -15,14 +15,14 @@ use super::Table;
 use super::cell_index::CellIndex;
 use crate::plan::{Family, Marginal, PrivatePlan};
 
-/// The shown cells of such brands and categories, in every table that has them.
+/// The shown cells of such brands, categories and authorities, in every table that has them.
 pub(super) fn cells(
     plan: &PrivatePlan,
     cell_index: &CellIndex<'_>,
     shown: &[Table],
 ) -> Vec<CellId> {
-    use Dimension::{Brand, Category, Site};
-    let levels = [(Site, Brand), (Site, Category), (Brand, Category)];
+    use Dimension::{Brand, Category, PresentIn, PresentLad, Site};
+    let levels = [(Site, Brand), (Site, Category), (Brand, Category), (PresentIn, PresentLad)];
     let mut cells: Vec<CellId> =
         levels.into_iter().flat_map(|it| of_level(plan, cell_index, shown, it)).collect();
     cells.sort_unstable();
@@ -30,66 +30,93 @@ pub(super) fn cells(
     cells
 }
 
-/// The same for one pair of dimensions; below, a value of `part` is called a site, and one of `whole` a category.
+/// A table whose first rows are the values of one dimension.
+struct ByValue<'all> {
+    at: usize,
+    shown: &'all Table,
+    /// The cells of one value.
+    groups: u64,
+    /// Whether the last of these has all people of the value.
+    has_totals: bool,
+}
+
+impl<'all> ByValue<'all> {
+    fn all(plan: &PrivatePlan, shown: &'all [Table], rows: Dimension) -> Vec<Self> {
+        let of = |(at, ((family, it), shown)): (usize, ((&Family, &Marginal), &'all Table))| {
+            let (first, others) = family.rows.split_first()?;
+            let ends_with_any = others.iter().all(|it| plan.codes.any(*it).is_some());
+            (*first == rows && family.is_on_rows(it)).then(|| Self {
+                at,
+                shown,
+                groups: (plan.cells_of(others) * plan.cells_of(&it.by)).max(1),
+                has_totals: ends_with_any && it.by.is_empty(),
+            })
+        };
+        plan.marginals().zip(shown).enumerate().filter_map(of).collect()
+    }
+
+    /// The last cell of a value.
+    fn total(&self, value: u32) -> u64 {
+        (u64::from(value) + 1) * self.groups - 1
+    }
+
+    /// Whether the total of a value passes the guard beside that of another table; one that failed its gate counts as its threshold.
+    fn exceeds(&self, value: u32, other: &Self, theirs: u32) -> bool {
+        let (own, theirs) = (self.total(value), other.total(theirs));
+        let gates = [self.shown.mechanism.gate(own), other.shown.mechanism.gate(theirs)];
+        let margin = derived::margin(gates[0].variance, gates[1].variance);
+        let less = other.shown.people(theirs).unwrap_or(gates[1].threshold);
+        // Two families clip the same people differently: a quarter more does not distinguish them.
+        let less = less + other.shown.mechanism.cut() * less.div_ceil(4);
+        self.shown
+            .people(own)
+            .is_some_and(|it| derived::share_allowed(it, less, gates[0].floor, margin))
+    }
+
+    /// The value of each shown cell, and the cell.
+    fn cells(&self) -> impl Iterator<Item = (u64, u64)> {
+        self.shown.cells.iter().map(|it| (it.0 / self.groups, it.0))
+    }
+}
+
+/// The same for one pair of dimensions.
 fn of_level(
     plan: &PrivatePlan,
     cell_index: &CellIndex<'_>,
     shown: &[Table],
     (part, whole): (Dimension, Dimension),
 ) -> Vec<CellId> {
-    let of = |rows: Dimension| -> Vec<(usize, &Family, &Marginal)> {
-        let all = plan.marginals().enumerate().map(|(at, (family, it))| (at, family, it));
-        all.filter(|(_, family, it)| family.is_on_rows(it) && family.rows == [rows]).collect()
-    };
-    let (sites, categories) = (of(part), of(whole));
-    let total = |tables: &[(usize, &Family, &Marginal)]| {
-        tables.iter().find(|it| it.2.by.is_empty()).and_then(|it| shown.get(it.0))
-    };
-    let Some((site_totals, totals)) = total(&sites).zip(total(&categories)) else {
+    let [parts, wholes] = [part, whole].map(|it| ByValue::all(plan, shown, it));
+    let [Some(of_parts), Some(of_wholes)] =
+        [&parts, &wholes].map(|tables| tables.iter().find(|it| it.has_totals))
+    else {
         return Vec::new();
     };
-    let (site_list, list) = (plan.codes.list(part), plan.codes.list(whole));
-    let shown_sites: BTreeSet<u64> = sites
-        .iter()
-        .flat_map(|(at, family, table)| {
-            let groups = groups(plan, family, table);
-            let cells = shown.get(*at).into_iter().flat_map(|it| &it.cells);
-            cells.map(move |it| it.0 / groups)
-        })
+    let shown_parts: BTreeSet<u64> = parts.iter().flat_map(ByValue::cells).map(|it| it.0).collect();
+    // A brand can reach beyond a category, and a district beyond an authority.
+    let are_apart = |part: u32, whole: u32| {
+        of_wholes.exceeds(whole, of_parts, part) || of_parts.exceeds(part, of_wholes, whole)
+    };
+    let doubled: BTreeSet<u64> = overlaps(plan, part, whole)
+        .into_iter()
+        .filter(|&(part, whole)| shown_parts.contains(&part.into()) && !are_apart(part, whole))
+        .map(|it| it.1.into())
         .collect();
-    let mut doubled = BTreeSet::new();
-    for (&site, &category) in site_list.positions().iter().zip(list.positions()) {
-        if site == NOWHERE || category == NOWHERE {
-            continue;
-        }
-        let both = totals.people(category.into()).zip(site_totals.people(site.into()));
-        let apart = both.is_some_and(|(all, own)| {
-            let gates = [(totals, category), (site_totals, site)]
-                .map(|(table, cell)| table.mechanism.gate(cell.into()));
-            let margin = derived::margin(gates[0].variance, gates[1].variance);
-            // Two families clip the same people differently: a quarter more does not distinguish them.
-            let clipped = site_totals.mechanism.cut();
-            derived::share_allowed(all, own + clipped * own.div_ceil(4), gates[0].floor, margin)
-        });
-        if shown_sites.contains(&site.into()) && !apart {
-            doubled.insert(u64::from(category));
-        }
-    }
-    let mut cells = Vec::new();
-    for (at, family, table) in categories {
-        let groups = groups(plan, family, table);
-        let of_doubled = |cell: &u64| doubled.contains(&(cell / groups));
-        let own = shown.get(at).into_iter().flat_map(|it| &it.cells).map(|it| it.0);
-        cells.extend(own.filter(of_doubled).map(|cell| cell_index.cell(at, cell)));
-    }
-    cells
+    let cells = wholes.iter().flat_map(|table| {
+        let own = table.cells().filter(|it| doubled.contains(&it.0));
+        own.map(|it| cell_index.cell(table.at, it.1))
+    });
+    cells.collect()
 }
 
-/// The cells of one site or category in a table.
-fn groups(plan: &PrivatePlan, family: &Family, table: &Marginal) -> u64 {
-    let rows = family.rows.iter().map(|it| plan.codes.list(*it).labels().len()).product::<usize>();
-    let rows = u64::try_from(rows).unwrap_or(u64::MAX).max(1);
-    (plan.cells(family, table) / rows).max(1)
+/// The pairs of values that have a site or a sector in common.
+fn overlaps(plan: &PrivatePlan, part: Dimension, whole: Dimension) -> BTreeSet<(u32, u32)> {
+    let [parts, wholes] = [part, whole].map(|it| plan.codes.list(it).positions());
+    let pairs = wholes.iter().enumerate().filter_map(|(at, whole)| {
+        let at = if part.is_of_sites() { at } else { plan.codes.district_of(at)?.into() };
+        Some((*parts.get(at)?, *whole))
+    });
+    pairs.filter(|it| it.0 != NOWHERE && it.1 != NOWHERE).collect()
 }
 
 #[cfg(test)]
@@ -179,8 +206,42 @@ mod tests {
         check([&sites, &[], &law, &by_gender], &[(2, 0), (3, 0), (3, 1)]);
         // Ten thousand more people distinguish the two.
         check([&sites, &[], &[(0, 20_000), (1, 9_000)], &by_gender], &[]);
-        // A hidden total distinguishes nothing; a hidden site reveals nothing.
-        check([&sites[..2], &[(4, 3_000)], &law, &by_gender], &[(2, 0), (3, 0), (3, 1)]);
+        // A total that failed its gate is at most its threshold; a hidden site reveals nothing.
+        check([&sites[..2], &[(4, 130)], &law, &by_gender], &[]);
+        check([&sites[..2], &[(4, 130)], &[(0, 200), (1, 9_000)], &[(0, 130)]], &[(2, 0), (3, 0)]);
         check([&sites[..2], &[], &law, &by_gender], &[]);
+    }
+
+    #[test]
+    fn an_authority_that_is_nearly_one_district_goes_with_all_its_groups() {
+        use Dimension::{Category, PresentIn, PresentLad};
+        let mut plan = plan();
+        let sites = SiteList::built_in();
+        plan.codes = Codes::new(Geography::built_in(), sites, &["ZE".to_owned()]).and_any(Category);
+        assert_eq!(plan.cells_of(&[PresentLad]), 1);
+        let cost = Budget { rho: "0.005".parse().unwrap(), delta: "1e-12".parse().unwrap() };
+        let mechanism = Mechanism::new(Floor::QUORUM, CellLimit::ONE, cost, None).unwrap();
+        // As in catchment, and as in place by web, where the last category is `any`.
+        for others in [&[][..], &[Category]] {
+            for (family, place) in plan.families.iter_mut().zip([PresentIn, PresentLad]) {
+                family.rows = [&[place], others].concat();
+            }
+            let (cell_index, groups) = (CellIndex::new(&plan), plan.cells_of(others));
+            let hidden = |district: u64, authority: u64| {
+                let shown = [
+                    vec![(2 * groups - 1, district)],
+                    vec![],
+                    vec![(groups - 1, authority)],
+                    vec![(0, 900)],
+                ];
+                cells(&plan, &cell_index, &shown.map(|it| Table::drawn(mechanism.clone(), it)))
+            };
+            assert_eq!(
+                hidden(4_507, 4_516),
+                [cell_index.cell(2, groups - 1), cell_index.cell(3, 0)]
+            );
+            assert_eq!(hidden(4_507, 4_700), []);
+            assert_eq!(hidden(4_507, 4_300), []);
+        }
     }
 }

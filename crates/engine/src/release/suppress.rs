@@ -3,8 +3,8 @@
 //!
 //! (1) Mostly hidden tables in which sums cross are dropped. (2) The others become one lattice: each cell of a coarser
 //! table is the sum of cells of a finer one. (3) A part that nearly equals its total is suppressed, as is a category
-//! that is nearly one site. (4) OTHER is measured where the policy pays for it. (5) The kernel suppresses cells until
-//! no group smaller than a quorum can be derived from the rest, the bases or the bands of another family. (6) Non-nested places are published if they reveal
+//! that is nearly one site, or an authority that is nearly one district. (4) OTHER is measured where the policy pays for it. (5) The kernel suppresses cells until
+//! no group smaller than a quorum can be derived from the rest, the bases, the bands of another family or structural zeros. (6) Non-nested places are published if they reveal
 //! nothing new. Only step 4 sees more than released numbers; it uses the thresholded discrete Gaussian.
 //! Proof: ../release.md, privacy residual.md.
 
@@ -18,6 +18,7 @@ use privacy::{ClippedCount, Entropy};
 use super::bands::Bands;
 use super::bases::Bases;
 use super::cell_index::{CellIndex, Sum};
+use super::structural_zeros::StructuralZeros;
 use super::{Table, no_randomness, sparse_table};
 use super::{near_duplicate, non_nested, pairs, within_any};
 use crate::count::Bounded;
@@ -108,12 +109,13 @@ fn lattice(
     }
     let (twins, bases) = (cell_index.twins(), Bases::new(plan, &cell_index, tables));
     let bands = Bands::new(plan, &cell_index, tables);
+    let zeros = StructuralZeros::new(plan, &cell_index, tables, &bases);
     let suppression = settled(&lattice, (&answers, &measured), must_go, |stays| {
         // Without its clipped count a group cannot be guarded against its parts, so it is not printed with them.
         let apart = twins.iter().filter(|(whole, clipped)| stays(whole) != stays(clipped));
         let apart = apart.map(|(whole, clipped)| if stays(whole) { *whole } else { *clipped });
         let pinned = relations.iter().filter_map(|it| bases.further(it, stays));
-        apart.chain(pinned).chain(bands.further(stays)).collect()
+        apart.chain(pinned).chain(bands.further(stays)).chain(zeros.further(stays)).collect()
     })?;
     for (at, table) in tables.iter_mut().enumerate() {
         let stays =

@@ -1,5 +1,7 @@
 //! The public bands of stays, trips and routines: their labels, and where each begins. Source: products §10.
 
+use reference::Point;
+
 use super::{CodeList, Dimension};
 
 /// Labelled bands of a quantity, ascending, each with its lowest value.
@@ -51,6 +53,12 @@ pub const RINGS: Bands = Bands(&[
     ("50 km or more", 50_000),
 ]);
 
+/// The position of the ring in which a home lies, around the middle of a district.
+#[must_use]
+pub fn ring(home: Point, middle: Point) -> Option<u8> {
+    RINGS.of(home.distance_m(middle))
+}
+
 /// Lengths of stays, by minutes.
 pub const DWELL: Bands = Bands(&[
     ("under 30 min", 0),
@@ -92,7 +100,10 @@ pub const RADII: Bands = Bands(&[
 ]);
 
 /// The segments of people who stay, in code-list order.
-pub const STAYERS: [&str; 3] = ["resident", "worker", "visitor"];
+pub const STAYERS: [&str; 3] = ["resident", WORKER, "visitor"];
+
+/// The segment of people who work or study in a district.
+pub const WORKER: &str = "worker";
 
 /// The segment after them: people who move through a district and never stay in it.
 pub const PASSER: &str = "passer";

@@ -1,8 +1,8 @@
 //! The stays, trips and routine of one person, from the pieces of the month. Proof: ../tally.md. Source: products §10.
 
 use publication::dimension::bands::{
-    DAYS_AWAY, DISTANCES, DWELL, RADII, RINGS, TRIPS_A_DAY, VISIT_FREQUENCIES, ends,
-    night_and_frequency,
+    DAYS_AWAY, DISTANCES, DWELL, RADII, TRIPS_A_DAY, VISIT_FREQUENCIES, ends, night_and_frequency,
+    ring,
 };
 use reference::Point;
 
@@ -139,10 +139,8 @@ impl Life<'_> {
         let land = &self.ground.geography;
         let home = land.sectors.get(usize::from(self.anchors.address));
         let ends = home.zip(land.districts.get(usize::from(district)));
-        let metres = ends.map(|(home, it)| {
-            Point::new(home.lat, home.lon).distance_m(Point::new(it.lat, it.lon))
-        });
-        metres.and_then(|it| RINGS.of(it)).unwrap_or(NO_RING)
+        ends.and_then(|(home, it)| ring(Point::new(home.lat, home.lon), Point::new(it.lat, it.lon)))
+            .unwrap_or(NO_RING)
     }
 
     /// Appends a packed row for each ordered pair of places with a stay; a place is a district's part in one authority.

@@ -75,3 +75,55 @@ fn a_district_is_the_sum_of_its_bands_without_passers() {
         assert_eq!(relation.children.iter().map(people).sum::<u64>(), people(&relation.parent));
     }
 }
+
+/// HX1, and its people by home area and ring; then the bases, if any.
+///
+/// Around Halifax, all of HX is within 25 km, M is from 25 km on, and B is beyond 50 km.
+fn of_halifax(counts: &[Vec<u32>]) -> Vec<Table> {
+    let mut plan = plan("web_audience", &["B", "HX", "M"], "0.1", false);
+    let table = |(rows, by): &(bool, &[Dimension])| Marginal {
+        rows: *rows,
+        by: by.to_vec(),
+        ..plan.families[0].marginals[0].clone()
+    };
+    let all: [(bool, &[Dimension]); 5] =
+        [(true, &[]), (true, &[Area]), (true, &[HomeDistance]), (false, &[]), (false, &[Area])];
+    let marginals = all[..counts.len()].iter().map(table).collect();
+    plan.families = vec![Family { rows: vec![PresentIn], marginals, ..plan.families[0].clone() }];
+    let codes = plan.codes.confined(PresentIn, &["HX1".to_owned()].into());
+    let plan = PrivatePlan { view: View::Stay, codes, ..plan };
+    assert_eq!(plan.codes.list(Area).labels(), ["B", "HX", "M"]);
+    let mut own = drawn(&plan, counts, 1);
+    tables(&plan, &mut own, &whole_of(counts), &mut SeededEntropy::new(1)).unwrap();
+    own
+}
+
+#[test]
+fn a_ring_does_not_reveal_the_home_area_that_it_consists_of() {
+    let published = |from_manchester: u32| {
+        let own = of_halifax(&[
+            vec![4_500 + from_manchester],
+            vec![1_500, 3_000, from_manchester],
+            vec![600, 700, 800, 900, from_manchester, 1_500],
+        ]);
+        [own[0].people(0), own[1].people(1), own[2].people(5)].map(|it| it.is_some())
+    };
+    // The district less HX less the outer ring would be the 7.
+    assert_eq!(published(7), [true, true, false]);
+    assert_eq!(published(2_000), [true; 3]);
+}
+
+#[test]
+fn a_ring_is_not_nearly_the_base_of_the_home_area_that_it_lies_in() {
+    let is_published = |elsewhere: u32| {
+        let own = of_halifax(&[
+            vec![5_300],
+            vec![1_500, 1_800, 2_000],
+            vec![900, 300, 300, 300, 2_000, 1_500],
+            vec![19_800 + elsewhere],
+            vec![9_000, 1_800 + elsewhere, 9_000],
+        ]);
+        own[2].people(0).is_some()
+    };
+    assert_eq!([7, 1_000].map(is_published), [false, true]);
+}
