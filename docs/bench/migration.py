@@ -8,7 +8,6 @@ It finds their homes and moves in the vault by itself, splits the error against 
 """
 
 import re
-import shutil
 import subprocess
 import sys
 from collections import Counter
@@ -60,7 +59,6 @@ for month in range(1, 13):
         events = duckdb.sql(f"select it.* replace (coalesce(mover, subscriber_id) as subscriber_id) from '{path}' it left join pairs using (subscriber_id)")
         events.to_parquet(str(folder / "events"))
         (folder / "events").replace(path)
-    shutil.rmtree(raw / "web")
     run("ingest", raw)
 
 

@@ -109,6 +109,13 @@ fn simulate_with(
     let maker = || Maker::new(&life, &population, &basis, &tables, &days);
     let (files, made) = hand_over.run(maker, progress)?;
     files.close()?;
+    let events = made.iter().map(|it| it.events).sum();
+    let web_records = made.iter().map(|it| it.web_records).sum();
+    // A load refuses files without rows: they look like a delivery that failed.
+    for (folder, _) in [("events", events), ("web", web_records)].iter().filter(|it| it.1 == 0) {
+        let folder = raw.join(folder);
+        fs::remove_dir_all(&folder).map_err(|cause| SimulateError::write(&folder, &cause))?;
+    }
     let mut tally = Tally::new(&basis);
     for it in &made {
         tally.add(&it.tally);
@@ -125,8 +132,8 @@ fn simulate_with(
     Ok(Summary {
         customers: made.iter().map(|it| it.customers).sum(),
         people: tally.people,
-        events: made.iter().map(|it| it.events).sum(),
-        web_records: made.iter().map(|it| it.web_records).sum(),
+        events,
+        web_records,
         areas: land.areas.clone(),
         planted,
     })

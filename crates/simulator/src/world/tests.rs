@@ -20,7 +20,7 @@ fn made(world: &World, workers: usize, block_rows: u32) -> BTreeMap<PathBuf, Vec
     simulate_with(world, folder.path(), &Pace { workers, block_rows }, &|_| ()).unwrap();
     let mut files = BTreeMap::new();
     for part in ["raw", "raw/events", "raw/web", "truth"] {
-        for entry in fs::read_dir(folder.path().join(part)).unwrap() {
+        for entry in fs::read_dir(folder.path().join(part)).into_iter().flatten() {
             let path = entry.unwrap().path();
             if path.is_file() {
                 let name = path.strip_prefix(folder.path()).unwrap().to_owned();

@@ -95,6 +95,8 @@ fn whole_areas_are_filled_at_a_real_operators_density() {
     let world =
         World { subscribers: 250_000, days: 1, events_per_day: 0.0, web_per_day: 0.0, ..small() };
     let (folder, summary) = made(&world);
+    let is_there = |it: &str| folder.path().join(it).exists();
+    assert!(!is_there("raw/events") && !is_there("raw/web"), "a table without rows has no files");
     assert!(summary.areas.len() >= 2 && summary.areas[0] == world.origin, "{:?}", summary.areas);
     let text = fs::read_to_string(folder.path().join("raw/customers.csv")).unwrap();
     let rows: Vec<Vec<&str>> = text.lines().skip(1).map(|it| it.split(',').collect()).collect();
