@@ -87,6 +87,14 @@ struct Months {
 /// `A06` when the text is not a valid agreement, with the line number if it is known.
 pub(super) fn parse(partner: &Name, text: &str) -> Result<Agreement> {
     let file: File = toml::from_str(text).map_err(|cause| {
+        // A key that the whole file lacks has no line.
+        if cause.message().starts_with("missing field") && cause.span().is_none_or(|it| it.start == 0)
+        {
+            let what = format!("the agreement cannot be read: {}", cause.message());
+            return AccessError::input(Code::A06, what)
+                .allowed("purposes, products, questions, areas, periods = { from = \"2026-10\" } and expires, all of them")
+                .remedy("add that key, above the first [table]");
+        }
         let what = format!("the agreement cannot be read: {}", cause.to_string().trim_end());
         AccessError::input(Code::A06, what).remedy("correct the line")
     })?;

@@ -203,7 +203,7 @@ fn a_file_that_is_wrong_says_where() {
     check("share = ", "shares = ", "unknown field `shares`");
     for key in ["purposes", "products", "questions", "areas", "periods", "expires"] {
         let line = FULL.lines().find(|it| it.starts_with(key)).unwrap();
-        check(line, "", &format!("missing field `{key}`"));
+        check(line, "", &format!("cannot be read: missing field `{key}`"));
     }
 }
 
