@@ -329,6 +329,13 @@ mod tests {
     }
 
     #[test]
+    fn a_type_of_day_in_presence_is_asked_by_its_days() {
+        let known = ["subscriber_id", "area", "day", "hour"].map(str::to_owned);
+        let told = column_of("SELECT day_type FROM presence", "day_type", &known);
+        assert!(told.starts_with("group by `day`"), "{told}");
+    }
+
+    #[test]
     fn an_hour_in_other_words_is_a_whole_number() {
         let sql = |hour: &str| format!("SELECT 1 WHERE hour = '{hour}'");
         for (text, hour) in

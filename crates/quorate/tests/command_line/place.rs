@@ -287,6 +287,7 @@ fn a_catchment_of_some_districts_has_no_base_and_says_whom_it_leaves_out() {
     assert!(said(&["policy", "check"]).contains("there is no penetration"));
     let notes = said(&["release", "run", "catchment", "--period", "2026-02"]);
     assert!(notes.contains("% of customers are in no table"), "{notes}");
+    assert!(notes.contains("not measured and not charged: base"), "{notes}");
     let rows = release(&world, ("catchment", "2026-02"), "data.csv");
     assert!(rows.iter().all(|it| it["level"].starts_with("district")));
 }
