@@ -47,7 +47,7 @@ function startExplorer() {
     if (found) { change({ spot: names.get(found) }); drawCards(); }
     if (namesakes.length) at("spot-status").textContent = `This is ${found}. There are also: ${namesakes.slice(0, 20).join(", ")}${namesakes.length > 20 ? ` and ${namesakes.length - 20} more` : ""}.`;
     if (!found && wanted) at("cards").replaceChildren();
-    if (!found && wanted) at("spot-status").textContent = `No town, authority or district of this release is called “${at("spot").value}”. Try its postcode.${explorer.roads_left_out ? " This page has no room for the names of its roads; the portal finds them." : ""}`;
+    if (!found && wanted) at("spot-status").textContent = `No town, authority or district of this release is called “${at("spot").value}”. Try the code of its district.${explorer.roads_left_out ? " This page has no room for the names of its roads; the portal finds them." : ""}`;
   };
   at("search").addEventListener("submit", find);
   at("spot").addEventListener("change", find);
