@@ -513,6 +513,20 @@ mod tests {
     }
 
     #[test]
+    fn the_interval_of_a_cell_of_heavy_people_grows_with_the_square_of_their_amount() {
+        // The average loss is 1 %. The first cell has about ten times the usual amount each, so it may have lost about as much as it has.
+        let sums = ClippedSum::new("0.001".parse().unwrap(), 8_928).unwrap();
+        let class = AmountClass::holding(64);
+        let bound = AmountBound { class, likely: 0.0, most: 0.01, kept: 1e8 };
+        let cells = [(54e4, 9_000), (24e5, 400_000), (18e5, 300_000)]
+            .map(|(value, people)| (NoisySum { value, is_of_many: true }, people));
+        let highs: Vec<_> =
+            sums.figures(bound, &cells).iter().map(|it| it.edges.unwrap().1).collect();
+        assert!((950_000..1_100_000).contains(&highs[0]), "{highs:?}");
+        assert!((2_496_000..2_510_000).contains(&highs[1]), "{highs:?}");
+    }
+
+    #[test]
     fn people_beyond_the_last_class_lose_little_and_their_loss_is_said() {
         let last = AmountClass::holding(64);
         assert_eq!(AmountClass::of([70, 1, 1, 1].into_iter(), last), (AmountClass::BEYOND, 63));
