@@ -115,7 +115,13 @@ fn lattice(
         let apart = twins.iter().filter(|(whole, clipped)| stays(whole) != stays(clipped));
         let apart = apart.map(|(whole, clipped)| if stays(whole) { *whole } else { *clipped });
         let pinned = relations.iter().filter_map(|it| bases.further(it, stays));
-        apart.chain(pinned).chain(bands.further(stays)).chain(zeros.further(stays)).collect()
+        let bounding = relations.iter().filter_map(|it| bases.bounding(it, stays));
+        apart
+            .chain(pinned)
+            .chain(bounding)
+            .chain(bands.further(stays))
+            .chain(zeros.further(stays))
+            .collect()
     })?;
     for (at, table) in tables.iter_mut().enumerate() {
         let stays =

@@ -419,6 +419,27 @@ fn hidden_parts_that_are_nearly_their_bases_take_a_third_with_them() {
 }
 
 #[test]
+fn parts_of_bases_that_failed_their_gates_leave_a_quorum_of_the_total() {
+    let mut plan = plan("web_audience", &["HS"], "0.05", false);
+    plan.families.truncate(1);
+    plan.families[0].marginals.retain(|it| it.by.iter().all(|it| *it == AgeBand));
+    // Everybody in six age bands visits one site, and nobody in the last band does.
+    let published = |last: u32| {
+        let ages = [[3_000; 6].as_slice(), &[last]].concat();
+        let by_age = [[3_000; 6].as_slice(), &[0; 15]].concat();
+        let counts = [vec![18_000 + last], vec![18_000, 0, 0], ages, by_age];
+        let mut own = drawn(&plan, &counts, 1);
+        // The site's total and all bases by age fail their gates, as they do at a low price.
+        own[1].cells.clear();
+        own[2].cells.clear();
+        tables(&plan, &mut own, &whole_of(&counts), &mut SeededEntropy::new(2)).unwrap();
+        (own[0].cells.len(), own[3].cells.len())
+    };
+    assert_eq!(published(7), (1, 5), "the base less six parts would be 7 people");
+    assert_eq!(published(2_000), (1, 6));
+}
+
+#[test]
 fn what_is_withdrawn_depends_on_released_numbers_alone() {
     for product in ["residents", "web_audience"] {
         let plan = plan(product, &["HS"], "0.004", false);
