@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use crate::{Manifest, SumRecord};
+use crate::Manifest;
 
 /// The caveat of every release and answer about stays, trips or routines.
 pub const INFERRED: &str = "Use these figures to compare places and flows, not as totals. Stays and trips are inferred \
@@ -30,7 +30,7 @@ pub fn caveat(snapshot: &str) -> Option<&'static str> {
 /// A sum that may have lost a twentieth by clipping is named.
 const LOSS_TO_NAME: f64 = 0.05;
 
-/// Whom a release about stays leaves out, and which of its sums lost much by clipping.
+/// Whom a release about stays leaves out, and what clipping may do to its sums.
 #[must_use]
 pub fn omissions(manifest: &Manifest) -> Vec<String> {
     if !manifest.snapshot.starts_with("stays") {
@@ -44,15 +44,38 @@ pub fn omissions(manifest: &Manifest) -> Vec<String> {
             100.0 * it.value
         )
     });
-    let is_clipped = |it: &SumRecord| it.bounding_loss.is_some_and(|it| it >= LOSS_TO_NAME);
-    let tables = manifest.marginals.iter().filter(|it| it.sums.iter().any(is_clipped));
-    let tables: Vec<&str> = tables.map(|it| it.name.as_str()).collect();
-    let clipped = (!tables.is_empty()).then(|| {
+    let sums = manifest.marginals.iter().flat_map(|of| of.sums.iter().map(move |it| (of, it)));
+    let losses = sums.filter_map(|(of, it)| Some((of.name.as_str(), it.bounding_loss?)));
+    outside.into_iter().chain(clipping(&losses.collect::<Vec<_>>())).collect()
+}
+
+/// What clipping may do to sums, given the table and the measured loss of each. Noise hides the loss of a few very active people,
+/// so every release with a clipped sum says this.
+fn clipping(losses: &[(&str, f64)]) -> Option<String> {
+    let mut tables: Vec<&str> =
+        losses.iter().filter(|it| it.1 >= LOSS_TO_NAME).map(|it| it.0).collect();
+    tables.dedup();
+    let named = (!tables.is_empty())
+        .then(|| format!(" Sums in {} may have lost 5 % or more.", tables.join(", ")));
+    (!losses.is_empty()).then(|| {
         format!(
-            "Sums in {} may have lost 5 % or more by limiting very active people. One factor puts the loss back, so a cell \
-             with many such people can be far too low, and outside its interval.",
-            tables.join(", ")
+            "Sums limit very active people, and one factor puts the measured loss back. A cell with many such people can be \
+             far too low and outside its interval, even if they are too few in all for their loss to be measured.{}",
+            named.unwrap_or_default()
         )
-    });
-    outside.into_iter().chain(clipped).collect()
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn clipping_is_said_even_where_little_loss_was_measured() {
+        assert_eq!(clipping(&[]), None);
+        let little = clipping(&[("ends", 0.026)]).unwrap();
+        assert!(little.contains("far too low") && !little.contains("ends"), "{little}");
+        let much = clipping(&[("flow", 0.05), ("flow", 0.2), ("ends", 0.026)]).unwrap();
+        assert_eq!(much, format!("{little} Sums in flow may have lost 5 % or more."));
+    }
 }
