@@ -30,10 +30,10 @@ pub fn caveat(snapshot: &str) -> Option<&'static str> {
 /// A sum that may have lost a twentieth by clipping is named.
 const LOSS_TO_NAME: f64 = 0.05;
 
-/// Whom a release about stays leaves out, and what clipping may do to its sums.
+/// Whom a release about stays or activity leaves out, and what clipping may do to its sums.
 #[must_use]
 pub fn omissions(manifest: &Manifest) -> Vec<String> {
-    if !manifest.snapshot.starts_with("stays") {
+    if !["stays", "activity"].iter().any(|it| manifest.snapshot.starts_with(it)) {
         return Vec::new();
     }
     let outside = manifest.quality.iter().find_map(|it| it.outside).filter(|it| it.lo >= 0.005);

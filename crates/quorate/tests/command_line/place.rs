@@ -230,7 +230,8 @@ fn activity_sums_calls_texts_and_megabytes_with_the_people_who_used_each() {
     let released = world.data(&["release", "run", "activity", "--period", "2026-01"]);
     let page =
         world.path("data/releases").join(released[0]["id"].as_str().unwrap()).join("report.html");
-    assert!(fs::read_to_string(page).unwrap().contains("Piccadilly Gardens"));
+    let page = fs::read_to_string(page).unwrap();
+    assert!(page.contains("Piccadilly Gardens") && page.contains("Sums limit very active people"));
 }
 
 /// 9,000 people sleep in Manchester on two days. 4,000 of them are in Leeds on the first, 3,000 on both.
