@@ -14,6 +14,7 @@ mod figures;
 mod near_duplicate;
 mod non_nested;
 mod overlapping;
+mod packing;
 mod pairs;
 mod projection;
 mod quality;

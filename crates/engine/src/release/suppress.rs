@@ -3,7 +3,7 @@
 //!
 //! (1) Mostly hidden tables in which sums cross are dropped. (2) The others become one lattice: each cell of a coarser
 //! table is the sum of cells of a finer one. (3) A part that nearly equals its total is suppressed, as is a category
-//! that is nearly one site, or an authority that is nearly one district. (4) OTHER is measured where the policy pays for it. (5) The kernel suppresses cells until
+//! that is nearly one site, an authority that is nearly one district, or cells that together are nearly the base of their home. (4) OTHER is measured where the policy pays for it. (5) The kernel suppresses cells until
 //! no group smaller than a quorum can be derived from the rest, the bases, the bands of another family or structural zeros. (6) Non-nested places are published if they reveal
 //! nothing new. Only step 4 sees more than released numbers; it uses the thresholded discrete Gaussian.
 //! Proof: ../release.md, privacy residual.md.
@@ -20,7 +20,7 @@ use super::bases::Bases;
 use super::cell_index::{CellIndex, Sum};
 use super::structural_zeros::StructuralZeros;
 use super::{Table, no_randomness, sparse_table};
-use super::{near_duplicate, non_nested, pairs, within_any};
+use super::{near_duplicate, non_nested, packing, pairs, within_any};
 use crate::count::Bounded;
 use crate::error::{Error, Result};
 use crate::plan::{PrivatePlan, Untied, untied};
@@ -84,6 +84,7 @@ fn lattice(
     let answers = cell_index.answers(tables);
     let mut must_go = parts_to_suppress(cell_index.pairs(tables), plan.floor);
     must_go.extend(near_duplicate::cells(plan, &cell_index, tables));
+    must_go.extend(packing::cells(plan, &cell_index, tables)?);
     must_go.extend(pairs::cells(plan, &cell_index, tables));
     must_go.extend(within_any::cells(plan, &cell_index, tables));
     let unguarded = cell_index.without_twin();
