@@ -3,7 +3,7 @@
 //! The people of a ring, and those from one authority, live in known sectors. Such cells have nobody in common if their sectors
 //! lie apart, so the base of the home around them, less their sum, is a group of people. A linear program finds the largest
 //! sum, and cells are hidden until it leaves a quorum. The decision uses only numbers that passed their gates, and the map.
-//! Proof: ../release.md. Source: privacy model §4, §6; Schrijver 1986, §7.4 (duality; here, of fractional set packing).
+//! Proof: ../release.md. Source: privacy model §4, §6; Schrijver 1986, chapter 7 (duality; here, of fractional set packing).
 
 use std::collections::BTreeMap;
 
