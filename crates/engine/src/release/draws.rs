@@ -31,6 +31,16 @@ impl Draw {
 
 /// The guard's margin for a sum or difference of independent draws, rounded up.
 pub(super) fn margin<'all>(draws: impl Iterator<Item = &'all Draw>) -> u64 {
-    let squares = draws.fold(0_u64, |sum, it| sum.saturating_add(it.margin.saturating_pow(2)));
-    squares.div_ceil(2).isqrt() + 1
+    squares(draws).div_ceil(2).isqrt() + 1
+}
+
+/// A total less some of its parts, as one draw with the noise of them all.
+pub(super) fn rest(total: Draw, parts: &[Draw]) -> Draw {
+    let taken: u64 = parts.iter().filter_map(|it| it.people).sum();
+    let margin = squares(parts.iter().chain([&total])).isqrt() + 1;
+    Draw { people: total.people.map(|it| it.saturating_sub(taken)), margin, ..total }
+}
+
+fn squares<'all>(draws: impl Iterator<Item = &'all Draw>) -> u64 {
+    draws.fold(0, |sum, it| sum.saturating_add(it.margin.saturating_pow(2)))
 }

@@ -1,101 +1,101 @@
 //! The guard of a base against cells whose people live in separate parts of its home.
 //!
-//! The people of a ring, and those from one authority, live in known sectors. Such cells have nobody in common if their sectors
-//! lie apart, so the base of the home around them, less their sum, is a group of people. A linear program finds the largest
-//! sum, and cells are hidden until it leaves a quorum. The decision uses only numbers that passed their gates, and the map.
+//! The people of a ring, and those from one authority, live in known sectors. So do those of the hidden parts of a place, whose
+//! sum is its total less its published parts. Such cells have nobody in common if their sectors lie apart, so the base of the home
+//! around them, less their sum, is a group of people. A linear program finds the largest sum, and cells are hidden until it
+//! leaves a quorum. The decision uses only numbers that passed their gates, and the map.
 //! Proof: ../release.md. Source: privacy model §4, §6; Schrijver 1986, chapter 7 (duality; here, of fractional set packing).
 
-use std::collections::BTreeMap;
+mod places;
+
+use std::collections::{BTreeMap, BTreeSet};
 
 use error::Code;
 use microlp::{ComparisonOp, LinearExpr, OptimizationDirection, Problem, SolveOutcome};
 use privacy::residual::CellId;
 use privacy::{Floor, derived};
-use publication::dimension::Dimension::{HomeDistance, PresentIn, PresentLad, Sector};
-use publication::dimension::NOWHERE;
+use publication::dimension::Dimension::PresentIn;
 
+use self::places::{Homes, Place};
 use super::Table;
 use super::cell_index::CellIndex;
 use super::draws::{self, Draw};
 use crate::error::{Error, Result};
 use crate::plan::PrivatePlan;
 
-/// Cells that passed their gates, by the sectors in which their people live. Their people are rounded up to what the base counts.
+/// Known cells, by the sectors in which their people live. Their people are rounded up to what the base counts.
 type BySectors = BTreeMap<Vec<usize>, Vec<Draw>>;
 
-/// The cells that must go, so that the others leave a quorum of each base by home.
-///
-/// # Errors
-/// A fault when a linear program has no optimum.
-pub(super) fn cells(
-    plan: &PrivatePlan,
-    cell_index: &CellIndex<'_>,
-    drawn: &[Table],
-) -> Result<Vec<CellId>> {
-    let mut hidden = Vec::new();
-    for (table, (family, base)) in plan.marginals().enumerate() {
-        let [home] = base.by[..] else { continue };
-        let mut parts = family.marginals.iter().filter(|it| family.is_on_rows(it));
-        let is_clipped_alike = parts.any(|it| it.weights.is_some() == base.weights.is_some());
-        let is_base = family.rows == [PresentIn] && !family.is_on_rows(base) && is_clipped_alike;
-        if !is_base || !home.is_home() {
-            continue;
-        }
-        let homes = plan.codes.list(home).positions();
-        let mut by_home = BTreeMap::<u32, BySectors>::new();
-        for (sectors, cells) in of_known_sectors(plan, cell_index, drawn) {
-            let Some(own) = sectors.first().map(|it| homes[*it]) else { continue };
-            if own != NOWHERE && sectors.iter().all(|it| homes[*it] == own) {
-                by_home.entry(own).or_default().insert(sectors, cells);
+/// One table of bases by home, and the places whose parts lie in these homes.
+pub(super) struct Packing {
+    bases: Vec<Draw>,
+    places: Vec<Place>,
+    floor: Floor,
+}
+
+impl Packing {
+    /// One guard for each table of bases by home.
+    pub(super) fn all(
+        plan: &PrivatePlan,
+        cell_index: &CellIndex<'_>,
+        drawn: &[Table],
+    ) -> Vec<Self> {
+        let guards = plan.marginals().enumerate().filter_map(|(table, (family, base))| {
+            let [home] = base.by[..] else { return None };
+            let mut parts = family.marginals.iter().filter(|it| family.is_on_rows(it));
+            let is_clipped_alike = parts.any(|it| it.weights.is_some() == base.weights.is_some());
+            let is_base =
+                family.rows == [PresentIn] && !family.is_on_rows(base) && is_clipped_alike;
+            (is_base && home.is_home()).then(|| Self {
+                bases: (0..plan.cells_of(&[home]))
+                    .map(|it| Draw::of(cell_index, drawn, table, it))
+                    .collect(),
+                places: places::all(plan, cell_index, drawn, home),
+                floor: plan.floor,
+            })
+        });
+        guards.collect()
+    }
+
+    /// The cells that must go next, given those that stay.
+    ///
+    /// # Errors
+    /// A fault when a linear program has no optimum.
+    pub(super) fn further(&self, stays: impl Fn(&CellId) -> bool) -> Result<Vec<CellId>> {
+        let (mut hidden, mut by_home) = (Vec::new(), BTreeMap::<usize, BySectors>::new());
+        for place in &self.places {
+            let known = place.known(&stays);
+            for (homes, cell) in &known {
+                match homes.only() {
+                    Some((home, sectors)) => {
+                        let within = by_home.entry(home).or_default();
+                        within.entry(sectors.to_vec()).or_default().push(*cell);
+                    }
+                    None => hidden.extend(self.exhausting_several(homes.all(), &known)),
+                }
             }
         }
-        for (own, within) in by_home {
-            let base = Draw::of(cell_index, drawn, table, own.into());
-            hidden.extend(exhausting(base, within, plan.floor)?);
+        for (home, within) in by_home {
+            hidden.extend(exhausting(self.bases[home], within, self.floor)?);
         }
+        Ok(hidden)
     }
-    Ok(hidden)
-}
 
-/// The rings of districts, and the people of authorities by home.
-fn of_known_sectors(plan: &PrivatePlan, cell_index: &CellIndex<'_>, drawn: &[Table]) -> BySectors {
-    let mut all = BySectors::new();
-    for (table, (family, it)) in plan.marginals().enumerate() {
-        let (&[rows], &[by], true) = (&family.rows[..], &it.by[..], family.is_on_rows(it)) else {
-            continue;
-        };
-        let (groups, cut) = (plan.cells_of(&[by]), drawn[table].mechanism.cut());
-        for &(cell, people) in &drawn[table].cells {
-            let is_at = |position: u32, at: u64| u64::from(position) == at;
-            let (sectors, people) = if (rows, by) == (PresentIn, HomeDistance) {
-                let mut districts = plan.codes.list(PresentIn).positions().iter();
-                let Some(district) = districts.position(|it| is_at(*it, cell / groups)) else {
-                    continue;
-                };
-                let ring = |sector| plan.codes.ring(sector, district).map(u64::from);
-                (covered(plan, |it| ring(it) == Some(cell % groups)), people + cut)
-            } else if rows == PresentLad && by.is_home() {
-                let homes = plan.codes.list(by).positions();
-                // Two families clip the same people differently: a quarter more does not distinguish them.
-                let people = people + cut * people.div_ceil(4);
-                (covered(plan, |it| is_at(homes[it], cell % groups)), people)
-            } else {
-                break;
-            };
-            let own = Draw { people: Some(people), ..Draw::of(cell_index, drawn, table, cell) };
-            all.entry(sectors).or_default().push(own);
-        }
+    /// The cell that must go, if the cells of one place within several homes may leave less than a quorum of their bases.
+    fn exhausting_several(
+        &self,
+        homes: &BTreeSet<usize>,
+        known: &[(Homes, Draw)],
+    ) -> Option<CellId> {
+        let bases = || homes.iter().map(|it| &self.bases[*it]).filter(|it| it.people.is_some());
+        let within = || known.iter().filter(|it| it.0.all().is_subset(homes)).map(|it| &it.1);
+        let taken: Vec<_> = within().filter_map(|it| Some((it.people?, it.id))).collect();
+        let margin = draws::margin(bases().chain(within()));
+        to_hide(bases().filter_map(|it| it.people).sum(), &taken, self.floor, margin)
     }
-    all
 }
 
-/// The sectors of the covered areas that pass a test.
-fn covered(plan: &PrivatePlan, test: impl Fn(usize) -> bool) -> Vec<usize> {
-    let sectors = plan.codes.list(Sector).positions().iter().enumerate();
-    sectors.filter(|it| *it.1 != NOWHERE && test(it.0)).map(|it| it.0).collect()
-}
-
-/// The cells within one home that must go. Each is the smallest that makes up the shortfall, or else the largest.
+/// The cells within one home that must go.
 fn exhausting(base: Draw, mut within: BySectors, floor: Floor) -> Result<Vec<CellId>> {
     let Some(all) = base.people else {
         return Ok(within.values().flatten().map(|it| it.id).collect());
@@ -109,20 +109,23 @@ fn exhausting(base: Draw, mut within: BySectors, floor: Floor) -> Result<Vec<Cel
         });
         let largest: Vec<(&[usize], Draw)> = largest.collect();
         let margin = draws::margin(largest.iter().map(|it| &it.1).chain([&base]));
-        let taken = heaviest_packing(&largest)?;
-        let less: u64 = taken.iter().map(|it| it.0).sum();
-        let shortfall = (less + u64::from(floor.people()) + margin).saturating_sub(all);
-        let enough = taken.iter().filter(|it| it.0 >= shortfall).min();
-        match enough.or_else(|| taken.iter().max()) {
-            Some(&(_, cell)) if !derived::share_allowed(all, less, floor, margin) => {
-                for cells in within.values_mut() {
-                    cells.retain(|it| it.id != cell);
-                }
-                hidden.push(cell);
-            }
-            _ => return Ok(hidden),
+        let Some(cell) = to_hide(all, &heaviest_packing(&largest)?, floor, margin) else {
+            return Ok(hidden);
+        };
+        for cells in within.values_mut() {
+            cells.retain(|it| it.id != cell);
         }
+        hidden.push(cell);
     }
+}
+
+/// If `taken` may leave less than a quorum of `all`: the smallest cell that makes up the shortfall, or else the largest.
+fn to_hide(all: u64, taken: &[(u64, CellId)], floor: Floor, margin: u64) -> Option<CellId> {
+    let less: u64 = taken.iter().map(|it| it.0).sum();
+    let shortfall = (less + u64::from(floor.people()) + margin).saturating_sub(all);
+    let enough = taken.iter().filter(|it| it.0 >= shortfall).min();
+    let cell = enough.or_else(|| taken.iter().max())?.1;
+    (!derived::share_allowed(all, less, floor, margin)).then_some(cell)
 }
 
 /// The shares of cells with the most people that use each sector at most once: the people of each share, rounded up, and its cell.

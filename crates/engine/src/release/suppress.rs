@@ -3,9 +3,10 @@
 //!
 //! (1) Mostly hidden tables in which sums cross are dropped. (2) The others become one lattice: each cell of a coarser
 //! table is the sum of cells of a finer one. (3) A part that nearly equals its total is suppressed, as is a category
-//! that is nearly one site, an authority that is nearly one district, or cells that together are nearly the base of their home. (4) OTHER is measured where the policy pays for it. (5) The kernel suppresses cells until
-//! no group smaller than a quorum can be derived from the rest, the bases, the bands of another family or structural zeros. (6) Non-nested places are published if they reveal
-//! nothing new. Only step 4 sees more than released numbers; it uses the thresholded discrete Gaussian.
+//! that is nearly one site, or an authority that is nearly one district. (4) OTHER is measured where the policy pays
+//! for it. (5) The kernel suppresses cells until no group smaller than a quorum can be derived from the rest, the bases,
+//! the bands of another family, structural zeros or a map. (6) Non-nested places are published if they reveal nothing
+//! new. Only step 4 sees more than released numbers; it uses the thresholded discrete Gaussian.
 //! Proof: ../release.md, privacy residual.md.
 
 use error::Code;
@@ -18,9 +19,10 @@ use privacy::{ClippedCount, Entropy};
 use super::bands::Bands;
 use super::bases::Bases;
 use super::cell_index::{CellIndex, Sum};
+use super::packing::Packing;
 use super::structural_zeros::StructuralZeros;
 use super::{Table, no_randomness, sparse_table};
-use super::{near_duplicate, non_nested, packing, pairs, within_any};
+use super::{near_duplicate, non_nested, pairs, within_any};
 use crate::count::Bounded;
 use crate::error::{Error, Result};
 use crate::plan::{PrivatePlan, Untied, untied};
@@ -84,7 +86,6 @@ fn lattice(
     let answers = cell_index.answers(tables);
     let mut must_go = parts_to_suppress(cell_index.pairs(tables), plan.floor);
     must_go.extend(near_duplicate::cells(plan, &cell_index, tables));
-    must_go.extend(packing::cells(plan, &cell_index, tables)?);
     must_go.extend(pairs::cells(plan, &cell_index, tables));
     must_go.extend(within_any::cells(plan, &cell_index, tables));
     let unguarded = cell_index.without_twin();
@@ -111,18 +112,20 @@ fn lattice(
     let (twins, bases) = (cell_index.twins(), Bases::new(plan, &cell_index, tables));
     let bands = Bands::new(plan, &cell_index, tables);
     let zeros = StructuralZeros::new(plan, &cell_index, tables, &bases);
+    let packings = Packing::all(plan, &cell_index, tables);
     let suppression = settled(&lattice, (&answers, &measured), must_go, |stays| {
         // Without its clipped count a group cannot be guarded against its parts, so it is not printed with them.
         let apart = twins.iter().filter(|(whole, clipped)| stays(whole) != stays(clipped));
         let apart = apart.map(|(whole, clipped)| if stays(whole) { *whole } else { *clipped });
         let pinned = relations.iter().filter_map(|it| bases.further(it, stays));
         let bounding = relations.iter().filter_map(|it| bases.bounding(it, stays));
-        apart
-            .chain(pinned)
-            .chain(bounding)
-            .chain(bands.further(stays))
-            .chain(zeros.further(stays))
-            .collect()
+        let mut further: Vec<CellId> = apart.chain(pinned).chain(bounding).collect();
+        further.extend(bands.further(stays));
+        further.extend(zeros.further(stays));
+        for packing in &packings {
+            further.extend(packing.further(stays)?);
+        }
+        Ok(further)
     })?;
     for (at, table) in tables.iter_mut().enumerate() {
         let stays =
@@ -145,7 +148,7 @@ fn settled(
     lattice: &Lattice,
     (answers, measured): (&[Option<u64>], &[Other]),
     mut must_go: Vec<CellId>,
-    further: impl Fn(&dyn Fn(&CellId) -> bool) -> Vec<CellId>,
+    further: impl Fn(&dyn Fn(&CellId) -> bool) -> Result<Vec<CellId>>,
 ) -> Result<Suppression> {
     loop {
         let suppression =
@@ -155,7 +158,7 @@ fn settled(
                 && suppression.suppressed.binary_search(it).is_err()
         };
         let before = must_go.len();
-        must_go.extend(further(&stays));
+        must_go.extend(further(&stays)?);
         must_go.sort_unstable();
         must_go.dedup();
         if must_go.len() == before {

@@ -3,21 +3,24 @@
 use privacy::{Budget, CellLimit};
 use publication::View;
 use publication::dimension::Codes;
-use publication::dimension::Dimension::{self, Area, Lad};
+use publication::dimension::Dimension::{self, Area, HomeDistance, Lad, PresentLad};
 use reference::{Geography, SiteList};
 
 use super::*;
 use crate::plan::{Family, Marginal, Mechanism};
 
-const RINGS: usize = 1;
-const FROM_AUTHORITIES: usize = 2;
+const BASES: usize = 0;
+const DISTRICTS: usize = 1;
+const RINGS: usize = 2;
+const AUTHORITIES: usize = 3;
+const FROM_AUTHORITIES: usize = 4;
 
-/// Bases by area, rings, and authorities by home, in Oldham and Shetland.
+/// Bases by area, districts by ring, and authorities by home, in Oldham, Shetland and the Outer Hebrides.
 fn catchment() -> PrivatePlan {
-    let table = |rows, by: Dimension| Marginal {
+    let table = |rows, by: &[Dimension]| Marginal {
         name: format!("{by:?}"),
         rows,
-        by: vec![by],
+        by: by.to_vec(),
         rho: "0.005".parse().unwrap(),
         delta: "1e-12".parse().unwrap(),
         weights: None,
@@ -40,8 +43,11 @@ fn catchment() -> PrivatePlan {
         view: View::Stay,
         filters: Vec::new(),
         families: vec![
-            family(PresentIn, vec![table(false, Area), table(true, HomeDistance)]),
-            family(PresentLad, vec![table(true, Lad)]),
+            family(
+                PresentIn,
+                vec![table(false, &[Area]), table(true, &[]), table(true, &[HomeDistance])],
+            ),
+            family(PresentLad, vec![table(true, &[]), table(true, &[Lad])]),
         ],
         policy_hash: String::new(),
         extends: None,
@@ -49,7 +55,7 @@ fn catchment() -> PrivatePlan {
         codes: Codes::new(
             Geography::built_in(),
             SiteList::built_in(),
-            &["OL", "ZE"].map(String::from),
+            &["HS", "OL", "ZE"].map(String::from),
         ),
     }
 }
@@ -58,39 +64,112 @@ fn position(plan: &PrivatePlan, of: Dimension, label: &str) -> u64 {
     (0..).zip(plan.codes.list(of).labels()).find(|it| it.1 == label).unwrap().0
 }
 
-/// The table and number of each cell that goes.
-fn hidden(plan: &PrivatePlan, shown: [Vec<(u64, u64)>; 3]) -> Vec<(usize, u64)> {
+/// The position of the authority of the first sector of an area.
+fn authority(plan: &PrivatePlan, area: &str) -> u64 {
+    let mut areas = plan.codes.list(Area).positions().iter();
+    let sector = areas.position(|it| u64::from(*it) == position(plan, Area, area)).unwrap();
+    plan.codes.list(Lad).positions()[sector].into()
+}
+
+/// The cell of a district's ring, from the innermost.
+fn ring(plan: &PrivatePlan, district: &str, ring: u64) -> u64 {
+    position(plan, PresentIn, district) * plan.cells_of(&[HomeDistance]) + ring
+}
+
+/// The table and number of each cell that goes next; `cells` are table, number and people, and all stay but `gone`.
+fn hidden(
+    plan: &PrivatePlan,
+    bases: &[(&str, u64)],
+    cells: &[(usize, u64, u64)],
+    gone: &[(usize, u64)],
+) -> Vec<(usize, u64)> {
     let cost = Budget { rho: "0.005".parse().unwrap(), delta: "1e-12".parse().unwrap() };
     let mechanism = Mechanism::new(Floor::QUORUM, CellLimit::ONE, cost, None).unwrap();
-    let (cell_index, drawn) =
-        (CellIndex::new(plan), shown.map(|it| Table::drawn(mechanism.clone(), it)));
-    cells(plan, &cell_index, &drawn).unwrap().into_iter().map(|it| cell_index.place(it)).collect()
+    let bases = bases.iter().map(|it| (BASES, position(plan, Area, it.0), it.1));
+    let all: BTreeSet<_> = bases.chain(cells.iter().copied()).collect();
+    let drawn = [BASES, DISTRICTS, RINGS, AUTHORITIES, FROM_AUTHORITIES].map(|table| {
+        let own = all.iter().filter(|it| it.0 == table).map(|it| (it.1, it.2));
+        Table::drawn(mechanism.clone(), own.collect())
+    });
+    let cell_index = CellIndex::new(plan);
+    let stays = |it: &CellId| {
+        let (table, cell) = cell_index.place(*it);
+        drawn[table].people(cell).is_some() && !gone.contains(&(table, cell))
+    };
+    let further = Packing::all(plan, &cell_index, &drawn)[0].further(stays).unwrap();
+    further.into_iter().map(|it| cell_index.place(it)).collect()
 }
 
 #[test]
 fn rings_that_lie_apart_leave_a_quorum_of_their_home_area() {
     let plan = catchment();
-    let inner = |district| position(&plan, PresentIn, district) * plan.cells_of(&[HomeDistance]);
-    let rings = vec![(inner("OL12"), 2_400), (inner("OL14"), 2_600)];
-    let beside = |base| {
-        hidden(&plan, [vec![(position(&plan, Area, "OL"), base)], rings.clone(), Vec::new()])
-    };
-    assert_eq!(beside(5_007), [(RINGS, inner("OL12"))]);
-    assert_eq!(beside(5_500), []);
+    let inner = |district| ring(&plan, district, 0);
+    let rings = [(RINGS, inner("OL12"), 2_400), (RINGS, inner("OL14"), 2_600)];
+    assert_eq!(hidden(&plan, &[("OL", 5_007)], &rings, &[]), [(RINGS, inner("OL12"))]);
+    assert_eq!(hidden(&plan, &[("OL", 5_500)], &rings, &[]), []);
 }
 
 #[test]
 fn the_people_from_an_authority_leave_a_quorum_of_their_home_area() {
     let plan = catchment();
-    let sector = plan.codes.list(Area).positions().iter();
-    let sector = sector.map(|it| u64::from(*it)).position(|it| it == position(&plan, Area, "ZE"));
-    let shetland = u64::from(plan.codes.list(Lad).positions()[sector.unwrap()]);
-    let from = vec![(shetland, 3_000), (plan.cells_of(&[Lad]) + shetland, 400)];
-    let beside = |base| hidden(&plan, [base, Vec::new(), from.clone()]);
-    let base = |people| vec![(position(&plan, Area, "ZE"), people)];
-    assert_eq!(beside(base(3_007)), [(FROM_AUTHORITIES, shetland)]);
-    assert_eq!(beside(base(4_500)), []);
-    assert_eq!(beside(Vec::new()).len(), 2, "a base that failed its gate has no published part");
+    let shetland = authority(&plan, "ZE");
+    let from = [(shetland, 3_000), (plan.cells_of(&[Lad]) + shetland, 400)];
+    let beside = |base| hidden(&plan, base, &from.map(|it| (FROM_AUTHORITIES, it.0, it.1)), &[]);
+    assert_eq!(beside(&[("ZE", 3_007)]), [(FROM_AUTHORITIES, shetland)]);
+    assert_eq!(beside(&[("ZE", 4_500)]), []);
+    assert_eq!(beside(&[]).len(), 2, "a base that failed its gate has no published part");
+}
+
+#[test]
+fn the_sum_of_hidden_rings_leaves_a_quorum_of_their_home_area() {
+    let plan = catchment();
+    let [inner, outer] = [0, 5].map(|it| ring(&plan, "OL12", it));
+    let total = (DISTRICTS, position(&plan, PresentIn, "OL12"), 10_000);
+    let cells = [total, (RINGS, inner, 3_000), (RINGS, outer, 6_000)];
+    let beside = |base, gone: &[_]| hidden(&plan, &[("OL", base), ("ZE", 9_000)], &cells, gone);
+    assert_eq!(beside(4_020, &[(RINGS, inner)]), [(RINGS, outer)]);
+    assert_eq!(beside(4_500, &[(RINGS, inner)]), []);
+    assert_eq!(beside(4_020, &[(RINGS, inner), (DISTRICTS, total.1)]), [], "no sum is known");
+}
+
+#[test]
+fn the_hidden_homes_of_an_authority_leave_a_quorum_of_their_areas() {
+    let plan = catchment();
+    let oldham = authority(&plan, "OL");
+    let from = |area| oldham * plan.cells_of(&[Lad]) + authority(&plan, area);
+    let [shetland, hebrides] = ["ZE", "HS"].map(from);
+    let cells = [
+        (AUTHORITIES, oldham, 14_000),
+        (FROM_AUTHORITIES, shetland, 6_000),
+        (FROM_AUTHORITIES, hebrides, 3_000),
+    ];
+    let beside = |[own, other]: [u64; 2], gone| {
+        hidden(&plan, &[("OL", own), ("HS", other), ("ZE", 20_000)], &cells, gone)
+    };
+    assert_eq!(beside([5_020, 9_000], &[]), [(FROM_AUTHORITIES, hebrides)]);
+    assert_eq!(beside([7_000, 9_000], &[]), []);
+    let gone = [(FROM_AUTHORITIES, hebrides)];
+    assert_eq!(beside([5_010, 3_010], &gone), [(FROM_AUTHORITIES, shetland)]);
+    assert_eq!(beside([5_010, 9_000], &gone), []);
+}
+
+#[test]
+fn a_ring_in_two_home_areas_leaves_a_quorum_of_both_together() {
+    let plan = catchment();
+    let outer = ring(&plan, "OL12", 5);
+    let beside =
+        |base| hidden(&plan, &[("ZE", 4_000), ("HS", base)], &[(RINGS, outer, 7_000)], &[]);
+    assert_eq!(beside(3_020), [(RINGS, outer)]);
+    assert_eq!(beside(3_500), []);
+}
+
+#[test]
+fn an_authority_leaves_a_quorum_of_all_bases() {
+    let plan = catchment();
+    let oldham = authority(&plan, "OL");
+    let beside = |base| hidden(&plan, &[("OL", base)], &[(AUTHORITIES, oldham, 9_000)], &[]);
+    assert_eq!(beside(9_020), [(AUTHORITIES, oldham)]);
+    assert_eq!(beside(12_000), []);
 }
 
 /// The fewest people that the sectors can have, given these cells.
