@@ -250,11 +250,7 @@ impl Policy {
         let (families, weighings): (Vec<Family>, Vec<_>) =
             told_apart.map(|it| (of_days(of_known_places(it.0, &codes), days), *it.1)).unzip();
         if families.is_empty() {
-            let what = format!(
-                "each list of {product} has only one value, so there is nothing to compare"
-            );
-            return Err(Error::policy(Code::P03, what)
-                .allowed("two or more sites, or two or more categories"));
+            return Err(nothing_to_compare(product, &own.families_in(snapshot.period, &codes)));
         }
         let plan = PrivatePlan {
             subject: product.into(),
@@ -459,6 +455,17 @@ fn tells_rows_apart(family: &Family, codes: &Codes) -> bool {
         || family.rows == [Dimension::PresentIn] && family.marginals.iter().all(|it| it.rows)
         || family.rows.contains(&Dimension::Zone)
         || values.product::<usize>() > 1
+}
+
+/// The refusal of a product in which no family tells its rows apart.
+fn nothing_to_compare(product: &str, families: &[Family]) -> Error {
+    let rows: BTreeSet<&str> =
+        families.iter().flat_map(|it| &it.rows).map(|it| it.name()).collect();
+    let rows = Vec::from_iter(rows).join(", ");
+    let what = format!("{product} has nothing to compare: there is only one value of {rows}");
+    Error::policy(Code::P03, what).allowed(
+        "two or more values: more sites or categories, or a `coverage` with more places, in policy.toml",
+    )
 }
 
 /// The zones that releases have: these are public, so they leave out the zones of partners.

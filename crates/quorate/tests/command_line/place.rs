@@ -270,6 +270,17 @@ fn a_single_district_has_its_people_and_their_frequencies_from_one_family() {
 }
 
 #[test]
+fn pairs_of_authorities_need_a_coverage_with_two_of_them() {
+    let world = world("cross_visit");
+    world.edit("data/policy/policy.toml", "coverage = []", "coverage = [\"ZE\"]");
+    load(&world, date(2026, 2, 14), 100, (0..100).flat_map(|it| night(it, 0)));
+    let plan = ["release", "plan", "cross_visit", "--period", "2026-02"];
+    let refusal = world.refused(&plan, 3, "P03");
+    assert!(refusal.contains("one value of also_in_lad, present_lad"), "{refusal}");
+    assert!(refusal.contains("`coverage`"), "{refusal}");
+}
+
+#[test]
 fn a_catchment_of_some_districts_has_no_base_and_says_whom_it_leaves_out() {
     let world = world("catchment");
     let path = world.path("data/policy/catchment.toml");
