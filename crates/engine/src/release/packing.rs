@@ -66,12 +66,12 @@ impl Packing {
         for place in &self.places {
             let known = place.known(&stays);
             for (homes, cell) in &known {
-                match homes.only() {
-                    Some((home, sectors)) => {
-                        let within = by_home.entry(home).or_default();
-                        within.entry(sectors.to_vec()).or_default().push(*cell);
-                    }
-                    None => hidden.extend(self.exhausting_several(homes.all(), &known)),
+                if let Some((home, sectors)) = homes.only() {
+                    let within = by_home.entry(home).or_default();
+                    within.entry(sectors.to_vec()).or_default().push(*cell);
+                } else {
+                    let from = |home| place.from(home).filter(|it| stays(&it.id));
+                    hidden.extend(self.exhausting_several(homes.all(), &known, from));
                 }
             }
         }
@@ -82,16 +82,22 @@ impl Packing {
     }
 
     /// The cell that must go, if the cells of one place within several homes may leave less than a quorum of their bases.
+    ///
+    /// Where the people of the place `from` a home are published, they bound these cells more closely than its base.
     fn exhausting_several(
         &self,
         homes: &BTreeSet<usize>,
         known: &[(Homes, Draw)],
+        from: impl Fn(usize) -> Option<Draw>,
     ) -> Option<CellId> {
-        let bases = || homes.iter().map(|it| &self.bases[*it]).filter(|it| it.people.is_some());
+        // A difference without a base is for the guard of structural zeros, which knows when it is nobody.
+        homes.iter().find(|it| from(**it).is_none())?;
+        let bounds = homes.iter().map(|it| from(*it).unwrap_or(self.bases[*it]));
+        let bounds: Vec<Draw> = bounds.filter(|it| it.people.is_some()).collect();
         let within = || known.iter().filter(|it| it.0.all().is_subset(homes)).map(|it| &it.1);
         let taken: Vec<_> = within().filter_map(|it| Some((it.people?, it.id))).collect();
-        let margin = draws::margin(bases().chain(within()));
-        to_hide(bases().filter_map(|it| it.people).sum(), &taken, self.floor, margin)
+        let margin = draws::margin(bounds.iter().chain(within()));
+        to_hide(bounds.iter().filter_map(|it| it.people).sum(), &taken, self.floor, margin)
     }
 }
 

@@ -49,6 +49,8 @@ pub(super) struct Place {
     total: Option<Draw>,
     /// The parts that passed their gates, by group.
     parts: BTreeMap<u64, Draw>,
+    /// The people from each home of the bases that passed their gates, if the family has that table.
+    from_homes: BTreeMap<u64, Draw>,
     /// The homes of each group that has a sector.
     homes: Rc<BTreeMap<u64, Homes>>,
     /// How much more a number may have been before it was cut to whole people.
@@ -78,15 +80,20 @@ pub(super) fn all(
             }
             _ => continue,
         };
-        let totals = plan.marginals().position(|(theirs, total)| {
-            std::ptr::eq(theirs, family) && total.by.is_empty() && family.is_on_rows(total)
-        });
-        let groups = plan.cells_of(&[by]);
+        let sibling = |by: &[Dimension]| {
+            plan.marginals().position(|(theirs, other)| {
+                std::ptr::eq(theirs, family) && other.by == by && family.is_on_rows(other)
+            })
+        };
+        let (totals, by_home) = (sibling(&[]), sibling(&[home]).filter(|_| rows == PresentIn));
         for place in 0..plan.cells_of(&[rows]) {
-            let cell = |group| place * groups + group;
-            let passed = (0..groups).filter(|it| drawn[table].people(cell(*it)).is_some());
-            let parts: BTreeMap<u64, Draw> =
-                passed.map(|it| (it, Draw::of(cell_index, drawn, table, cell(it)))).collect();
+            let passed = |table: usize, by| -> BTreeMap<u64, Draw> {
+                let groups = plan.cells_of(&[by]);
+                let cells = (0..groups).map(|it| (it, place * groups + it));
+                let cells = cells.filter(|it| drawn[table].people(it.1).is_some());
+                cells.map(|it| (it.0, Draw::of(cell_index, drawn, table, it.1))).collect()
+            };
+            let parts = passed(table, by);
             let homes = match &of_authorities {
                 Some(homes) => Rc::clone(homes),
                 None if parts.is_empty() => continue,
@@ -99,6 +106,7 @@ pub(super) fn all(
             all.push(Place {
                 total: totals.map(|it| Draw::of(cell_index, drawn, it, place)),
                 parts,
+                from_homes: by_home.map(|it| passed(it, home)).unwrap_or_default(),
                 homes,
                 cut: drawn[table].mechanism.cut(),
                 is_with_bases: rows == PresentIn,
@@ -147,6 +155,11 @@ impl Place {
             it.people = it.people.map(|it| self.at_most(it));
         }
         known
+    }
+
+    /// Its people from one home of the bases, if they passed their gate.
+    pub(super) fn from(&self, home: usize) -> Option<Draw> {
+        self.from_homes.get(&u64::try_from(home).ok()?).copied()
     }
 
     fn at_most(&self, people: u64) -> u64 {

@@ -12,10 +12,11 @@ use crate::plan::{Family, Marginal, Mechanism};
 const BASES: usize = 0;
 const DISTRICTS: usize = 1;
 const RINGS: usize = 2;
-const AUTHORITIES: usize = 3;
-const FROM_AUTHORITIES: usize = 4;
+const FROM_AREAS: usize = 3;
+const AUTHORITIES: usize = 4;
+const FROM_AUTHORITIES: usize = 5;
 
-/// Bases by area, districts by ring, and authorities by home, in Oldham, Shetland and the Outer Hebrides.
+/// Bases by area, districts by ring and area, and authorities by home, in Oldham, Shetland and the Outer Hebrides.
 fn catchment() -> PrivatePlan {
     let table = |rows, by: &[Dimension]| Marginal {
         name: format!("{by:?}"),
@@ -45,7 +46,12 @@ fn catchment() -> PrivatePlan {
         families: vec![
             family(
                 PresentIn,
-                vec![table(false, &[Area]), table(true, &[]), table(true, &[HomeDistance])],
+                vec![
+                    table(false, &[Area]),
+                    table(true, &[]),
+                    table(true, &[HomeDistance]),
+                    table(true, &[Area]),
+                ],
             ),
             family(PresentLad, vec![table(true, &[]), table(true, &[Lad])]),
         ],
@@ -87,7 +93,7 @@ fn hidden(
     let mechanism = Mechanism::new(Floor::QUORUM, CellLimit::ONE, cost, None).unwrap();
     let bases = bases.iter().map(|it| (BASES, position(plan, Area, it.0), it.1));
     let all: BTreeSet<_> = bases.chain(cells.iter().copied()).collect();
-    let drawn = [BASES, DISTRICTS, RINGS, AUTHORITIES, FROM_AUTHORITIES].map(|table| {
+    let drawn = [BASES, DISTRICTS, RINGS, FROM_AREAS, AUTHORITIES, FROM_AUTHORITIES].map(|table| {
         let own = all.iter().filter(|it| it.0 == table).map(|it| (it.1, it.2));
         Table::drawn(mechanism.clone(), own.collect())
     });
@@ -161,6 +167,20 @@ fn a_ring_in_two_home_areas_leaves_a_quorum_of_both_together() {
         |base| hidden(&plan, &[("ZE", 4_000), ("HS", base)], &[(RINGS, outer, 7_000)], &[]);
     assert_eq!(beside(3_020), [(RINGS, outer)]);
     assert_eq!(beside(3_500), []);
+}
+
+#[test]
+fn a_ring_less_the_people_from_one_area_leaves_a_quorum_of_the_other() {
+    let plan = catchment();
+    let outer = ring(&plan, "OL12", 5);
+    let first = position(&plan, PresentIn, "OL12") * plan.cells_of(&[Area]);
+    let [shetland, hebrides] = ["ZE", "HS"].map(|it| first + position(&plan, Area, it));
+    let cells =
+        [(RINGS, outer, 7_000), (FROM_AREAS, shetland, 4_000), (FROM_AREAS, hebrides, 3_000)];
+    let beside = |base, gone: &[_]| hidden(&plan, &[("ZE", 9_000), ("HS", base)], &cells, gone);
+    assert_eq!(beside(3_008, &[(FROM_AREAS, hebrides)]), [(RINGS, outer)]);
+    assert_eq!(beside(3_500, &[(FROM_AREAS, hebrides)]), []);
+    assert_eq!(beside(3_500, &[]), [], "the ring is the two areas, and nobody is left");
 }
 
 #[test]
