@@ -34,9 +34,12 @@ pub mod dialect;
 mod heading;
 #[path = "../../crates/query/src/size.rs"]
 pub mod size;
+#[path = "../../crates/query/src/walk.rs"]
+mod walk;
 
 pub use heading::names;
 pub use size::check_text;
+pub use walk::{walk, walk_mut};
 
 pub mod rule {
     pub mod size {

@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::Outcome;
 use crate::cargo::{cargo, plain};
+use crate::check::Skip;
 
 /// Where RustSec publishes it; as `cargo deny` has it by default.
 const URL: &str = "https://github.com/RustSec/advisory-db";
@@ -88,13 +89,10 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
 
 /// Checks Cargo.lock against the newest database, or the packed one; returns the reason if it could use neither, or not
 /// the newest.
-pub(crate) fn check(root: &Path) -> Result<Option<String>, Box<dyn std::error::Error>> {
+pub(crate) fn check(root: &Path) -> Result<Option<Skip>, Box<dyn std::error::Error>> {
     if done(cargo(root).args(["deny", "--version"])).is_err() {
-        let how =
-            "cargo install --locked cargo-deny, or micromamba install -c conda-forge cargo-deny";
-        return Ok(Some(format!(
-            "advisories, licences and duplicates of dependencies: there is no cargo-deny ({how})"
-        )));
+        let what = "advisories, licences and duplicates of dependencies".into();
+        return Ok(Some(Skip { need: "cargo-deny".into(), what }));
     }
     let rules = ["deny", "--locked", "check", "--disable-fetch", "licenses", "bans", "sources"];
     done(cargo(root).args(rules))?;
@@ -103,7 +101,8 @@ pub(crate) fn check(root: &Path) -> Result<Option<String>, Box<dyn std::error::E
         return Ok(None);
     }
     let newest = packed(root, &fs::read_to_string(root.join("deny.toml"))?)?;
-    Ok(Some(format!("advisories since {newest}: their database cannot be reached from here")))
+    let what = format!("advisories since {newest}, whose database cannot be reached");
+    Ok(Some(Skip { need: "newest-advisories".into(), what }))
 }
 
 /// Checks Cargo.lock against the packed database, under the rules of a deny.toml; returns the date of the database.

@@ -1,8 +1,13 @@
 //! Cargo, called from a task as a user calls it.
 
 use std::env;
+use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+
+use serde_json::Value;
+
+use crate::Outcome;
 
 /// `cargo` in `root`.
 pub(crate) fn cargo(root: &Path) -> Command {
@@ -15,13 +20,46 @@ pub(crate) fn cargo(root: &Path) -> Command {
 ///
 /// Build scripts watch some of those variables (ring: `CARGO_MANIFEST_DIR`, `CARGO_PKG_NAME`): with them,
 /// every task would compile again what was built by hand, and the other way round.
-pub(crate) fn plain(program: &str) -> Command {
+pub(crate) fn plain(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new(program);
     let of_the_task = |it: &str| it.starts_with("CARGO_PKG_") || it.starts_with("CARGO_MANIFEST_");
     for (name, _) in env::vars_os().filter(|it| it.0.to_str().is_some_and(of_the_task)) {
         command.env_remove(name);
     }
     command
+}
+
+/// Runs a command that prints its own findings.
+pub(crate) fn succeeds(command: &mut Command) -> Outcome {
+    let status = command.status()?;
+    let program = command.get_program().display();
+    if status.success() { Ok(()) } else { Err(format!("{program} ended with {status}").into()) }
+}
+
+/// A built program of tests; those of unit tests sort first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct TestProgram {
+    is_integration: bool,
+    pub(crate) path: PathBuf,
+    /// The folder of its package.
+    pub(crate) package: PathBuf,
+    /// That folder's name and the target's, such as `server/wires`.
+    pub(crate) name: String,
+}
+
+impl TestProgram {
+    /// The one that a line of cargo's JSON announces.
+    pub(crate) fn of(line: &str) -> Option<Self> {
+        let it: Value = serde_json::from_str(line).ok()?;
+        it["profile"]["test"].as_bool().filter(|it| *it)?;
+        let package = Path::new(it["manifest_path"].as_str()?).parent()?.to_owned();
+        Some(Self {
+            is_integration: it["target"]["kind"][0] == "test",
+            path: it["executable"].as_str()?.into(),
+            name: format!("{}/{}", package.file_name()?.display(), it["target"]["name"].as_str()?),
+            package,
+        })
+    }
 }
 
 /// The optimised `quorate`: the one that `QUORATE_PROGRAM` names, or else one that is built now.

@@ -1,4 +1,4 @@
-//! Third-party programs that tests need: a Python that opens exported files, and a PostgreSQL.
+//! Third-party programs that the check needs: a Python that opens exported files, a PostgreSQL, and linters.
 //!
 //! 1. A variable names one: it is used as it is.
 //! 2. Otherwise one is made beside the build folder by a script. Its name holds a digest of what is to be in it, so it is made
@@ -14,8 +14,8 @@ use crate::bench::said;
 
 /// A program whose location is passed to the tests.
 pub(crate) struct Tool {
-    /// Its purpose, for the message when it is missing.
-    pub(crate) of: &'static str,
+    /// What a skip says is missing.
+    pub(crate) need: &'static str,
     /// The variable that names it, for the tests.
     pub(crate) name: &'static str,
     /// Makes the folder that it is given.
@@ -27,24 +27,43 @@ pub(crate) struct Tool {
     told: &'static str,
 }
 
-pub(crate) const ALL: [Tool; 2] = [
-    Tool {
-        of: "other people's programs open what is exported",
-        name: "QUORATE_TOOLS",
-        script: "crates/formats/tests/tools.sh",
-        list: "crates/formats/tests/outside/requirements.txt",
-        program: "bin/python",
-        told: "bin/python",
-    },
-    Tool {
-        of: "released tables in a PostgreSQL",
-        name: "QUORATE_POSTGRESQL",
-        script: "crates/quorate/tests/postgresql.sh",
-        list: "crates/quorate/tests/postgresql.sh",
-        program: "bin/postgres",
-        told: "bin",
-    },
-];
+/// The Python whose libraries open what is exported.
+pub(crate) const PYTHON: Tool = Tool {
+    need: "python",
+    name: "QUORATE_TOOLS",
+    script: "crates/formats/tests/tools.sh",
+    list: "crates/formats/tests/outside/requirements.txt",
+    program: "bin/python",
+    told: "bin/python",
+};
+
+pub(crate) const POSTGRESQL: Tool = Tool {
+    need: "postgresql",
+    name: "QUORATE_POSTGRESQL",
+    script: "crates/quorate/tests/postgresql.sh",
+    list: "crates/quorate/tests/postgresql.sh",
+    program: "bin/postgres",
+    told: "bin",
+};
+
+pub(crate) const PYTHON_LINTERS: Tool = Tool {
+    need: "python",
+    name: "QUORATE_PYTHON_LINTERS",
+    script: "xtask/lint/python.sh",
+    list: "xtask/lint/python.sh",
+    program: "bin/ruff",
+    told: "bin",
+};
+
+pub(crate) const ESLINT: Tool = Tool {
+    need: "node",
+    name: "QUORATE_ESLINT",
+    script: "xtask/lint/eslint.sh",
+    list: "xtask/lint/eslint.sh",
+    program: "node_modules/.bin/eslint",
+    told: "node_modules",
+};
+
 /// The file that marks a folder as complete.
 const WHOLE: &str = "whole";
 

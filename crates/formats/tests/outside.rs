@@ -2,7 +2,7 @@
 //! same programs must find.
 //!
 //! `QUORATE_TOOLS` names a Python that has them; `cargo xtask check` makes one where it can, and so does
-//! `tests/tools.sh DIR`. Without it the test says so and passes: nothing but Rust is needed to build and
+//! `tests/tools.sh DIR`. Without it the test reports a skip: nothing but Rust is needed to build and
 //! test the rest.
 
 #![expect(clippy::unwrap_used, clippy::print_stderr, reason = "a test may fail and say why")]
@@ -18,13 +18,7 @@ use serde_json::json;
 
 #[test]
 fn other_peoples_programs_open_every_file_and_see_the_same_values() {
-    let Ok(python) = std::env::var("QUORATE_TOOLS") else {
-        eprintln!(
-            "SKIPPED: QUORATE_TOOLS is not set. crates/formats/tests/tools.sh DIR makes the tools; \
-             then set it to DIR/bin/python"
-        );
-        return;
-    };
+    let Some(python) = testkit::python() else { return };
     let folder = tempfile::TempDir::new().unwrap();
     let release = folder.path().join("release");
     let tables = sample::tables();

@@ -4,5 +4,5 @@
 set -euo pipefail
 dir="${1:?the folder to make}"
 python3 -m venv "$dir"
-"$dir/bin/pip" install --quiet --disable-pip-version-check \
+"$dir/bin/pip" install --quiet --disable-pip-version-check --no-compile \
   --requirement "$(dirname "$0")/outside/requirements.txt"

@@ -1,6 +1,6 @@
 //! The door and the vault, from raw files to a snapshot.
 
-#![expect(clippy::unwrap_used, clippy::print_stderr, reason = "a test may fail and say why")]
+#![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
 mod door {
     mod cases;

@@ -1,11 +1,10 @@
 //! Values that other libraries computed: thresholds, conversions, tails.
 //!
-//! A few are written here as facts; the whole table is read from the oracle folder when there.
+//! A few are written here as facts; `oracle/privacy_golden.py` wrote the whole table.
 
-#![expect(clippy::unwrap_used, clippy::print_stdout, reason = "a test panics, or says why not")]
+#![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
 use std::collections::HashMap;
-use std::path::PathBuf;
 
 use privacy::noise::{Variance, least_excess, tail_probability};
 use privacy::{Budget, CellLimit, Delta, Floor, Quorum, Rho, conversion, derived};
@@ -126,29 +125,21 @@ fn the_conversion_is_monotone_and_never_below_a_sampled_bound() {
 /// A kind, its named parameters, and the value as written.
 type Row = (String, HashMap<String, f64>, String);
 
-/// The oracle's rows, or `None` with a visible line when the folder is not there.
-fn oracle() -> Option<Vec<Row>> {
-    let shared = std::env::var_os("QUORATE_SHARED").map_or_else(
-        || PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../../shared"),
-        PathBuf::from,
-    );
-    let path = shared.join("oracles/privacy_golden.csv");
-    let Ok(text) = std::fs::read_to_string(&path) else {
-        println!("skipped: no oracle table at {}", path.display());
-        return None;
-    };
+/// The oracle's rows.
+fn oracle() -> Vec<Row> {
+    let text = include_str!("oracle/privacy_golden.csv");
     let rows = text.lines().skip(1).map(|line| {
         let fields: Vec<&str> = line.split(',').collect();
         let pairs = fields[1].split(';').filter_map(|pair| pair.split_once('='));
         let values = pairs.filter_map(|(name, it)| Some((name.to_owned(), it.parse().ok()?)));
         (fields[0].to_owned(), values.collect(), fields[2].to_owned())
     });
-    Some(rows.collect())
+    rows.collect()
 }
 
 #[test]
 fn the_oracle_table_agrees() {
-    let Some(rows) = oracle() else { return };
+    let rows = oracle();
     let near = |found: f64, said: f64, tolerance: f64, what: &str| {
         assert!((found / said - 1.0).abs() <= tolerance, "{what}: {found} for {said}");
     };

@@ -23,10 +23,9 @@ use nix::sys::stat::{Mode, umask};
 
 use output::Output;
 
-/// Gives back to the system what is free: a long run stays near what it holds.
+// Naming the crate links it.
 #[cfg(feature = "jemalloc")]
-#[global_allocator]
-static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
+use allocator as _;
 
 /// Statistics about groups of fifty people or more, and nothing about anyone.
 #[derive(Parser)]

@@ -1,10 +1,6 @@
 //! What an instance keeps, and what becomes of it when something is lost, as an operator meets it.
 
-#![expect(
-    clippy::unwrap_used,
-    clippy::print_stderr,
-    reason = "a test fails by panicking, and says what it skips"
-)]
+#![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
 #[path = "keeping/backups.rs"]
 mod backups;

@@ -1,13 +1,9 @@
 //! What was published, in a PostgreSQL: in a copy that an operator keeps, and in those that `quorate serve` has for its users.
 //!
 //! `QUORATE_POSTGRESQL` names the folder of its programs; `cargo xtask check` makes one where it can. Without it, and where none
-//! is installed, the tests say so and pass.
+//! is installed, the tests report a skip.
 
-#![expect(
-    clippy::unwrap_used,
-    clippy::print_stderr,
-    reason = "a test fails by panicking, and says what it skips"
-)]
+#![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -80,10 +76,7 @@ fn operator() -> TempDir {
 
 #[test]
 fn a_copy_is_what_was_published_and_each_partner_sees_its_own() {
-    let Some(database) = Postgres::start() else {
-        eprintln!("SKIPPED the copy of what was published: no PostgreSQL is installed");
-        return;
-    };
+    let Some(database) = Postgres::start() else { return };
     let operator = operator();
     let data = operator.path().join("demo/data");
     let address = database.address();
@@ -209,8 +202,7 @@ fn on_the_map(
 ) {
     let known = "SELECT count(*) FROM pg_available_extensions WHERE name = 'postgis'";
     if database.ask(known) == "0" {
-        eprintln!("SKIPPED a copy on the map: no PostGIS is installed");
-        return;
+        return testkit::skip("postgis");
     }
     database.ask("CREATE EXTENSION postgis");
     assert_eq!(checks(), Some(5), "the map is missing");
@@ -381,10 +373,7 @@ fn set_password(data: &Path, name: &str, password: &str) {
 
 #[test]
 fn whoever_reads_released_tables_has_a_postgresql_of_his_own() {
-    let Some(programs) = programs() else {
-        eprintln!("SKIPPED released tables in a PostgreSQL: none is installed");
-        return;
-    };
+    let Some(programs) = programs() else { return };
     let operator = operator();
     let data = operator.path().join("demo/data");
     add_user(&data, "olga", &["officer"]);
@@ -485,10 +474,7 @@ fn whoever_reads_released_tables_has_a_postgresql_of_his_own() {
 /// What a question comes to on the command line, and what PostgreSQL makes of it in `protected`.
 #[test]
 fn questions_are_asked_in_a_postgresql_of_ones_own() {
-    let Some(programs) = programs() else {
-        eprintln!("SKIPPED questions in a PostgreSQL: none is installed");
-        return;
-    };
+    let Some(programs) = programs() else { return };
     let operator = operator();
     let data = operator.path().join("demo/data");
     let agreement = fs::read_to_string(data.join("agreements/uni-leeds.toml")).unwrap();
@@ -757,12 +743,9 @@ fn many() -> usize {
 
 /// The statements of these files, whose answers were once other ones.
 fn cases(files: &[&str]) -> Vec<String> {
-    let folder = logs::shared().join("cases/wire");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/postgresql/cases");
     let texts: Vec<String> =
-        files.iter().flat_map(|it| fs::read_to_string(folder.join(it))).collect();
-    if texts.is_empty() {
-        eprintln!("SKIPPED statements of other programs: there is no {}", folder.display());
-    }
+        files.iter().map(|it| fs::read_to_string(folder.join(it)).unwrap()).collect();
     let lines = texts.iter().flat_map(|it| it.lines());
     lines.map(|it| it.trim().trim_end_matches(';').to_owned()).collect()
 }
@@ -781,10 +764,7 @@ fn compared_statements() -> Vec<String> {
 /// A statement has one answer, whatever wire it came over.
 #[test]
 fn what_is_asked_over_http_is_answered_as_over_postgresql() {
-    let Some(programs) = programs() else {
-        eprintln!("SKIPPED HTTP beside a PostgreSQL: none is installed");
-        return;
-    };
+    let Some(programs) = programs() else { return };
     let operator = operator();
     let data = operator.path().join("demo/data");
     add_user(&data, "olga", &["officer"]);
@@ -854,10 +834,7 @@ fn is_of_unused_constant(serving: &Serving, sql: &str) -> bool {
 /// or refuses. `QUORATE_STATEMENTS` says how many are asked.
 #[test]
 fn what_the_server_computes_is_what_postgresql_does() {
-    let Some(programs) = programs() else {
-        eprintln!("SKIPPED arithmetic beside a PostgreSQL: none is installed");
-        return;
-    };
+    let Some(programs) = programs() else { return };
     let operator = operator();
     let data = operator.path().join("demo/data");
     add_user(&data, "olga", &["officer"]);

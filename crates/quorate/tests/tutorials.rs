@@ -1,10 +1,6 @@
 //! What README and the manuals say to type works as written, and shows what the tutorials show.
 
-#![expect(
-    clippy::unwrap_used,
-    clippy::print_stderr,
-    reason = "a test may fail and say why, and says what it skips"
-)]
+#![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -122,13 +118,9 @@ fn an_instance_is_operated_from_its_first_night_to_a_restore() {
 
 #[test]
 fn a_public_file_becomes_a_release() {
-    let shared = std::env::var_os("QUORATE_SHARED")
-        .map_or_else(|| project().join("../shared"), PathBuf::from);
-    let real = shared.join("real");
-    if real.exists() {
+    if let Some(real) = testkit::public_data("real") {
         return check_tutorial(TUTORIALS[1], &format!("cp '{}'/msweb_* .", real.display()));
     }
-    eprintln!("SKIPPED the real file: there is no {}; generated visits are used", real.display());
     let generated = "(echo user,vroot; seq -f %.0f,1000 10001 12000) | gzip > msweb_visits.csv.gz\n\
                      printf 'vroot,label\\n1000,Home\\n1001,Support\\n' > msweb_vroots.csv";
     check_tutorial(TUTORIALS[1], generated);
@@ -139,15 +131,11 @@ fn the_commands_of_readme_and_manuals_work() {
     let are_built = ["quorate-twin", "quorate-verify", "quorate-witness"]
         .iter()
         .all(|it| programs().join(it).exists());
-    let are_installed = ["curl", "openssl", "python3"]
-        .iter()
-        .all(|it| Command::new(it).arg("--help").output().is_ok());
-    let Some(database) = database::Postgres::start().filter(|_| are_built && are_installed) else {
-        eprintln!(
-            "SKIPPED the commands of the manuals: they need PostgreSQL, curl, openssl, python3 and `cargo test --workspace`"
-        );
-        return;
-    };
+    if !are_built {
+        return testkit::skip("--workspace");
+    }
+    let are_installed = ["curl", "openssl", "python3"].into_iter().all(testkit::has);
+    let Some(database) = database::Postgres::start().filter(|_| are_installed) else { return };
     let page = |it: &str| format!("before {it}\n{}\n", commands(it));
     let placeholders = [
         ("/srv/export", "../operator/raw"),

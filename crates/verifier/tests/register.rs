@@ -1,10 +1,6 @@
 //! The checks of the public: a release folder on the command line and in a browser, and the register by other programs.
 
-#![expect(
-    clippy::unwrap_used,
-    clippy::print_stderr,
-    reason = "a test fails by panicking, and says what it skips"
-)]
+#![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
 mod register {
     mod browser;

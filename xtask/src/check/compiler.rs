@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use super::Skip;
 use crate::bench::said;
 use crate::cargo::plain;
 
@@ -9,10 +10,11 @@ use crate::cargo::plain;
 const MINIMUM: &str = env!("CARGO_PKG_RUST_VERSION");
 
 /// Returns the reason why this check does not prove the minimum version, if there is one.
-pub(super) fn check(root: &Path) -> Result<Option<String>, Box<dyn std::error::Error>> {
+pub(super) fn check(root: &Path) -> Result<Option<Skip>, Box<dyn std::error::Error>> {
     let compiler = said(plain("rustc").arg("--version").current_dir(root).output()?)?;
-    Ok((!is_version(&compiler, MINIMUM)).then(|| {
-        format!(
+    Ok((!is_version(&compiler, MINIMUM)).then(|| Skip {
+        need: "minimum-rust".into(),
+        what: format!(
             "the minimum Rust version {MINIMUM}: this check ran with {}; run `cargo +{MINIMUM} xtask check`",
             compiler.trim()
         )

@@ -8,20 +8,18 @@ use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use serde_json::Value;
-
 use super::switch::{VARIABLE, with_switches};
 use super::{Mutant, tracked};
-use crate::cargo::{cargo, plain};
+use crate::cargo::{TestProgram, cargo, plain};
 
 /// The seconds after which tests count as never ending, which is no verdict.
 const PATIENCE: &str = "900";
 
 /// The test programs of the copy.
 pub(super) struct Mutated {
-    /// Each with the folder of its package; unit tests come first.
-    programs: Vec<(PathBuf, PathBuf)>,
-    /// Golden values and real data, where they are.
+    /// Unit tests come first.
+    programs: Vec<TestProgram>,
+    /// Where other people's data is.
     shared: PathBuf,
 }
 
@@ -48,16 +46,9 @@ impl Mutated {
         if !built.status.success() {
             return Err("the copy with the mutants does not compile".into());
         }
-        let program = |line: &str| {
-            let it: Value = serde_json::from_str(line).ok()?;
-            it["profile"]["test"].as_bool().filter(|it| *it)?;
-            let package = Path::new(it["manifest_path"].as_str()?).parent()?.to_owned();
-            Some((it["target"]["kind"][0] == "test", it["executable"].as_str()?.into(), package))
-        };
-        let mut programs: Vec<(bool, PathBuf, PathBuf)> =
-            String::from_utf8(built.stdout)?.lines().filter_map(program).collect();
+        let mut programs: Vec<TestProgram> =
+            String::from_utf8(built.stdout)?.lines().filter_map(TestProgram::of).collect();
         programs.sort();
-        let programs = programs.into_iter().map(|it| (it.1, it.2)).collect();
         Ok(Self { programs, shared: std::path::absolute(folder("QUORATE_SHARED", "../shared"))? })
     }
 
@@ -70,7 +61,8 @@ impl Mutated {
         (mutant, attack): (&str, Option<&str>),
     ) -> Result<Verdict, Box<dyn Error>> {
         let mut passed = 0;
-        for (program, folder) in self.programs.iter().filter(|it| it.1.ends_with(package)) {
+        for own in self.programs.iter().filter(|it| it.package.ends_with(package)) {
+            let (program, folder) = (&own.path, &own.package);
             let mut command = plain("timeout");
             command.arg(PATIENCE).arg(program).arg(tests).current_dir(folder).process_group(0);
             command.env("CARGO_MANIFEST_DIR", folder).env("QUORATE_SHARED", &self.shared);

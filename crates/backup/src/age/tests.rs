@@ -1,5 +1,3 @@
-#![expect(clippy::print_stderr, reason = "a test says what it skips")]
-
 use std::fs;
 use std::process::Command;
 
@@ -62,8 +60,7 @@ fn a_passphrase_opens_what_the_reference_program_wrote() {
 
 #[test]
 fn the_reference_program_reads_our_files_and_we_read_its_files() {
-    if Command::new("age").arg("--version").output().is_err() {
-        eprintln!("SKIPPED the comparison with `age`: it is not installed");
+    if !testkit::has("age") {
         return;
     }
     let (folder, identity) = (tempfile::tempdir().unwrap(), Identity::generate().unwrap());

@@ -234,12 +234,6 @@ pub fn files_below(folder: &Path) -> Vec<PathBuf> {
     files
 }
 
-/// A folder of shared files outside the project; it may not be there.
-pub fn shared(folder: &str) -> PathBuf {
-    let beside = || PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../../shared");
-    std::env::var_os("QUORATE_SHARED").map_or_else(beside, PathBuf::from).join(folder)
-}
-
 /// A postcode in the sector with this number.
 pub fn postcode(sector: usize) -> String {
     format!("{}AA", Geography::built_in().sectors[sector].code)

@@ -7,7 +7,7 @@ use engine::SystemClock;
 use ingest::{IngestOptions, ingest};
 use reference::Gender;
 
-use super::fixture::{CELLS, EVENTS, World, cell, event, shared};
+use super::fixture::{CELLS, EVENTS, World, cell, event};
 
 fn example() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../examples/msweb.toml")
@@ -66,11 +66,7 @@ fn events_can_say_who_people_are_too_but_for_visitors_from_abroad() {
 
 #[test]
 fn the_real_data_set_loads_whole() {
-    let folder = shared("real");
-    if !folder.join("msweb_visits.csv.gz").is_file() {
-        eprintln!("skipped: no public data set in {}", folder.display());
-        return;
-    }
+    let Some(folder) = testkit::public_data("real") else { return };
     let list = fs::read_to_string(folder.join("msweb_vroots.csv")).unwrap();
     let world = with_mapping(&list);
     let source = [folder.join("msweb_visits.csv.gz")];

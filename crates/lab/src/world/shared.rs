@@ -1,20 +1,13 @@
 //! Public data on which tests run attacks, if it is available.
 
 use std::io::Read;
-use std::path::PathBuf;
 
 use super::census::{Census, Person, TRAITS};
 
-/// The rows of a CSV file below `QUORATE_SHARED` or `../shared`, without its header; says so and gives nothing where it is
-/// not there.
-#[expect(clippy::print_stderr, reason = "a test that skips says so")]
+/// The rows of a CSV file of public data, without its header; reports a skip where it is not there.
 pub(crate) fn rows(name: &str) -> Option<Vec<Vec<String>>> {
-    let beside = || PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared"));
-    let path = std::env::var_os("QUORATE_SHARED").map_or_else(beside, PathBuf::from).join(name);
-    let Ok(file) = std::fs::File::open(&path) else {
-        eprintln!("SKIPPED: {} is not there", path.display());
-        return None;
-    };
+    let path = testkit::public_data(name)?;
+    let file = std::fs::File::open(&path).unwrap();
     let mut text = String::new();
     if path.extension().is_some_and(|it| it == "gz") {
         flate2::read::GzDecoder::new(file).read_to_string(&mut text).unwrap();

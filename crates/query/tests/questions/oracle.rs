@@ -1,10 +1,9 @@
 //! Attack statements, each with its required outcome.
 //!
-//! They are read from the folder of oracles where there is one: `R` is refused, `D`, `C` and `P` are asked, and where a
+//! They are in `adversarial.sql`: `R` is refused, `D`, `C` and `P` are asked, and where a
 //! line allows both, either. Each also appears in `tests/slt` too, in this schema.
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
 
 use super::world::Operator;
 
@@ -43,15 +42,7 @@ fn in_our_names(sql: &str) -> String {
 
 #[test]
 fn every_statement_of_the_oracle_is_refused_or_asked_as_it_says() {
-    let shared = std::env::var_os("QUORATE_SHARED").map_or_else(
-        || PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../../shared"),
-        PathBuf::from,
-    );
-    let file = shared.join("oracles/adversarial.sql");
-    let Ok(text) = std::fs::read_to_string(&file) else {
-        eprintln!("skipped: no {}", file.display());
-        return;
-    };
+    let text = include_str!("adversarial.sql");
     let operator = Operator::fresh();
     let lines: Vec<Line> = text.lines().filter_map(line).collect();
     assert!(lines.len() > 60, "{}", lines.len());

@@ -1,10 +1,6 @@
 //! `quorate run`, `status` and `config` as a scheduler starts them: logs, traces, the schema, and kills.
 
-#![expect(
-    clippy::print_stderr,
-    clippy::print_stdout,
-    reason = "a test says what it skips, and what it found"
-)]
+#![expect(clippy::print_stdout, reason = "a test says what it found")]
 
 #[path = "site.rs"]
 mod site;
@@ -140,9 +136,7 @@ fn another_validator_judges_settings_by_the_schema_as_the_program_does() {
     const JUDGE: &str = "import json, sys, tomllib\nfrom jsonschema import Draft202012Validator as V\n\
                          schema = json.loads(sys.argv[1]); V.check_schema(schema)\n\
                          print(json.dumps([V(schema).is_valid(tomllib.loads(it)) for it in sys.argv[2:]]))";
-    let Ok(python) = std::env::var("QUORATE_TOOLS") else {
-        return eprintln!("SKIPPED the schema in another validator: QUORATE_TOOLS is not set");
-    };
+    let Some(python) = testkit::python() else { return };
     let world = World::new();
     world.json(&["init", "data"]);
     let path = world.path("data/quorate.toml");

@@ -185,8 +185,7 @@ fn a_month_that_is_loaded_amid_a_backup_is_in_it_and_ends_with_its_key() {
 
 /// `age` and `tar` open a backup; only a month's own key yields its rows, and no archive holds a key.
 fn check_with_other_programs(world: &World, backup: &str) {
-    if Command::new("age").arg("--version").output().is_err() {
-        eprintln!("SKIPPED opening a backup with `age`: it is not installed");
+    if !testkit::has("age") {
         return;
     }
     let open = |key: &str, archive: &str| {

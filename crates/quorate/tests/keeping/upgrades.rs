@@ -71,8 +71,7 @@ fn instances_of_earlier_versions_are_upgraded_and_still_verify_and_answer() {
 
 #[test]
 fn an_upgrade_that_is_killed_at_any_write_ends_as_one_that_was_not() {
-    if !Command::new("strace").arg("true").output().is_ok_and(|it| it.status.success()) {
-        eprintln!("SKIPPED killed upgrades: they need strace");
+    if !testkit::has("strace") {
         return;
     }
     let whole = World::older(OLDER[0].0);

@@ -29,9 +29,9 @@ pub fn programs() -> Option<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
     let named = std::env::var_os("QUORATE_POSTGRESQL").map(PathBuf::from);
     let mut all = named.into_iter().chain(std::env::split_paths(&path)).chain(of_debian);
-    let found = all.find(|it| it.join("initdb").exists() && it.join("psql").exists())?;
+    let found = all.find(|it| it.join("initdb").exists() && it.join("psql").exists());
     // The user who runs them on behalf of root may not have access to the folder of a link to them.
-    found.canonicalize().ok()
+    testkit::or_skip("postgresql", found).map(|it| it.canonicalize().unwrap())
 }
 
 /// The numbers of a user and its group.
@@ -43,13 +43,13 @@ fn user(name: &str) -> Option<(u32, u32)> {
 }
 
 impl Postgres {
-    /// Starts one; none where there is no program, or nobody but root to run it.
+    /// Starts one; reports a skip where none is installed.
     pub fn start() -> Option<Self> {
         let programs = programs()?;
         let folder = TempDir::new().unwrap();
         // It refuses to run as root.
         let is_root = fs::metadata("/proc/self").unwrap().uid() == 0;
-        let owner = if is_root { Some(user("postgres").or_else(|| user("nobody"))?) } else { None };
+        let owner = is_root.then(|| user("postgres").or_else(|| user("nobody")).unwrap());
         if let Some((user, group)) = owner {
             chown(folder.path(), Some(user), Some(group)).unwrap();
         }

@@ -38,10 +38,7 @@ fn agree(data: &Path, from: &str, to: &str) {
 
 #[test]
 fn a_session_in_ones_own_postgresql_has_the_limits_of_any() {
-    let Some(programs) = programs() else {
-        eprintln!("SKIPPED limits of sessions in a PostgreSQL: none is installed");
-        return;
-    };
+    let Some(programs) = programs() else { return };
     let operator = operator();
     let data = operator.path().join("demo/data");
     agree(&data, "questions = false", "questions = true");

@@ -3,20 +3,10 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The folder of test material that is not part of the project.
-pub fn shared() -> PathBuf {
-    let named = std::env::var_os("QUORATE_SHARED").map(PathBuf::from);
-    named.unwrap_or_else(|| Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared"))
-}
-
-/// Each log with its statements in order; none, with a line that says so, if the logs are not there.
-#[expect(clippy::print_stderr, reason = "a test that is skipped says so")]
+/// Each log with its statements in order; reports a skip if the logs are not there.
 pub fn all() -> Vec<(PathBuf, Vec<String>)> {
-    let folder = shared().join("fixtures/client-queries");
-    let Ok(entries) = fs::read_dir(&folder) else {
-        eprintln!("SKIPPED statements of client programs: there is no {}", folder.display());
-        return Vec::new();
-    };
+    let Some(folder) = testkit::public_data("fixtures/client-queries") else { return Vec::new() };
+    let entries = fs::read_dir(folder).unwrap();
     let mut logs: Vec<PathBuf> = entries.map(|it| it.unwrap().path()).collect();
     logs.sort();
     let read = |it: &Path| statements(&String::from_utf8_lossy(&fs::read(it).unwrap()));

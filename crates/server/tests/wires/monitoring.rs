@@ -1,7 +1,5 @@
 //! The metrics, and the alert rules, the dashboard and the manual that name them.
 
-#![expect(clippy::print_stderr, reason = "a test that is skipped says so")]
-
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
@@ -68,11 +66,12 @@ fn promtool_accepts_the_rules_and_each_fires_in_its_test() {
     for alert in ALERTS.lines().filter_map(|it| it.trim().strip_prefix("- alert: ")) {
         assert!(tests.contains(&format!("- alertname: {alert}\n")), "{alert} has no test");
     }
+    if !testkit::has("promtool") {
+        return;
+    }
     for arguments in [["check", "rules", "alerts.yml"], ["test", "rules", "alerts.test.yml"]] {
-        let Ok(output) = Command::new("promtool").args(arguments).current_dir(&folder).output()
-        else {
-            return eprintln!("SKIPPED the alert rules: promtool is not installed");
-        };
+        let output =
+            Command::new("promtool").args(arguments).current_dir(&folder).output().unwrap();
         assert!(output.status.success(), "{output:?}");
     }
 }

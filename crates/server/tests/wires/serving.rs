@@ -11,7 +11,7 @@ use access::{Accounts, NewToken, NewUser, Role, Scope};
 use engine::Instance;
 use engine::policy::Policy;
 use engine::run::{Program, Run};
-use server::{Launch, Port, Service, Tls};
+use server::{Launch, Port, Programs, Service, Tls};
 use tokio::sync::mpsc::UnboundedReceiver;
 use tokio_postgres::{Client, Config, NoTls};
 use tokio_rustls::TlsConnector;
@@ -38,6 +38,25 @@ fn workers() -> Launch {
     let arguments = ["--ignored", "--exact", "wires::serving::computes_statements_for_a_server"];
     let arguments = arguments.map(str::to_owned).to_vec();
     Launch { program: std::env::current_exe().unwrap(), arguments }
+}
+
+/// Whether servers give each user a private PostgreSQL, as those of the packages do. `cargo xtask check` runs the
+/// tests both ways.
+pub fn has_postgresql() -> bool {
+    std::env::var_os("QUORATE_WIRES").is_some_and(|it| it == "postgresql")
+}
+
+/// What computes statements for a server. Only the built `quorate` can supervise a PostgreSQL.
+fn computers() -> (Launch, Option<Programs>) {
+    if !has_postgresql() {
+        return (workers(), None);
+    }
+    let program = std::env::current_exe().unwrap().parent().unwrap().with_file_name("quorate");
+    assert!(program.exists(), "build `quorate` too, with `cargo test --workspace`");
+    let named = std::env::var_os("QUORATE_POSTGRESQL");
+    let programs = named.map_or_else(Programs::find, |it| Programs::of(it.as_ref()));
+    assert!(programs.is_some(), "install PostgreSQL, or unset QUORATE_WIRES");
+    (Launch { program, arguments: vec!["compute".to_owned()] }, programs)
 }
 
 #[test]
@@ -127,7 +146,8 @@ impl Serving {
             expires: jiff::Timestamp::now() + jiff::SignedDuration::from_hours(24),
         };
         let token = accounts.issue(&token, jiff::Timestamp::now()).unwrap().text.to_string();
-        let service = runtime.block_on(Service::new(run, accounts, workers(), None)).unwrap();
+        let (launch, programs) = computers();
+        let service = runtime.block_on(Service::new(run, accounts, launch, programs)).unwrap();
         service.take_objections(Box::new(ingest::rights::Door(instance.clone())));
         let port = |tls| {
             let any: SocketAddr = "127.0.0.1:0".parse().unwrap();

@@ -11,7 +11,7 @@ use zip::CompressionMethod;
 use zip::write::SimpleFileOptions;
 
 use super::cases;
-use super::operator::{beside, is_installed, verify};
+use super::operator::{beside, verify};
 
 /// Runs a script with `input` in a file; it prints only what is wrong.
 fn node(script: &str, root: &Path, input: &Value) {
@@ -23,7 +23,7 @@ fn node(script: &str, root: &Path, input: &Value) {
 
 #[test]
 fn the_committed_module_gives_the_report_of_the_command_line_in_every_case() {
-    if is_installed("node", "--version", "the comparison of the WebAssembly module") {
+    if testkit::has("node") {
         let root = TempDir::new().unwrap();
         let all: Vec<Value> = cases::all().iter().map(|it| it.run(root.path())).collect();
         node("module.mjs", root.path(), &json!(all));
@@ -32,8 +32,7 @@ fn the_committed_module_gives_the_report_of_the_command_line_in_every_case() {
 
 #[test]
 fn the_page_checks_folders_files_and_archives_in_chromium_without_a_request() {
-    if !["node", "chromium"].iter().all(|it| is_installed(it, "--version", "the page in a browser"))
-    {
+    if !["node", "chromium"].into_iter().all(testkit::has) {
         return;
     }
     let (root, all) = (TempDir::new().unwrap(), cases::all());

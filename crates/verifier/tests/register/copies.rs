@@ -9,7 +9,7 @@ use register::Growth;
 use serde_json::json;
 use tempfile::TempDir;
 
-use super::operator::{Operator, TABLE, beside, is_installed, signer, verify, witness, write};
+use super::operator::{Operator, TABLE, beside, signer, verify, witness, write};
 
 /// Where Debian's golang-golang-x-mod-dev installs golang.org/x/mod.
 const GOPATH: &str = "/usr/share/gocode";
@@ -92,9 +92,9 @@ fn a_witness_connects_any_earlier_size_and_no_other_history() {
 #[test]
 fn the_go_implementation_accepts_the_files_and_refuses_a_changed_tile() {
     if !Path::new(GOPATH).join("src/golang.org/x/mod/sumdb/tlog").exists() {
-        return eprintln!("SKIPPED the register in Go: it needs golang-golang-x-mod-dev");
+        return testkit::skip("golang-golang-x-mod-dev");
     }
-    if !is_installed("go", "version", "the register in Go") {
+    if !testkit::has("go") {
         return;
     }
     let (root, operator) = (TempDir::new().unwrap(), operator());

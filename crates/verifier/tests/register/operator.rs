@@ -100,15 +100,6 @@ pub fn verify(arguments: &[&str]) -> (i32, Value) {
     (output.status.code().unwrap(), serde_json::from_slice(&output.stdout).unwrap())
 }
 
-/// Whether a program can be started; says so when it cannot.
-pub fn is_installed(program: &str, argument: &str, test: &str) -> bool {
-    let found = Command::new(program).arg(argument).output().is_ok_and(|it| it.status.success());
-    if !found {
-        eprintln!("SKIPPED {test}: it needs {program}");
-    }
-    found
-}
-
 /// A file in the folder of these tests.
 pub fn beside(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/register").join(name)

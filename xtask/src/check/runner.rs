@@ -1,0 +1,108 @@
+//! Runs the test programs, two at a time, so that no core idles while a test waits for a server or a disk.
+//!
+//! A program runs its tests in one process, where they share the worlds that they load.
+
+use std::cmp::Reverse;
+use std::error::Error;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::Mutex;
+use std::time::Instant;
+
+use super::build::linting;
+use super::summary::Summary;
+use crate::Outcome;
+use crate::bench::said;
+use crate::cargo::{TestProgram, plain};
+use crate::tools::POSTGRESQL;
+
+/// The tests of the protocols, which run a second time with private PostgreSQL instances.
+const WIRES: &str = "server/wires";
+
+/// The instances of a server end only with its process, so that a process gets this many of those tests.
+const WIRES_A_PROCESS: usize = 16;
+
+/// A process that runs tests.
+struct Job {
+    name: String,
+    command: Command,
+}
+
+/// Runs the tests of `programs` and of the documentation, with `tools` in their environment.
+pub(super) fn run(
+    root: &Path,
+    programs: &[TestProgram],
+    tools: &[(&str, PathBuf)],
+    summary: &mut Summary,
+) -> Outcome {
+    let mut programs: Vec<&TestProgram> = programs.iter().collect();
+    // The long ones come first: tests of the whole program, then the largest.
+    programs.sort_by_key(|it| {
+        Reverse((it.package.ends_with("quorate"), it.path.metadata().map_or(0, |it| it.len())))
+    });
+    let mut jobs: Vec<Job> = programs.iter().map(|it| Job::of(it, tools)).collect();
+    if tools.iter().any(|it| it.0 == POSTGRESQL.name) {
+        let wires = programs.iter().find(|it| it.name == WIRES).ok_or("no tests of protocols")?;
+        jobs.extend(with_postgresql(wires, tools)?);
+    }
+    let mut command = linting(root, "test");
+    command.arg("--doc");
+    jobs.push(Job { name: "documentation".to_owned(), command });
+
+    let jobs = Mutex::new(jobs.into_iter());
+    let next = || jobs.lock().ok()?.next();
+    let work = || std::iter::from_fn(next).map(Job::run).collect::<Vec<_>>();
+    let (own, other) = std::thread::scope(|scope| {
+        let other = scope.spawn(work);
+        (work(), other.join())
+    });
+    for found in own.into_iter().chain(other.map_err(|_| "a runner stopped")?) {
+        summary.add(found);
+    }
+    Ok(())
+}
+
+fn with_postgresql(
+    wires: &TestProgram,
+    tools: &[(&str, PathBuf)],
+) -> Result<Vec<Job>, Box<dyn Error>> {
+    let listed = said(Command::new(&wires.path).arg("--list").output()?)?;
+    let tests: Vec<&str> = listed.lines().filter_map(|it| it.strip_suffix(": test")).collect();
+    let job = |tests: &[&str]| {
+        let Job { name, mut command } = Job::of(wires, tools);
+        command.env("QUORATE_WIRES", "postgresql").arg("--exact").args(tests);
+        Job { name: format!("{name} (private PostgreSQL)"), command }
+    };
+    Ok(tests.chunks(WIRES_A_PROCESS).map(job).collect())
+}
+
+impl Job {
+    fn of(program: &TestProgram, tools: &[(&str, PathBuf)]) -> Self {
+        let mut command = plain(&program.path);
+        command.current_dir(&program.package).env("CARGO_MANIFEST_DIR", &program.package);
+        // The harness tells the time of each test only as an unstable option.
+        command.env("RUSTC_BOOTSTRAP", "1").args(["-Zunstable-options", "--report-time"]);
+        command.envs(tools.iter().cloned());
+        Self { name: program.name.clone(), command }
+    }
+
+    /// Prints one line, or all output after a failure.
+    #[expect(clippy::print_stdout, reason = "a task tells what it does")]
+    fn run(mut self) -> Summary {
+        let (mut found, started) = (Summary::default(), Instant::now());
+        let (passed, output) = match self.command.output() {
+            Ok(it) => (it.status.success(), [it.stdout, it.stderr].concat()),
+            Err(cause) => (false, cause.to_string().into_bytes()),
+        };
+        let output = String::from_utf8_lossy(&output);
+        found.read(&self.name, &output);
+        if !passed {
+            println!("{output}");
+            if found.failures.is_empty() {
+                found.failures.push(self.name.clone());
+            }
+        }
+        println!("{:>6} s  {}", started.elapsed().as_secs(), self.name);
+        found
+    }
+}
