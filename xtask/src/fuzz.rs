@@ -62,7 +62,7 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
         let (found, kept) = (target.join("corpus").join(name), root.join("fuzz/corpus").join(name));
         fs::create_dir_all(&found)?;
         fs::create_dir_all(&kept)?;
-        let mut fuzzer = plain(&program.to_string_lossy());
+        let mut fuzzer = plain(&program);
         fuzzer.arg(&found).arg(&kept).arg(format!("-max_total_time={}", arguments.minutes * 60));
         // A message that takes a second or 300 MB to read is a finding; a busy machine is not.
         fuzzer.args([
@@ -85,7 +85,7 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
                 fs::remove_dir_all(&smallest)?;
             }
             fs::create_dir_all(&smallest)?;
-            let merged = plain(&program.to_string_lossy())
+            let merged = plain(&program)
                 .args(["-merge=1", "-timeout=10"])
                 .args([&smallest, &kept, &found])
                 .status()?;

@@ -1046,3 +1046,16 @@ fn wishes_become_prices_or_the_nearest_plan_that_fits() {
     wish(&[("sectr", 20)]);
     assert!(world.refused(&["policy", "fit", "wants.toml"], 3, "P03").contains("residents.sector"));
 }
+
+#[cfg(feature = "jemalloc")]
+#[test]
+fn the_allocator_has_its_settings_however_the_program_was_built() {
+    let output = World::new()
+        .command(&["--version"])
+        .env("_RJEM_MALLOC_CONF", "confirm_conf:true")
+        .output()
+        .unwrap();
+    let said = String::from_utf8(output.stderr).unwrap();
+    let own = said.lines().find(|it| it.contains("global variable malloc_conf)"));
+    assert!(own.is_some_and(|it| it.contains("decay_ms")), "{said}");
+}
