@@ -395,7 +395,7 @@ fn may_lack(file: &SourceFile, tally: &Tally) -> Vec<String> {
     }
     if let Some(mark) = csv.comment {
         all.push(format!(
-            "{label}: [csv] skips lines that begin with {mark}; check that they contain no objections"
+            "{label}: [csv] skips lines that begin with {mark} and are no rows; check that they contain no objections"
         ));
     }
     if !file.has_end {

@@ -6,7 +6,7 @@
 //! log protocol (column mapping, deletion vectors).
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use buoyant_kernel::scan::state::ScanFile;
@@ -17,7 +17,7 @@ use error::Code;
 use object_store::path::Path as Key;
 use roaring::RoaringTreemap;
 
-use crate::store::{Beside, Listed, Place};
+use crate::store::{Beside, Listed, Place, Stores};
 use error::{Error, Result};
 
 /// The folder of a table's log.
@@ -64,6 +64,36 @@ pub fn tables(source: &Path, place: &Place, listed: Vec<Listed>) -> Result<Table
     match active.keys().next() {
         None => Ok(tables),
         Some(missing) => Err(unreadable(source, &format!("its file {missing} is missing"))),
+    }
+}
+
+/// The logs of the tables around files that are given one by one; each is read once.
+#[derive(Default)]
+pub struct Logs {
+    searched: BTreeSet<PathBuf>,
+    files: BTreeMap<PathBuf, Beside>,
+}
+
+impl Logs {
+    /// What its table's log says of a file; nothing if the file belongs to no table.
+    ///
+    /// # Errors
+    /// As [`tables`].
+    pub fn beside(&mut self, stores: &Stores, file: &Path) -> Result<Option<Beside>> {
+        if file.extension().is_none_or(|it| it != "parquet") {
+            return Ok(None);
+        }
+        let file = std::fs::canonicalize(file).unwrap_or_else(|_| file.to_owned());
+        for folder in file.ancestors().skip(1).filter(|it| self.searched.insert(it.to_path_buf())) {
+            // Folders above a source need not be readable.
+            let log = stores.open(&folder.join(LOG)).and_then(|it| it.files());
+            if log.is_ok_and(|it| !it.is_empty()) {
+                let place = stores.open(folder)?;
+                let files = tables(folder, &place, place.files()?)?.files;
+                self.files.extend(files.into_iter().map(|it| (it.path, it.beside)));
+            }
+        }
+        Ok(self.files.get(&file).cloned())
     }
 }
 

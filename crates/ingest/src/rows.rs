@@ -33,6 +33,7 @@ use reading::Reading;
 mod batch;
 mod chunk;
 mod column;
+pub mod comments;
 mod delimited;
 mod format;
 mod inspect;

@@ -138,7 +138,7 @@ pub fn discover(
     sources: &[PathBuf],
     mappings: &[Arc<Mapping>],
 ) -> Result<Vec<Claimed>> {
-    let mut claimed = Vec::new();
+    let (mut claimed, mut logs) = (Vec::new(), delta::Logs::default());
     for source in sources {
         let place = stores.open(source)?;
         let below = place.files()?;
@@ -149,7 +149,7 @@ pub fn discover(
             let parts: Vec<&str> = whole.split('/').collect();
             let first = parts.iter().position(|it| it.contains('=')).unwrap_or(parts.len() - 1);
             let label = parts.get(first..).unwrap_or_default().join("/");
-            let beside = Beside::of_folders(&label);
+            let beside = logs.beside(stores, source)?.unwrap_or_else(|| Beside::of_folders(&label));
             (vec![Listed { label, path: source.clone(), object, beside }], true)
         } else {
             let Tables { mut files, others } = delta::tables(source, &place, below)?;

@@ -8,6 +8,7 @@ use encoding_rs::Encoding;
 
 use super::words::{self, plain};
 use crate::formats::Packing;
+use crate::rows::comments::{is_row, marks};
 use crate::store::Object;
 use error::{Result, io_error};
 
@@ -140,18 +141,18 @@ impl Written {
     /// Delimiter, comments, lines before the header, and whether there is one.
     fn lines(&mut self, text: &str) {
         let mut options = Vec::new();
-        let lines: Vec<&str> = text.lines().filter(|it| !it.trim().is_empty()).collect();
-        let is_comment = |it: &&&str| it.starts_with('#');
-        let comments = lines.iter().filter(is_comment).count();
-        let lines: Vec<&str> = lines.iter().filter(|it| !is_comment(it)).copied().collect();
-        if comments > 0 {
-            options.push("comment = \"#\"".to_owned());
-        }
+        let mut lines: Vec<&str> = text.lines().filter(|it| !it.trim().is_empty()).collect();
+        let mut unmarked: Vec<&str> =
+            lines.iter().copied().filter(|it| !it.starts_with('#')).collect();
         // A spreadsheet may name its delimiter in a line of its own.
-        let named = lines.first().and_then(|it| it.strip_prefix("sep=")?.chars().next());
-        let lines = &lines[usize::from(named.is_some())..];
+        let named = unmarked.first().and_then(|it| it.strip_prefix("sep=")?.chars().next());
+        if named.is_some() {
+            let line = unmarked.remove(0);
+            lines.retain(|it| *it != line);
+        }
         // The delimiter that most lines have equally often.
         let usual = |mark: char| {
+            let lines = if unmarked.is_empty() { &lines } else { &unmarked };
             let mut counts: Vec<usize> = lines.iter().map(|it| marks(it, mark)).collect();
             counts.sort_unstable();
             let middle = counts.get(counts.len() / 2).copied().unwrap_or_default();
@@ -160,6 +161,12 @@ impl Written {
         let best = [',', ';', '\t', '|'].into_iter().max_by_key(|it| (usual(*it), *it == ','));
         let delimiter = named.or(best.filter(|it| usual(*it).1 > 0)).unwrap_or(',');
         let fields = usual(delimiter).1;
+        let is_comment = |it: &str| it.starts_with('#') && !is_row(it, delimiter, fields + 1);
+        let comments = lines.iter().filter(|it| is_comment(it)).count();
+        if comments > 0 && comments + unmarked.len() == lines.len() {
+            options.push("comment = \"#\"".to_owned());
+            lines = unmarked;
+        }
         if delimiter != ',' {
             options.push(format!("delimiter = \"{}\"", delimiter.escape_default()));
         }
@@ -168,7 +175,8 @@ impl Written {
         if lines.iter().flat_map(|it| it.split("\\\"").skip(1)).any(is_inside) {
             options.push("escape = \"\\\\\"".to_owned());
         }
-        let before = lines.iter().take_while(|it| marks(it, delimiter) != fields).count();
+        let before =
+            lines.iter().take_while(|it| is_comment(it) || marks(it, delimiter) != fields).count();
         let before = if before < lines.len().min(20) { before } else { 0 };
         let skip = before + usize::from(named.is_some());
         if skip > 0 {
@@ -198,10 +206,4 @@ impl Written {
             self.say(&format!("csv = {{ {} }}", options.join(", ")), why);
         }
     }
-}
-
-/// How many delimiters a line has: those in quotes do not count, and `\"` closes a quote only where a field ends.
-fn marks(line: &str, mark: char) -> usize {
-    let line = line.replace(&format!("\\\"{mark}"), &format!("\"{mark}")).replace("\\\"", "");
-    line.split('"').step_by(2).map(|it| it.matches(mark).count()).sum()
 }

@@ -13,7 +13,7 @@ use arrow::datatypes::SchemaRef;
 use arrow::error::ArrowError;
 use csv_core::{ReadRecordResult, Reader, ReaderBuilder};
 
-use super::Batch;
+use super::{Batch, comments};
 use crate::mapping::CsvOptions;
 
 /// 1 MB: the longest row; 64 MB for files with outlines of places.
@@ -38,7 +38,10 @@ pub struct Delimited<R> {
     width: std::ops::RangeInclusive<usize>,
     rows_most: usize,
     row_most: usize,
-    has_comments: bool,
+    comment: Option<u8>,
+    /// Whether a row that begins like a comment is read, and what is left to parse of such a line.
+    keeps_marked_rows: bool,
+    marked: Vec<u8>,
     /// Rows at the end that are not data, and the last ones read, which may be those.
     footer: usize,
     held: Option<Batch>,
@@ -71,7 +74,7 @@ pub struct Extent {
 fn parser(options: &CsvOptions) -> Reader {
     let byte = |it: char| u8::try_from(it).unwrap_or(b',');
     let mut builder = ReaderBuilder::new();
-    builder.delimiter(byte(options.delimiter)).comment(options.comment.map(byte));
+    builder.delimiter(byte(options.delimiter));
     builder.escape(options.escape.map(byte));
     match options.quote {
         Some(quote) => builder.quote(byte(quote)),
@@ -117,7 +120,9 @@ impl<R: BufRead> Delimited<R> {
             width,
             rows_most,
             row_most,
-            has_comments: options.comment.is_some(),
+            comment: options.comment.and_then(|it| u8::try_from(it).ok()),
+            keeps_marked_rows: false,
+            marked: Vec::new(),
             footer: options.footer,
             held: None,
             fields: vec![0; 4_096],
@@ -152,12 +157,44 @@ impl<R: BufRead> Delimited<R> {
         Ok(())
     }
 
+    /// From here on, reads a row even if it begins with the mark of a comment.
+    pub fn keep_marked_rows(&mut self) {
+        self.keeps_marked_rows = true;
+    }
+
+    /// Passes over the comments and empty lines before a row.
+    fn skip_comments(&mut self, mark: u8) -> Result<(), ArrowError> {
+        while self.marked.is_empty() {
+            match self.input.fill_buf()? {
+                [b'\r' | b'\n', ..] => self.input.consume(1),
+                [first, ..] if *first == mark => {
+                    let line = self.skip_lines(1)?;
+                    let (text, width) = (String::from_utf8_lossy(&line), *self.width.start());
+                    if self.keeps_marked_rows
+                        && comments::is_row(&text, self.delimiter.into(), width)
+                    {
+                        self.marked = line;
+                    }
+                }
+                _ => break,
+            }
+        }
+        Ok(())
+    }
+
     fn wrong(&self, what: &str) -> ArrowError {
         ArrowError::CsvError(format!("{what} in row {}", self.row))
     }
 
     /// Reads the next row into `fields` and `ends`; whether there was one.
     fn next_row(&mut self) -> Result<bool, ArrowError> {
+        if let Some(mark) = self.comment {
+            // The parser ends a row at the first half of CR LF.
+            if self.marked == b"\n" {
+                self.marked.clear();
+            }
+            self.skip_comments(mark)?;
+        }
         let (mut filled, mut count) = (0, 0);
         let line = self.reader.line();
         let mut is_begun = false;
@@ -165,7 +202,7 @@ impl<R: BufRead> Delimited<R> {
         // Capacity for as many fields as the row before had, and one more.
         self.ends.push(0);
         loop {
-            let input = self.input.fill_buf()?;
+            let input = if self.marked.is_empty() { self.input.fill_buf()? } else { &self.marked };
             let is_end = input.is_empty();
             if is_end && !is_begun {
                 return Ok(false);
@@ -177,16 +214,14 @@ impl<R: BufRead> Delimited<R> {
             is_begun |= input[..read].iter().any(|it| !matches!(it, b'\n' | b'\r'));
             filled += written;
             count += ended;
-            if !is_end {
+            if !self.marked.is_empty() {
+                self.marked.drain(..read);
+            } else if !is_end {
                 self.input.consume(read);
             }
             match result {
                 ReadRecordResult::Record => break,
                 ReadRecordResult::InputEmpty if is_end => {
-                    // A comment may end here as well.
-                    if filled == 0 && count == 0 && self.has_comments {
-                        return Ok(false);
-                    }
                     return Err(self.wrong(&format!("{OPEN_QUOTE} and never closes")));
                 }
                 ReadRecordResult::InputEmpty => {}

@@ -401,6 +401,15 @@ pub fn batches(
             let passed = rows.skip_lines(skip).map_err(|cause| broken(cause.to_string()))?;
             if header {
                 rows.skip_row().map_err(|cause| broken(cause.to_string()))?;
+            }
+            // To lose one of these rows would count somebody who must not be counted.
+            if matches!(
+                file.mapping.class,
+                Class::OptOut | Class::Customers | Class::SensitivePlaces
+            ) {
+                rows.keep_marked_rows();
+            }
+            if header {
                 return Ok((Box::new(rows), ReadProgress::Bytes(done)));
             }
             let options = CsvOptions { footer: 0, ..file.mapping.csv };

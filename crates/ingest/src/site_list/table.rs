@@ -33,8 +33,17 @@ impl Table {
             // Of two that are there equally often, the usual one.
             (first.split(|it| it == mark).count(), *mark == b',')
         });
-        let mut reader =
-            csv::ReaderBuilder::new().delimiter(mark.unwrap_or(b',')).from_reader(&bytes[..]);
+        let mark = mark.unwrap_or(b',');
+        if let Some(line) = stray_quote(&bytes, mark) {
+            return Err(Error::input(
+                Code::I34,
+                format!("line {line}: a quote opens, and does not close in its own field"),
+            )
+            .at(path.display())
+            .allowed("quotes around a whole field, and doubled inside it")
+            .remedy("remove or close the quote; if it is right, write its field on one line"));
+        }
+        let mut reader = csv::ReaderBuilder::new().delimiter(mark).from_reader(&bytes[..]);
         let wrong = |cause: csv::Error| {
             let allowed = "a table in UTF-8, with a header and as many fields in each line";
             Error::input(Code::I34, cause.to_string()).at(path.display()).allowed(allowed)
@@ -73,6 +82,26 @@ impl Table {
     }
 }
 
+/// The first line with a quote that never closes, or that encloses the following rows: the parser accepts both.
+fn stray_quote(bytes: &[u8], mark: u8) -> Option<u64> {
+    // A last row of our own, which an open quote swallows.
+    let bytes = [bytes, b"\n\0"].concat();
+    let mut builder = csv::ReaderBuilder::new();
+    let reader = builder.delimiter(mark).has_headers(false).flexible(true).from_reader(&bytes[..]);
+    let mut width = None;
+    let stray = reader.into_byte_records().map_while(Result::ok).find(|row| {
+        let width = *width.get_or_insert(row.len());
+        row.iter().filter(|it| it.contains(&b'\n') || it.contains(&b'\r')).any(|field| {
+            field.ends_with(b"\0")
+                || row.len() != width
+                || field.split(|it| *it == mark).count() >= width
+        })
+    })?;
+    // A row's position is before the second half of a CR LF.
+    let at = stray.position()?;
+    Some(at.line() + u64::from(bytes.get(usize::try_from(at.byte()).ok()?) == Some(&b'\n')))
+}
+
 impl Row<'_> {
     /// A field, trimmed and on one line.
     #[must_use]
@@ -90,5 +119,25 @@ impl Row<'_> {
     #[must_use]
     pub fn wrong(&self, what: &str) -> Error {
         self.table.wrong(format!("line {}: {what}", self.line))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_quote_that_swallows_sites_is_found() {
+        for (rows, line) in [
+            ("a,no,\"A shop|b,yes,B|", Some(2)),
+            ("a,no,A|b,no,\"B|c,yes,\"C|d,no,D", Some(3)),
+            ("a,no,\"A|b,yes,B 12\"|", Some(2)),
+            ("\"a,no,A|b,yes,B\"|", Some(2)),
+            ("a,no,A|b,yes,\"B", Some(3)),
+            ("a,no,\"A, B, C\"|b,yes,\"two|lines\"|c,no,12\" records|", None),
+        ] {
+            for end in ["\n", "\r\n"] {
+                let text = format!("domain,sensitive,name|{rows}").replace('|', end);
+                assert_eq!(super::stray_quote(text.as_bytes(), b','), line, "{text}");
+            }
+        }
     }
 }

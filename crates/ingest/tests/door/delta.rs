@@ -148,6 +148,14 @@ fn columns_are_found_by_the_names_of_the_table() {
     ] {
         world.map("events", &format!("{name} = \"{column}\""), &format!("{name} = \"{new}\""));
     }
+    // The nightly run gives the files of a list one by one to earlier months.
+    let files =
+        ["customers.csv", "cells.csv", "events/c/part-1.parquet"].map(|it| world.raw.join(it));
+    let (period, purpose) = ("2026-10".parse().ok(), ingest::Purpose::Plan);
+    let options = ingest::IngestOptions { period, purpose, ..Default::default() };
+    let alone =
+        ingest::ingest(&world.instance, &files, &options, &engine::SystemClock, &mut |_| ());
+    assert_eq!(alone.unwrap().rows["events"].kept, 2);
     let report = world.ingest().unwrap();
     assert_eq!(report.rows["events"].kept, 2);
 }

@@ -556,3 +556,22 @@ fn a_column_that_may_change_who_is_counted_or_when_is_not_passed_over() {
     let customers = text("customers.csv", customers);
     assert!(customers.contains("end_date = \"churn_date\""), "{customers}");
 }
+
+#[test]
+fn a_ticket_with_a_hash_is_no_comment() {
+    let list = |mark: fn(usize) -> &'static str| {
+        rows("ticket,msisdn", |it| format!("{}104{it},44770090000{it}", mark(it)))
+    };
+    let some = list(|it| if it % 3 == 0 { "#" } else { "" });
+    for (text, expected) in [
+        (format!("# of today\n{some}"), Some("skip = 1")),
+        (some, None),
+        (format!("#{}", list(|_| "#")), None),
+        (format!("# of today\n{}", list(|_| "")), Some("comment = \"#\"")),
+    ] {
+        let proposal = propose(&[("opt_out.csv", text.as_bytes())]).remove(0).text;
+        let options =
+            proposal.lines().find_map(|it| it.strip_prefix("csv = { ")?.split(" }").next());
+        assert_eq!(options, expected, "{proposal}");
+    }
+}
