@@ -12,8 +12,6 @@ use jiff::Timestamp;
 use publication::Period;
 use serde::Serialize;
 
-use crate::calendar::Calendar;
-use crate::held::{self, WaitingRow};
 use crate::objectors::Objectors;
 use crate::people::{Changes, People, Target};
 use crate::pseudonym::Pseudonymiser;
@@ -25,12 +23,16 @@ use engine::instance::Instance;
 use engine::keys::{PseudonymKey, random_name};
 use engine::requests::{self, Objections};
 pub use engine::requests::{Request, SubjectReceipt};
+use engine::vault::Vault;
 use engine::vault::batch::{Batch, sweep};
 use engine::vault::lock::{VaultLock, WhileRead};
 use engine::vault::manifest::PeriodRecord;
 use engine::vault::table::read_persons;
-use engine::vault::{PersonCopy, Vault};
 use error::{Error, Result};
+
+mod copy;
+
+pub use copy::{StoredCopy, SubjectCopy, export, export_on};
 
 /// A person's state in one period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -57,39 +59,6 @@ pub struct SubjectStatus {
     pub objected: bool,
     /// Period by period.
     pub periods: Vec<(String, SubjectState)>,
-}
-
-/// Everything that is stored about a person.
-#[derive(Clone, Debug, Serialize)]
-pub struct SubjectCopy {
-    /// Whether anything is held about this number.
-    pub held: bool,
-    /// Whether the person objected: by name here, or on the newest of the operator's lists and records that has this number.
-    pub objected: bool,
-    /// Period by period; none where nothing is stored or the key is destroyed.
-    pub periods: Vec<(String, StoredCopy)>,
-    /// What `periods` cannot have.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub note: Option<&'static str>,
-}
-
-/// What becomes of the rows of somebody who was loaded and then left out.
-const UNLINKED: &str = "this number is excluded in a month that is not listed here: any rows of that month are not counted, can \
-                        no longer be linked to the person, and will be deleted by the next purge. `quorate subject status` \
-                        shows each month";
-
-/// What a copy holds of a number that changed hands within a month.
-const SEVERAL: &str = "this number had several holders or contracts in a month. The rows of all are included, each \
-                       on the days of the contract; hand over only the rows of the person who asks";
-
-/// What is stored about a person in one period.
-#[derive(Clone, Debug, Serialize)]
-pub struct StoredCopy {
-    /// What scans read.
-    #[serde(flatten)]
-    pub sealed: PersonCopy,
-    /// Rows that wait for the batch that brings their day.
-    pub waiting: Vec<WaitingRow>,
 }
 
 /// Leaves subscribers out of everything from now on; `text` has one id per line, in any spelling that the door reads.
@@ -294,49 +263,6 @@ fn remaining(instance: &Instance, rows: &str, unlinkable: &[String]) -> Result<S
          separately; a purge after {last} deletes the last of them",
         unlinkable.join(", ")
     ))
-}
-
-/// Everything that is stored about subscribers, covering all SIMs of each person; `text` has one id per line.
-///
-/// # Errors
-/// `I54` when a line is not a valid id; a fault of the machine.
-pub fn export(instance: &Instance, text: &str) -> Result<Vec<SubjectCopy>> {
-    let vault = Vault::open(instance)?;
-    let (_, ids) = read(instance, &vault, text)?;
-    let objectors = Objectors::read(&vault, instance)?;
-    let copy = |id| SubjectCopy {
-        held: false,
-        objected: objectors.hold(id),
-        periods: Vec::new(),
-        note: None,
-    };
-    let mut all: Vec<SubjectCopy> = ids.iter().map(copy).collect();
-    for period in vault.periods()? {
-        let Some(month) = Month::of(instance, &vault, period)? else { continue };
-        for (id, copy) in ids.iter().zip(&mut all) {
-            let (_, statuses) = month.find(id);
-            if let Some(objected) = month.objected(id) {
-                copy.objected = objected || objectors.hold(id);
-            }
-            copy.held |= statuses.iter().any(|it| *it != Status::FORETOLD);
-            let mut ordinals: Vec<u32> = statuses.iter().filter_map(|it| it.ordinal()).collect();
-            ordinals.sort_unstable();
-            ordinals.dedup();
-            if ordinals.len() > 1 {
-                copy.note = Some(SEVERAL);
-            }
-            if statuses.contains(&Status::OUT) || statuses.contains(&Status::GONE) {
-                copy.note = Some(UNLINKED);
-            }
-            if !ordinals.is_empty() {
-                let calendar = Calendar::new(period, &instance.zone())?;
-                let waiting = held::rows_of(&vault, &calendar, &month.record, &ordinals)?;
-                let sealed = vault.copy_of(period, &ordinals)?;
-                copy.periods.push((period.to_string(), StoredCopy { sealed, waiting }));
-            }
-        }
-    }
-    Ok(all)
 }
 
 /// The ids in the lines of `text`; blank lines are ignored.

@@ -35,6 +35,23 @@ pub struct PersonCopy {
     pub earlier_homes: BTreeMap<u8, Vec<String>>,
 }
 
+impl PersonCopy {
+    /// Whether a later copy has the same attributes; in a later year the age band may be the next one.
+    #[must_use]
+    pub fn may_become(&self, later: &Self, is_later_year: bool) -> bool {
+        let band = |it: &Attributes| {
+            AgeBand::ALL.iter().position(|band| Some(band.label()) == it.age_band)
+        };
+        let agree = |(own, next): (&Attributes, &Attributes)| {
+            let has_aged = is_later_year && band(own).map(|it| it + 1) == band(next);
+            (own.gender, &own.sector) == (next.gender, &next.sector)
+                && (band(own) == band(next) || has_aged)
+        };
+        (self.visitor_from, self.people.len()) == (later.visitor_from, later.people.len())
+            && self.people.iter().zip(&later.people).all(agree)
+    }
+}
+
 /// Where the person stayed or passed.
 #[derive(Clone, Debug, Serialize)]
 pub struct Stay {

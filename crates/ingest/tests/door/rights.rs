@@ -260,3 +260,62 @@ fn a_line_that_is_no_whole_id_is_refused_and_nothing_is_done() {
         assert_eq!(state(&world, "2026-10"), SubjectState::Counted, "{line}");
     }
 }
+
+#[test]
+fn a_copy_has_the_months_of_one_holder() {
+    // The later month, what its record changes, and the months of the copy.
+    let cases: [(&str, (&str, &str), &[&str]); 9] = [
+        ("2026-11", ("", ""), &["2026-10", "2026-11"]),
+        ("2026-12", ("", ""), &["2026-10", "2026-12"]),
+        ("2026-11", ("2020-01-01", "2026-11-01"), &["2026-11"]),
+        ("2026-11", ("2020-01-01", "2026-10-20"), &["2026-11"]),
+        ("2026-12", ("2020-01-01", "2026-11-28"), &["2026-12"]),
+        ("2026-11", ("-account,F", "-other,M"), &["2026-11"]),
+        ("2026-11", ("-account,F,1980", "-other,F,1970"), &["2026-11"]),
+        // A child has the number now; or the next holder is in no record yet.
+        ("2026-11", ("-account,F,1980", "-other,F,2015"), &[]),
+        ("2026-11", ("2020-01-01,", "2020-01-01,2026-10-25"), &[]),
+    ];
+    for (month, (from, to), expected) in cases {
+        let world = world();
+        let record = [adult(ONE).replace(from, to), adult("test-000002")];
+        world.write("customers.csv", super::fixture::CUSTOMERS, &record);
+        std::fs::remove_dir_all(world.raw.join("events")).unwrap();
+        world.ingest_as(month, None).unwrap();
+        let months = |day| {
+            let copy = rights::export_on(&world.instance, ONE, day).unwrap().remove(0);
+            assert_eq!(
+                copy.note.is_some(),
+                expected.len() < 2 && (day.is_none() || !expected.is_empty()),
+                "{to}"
+            );
+            copy.periods.into_iter().map(|it| it.0).collect::<Vec<_>>()
+        };
+        assert_eq!(months(None), expected, "{month} {to}");
+        let former = if expected.len() == 2 { expected } else { &["2026-10"] };
+        assert_eq!(months(Some(date(2026, 10, 2))), former, "{month} {to}");
+    }
+}
+
+#[test]
+fn an_objection_that_begins_like_a_comment_holds() {
+    for end in ["\n", "\r\n"] {
+        let world = World::with_one_of_each();
+        world.write(
+            "customers.csv",
+            super::fixture::CUSTOMERS,
+            &[ONE, "test-000002", "test-000003"].map(adult),
+        );
+        world.map("opt_out", "class = ", "csv = { comment = \"#\" }\nclass = ");
+        let lines = [
+            "\u{feff}# list, of today",
+            "ticket,subscriber_id",
+            "#7,test-000002",
+            "# a \"note",
+            "# 8,test-000003",
+            "# end",
+        ];
+        std::fs::write(world.raw.join("opt_out.csv"), lines.join(end)).unwrap();
+        assert_eq!(world.ingest().unwrap().sims_excluded["opt_out"], 2);
+    }
+}

@@ -25,8 +25,12 @@ pub enum Subject {
     Object,
     /// Exclude a subscriber, and delete their rows at once.
     Erase,
-    /// Print everything that is stored about a subscriber.
-    Export,
+    /// Print everything that is stored about the present holder of a number.
+    Export {
+        /// Take the person who held the number on this day, such as a former customer.
+        #[arg(long, value_name = "DAY")]
+        on: Option<jiff::civil::Date>,
+    },
     /// Show a subscriber's status in each period.
     Status,
     /// Print the code with which a subscriber objects on the public page; it is valid today and tomorrow.
@@ -56,8 +60,8 @@ impl Subject {
                     rights::leave_out(&instance, &subscriber_ids()?, request, &SystemClock)?;
                 say(&receipts, output, receipts.iter().map(describe_receipt).collect())
             }
-            Self::Export => {
-                let copies = rights::export(&instance, &subscriber_ids()?)?;
+            Self::Export { on } => {
+                let copies = rights::export_on(&instance, &subscriber_ids()?, on)?;
                 match copies.as_slice() {
                     [one] if !one.held => output.result(one, || NOTHING.to_owned()),
                     [one] => as_json(one, output),

@@ -109,7 +109,7 @@ fn a_place_ends_where_the_next_begins_though_both_rows_have_the_day() {
 }
 
 #[test]
-fn a_number_leads_to_all_its_days_though_its_contract_is_another_now() {
+fn a_number_that_changed_hands_is_copied_for_one_holder_and_erased_for_both() {
     let world = forty();
     load(&world).unwrap();
     let mut rows = people(&|it| it);
@@ -120,12 +120,13 @@ fn a_number_leads_to_all_its_days_though_its_contract_is_another_now() {
     world.write("events/2026-10-03.csv", EVENTS, &next);
     let report = world.ingest_as("2026-10", Some("2026-10-03")).unwrap();
     assert_eq!(report.people.new, 1);
-    let copy = rights::export(&world.instance, "test-000001").unwrap().remove(0);
-    let text = serde_json::to_string(&copy).unwrap();
-    assert!(
-        ["2026-10-02", "2026-10-03", "several holders"].iter().all(|it| text.contains(it)),
-        "{text}"
-    );
+    let has = |day| {
+        let copy = rights::export_on(&world.instance, "test-000001", day).unwrap();
+        let text = serde_json::to_string(&copy).unwrap();
+        ["2026-10-02", "2026-10-03", "several holders"].map(|it| text.contains(it))
+    };
+    assert_eq!(has(None), [false, true, true]);
+    assert_eq!(has("2026-10-02".parse().ok()), [true, false, true]);
     rights::leave_out(&world.instance, "test-000001", Request::Erase, &SystemClock).unwrap();
     assert_eq!(world.snapshot().excluded.len(), 2);
 }
