@@ -18,7 +18,7 @@ pub struct Line {
     pub cells: u64,
     /// What it costs each person.
     pub cost: Budget,
-    /// How it is drawn; `None` for shares and coarse totals.
+    /// How it is drawn; `None` for shares, coarse totals and sums.
     pub mechanism: Option<Mechanism>,
     /// How much of it is expected to show; `None` when nothing public tells.
     pub forecast: Option<Forecast>,
@@ -57,7 +57,8 @@ impl Line {
     }
 }
 
-/// The tables of a plan in release order, then its remainders, quality figures and coarse totals.
+/// The tables of a plan in release order, then its remainders, quality figures, coarse totals and sums. Their costs add up
+/// to that of the plan.
 ///
 /// # Errors
 /// As [`PrivatePlan::mechanism`].
@@ -90,7 +91,17 @@ pub fn lines(
         let cells = plan.cells_of(place) + plan.cells_of(time);
         Ok(Line { name, cells, cost, mechanism: None, forecast: None })
     });
-    tables.chain(others).chain(quality).chain(totals).collect()
+    let amounts = plan.marginals().flat_map(|(family, table)| {
+        let sums = table.sums.iter().map(|it| (it.measure.name().to_owned(), it.rho));
+        let quantiles = table.quantiles.iter();
+        let quantiles = quantiles.map(|it| (format!("quantiles of {}", it.measure.name()), it.rho));
+        sums.chain(quantiles).map(move |(what, rho)| {
+            let (name, cells) = (format!("{}: {what}", table.name), plan.cells(family, table));
+            let cost = Budget { rho, ..Budget::ZERO };
+            Ok(Line { name, cells, cost, mechanism: None, forecast: None })
+        })
+    });
+    tables.chain(others).chain(quality).chain(totals).chain(amounts).collect()
 }
 
 /// A line of what has cells.

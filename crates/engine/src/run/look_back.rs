@@ -2,7 +2,7 @@
 //!
 //! A crash between these charges leaves some months paid and nothing drawn; the next run pays only the others. Source: privacy model §7.
 
-use ledger::{ChargeRequest, History, PlanHash, Subject};
+use ledger::{ChargeRequest, History, PlanHash, Record, Subject};
 
 use crate::error::Result;
 use crate::plan::PrivatePlan;
@@ -31,14 +31,17 @@ pub(super) fn charges(
             ..*own
         });
     }
-    if !all.is_empty() {
-        // Each charge of the plan itself has used up one of every month.
-        let charges = history.charges();
-        let times = |plan: &PlanHash| {
-            charges.iter().filter(|it| it.charge.plan_hash == plan.to_string()).count()
-        };
-        all.retain(|it| times(&it.plan) <= times(&own.plan));
-    }
+    // A charge of the plan itself uses up the look-backs before it. So may one that a restoration no longer lists.
+    let own_plan = own.plan.to_string();
+    let unused = history.entries().iter().rev().map_while(|it| match &it.record {
+        Record::Restoration(_) => None,
+        Record::Charge(it) if it.plan_hash == own_plan => None,
+        record => Some(record),
+    });
+    let is_paid = |plan: String| {
+        unused.clone().any(|it| matches!(it, Record::Charge(it) if it.plan_hash == plan))
+    };
+    all.retain(|it| !is_paid(it.plan.to_string()));
     all.reverse();
     Ok(all)
 }
