@@ -11,12 +11,15 @@ mod crossing;
 mod derived_row;
 mod homes;
 mod inputs;
+mod joint;
 mod list_cells;
 mod month;
 mod person;
 mod ranges;
 mod row_map;
 mod scan;
+mod settings;
+mod sieve;
 mod sorted_rows;
 mod tally;
 mod terms;
@@ -36,13 +39,14 @@ use tokio::runtime::Runtime;
 use crate::error::{Error, Result};
 use crate::plan::PrivatePlan;
 use crate::vault::Snapshot;
-use bound_and_count::{BoundAndCountExec, OF_REGIONS, QUALITY_PEOPLE, Row, Settings, Whom};
+use bound_and_count::{BoundAndCountExec, OF_REGIONS, QUALITY_PEOPLE, Row, Whom};
 pub(crate) use bounded::Bounded;
 pub(crate) use counters::{Counters, Counts, QualityCounts};
 pub use homes::homes_for_next_month;
 use inputs::Input;
 pub(crate) use ranges::count_on;
 pub use ranges::count_range;
+use settings::Settings;
 pub(crate) use tally::TallySpec;
 #[cfg(test)]
 pub(crate) use {person::Person, tally::Tally};
@@ -121,10 +125,13 @@ pub fn bound_and_count(
     let spec = TallySpec::of(plan)?;
     let mut counters = spec.counters()?;
     if snapshot.persons > 0 {
-        let (ranges, inputs) = (ranges(snapshot.persons, threads), inputs::of(plan, snapshot));
-        let (scans, whom) = (scans(snapshot, &inputs, &ranges)?, Whom::of(plan, snapshot));
-        let settings = Settings::of(plan, snapshot, spec, &inputs)?;
-        let count = BoundAndCountExec::new(scans, settings, (ranges, whom), key);
+        let (ranges, whom) = (ranges(snapshot.persons, threads), Whom::of(plan, snapshot));
+        let mut all = Vec::new();
+        for pass in plan.passes() {
+            all.extend(scans(snapshot, &inputs::of(&pass, snapshot), &ranges)?);
+        }
+        let settings = Settings::of(plan, snapshot, spec)?;
+        let count = BoundAndCountExec::new(all, settings, (ranges, whom), key);
         add(&mut counters, run(Arc::new(count), (threads, limit))?)?;
     }
     Ok(Sealed { counters })

@@ -6,6 +6,7 @@
 pub mod coarse_totals;
 mod family;
 mod mechanism;
+mod selection;
 mod series;
 mod shape;
 pub mod strata;
@@ -18,6 +19,7 @@ pub use family::{
     BiasAtMost, Family, Marginal, Quality, Quantiles, Refinement, Remainder, Sum, Weights,
 };
 pub use mechanism::{Mechanism, Opened};
+pub use selection::Selected;
 pub use series::snapshot_hours;
 pub use shape::{Untied, untied};
 pub use top_up::{DRAWS, Draws, TopUp};
@@ -33,7 +35,7 @@ use privacy::{
     MechanismError, NormClass, Proportion, Quorum, RelativeWeight, Rho, WeightedSum,
 };
 use publication::dimension::{CodeList, Codes, Dimension, bands};
-use publication::{Filter, Measure, Period, Publication, View, measured};
+use publication::{Filter, Measure, Period, Publication, Selection, View, measured};
 use serde::Serialize;
 
 use crate::error::{Error, Result};
@@ -55,6 +57,8 @@ pub struct PrivatePlan {
     pub view: View,
     /// What people and rows are confined to before anything is bounded; none in products.
     pub filters: Vec<Filter>,
+    /// The combinations of bins, groups of bins and cohorts of a question, if it has any.
+    pub selected: Option<Arc<Selected>>,
     /// The clip families; marginals of one family share each person's kept cells.
     pub families: Vec<Family>,
     /// Digest of the policy that allotted the budget: noted, and no part of what is asked, so
@@ -88,6 +92,8 @@ struct Canonical<'plan> {
     view: View,
     #[serde(skip_serializing_if = "<[Filter]>::is_empty")]
     filters: &'plan [Filter],
+    #[serde(skip_serializing_if = "Selection::is_empty")]
+    selection: &'plan Selection,
     families: &'plan [Family],
     codes_hash: String,
     /// The zones of a product; a question names its zones in its filters.
@@ -122,6 +128,7 @@ impl PrivatePlan {
             floor: self.floor.people(),
             view: self.view,
             filters: &self.filters,
+            selection: self.selection(),
             families: unweighed.as_deref().unwrap_or(&self.families),
             codes_hash: self.codes.hash() + &self.brands_hash(),
             zones: (!self.is_question() && self.names(Dimension::Zone))

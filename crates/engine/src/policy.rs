@@ -268,6 +268,7 @@ impl Policy {
             policy_hash: self.hash.clone(),
             extends: None,
             tops_up: None,
+            selected: None,
             codes,
         };
         Ok(weighed(plan.overlapping(), &weighings, earlier))
@@ -299,6 +300,7 @@ impl Policy {
             policy_hash: self.hash.clone(),
             extends: None,
             tops_up: None,
+            selected: None,
             codes,
         };
         Ok(weighed(plan, &own.weighings, earlier))

@@ -30,6 +30,7 @@ mod ready;
 mod receipts;
 mod recipients;
 mod register;
+mod reuse;
 mod rules;
 mod series;
 mod standing;
@@ -229,22 +230,28 @@ impl<'run> Run<'run> {
         // People who objected during the wait are not counted.
         let (_reading, vault) = self.vault()?;
         let snapshot = &vault.snapshot(period)?;
-        let plan = self.planned(ledger.history(), snapshot, (product, fresh))?;
         let (releases, history) = (self.instance.releases_dir(), ledger.history());
         let index = PublishedIndex { disk: &Machine, releases: &releases, history };
-        // This holds even if the policy has changed: a second measurement must be requested explicitly.
-        if !fresh
-            && !plan.is_series()
-            && let Some(publication) = index.of_days(&plan)?
-        {
+        let own = self.policy.product(product)?.product;
+        // The rows of today still arrive.
+        let sealed: Vec<Date> =
+            snapshot.days(own.view).into_iter().filter(|it| *it != self.today()).collect();
+        // A release stands even if the policy has changed: a second measurement must be requested explicitly.
+        let standing = if fresh {
+            None
+        } else if own.is_series() {
+            instalments::standing(&index, (product, period), &sealed)?
+        } else {
+            let (days, state) = (snapshot.about(own.view, None), vault.record(period).named_state);
+            index.of_days((product, period, own.view), &days, state.as_ref())?
+        };
+        if let Some(publication) = standing {
             return Ok(Outcome::stored(publication));
         }
+        let plan = self.planned(history, snapshot, (product, fresh))?;
         if let Some(waiting) = self.waiting_for(history, &vault, &plan)? {
             return waiting.outcome(self.instance);
         }
-        // The rows of today still arrive.
-        let sealed: Vec<Date> =
-            snapshot.days(plan.view).into_iter().filter(|it| *it != self.today()).collect();
         let next = plan.is_series().then(|| instalments::next(&index, (&plan, fresh), &sealed));
         let growth = match next.transpose()? {
             Some(Next::Stands(publication)) => return Ok(Outcome::stored(*publication)),
@@ -358,16 +365,18 @@ impl<'run> Run<'run> {
         // People who objected during the wait are not counted; a day loaded meanwhile makes it another question.
         let (_reading, vault) = self.vault()?;
         let snapshot = vault.snapshot(plan.period)?;
-        let days = plan.filters.iter().find(|it| it.dimension == Dimension::Day);
-        let days = days.map(|it| it.bins.iter().cloned().collect());
-        if plan.snapshot != snapshot.about(plan.view, days.as_ref()) {
-            return Err(Error::policy(
-                Code::Q16,
-                "days were loaded while the question waited, so it would cover other data",
-            )
-            .remedy("ask it again; nothing was charged"));
+        for pass in plan.passes() {
+            let days = pass.filters.iter().find(|it| it.dimension == Dimension::Day);
+            let days = days.map(|it| it.bins.iter().cloned().collect());
+            if pass.snapshot != snapshot.about(pass.view, days.as_ref()) {
+                return Err(Error::policy(
+                    Code::Q16,
+                    "days were loaded while the question waited, so it would cover other data",
+                )
+                .remedy("ask it again; nothing was charged"));
+            }
+            zones::check_current(&pass, &snapshot)?;
         }
-        zones::check_current(plan, &snapshot)?;
         let releases = self.instance.answers_dir();
         let index =
             PublishedIndex { disk: &Machine, releases: &releases, history: ledger.history() };
@@ -407,7 +416,7 @@ impl<'run> Run<'run> {
         PublishedIndex { disk: &Machine, releases: &folder, history: &history }.of_other_days(plan)
     }
 
-    /// The current answers about the days of a plan, the oldest first: their manifests and locations. A lost folder is
+    /// The current answers about the view, the days and the selection of a plan, the oldest first: their manifests and locations. A lost folder is
     /// reported only to callers who ask for that answer, and blocks no other.
     ///
     /// # Errors
@@ -428,16 +437,6 @@ impl<'run> Run<'run> {
         let (history, folder) = (self.history()?, self.instance.answers_dir());
         let index = PublishedIndex { disk: &Machine, releases: &folder, history: &history };
         extension::due((plan, records), &self.answers_in(&index, plan)?, &index)
-    }
-
-    fn answers_in(
-        &self,
-        index: &PublishedIndex<'_>,
-        plan: &PrivatePlan,
-    ) -> Result<Vec<(Arc<Manifest>, Folder)>> {
-        let read = index.about(plan).map(|it| Ok((self.known.manifest(&it)?, it)));
-        read.filter(|it: &Result<_>| it.as_ref().err().is_none_or(|it| it.code() != Code::F21))
-            .collect()
     }
 
     /// Refuses questions of a period that would together cost anybody more than its reserve or the partner has left.
@@ -586,7 +585,9 @@ impl<'run> Run<'run> {
             let workers = Workers::of(self.instance)?;
             // Workers authenticate what they read, and it was verified when it was written for them.
             if workers.is_none() {
-                vault.check_whole(snapshot.period, plan.view)?;
+                plan.passes()
+                    .iter()
+                    .try_for_each(|it| vault.check_whole(snapshot.period, it.view))?;
             }
             let count = |limit| match &workers {
                 Some(workers) => {
@@ -714,7 +715,9 @@ pub fn stands(
     if let Some(series) = Series::of(history, plan.subject.name(), plan.period) {
         return Ok(series.newest().filter(|_| series.is_open).map(|it| it.release.clone()));
     }
-    Ok(index.of_days(plan)?.map(|it| it.manifest.id))
+    let state = reuse::named_state(instance, history, plan)?;
+    let own = (plan.subject.name(), plan.period, plan.view);
+    Ok(index.of_days(own, &plan.snapshot, state.as_ref())?.map(|it| it.manifest.id))
 }
 
 /// Says whether a release of a product would be refused because too little of it was loaded.

@@ -17,6 +17,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::marker::ANY;
 use crate::period::Period;
+use crate::selection::Partition;
 use lists::{Lists, NamedList};
 
 /// The position of a value that belongs to no cell.
@@ -380,6 +381,19 @@ impl CodeList {
         }
     }
 
+    /// The list with one label for each group; a value in no group has no position.
+    #[must_use]
+    pub fn merged(&self, partition: &Partition) -> Self {
+        let groups: BTreeMap<&str, usize> = partition.members().collect();
+        let group = |it: &String| u32::try_from(*groups.get(it.as_str())?).ok();
+        let places: Vec<Option<u32>> = self.labels.iter().map(group).collect();
+        let moved = |it: &u32| *places.get(usize::try_from(*it).ok()?)?;
+        Self {
+            labels: partition.groups.iter().map(|it| Partition::label(it)).collect(),
+            positions: self.positions.iter().map(|it| moved(it).unwrap_or(NOWHERE)).collect(),
+        }
+    }
+
     /// The public labels, in cell order.
     #[must_use]
     pub fn labels(&self) -> &[String] {
@@ -597,6 +611,14 @@ impl Codes {
     pub fn confined(mut self, dimension: Dimension, labels: &BTreeSet<String>) -> Self {
         let list = self.list_mut(dimension);
         *list = list.only(labels);
+        self
+    }
+
+    /// The same lists, one of them with a label for each group of its bins.
+    #[must_use]
+    pub fn merged(mut self, partition: &Partition) -> Self {
+        let list = self.list_mut(partition.dimension);
+        *list = list.merged(partition);
         self
     }
 

@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::missing::Days;
 use crate::quality::QualityRecord;
+use crate::selection::Selection;
 use crate::sheet::Sheet;
 use crate::view::{Filter, Measure, View};
 
@@ -239,6 +240,9 @@ pub struct QuestionRecord {
     /// What people and rows were confined to.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub filters: Vec<Filter>,
+    /// Its combinations of bins, groups of bins and cohorts.
+    #[serde(default, skip_serializing_if = "Selection::is_empty")]
+    pub selection: Selection,
     /// The version of the customer records that it counted: a random name, new with each record that is loaded.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub records: String,

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::dimension::Dimension;
 
 /// A registered private view: rows that depend on one person's records alone.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum View {
     /// One row a person: home and attributes of the customer record.

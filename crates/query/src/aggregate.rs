@@ -1,18 +1,20 @@
 //! Reads an aggregate call over people as a count, sum, average or quantile, and refuses other calls by rule Q10.
 
+use std::collections::BTreeSet;
+
 use datafusion::common::ScalarValue;
-use datafusion::logical_expr::Expr;
 use datafusion::logical_expr::expr::{AggregateFunction, AggregateFunctionParams};
+use datafusion::logical_expr::{Case, Expr, lit};
 use privacy::Percent;
-use publication::dimension::Dimension;
 use publication::{Measure, View};
 
 use super::asking::Asking;
-use super::predicate;
+use super::predicate::{bare, is_null};
+use super::question::Output;
 use super::refusal::{mark, refuse};
-use super::relation::{Relation, computed};
+use super::relation::{Leaf, Relation};
 use super::rule::aggregate::RULE;
-use super::view::{Meaning, Source};
+use super::view::{self, Meaning};
 use crate::error::{Error, Result};
 
 /// A column of an answer.
@@ -26,87 +28,158 @@ pub enum Answered {
     Average(Measure),
     /// The value of a measure that this share of the people do not exceed.
     Quantile(Measure, Percent),
-    /// A bit mask of the dimensions that a row is not grouped by.
-    Grouping(Vec<Dimension>),
 }
 
-/// What an aggregate asks for.
-///
-/// # Errors
-/// `Q10` for an aggregate without a bounded answer, `Q05` for an aggregate of a computed value.
-pub fn read(
-    call: &AggregateFunction,
-    relation: &Relation,
-    asking: &Asking<'_>,
-) -> Result<Answered> {
-    let name = call.func.name();
-    let params = &call.params;
-    let wrong = |found: String| {
-        let allowed = match relation.view {
-            View::StaySite => "COUNT(DISTINCT subscriber_id)",
-            View::Visit | View::Stay | View::Trip | View::ZonePresence | View::LocatedVisit => {
-                "COUNT(DISTINCT subscriber_id), COUNT(*), SUM(minutes), AVG(minutes), MEDIAN(minutes), \
-                 percentile_cont(0.9) WITHIN GROUP (ORDER BY minutes)"
-            }
-            _ => "COUNT(DISTINCT subscriber_id), COUNT(*)",
-        };
-        mark(refuse(&RULE, found).allowed(allowed), asking.sql, name)
-    };
-    let ordered = !params.order_by.is_empty() && !is_in_its_order(name, params);
-    if params.filter.is_some() || ordered || params.null_treatment.is_some() {
-        let found = format!(
-            "{} with FILTER, ORDER BY or IGNORE NULLS is not supported",
-            name.to_uppercase()
-        );
-        return Err(wrong(found).remedy("put the condition into WHERE, or group by its column"));
+/// An aggregate call.
+pub struct Call {
+    pub output: Output,
+    /// The rows that it reads.
+    pub rows: Conditions,
+    /// The tables whose rows it sums.
+    pub tables: BTreeSet<usize>,
+}
+
+/// The conditions of one call.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub struct Conditions {
+    /// Those that are written in it, which may name cohorts.
+    written: Vec<Expr>,
+    /// Those that are resolved.
+    resolved: Vec<Expr>,
+}
+
+impl Conditions {
+    /// The rows of a relation that pass them.
+    ///
+    /// # Errors
+    /// As [`Relation::read`].
+    pub fn of(&self, relation: &Relation, asking: &Asking<'_>) -> Result<Relation> {
+        let mut own = relation.clone();
+        self.written.iter().try_for_each(|it| own.filter(it, asking))?;
+        self.resolved.iter().for_each(|it| own.require(it, asking));
+        own.check_joined(asking).map(|()| own)
     }
-    match (name, &params.args[..], params.distinct) {
-        ("count", _, false) if relation.view == View::StaySite => Err(wrong(
-            "the rows of stay_site pair stays with sites, and cannot be counted".to_owned(),
-        )
-        .remedy("count people; for visits during stays, use located_visit")),
-        ("count", [Expr::Literal(literal, _)], false) if !literal.is_null() => {
-            Ok(Answered::Sum(Measure::Rows))
+}
+
+impl Call {
+    /// What a call asks for, in an aggregate with these keys.
+    ///
+    /// # Errors
+    /// `Q10` for an aggregate without a bounded answer; `Q04` and `Q05` for one of a value that is computed from the
+    /// person or from amounts.
+    pub fn read(
+        expression: &Expr,
+        keys: &[&Expr],
+        relation: &mut Relation,
+        asking: &Asking<'_>,
+    ) -> Result<Self> {
+        let Expr::AggregateFunction(AggregateFunction { func, params }) = bare(expression) else {
+            return Err(refuse(&RULE, "this aggregate is not available for rows of people"));
+        };
+        let (name, mut rows) = (func.name(), Conditions::default());
+        let allowed = allowed(relation);
+        let wrong = |why: &str| {
+            let found = format!("{} {why}", name.to_uppercase());
+            mark(refuse(&RULE, found).allowed(allowed), asking.sql, name)
+        };
+        if name == "grouping" {
+            let own =
+                params.args.iter().map(|it| keys.iter().position(|key| bare(key) == bare(it)));
+            let own = own.collect::<Option<_>>().ok_or_else(|| wrong("needs a column of GROUP BY"));
+            return Ok(Self { output: Output::Grouping(own?), rows, tables: BTreeSet::new() });
         }
+        let is_ordered = !params.order_by.is_empty() && !is_in_its_order(name, params);
+        if is_ordered || params.null_treatment.is_some() {
+            return Err(wrong("with ORDER BY or IGNORE NULLS is not supported"));
+        }
+        rows.written.extend(params.filter.as_deref().cloned());
         #[expect(deprecated, reason = "what a statement's * is before it is planned further")]
-        ("count", [Expr::Wildcard { .. }] | [], false) => Ok(Answered::Sum(Measure::Rows)),
-        ("count", [argument], true) => match source(argument, relation, asking)? {
-            Source::Column(Meaning::Unit) => Ok(Answered::People),
-            _ => Err(wrong("COUNT(DISTINCT …) is only available for subscriber_id".to_owned())),
-        },
-        ("count", [argument], false) => {
-            source(argument, relation, asking)?;
-            Err(wrong("COUNT of a column is not supported".to_owned()).remedy(format!(
-                "write  COUNT(*) … WHERE {} IS NOT NULL",
-                argument.try_as_col().map_or("…", |it| it.name())
-            )))
-        }
-        ("sum" | "avg", [argument], false) => match source(argument, relation, asking)? {
-            Source::Column(Meaning::Amount(measure)) if name == "sum" => Ok(Answered::Sum(measure)),
-            Source::Column(Meaning::Amount(measure)) => Ok(Answered::Average(measure)),
-            _ => Err(wrong(format!("{} needs a column of amounts", name.to_uppercase()))),
-        },
-        ("median" | "approx_median", [argument], false) => {
-            quantile(source(argument, relation, asking)?, Percent::HALF)
-                .ok_or_else(|| wrong(format!("{} needs a column of amounts", name.to_uppercase())))
-        }
-        (name, [argument, share], false) if PERCENTILES.contains(&name) => {
-            let own = source(argument, relation, asking)?;
-            let percent = percent(share).ok_or_else(|| {
-                let share = share.human_display();
-                wrong(format!("{name} is not available at {share}"))
-                    .allowed("0.05, 0.1, 0.15, … 0.95")
-            })?;
-            quantile(own, percent).ok_or_else(|| wrong(format!("{name} needs a column of amounts")))
-        }
-        ("grouping", arguments, false) => {
-            let of = |it: &Expr| match source(it, relation, asking)? {
-                Source::Column(Meaning::Bin(dimension)) => Ok(dimension),
-                _ => Err(wrong("GROUPING needs a column of GROUP BY".to_owned())),
+        let first = params.args.first().filter(|it| !matches!(it, Expr::Wildcard { .. }));
+        let argument = guarded(first.cloned().unwrap_or(lit(1_i64)), name, &mut rows.written);
+        let argument = guarded(relation.resolve(&argument, asking)?, name, &mut rows.resolved);
+        let leaf = relation.column(&argument).map(|it| it.1);
+        let amount = || {
+            if leaf.is_none() {
+                relation.public(&argument, "a calculation", asking)?;
+            }
+            let Some(Leaf::Amount(it)) = leaf else {
+                return Err(wrong("needs a column of amounts"));
             };
-            Ok(Answered::Grouping(arguments.iter().map(of).collect::<Result<_>>()?))
+            Ok::<_, Error>(it)
+        };
+        let mut answered = match (name, params.args.get(1), params.distinct) {
+            ("count", None, true) if leaf == Some(Leaf::Person) => Answered::People,
+            ("count", _, true) => {
+                return Err(wrong("of distinct values is only available for subscriber_id"));
+            }
+            ("count", None, false) => {
+                let is_always = matches!(leaf, Some(Leaf::Person | Leaf::Amount(_)))
+                    || argument.as_literal().is_some_and(|it| !it.is_null());
+                rows.resolved.extend((!is_always).then(|| argument.clone().is_not_null()));
+                Answered::Sum(Measure::Rows)
+            }
+            ("sum", None, false) if argument == lit(1_i64) => Answered::Sum(Measure::Rows),
+            ("sum", None, false) => Answered::Sum(amount()?),
+            ("avg", None, false) => Answered::Average(amount()?),
+            ("median" | "approx_median", None, false) => {
+                Answered::Quantile(amount()?, Percent::HALF)
+            }
+            (name, Some(share), false) if PERCENTILES.contains(&name) && params.args.len() == 2 => {
+                let off_grid = || {
+                    wrong("is not available at this fraction").allowed("0.05, 0.1, 0.15, … 0.95")
+                };
+                Answered::Quantile(amount()?, percent(share).ok_or_else(off_grid)?)
+            }
+            _ => return Err(wrong("is not available for rows of people")),
+        };
+        let all = 0..relation.tables.len();
+        let is_summed =
+            |at: &usize| answered != Answered::People && relation.tables[*at].multiplies;
+        let tables: BTreeSet<usize> = all.filter(is_summed).collect();
+        if tables.iter().any(|at| relation.view(Some(*at)) == View::StaySite) {
+            return Err(wrong("cannot count the rows of stay_site, which pair stays with sites")
+                .remedy("count people; for visits during stays, use located_visit"));
         }
-        _ => Err(wrong(format!("{} is not available for rows of people", name.to_uppercase()))),
+        if tables.is_empty() {
+            // Each person has one row.
+            answered = Answered::People;
+        }
+        Ok(Self { output: Output::Answer(answered), rows, tables })
+    }
+}
+
+/// The value of a CASE whose other branches add nothing to the aggregate `name`; its condition joins `conditions`.
+fn guarded(argument: Expr, name: &str, conditions: &mut Vec<Expr>) -> Expr {
+    let Expr::Case(case) = bare(&argument) else { return argument };
+    let adds = |it: &Expr| !(is_null(it) || name == "sum" && *it == lit(0_i64));
+    let values = case.when_then_expr.iter().map(|it| &it.1).chain(&case.else_expr);
+    let mut values = values.filter(|it| adds(it));
+    let Some(value) = values.next().filter(|first| values.all(|it| it == *first)) else {
+        return argument;
+    };
+    let truth = |it: &Expr| Box::new(lit(adds(it)));
+    conditions.push(match (&case.expr, &case.when_then_expr[..]) {
+        (None, [(when, _)]) if !case.else_expr.as_deref().is_some_and(adds) => {
+            when.as_ref().clone()
+        }
+        (operand, all) => {
+            let all = all.iter().map(|it| (it.0.clone(), truth(&it.1))).collect();
+            Expr::Case(Case::new(operand.clone(), all, case.else_expr.as_deref().map(truth)))
+        }
+    });
+    guarded(value.as_ref().clone(), name, conditions)
+}
+
+/// The aggregates that a relation has.
+fn allowed(relation: &Relation) -> &'static str {
+    let view = relation.view(relation.tables.iter().position(|it| it.multiplies));
+    if view == View::StaySite {
+        "COUNT(DISTINCT subscriber_id)"
+    } else if view::of(view).columns.iter().any(|it| matches!(it.meaning, Meaning::Amount(_))) {
+        "COUNT(DISTINCT subscriber_id), COUNT(*), SUM(minutes), AVG(minutes), MEDIAN(minutes), \
+         percentile_cont(0.9) WITHIN GROUP (ORDER BY minutes)"
+    } else {
+        "COUNT(DISTINCT subscriber_id), COUNT(*)"
     }
 }
 
@@ -121,35 +194,10 @@ fn is_in_its_order(name: &str, params: &AggregateFunctionParams) -> bool {
     }
 }
 
-fn quantile(source: Source, percent: Percent) -> Option<Answered> {
-    match source {
-        Source::Column(Meaning::Amount(measure)) => Some(Answered::Quantile(measure, percent)),
-        _ => None,
-    }
-}
-
 /// The percentile on the grid that a literal denotes.
 fn percent(share: &Expr) -> Option<Percent> {
     let Expr::Literal(ScalarValue::Float64(Some(share)), _) = share else { return None };
     // The fraction is parsed from decimal text, so its rounding error is below this tolerance.
     let is = |it: &&Percent| (f64::from(it.get()) - share * 100.0).abs() < 1e-9;
     Percent::GRID.iter().find(is).copied()
-}
-
-fn source(argument: &Expr, relation: &Relation, asking: &Asking<'_>) -> Result<Source> {
-    match argument {
-        Expr::Column(column) => relation.source(column),
-        Expr::Literal(ScalarValue::Null, _) | Expr::Literal(..) => Err(literal(argument, asking)),
-        other => Err(computed(other, asking)),
-    }
-}
-
-fn literal(argument: &Expr, asking: &Asking<'_>) -> Error {
-    let text = argument.human_display().to_string();
-    mark(
-        refuse(&RULE, format!("the aggregate has a constant, {text}, as its argument")),
-        asking.sql,
-        &predicate::needle(argument),
-    )
-    .allowed("COUNT(*) counts rows")
 }

@@ -2,67 +2,136 @@
 //!
 //! Only published cells become rows. A cell below the quorum and an empty cell are both simply absent.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
 
-use arrow::array::{
-    ArrayRef, Date32Array, Float64Array, Int64Array, RecordBatch, StringArray, UInt64Array,
-};
-use arrow::compute::cast;
-use arrow::datatypes::{DataType, SchemaRef};
+use arrow::array::RecordBatch;
+use arrow::datatypes::SchemaRef;
+use datafusion::common::ScalarValue;
 use error::Code;
-use jiff::civil::Date;
 use privacy::{Floor, Percent};
 use publication::dimension::Dimension;
-use publication::{ALL, Estimate, Measure, Row, Sheet, View, Word};
+use publication::{ALL, Estimate, Measure, Partition, Row, Sheet, View, Word};
 
 use super::aggregate::Answered;
-use super::asking::Asking;
-use super::bins::{Value, value};
+use super::bins::{array, value};
+use super::groups::Key;
 use super::price::{Reading, Readings};
 use super::question::{Asked, Output};
-use super::view::{self, Attribute};
+use super::view;
 use crate::error::{Error, Result};
 
-/// A value of a column.
-#[derive(Clone, Debug, PartialEq)]
-enum Field {
-    Null,
-    Text(String),
-    Whole(i64),
-    Real(f64),
-    Bits(u64),
-    Day(Date),
+/// The rows of an aggregate, as the answers of its questions come in.
+pub struct Rows {
+    schema: SchemaRef,
+    columns: Vec<Vec<ScalarValue>>,
+    /// The row of each group, where several questions have numbers of it.
+    known: HashMap<Vec<ScalarValue>, usize>,
 }
 
-/// The answer to `asked` in `published`, as rows of `schema`; `None` means an answer without rows.
-///
-/// # Errors
-/// A fault when the answer does not belong to the plan.
-pub fn rows(
-    asked: &Asked,
-    published: Option<(&Sheet, &Readings)>,
-    schema: &SchemaRef,
-    asking: &Asking<'_>,
-) -> Result<RecordBatch> {
-    let mut columns: Vec<Vec<Field>> = vec![Vec::new(); schema.fields().len()];
-    let tables = published.into_iter().flat_map(|(sheet, readings)| {
-        readings.iter().map(move |(set, reading)| (sheet, set, reading))
-    });
-    for (sheet, set, reading) in tables {
-        for group in groups(sheet, set, reading) {
-            let constants = &asked.question.constants;
-            let Some(cell) = Cell::of(&group, sheet, (set, constants), asking) else { continue };
-            let fields = asked.outputs.iter().map(|it| cell.fields(it)).collect();
-            for (column, field) in columns.iter_mut().zip(edges_last(asked, fields)) {
-                column.push(field);
+impl Rows {
+    /// No rows yet, with the columns of a slot.
+    pub fn new(schema: &SchemaRef) -> Self {
+        let columns = vec![Vec::new(); schema.fields().len()];
+        Self { schema: Arc::clone(schema), columns, known: HashMap::new() }
+    }
+
+    /// Adds the published answer of a question. A number that no answer has for a group stays NULL.
+    pub fn add(&mut self, asked: &Asked, sheet: &Sheet, readings: &Readings) {
+        let (question, layout) = (&asked.question, &asked.layout);
+        // Any bin of a merged cell gives its keys.
+        let merged = question.selection.merges.iter().flat_map(|merge| {
+            let groups = merge.groups.iter();
+            groups.filter_map(|it| Some(((merge.dimension, Partition::label(it)), it.first()?)))
+        });
+        let merged: BTreeMap<_, _> = merged.collect();
+        let keys: Vec<_> = layout.keys.iter().map(finder).collect();
+        for (set, reading) in readings {
+            // The only table may lack a dimension that has one bin.
+            let sets = || layout.sets.iter().filter(|it| readings.len() == 1 || it.1 == *set);
+            for group in groups(sheet, set, reading) {
+                let Some(cell) = Cell::of(&group, sheet) else { continue };
+                let labels = sheet.keys.iter().zip(&cell.row.labels).map(|(dimension, label)| {
+                    let bin = merged.get(&(*dimension, label.as_str().to_owned()));
+                    (*dimension, bin.map_or(label.as_str(), |it| it.as_str()))
+                });
+                let constants = question.constants.iter().map(|it| (*it.0, it.1.as_str()));
+                let bins: Bins<'_> = labels.chain(constants).collect();
+                for (own, _) in sets() {
+                    let key = |at: usize| own.contains(&at).then(|| keys[at](&bins));
+                    self.add_row(&asked.outputs, &key, &cell);
+                }
             }
         }
     }
-    let wrong = |cause: arrow::error::ArrowError| Error::fault_from(Code::F03, cause);
-    let arrays = columns.iter().zip(schema.fields());
-    let arrays = arrays.map(|(column, field)| array(column, field.data_type()).map_err(wrong));
-    RecordBatch::try_new(Arc::clone(schema), arrays.collect::<Result<_>>()?).map_err(wrong)
+
+    /// Adds a cell; `key` has no value for a key that it is not grouped by.
+    fn add_row(
+        &mut self,
+        outputs: &[Output],
+        key: &dyn Fn(usize) -> Option<ScalarValue>,
+        cell: &Cell<'_>,
+    ) {
+        let (mut values, mut edges, mut group) = (Vec::new(), Vec::new(), Vec::new());
+        for output in outputs {
+            let bit = |bits: u64, at: &usize| bits << 1 | u64::from(key(*at).is_none());
+            let [own, low, high] = match output {
+                Output::Key(at) => [key(*at).unwrap_or(NULL), NULL, NULL],
+                Output::Grouping(keys) => [keys.iter().fold(0, bit).into(), NULL, NULL],
+                Output::Answer(answered) => cell.number(answered).unwrap_or([NULL; 3]),
+                Output::Absent => [NULL; 3],
+            };
+            if output.is_number() {
+                edges.extend([low, high]);
+            } else {
+                group.push(own.clone());
+            }
+            values.push(own);
+        }
+        let mut row = self.columns.first().map_or(0, Vec::len);
+        if outputs.contains(&Output::Absent) {
+            row = *self.known.entry(group).or_insert(row);
+        }
+        for (column, value) in self.columns.iter_mut().zip(values.into_iter().chain(edges)) {
+            match column.get_mut(row) {
+                Some(known) if known.is_null() => *known = value,
+                Some(_) => {}
+                None => column.push(value),
+            }
+        }
+    }
+
+    /// The rows that were added.
+    ///
+    /// # Errors
+    /// A fault when an answer does not belong to the slot.
+    pub fn finish(self) -> Result<RecordBatch> {
+        let columns = self.columns.into_iter().zip(self.schema.fields());
+        let columns = columns.map(|(own, it)| array(own, it.data_type())).collect::<Result<_>>()?;
+        RecordBatch::try_new(self.schema, columns)
+            .map_err(|cause| Error::fault_from(Code::F03, cause))
+    }
+}
+
+const NULL: ScalarValue = ScalarValue::Null;
+
+/// A bin of each dimension of a cell.
+type Bins<'cell> = BTreeMap<Dimension, &'cell str>;
+
+/// The value of a key in a cell.
+type Finder<'key> = Box<dyn Fn(&Bins<'_>) -> ScalarValue + 'key>;
+
+fn finder(key: &Key) -> Finder<'_> {
+    match key {
+        Key::Bin(own) => Box::new(|bins| bins.get(own).map_or(NULL, |it| value(*own, it).into())),
+        Key::Computed(own) => {
+            let cell = own.grid.finder();
+            Box::new(move |bins| {
+                let found = cell(bins).and_then(|it| own.values.get(usize::try_from(it).ok()?));
+                found.filter(|it| !it.is_null()).cloned().unwrap_or(NULL)
+            })
+        }
+    }
 }
 
 /// The rows of a table that are read, one group for each combination of bins of `set`, in list order.
@@ -121,27 +190,8 @@ const fn root(square: i64) -> i64 {
     if floor * floor == square { floor } else { floor + 1 }
 }
 
-/// The columns that a slot has after those of the aggregate: the interval bounds of each number, by position.
-pub fn edges(asked: &Asked) -> impl Iterator<Item = usize> + '_ {
-    let numbers = asked.outputs.iter().enumerate();
-    numbers.filter(|it| matches!(it.1, Output::Answer(answered) if !matches!(answered, Answered::Grouping(_))))
-        .map(|it| it.0)
-}
-
-/// The fields of all outputs: the values first, then their interval bounds.
-fn edges_last(asked: &Asked, fields: Vec<(Field, Option<(Field, Field)>)>) -> Vec<Field> {
-    debug_assert_eq!(asked.outputs.len(), fields.len());
-    let (values, edges): (Vec<Field>, Vec<_>) = fields.into_iter().unzip();
-    values
-        .into_iter()
-        .chain(edges.into_iter().flatten().flat_map(|(low, high)| [low, high]))
-        .collect()
-}
-
 /// One published cell of a grouping set.
 struct Cell<'cell> {
-    set: &'cell [Dimension],
-    constants: &'cell BTreeMap<Dimension, String>,
     sheet: &'cell Sheet,
     /// Any of its rows: they differ only in dimensions that were not requested.
     row: &'cell Row,
@@ -150,91 +200,33 @@ struct Cell<'cell> {
     sums: Vec<Option<Estimate>>,
     /// One for each quantile of the sheet; empty for combined cells, because quantiles are not additive.
     quantiles: &'cell [Estimate],
-    asking: &'cell Asking<'cell>,
 }
 
 impl<'cell> Cell<'cell> {
-    fn of(
-        group: &[&'cell Row],
-        sheet: &'cell Sheet,
-        (set, constants): (&'cell [Dimension], &'cell BTreeMap<Dimension, String>),
-        asking: &'cell Asking<'cell>,
-    ) -> Option<Self> {
+    fn of(group: &[&'cell Row], sheet: &'cell Sheet) -> Option<Self> {
         let row = *group.first()?;
         let mut people = together(group.iter().map(|it| it.people))?;
         people.lo = people.lo.max(i64::from(Floor::QUORUM.people()));
         let sum = |at: usize| together(group.iter().map(|it| it.sums.get(at).copied().flatten()));
         let sums = (0..sheet.measures.len()).map(sum).collect();
         let quantiles = if group.len() == 1 { &row.quantiles[..] } else { &[] };
-        Some(Self { set, constants, sheet, row, people, sums, quantiles, asking })
+        Some(Self { sheet, row, people, sums, quantiles })
     }
 
-    /// The cell's bin in a dimension that it is grouped by, or that is constant over all cells.
-    fn label(&self, dimension: Dimension) -> Option<&str> {
-        if let Some(constant) = self.constants.get(&dimension) {
-            return Some(constant);
-        }
-        if !self.set.contains(&dimension) {
-            return None;
-        }
-        let at = self.sheet.keys.iter().position(|it| *it == dimension)?;
-        self.row.labels.get(at).map(Word::as_str)
-    }
-
-    fn fields(&self, output: &Output) -> (Field, Option<(Field, Field)>) {
-        let whole = |it: Estimate| {
-            (Field::Whole(it.value), Some((Field::Whole(it.lo), Field::Whole(it.hi))))
-        };
-        // A sum that one person may dominate is suppressed.
-        let nothing = || (Field::Null, Some((Field::Null, Field::Null)));
-        match output {
-            Output::Key(dimension) => (self.key(*dimension), None),
-            Output::Fact(attribute) => (self.fact(*attribute), None),
-            Output::SetNumber(dimensions) | Output::Answer(Answered::Grouping(dimensions)) => {
-                (Field::Bits(self.bits(dimensions)), None)
+    /// A number with the ends of its interval; none of a sum that one person may dominate.
+    fn number(&self, answered: &Answered) -> Option<[ScalarValue; 3]> {
+        let whole = |it: Estimate| [it.value, it.lo, it.hi].map(ScalarValue::from);
+        Some(match answered {
+            Answered::People => whole(self.people),
+            Answered::Sum(measure) => whole(self.sum(*measure)?),
+            Answered::Average(measure) => {
+                average(self.sum(*measure)?, self.sum(Measure::Rows)?).map(ScalarValue::from)
             }
-            Output::Answer(Answered::People) => whole(self.people),
-            Output::Answer(Answered::Sum(measure)) => {
-                self.sum(*measure).map_or_else(nothing, whole)
+            Answered::Quantile(measure, percent) => {
+                let own = self.quantile(*measure, *percent)?;
+                [middle(own.value), float(own.lo), float(own.hi)].map(ScalarValue::from)
             }
-            Output::Answer(Answered::Average(measure)) => {
-                let both = self.sum(*measure).zip(self.sum(Measure::Rows));
-                both.map_or_else(nothing, |(sum, rows)| {
-                    let [value, low, high] = average(sum, rows);
-                    (Field::Real(value), Some((Field::Real(low), Field::Real(high))))
-                })
-            }
-            Output::Answer(Answered::Quantile(measure, percent)) => {
-                self.quantile(*measure, *percent).map_or_else(nothing, |own| {
-                    let [low, high] = [own.lo, own.hi].map(|it| Field::Real(float(it)));
-                    (Field::Real(middle(own.value)), Some((low, high)))
-                })
-            }
-        }
-    }
-
-    fn key(&self, dimension: Dimension) -> Field {
-        match self.label(dimension).map(|it| value(dimension, it)) {
-            None | Some(Value::Unknown) => Field::Null,
-            Some(Value::Text(text)) => Field::Text(text),
-            Some(Value::Number(number)) => Field::Whole(number),
-            Some(Value::Day(day)) => Field::Day(day),
-        }
-    }
-
-    fn fact(&self, attribute: Attribute) -> Field {
-        let key = attribute.key();
-        let label = self.label(key);
-        let labels = self.asking.lists.codes.list(key).labels();
-        let at = label.and_then(|label| labels.iter().position(|it| it == label));
-        let fact = at.and_then(|at| self.asking.lists.facts(attribute).get(at).cloned().flatten());
-        fact.map_or(Field::Null, Field::Text)
-    }
-
-    /// One bit for each column, the last column in the lowest bit: set if the row is not grouped by it.
-    fn bits(&self, dimensions: &[Dimension]) -> u64 {
-        let is_grouped = |it| self.set.contains(it) || self.constants.contains_key(it);
-        dimensions.iter().fold(0, |bits, it| bits << 1 | u64::from(!is_grouped(it)))
+        })
     }
 
     fn sum(&self, measure: Measure) -> Option<Estimate> {
@@ -264,41 +256,4 @@ fn middle(edge: i64) -> f64 {
 #[expect(clippy::as_conversions, clippy::cast_precision_loss, reason = "counts are far below 2^53")]
 const fn float(number: i64) -> f64 {
     number as f64
-}
-
-fn array(
-    column: &[Field],
-    data_type: &DataType,
-) -> std::result::Result<ArrayRef, arrow::error::ArrowError> {
-    let text = |it: &Field| match it {
-        Field::Text(text) => Some(text.clone()),
-        _ => None,
-    };
-    let whole = |it: &Field| match it {
-        Field::Whole(number) => Some(*number),
-        _ => None,
-    };
-    let days = |it: &Field| match it {
-        Field::Day(day) => {
-            let span = day.since(Date::constant(1970, 1, 1)).ok()?;
-            Some(span.get_days())
-        }
-        _ => None,
-    };
-    let real = |it: &Field| match it {
-        Field::Real(number) => Some(*number),
-        _ => None,
-    };
-    let bits = |it: &Field| match it {
-        Field::Bits(bits) => Some(*bits),
-        _ => None,
-    };
-    let values: ArrayRef = match data_type {
-        DataType::Utf8 => Arc::new(column.iter().map(text).collect::<StringArray>()),
-        DataType::Date32 => Arc::new(column.iter().map(days).collect::<Date32Array>()),
-        DataType::Float64 => Arc::new(column.iter().map(real).collect::<Float64Array>()),
-        DataType::Int64 => Arc::new(column.iter().map(whole).collect::<Int64Array>()),
-        _ => Arc::new(column.iter().map(bits).collect::<UInt64Array>()),
-    };
-    cast(&values, data_type)
 }

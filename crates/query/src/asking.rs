@@ -1,15 +1,26 @@
 //! The inputs that the readers of one statement share: its text, the public lists and its settings.
 
+use std::collections::BTreeMap;
+
+use datafusion::execution::session_state::SessionState;
 use engine::policy::Within;
+use engine::vault::Snapshot;
 use publication::Period;
 
-use super::bins::{Bins, Lists};
-use super::view::Source;
+use super::bins::Lists;
+use super::expression::Effort;
+use super::rule::period;
+use crate::error::Result;
 
 /// The context in which a statement is read: its text, the public lists, and the month it asks about.
 pub struct Asking<'ask> {
     pub sql: &'ask str,
     pub lists: &'ask Lists,
+    /// The months in the vault, for their loaded days.
+    pub snapshots: &'ask BTreeMap<Period, Snapshot>,
+    /// What expressions are evaluated with, and what they have taken.
+    pub state: &'ask SessionState,
+    pub effort: Effort,
     pub period: Option<Period>,
     /// The requested accuracy; the policy's default when absent.
     pub within: Option<Within>,
@@ -19,8 +30,19 @@ pub struct Asking<'ask> {
 }
 
 impl Asking<'_> {
-    /// The bins of the column that comes from `source`.
-    pub fn bins(&self, source: Source) -> Bins {
-        self.lists.of(source)
+    /// The month of questions that name no day.
+    ///
+    /// # Errors
+    /// `Q13` when the vault contains no month.
+    pub fn month(&self) -> Result<Period> {
+        self.period.or(self.lists.held.last().copied()).ok_or_else(period::none_held)
+    }
+
+    /// What is loaded of a month.
+    ///
+    /// # Errors
+    /// `Q13` when nothing is.
+    pub fn snapshot(&self, month: Period) -> Result<&Snapshot> {
+        self.snapshots.get(&month).ok_or_else(|| period::not_held(month, &self.lists.held))
     }
 }

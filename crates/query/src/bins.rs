@@ -1,15 +1,43 @@
 //! Bins as SQL values: text, integers and days from the public lists, and NULL for unknown.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
+use std::sync::Arc;
 
+use arrow::array::{ArrayRef, new_null_array};
+use arrow::compute::cast;
+use arrow::datatypes::DataType;
+use datafusion::common::ScalarValue;
+use error::Code;
 use jiff::civil::Date;
 use publication::Period;
 use publication::dimension::{Codes, Dimension, UNKNOWN};
 use reference::{Geography, Level, SiteList};
 
+use super::dates::EPOCH;
 use super::places::{Placed, places};
-use super::view::{Attribute, ColumnSpec, Meaning, Source};
+use super::view::{Attribute, ColumnSpec, Meaning};
+use crate::error::{Error, Result};
+
+/// The bins that each dimension is restricted to, by label.
+pub type Filters = BTreeMap<Dimension, BTreeSet<String>>;
+
+/// A column whose value follows from the bin of a dimension: the bin itself, or an attribute that a public list has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Coded {
+    pub dimension: Dimension,
+    pub attribute: Option<Attribute>,
+}
+
+impl Coded {
+    pub const fn plain(dimension: Dimension) -> Self {
+        Self { dimension, attribute: None }
+    }
+
+    pub const fn data_type(self) -> DataType {
+        Meaning::Bin(self.dimension).data_type()
+    }
+}
 
 /// A value of a column of bins.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -35,6 +63,32 @@ impl fmt::Display for Value {
     }
 }
 
+impl From<Value> for ScalarValue {
+    fn from(value: Value) -> Self {
+        match value {
+            Value::Unknown => Self::Null,
+            Value::Text(text) => text.into(),
+            Value::Number(number) => number.into(),
+            Value::Day(day) => Self::Date32(day.since(EPOCH).ok().map(|it| it.get_days())),
+        }
+    }
+}
+
+/// A column of a type, from values of one type and NULLs of any.
+///
+/// # Errors
+/// A fault when the types do not fit.
+pub fn array(values: Vec<ScalarValue>, data_type: &DataType) -> Result<ArrayRef> {
+    let Some(own) = values.iter().find(|it| !it.is_null()).map(ScalarValue::data_type) else {
+        return Ok(new_null_array(data_type, values.len()));
+    };
+    let column = ScalarValue::try_from(&own).and_then(|null| {
+        let values = values.into_iter().map(|it| if it.is_null() { null.clone() } else { it });
+        Ok(cast(&ScalarValue::iter_to_array(values)?, data_type)?)
+    });
+    column.map_err(|cause| Error::fault_from(Code::F03, cause))
+}
+
 /// The bins of a column: the label of each in its code list, and its value in SQL.
 #[derive(Clone, Debug)]
 pub struct Bins {
@@ -52,7 +106,7 @@ pub struct Lists {
     /// The months in the vault, ascending.
     pub held: Vec<Period>,
     /// All places, starting with those where people are observed.
-    pub places: Vec<Placed>,
+    pub places: Arc<[Placed]>,
     /// The common name for the places of each level.
     pub words: BTreeMap<Level, &'static str>,
     /// The attributes of each key value, in list order.
@@ -68,11 +122,10 @@ impl Lists {
         coverage: &[String],
         held: Vec<Period>,
     ) -> Self {
-        let period = held.last().copied().unwrap_or_else(|| Period::of(Date::constant(1970, 1, 1)));
+        let period = held.last().copied().unwrap_or_else(|| Period::of(EPOCH));
         let codes = Codes::new(geography, sites, coverage).for_questions(period);
         let places = places(geography, &codes);
-        let seen = codes.list(Dimension::PresentIn).labels().len();
-        let of = |fact: fn(&Placed) -> Option<String>| places.iter().take(seen).map(fact).collect();
+        let of = |fact: fn(&Placed) -> Option<String>| places.iter().map(fact).collect();
         // The site list contains the sites that are not sensitive, in order.
         let open = || (0..).zip(&sites.sites).filter(|it| !it.1.sensitive);
         let code = |category: &String| sites.iab_code(category).map(str::to_owned);
@@ -87,7 +140,7 @@ impl Lists {
             (Attribute::Brands, open().map(|it| Some(sites.brand_history(it.0))).collect()),
         ]);
         let words = Level::ALL.into_iter().map(|it| (it, geography.word(it))).collect();
-        Self { codes, held, places, words, facts }
+        Self { codes, held, places: places.into(), words, facts }
     }
 
     /// The value of an attribute for each key value, in list order.
@@ -96,18 +149,50 @@ impl Lists {
         self.facts.get(&attribute).map_or(&[], Vec::as_slice)
     }
 
-    /// The bins of a column's source; for an attribute, the bins of its key with the attribute as their value.
+    /// The bins of a column; for an attribute, the bins of its key with the attribute as their value.
     #[must_use]
-    pub fn of(&self, source: Source) -> Bins {
-        match source {
-            Source::Column(Meaning::Bin(dimension)) => self.bins(dimension),
-            Source::Column(_) => Bins { dimension: Dimension::Day, all: Vec::new() },
-            Source::Attribute(attribute) => {
-                let labels = self.codes.list(attribute.key()).labels().iter().cloned();
-                let text = |it: &Option<String>| it.clone().map_or(Value::Unknown, Value::Text);
-                let all = labels.zip(self.facts(attribute).iter().map(text)).collect();
-                Bins { dimension: attribute.key(), all }
+    pub fn of(&self, column: Coded) -> Bins {
+        let labels = self.labels(column.dimension, &Filters::new());
+        let values = self.values(column, labels.iter());
+        Bins { dimension: column.dimension, all: labels.into_iter().zip(values).collect() }
+    }
+
+    /// The labels of a dimension that `filters` leave, in list order; the days cover every month in the vault.
+    #[must_use]
+    pub fn labels(&self, dimension: Dimension, filters: &Filters) -> Vec<String> {
+        let mut all: Vec<String> = match dimension {
+            Dimension::Day => {
+                self.held.iter().flat_map(|it| it.days()).map(|it| it.to_string()).collect()
             }
+            _ => self.codes.list(dimension).labels().to_vec(),
+        };
+        if let Some(bins) = filters.get(&dimension) {
+            all.retain(|it| bins.contains(it));
+        }
+        all
+    }
+
+    /// The values that a column has for these bins.
+    pub fn values<'all>(
+        &self,
+        column: Coded,
+        labels: impl Iterator<Item = &'all String>,
+    ) -> Vec<Value> {
+        let Some(attribute) = column.attribute else {
+            return labels.map(|it| value(column.dimension, it)).collect();
+        };
+        let facts: BTreeMap<&String, _> =
+            self.keys(attribute.key()).into_iter().zip(self.facts(attribute)).collect();
+        let fact = |it| facts.get(it).copied()?.clone();
+        labels.map(|it| fact(it).map_or(Value::Unknown, Value::Text)).collect()
+    }
+
+    /// The keys of the public list of sites, or of that of places.
+    #[must_use]
+    pub fn keys(&self, dimension: Dimension) -> Vec<&String> {
+        match dimension {
+            Dimension::Site => self.codes.list(dimension).labels().iter().collect(),
+            _ => self.places.iter().map(|it| &it.code).collect(),
         }
     }
 
@@ -139,14 +224,7 @@ impl Lists {
     /// The bins of a dimension; the days cover every month in the vault.
     #[must_use]
     pub fn bins(&self, dimension: Dimension) -> Bins {
-        let all = if dimension == Dimension::Day {
-            let days = self.held.iter().flat_map(|it| it.days());
-            days.map(|day| (day.to_string(), Value::Day(day))).collect()
-        } else {
-            let labels = self.codes.list(dimension).labels().iter();
-            labels.map(|label| (label.clone(), value(dimension, label))).collect()
-        };
-        Bins { dimension, all }
+        self.of(Coded::plain(dimension))
     }
 }
 

@@ -7,6 +7,7 @@
 
 use std::collections::BTreeSet;
 
+use publication::JointFilter;
 use publication::dimension::{CodeList, Codes, Dimension, NOWHERE};
 
 use super::question::Question;
@@ -27,17 +28,20 @@ pub fn canonical(question: &Question, codes: &Codes) -> Question {
 }
 
 /// The question with its conditions merged.
-fn confined(question: &Question, codes: &Codes) -> Question {
+pub fn confined(question: &Question, codes: &Codes) -> Question {
     let mut own = question.clone();
     for alike in ALIKE {
         let conditions: Vec<_> = alike
             .iter()
             .filter_map(|it| Some((codes.list(*it), own.filters.get(it)?.clone())))
             .collect();
-        if conditions.is_empty() {
+        let joint = own.selection.joint.as_ref();
+        let joint = joint.filter(|it| it.dimensions().all(|it| alike.contains(&it)));
+        if conditions.is_empty() && joint.is_none() {
             continue;
         }
-        let chosen = chosen(&conditions);
+        let mut chosen = chosen(&conditions, codes.list(alike[0]).positions().len());
+        let is_joint = joint.inspect(|it| restrict(&mut chosen, it, codes)).is_some();
         let is_grouped = |it: &Dimension| question.sets.iter().any(|set| set.contains(it));
         let named = |it: &Dimension| Some((*it, named(codes.list(*it), &chosen)?));
         let grouped = alike.iter().filter(|it| is_grouped(it)).find_map(named);
@@ -47,6 +51,7 @@ fn confined(question: &Question, codes: &Codes) -> Question {
         // Only conditions on both a brand and a site that changes its brand need two dimensions; they remain.
         let Some((dimension, Named { bins, is_all })) = grouped.or_else(fewest) else { continue };
         own.filters.retain(|it, _| !alike.contains(it));
+        own.selection.joint.take_if(|_| is_joint);
         own.nothing |= bins.is_empty();
         if !is_all {
             own.filters.insert(dimension, bins);
@@ -72,8 +77,7 @@ fn fix(question: &mut Question) {
 }
 
 /// For each value of the vault, whether all conditions hold for it.
-fn chosen(confined: &[(&CodeList, BTreeSet<String>)]) -> Vec<bool> {
-    let length = confined.iter().map(|it| it.0.positions().len()).max().unwrap_or(0);
+fn chosen(confined: &[(&CodeList, BTreeSet<String>)], length: usize) -> Vec<bool> {
     let mut chosen = vec![true; length];
     for (list, bins) in confined {
         let holds: Vec<bool> = list.labels().iter().map(|it| bins.contains(it)).collect();
@@ -82,6 +86,18 @@ fn chosen(confined: &[(&CodeList, BTreeSet<String>)]) -> Vec<bool> {
         }
     }
     chosen
+}
+
+/// Leaves the values of the vault for which a joint filter holds, whose dimensions all group these values.
+fn restrict(chosen: &mut [bool], joint: &JointFilter, codes: &Codes) {
+    let lists: Vec<_> = joint.axes.iter().map(|it| codes.list(it.dimension).merged(it)).collect();
+    for (value, chosen) in chosen.iter_mut().enumerate() {
+        let combination = lists.iter().try_fold(0, |before, list| {
+            Some(before * list.labels().len() + at(*list.positions().get(value)?)?)
+        });
+        let combination = combination.and_then(|it| u64::try_from(it).ok());
+        *chosen &= combination.is_some_and(|it| JointFilter::holds(&joint.edges, it));
+    }
 }
 
 /// Values as bins of one dimension.

@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 use super::bins::Lists;
 use super::fixed::Fixed;
 use super::refusal::carry;
-use super::released::{Released, product_of, summary};
+use super::released::{Released, level_of, product_of, summary};
 use super::tables::{ListTable, PublicList, View};
 use super::view::{self, ViewSpec};
 
@@ -72,7 +72,10 @@ pub fn catalog(
     if database == Database::Protected {
         let schema = MemorySchemaProvider::new();
         for spec in view::ALL {
-            schema.register_table(spec.name.to_owned(), Arc::new(View { view: spec.view }))?;
+            schema.register_table(
+                spec.name.to_owned(),
+                Arc::new(View { view: spec.view, has_synonyms: true }),
+            )?;
         }
         for list in PublicList::ALL {
             schema
@@ -243,6 +246,8 @@ impl Described {
         let about = product::named(product).map_or("", |it| it.summary);
         let about = if product == name {
             about.to_owned()
+        } else if let Some(level) = level_of(&name) {
+            format!("{about}; the published rows of the level {level}")
         } else if name.ends_with("_metrics") {
             format!("{about}; metrics that are computed from the published cells")
         } else {
@@ -327,7 +332,7 @@ fn of_list(list: PublicList) -> Described {
     let fields = list.columns().iter().map(|(name, _)| Field::new(*name, DataType::Utf8, true));
     let (summary, comments): (_, &[&str]) = match list {
         PublicList::Area => (
-            "places and their names, free; join `presence` with it on `area`",
+            "places and their names, free; join any column of places with its `area`",
             &[
                 "code of the place, at any level",
                 "sector, district, area, region, country or lad",
@@ -338,7 +343,12 @@ fn of_list(list: PublicList) -> Described {
         ),
         PublicList::Site => (
             "listed sites, free; join `visit` with it on `site`",
-            &["registrable domain", "its category"],
+            &[
+                "registrable domain",
+                "its category",
+                "id of the category in the IAB Content Taxonomy",
+                "its brands, each with its first day",
+            ],
         ),
     };
     Described {

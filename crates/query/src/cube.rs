@@ -78,7 +78,7 @@ impl Wanted<'_> {
         if !self.own.iter().all(|it| manifest.codes_hash.contains_key(it.name())) {
             return None;
         }
-        // Both cover the same days, whether a condition names them or they are all available days.
+        // `Run::answers` has compared the days.
         let own = |it: &&Filter| it.dimension != Dimension::Day;
         let further = plan.filters.iter().filter(own).filter(|it| !cube.filters.contains(it));
         let further: Vec<Filter> = further.cloned().collect();

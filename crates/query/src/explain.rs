@@ -9,6 +9,7 @@ use engine::plan::PrivatePlan;
 use engine::policy::{Within, questions};
 use error::Code;
 use privacy::{AmountClass, Budget, OutOfRange, Strata};
+use publication::{Filter, JointFilter};
 
 use super::forecast::Forecast;
 use super::planned::Planned;
@@ -100,14 +101,7 @@ pub fn text(questions: &[Planned], offers: &Offers<'_>) -> Result<String> {
             let _ = writeln!(out, "  no row can match: free");
             continue;
         }
-        for filter in &plan.filters {
-            let _ = writeln!(
-                out,
-                "  only {} in {}",
-                view::column(filter.dimension),
-                bins(&filter.bins)
-            );
-        }
+        out += &selected(plan);
         for (family, marginal) in plan.marginals() {
             let mechanism = plan.mechanism(family, marginal)?.ordinary();
             let cells = plan.cells(family, marginal);
@@ -181,6 +175,32 @@ pub fn text(questions: &[Planned], offers: &Offers<'_>) -> Result<String> {
         out.push_str("free: the statement does not ask about people\n");
     }
     Ok(out)
+}
+
+/// A line for each condition, cohort and grouping of bins.
+fn selected(plan: &PrivatePlan) -> String {
+    let conditions = |filters: &[Filter], joint: Option<&JointFilter>| -> Vec<String> {
+        let joint = joint.map(|it| it.dimensions().map(view::column).collect::<Vec<_>>());
+        let joint = joint.map(|it| format!("some combinations of {}", it.join(", ")));
+        let filter = |it: &Filter| format!("{} in {}", view::column(it.dimension), bins(&it.bins));
+        filters.iter().map(filter).chain(joint).collect()
+    };
+    let (own, mut out) = (plan.selection(), String::new());
+    for condition in conditions(&plan.filters, own.joint.as_ref()) {
+        let _ = writeln!(out, "  only {condition}");
+    }
+    for cohort in &own.cohorts {
+        let with = if cohort.negated { "without" } else { "with" };
+        let _ = writeln!(out, "  only people {with} a row of `{}`", view::of(cohort.view).name);
+        for condition in conditions(&cohort.filters, cohort.joint.as_ref()) {
+            let _ = writeln!(out, "    that has {condition}");
+        }
+    }
+    for merge in &own.merges {
+        let _ =
+            writeln!(out, "  {} in {} groups", view::column(merge.dimension), merge.groups.len());
+    }
+    out
 }
 
 const Z95: f64 = 1.96;

@@ -48,6 +48,9 @@ impl Forecast {
     /// # Errors
     /// A fault when a release differs from what was published.
     pub fn of(plan: &PrivatePlan, public: &Public<'_>) -> Result<Option<Self>> {
+        if !plan.selection().is_empty() {
+            return Ok(None);
+        }
         let confined: Confined<'_> =
             plan.filters.iter().map(|it| (it.dimension, &it.bins[..])).collect();
         let newest = product::ALL

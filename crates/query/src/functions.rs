@@ -165,6 +165,7 @@ pub fn known() -> Vec<ScalarUDF> {
     let edge =
         |name| ScalarUDF::from(Edge { name, signature: Signature::any(1, Volatility::Stable) });
     vec![
+        super::dates::to_char(),
         edge(LO),
         edge(HI),
         create_udf(

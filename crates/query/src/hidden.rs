@@ -241,7 +241,11 @@ fn days_of_a_group(manifest: &Manifest, (set, reading): (&Vec<Dimension>, &Readi
     if set.contains(&Dimension::Day) || is_routine {
         1
     } else {
-        reading.only.get(&Dimension::Day).map_or(days.loaded, BTreeSet::len)
+        // `stay_site` reads the visits of all days, whichever days of stays it counts.
+        let mut filters = manifest.question.iter().flat_map(|it| &it.filters);
+        let named = filters.find(|it| it.dimension == Dimension::Day);
+        let all = named.map_or(days.loaded, |it| it.bins.len().min(days.loaded));
+        reading.only.get(&Dimension::Day).map_or(all, BTreeSet::len)
     }
 }
 

@@ -56,13 +56,6 @@ pub fn column_of(sql: &str, wrong: &str, known: &[String]) -> String {
     if let Some(guess) = called_elsewhere(wrong, &names).or_else(|| nearest(wrong, &names)) {
         return with(sql, wrong, guess);
     }
-    if wrong.eq_ignore_ascii_case("district")
-        && names.contains(&"area")
-        && names.contains(&"segment")
-    {
-        return "write `area` for the district of the stay; for that of the home, JOIN subscriber USING (subscriber_id)"
-            .to_owned();
-    }
     if wrong.eq_ignore_ascii_case("day_type") && names.contains(&"hour") && names.contains(&"day") {
         return "group by `day`, or list the days: WHERE day IN (…); `stay` has `day_type`, but its `hour` is when a stay began"
             .to_owned();
@@ -166,7 +159,7 @@ pub fn nobody(filters: &BTreeMap<Dimension, BTreeSet<String>>) -> String {
         Some(Dimension::Hour) => ". Hours across midnight are hour >= 22 OR hour <= 5".to_owned(),
         Some(Dimension::Gender) => ". An unknown gender is 'X', and never NULL".to_owned(),
         Some(own) if !own.partitions_people() => format!(
-            ". To count people who did both A and B, calculate count(A) + count(B) - count(A or B); for the last, use {} IN (…)",
+            ". To count people who did both, write  AND subscriber_id IN (SELECT subscriber_id FROM … WHERE {} = …)",
             column(own)
         ),
         _ => String::new(),
@@ -295,8 +288,12 @@ pub fn hour(sql: &str, wrong: &str) -> Option<String> {
 }
 
 fn texts(bins: &Bins) -> Vec<&str> {
-    let texts = bins.all.iter().filter(|it| matches!(it.1, Value::Text(_)));
-    texts.map(|it| it.0.as_str()).collect()
+    let mut seen = BTreeSet::new();
+    let texts = bins.all.iter().filter_map(|it| match &it.1 {
+        Value::Text(text) => Some(text.as_str()),
+        _ => None,
+    });
+    texts.filter(|it| seen.insert(*it)).collect()
 }
 
 #[cfg(test)]

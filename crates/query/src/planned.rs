@@ -2,7 +2,6 @@
 
 use std::sync::OnceLock;
 
-use arrow::datatypes::SchemaRef;
 use publication::Publication;
 
 use super::price::{Priced, Readings};
@@ -12,8 +11,8 @@ use super::question::{Asked, Question};
 pub struct Planned {
     pub asked: Asked,
     pub priced: Priced,
-    /// The columns of its answer in the free part.
-    pub columns: SchemaRef,
+    /// The position of the slot that its answer goes into.
+    pub slot: usize,
     /// What was priced: the question with its conditions in their canonical form.
     pub canonical: Question,
     /// The notices that accompany its answer, whatever the answer is.

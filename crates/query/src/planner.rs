@@ -20,13 +20,14 @@ use engine::run::Places;
 use engine::vault::population::Population;
 use error::Code;
 use publication::dimension::Dimension;
-use publication::{Period, View};
+use publication::{Cohort, Period, View};
 
 use super::asking::Asking;
 use super::bins::Lists;
 use super::canonical::canonical;
 use super::catalog::{self, Database, Described, Free, RELEASED, catalog};
 use super::explain::{self, Menu, Offer};
+use super::expression::Effort;
 use super::forecast::{Forecast, Public};
 use super::functions::Values;
 use super::heading::{Names, headed};
@@ -34,13 +35,14 @@ use super::hidden::about;
 use super::interval::{NO_INTERVALS, has_intervals, with_intervals};
 use super::numbers::as_postgresql;
 use super::parameters::parameter_types;
+use super::parts::Parts;
 use super::planned::Planned;
 use super::planning::{planned, session_state, shared_runtime};
 use super::price::{Priced, price};
-use super::question::{Question, check_loaded, of};
+use super::question::{Question, check_loaded};
 use super::refusal::{refuse, uncarry};
 use super::released::{Released, product_of};
-use super::rule::{period, unknown};
+use super::rule::{size, unknown};
 use super::snapshot_cache::QueryContext;
 use super::split::{slot, split};
 use super::statement::{Parsed, parse};
@@ -49,6 +51,9 @@ use super::unlike::computes;
 use super::work::{Named, Work};
 use super::{functions, hint};
 use crate::error::{Error, Result};
+
+/// The most questions of a statement, over all its aggregates.
+const QUESTIONS_MAX: usize = 100;
 
 /// Decides statements over one database.
 pub struct Planner<'run> {
@@ -72,6 +77,8 @@ pub struct Decision {
     pub(super) free: LogicalPlan,
     names: Names,
     pub(super) questions: Vec<Planned>,
+    /// The columns of the answer to each aggregate.
+    pub(super) slots: Vec<SchemaRef>,
     pub(super) tables: Vec<Named>,
     products: BTreeSet<String>,
     /// Notices about the released tables that it reads, or could read instead.
@@ -122,32 +129,29 @@ impl<'run> Planner<'run> {
         let names = self.tables();
         let plan = planned(&self.state, parsed.query.clone(), (sql, &names));
         let plan = self.runtime.block_on(plan)?;
-        let mut all = Vec::new();
+        let (mut all, mut slots, mut implied) = (Vec::new(), Vec::new(), None);
         let free = split(plan, sql, &mut |aggregate| {
-            let asked = of(aggregate, &asking)?;
-            let slot = slot(aggregate, &asked);
-            all.push((asked, slot.schema()));
+            let parts = Parts::of(aggregate, &asking)?;
+            let slot = slot(aggregate, &parts);
+            implied = implied.or(parts.implied);
+            all.extend(parts.questions.into_iter().map(|it| (it, slots.len())));
+            slots.push(slot.schema());
+            if all.len() > QUESTIONS_MAX {
+                return Err(size::too_much("questions", QUESTIONS_MAX));
+            }
             Ok(slot)
         })?;
         let mut questions = Vec::new();
-        for (mut asked, columns) in all {
-            let month = asked.question.period;
-            let snapshot = self.context.snapshots.get(&month);
-            let snapshot = snapshot.ok_or_else(|| period::not_held(month, &asking.lists.held))?;
+        for (mut asked, slot) in all {
+            let snapshot = asking.snapshot(asked.question.period)?;
             check_loaded(&asked.question, snapshot)?;
             let canonical = canonical(&asked.question, &asking.lists.codes);
             asked.question.nothing = canonical.nothing;
             asked.question.constants.clone_from(&canonical.constants);
             let priced = price(&canonical, snapshot, self.policy, &asking)?;
             let about = about(&canonical, &snapshot.places(canonical.view)).collect();
-            questions.push(Planned {
-                asked,
-                priced,
-                columns,
-                canonical,
-                about,
-                stands: OnceLock::new(),
-            });
+            let stands = OnceLock::new();
+            questions.push(Planned { asked, priced, slot, canonical, about, stands });
         }
         let lacks_intervals = self.intervals
             && !questions.is_empty()
@@ -166,9 +170,24 @@ impl<'run> Planner<'run> {
         notes.dedup();
         let mut all = questions.iter().map(|it| &it.asked.question);
         notes.extend(all.find(|it| it.nothing).map(|it| hint::nobody(&it.filters)));
+        let implied = implied.filter(|_| self.period.is_none() && asking.lists.held.len() > 1);
+        notes.extend(implied.map(|it| {
+            format!("where no days are named, the answer is about the newest month, {it}")
+        }));
         notes.extend(lacks_intervals.then(|| NO_INTERVALS.to_owned()));
         let names = parsed.names.clone();
-        Ok(Decision { sql, free, names, questions, tables, products, notes, explain, computes })
+        Ok(Decision {
+            sql,
+            free,
+            names,
+            questions,
+            slots,
+            tables,
+            products,
+            notes,
+            explain,
+            computes,
+        })
     }
 
     /// Parses and decides a statement.
@@ -230,8 +249,9 @@ impl<'run> Planner<'run> {
             self.runtime.block_on(planned(&self.state, parsed.query.clone(), (sql, &names)))?;
         let wrong = |cause: DataFusionError| unknown::not_understood(&cause, sql, &names);
         let parameters = parameter_types(&plan).map_err(wrong)?;
-        let free =
-            split(plan, sql, &mut |aggregate| Ok(slot(aggregate, &of(aggregate, &asking)?)))?;
+        let free = split(plan, sql, &mut |aggregate| {
+            Ok(slot(aggregate, &Parts::of(aggregate, &asking)?))
+        })?;
         let free = with_intervals(free, self.intervals).map_err(|cause| uncarry(&cause))?;
         let free = as_postgresql(free).map_err(wrong)?;
         let columns = if explain {
@@ -289,14 +309,6 @@ impl<'run> Planner<'run> {
         Ok(tables)
     }
 
-    /// The month of questions that name no day.
-    ///
-    /// # Errors
-    /// `Q13` when the vault contains no month.
-    pub(super) fn month(&self) -> Result<Period> {
-        self.period.or(self.context.lists.held.last().copied()).ok_or_else(period::none_held)
-    }
-
     /// Where the groups of a question are published already.
     fn for_nothing(&self, plan: &PrivatePlan) -> Option<String> {
         let groups = |(family, table): (&Family, &Marginal)| -> BTreeSet<Dimension> {
@@ -305,7 +317,12 @@ impl<'run> Planner<'run> {
         };
         // Released tables have counts of people, but not the sums that questions ask for.
         let asked = plan.marginals().next().filter(|it| !it.1.has_amounts()).map(groups)?;
-        if !plan.filters.iter().all(|it| it.dimension.is_home() && asked.contains(&it.dimension)) {
+        if !plan.selection().is_empty()
+            || !plan
+                .filters
+                .iter()
+                .all(|it| it.dimension.is_home() && asked.contains(&it.dimension))
+        {
             return None;
         }
         let of_view = self.policy.products.iter().filter(|it| it.product.view == plan.view);
@@ -329,6 +346,9 @@ impl<'run> Planner<'run> {
         Asking {
             sql,
             lists: &self.context.lists,
+            snapshots: &self.context.snapshots,
+            state: &self.state,
+            effort: Effort::default(),
             period: self.period,
             within: self.within.or(self.policy.questions.within),
             is_open: false,
@@ -457,7 +477,17 @@ impl Decision {
             let is_of_places = matches!(question.view, View::Presence | View::Stay);
             confined || (is_of_places || question.view.is_crossed()) && are_all()
         };
-        if self.paid_questions().all(|it| is_within(&it.asked.question)) {
+        // A cohort may tell of the same places, and of no others.
+        let stays_within = |cohort: &Cohort| {
+            let joint = cohort.joint.iter().flat_map(|it| &it.axes);
+            let joint = joint.map(|it| (it.dimension, it.groups.concat()));
+            let all = cohort.filters.iter().map(|it| (it.dimension, it.bins.clone())).chain(joint);
+            let named: Vec<_> = all.filter(|it| it.0.level().is_some()).collect();
+            named.is_empty()
+                || named.iter().any(|(of, bins)| bins.iter().all(|bin| places.hold(*of, bin)))
+        };
+        let mut all = self.paid_questions().map(|it| &it.asked.question);
+        if all.all(|it| is_within(it) && it.selection.cohorts.iter().all(stays_within)) {
             return Ok(());
         }
         let what = "the agreement is limited to certain places, and the question is not";

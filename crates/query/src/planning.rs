@@ -5,7 +5,7 @@
 use std::sync::{Arc, OnceLock};
 
 use datafusion::catalog::{CatalogProvider, CatalogProviderList, MemoryCatalogProviderList};
-use datafusion::common::{DataFusionError, SchemaError};
+use datafusion::common::DataFusionError;
 use datafusion::execution::FunctionRegistry;
 use datafusion::execution::disk_manager::{DiskManagerBuilder, DiskManagerMode};
 use datafusion::execution::runtime_env::RuntimeEnvBuilder;
@@ -18,8 +18,7 @@ use error::Code;
 use super::catalog::Database;
 use super::refusal::uncarry;
 use super::rule::unknown;
-use super::statement::{is_person, of_first_table};
-use super::{allowed, functions};
+use super::{allowed, ambiguity, functions, synonyms, view};
 use crate::error::{Error, Result};
 
 /// 512 MiB: the memory limit for computing one statement.
@@ -71,19 +70,36 @@ pub async fn planned(
         own if own.code() != Code::F03 => own,
         _ => unknown::not_understood(&cause, sql, tables),
     };
+    let mut reads_stays = false;
     for reference in state.resolve_table_references(&statement).map_err(wrong)? {
+        reads_stays |= view::named(reference.table()).is_some_and(|it| it.view.is_of_stays());
         let known = state.schema_for_ref(reference.clone());
         if !known.is_ok_and(|it| it.table_exist(reference.table())) {
             return Err(unknown::no_table(&reference.to_string(), sql, tables));
         }
     }
-    let named = statement.clone();
-    match state.statement_to_plan(statement).await {
-        Err(cause) => match ambiguous(&cause).and_then(|it| of_first_table(&named, it)) {
-            Some(again) => state.statement_to_plan(again).await.map_err(wrong),
-            None => Err(wrong(cause)),
-        },
-        planned => planned.map_err(wrong),
+    if reads_stays && let Some(tables) = synonyms::without(state, sql) {
+        let own = session_state(Database::Protected, tables).map_err(wrong)?;
+        let plan = unambiguous(&own, statement.clone()).await;
+        if let Some(plan) = plan.ok().filter(|it| !synonyms::reaches_out(it)) {
+            return Ok(plan);
+        }
+    }
+    unambiguous(state, statement).await.map_err(wrong)
+}
+
+/// The plan of a statement, after the person and the site are qualified where they need to be.
+async fn unambiguous(
+    state: &SessionState,
+    mut statement: Statement,
+) -> datafusion::common::Result<LogicalPlan> {
+    loop {
+        let cause = match state.statement_to_plan(statement.clone()).await {
+            Ok(plan) => return Ok(plan),
+            Err(cause) => cause,
+        };
+        statement =
+            ambiguity::resolved(&statement, &cause).filter(|it| *it != statement).ok_or(cause)?;
     }
 }
 
@@ -108,15 +124,4 @@ pub fn shared_runtime() -> Result<&'static tokio::runtime::Runtime> {
 pub fn runtime() -> Result<tokio::runtime::Runtime> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build();
     runtime.map_err(|cause| Error::fault_from(Code::F06, cause))
-}
-
-/// An ambiguous column for which the table does not matter: the person, or the site that two tables are joined on.
-fn ambiguous(cause: &DataFusionError) -> Option<&str> {
-    let DataFusionError::SchemaError(cause, _) = cause.find_root() else { return None };
-    match cause.as_ref() {
-        SchemaError::AmbiguousReference { field } => {
-            Some(field.name.as_str()).filter(|it| is_person(it) || *it == "site")
-        }
-        _ => None,
-    }
 }

@@ -1,48 +1,37 @@
-//! Reads the conditions of WHERE as sets of bins, and refuses other conditions by rule Q06.
+//! Reads comparisons of a column with literals, and refuses a literal that is not on the column's list by rule Q06.
 //!
-//! The reader evaluates each condition alone, over the public list of its single column, in SQL's three-valued logic.
-//! The bins for which it is true restrict people and rows. Conditions that select the same bins make the same question.
+//! A condition that is made of such comparisons of one column is evaluated here, in SQL's three-valued logic. It needs
+//! no planning and has no limit on its size, unlike the expressions of `expression.rs`.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use arrow::datatypes::DataType;
-use datafusion::common::{Column, ScalarValue};
+use datafusion::common::ScalarValue;
+use datafusion::common::tree_node::{TreeNode, TreeNodeRecursion};
 use datafusion::logical_expr::{BinaryExpr, Cast, Expr, Operator};
 use jiff::civil::Date;
 use publication::dimension::Dimension;
 
 use super::asking::Asking;
-use super::bins::{Bins, Value};
-use super::hint;
-use super::refusal::{mark, refuse};
+use super::bins::{Bins, Coded, Value};
+use super::expression::Public;
+use super::refusal::{carry, mark, refuse, uncarry};
+use super::rule::period;
 use super::rule::predicate::RULE;
-use super::rule::{computation, identity, period, subquery};
-use super::view::{Meaning, Source, column};
+use super::view::column;
+use super::{dates, hint};
 use crate::error::{Error, Result};
-
-/// Finds where a column of the filtered rows comes from.
-pub type Sources<'rows> = dyn Fn(&Column) -> Result<Source> + 'rows;
-
-/// What a condition selects.
-#[derive(Debug, PartialEq, Eq)]
-pub enum Chosen {
-    /// These bins of a dimension, by label.
-    Bins(Dimension, BTreeSet<String>),
-    /// All rows or none, whatever their values.
-    All(bool),
-}
 
 /// A condition over the values of one column.
 enum Test {
     Compare(Operator, Value),
     In(Vec<Value>, bool),
     IsNull,
-    Constant(Option<bool>),
+    Unknown,
     And(Box<Test>, Box<Test>),
     Or(Box<Test>, Box<Test>),
     Not(Box<Test>),
-    /// `IS TRUE`, `IS FALSE`, `IS UNKNOWN`.
-    Is(Box<Test>, Option<bool>),
 }
 
 /// The operands of an AND.
@@ -59,168 +48,113 @@ pub fn conjuncts(expression: &Expr) -> Vec<&Expr> {
     }
 }
 
-/// The bins that a condition without AND chooses.
+/// Checks every literal that an expression compares with a column.
 ///
 /// # Errors
-/// `Q04` to `Q07` for a condition that is not a set of bins of one column.
-pub fn choose(condition: &Expr, sources: &Sources<'_>, asking: &Asking<'_>) -> Result<Chosen> {
-    let mut reader = Reader { sources, asking, column: None };
-    let test = reader.test(condition)?;
-    let Some(source) = reader.column else {
-        return Ok(Chosen::All(test.of(&Value::Unknown) == Some(true)));
+/// `Q06` for one that is not on the column's list; `Q13` for a day outside the loaded months.
+pub fn check(expression: &Public, asking: &Asking<'_>) -> Result<()> {
+    let mut reader = Reader { expression, asking, lists: Vec::new() };
+    let visited = expression
+        .expression
+        .apply(|it| reader.comparison(it).map(|_| TreeNodeRecursion::Continue).map_err(carry));
+    visited.map(drop).map_err(|cause| uncarry(&cause))
+}
+
+/// The bins for which a condition holds, if it only compares one column with literals.
+///
+/// # Errors
+/// As [`check`].
+pub fn choose(
+    condition: &Public,
+    asking: &Asking<'_>,
+) -> Result<Option<(Dimension, BTreeSet<String>)>> {
+    let mut reader = Reader { expression: condition, asking, lists: Vec::new() };
+    let (Some(test), [(_, bins)]) = (reader.test(&condition.expression)?, &reader.lists[..]) else {
+        return Ok(None);
     };
-    let bins = asking.bins(source);
     let chosen = bins.all.iter().filter(|it| test.of(&it.1) == Some(true));
-    Ok(Chosen::Bins(bins.dimension, chosen.map(|it| it.0.clone()).collect()))
+    Ok(Some((bins.dimension, chosen.map(|it| it.0.clone()).collect())))
 }
 
 struct Reader<'ask> {
-    sources: &'ask Sources<'ask>,
+    expression: &'ask Public,
     asking: &'ask Asking<'ask>,
-    /// The one column that the condition is about.
-    column: Option<Source>,
+    /// The bins of the columns that were compared.
+    lists: Vec<(Coded, Rc<Bins>)>,
 }
 
 impl Reader<'_> {
-    fn test(&mut self, expression: &Expr) -> Result<Test> {
-        let is = |test: Test, wanted| Test::Is(Box::new(test), wanted);
-        let not = |test: Test| Test::Not(Box::new(test));
+    /// The test of a condition; `None` if it calculates anything.
+    fn test(&mut self, expression: &Expr) -> Result<Option<Test>> {
         Ok(match expression {
-            Expr::Alias(alias) => self.test(&alias.expr)?,
-            Expr::Not(inner) => not(self.test(inner)?),
-            Expr::IsTrue(inner) => is(self.test(inner)?, Some(true)),
-            Expr::IsFalse(inner) => is(self.test(inner)?, Some(false)),
-            Expr::IsUnknown(inner) => is(self.test(inner)?, None),
-            Expr::IsNotTrue(inner) => not(is(self.test(inner)?, Some(true))),
-            Expr::IsNotFalse(inner) => not(is(self.test(inner)?, Some(false))),
-            Expr::IsNotUnknown(inner) => not(is(self.test(inner)?, None)),
-            Expr::IsNull(inner) => self.is_null(inner)?,
-            Expr::IsNotNull(inner) => not(self.is_null(inner)?),
-            Expr::BinaryExpr(binary) => self.binary(binary)?,
-            Expr::Between(between) => {
-                let low = self.compare(&between.expr, Operator::GtEq, &between.low)?;
-                let high = self.compare(&between.expr, Operator::LtEq, &between.high)?;
-                let both = Test::And(Box::new(low), Box::new(high));
-                if between.negated { not(both) } else { both }
+            Expr::Not(inner) => self.test(inner)?.map(|it| Test::Not(it.into())),
+            Expr::BinaryExpr(BinaryExpr {
+                left,
+                op: op @ (Operator::And | Operator::Or),
+                right,
+            }) => {
+                let both = if *op == Operator::And { Test::And } else { Test::Or };
+                self.test(left)?.zip(self.test(right)?).map(|it| both(it.0.into(), it.1.into()))
             }
-            Expr::InList(list) => {
-                let bins = self.bins_of(&list.expr)?;
-                let values =
-                    list.list.iter().map(|it| self.bin(&bins, it)).collect::<Result<_>>()?;
-                Test::In(values, list.negated)
-            }
-            Expr::Literal(ScalarValue::Boolean(value), _) => Test::Constant(*value),
-            other => return Err(self.wrong(other)),
+            other => self.comparison(other)?,
         })
     }
 
-    fn binary(&mut self, binary: &BinaryExpr) -> Result<Test> {
-        let BinaryExpr { left, op, right } = binary;
-        match op {
-            Operator::And | Operator::Or => {
-                let tests = (Box::new(self.test(left)?), Box::new(self.test(right)?));
-                Ok(if *op == Operator::And {
-                    Test::And(tests.0, tests.1)
-                } else {
-                    Test::Or(tests.0, tests.1)
-                })
+    fn comparison(&mut self, expression: &Expr) -> Result<Option<Test>> {
+        let not = |test: Test| Test::Not(test.into());
+        Ok(match expression {
+            Expr::IsNull(inner) => self.bins_of(inner).map(|_| Test::IsNull),
+            Expr::IsNotNull(inner) => self.bins_of(inner).map(|_| not(Test::IsNull)),
+            Expr::BinaryExpr(BinaryExpr { left, op, right }) if is_literal(left) => {
+                self.compare(right, op.swap().unwrap_or(*op), left)?
             }
-            Operator::Eq
-            | Operator::NotEq
-            | Operator::Lt
-            | Operator::LtEq
-            | Operator::Gt
-            | Operator::GtEq => match (bare(left), bare(right)) {
-                (Expr::Literal(one, _), Expr::Literal(other, _)) => {
-                    self.constants(binary, one, other)
-                }
-                (Expr::Literal(..), _) => self.compare(right, op.swap().unwrap_or(*op), left),
-                _ => self.compare(left, *op, right),
-            },
-            _ => Err(self.wrong(&Expr::BinaryExpr(binary.clone()))),
-        }
+            Expr::BinaryExpr(BinaryExpr { left, op, right }) => self.compare(left, *op, right)?,
+            Expr::Between(between) => {
+                let low = self.compare(&between.expr, Operator::GtEq, &between.low)?;
+                let high = self.compare(&between.expr, Operator::LtEq, &between.high)?;
+                let both = low.zip(high).map(|it| Test::And(it.0.into(), it.1.into()));
+                if between.negated { both.map(not) } else { both }
+            }
+            Expr::InList(list) if list.list.iter().all(is_literal) => {
+                let Some(bins) = self.bins_of(&list.expr) else { return Ok(None) };
+                let values = list.list.iter().map(|it| self.bin(&bins, it));
+                Some(Test::In(values.collect::<Result<_>>()?, list.negated))
+            }
+            Expr::Placeholder(parameter) if !self.asking.is_open => {
+                let error = refuse(&RULE, format!("the parameter `{}` has no value", parameter.id));
+                let error = error.remedy("bind a value, or write it into the statement");
+                return Err(self.at(error.allowed("a value of the public list"), expression));
+            }
+            _ => None,
+        })
     }
 
-    /// A comparison of two constants, such as `1 = 1`.
-    fn constants(
-        &self,
-        binary: &BinaryExpr,
-        one: &ScalarValue,
-        other: &ScalarValue,
-    ) -> Result<Test> {
-        if one.is_null() || other.is_null() {
-            return Ok(Test::Constant(None));
-        }
-        let order = one.partial_cmp(other);
-        let order = order.ok_or_else(|| self.wrong(&Expr::BinaryExpr(binary.clone())))?;
-        Ok(Test::Constant(Some(holds(binary.op, order))))
-    }
-
-    fn compare(&mut self, left: &Expr, operator: Operator, literal: &Expr) -> Result<Test> {
-        let bins = self.bins_of(left)?;
-        if is_null(literal) {
-            return Ok(Test::Constant(None));
-        }
-        if matches!(operator, Operator::Eq | Operator::NotEq) {
-            return Ok(Test::Compare(operator, self.bin(&bins, literal)?));
-        }
-        match bins.dimension {
-            Dimension::Day => Ok(Test::Compare(operator, self.edge(literal)?)),
+    fn compare(&mut self, left: &Expr, operator: Operator, literal: &Expr) -> Result<Option<Test>> {
+        use Operator::{Eq, Gt, GtEq, Lt, LtEq, NotEq};
+        let compares =
+            matches!(operator, Eq | NotEq | Lt | LtEq | Gt | GtEq) && is_literal(literal);
+        let Some(bins) = compares.then(|| self.bins_of(left)).flatten() else { return Ok(None) };
+        let value = match (operator, bins.dimension) {
+            _ if is_null(literal) => return Ok(Some(Test::Unknown)),
+            (Eq | NotEq, _) => self.bin(&bins, literal)?,
+            (_, Dimension::Day) => self.edge(literal)?,
             // The end of the last hour is a valid bound, but not an hour.
-            Dimension::Hour => match self.literal(literal, Dimension::Hour)? {
-                Value::Number(24) => Ok(Test::Compare(operator, Value::Number(24))),
-                _ => Ok(Test::Compare(operator, self.bin(&bins, literal)?)),
+            (_, Dimension::Hour) => match self.literal(literal, Dimension::Hour)? {
+                Value::Number(24) => Value::Number(24),
+                _ => self.bin(&bins, literal)?,
             },
-            other => {
-                let error = refuse(&RULE, format!("`{}` has no order", column(other)));
-                Err(self
-                    .at(error.allowed("=, <>, IN and NOT IN; ranges only of day and hour"), left))
-            }
-        }
+            (_, other) => self.literal(literal, other)?,
+        };
+        Ok(Some(Test::Compare(operator, value)))
     }
 
-    fn is_null(&mut self, column: &Expr) -> Result<Test> {
-        // Programs write an optional condition as `$1::text IS NULL OR gender = $1`.
-        let value = if let Expr::Cast(cast) = bare(column) { &cast.expr } else { bare(column) };
-        if let Expr::Literal(value, _) = value {
-            return Ok(Test::Constant(Some(value.is_null())));
+    /// The bins of an expression that is a column.
+    fn bins_of(&mut self, expression: &Expr) -> Option<Rc<Bins>> {
+        let coded = *self.expression.columns.get(expression.try_as_col()?)?;
+        if !self.lists.iter().any(|it| it.0 == coded) {
+            self.lists.push((coded, Rc::new(self.asking.lists.of(coded))));
         }
-        self.bins_of(column)?;
-        Ok(Test::IsNull)
-    }
-
-    /// The bins of a column, which must be the condition's only column.
-    fn bins_of(&mut self, expression: &Expr) -> Result<Bins> {
-        let Expr::Column(column) = bare(expression) else { return Err(self.wrong(expression)) };
-        let source = (self.sources)(column)?;
-        match source {
-            Source::Column(Meaning::Unit) => {
-                return Err(identity::used("a condition", self.asking.sql, &column.name));
-            }
-            Source::Column(Meaning::Amount(_)) => {
-                let error = refuse(
-                    &RULE,
-                    format!("`{}` is an amount and cannot be used in a condition", column.name),
-                )
-                .remedy(format!(
-                    "remove the condition, and ask for SUM({0}), AVG({0}) or MEDIAN({0})",
-                    column.name
-                ));
-                return Err(self.at(
-                    error.allowed("SUM and AVG of the amount; conditions on other columns"),
-                    expression,
-                ));
-            }
-            _ => {}
-        }
-        if *self.column.get_or_insert(source) != source {
-            let error = refuse(&RULE, "one condition combines two columns by OR or NOT");
-            return Err(self.at(
-                error.allowed("one column in each condition, and AND between conditions"),
-                expression,
-            ));
-        }
-        Ok(self.asking.bins(source))
+        self.lists.iter().find(|it| it.0 == coded).map(|it| Rc::clone(&it.1))
     }
 
     /// A literal that is a bin.
@@ -259,35 +193,16 @@ impl Reader<'_> {
     }
 
     fn literal(&self, literal: &Expr, dimension: Dimension) -> Result<Value> {
-        // `DATE '…'` followed by `::date`, as programs write a parameter, is cast twice.
-        let mut literal = bare(literal);
-        while let Expr::Cast(cast) = literal
-            && matches!(bare(&cast.expr), Expr::Cast(_))
+        // `DATE '…'` is a cast of text, and programs cast a parameter once more.
+        let mut inner = literal;
+        while let Expr::Cast(cast) = inner
             && casts_to_bins(cast, dimension)
         {
-            literal = bare(&cast.expr);
+            inner = &cast.expr;
         }
-        let scalar = match literal {
-            Expr::Literal(scalar, _) => scalar,
-            // DATE '…' is a cast of text before it is planned further.
-            Expr::Cast(cast) => match bare(&cast.expr) {
-                Expr::Literal(scalar, _) if casts_to_bins(cast, dimension) => scalar,
-                Expr::Literal(..) => {
-                    return Err(self.no_bin(&literal.to_string(), literal, dimension));
-                }
-                _ => return Err(self.wrong(literal)),
-            },
-            Expr::Placeholder(parameter) => {
-                let error = refuse(&RULE, format!("the parameter `{}` has no value", parameter.id));
-                let error = error.remedy("bind a value, or write it into the statement");
-                return Err(self.at(error.allowed(self.expected(dimension)), literal));
-            }
-            Expr::Column(_) => {
-                let error = refuse(&RULE, "two columns are compared with each other");
-                return Err(self.at(error.allowed(self.expected(dimension)), literal));
-            }
-            _ => return Err(self.wrong(literal)),
-        };
+        let text = needle(literal);
+        let wrong = || self.no_bin(text.trim_matches('\''), literal, dimension);
+        let scalar = inner.as_literal().ok_or_else(wrong)?;
         let value = match (scalar, dimension) {
             (ScalarValue::Utf8(Some(text)) | ScalarValue::Utf8View(Some(text)), Dimension::Day) => {
                 whole_day(text).map(Value::Day)
@@ -303,14 +218,10 @@ impl Reader<'_> {
             (ScalarValue::Float64(Some(number)), Dimension::Hour) => {
                 number.to_string().parse().ok().map(Value::Number)
             }
-            (ScalarValue::Date32(Some(days)), Dimension::Day) => {
-                let epoch = Date::constant(1970, 1, 1);
-                let days = jiff::Span::new().try_days(*days).ok();
-                days.and_then(|it| epoch.checked_add(it).ok()).map(Value::Day)
-            }
+            (ScalarValue::Date32(Some(days)), Dimension::Day) => dates::date(*days).map(Value::Day),
             _ => None,
         };
-        value.ok_or_else(|| self.no_bin(&literal.human_display().to_string(), literal, dimension))
+        value.ok_or_else(wrong)
     }
 
     /// The refusal for a literal that cannot be a bin of any list.
@@ -336,22 +247,6 @@ impl Reader<'_> {
         }
     }
 
-    /// The refusal for an expression that is not a condition on bins.
-    fn wrong(&self, expression: &Expr) -> Error {
-        let sql = self.asking.sql;
-        match expression {
-            Expr::Exists(_) => subquery::below("EXISTS", sql, "exists"),
-            Expr::InSubquery(_) => subquery::below("IN (SELECT …)", sql, "in"),
-            Expr::ScalarSubquery(_) | Expr::SetComparison(_) => {
-                subquery::below("a subquery", sql, "(select")
-            }
-            Expr::OuterReferenceColumn(_, column) => {
-                subquery::below("a correlated subquery", sql, &column.name)
-            }
-            other => computation::on_rows(&other.human_display().to_string(), sql, &needle(other)),
-        }
-    }
-
     fn at(&self, error: Error, expression: &Expr) -> Error {
         mark(error, self.asking.sql, &needle(expression))
     }
@@ -361,10 +256,9 @@ impl Test {
     /// Evaluates the condition for a value.
     fn of(&self, value: &Value) -> Option<bool> {
         match self {
-            Self::Constant(constant) => *constant,
+            Self::Unknown => None,
             Self::IsNull => Some(*value == Value::Unknown),
             Self::Not(inner) => inner.of(value).map(|it| !it),
-            Self::Is(inner, wanted) => Some(inner.of(value) == *wanted),
             Self::And(one, other) => match (one.of(value), other.of(value)) {
                 (Some(false), _) | (_, Some(false)) => Some(false),
                 (Some(true), Some(true)) => Some(true),
@@ -399,7 +293,7 @@ fn holds(operator: Operator, order: std::cmp::Ordering) -> bool {
 }
 
 /// The expression without its aliases.
-fn bare(expression: &Expr) -> &Expr {
+pub fn bare(expression: &Expr) -> &Expr {
     match expression {
         Expr::Alias(alias) => bare(&alias.expr),
         other => other,
@@ -421,8 +315,21 @@ fn casts_to_bins(cast: &Cast, dimension: Dimension) -> bool {
     }
 }
 
-fn is_null(literal: &Expr) -> bool {
-    matches!(bare(literal), Expr::Literal(scalar, _) if scalar.is_null())
+/// The literal below any casts.
+fn below_casts(expression: &Expr) -> Option<&ScalarValue> {
+    match bare(expression) {
+        Expr::Cast(cast) => below_casts(&cast.expr),
+        other => other.as_literal(),
+    }
+}
+
+fn is_literal(expression: &Expr) -> bool {
+    below_casts(expression).is_some()
+}
+
+/// Whether an expression is the literal NULL, of any type.
+pub fn is_null(expression: &Expr) -> bool {
+    below_casts(expression).is_some_and(ScalarValue::is_null)
 }
 
 /// The text that an expression begins with, to mark its position in the statement.

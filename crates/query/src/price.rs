@@ -8,10 +8,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
+use std::sync::Arc;
 
 use engine::plan::{
-    BiasAtMost, Family, Marginal, PrivatePlan, QUESTION_CELLS_MAX, Quality, Quantiles, Sum,
-    Weights, strata, untied,
+    BiasAtMost, Family, Marginal, PrivatePlan, QUESTION_CELLS_MAX, Quality, Quantiles, Selected,
+    Sum, Weights, strata, untied,
 };
 use engine::policy::{Policy, Within, clip};
 use engine::vault::Snapshot;
@@ -23,6 +24,7 @@ use publication::{Days, Filter, Measure};
 use reference::Geography;
 
 use super::asking::Asking;
+use super::bins::Filters;
 use super::question::Question;
 use super::rule::{cells, grouping};
 use super::view;
@@ -98,17 +100,23 @@ pub fn price(
     asking: &Asking<'_>,
 ) -> Result<Priced> {
     let codes = asking.lists.codes.clone().with_days(question.period);
-    let asked = Lifted::of(question, &codes, &snapshot.geography);
+    let asked = Lifted::of(question, &codes, Some(&snapshot.geography));
+    let selection = Some(question.selection.clone()).filter(|it| !it.is_empty());
+    let selected =
+        selection.map(|selection| Arc::new(Selected { selection, codes: codes.clone() }));
     // Bins that a condition excludes are publicly known to be empty, so they are not cells of a table.
     let grouped = |it: &Dimension| asked.sets.iter().any(|set| set.contains(it));
     let confined = asked.filters.iter().filter(|it| grouped(it.0));
     let codes = confined.fold(codes, |codes, (dimension, bins)| codes.confined(*dimension, bins));
+    let codes = question.selection.merges.iter().fold(codes, Codes::merged);
     let rows = rows(&asked.sets, asking)?;
     let about = snapshot.about(question.view, asked.filters.get(&Dimension::Day));
     let days = Days::of(&about, &question.period.to_string()).map_or(1, |it| it.loaded);
     // Nobody is counted on a day that is not loaded, and which days are loaded is public.
-    let bins =
-        |it: &Dimension| if *it == Dimension::Day { days } else { codes.list(*it).labels().len() };
+    let bins = |it: &Dimension| match (it, question.selection.merge(*it)) {
+        (Dimension::Day, merge) => merge.map_or(days, |it| it.groups.len().min(days)),
+        _ => codes.list(*it).labels().len(),
+    };
     let cells = |bins: &dyn Fn(&Dimension) -> usize| {
         // A person has one routine, however many there are.
         rows.iter()
@@ -158,7 +166,6 @@ pub fn price(
     if let Some(wrong) = untied(&families) {
         return Err(grouping::not_registered(wrong.what, wrong.allowed, asking.sql));
     }
-    let filters = asked.filters.into_iter();
     let plan = PrivatePlan {
         subject: ledger::Subject::Question,
         edition: NonZeroU32::MIN,
@@ -166,13 +173,12 @@ pub fn price(
         snapshot: about,
         floor: policy.floor,
         view: question.view,
-        filters: filters
-            .map(|(dimension, bins)| Filter { dimension, bins: bins.into_iter().collect() })
-            .collect(),
+        filters: asked.filters(),
         families,
         policy_hash: policy.hash.clone(),
         extends: None,
         tops_up: None,
+        selected,
         codes,
     }
     .overlapping();
@@ -182,25 +188,34 @@ pub fn price(
         return Err(cells::too_many(all));
     }
     plan.check()?;
-    let readings = asked.readings.into_iter();
-    let readings = readings.map(|(set, (of, only))| (set, Reading { table: name(&of), only }));
     let strata = plan.strata(snapshot);
-    Ok(Priced { readings: readings.collect(), plan, strata, within: asking.within })
+    Ok(Priced { readings: asked.readings(), plan, strata, within: asking.within })
 }
 
-/// The requested bins of each named dimension.
-type Only = BTreeMap<Dimension, BTreeSet<String>>;
-
 /// The request after conditions on people have become dimensions.
-struct Lifted {
+pub struct Lifted {
     sets: BTreeSet<Vec<Dimension>>,
-    filters: Only,
+    filters: Filters,
     /// For each requested set, the set that contains it and the bins to read from that set.
-    readings: BTreeMap<Vec<Dimension>, (Vec<Dimension>, Only)>,
+    readings: BTreeMap<Vec<Dimension>, (Vec<Dimension>, Filters)>,
 }
 
 impl Lifted {
-    fn of(question: &Question, codes: &Codes, geography: &Geography) -> Self {
+    /// Its conditions as a plan has them.
+    pub fn filters(&self) -> Vec<Filter> {
+        let all = self.filters.clone().into_iter();
+        all.map(|(dimension, bins)| Filter { dimension, bins: bins.into_iter().collect() })
+            .collect()
+    }
+
+    /// Where to find the answer of each requested set.
+    pub fn readings(&self) -> Readings {
+        let all = self.readings.clone().into_iter();
+        all.map(|(set, (of, only))| (set, Reading { table: name(&of), only })).collect()
+    }
+
+    /// A table by home has the places that are charged to the same areas of `geography`; without that, all places.
+    pub fn of(question: &Question, codes: &Codes, geography: Option<&Geography>) -> Self {
         let plain = || Self {
             sets: question.sets.clone(),
             filters: question.filters.clone(),
@@ -211,6 +226,10 @@ impl Lifted {
                 .collect(),
         };
         let (Some(set), 1) = (question.sets.first(), question.sets.len()) else { return plain() };
+        // Groups of bins are made of the bins that the conditions leave.
+        if !question.selection.merges.is_empty() {
+            return plain();
+        }
         let (lifted, mut filters): (BTreeMap<_, _>, BTreeMap<_, _>) =
             question.filters.clone().into_iter().partition(|(dimension, bins)| {
                 dimension.partitions_people() && (bins.len() == 1 || set.contains(dimension))
@@ -223,7 +242,9 @@ impl Lifted {
         if places > 1 || with.iter().map(length).fold(1, u64::saturating_mul) > QUESTION_CELLS_MAX {
             return plain();
         }
-        for (dimension, bins) in lifted.iter().filter(|it| it.0.is_home()) {
+        for ((dimension, bins), geography) in
+            lifted.iter().filter(|it| it.0.is_home()).zip(geography)
+        {
             let beside = strata::beside(*dimension, bins, codes, geography);
             if beside.len() < codes.list(*dimension).labels().len() {
                 filters.insert(*dimension, beside);
@@ -251,13 +272,6 @@ fn rows(sets: &BTreeSet<Vec<Dimension>>, asking: &Asking<'_>) -> Result<Vec<Dime
             asking.sql,
         )
         .remedy("leave the column out; nothing was charged"));
-    }
-    if [Dimension::Site, Dimension::Category].iter().all(|it| rows.contains(it)) {
-        let found =
-            "each site has one category, so grouping by both gives the same groups as site alone";
-        return Err(grouping::not_registered(found, "site or category", asking.sql).remedy(
-            "group by site alone, and take its category from dim_site: JOIN dim_site USING (site) around the question",
-        ));
     }
     if rows.contains(&Dimension::Brand) && rows.iter().filter(|it| it.is_of_sites()).count() > 1 {
         let found = "a question groups by brand, and by site or category too";

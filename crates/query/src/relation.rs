@@ -1,305 +1,302 @@
-//! Reads the input of an aggregate: one view, and the filters on its people and rows.
+//! Reads the input of an aggregate as a flat list of tables, and the conditions on their rows.
 //!
-//! An allow-list accepts scans, aliases, filters and two kinds of join in the unoptimised plan. A rule refuses
-//! every other node. Source: privacy model §9.
+//! An allow-list accepts scans, aliases, projections, filters, joins and subqueries in the unoptimised plan, if all
+//! views are joined on the person and all public lists on their key. A rule refuses every other node. In the result
+//! each column names its table by number. Source: privacy model §9.
+
+mod joins;
+mod subqueries;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use datafusion::common::{Column, DFSchemaRef, JoinType};
-use datafusion::logical_expr::{BinaryExpr, Expr, Join, LogicalPlan, Operator, Projection};
+use datafusion::common::tree_node::{Transformed, TreeNode};
+use datafusion::common::{Column, DFSchemaRef, TableReference};
+use datafusion::logical_expr::{Distinct, Expr, LogicalPlan, TableScan};
 use error::Code;
-use publication::View;
-use publication::dimension::Dimension;
+use publication::{Measure, View};
 
 use super::asking::Asking;
+use super::bins::Coded;
+use super::expression::Public;
 use super::parameters::has_parameter;
-use super::predicate::{Chosen, choose, conjuncts, needle};
-use super::rule::{computation, identity, join, rows, set_operation, subquery};
-use super::statement::is_person;
-use super::tables::{PublicList, View as Table, public_list, view};
+use super::predicate::{self, conjuncts};
+use super::refusal::{carry, uncarry};
+use super::rule::{computation, identity, join, set_operation, subquery};
+use super::tables::{PublicList, public_list, view};
 use super::view::{self, Meaning, Source};
 use crate::error::{Error, Result};
 
-/// Rows of one view, possibly joined with the attributes of their people.
-#[derive(Clone, Debug)]
+/// The rows below an aggregate.
+#[derive(Clone, Default)]
 pub struct Relation {
-    /// The view whose rows are bounded and counted.
-    pub view: View,
-    /// The bins that rows and people are restricted to.
-    pub filters: BTreeMap<Dimension, BTreeSet<String>>,
-    /// Whether a condition matches no row, whatever the data.
-    pub nothing: bool,
+    pub tables: Vec<Table>,
+    /// What the rows must satisfy besides being of one person, each with its table's `absent`.
+    pub conditions: Vec<(Option<usize>, Expr)>,
+    /// The pairs of tables that are joined on the person, each with the `absent` of that condition.
+    links: Vec<(Option<usize>, [usize; 2])>,
+    /// The columns that the aggregate sees, and those of each query around the subquery that is being read.
+    scopes: Vec<Scope>,
+    /// The `absent` of what is being read.
+    absent: Option<usize>,
+}
+
+/// One use of a view or of a public list.
+#[derive(Clone)]
+pub struct Table {
+    kind: Kind,
+    /// Whether each of its rows makes a row of the relation; otherwise it only matters that a person has one.
+    pub multiplies: bool,
+    /// The number of the negated subquery that it is in: people count if they have no row in that.
+    pub absent: Option<usize>,
+}
+
+#[derive(Clone)]
+enum Kind {
+    View(View),
+    /// With the column that its key is joined on.
+    List(PublicList, Option<Column>),
+}
+
+/// The columns of a node, as expressions over those of tables.
+#[derive(Clone)]
+struct Scope {
     schema: DFSchemaRef,
-    sources: Vec<Source>,
+    columns: Vec<Expr>,
+}
+
+/// What a column of a table is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Leaf {
+    Person,
+    Amount(Measure),
+    Bins(Coded),
+}
+
+impl Table {
+    /// Its view, if that has rows beyond a person's attributes.
+    pub fn rows(&self) -> Option<View> {
+        match self.kind {
+            Kind::View(view) => Some(view).filter(|it| *it != View::Subscriber),
+            Kind::List(..) => None,
+        }
+    }
+}
+
+impl Scope {
+    fn get(&self, column: &Column) -> Option<&Expr> {
+        self.columns.get(self.schema.maybe_index_of_column(column)?)
+    }
 }
 
 impl Relation {
-    /// Where a column comes from.
+    /// Reads the rows below an aggregate.
     ///
     /// # Errors
-    /// A fault when the planner names a column that its own schema does not have.
-    pub fn source(&self, column: &Column) -> Result<Source> {
-        let at = self.schema.maybe_index_of_column(column);
-        let found = at.and_then(|at| self.sources.get(at).copied());
-        found.ok_or_else(|| {
-            Error::fault(Code::F03, format!("column {column} is missing from the plan"))
-        })
+    /// `Q04` to `Q09` for whatever is not on the allow-list.
+    pub fn read(plan: &LogicalPlan, asking: &Asking<'_>) -> Result<Self> {
+        let mut own = Self::default();
+        let scope = own.node(plan, asking)?;
+        own.scopes.push(scope);
+        own.check_joined(asking)?;
+        Ok(own)
     }
 
-    fn confine(&mut self, chosen: Chosen, all: usize) {
-        match chosen {
-            Chosen::All(holds) => self.nothing |= !holds,
-            Chosen::Bins(dimension, bins) => {
-                let own = self.filters.entry(dimension).or_insert_with(|| bins.clone());
-                own.retain(|it| bins.contains(it));
-                self.nothing |= own.is_empty();
-                // Not every row is in a zone.
-                if own.len() == all && !dimension.is_zone() {
-                    self.filters.remove(&dimension);
+    /// An expression of the aggregate, over the columns of tables.
+    ///
+    /// # Errors
+    /// `Q07` for a subquery about people.
+    pub fn resolve(&mut self, expression: &Expr, asking: &Asking<'_>) -> Result<Expr> {
+        let resolved = expression.clone().transform_up(|it| {
+            let (mut scopes, is_outer) =
+                (self.scopes.iter().rev(), matches!(it, Expr::OuterReferenceColumn(..)));
+            let own = match it {
+                Expr::Alias(alias) => Ok(*alias.expr),
+                Expr::Column(column) | Expr::OuterReferenceColumn(_, column) => {
+                    let own = scopes.next().and_then(|it| it.get(&column));
+                    let own = if is_outer { scopes.find_map(|it| it.get(&column)) } else { own };
+                    let outer =
+                        || subquery::below("a correlated subquery", asking.sql, &column.name);
+                    own.ok_or_else(outer).and_then(|it| asking.effort.copy(it))
+                }
+                Expr::InSubquery(own) => self.on_list(&own, asking),
+                Expr::Exists(_) => Err(subquery::within("EXISTS", asking.sql, "exists")),
+                Expr::ScalarSubquery(_) | Expr::SetComparison(_) => {
+                    Err(subquery::below("a subquery", asking.sql, "(select"))
+                }
+                other => return Ok(Transformed::no(other)),
+            };
+            own.map(Transformed::yes).map_err(carry)
+        });
+        resolved.map(|it| it.data).map_err(|cause| uncarry(&cause))
+    }
+
+    /// Adds a condition on the columns of the innermost scope.
+    ///
+    /// # Errors
+    /// As [`Self::read`].
+    pub fn filter(&mut self, condition: &Expr, asking: &Asking<'_>) -> Result<()> {
+        for condition in conjuncts(condition) {
+            if !self.cohort(condition, asking)? {
+                let condition = self.resolve(condition, asking)?;
+                self.require(&condition, asking);
+            }
+        }
+        Ok(())
+    }
+
+    /// Adds a condition that is resolved.
+    pub fn require(&mut self, condition: &Expr, asking: &Asking<'_>) {
+        for condition in conjuncts(condition) {
+            if !(self.joins(condition) || asking.is_open && has_parameter(condition)) {
+                self.conditions.push((self.absent, condition.clone()));
+            }
+        }
+    }
+
+    /// What a resolved column is, and the number of the view that it describes; `None` for one of a list that is not
+    /// joined.
+    pub fn leaf(&self, column: &Column) -> Option<(usize, Leaf)> {
+        let at = number(column)?;
+        match &self.tables.get(at)?.kind {
+            Kind::View(own) => {
+                let spec = view::of(*own).columns.iter().find(|it| it.name == column.name)?;
+                let leaf = match spec.meaning {
+                    Meaning::Unit => Leaf::Person,
+                    Meaning::Amount(measure) => Leaf::Amount(measure),
+                    Meaning::Bin(dimension) => Leaf::Bins(Coded::plain(dimension)),
+                };
+                Some((at, leaf))
+            }
+            Kind::List(list, key) => {
+                match (self.leaf(key.as_ref()?)?, list.source(&column.name)?) {
+                    ((at, Leaf::Bins(key)), Source::Attribute(it)) => {
+                        Some((at, Leaf::Bins(Coded { attribute: Some(it), ..key })))
+                    }
+                    (key, _) => Some(key),
                 }
             }
         }
     }
-}
 
-/// A side of a join.
-enum Side {
-    People(Relation),
-    Public(PublicList, DFSchemaRef),
-}
-
-/// Reads the rows below an aggregate.
-///
-/// # Errors
-/// `Q03` to `Q09` for whatever is not on the allow-list.
-pub fn read(plan: &LogicalPlan, asking: &Asking<'_>) -> Result<Relation> {
-    match side(plan, asking)? {
-        Side::People(relation) => Ok(relation),
-        Side::Public(list, _) => Err(rows::shown(list.name(), "the aggregate", asking.sql)),
+    /// What a resolved expression is, if it is a column.
+    pub fn column(&self, expression: &Expr) -> Option<(usize, Leaf)> {
+        self.leaf(expression.try_as_col()?)
     }
-}
 
-fn side(plan: &LogicalPlan, asking: &Asking<'_>) -> Result<Side> {
-    let below = |node: &str, needle: &str| Err(set_operation::below(node, asking.sql, needle));
-    match plan {
-        LogicalPlan::TableScan(scan) => {
-            if let Some(list) = public_list(&scan.source) {
-                return Ok(Side::Public(list, DFSchemaRef::clone(&scan.projected_schema)));
+    /// A resolved expression as one over public lists; `place` says where it stands.
+    ///
+    /// # Errors
+    /// `Q04` if it reads the person, `Q05` if it reads an amount, `Q06` for a value that is not on its list.
+    pub fn public(&self, expression: &Expr, place: &str, asking: &Asking<'_>) -> Result<Public> {
+        let mut columns = BTreeMap::new();
+        for column in expression.column_refs().into_iter().collect::<BTreeSet<_>>() {
+            let missing = || Error::fault(Code::F03, format!("column {column} has no table"));
+            let coded = match self.leaf(column).ok_or_else(missing)?.1 {
+                Leaf::Bins(coded) => coded,
+                Leaf::Person => return Err(identity::used(place, asking.sql, &column.name)),
+                Leaf::Amount(_) => {
+                    return Err(computation::of_amount(&column.name, place, asking.sql));
+                }
+            };
+            columns.insert(column.clone(), coded);
+        }
+        let own = Public { expression: expression.clone(), columns };
+        predicate::check(&own, asking).map(|()| own)
+    }
+
+    /// The views whose rows a resolved expression reads; a person's attributes belong to none.
+    pub fn reads(&self, expression: &Expr) -> BTreeSet<usize> {
+        let leaves = expression.column_refs().into_iter().filter_map(|it| self.leaf(it));
+        let of_rows =
+            |it: &(usize, Leaf)| it.1 != Leaf::Person && self.tables[it.0].rows().is_some();
+        leaves.filter(of_rows).map(|it| it.0).collect()
+    }
+
+    fn node(&mut self, plan: &LogicalPlan, asking: &Asking<'_>) -> Result<Scope> {
+        let below = |node: &str, needle: &str| Err(set_operation::below(node, asking.sql, needle));
+        let first = self.tables.len();
+        let columns = match plan {
+            LogicalPlan::TableScan(scan) => self.scan(scan, asking),
+            LogicalPlan::SubqueryAlias(alias) => {
+                self.node(&alias.input, asking).map(|it| it.columns)
             }
-            match view(&scan.source) {
-                Some(Table { view }) => Ok(Side::People(whole(view, &scan.projected_schema))),
-                None => Err(join::not_allowed(
-                    "rows of people are joined with another table",
-                    asking.sql,
-                )),
+            LogicalPlan::Projection(own) => self.projected(&own.input, &own.expr, asking),
+            LogicalPlan::Filter(own) => {
+                let scope = self.node(&own.input, asking)?;
+                self.within(&scope, |it| it.filter(&own.predicate, asking)).map(|()| scope.columns)
             }
-        }
-        LogicalPlan::SubqueryAlias(alias) => Ok(match side(&alias.input, asking)? {
-            Side::People(relation) => {
-                Side::People(Relation { schema: DFSchemaRef::clone(&alias.schema), ..relation })
+            LogicalPlan::Join(join) => self.join(join, asking),
+            LogicalPlan::Aggregate(own) if super::split::reaches_rows(plan).is_some() => {
+                let columns = self.projected(&own.input, &own.group_expr, asking)?;
+                let people = self.each_once(first, columns).filter(|_| own.aggr_expr.is_empty());
+                people.ok_or_else(|| identity::used("GROUP BY", asking.sql, "group by"))
             }
-            Side::Public(list, _) => Side::Public(list, DFSchemaRef::clone(&alias.schema)),
-        }),
-        LogicalPlan::Projection(projection) => projected(projection, asking).map(Side::People),
-        LogicalPlan::Filter(filter) => {
-            let mut relation = read(&filter.input, asking)?;
-            let is_known = |it: &&Expr| !(asking.is_open && has_parameter(it));
-            for condition in conjuncts(&filter.predicate).into_iter().filter(is_known) {
-                let chosen = choose(condition, &|column| relation.source(column), asking)?;
-                let all = match &chosen {
-                    Chosen::Bins(dimension, _) => asking.lists.bins(*dimension).all.len(),
-                    Chosen::All(_) => 0,
-                };
-                relation.confine(chosen, all);
+            LogicalPlan::Aggregate(_) => below("an aggregate", "group by"),
+            LogicalPlan::Distinct(Distinct::All(input)) => {
+                let columns = self.node(input, asking)?.columns;
+                self.each_once(first, columns).map_or_else(|| below("DISTINCT", "distinct"), Ok)
             }
-            Ok(Side::People(relation))
-        }
-        LogicalPlan::Join(join) => joined(join, asking).map(Side::People),
-        LogicalPlan::Aggregate(aggregate) => {
-            let person = aggregate.group_expr.iter().map(needle).find(|it| is_person(it));
-            match person {
-                Some(name) => Err(identity::used("GROUP BY", asking.sql, &name)),
-                None => below("an aggregate", "group by"),
+            LogicalPlan::Distinct(_) => below("DISTINCT", "distinct"),
+            LogicalPlan::Limit(_) => below("LIMIT or OFFSET", "limit"),
+            LogicalPlan::Sort(_) => below("ORDER BY", "order by"),
+            LogicalPlan::Window(_) => below("a window function", "over"),
+            LogicalPlan::Union(_) => below("UNION", "union"),
+            LogicalPlan::Values(_) | LogicalPlan::EmptyRelation(_) => {
+                Err(join::not_allowed("rows of people are joined with VALUES", asking.sql))
             }
-        }
-        LogicalPlan::Limit(_) => below("LIMIT or OFFSET", "limit"),
-        LogicalPlan::Sort(_) => below("ORDER BY", "order by"),
-        LogicalPlan::Distinct(distinct) => match &distinct.input().schema().fields()[..] {
-            [only] if is_person(only.name()) => Err(set_operation::people_first(asking.sql)),
-            _ => below("DISTINCT", "distinct"),
-        },
-        LogicalPlan::Window(_) => below("a window function", "over"),
-        LogicalPlan::Union(_) => below("UNION", "union"),
-        LogicalPlan::Values(_) => {
-            Err(join::not_allowed("rows of people are joined with VALUES", asking.sql))
-        }
-        LogicalPlan::RecursiveQuery(_) => below("a recursive query", "recursive"),
-        LogicalPlan::Unnest(_) => below("UNNEST", "unnest"),
-        LogicalPlan::Subquery(_) => {
-            Err(subquery::below("a lateral subquery", asking.sql, "lateral"))
-        }
-        other => below(&format!("{:?}", other.display().to_string()), "from"),
-    }
-}
-
-/// All rows of a view.
-fn whole(view: View, schema: &DFSchemaRef) -> Relation {
-    let spec = view::of(view);
-    let source = |name: &String| {
-        let column = spec.columns.iter().find(|it| it.name == *name);
-        column.map_or(Source::Column(Meaning::Unit), |it| Source::Column(it.meaning))
-    };
-    Relation {
-        view,
-        filters: BTreeMap::new(),
-        nothing: false,
-        sources: schema.fields().iter().map(|it| source(it.name())).collect(),
-        schema: DFSchemaRef::clone(schema),
-    }
-}
-
-fn projected(projection: &Projection, asking: &Asking<'_>) -> Result<Relation> {
-    let relation = read(&projection.input, asking)?;
-    let source = |expression: &Expr| match expression {
-        Expr::Column(column) => relation.source(column),
-        Expr::Alias(alias) => match alias.expr.as_ref() {
-            Expr::Column(column) => relation.source(column),
-            other => Err(computed(other, asking)),
-        },
-        other => Err(computed(other, asking)),
-    };
-    let sources = projection.expr.iter().map(source).collect::<Result<_>>()?;
-    Ok(Relation { sources, schema: DFSchemaRef::clone(&projection.schema), ..relation })
-}
-
-/// The refusal of an expression on rows.
-pub fn computed(expression: &Expr, asking: &Asking<'_>) -> Error {
-    let text = match expression {
-        Expr::Cast(_) | Expr::TryCast(_) => expression.to_string(),
-        other => other.human_display().to_string(),
-    };
-    match expression {
-        Expr::ScalarSubquery(_) | Expr::Exists(_) | Expr::InSubquery(_) => {
-            subquery::below("a subquery", asking.sql, "(select")
-        }
-        Expr::WindowFunction(_) => set_operation::below("a window function", asking.sql, "over"),
-        other => computation::on_rows(&text, asking.sql, &needle(other)),
-    }
-}
-
-fn joined(join: &Join, asking: &Asking<'_>) -> Result<Relation> {
-    let wrong = |found: &str| Err(join::not_allowed(found, asking.sql));
-    if join.join_type != JoinType::Inner {
-        return wrong(&format!(
-            "a {} join of rows of people",
-            join.join_type.to_string().to_uppercase()
-        ));
-    }
-    let (left, right) = (side(&join.left, asking)?, side(&join.right, asking)?);
-    let Some(pairs) = equalities(join) else {
-        return wrong("the join condition is not an equality of columns");
-    };
-    match (left, right) {
-        (Side::People(left), Side::People(right)) => of_people(join, left, right, &pairs, asking),
-        (Side::People(people), Side::Public(list, schema)) => {
-            with_list(join, people, (list, &schema), &pairs, false, asking)
-        }
-        (Side::Public(list, schema), Side::People(people)) => {
-            with_list(join, people, (list, &schema), &pairs, true, asking)
-        }
-        _ => wrong("two public lists are joined below the aggregate"),
-    }
-}
-
-/// Rows with the attributes of their people.
-fn of_people(
-    join: &Join,
-    left: Relation,
-    right: Relation,
-    pairs: &[(Column, Column)],
-    asking: &Asking<'_>,
-) -> Result<Relation> {
-    let wrong = |found: &str| Err(join::not_allowed(found, asking.sql));
-    let either = |column: &Column| left.source(column).or_else(|_| right.source(column));
-    let person =
-        |column: &Column| either(column).is_ok_and(|it| it == Source::Column(Meaning::Unit));
-    let view = match (left.view, right.view) {
-        (View::Subscriber, View::Subscriber) => return wrong("a view is joined with itself"),
-        (View::Subscriber, rows) | (rows, View::Subscriber) => rows,
-        (one, other) if one == other => return wrong("a view is joined with itself"),
-        (one, other) => {
-            let names =
-                view::ALL.iter().filter(|it| [one, other].contains(&it.view)).map(|it| it.name);
-            let names: Vec<&str> = names.collect();
-            let found = format!("`{}` cannot be joined with each other", names.join("` and `"));
-            let error = join::not_allowed(&found, asking.sql);
-            let is_crossing = [one, other].contains(&View::Visit);
-            return Err(if is_crossing {
-                error.remedy("use the view located_visit or stay_site: they pair places with sites")
-            } else {
-                error
-            });
-        }
-    };
-    match pairs {
-        [(one, other)] if person(one) && person(other) => {}
-        [] => return wrong("a cross join of rows of people"),
-        _ => return wrong("rows of people can only be joined on subscriber_id"),
-    }
-    let mut filters = left.filters;
-    let mut nothing = left.nothing || right.nothing;
-    for (dimension, bins) in right.filters {
-        let own = filters.entry(dimension).or_insert_with(|| bins.clone());
-        own.retain(|it| bins.contains(it));
-        nothing |= own.is_empty();
-    }
-    let sources = left.sources.into_iter().chain(right.sources).collect();
-    Ok(Relation { view, filters, nothing, schema: DFSchemaRef::clone(&join.schema), sources })
-}
-
-/// Rows with the attributes of their places or sites.
-fn with_list(
-    join: &Join,
-    people: Relation,
-    (list, schema): (PublicList, &DFSchemaRef),
-    pairs: &[(Column, Column)],
-    list_first: bool,
-    asking: &Asking<'_>,
-) -> Result<Relation> {
-    let own: Vec<Source> = schema.fields().iter().filter_map(|it| list.source(it.name())).collect();
-    let of_list =
-        |column: &Column| schema.maybe_index_of_column(column).and_then(|at| own.get(at).copied());
-    let key = Source::Column(Meaning::Bin(list.key()));
-    let is_key = |column: &Column| {
-        of_list(column).or_else(|| people.source(column).ok()).is_some_and(|it| it == key)
-    };
-    match pairs {
-        [(one, other)] if is_key(one) && is_key(other) => {}
-        _ => {
-            return Err(join::not_allowed("the public list is not joined on its key", asking.sql));
-        }
-    }
-    let sources = if list_first {
-        own.into_iter().chain(people.sources).collect()
-    } else {
-        people.sources.into_iter().chain(own).collect()
-    };
-    Ok(Relation { sources, schema: DFSchemaRef::clone(&join.schema), ..people })
-}
-
-/// The pairs of columns that must be equal; `None` when there is any other condition.
-fn equalities(join: &Join) -> Option<Vec<(Column, Column)>> {
-    let column = |it: &Expr| match it {
-        Expr::Column(column) => Some(column.clone()),
-        _ => None,
-    };
-    let mut pairs: Vec<(Column, Column)> =
-        join.on.iter().map(|(one, other)| column(one).zip(column(other))).collect::<Option<_>>()?;
-    for condition in join.filter.iter().flat_map(conjuncts) {
-        let Expr::BinaryExpr(BinaryExpr { left, op: Operator::Eq, right }) = condition else {
-            return None;
+            LogicalPlan::RecursiveQuery(_) => below("a recursive query", "recursive"),
+            LogicalPlan::Unnest(_) => below("UNNEST", "unnest"),
+            LogicalPlan::Subquery(_) => {
+                Err(subquery::below("a lateral subquery", asking.sql, "lateral"))
+            }
+            _ => below("this kind of table", "from"),
         };
-        pairs.push(column(left).zip(column(right))?);
+        Ok(Scope { schema: DFSchemaRef::clone(plan.schema()), columns: columns? })
     }
-    Some(pairs)
+
+    fn within<T>(&mut self, scope: &Scope, read: impl FnOnce(&mut Self) -> T) -> T {
+        self.scopes.push(scope.clone());
+        let found = read(self);
+        self.scopes.pop();
+        found
+    }
+
+    fn projected(
+        &mut self,
+        input: &LogicalPlan,
+        columns: &[Expr],
+        asking: &Asking<'_>,
+    ) -> Result<Vec<Expr>> {
+        let scope = self.node(input, asking)?;
+        self.within(&scope, |own| columns.iter().map(|it| own.resolve(it, asking)).collect())
+    }
+
+    fn scan(&mut self, scan: &TableScan, asking: &Asking<'_>) -> Result<Vec<Expr>> {
+        let list = public_list(&scan.source).map(|it| Kind::List(it, None));
+        let kind = list.or_else(|| view(&scan.source).map(|it| Kind::View(it.view)));
+        let other =
+            || join::not_allowed("rows of people are joined with another table", asking.sql);
+        let kind = kind.ok_or_else(other)?;
+        let multiplies =
+            !matches!(kind, Kind::List(..) | Kind::View(View::Subscriber | View::Routine));
+        let table = TableReference::bare(self.tables.len().to_string());
+        self.tables.push(Table { kind, multiplies, absent: self.absent });
+        let names = scan.projected_schema.fields().iter().map(|it| it.name());
+        Ok(names.map(|it| Expr::Column(Column::new(Some(table.clone()), it))).collect())
+    }
+
+    /// Makes the tables from `first` on give one row a person, if `columns` are the person and attributes of people.
+    fn each_once(&mut self, first: usize, columns: Vec<Expr>) -> Option<Vec<Expr>> {
+        let is_own = |it: &Expr| self.column(it).is_some() && self.reads(it).is_empty();
+        let is_person = |it: &Expr| self.column(it).is_some_and(|it| it.1 == Leaf::Person);
+        (columns.iter().all(is_own) && columns.iter().any(is_person)).then(|| {
+            self.tables[first..].iter_mut().for_each(|it| it.multiplies = false);
+            columns
+        })
+    }
+}
+
+/// The number of a resolved column's table.
+fn number(column: &Column) -> Option<usize> {
+    column.relation.as_ref()?.table().parse().ok()
 }

@@ -6,6 +6,7 @@
 //! of the month replaced it.
 
 mod cache;
+mod levels;
 mod metrics;
 mod table;
 
@@ -33,6 +34,7 @@ pub use self::cache::Tables;
 pub use self::table::{Table, Wanted};
 use super::catalog::Described;
 use super::fixed::Fixed;
+use super::places::Placed;
 use crate::error::{Error, Result};
 
 /// The suffix of the table that also contains superseded releases.
@@ -41,8 +43,17 @@ const WHOLE: &str = "_all";
 /// The product that a released table belongs to.
 #[must_use]
 pub fn product_of(table: &str) -> &str {
-    let product = table.strip_suffix(WHOLE).or_else(|| table.strip_suffix(metrics::SUFFIX));
+    let product = table.split_once(levels::SEPARATOR).map(|it| it.0);
+    let product = product
+        .or_else(|| table.strip_suffix(WHOLE))
+        .or_else(|| table.strip_suffix(metrics::SUFFIX));
     product.filter(|it| product::named(it).is_ok()).unwrap_or(table)
+}
+
+/// The level of a released table that has only one.
+#[must_use]
+pub fn level_of(table: &str) -> Option<&str> {
+    table.split_once(levels::SEPARATOR).map(|it| it.1)
 }
 
 /// The published releases of every product, as far as a partner may see them.
@@ -58,6 +69,8 @@ pub struct Released {
     /// The corrections and withdrawals since the newest release of each product.
     notices: Vec<Notice>,
     tables: Arc<Tables>,
+    /// All places, for their names.
+    names: Arc<[Placed]>,
 }
 
 /// The current release of each month of a product, as far as a partner may see it.
@@ -143,7 +156,7 @@ impl Released {
         instance: &Instance,
         history: &History,
         partner: &Partner,
-        tables: &Arc<Tables>,
+        (tables, names): (&Arc<Tables>, &Arc<[Placed]>),
     ) -> Self {
         let mut published: BTreeMap<String, Vec<Listed>> = BTreeMap::new();
         let coarse = partner.authority.is_some();
@@ -168,7 +181,15 @@ impl Released {
         }
         let (places, closed) = (partner.places.clone(), BTreeSet::new());
         let notices = recent(history, partner);
-        Self { published, places, coarse, closed, notices, tables: Arc::clone(tables) }
+        Self {
+            published,
+            places,
+            coarse,
+            closed,
+            notices,
+            tables: Arc::clone(tables),
+            names: Arc::clone(names),
+        }
     }
 
     /// Restricts the releases to the products that `is_open` accepts.
@@ -196,17 +217,40 @@ impl Released {
             closed,
             notices: Vec::new(),
             tables: Arc::default(),
+            names: Arc::default(),
         }
     }
 
-    /// The table names: two for each product that has a release, and a third if it has metrics.
+    /// The table names: two for each product that has a release, a third if it has metrics, and one for each level.
     #[must_use]
     pub fn names(&self) -> Vec<String> {
         let names = |(product, all): (&String, &Vec<Listed>)| {
             let derived = metrics::exist(all).then(|| format!("{product}{}", metrics::SUFFIX));
-            [product.clone(), format!("{product}{WHOLE}")].into_iter().chain(derived)
+            [product.clone(), format!("{product}{WHOLE}")]
+                .into_iter()
+                .chain(derived)
+                .chain(self.levels(product))
         };
         self.published.iter().flat_map(names).collect()
+    }
+
+    /// The names of the tables of a product's levels.
+    fn levels(&self, product: &str) -> Vec<String> {
+        let releases = self.published.get(product).map(|it| current(it)).unwrap_or_default();
+        let all: BTreeSet<String> = releases.iter().flat_map(|it| self.tables.levels(it)).collect();
+        let all = all.into_iter().map(|it| format!("{product}{}{it}", levels::SEPARATOR));
+        all.filter(|it| it.len() <= levels::NAME_MAX).collect()
+    }
+
+    /// The notice for a statement that adds up the levels of a product.
+    fn summed(&self, product: &str, sql: &str) -> Option<String> {
+        let all = levels::are_summed(product, sql).then(|| self.levels(product))?;
+        let [example, _, ..] = &all[..] else { return None };
+        Some(format!(
+            "released.{product} has {} levels that count the same people again, so a sum across them is too high: add \
+             WHERE level = '…', or read the table of one level, such as released.{example}",
+            all.len()
+        ))
     }
 
     /// Whether a month of a product is published.
@@ -243,13 +287,18 @@ impl Released {
         ))
     }
 
-    /// What a reader of a product is told: recent corrections and withdrawals, [`Self::uneven`], and the caveat of its method.
+    /// What a reader of a product is told: recent corrections and withdrawals, [`Self::uneven`], a sum across levels,
+    /// and the caveat of its method.
     #[must_use]
     pub fn warnings(&self, product: &str, sql: &str) -> Vec<String> {
         let own = self.notices.iter().filter(|it| it.product == product && self.is_open(product));
         let last = self.published.get(product).and_then(|it| it.last());
         let caveat = last.and_then(|it| publication::caveat(&it.snapshot)).map(str::to_owned);
-        own.map(ToString::to_string).chain(self.uneven(product, sql)).chain(caveat).collect()
+        own.map(ToString::to_string)
+            .chain(self.uneven(product, sql))
+            .chain(self.summed(product, sql))
+            .chain(caveat)
+            .collect()
     }
 
     /// [`Self::warnings`] of each product that a text names.
@@ -266,8 +315,15 @@ impl Released {
     pub fn table(&self, name: &str) -> Result<Option<Fixed>> {
         let product = product_of(name);
         let Some(all) = self.published.get(product) else { return Ok(None) };
+        if let Some(level) = level_of(name) {
+            let is_known = self.levels(product).iter().any(|it| it == name);
+            let Some(whole) = self.table(product)?.filter(|_| is_known) else { return Ok(None) };
+            let of = (below(current(all), name), self.places.clone(), self.coarse);
+            let own = |_: &Of| fixed(levels::table(whole.rows(), level, &self.names));
+            return self.tables.table(of, own).map(Some);
+        }
         if name.ends_with(metrics::SUFFIX) {
-            let of = (metrics::files(current(all)), self.places.clone(), self.coarse);
+            let of = (below(current(all), Metrics::FILE), self.places.clone(), self.coarse);
             return metrics::exist(all).then(|| self.tables.table(of, metrics::read)).transpose();
         }
         let marked =
@@ -302,6 +358,11 @@ fn current(all: &[Listed]) -> Vec<Listed> {
     superseded(all).filter(|it| !it.0).map(|it| it.1.clone()).collect()
 }
 
+/// The releases with a name below their folder, so that the cache tells another table of theirs from their cells.
+fn below(releases: Vec<Listed>, name: &str) -> Vec<Listed> {
+    releases.into_iter().map(|it| Listed { folder: it.folder.join(name), ..it }).collect()
+}
+
 /// The notices about a partner's months that no later release of their product has followed.
 fn recent(history: &History, partner: &Partner) -> Vec<Notice> {
     let all = lives(history);
@@ -319,7 +380,12 @@ fn recent(history: &History, partner: &Partner) -> Vec<Notice> {
 fn read((listed, places, coarse): &Of) -> Result<(Fixed, usize)> {
     let read = |it: &Listed| Ok((publish::read(&Machine, &it.folder, &it.digest)?, it.superseded));
     let releases = listed.iter().map(read).collect::<Result<Vec<_>>>()?;
-    let batch = batch(&releases, (places.as_ref(), *coarse));
+    fixed(batch(&releases, (places.as_ref(), *coarse)))
+}
+
+fn fixed(
+    batch: std::result::Result<RecordBatch, arrow::error::ArrowError>,
+) -> Result<(Fixed, usize)> {
     let batch = batch.map_err(|cause| Error::fault_from(Code::F03, cause))?;
     let bytes = batch.get_array_memory_size();
     Ok((Fixed::new(batch), bytes))
@@ -404,6 +470,7 @@ pub fn summary(column: &str) -> &'static str {
         "status" => {
             "A, near_threshold, bounded (bias above 0.5), partial (a metric with hidden parts), [c] where hidden, or [x] where nothing was loaded"
         }
+        _ if column.ends_with("_name") => "name of the place, or its code if it has none",
         _ if column.ends_with("_lo") => "lower end of the 95% interval",
         _ if column.ends_with("_hi") => "upper end of the 95% interval",
         "reach_of" | "composition_of" => "the number of people on which the share is based",

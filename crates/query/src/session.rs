@@ -5,6 +5,7 @@
 //! 3. It sends each remaining question to the release executor.
 //! 4. It computes the free part over the answers.
 
+mod format_3;
 mod quote;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,7 +24,7 @@ use privacy::{Budget, Strata};
 use publication::{Period, Publication};
 
 pub use self::quote::{Price, Quote, Remaining};
-use super::answer;
+use super::answer::Rows;
 use super::catalog::{Database, Free};
 use super::cube;
 use super::explain::{self, Menu};
@@ -71,6 +72,10 @@ pub struct Paid {
     pub asked: usize,
     /// Those of them that are published.
     pub shown: usize,
+    /// The cells of the whole stored answer.
+    pub listed: u64,
+    /// Those of them that are published.
+    pub published: u64,
     /// What its numbers describe, and why some are missing.
     pub notes: Vec<String>,
 }
@@ -138,7 +143,12 @@ impl<'run> QuerySession<'run> {
         let reads = |product: &str| {
             run.allow(&partner, &Use { products: &[product], ..Use::default() }).is_ok()
         };
-        let released = Released::of(run.instance, &*run.history()?, &partner, &cache.tables);
+        let released = Released::of(
+            run.instance,
+            &*run.history()?,
+            &partner,
+            (&cache.tables, &context.lists.places),
+        );
         let released = released.closed_to(reads);
         let released = (database, &Arc::new(released));
         let context = context.seen_by(&partner);
@@ -308,7 +318,7 @@ impl<'run> QuerySession<'run> {
         if decision.explain || self.cost(decision)?.due == Budget::ZERO {
             return Ok(None);
         }
-        let answers = decision.questions.iter().map(|it| Arc::clone(&it.columns));
+        let answers = decision.slots.iter().map(Arc::clone);
         let answers = answers.map(RecordBatch::new_empty).collect();
         self.free(decision, answers).map(Some)
     }
@@ -369,8 +379,8 @@ impl<'run> QuerySession<'run> {
             let schema = rows.schema();
             return Ok(Paying::Told(Answer { schema, rows: vec![rows], paid: Vec::new() }));
         }
-        let asking = self.planner.asking(&decision.sql);
-        let (mut paid, mut answers, mut anew) = (Vec::new(), Vec::new(), Anew::new());
+        let mut answers: Vec<Rows> = decision.slots.iter().map(Rows::new).collect();
+        let (mut paid, mut anew) = (Vec::new(), Anew::new());
         self.affords(std::slice::from_ref(decision))?;
         let mut stopped = None;
         for planned in &decision.questions {
@@ -380,12 +390,14 @@ impl<'run> QuerySession<'run> {
                 stopped.get_or_insert(charged);
                 continue;
             }
-            let sheet = published.as_ref().map(|(it, readings)| (&it.sheet, readings));
-            answers.push(answer::rows(&planned.asked, sheet, &planned.columns, &asking)?);
+            if let Some((publication, readings)) = published {
+                answers[planned.slot].add(&planned.asked, &publication.sheet, &readings);
+            }
         }
         if let Some(charged) = stopped {
             return Err(unanswered(charged));
         }
+        let answers = answers.into_iter().map(Rows::finish).collect::<Result<_>>()?;
         Ok(Paying::Left(self.free(decision, answers)?, paid))
     }
 
@@ -403,6 +415,8 @@ impl<'run> QuerySession<'run> {
         let priced = &planned.priced;
         let found = if let Some(publication) = self.run.answered(&priced.plan)? {
             Some((publication, priced.readings.clone()))
+        } else if let Some(found) = self.of_format_3(planned)? {
+            Some(found)
         } else {
             let answers = self.run.answers(&priced.plan)?;
             let cube = cube::find(priced, &answers, |(path, digest)| {
@@ -482,7 +496,8 @@ impl<'run> QuerySession<'run> {
                 notes.push(self.further(&planned.priced, price)?);
             }
             let (id, measured_on) = (manifest.id.clone(), manifest.measured_on().to_owned());
-            paid.push(Paid { id, measured_on, charged, asked, shown, notes });
+            let (listed, published) = (manifest.cells_in_code_list, manifest.cells_released);
+            paid.push(Paid { id, measured_on, charged, asked, shown, listed, published, notes });
         }
         Ok((Some((publication, readings)), charged))
     }
@@ -554,7 +569,7 @@ impl Told for QuerySession<'_> {
     }
 
     fn budget(&self) -> Result<String> {
-        let period = self.planner.month()?;
+        let period = self.planner.asking("").month()?;
         let policy = self.run.policy;
         let left = self.run.left((period, None), &self.partner)?;
         let all = format!("{period}: {}", policy.questions.affordable(left, policy.reserve));

@@ -17,11 +17,11 @@ use datafusion::logical_expr::{
 use error::Code;
 
 use super::aggregate::Answered as Number;
-use super::answer::edges;
 use super::interval::{HIGH, LOW};
 use super::numbers::mark_of_sum;
+use super::parts::Parts;
 use super::predicate::conjuncts;
-use super::question::{Asked, Output};
+use super::question::Output;
 use super::refusal::{carry, uncarry};
 use super::rule::{keys_alone, rows, subquery};
 use super::statement;
@@ -88,17 +88,21 @@ fn is_false(condition: &Expr) -> bool {
 
 /// An empty slot for the answer to an aggregate: its columns, followed by the interval bounds of each number.
 #[must_use]
-pub fn slot(aggregate: &Aggregate, asked: &Asked) -> Arc<Slot> {
+pub fn slot(aggregate: &Aggregate, parts: &Parts) -> Arc<Slot> {
     let fields = aggregate.schema.fields().iter().enumerate();
     let own = fields.map(|(at, it)| {
-        let field = Field::new(format!("c{at}"), it.data_type().clone(), true);
-        match asked.outputs.get(at) {
+        let field = Field::new(
+            format!("c{at}"),
+            parts.key_types.get(at).unwrap_or(it.data_type()).clone(),
+            true,
+        );
+        match parts.outputs.get(at) {
             Some(Output::Answer(Number::Sum(_))) => field.with_metadata(mark_of_sum()),
             _ => field,
         }
     });
     let mut fields: Vec<Field> = own.collect();
-    for at in edges(asked) {
+    for (at, _) in parts.outputs.iter().enumerate().filter(|it| it.1.is_number()) {
         let Some(kind) = fields.get(at).map(|it| it.data_type().clone()) else { continue };
         let edge = |end| Field::new(format!("c{at}{end}"), kind.clone(), true);
         fields.extend([LOW, HIGH].map(edge));
@@ -207,7 +211,7 @@ impl Splitter<'_, '_> {
 }
 
 /// The view whose rows reach the top of a plan without passing through an aggregate.
-fn reaches_rows(plan: &LogicalPlan) -> Option<&'static str> {
+pub fn reaches_rows(plan: &LogicalPlan) -> Option<&'static str> {
     match plan {
         LogicalPlan::TableScan(scan) => view(&scan.source).map(|it| views::of(it.view).name),
         LogicalPlan::Aggregate(aggregate) => {

@@ -3,9 +3,7 @@
 use std::ops::ControlFlow;
 
 use datafusion::sql::parser::Statement;
-use datafusion::sql::sqlparser::ast::{
-    Expr, Ident, Statement as Ast, TableFactor, Visitor, VisitorMut,
-};
+use datafusion::sql::sqlparser::ast::{Expr, Statement as Ast, TableFactor, Visitor};
 use datafusion::sql::sqlparser::dialect::PostgreSqlDialect;
 use datafusion::sql::sqlparser::parser::{Parser, ParserError};
 use datafusion::sql::sqlparser::tokenizer::{Token, Tokenizer};
@@ -17,7 +15,7 @@ use super::rule::size::too_much;
 use super::rule::statement::{Kind, kind, not_one};
 use super::rule::{set_operation, unknown};
 use super::spelling::{Unsupported, spell};
-use super::{rule, size, walk, walk_mut};
+use super::{rule, size, walk};
 use crate::error::Result;
 
 /// A statement that may be asked. Only [`parse`] builds one, so it has passed the limits on size and depth.
@@ -172,52 +170,6 @@ fn not_sql(cause: &ParserError) -> crate::error::Error {
         ParserError::RecursionLimitExceeded => "it is nested too deeply".to_owned(),
     };
     refuse(&unknown::RULE, format!("the statement is not valid SQL: {text}"))
-}
-
-/// Qualifies an unqualified person column: in a join it is the same person in each table.
-///
-/// Uses the first table that the statement reads rows from, if it names one.
-#[must_use]
-pub fn of_first_table(statement: &Statement, column: &str) -> Option<Statement> {
-    let Statement::Statement(own) = statement else { return None };
-    let mut first = FirstTable(None);
-    let _ = walk(own, &mut first);
-    let mut own = own.as_ref().clone();
-    let _ = walk_mut(&mut own, &mut Qualified(first.0?, column));
-    Some(Statement::Statement(Box::new(own)))
-}
-
-/// Finds what the first table is called.
-struct FirstTable(Option<Ident>);
-
-impl Visitor for FirstTable {
-    type Break = ();
-
-    fn pre_visit_table_factor(&mut self, factor: &TableFactor) -> ControlFlow<()> {
-        let TableFactor::Table { name, alias, .. } = factor else {
-            return ControlFlow::Continue(());
-        };
-        let last = || name.0.last().and_then(|it| it.as_ident()).cloned();
-        self.0 = alias.as_ref().map(|it| it.name.clone()).or_else(last);
-        ControlFlow::Break(())
-    }
-}
-
-/// Adds a table name to each unqualified person column.
-struct Qualified<'column>(Ident, &'column str);
-
-impl VisitorMut for Qualified<'_> {
-    type Break = ();
-
-    fn pre_visit_expr(&mut self, expression: &mut Expr) -> ControlFlow<()> {
-        if let Expr::Identifier(name) = expression
-            && (name.value.eq_ignore_ascii_case(self.1)
-                || is_person(self.1) && is_person(&name.value))
-        {
-            *expression = Expr::CompoundIdentifier(vec![self.0.clone(), name.clone()]);
-        }
-        ControlFlow::Continue(())
-    }
 }
 
 /// Whether a column is the person.

@@ -15,7 +15,6 @@ use publication::dimension::Dimension;
 
 use super::bins::Lists;
 use super::fixed::{Fixed, in_memory};
-use super::places::Placed;
 use super::view::{self, Attribute, Meaning, Source};
 
 /// A view of people in the catalog: it has names and types, but no access to rows.
@@ -23,12 +22,18 @@ use super::view::{self, Attribute, Meaning, Source};
 pub struct View {
     /// The rows behind it.
     pub view: publication::View,
+    /// Whether it has the second names of its columns.
+    pub has_synonyms: bool,
 }
 
 #[async_trait]
 impl TableProvider for View {
     fn schema(&self) -> SchemaRef {
-        view::of(self.view).schema()
+        let spec = view::of(self.view);
+        let whole = spec.schema();
+        let own =
+            whole.fields().iter().filter(|it| self.has_synonyms || !spec.is_synonym(it.name()));
+        Arc::new(Schema::new(own.cloned().collect::<Vec<_>>()))
     }
 
     fn table_type(&self) -> TableType {
@@ -57,7 +62,7 @@ pub fn view(source: &Arc<dyn TableSource>) -> Option<View> {
 /// A public list that views are joined with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PublicList {
-    /// Places; joins use those where people are observed.
+    /// Places of all levels.
     Area,
     /// Sites.
     Site,
@@ -83,6 +88,12 @@ impl PublicList {
             Self::Area => Dimension::PresentIn,
             Self::Site => Dimension::Site,
         }
+    }
+
+    /// Whether it has a row for each code of a dimension.
+    #[must_use]
+    pub fn describes(self, dimension: Dimension) -> bool {
+        dimension == self.key() || self == Self::Area && dimension.level().is_some()
     }
 
     /// Its columns, the key first.
@@ -112,18 +123,6 @@ impl PublicList {
     }
 }
 
-/// A column of a place.
-fn of_place(place: &Placed, source: Source) -> Option<&str> {
-    match source {
-        Source::Attribute(Attribute::Level) => Some(place.level.name()),
-        Source::Attribute(Attribute::Name) => Some(&place.name),
-        Source::Attribute(Attribute::Parent) => place.parent.as_deref(),
-        Source::Attribute(Attribute::Region) => place.region.as_deref(),
-        Source::Attribute(Attribute::Category | Attribute::IabCode | Attribute::Brands) => None,
-        Source::Column(_) => Some(&place.code),
-    }
-}
-
 /// A public list in the catalog.
 #[derive(Debug)]
 pub struct ListTable {
@@ -137,16 +136,10 @@ impl ListTable {
     /// # Errors
     /// An Arrow error when columns differ in length, which no list causes.
     pub fn new(list: PublicList, lists: &Lists) -> Result<Self> {
-        let keys = lists.codes.list(list.key()).labels();
         let columns = list.columns().iter().map(|(name, source)| {
-            let values: StringArray = match (list, source) {
-                (PublicList::Area, source) => {
-                    lists.places.iter().map(|it| of_place(it, *source)).collect()
-                }
-                (_, Source::Column(_)) => keys.iter().map(|it| Some(it.as_str())).collect(),
-                (_, Source::Attribute(attribute)) => {
-                    lists.facts(*attribute).iter().map(Option::as_deref).collect()
-                }
+            let values: StringArray = match source {
+                Source::Column(_) => lists.keys(list.key()).into_iter().map(Some).collect(),
+                Source::Attribute(it) => lists.facts(*it).iter().map(Option::as_deref).collect(),
             };
             let values: ArrayRef = Arc::new(values);
             (Field::new(*name, DataType::Utf8, true), values)

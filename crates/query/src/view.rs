@@ -136,6 +136,9 @@ const fn bin(name: &'static str, dimension: Dimension, summary: &'static str) ->
 
 const DAY: ColumnSpec = bin("day", Dimension::Day, "calendar day in local time");
 
+const DISTRICT: ColumnSpec =
+    bin("district", Dimension::PresentIn, "where the person stayed; the same as area");
+
 const SUBSCRIBER: ViewSpec = ViewSpec {
     name: "subscriber",
     view: View::Subscriber,
@@ -252,6 +255,11 @@ impl ViewSpec {
             Field::new(it.name, it.meaning.data_type(), nullable)
         });
         Arc::new(Schema::new(fields.collect::<Vec<_>>()))
+    }
+
+    /// Whether a column is a second name that yields to any other meaning (`synonyms.rs`).
+    pub(crate) fn is_synonym(&self, column: &str) -> bool {
+        self.view.is_of_stays() && column.ends_with("district")
     }
 
     /// The most that one person can contribute in this many days.

@@ -177,8 +177,10 @@ impl Work {
             }
             if name == PROTECTED {
                 for spec in view::ALL {
-                    schema
-                        .register_table(spec.name.to_owned(), Arc::new(View { view: spec.view }))?;
+                    schema.register_table(
+                        spec.name.to_owned(),
+                        Arc::new(View { view: spec.view, has_synonyms: true }),
+                    )?;
                 }
             }
             catalog.register_schema(name, Arc::new(schema))?;

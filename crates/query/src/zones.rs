@@ -5,8 +5,8 @@
 use std::collections::BTreeSet;
 
 use engine::plan::beside_zone;
-use publication::View;
 use publication::dimension::{self, Dimension};
+use publication::{JointFilter, View};
 
 use super::asking::Asking;
 use super::question::Question;
@@ -24,6 +24,7 @@ pub const ADD: &str = "the operator adds a zone with `quorate zones add`; nothin
 pub fn named(mut question: Question, asking: &Asking<'_>) -> Result<Question> {
     let grouped = question.sets.iter().flatten();
     let mut used: BTreeSet<Dimension> = grouped.chain(question.filters.keys()).copied().collect();
+    used.extend(question.selection.joint.iter().flat_map(JointFilter::dimensions));
     used.extend((question.view == View::ZonePresence).then_some(Dimension::Zone));
     if let Some((zone, other)) = beside_zone(|it| used.contains(&it)) {
         let found = format!("`{}` and `{}` describe the same place", column(zone), column(other));
@@ -41,4 +42,22 @@ pub fn named(mut question: Question, asking: &Asking<'_>) -> Result<Question> {
         question.filters.entry(dimension).or_insert_with(|| all.iter().cloned().collect());
     }
     Ok(question)
+}
+
+/// Refuses a condition that combines a zone with other `dimensions`, unless the zone is among the `keys`: a question
+/// that names a zone has no rows from elsewhere, and its zones are one place.
+///
+/// # Errors
+/// `Q12` then.
+pub fn check_joint(
+    dimensions: &[Dimension],
+    keys: &[Dimension],
+    asking: &Asking<'_>,
+) -> Result<()> {
+    let Some(zone) = dimensions.iter().find(|it| it.is_zone() && !keys.contains(it)) else {
+        return Ok(());
+    };
+    let found = format!("one condition combines `{}` with another column", column(*zone));
+    Err(grouping::not_registered(found, "that where the zone is in GROUP BY", asking.sql)
+        .remedy(format!("group by `{}`, or give it a condition of its own", column(*zone))))
 }

@@ -85,6 +85,8 @@ fn paid(it: &Paid) -> Value {
         "delta": it.charged.delta.to_string(),
         "groups_published": it.shown,
         "groups_asked": it.asked,
+        "cells_released": it.published,
+        "cells_in_code_list": it.listed,
         "notes": it.notes,
     })
 }

@@ -1,6 +1,6 @@
 //! The physical operator that bounds and counts people in one pass over rows sorted by person.
 //!
-//! Inputs: people (child 0) and any number of row tables (one a day), all sorted by person and cut into the same
+//! Inputs, for each pass: people and any number of row tables (one a day), all sorted by person and cut into the same
 //! ranges. Output: one batch per partition, the non-zero `(marginal, part, cell, people, units)`: part 0 is the people
 //! of a cell, each other part is a sum of theirs in `units`, or how many of them are in a bin; the families' quality
 //! figures follow the marginals: people, and the parts of each pair of sums. Memory: the counters and one chunk of
@@ -23,19 +23,18 @@ use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, Partitioning, PlanProperties,
 };
-use publication::{Measure, View};
+use publication::View;
 use serde::{Deserialize, Serialize};
 
 use super::counters::Counters;
-use super::crossing::Crossing;
 use super::derived_row::DerivedRow;
-use super::inputs::Input;
-use super::list_cells::ListCells;
-use super::month::{Ground, Month};
+use super::month::Month;
 use super::person::Person;
 use super::row_map::ROW_BITS;
-use super::sorted_rows::{Block, PeopleCursor, RowCursor, RowKind};
-use super::tally::{Tally, TallySpec};
+use super::settings::{Pass, Settings};
+use super::sieve::{Outside, Purpose, Sieve};
+use super::sorted_rows::{Block, PeopleCursor, RowCursor};
+use super::tally::Tally;
 use crate::plan::PrivatePlan;
 use crate::vault::Snapshot;
 use crate::vault::stay::Segment;
@@ -43,7 +42,7 @@ use privacy::BoundingKey;
 
 /// Counts distinct people in bounded cells; see the head of this file.
 pub struct BoundAndCountExec {
-    /// People, and then the tables of rows.
+    /// For each pass: people, and then the tables of rows.
     inputs: Vec<Arc<dyn ExecutionPlan>>,
     settings: Settings,
     /// The people of each partition.
@@ -56,52 +55,6 @@ pub struct BoundAndCountExec {
 
 /// The ordinal of a visitor from abroad, and the code of their country.
 type Guest = (u32, u16);
-
-/// What the operator counts, and how: plain data that says nothing of anybody.
-#[derive(Clone, Serialize, Deserialize)]
-pub struct Settings {
-    /// What to count.
-    spec: TallySpec,
-    /// How to read each row input, in order.
-    pub kinds: Vec<RowKind>,
-    /// The view: people themselves, or rows of people.
-    view: View,
-    /// What the rows are derived with, if the inputs are days of stays.
-    ground: Option<Arc<Ground>>,
-    /// Whether the length of a trip is its kilometres, and not its minutes.
-    in_kilometres: bool,
-    /// What turns a person's visits into cells, if the plan is by named lists.
-    lists: Option<ListCells>,
-    /// What pairs stays with visits, if the view is crossed.
-    crossing: Option<Crossing>,
-}
-
-impl Settings {
-    /// The settings of a plan with these counters and inputs.
-    ///
-    /// # Errors
-    /// `P03` when the plan asks for what its view does not have; `F10` when the masts cannot be read.
-    pub fn of(
-        plan: &PrivatePlan,
-        snapshot: &Snapshot,
-        spec: TallySpec,
-        inputs: &[Input<'_>],
-    ) -> error::Result<Self> {
-        let (view, days) = (plan.view, snapshot.days(plan.view));
-        Ok(Self {
-            spec,
-            kinds: inputs.iter().map(|it| it.kind).collect(),
-            view,
-            ground: view
-                .is_of_stays()
-                .then(|| Ground::of(snapshot, plan).map(Arc::new))
-                .transpose()?,
-            in_kilometres: plan.sums(Measure::Kilometres),
-            lists: ListCells::of(plan, &days),
-            crossing: view.is_crossed().then(|| Crossing::of(plan, &days)).transpose()?,
-        })
-    }
-}
 
 /// Whom the operator counts.
 #[derive(Clone, Serialize, Deserialize)]
@@ -134,7 +87,7 @@ impl Whom {
 }
 
 impl BoundAndCountExec {
-    /// Wires the operator to its inputs: people, and then the tables of rows.
+    /// Wires the operator to its inputs.
     #[must_use]
     pub fn new(
         inputs: Vec<Arc<dyn ExecutionPlan>>,
@@ -162,55 +115,78 @@ fn schema() -> SchemaRef {
     ]))
 }
 
-/// Reads one partition to its end and returns its counters.
+/// The people and the tables of rows of one pass.
+type Cursors = (PeopleCursor, Vec<RowCursor>);
+
+/// Reads one partition to its end, once for each pass, and returns its counters.
 async fn count(
-    (mut people, mut rows): (PeopleCursor, Vec<RowCursor>),
+    (of_cohorts, cursors): (Vec<Cursors>, Cursors),
     range: Range<u32>,
     (settings, whom, key): (Settings, Whom, BoundingKey),
 ) -> Result<RecordBatch> {
-    let mut tally = Tally::new(settings.spec, key)
+    let (own, mut outside) = (&settings.own, Outside::nobody(&range));
+    for ((pass, negated), cursors) in settings.cohorts.iter().zip(of_cohorts) {
+        let purpose = Purpose::Cohort { spec: &pass.spec, negated: *negated };
+        let sieve = Sieve::new(purpose, pass.joint.as_ref(), &mut outside);
+        read(cursors, &range, (pass, &whom), sieve).await?;
+    }
+    let mut tally = Tally::new(own.spec.clone(), key)
         .map_err(|cause| DataFusionError::External(Box::new(cause)))?;
-    if let Some(ground) = settings.ground {
-        let mut month = Month::new(ground, settings.view).in_kilometres(settings.in_kilometres);
-        let mut crossing = settings.crossing;
-        each_person((people, rows), &range, |ordinal, person, days, beside| {
+    let sieve = Sieve::new(Purpose::Count(&mut tally), own.joint.as_ref(), &mut outside);
+    read(cursors, &range, (own, &whom), sieve).await?;
+    batch(&tally.into_counters())
+}
+
+/// Gives the rows of each person of a range to `sieve`.
+async fn read(
+    (mut people, mut rows): Cursors,
+    range: &Range<u32>,
+    (pass, whom): (&Pass, &Whom),
+    mut sieve: Sieve<'_>,
+) -> Result<()> {
+    if let Some(ground) = &pass.ground {
+        let mut month = Month::new(Arc::clone(ground), pass.view).in_kilometres(pass.in_kilometres);
+        let mut crossing = pass.crossing.clone();
+        return each_person((people, rows), range, |ordinal, person, days, beside| {
             let days = days.iter().map(|it| it.0);
             if let Some(guests) = &whom.guests {
                 let Ok(at) = guests.binary_search_by_key(&ordinal, |it| it.0) else { return };
                 let country =
                     DerivedRow { sectors: [0, guests[at].1], ..DerivedRow::default() }.pack();
-                tally.add(person, &month.rows(person, days).iter().map(|it| it | country));
+                sieve.add(
+                    (ordinal, person),
+                    &month.rows(person, days).iter().map(|it| it | country),
+                );
             } else if whom.excluded.binary_search(&ordinal).is_err() {
-                let own = match (&mut crossing, settings.view) {
-                    (Some(crossing), _) => crossing.rows(month.rows(person, days), beside),
+                let own = match (&mut crossing, pass.view) {
+                    (Some(crossing), _) => crossing.rows(person, month.rows(person, days), beside),
                     (None, View::Migration) => month.migration(person, days, beside),
                     (None, _) => month.rows(person, days),
                 };
-                tally.add(person, &own.iter().copied());
+                sieve.add((ordinal, person), &own.iter().copied());
             }
         })
-        .await?;
-        return batch(&tally.into_counters());
+        .await;
     }
-    let (mut lists, mut chunk) = (settings.lists, Vec::new());
-    while let Some(block) = people.next_block(&range).await? {
+    let (mut lists, mut chunk) = (pass.lists.clone(), Vec::new());
+    while let Some(block) = people.next_block(range).await? {
         take_rows(&mut rows, &block, &mut chunk).await?;
         let mut rest = &chunk[..];
         for (offset, &person) in (0_u32..).zip(block.people()) {
-            let own = rows_of(offset, &mut rest);
-            if whom.excluded.binary_search(&(block.start() + offset)).is_ok() {
+            let (ordinal, own) = (block.start() + offset, rows_of(offset, &mut rest));
+            if whom.excluded.binary_search(&ordinal).is_ok() {
                 continue;
             }
-            if settings.view == View::Subscriber {
-                tally.add(person, &std::iter::once(0));
+            if pass.view == View::Subscriber {
+                sieve.add((ordinal, person), &std::iter::once(0));
             } else if let Some(lists) = &mut lists {
-                tally.add(person, &lists.rows(own).iter().copied());
+                sieve.add((ordinal, person), &lists.rows(own).iter().copied());
             } else {
-                tally.add(person, &own.iter().copied().map(cell_of));
+                sieve.add((ordinal, person), &own.iter().copied().map(cell_of));
             }
         }
     }
-    batch(&tally.into_counters())
+    Ok(())
 }
 
 /// Replaces `chunk` by the rows that the people of a block have in all `tables`, sorted by person.
@@ -370,10 +346,14 @@ impl ExecutionPlan for BoundAndCountExec {
         let missing = || DataFusionError::Internal(format!("there is no partition {partition}"));
         let range = self.ranges.get(partition).cloned().ok_or_else(missing)?;
         let mut streams = self.inputs.iter().map(|it| it.execute(partition, Arc::clone(&context)));
-        let people = PeopleCursor::new(streams.next().ok_or_else(missing)??);
-        let rows =
-            streams.zip(&self.settings.kinds).map(|(rows, kind)| Ok(RowCursor::new(rows?, *kind)));
-        let cursors = (people, rows.collect::<Result<Vec<_>>>()?);
+        let mut cursors = |pass: &Pass| -> Result<Cursors> {
+            let mut next = || streams.next().ok_or_else(missing)?;
+            let people = PeopleCursor::new(next()?);
+            let rows = pass.kinds.iter().map(|kind| Ok(RowCursor::new(next()?, *kind)));
+            Ok((people, rows.collect::<Result<_>>()?))
+        };
+        let of_cohorts = self.settings.cohorts.iter().map(|it| cursors(&it.0));
+        let cursors = (of_cohorts.collect::<Result<_>>()?, cursors(&self.settings.own)?);
         let counting = count(cursors, range, (self.settings.clone(), self.whom.clone(), self.key));
         let stream = futures::stream::once(counting);
         Ok(Box::pin(RecordBatchStreamAdapter::new(schema(), stream)))
@@ -385,8 +365,8 @@ impl DisplayAs for BoundAndCountExec {
         write!(
             out,
             "BoundAndCountExec: marginals={}, tables={}",
-            self.settings.spec.marginals(),
-            self.settings.kinds.len()
+            self.settings.own.spec.marginals(),
+            self.settings.own.kinds.len()
         )
     }
 }

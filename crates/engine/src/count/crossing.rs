@@ -14,6 +14,8 @@ use publication::{Filter, View};
 use serde::{Deserialize, Serialize};
 
 use super::derived_row::{DerivedLookups, time};
+use super::joint::Joint;
+use super::person::Person;
 use super::row_map::{numbered, part};
 use super::terms::Term;
 use crate::error::{Error, Result};
@@ -24,6 +26,7 @@ use crate::plan::PrivatePlan;
 pub struct Crossing {
     view: View,
     families: Vec<Sides>,
+    joint: Option<Joint>,
     /// A bit for each day that has both stays and visits.
     days: u32,
     places: Vec<u64>,
@@ -53,6 +56,7 @@ impl Crossing {
         Ok(Self {
             view: plan.view,
             families: families.collect::<Result<_>>()?,
+            joint: Joint::of(plan),
             days: days.fold(0, |all, it| all | 1 << it.0),
             places: Vec::new(),
             sites: Vec::new(),
@@ -61,7 +65,10 @@ impl Crossing {
     }
 
     /// The numbered rows of a person with these packed stays, or hours of stays in order of time, and visits in detail.
-    pub fn rows(&mut self, stays: &[u64], visits: &[u64]) -> &[u64] {
+    pub fn rows(&mut self, person: Person, stays: &[u64], visits: &[u64]) -> &[u64] {
+        let passes = |stay: u64, visit: u64| {
+            self.joint.as_ref().is_none_or(|it| it.holds(person, stay, visit))
+        };
         self.rows.clear();
         for (family, sides) in (0..).zip(&self.families) {
             let row = |place: u64, site: u64, visit: u64| {
@@ -73,12 +80,25 @@ impl Crossing {
                     let later = &stays[stays.partition_point(|it| time(*it) < begun)..];
                     // Own zones may overlap, so an hour can have several rows.
                     let own = later.iter().take_while(|it| time(**it) == begun);
-                    let places = own.filter_map(|it| sides.stay.cell(*it));
+                    let places =
+                        own.filter(|it| passes(**it, visit)).filter_map(|it| sides.stay.cell(*it));
                     self.rows.extend(places.map(|place| row(place, site, visit)));
                 }
                 continue;
             }
             let stays = stays.iter().filter(|it| self.days >> time(**it).0 & 1 == 1);
+            if self.joint.is_some() {
+                // One visit stands for all visits to its site.
+                self.sites.clear();
+                self.sites.extend(visits);
+                self.sites.sort_unstable_by_key(|it| part(*it, Dimension::Site));
+                self.sites.dedup_by_key(|it| part(*it, Dimension::Site));
+                for (stay, place) in stays.filter_map(|it| Some((*it, sides.stay.cell(*it)?))) {
+                    let own = self.sites.iter().filter(|it| passes(stay, **it));
+                    self.rows.extend(own.filter_map(|it| Some(row(place, sides.site(*it)?, 0))));
+                }
+                continue;
+            }
             distinct(&mut self.places, stays.filter_map(|it| sides.stay.cell(*it)), sides.any[0]);
             distinct(&mut self.sites, visits.iter().filter_map(|it| sides.site(*it)), sides.any[1]);
             for &place in &self.places {

@@ -106,12 +106,13 @@ const fn mask(bits: &Range<u32>) -> u64 {
     (1 << (bits.end - bits.start)) - 1
 }
 
-fn take(row: u64, bits: &Range<u32>) -> usize {
+/// The value in some bits of a packed row.
+pub fn take(row: u64, bits: &Range<u32>) -> usize {
     usize::try_from(row >> bits.start & mask(bits)).unwrap_or(usize::MAX)
 }
 
 /// The bits of a dimension.
-fn bits(dimension: Dimension) -> Range<u32> {
+pub fn bits(dimension: Dimension) -> Range<u32> {
     match dimension {
         Dimension::Hour | Dimension::Daypart | Dimension::HomeAgreement => HOUR,
         Dimension::Day => DAY,

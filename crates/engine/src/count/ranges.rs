@@ -10,7 +10,8 @@ use std::time::Duration;
 use privacy::BoundingKey;
 use serde::{Deserialize, Serialize};
 
-use super::bound_and_count::{BoundAndCountExec, Row, Settings, Whom};
+use super::bound_and_count::{BoundAndCountExec, Row, Whom};
+use super::settings::Settings;
 use super::{Sealed, TallySpec, add, inputs, run, scan};
 use crate::error::Result;
 use crate::instance::Instance;
@@ -28,7 +29,7 @@ type Common = (Settings, [u8; 16], Option<Duration>);
 struct Own {
     range: Range<u32>,
     whom: Whom,
-    /// The people, and then each table of rows.
+    /// For each pass: the people, and then each table of rows.
     tables: Vec<Item>,
 }
 
@@ -45,16 +46,20 @@ pub fn count_on(
     let spec = TallySpec::of(plan)?;
     let mut counters = spec.counters()?;
     let ranges = Ranges::of(instance, (vault, &workers.storage), snapshot.period)?;
-    let inputs = inputs::of(plan, snapshot);
-    let rows = inputs.iter().map(|it| ranges.of_table(it.path));
-    let tables = std::iter::once(ranges.of_people()).chain(rows).collect::<Result<Vec<_>>>()?;
+    let mut tables = Vec::new();
+    for pass in plan.passes() {
+        tables.push(ranges.of_people()?);
+        for input in inputs::of(&pass, snapshot) {
+            tables.push(ranges.of_table(input.path)?);
+        }
+    }
     let whom = Whom::of(plan, snapshot);
     let own = |(at, range): (usize, Range<u32>)| {
         let tables = tables.iter().filter_map(|it| it.get(at).cloned()).collect();
         Own { whom: whom.within(&range), range, tables }
     };
     let tasks: Vec<Own> = ranges.all().enumerate().map(own).collect();
-    let common: Common = (Settings::of(plan, snapshot, spec, &inputs)?, key, limit);
+    let common: Common = (Settings::of(plan, snapshot, spec)?, key, limit);
     workers.run(Work::Count, &common, &tasks, |rows: Vec<Row>| add(&mut counters, rows))?;
     Ok(Sealed { counters })
 }
@@ -66,8 +71,7 @@ pub fn count_on(
 pub fn count_range(task: &Task<'_>) -> Result<Vec<u8>> {
     task.run(|(settings, key, limit): &Common, Own { range, whom, tables }| {
         let ranges = vec![range];
-        let columns = settings.kinds.iter().map(|it| it.columns());
-        let columns = std::iter::once(inputs::PEOPLE.to_vec()).chain(columns);
+        let columns = settings.columns();
         let opened = task.storage.get_all(&tables)?;
         let scans = opened.iter().zip(&tables).zip(columns).map(|((plain, item), columns)| {
             scan::of_bytes(plain.clone(), &columns, &ranges)

@@ -65,7 +65,7 @@ impl Columns {
     pub fn of(plan: &PrivatePlan) -> Self {
         let is_hourly = |it: &Dimension| matches!(it, Dimension::Hour | Dimension::Daypart);
         let by_hour = plan.families.iter().flat_map(|it| &it.rows).any(is_hourly);
-        let confined = plan.filters.iter().any(|it| is_hourly(&it.dimension));
+        let confined = plan.filtered().any(|it| is_hourly(&it));
         let minutes = plan.marginals().any(|(_, it)| {
             let ranked = it.quantiles.as_ref().map(|it| it.measure);
             it.sums.iter().map(|it| it.measure).chain(ranked).any(|it| it == Measure::Minutes)

@@ -115,6 +115,12 @@ impl TallySpec {
         Ok(Self { people, sites, regions: Term::by(plan, &[Dimension::Region])?, families })
     }
 
+    /// Whether a person passes the filters, and has a row in any cell.
+    pub fn has_cell(&self, person: Person, mut rows: impl Iterator<Item = u64>) -> bool {
+        Term::cell(&self.people, |dimension| person.stored(dimension)).is_some()
+            && rows.any(|row| self.families.iter().any(|it| it.rows.cell(row).is_some()))
+    }
+
     /// How many marginals there are.
     #[must_use]
     pub fn marginals(&self) -> usize {

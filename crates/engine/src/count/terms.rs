@@ -57,7 +57,7 @@ impl Term {
         let known: BTreeMap<&str, usize> =
             list.labels().iter().enumerate().map(|(at, it)| (it.as_str(), at)).collect();
         let mut wanted = vec![false; list.labels().len()];
-        for bin in &filter.bins {
+        for bin in plan.labels_of(filter) {
             let at = known.get(bin.as_str()).and_then(|at| wanted.get_mut(*at));
             *at.ok_or_else(|| {
                 let name = filter.dimension;

@@ -168,6 +168,7 @@ fn plan(view: View, rows: &[Dimension], limit: u32, by: &[&[Dimension]]) -> Priv
         policy_hash: String::new(),
         extends: None,
         tops_up: None,
+        selected: None,
         codes: Codes::new(Geography::built_in(), &sites(), &[]),
     }
 }

@@ -6,7 +6,6 @@
 use std::collections::BTreeSet;
 
 use privacy::Strata;
-use publication::Filter;
 use publication::dimension::{CodeList, Codes, Dimension};
 use reference::Geography;
 
@@ -20,8 +19,8 @@ impl PrivatePlan {
     /// The people on whom the plan can depend when it is counted over `snapshot`; `None` for everybody.
     #[must_use]
     pub fn strata(&self, snapshot: &Snapshot) -> Option<Strata> {
-        let Filter { dimension, bins } = self.filters.iter().find(|it| it.dimension.is_home())?;
-        let list = self.codes.list(*dimension);
+        let filter = self.filters.iter().find(|it| it.dimension.is_home())?;
+        let (list, bins) = (self.codes.list(filter.dimension), self.labels_of(filter));
         let codes = areas(list, &bins.iter().map(String::as_str).collect(), &snapshot.geography);
         let codes: BTreeSet<String> = codes.into_iter().map(str::to_owned).collect();
         let is_confined = (1..=snapshot.geography.areas.len()).contains(&codes.len());

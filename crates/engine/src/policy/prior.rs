@@ -27,7 +27,8 @@ pub fn table(plan: &PrivatePlan) -> Option<(&Family, &Marginal)> {
     let mut tables = plan.marginals();
     let (Some((family, table)), None) = (tables.next(), tables.next()) else { return None };
     let is_known = |it: Dimension| it.partitions_people() || family.rows.contains(&it);
-    let is_whole = plan.filters.iter().all(|it| is_known(it.dimension));
+    let is_whole =
+        plan.selection().is_empty() && plan.filters.iter().all(|it| is_known(it.dimension));
     (table.weights.is_some() && family.is_on_rows(table) && is_whole).then_some((family, table))
 }
 

@@ -107,6 +107,7 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
         question: plan.is_question().then(|| QuestionRecord {
             view: plan.view,
             filters: plan.filters.clone(),
+            selection: plan.selection().clone(),
             records: String::new(),
         }),
         extends: plan.extends.as_ref().map(|it| it.manifest.id.clone()),

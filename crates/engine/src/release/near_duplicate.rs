@@ -173,6 +173,7 @@ mod tests {
             policy_hash: String::new(),
             extends: None,
             tops_up: None,
+            selected: None,
             codes: Codes::new(Geography::built_in(), &SiteList::of(sites), &[]),
         }
     }

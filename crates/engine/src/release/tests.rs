@@ -48,6 +48,7 @@ pub(super) fn plan() -> PrivatePlan {
         policy_hash: String::new(),
         extends: None,
         tops_up: None,
+        selected: None,
         codes: Codes::new(Geography::built_in(), SiteList::built_in(), &[]),
     }
 }

@@ -63,7 +63,7 @@ pub(super) fn due(
 
 /// Whether an answer counted the groups of `plan`.
 fn has_the_groups(answer: &Manifest, plan: &PrivatePlan) -> bool {
-    // Both are about the same days, whether a condition names them or no others are loaded.
+    // `reuse.rs` has compared the days.
     let is_kept = |it: &&Filter| it.dimension != Dimension::Day;
     let is_asked = answer.question.as_ref().is_some_and(|it| {
         it.view == plan.view

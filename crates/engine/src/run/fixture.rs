@@ -70,6 +70,7 @@ pub fn plan(product: &str, codes: &Codes) -> PrivatePlan {
         policy_hash: String::new(),
         extends: None,
         tops_up: None,
+        selected: None,
         codes,
     }
 }

@@ -91,6 +91,23 @@ impl Series {
     }
 }
 
+/// The newest release of a series that has drawn all `sealed` days, unless a further one waits for officers.
+///
+/// # Errors
+/// A fault when it differs from what was published.
+pub(super) fn standing(
+    index: &PublishedIndex<'_>,
+    (product, period): (&str, Period),
+    sealed: &[Date],
+) -> Result<Option<Publication>> {
+    let is_complete = |series: &Series| {
+        series.undrawn(sealed.iter().copied()).is_empty()
+            && !series.instalments.iter().any(|it| matches!(it.state, State::Held(_)))
+    };
+    let series = Series::of(index.history, product, period).filter(is_complete);
+    series.and_then(|it| it.read(index)).transpose()
+}
+
 /// The plan of the open series of its month; or of the next one, if it is to be `fresh` or none is open.
 ///
 /// # Errors

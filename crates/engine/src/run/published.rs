@@ -6,11 +6,12 @@ use std::path::{Path, PathBuf};
 
 use ledger::disk::Disk;
 use ledger::{Charge, History, PlanHash, State};
-use publication::{Days, Period, Publication, about};
+use publication::{Days, Period, Publication, View, about};
 
 use crate::error::Result;
 use crate::plan::PrivatePlan;
 use crate::publish;
+use crate::vault::manifest::NamedState;
 
 /// The published releases of an instance.
 pub(super) struct PublishedIndex<'executor> {
@@ -56,11 +57,18 @@ impl PublishedIndex<'_> {
     ///
     /// # Errors
     /// A fault when it differs from what was published.
-    pub fn of_days(&self, plan: &PrivatePlan) -> Result<Option<Publication>> {
-        let (product, period) = (plan.subject.clone(), plan.period.to_string());
-        let days = about(&plan.snapshot).to_owned();
+    pub fn of_days(
+        &self,
+        (product, period, view): (&str, Period, View),
+        days: &str,
+        state: Option<&NamedState>,
+    ) -> Result<Option<Publication>> {
+        let (period, days) = (period.to_string(), about(days));
+        let name = state.filter(|it| it.about(view) == days).map(|it| &it.name);
         let own = self.folders(move |it| {
-            it.subject == product && it.period == period && about(&it.snapshot) == days
+            it.subject == product
+                && it.period == period
+                && (about(&it.snapshot) == days || name == Some(&it.snapshot))
         });
         own.last().map(|(path, digest)| publish::read(self.disk, &path, &digest)).transpose()
     }
@@ -95,9 +103,9 @@ impl PublishedIndex<'_> {
         Ok(None)
     }
 
-    /// The answers about the same days as a plan, the oldest first, however often they were measured.
-    pub fn about(&self, plan: &PrivatePlan) -> impl Iterator<Item = Folder> {
-        let (own, period) = (plan.snapshot.clone(), plan.period.to_string());
+    /// The answers that were measured on a snapshot, the oldest first, however often they were measured.
+    pub fn about(&self, period: Period, snapshot: &str) -> impl Iterator<Item = Folder> {
+        let (own, period) = (snapshot.to_owned(), period.to_string());
         self.folders(move |it| {
             it.subject.is_question() && it.period == period && about(&it.snapshot) == about(&own)
         })

@@ -43,7 +43,10 @@ pub fn measurement_of(
         } else if subject.is_question() {
             let folder = instance.answers_dir().join(&of.release);
             let question = publish::read_manifest(&Machine, &folder, &of.manifest_hash)?.question;
-            let mut filters = question.into_iter().flat_map(|it| it.filters);
+            let mut filters = question.into_iter().flat_map(|it| {
+                let of_cohorts = it.selection.cohorts.into_iter().flat_map(|it| it.filters);
+                it.filters.into_iter().chain(of_cohorts)
+            });
             filters.any(|it| it.dimension.is_zone() && it.bins.contains(&added.zone.name))
         } else {
             let mut rows = product::named(subject.name())?.rows.iter().copied().flatten();

@@ -10,6 +10,8 @@ use std::path::Path;
 
 use error::Code;
 use jiff::Timestamp;
+use jiff::civil::Date;
+use publication::View;
 use serde::{Deserialize, Serialize};
 
 use crate::error::{Error, Result, io_error};
@@ -155,6 +157,44 @@ impl TableRecord {
     }
 }
 
+/// The last state of a month under format 3, whose charges name a state instead of its days.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct NamedState {
+    /// Its name in those charges.
+    pub name: String,
+    /// Its sealed days of web visits.
+    visit: Vec<Date>,
+    /// Its sealed days of presence.
+    presence: Vec<Date>,
+}
+
+impl NamedState {
+    /// The state of a month into which no later format has loaded: each of those names the version of homes.
+    fn of(period: &str, record: &PeriodRecord) -> Option<Self> {
+        let days = |table: &TableRecord| {
+            let own = table.days.keys().filter(|it| it.starts_with(period));
+            own.filter_map(|it| it.parse().ok()).collect()
+        };
+        (record.homes.is_empty() && !record.people.is_empty()).then(|| Self {
+            name: record.snapshot.clone(),
+            visit: days(&record.visit),
+            presence: days(&record.presence),
+        })
+    }
+
+    /// What a measurement of a view in this state was about.
+    #[must_use]
+    pub fn about(&self, view: View) -> String {
+        let days = match view {
+            View::Visit => &self.visit[..],
+            View::Presence => &self.presence,
+            _ => &[],
+        };
+        super::about_days(view, days.iter().copied())
+    }
+}
+
 /// What one period holds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -164,6 +204,9 @@ pub struct PeriodRecord {
     /// The version of people's homes, by name: drawn at random for every batch with a customer record.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub homes: String,
+    /// The days that the month's charges of format 3 are about.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub named_state: Option<NamedState>,
     /// All persons are below it.
     pub persons: u32,
     /// People, one file per batch that brought new ones.
@@ -320,6 +363,11 @@ impl Manifest {
             && digest(&text.replacen(&own, UNSAID, 1)) != own
         {
             return Err(damaged(&path, "the manifest has changed since it was written"));
+        }
+        // Noted before anything renames the state, and kept by the next write.
+        for (period, record) in &mut manifest.periods {
+            record.named_state =
+                record.named_state.take().or_else(|| NamedState::of(period, record));
         }
         if manifest.format == FORMAT {
             return Ok(manifest);

@@ -1,8 +1,11 @@
 //! Caches released tables by the digests of their releases, and evicts the least recently used.
 
+use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
+use engine::publish;
 use engine::run::Places;
+use ledger::disk::Machine;
 
 use super::Listed;
 use crate::error::Result;
@@ -11,9 +14,9 @@ use crate::fixed::Fixed;
 /// 1 GB: the size of the released tables that are cached in addition to the newest.
 const TABLES_MOST: usize = 1_000_000_000;
 
-/// Released tables, the newest first.
+/// Released tables, the newest first; and the levels of each release, by its digest.
 #[derive(Debug, Default)]
-pub struct Tables(Mutex<Vec<Kept>>);
+pub struct Tables(Mutex<Vec<Kept>>, Mutex<BTreeMap<String, Vec<String>>>);
 
 #[derive(Debug)]
 struct Kept {
@@ -26,6 +29,20 @@ struct Kept {
 pub type Of = (Vec<Listed>, Option<Places>, bool);
 
 impl Tables {
+    /// The levels of a release; none if its manifest cannot be read, which reading the product's table reports.
+    pub fn levels(&self, release: &Listed) -> Vec<String> {
+        let mut known = self.1.lock().unwrap_or_else(PoisonError::into_inner);
+        if !known.contains_key(&release.digest)
+            && let Ok(own) = publish::read_manifest(&Machine, &release.folder, &release.digest)
+        {
+            known.insert(
+                release.digest.clone(),
+                own.marginals.into_iter().map(|it| it.name).collect(),
+            );
+        }
+        known.get(&release.digest).cloned().unwrap_or_default()
+    }
+
     /// The table for these folders, built if it is not cached.
     ///
     /// # Errors

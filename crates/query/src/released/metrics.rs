@@ -23,12 +23,7 @@ pub(super) fn exist(releases: &[Listed]) -> bool {
     releases.iter().any(|it| it.folder.join(Metrics::FILE).exists())
 }
 
-/// The releases with the file in the place of their folder, so that the cache tells this table from their cells.
-pub(super) fn files(releases: Vec<Listed>) -> Vec<Listed> {
-    releases.into_iter().map(|it| Listed { folder: it.folder.join(Metrics::FILE), ..it }).collect()
-}
-
-/// The table of these [`files`], and its size in bytes.
+/// The table of these files of releases, and its size in bytes.
 pub(super) fn read((listed, places, coarse): &Of) -> Result<(Fixed, usize)> {
     let (mut all, mut periods) = (Metrics::default(), Vec::new());
     for release in listed {

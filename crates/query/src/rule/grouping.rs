@@ -8,7 +8,7 @@ use error::Code;
 /// See the head of this file.
 pub const RULE: Rule = Rule {
     code: Code::Q12,
-    title: "GROUP BY takes plain columns, and grouping sets must form one hierarchy.",
+    title: "Grouping sets must form one hierarchy.",
     why: "Small groups could be computed from the totals of sets that overlap in several ways. Each grouping set \
           becomes one table, named after its columns, and may use only one geography for the home address \
           (one place of residence).",

@@ -1,4 +1,4 @@
-//! Q13: a question is about one month.
+//! Q13: no group spans two months.
 
 use error::Code;
 use jiff::civil::Date;
@@ -11,7 +11,7 @@ use crate::refusal::refuse;
 /// See the head of this file.
 pub const RULE: Rule = Rule {
     code: Code::Q13,
-    title: "A question covers one calendar month.",
+    title: "A person is counted within one calendar month.",
     why: "Each month has its own privacy budget and its own set of people.",
     refused: "SELECT COUNT(DISTINCT subscriber_id) FROM visit WHERE day >= DATE '2000-01-01'",
     instead: "SELECT COUNT(DISTINCT subscriber_id) FROM visit WHERE day BETWEEN DATE '2026-10-01' AND DATE '2026-10-31'",
@@ -26,7 +26,7 @@ pub fn several(first: Date, last: Date, held: &[Period]) -> Error {
     refuse(&RULE, format!("the days from {first} to {last} belong to several months"))
         .allowed(months(held))
         .remedy(format!(
-            "ask one question per month, e.g. day BETWEEN DATE '{}' AND DATE '{end}'",
+            "group by day or date_trunc('month', day), or ask about one month, e.g. day BETWEEN DATE '{}' AND DATE '{end}'",
             month.first_day()
         ))
 }

@@ -6,10 +6,10 @@ use error::Code;
 /// See the head of this file.
 pub const RULE: Rule = Rule {
     code: Code::Q06,
-    title: "WHERE joins conditions by AND; each condition selects values of one column.",
-    why: "An OR over two columns can isolate the one person who makes the difference. So can a value that is not on \
-          a public list.",
-    refused: "SELECT COUNT(*) FROM visit WHERE site = 'bbc.co.uk' OR hour = 8",
-    instead: "SELECT COUNT(*) FROM visit WHERE site IN ('bbc.co.uk') AND hour BETWEEN 8 AND 9",
-    way: "write one condition for each column, joined by AND",
+    title: "A column is compared with values of its public list.",
+    why: "Any other value is a mistake that would be charged and count nobody. An amount has no list: a condition on it \
+          could single out one person's records.",
+    refused: "SELECT COUNT(*) FROM visit WHERE site = 'bbc.com'",
+    instead: "SELECT COUNT(*) FROM visit WHERE site = 'bbc.co.uk'",
+    way: "use a value of the column's list; DESCRIBE with the name of the view explains its columns",
 };

@@ -1,4 +1,4 @@
-//! Q07: no subquery decides which rows are counted.
+//! Q07: no subquery makes a person's rows depend on those of others.
 
 use super::Rule;
 use crate::error::Error;
@@ -8,19 +8,29 @@ use error::Code;
 /// See the head of this file.
 pub const RULE: Rule = Rule {
     code: Code::Q07,
-    title: "Subqueries cannot select rows of people.",
-    why: "With such a subquery, whether a person is counted would depend on other people's records. EXISTS \
-          would ask about a single person.",
+    title: "A subquery selects people by their own rows, or codes of a public list.",
+    why: "With any other subquery, whether a person is counted would depend on other people's records.",
     refused: "SELECT COUNT(*) FROM visit WHERE site IN (SELECT site FROM visit GROUP BY site)",
-    instead: "SELECT site, COUNT(*) FROM visit WHERE site IN ('bbc.co.uk', 'gov.uk') GROUP BY site",
-    way: "write the values of the inner query as a list. To count people who did both A and B, calculate \
-          count(A) + count(B) - count(A or B); for the last, use IN with both values",
+    instead: "SELECT category, COUNT(DISTINCT subscriber_id) FROM visit\n\
+              WHERE subscriber_id IN (SELECT subscriber_id FROM visit WHERE site = 'bbc.co.uk') GROUP BY category",
+    way: "ask the inner query first, and write its values as a list",
 };
+
+const ALLOWED: &str = "subscriber_id [NOT] IN (SELECT subscriber_id FROM …) and [NOT] EXISTS, joined by AND; site IN \
+                       (SELECT site FROM dim_site WHERE …), and so of dim_area; subqueries over answers";
 
 /// A subquery that selects rows, or a correlated one.
 #[must_use]
 pub fn below(kind: &str, sql: &str, needle: &str) -> Error {
-    let error = refuse(&RULE, format!("{kind} cannot select rows of people"))
-        .allowed("WHERE column IN ('value', …); subqueries over answers, outside the aggregate");
+    let found = format!("{kind} cannot select rows of people in this way");
+    mark(refuse(&RULE, found).allowed(ALLOWED), sql, needle)
+}
+
+/// A cohort that is part of a larger expression.
+#[must_use]
+pub fn within(kind: &str, sql: &str, needle: &str) -> Error {
+    let error = refuse(&RULE, format!("{kind} about people is not a condition of its own"))
+        .allowed(ALLOWED)
+        .remedy("put OR inside one subquery; to compare cohorts, give each count its own FILTER (WHERE …)");
     mark(error, sql, needle)
 }

@@ -103,7 +103,7 @@ impl QuerySession<'_> {
     /// `A…` as [`engine::run::Run::allow`] for a question; `Q13` when no month is loaded.
     pub fn remaining(&self) -> Result<Remaining> {
         self.run.allow(&self.partner, &Use { question: true, ..Use::default() })?;
-        let (period, policy) = (self.planner.month()?, self.run.policy);
+        let (period, policy) = (self.planner.asking("").month()?, self.run.policy);
         let left = self.run.left((period, None), &self.partner)?;
         let count = |within: Within| {
             let cost = policy.questions.price(Some(within), CellLimit::ONE, policy.reserve).ok()?;

@@ -11,7 +11,7 @@ use privacy::{AmountClass, SeededEntropy};
 use publication::dimension::Dimension;
 use publication::{Publication, Sheet};
 
-use super::super::planned::Planned;
+use super::super::planner::Decision;
 use super::super::{answer, cube, hidden};
 use super::*;
 
@@ -63,11 +63,10 @@ fn published(plan: &PrivatePlan, people: [u32; 2]) -> Publication {
     }
 }
 
-fn rows(planner: &Planner<'_>, planned: &Planned, publication: &Publication) -> RecordBatch {
-    let readings = &planned.priced.readings;
-    let schema = Arc::clone(&planned.columns);
-    let published = Some((&publication.sheet, readings));
-    answer::rows(&planned.asked, published, &schema, &planner.asking("")).unwrap()
+fn rows(decision: &Decision, publication: &Publication) -> RecordBatch {
+    let (planned, mut rows) = (&decision.questions[0], answer::Rows::new(&decision.slots[0]));
+    rows.add(&planned.asked, &publication.sheet, &planned.priced.readings);
+    rows.finish().unwrap()
 }
 
 #[test]
@@ -86,7 +85,7 @@ fn every_share_is_read_from_one_answer_with_its_edges() {
     let decision = question(
         "COUNT(DISTINCT subscriber_id), percentile_cont(0.25) WITHIN GROUP (ORDER BY minutes)",
     );
-    let rows = rows(&planner, &decision.questions[0], &publication);
+    let rows = rows(&decision, &publication);
     assert_eq!(rows.num_rows(), 2);
     let people = rows.column(1).as_primitive::<Int64Type>();
     assert!((people.value(0) - 60_000).abs() < 1_000);

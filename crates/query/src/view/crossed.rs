@@ -3,7 +3,7 @@
 use publication::dimension::Dimension;
 use publication::{Measure, View};
 
-use super::{ColumnSpec, Meaning, VISIT, ViewSpec, bin, unit};
+use super::{ColumnSpec, DISTRICT, Meaning, VISIT, ViewSpec, bin, unit};
 
 const AREA: ColumnSpec = bin("area", Dimension::PresentIn, "where the person stayed");
 const LAD: ColumnSpec = bin("lad", Dimension::PresentLad, "where the person stayed");
@@ -40,6 +40,7 @@ pub(super) const LOCATED_VISIT: ViewSpec = ViewSpec {
             meaning: Meaning::Amount(Measure::Minutes),
             summary: "length of the visit, as in the view visit",
         },
+        DISTRICT,
     ],
     ..VISIT
 };
@@ -63,6 +64,7 @@ pub(super) const STAY_SITE: ViewSpec = ViewSpec {
         SITE,
         CATEGORY,
         BRAND,
+        DISTRICT,
     ],
     most_a_day: [1, 0],
     minutes_edges: &[],

@@ -4,7 +4,9 @@ use engine::vault::stay::STAYS_A_DAY_MAX;
 use publication::dimension::Dimension;
 use publication::{Measure, View};
 
-use super::{ColumnSpec, DAY, MINUTES_A_DAY, MINUTES_EDGES, Meaning, ViewSpec, bin, unit};
+use super::{
+    ColumnSpec, DAY, DISTRICT, MINUTES_A_DAY, MINUTES_EDGES, Meaning, ViewSpec, bin, unit,
+};
 
 const DAY_TYPE: ColumnSpec =
     bin("day_type", Dimension::DayType, "weekday or weekend; a public holiday is weekend");
@@ -52,6 +54,7 @@ pub(super) const STAY: ViewSpec = ViewSpec {
             Dimension::VisitFrequency,
             "the person's loaded days with a stay in that district: new (one day), 2-4 days, 5 days or more",
         ),
+        DISTRICT,
     ],
     most_a_day: [STAYS_A_DAY_MAX, MINUTES_A_DAY],
     minutes_edges: &MINUTES_EDGES,
@@ -95,6 +98,8 @@ pub(super) const TRIP: ViewSpec = ViewSpec {
         minutes(
             "from the last event of one stay to the first of the next, and so longer than the travel time",
         ),
+        bin("from_district", Dimension::Origin, "in which the trip began; the same as from_area"),
+        bin("to_district", Dimension::Destination, "in which the trip ended; the same as to_area"),
     ],
     most_a_day: [STAYS_A_DAY_MAX, MINUTES_A_DAY],
     minutes_edges: &MINUTES_EDGES,
@@ -125,6 +130,8 @@ pub(super) const ROUTINE: ViewSpec = ViewSpec {
             Dimension::Radius,
             "radius of gyration: under 1 km, 1-2 km, 2-5 km, 5-10 km, 10-50 km, 50 km or more",
         ),
+        bin("home_district", Dimension::NightHome, "of most nights; the same as home_area"),
+        bin("work_district", Dimension::Workplace, "of work or study; the same as work_area"),
     ],
     most_a_day: [1, 0],
     minutes_edges: &[],

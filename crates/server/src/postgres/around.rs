@@ -171,12 +171,15 @@ fn read(sql: &str, wanted: Wanted) -> Option<Found> {
     loop {
         let all = tokens(&own)?;
         let text = Text { sql: &own, all: &all };
-        let views: Vec<usize> =
-            (0..all.len()).filter(|it| text.is_view(*it)).take(MOST + 1).collect();
+        let cohorts = text.tables_of_rows();
+        let reads_people = |at: &usize| {
+            text.reads_rows(*at, &cohorts) && !cohorts.iter().any(|it| it.contains(at))
+        };
+        let views: Vec<usize> = (0..all.len()).filter(reads_people).take(MOST + 1).collect();
         if views.len() > MOST {
             return None;
         }
-        let selects = views.into_iter().map(|at| text.select_of(at)).collect::<Option<Vec<_>>>()?;
+        let selects = views.into_iter().map(|at| text.counting(at)).collect::<Option<Vec<_>>>()?;
         let Some(select) = selects.into_iter().max_by_key(|it| it.start) else { break };
         let place = text.place(&select);
         let has_edges = match place {
@@ -198,8 +201,11 @@ fn read(sql: &str, wanted: Wanted) -> Option<Found> {
         let (before, after) = (text.start(select.start), text.end(select.end));
         let [before, after] = [own.get(..before)?, own.get(after..)?];
         let answer = format!("{}SELECT {ANSWER}{}{}", asked.before, questions.len(), asked.after);
+        let with: Vec<&str> = cohorts.into_iter().map(|it| text.text(it)).collect();
+        let with =
+            if with.is_empty() { String::new() } else { format!("WITH {} ", with.join(", ")) };
+        questions.push(Question { text: with + &asked.question, has_edges });
         own = format!("{before}{answer}{after}");
-        questions.push(Question { text: asked.question, has_edges });
     }
     Some(Found { sql: own, questions, given, results })
 }
@@ -270,10 +276,44 @@ impl Text<'_> {
         self.name(name).filter(|_| *self.token(name + 1) != Token::LParen)
     }
 
-    /// Whether a view of people is read here.
-    fn is_view(&self, at: usize) -> bool {
+    /// Whether some tokens call an aggregate, or read an answer.
+    fn aggregates(&self, mut of: Range<usize>) -> bool {
+        of.any(|at| {
+            let (name, is_call) =
+                (self.name(at).unwrap_or_default(), *self.token(at + 1) == Token::LParen);
+            is_call && AGGREGATES.contains(&name.as_str()) || name.starts_with(ANSWER)
+        })
+    }
+
+    /// The tables of the statement's WITH that hold rows of people, such as a cohort: each is part of the questions.
+    fn tables_of_rows(&self) -> Vec<Range<usize>> {
+        let mut found = Vec::new();
+        let body = self.clauses(&(0..self.all.len())).find(|at| self.word(*at) == "SELECT");
+        for table in
+            body.filter(|_| self.word(0) == "WITH").into_iter().flat_map(|it| self.items(1..it))
+        {
+            if !self.aggregates(table.clone())
+                && table.clone().any(|at| self.reads_rows(at, &found))
+            {
+                found.push(table);
+            }
+        }
+        found
+    }
+
+    /// The SELECT that counts the rows which are read at a token: its own, or one around it that has the aggregates.
+    fn counting(&self, at: usize) -> Option<Range<usize>> {
+        let own = self.select_of(at)?;
+        let around = |inner: &Range<usize>| self.select_of(inner.start);
+        let mut all = std::iter::successors(Some(own.clone()), around).take(MOST);
+        Some(all.find(|it| it.contains(&at) && self.aggregates(it.clone())).unwrap_or(own))
+    }
+
+    /// Whether a view of people is read here, or one of the `tables` of a WITH.
+    fn reads_rows(&self, at: usize, tables: &[Range<usize>]) -> bool {
         let Some(name) = self.name(at) else { return false };
-        let is_known = view::ALL.iter().any(|it| it.name == name);
+        let is_known = view::ALL.iter().any(|it| it.name == name)
+            || tables.iter().any(|it| self.name(it.start).as_ref() == Some(&name));
         let before = at.checked_sub(1);
         let is_read = before.is_some_and(|before| match self.token(before) {
             Token::Comma => true,
@@ -472,7 +512,7 @@ impl Text<'_> {
         names.collect::<Option<Vec<_>>>().filter(|it| it.len() == items)
     }
 
-    /// The column that an element of GROUP BY refers to: directly, by alias, or by position.
+    /// The column or expression that an element of GROUP BY refers to: directly, by alias, or by position.
     fn group(
         &self,
         item: &Range<usize>,
@@ -483,14 +523,20 @@ impl Text<'_> {
             (1, Token::Word(_)) => {
                 let own = self.name(item.start)?;
                 let is_called = |it: &(String, bool)| it.0 == own && it.1;
-                named.iter().position(is_called).filter(|_| !is_column(&own))
+                // The second name of a column yields to an alias; that of the home does not.
+                let yields = own.ends_with("_district");
+                named.iter().position(is_called).filter(|_| !is_column(&own) || yields)
             }
             _ => None,
         };
-        let Some(at) = selected else { return self.column(item.clone()) };
+        let key = |of: Range<usize>| {
+            let text = self.text(of.clone()).to_owned();
+            self.column(of.clone()).or(Some(Column { name: String::new(), text, tokens: of }))
+        };
+        let Some(at) = selected else { return key(item.clone()) };
         let item = items.get(at)?;
         let given = self.given(item, named.get(at)?.1);
-        self.column(item.start..item.end.checked_sub(given)?)
+        key(item.start..item.end.checked_sub(given)?)
     }
 
     /// The number of tokens in an item's alias.
@@ -518,7 +564,7 @@ impl Text<'_> {
     fn column(&self, of: Range<usize>) -> Option<Column> {
         let name = self.name(of.end.checked_sub(1)?).filter(|it| is_column(it))?;
         let is_one = of.len() == 1 || of.len() == 3 && *self.token(of.start + 1) == Token::Period;
-        is_one.then(|| Column { name, text: self.text(of).to_owned() })
+        is_one.then(|| Column { name, text: self.text(of.clone()).to_owned(), tokens: of })
     }
 
     /// Whether an expression may end with a token, so that a name after it is an alias.
@@ -546,10 +592,12 @@ fn is_table(name: &str) -> bool {
     view::ALL.iter().any(|it| it.name == name) || ["dim_area", "dim_site"].contains(&name)
 }
 
-/// A column of GROUP BY.
+/// A column or an expression of GROUP BY.
 struct Column {
+    /// Empty for an expression.
     name: String,
     text: String,
+    tokens: Range<usize>,
 }
 
 impl Column {
@@ -584,13 +632,16 @@ impl Answer<'_, '_> {
     /// A further table that has the groups under their own names, if a subquery in the SELECT `of` could read them.
     fn for_subqueries(&self, of: &Range<usize>) -> String {
         let mut words = of.clone().skip(1).map(|at| self.text.word(at));
-        if self.groups.is_empty() || !words.any(|it| it == "SELECT" || it == "VALUES") {
+        if self.groups.iter().all(|it| it.name.is_empty())
+            || !words.any(|it| it == "SELECT" || it == "VALUES")
+        {
             return String::new();
         }
         let named = self
             .groups
             .iter()
             .enumerate()
+            .filter(|it| !it.1.name.is_empty())
             .map(|(at, it)| format!("{GROUP}{at} AS {}", quoted(&it.name)));
         format!(", LATERAL (SELECT {}) AS quorate_groups", named.collect::<Vec<_>>().join(", "))
     }
@@ -614,6 +665,12 @@ impl Answer<'_, '_> {
         let (mut read, mut at, mut from) = (String::new(), of.start, text.start(of.start));
         while at < of.end {
             let begin = at;
+            if let Some((group, end)) = self.expression(at, &of) {
+                read.push_str(text.sql.get(from..text.start(at)).unwrap_or_default());
+                read.push_str(&format!(" {GROUP}{group} "));
+                (at, from) = (end, text.end(end));
+                continue;
+            }
             // A subquery is left alone as long as it refers to nothing in the outer query.
             let is_query = *text.token(at) == Token::LParen
                 && ["SELECT", "WITH", "VALUES", "TABLE"].contains(&text.word(at + 1).as_str());
@@ -676,6 +733,29 @@ impl Answer<'_, '_> {
         }
         read.push_str(text.sql.get(from..text.end(of.end)).unwrap_or_default());
         Some(read.trim_end().to_owned())
+    }
+
+    /// The expression of the groups that stands whole at a token of a range, and where it ends.
+    fn expression(&self, at: usize, of: &Range<usize>) -> Option<(usize, usize)> {
+        let text = self.text;
+        let is_same = |(one, other): (usize, usize)| {
+            text.token(one) == text.token(other)
+                || text.name(one).is_some_and(|it| Some(it) == text.name(other))
+        };
+        let is_inside = matches!(text.token(at.saturating_sub(1)), Token::LParen | Token::Comma);
+        let begins = at == of.start || is_inside || text.word(at - 1) == "BY";
+        let mut all = self.groups.iter().enumerate().filter(|it| it.1.name.is_empty());
+        all.find_map(|(group, Column { tokens, .. })| {
+            let end = at + tokens.len();
+            let is_call = *text.token(at + 1) == Token::LParen && text.behind(at + 1) == end;
+            let ends = end == of.end
+                || matches!(text.token(end), Token::RParen | Token::Comma | Token::Word(_));
+            // An operator beside it could bind a part of it more tightly. A constant is not read from the answer.
+            let is_whole = end <= of.end && (is_call || begins && ends);
+            let is_constant = tokens.clone().all(|it| text.name(it).is_none());
+            (is_whole && !is_constant && tokens.clone().zip(at..).all(is_same))
+                .then_some((group, end))
+        })
     }
 
     /// The one column of the groups that a name means.

@@ -143,13 +143,13 @@ enum Reply {
     Own,
 }
 
-/// The query for a session's state, which only the database knows.
+/// The query for a session's state, which only the database knows; the names of all views replace `VIEWS`.
 const STATE: &str = "SELECT pg_catalog.current_setting('quorate.purpose', true), \
      pg_catalog.current_setting('quorate.fresh', true), pg_catalog.current_setting('quorate.within', true), \
      pg_catalog.current_setting('quorate.intervals', true), pg_catalog.current_setting('statement_timeout'), \
      pg_catalog.current_setting('client_encoding') || \
      CASE pg_catalog.current_setting('array_nulls') WHEN 'on' THEN '' ELSE ' without array_nulls' END, \
-     (SELECT pg_catalog.string_agg(v, ', ') FROM pg_catalog.unnest('{subscriber,visit,presence,stay,trip,routine}'::pg_catalog.text[]) v \
+     (SELECT pg_catalog.string_agg(v, ', ') FROM pg_catalog.unnest('{VIEWS}'::pg_catalog.text[]) v \
       WHERE pg_catalog.to_regclass(v) IS DISTINCT FROM pg_catalog.to_regclass('protected.' || v))";
 
 /// The object that a message names or creates, whose state is also queried.
@@ -277,7 +277,8 @@ impl Database<'_> {
         if self.relay.has_failed() {
             return Ok(None);
         }
-        let asked = format!("{STATE}, {}", names.asked());
+        let views = query::view::ALL.map(|it| it.name).join(",");
+        let asked = format!("{}, {}", STATE.replace("VIEWS", &views), names.asked());
         let closes = 2 + probe.closes;
         frontend::parse(OWN, &asked, [], &mut text)?;
         bind((OWN, OWN), &mut text)?;

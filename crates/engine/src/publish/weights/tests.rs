@@ -63,6 +63,7 @@ fn plan() -> PrivatePlan {
         policy_hash: String::new(),
         extends: None,
         tops_up: None,
+        selected: None,
         codes: codes(),
     }
 }

@@ -58,6 +58,7 @@ fn catchment() -> PrivatePlan {
         policy_hash: String::new(),
         extends: None,
         tops_up: None,
+        selected: None,
         codes: Codes::new(
             Geography::built_in(),
             SiteList::built_in(),

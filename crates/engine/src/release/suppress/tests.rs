@@ -88,6 +88,7 @@ fn plan(product: &str, coverage: &[&str], rho: &str, others: bool) -> PrivatePla
         policy_hash: String::new(),
         extends: None,
         tops_up: None,
+        selected: None,
         codes: Codes::new(Geography::built_in(), &sites, &coverage),
     }
 }

@@ -1,0 +1,193 @@
+//! Reads GROUP BY. An expression becomes groups of bins: those for which it has the same value are one cell.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use datafusion::common::ScalarValue;
+use datafusion::logical_expr::expr::GroupingSet;
+use datafusion::logical_expr::{Aggregate, Expr};
+use publication::Partition;
+use publication::dimension::{self, Dimension};
+
+use super::asking::Asking;
+use super::bins::{Coded, Filters};
+use super::canonical::confined;
+use super::expression::{Public, Tabulated, common};
+use super::question::Question;
+use super::relation::Relation;
+use super::rule::grouping;
+use super::view::{self, Attribute};
+use super::zones;
+use crate::error::Result;
+
+/// GROUP BY as it is written.
+#[derive(Clone)]
+pub struct Groups {
+    /// Its expressions, in the order of the aggregate's columns.
+    pub keys: Vec<Public>,
+    /// The positions of the keys of each grouping set.
+    pub sets: Vec<BTreeSet<usize>>,
+}
+
+/// How the value of a key follows from the bins of a cell.
+#[derive(Clone, Debug)]
+pub enum Key {
+    Bin(Dimension),
+    Computed(Arc<Tabulated>),
+}
+
+/// How the keys of an aggregate follow from the cells of a question.
+#[derive(Clone, Debug)]
+pub struct Layout {
+    pub keys: Vec<Key>,
+    /// Each grouping set: the positions of its keys, and the dimensions of its table.
+    pub sets: Vec<(BTreeSet<usize>, Vec<Dimension>)>,
+}
+
+/// What grouping a question comes to.
+pub enum Grouped {
+    Whole(Box<Question>, Layout),
+    /// The groups of the key at this position are no cells of one table: each of its values is a question.
+    ByValue(usize, Vec<ScalarValue>),
+}
+
+impl Groups {
+    /// The groups of an aggregate, and its keys as they are written.
+    ///
+    /// # Errors
+    /// `Q04` and `Q05` for a key that is not over public lists; `Q12` for a set that is named twice.
+    pub fn read<'plan>(
+        aggregate: &'plan Aggregate,
+        relation: &mut Relation,
+        asking: &Asking<'_>,
+    ) -> Result<(Self, Vec<&'plan Expr>)> {
+        let (written, sets) = match &aggregate.group_expr[..] {
+            [Expr::GroupingSet(sets)] => (sets.distinct_expr(), expand(sets)),
+            plain => (plain.iter().collect(), vec![plain.iter().collect()]),
+        };
+        let positions = |set: &Vec<&Expr>| -> BTreeSet<usize> {
+            (0..written.len()).filter(|at| set.contains(&written[*at])).collect()
+        };
+        let sets: Vec<_> = sets.iter().map(positions).collect();
+        if sets.iter().collect::<BTreeSet<_>>().len() < sets.len() {
+            let found = "two grouping sets are the same";
+            return Err(grouping::not_registered(found, "each set once", asking.sql));
+        }
+        let mut keys = Vec::new();
+        for key in &written {
+            let key = relation.resolve(key, asking)?;
+            keys.push(relation.public(&key, "GROUP BY", asking)?);
+        }
+        // A category is an attribute of the site where sites are told apart, and otherwise a dimension.
+        let of_site = Coded { dimension: Dimension::Site, attribute: Some(Attribute::Category) };
+        let own = Coded::plain(Dimension::Category);
+        let mut columns = keys.iter().flat_map(|it| it.columns.values());
+        let by_site = columns.any(|it| it.dimension == Dimension::Site && *it != of_site);
+        let columns = keys.iter_mut().flat_map(|it| it.columns.values_mut());
+        for column in columns.filter(|it| [of_site, own].contains(it)) {
+            *column = if by_site { of_site } else { own };
+        }
+        Ok((Self { keys, sets }, written))
+    }
+
+    /// The dimensions that are keys of a set as they are.
+    fn plain(&self, set: &BTreeSet<usize>) -> Vec<Dimension> {
+        set.iter().filter_map(|at| plain(&self.keys[*at])).collect()
+    }
+
+    /// The dimensions that are keys of any set as they are.
+    pub fn columns(&self) -> Vec<Dimension> {
+        self.keys.iter().filter_map(plain).collect()
+    }
+
+    /// Gives a question these groups.
+    ///
+    /// # Errors
+    /// `Q05` for a key that cannot be evaluated; `Q12` for sets that group one dimension in two ways.
+    pub fn apply(&self, mut question: Question, asking: &Asking<'_>) -> Result<Grouped> {
+        question.sets = BTreeSet::from([self.keys.iter().flat_map(Public::dimensions).collect()]);
+        let mut question = zones::named(question, asking)?;
+        let mut filters = Filters::new();
+        if self.columns().len() < self.keys.len() {
+            filters = confined(&question, &asking.lists.codes).filters;
+            let month = || question.period.days().map(|it| it.to_string()).collect();
+            filters.entry(Dimension::Day).or_insert_with(month);
+        }
+        let key = |it: &Public| match plain(it) {
+            Some(dimension) => Ok(Key::Bin(dimension)),
+            None => it.tabulated(&filters, asking).map(|it| Key::Computed(Arc::new(it))),
+        };
+        let keys = self.keys.iter().map(key).collect::<Result<Vec<_>>>()?;
+        // The groups of each dimension; none where each bin is one.
+        let (mut merges, mut sets) = (BTreeMap::<Dimension, Option<Partition>>::new(), Vec::new());
+        for set in &self.sets {
+            let (columns, mut axes) = (self.plain(set), Vec::new());
+            for at in set {
+                let Key::Computed(key) = &keys[*at] else { continue };
+                let own = key.grid.axes.iter().filter(|it| !columns.contains(&it.dimension));
+                if key.values.len() < key.grid.cells.len() && own.clone().next().is_some() {
+                    return self.by_value(*at, key, asking);
+                }
+                axes.extend(own);
+            }
+            let is_own = |it: &Dimension| {
+                columns.contains(it) || axes.iter().any(|axis| axis.dimension == *it)
+            };
+            let dimensions: Vec<Dimension> = dimension::ALL.into_iter().filter(is_own).collect();
+            for &dimension in &dimensions {
+                let own: Vec<_> =
+                    axes.iter().copied().filter(|it| it.dimension == dimension).collect();
+                let groups = || common(dimension, asking.lists.labels(dimension, &filters), &own);
+                let merge = (!own.is_empty()).then(groups);
+                let merge = merge.filter(|it| it.groups.iter().any(|it| it.len() > 1));
+                if *merges.entry(dimension).or_insert_with(|| merge.clone()) != merge {
+                    return Err(in_two_ways(dimension, asking));
+                }
+            }
+            sets.push((set.clone(), dimensions));
+        }
+        // Suppression knows how the levels of homes nest, but not groups of them.
+        let mut homes = merges.iter().filter(|it| it.0.is_home());
+        if let (2.., Some(merged)) = (homes.clone().count(), homes.find(|it| it.1.is_some())) {
+            return Err(in_two_ways(*merged.0, asking));
+        }
+        question.sets = sets.iter().map(|it| it.1.clone()).collect();
+        question.selection.merges = merges.into_values().flatten().collect();
+        Ok(Grouped::Whole(question.into(), Layout { keys, sets }))
+    }
+
+    fn by_value(&self, at: usize, key: &Tabulated, asking: &Asking<'_>) -> Result<Grouped> {
+        if self.sets.len() > 1 {
+            let found = "grouping sets have an expression over several columns";
+            return Err(grouping::not_registered(found, "expressions over one column", asking.sql));
+        }
+        Ok(Grouped::ByValue(at, key.values.clone()))
+    }
+}
+
+fn plain(key: &Public) -> Option<Dimension> {
+    key.column().filter(|it| it.attribute.is_none()).map(|it| it.dimension)
+}
+
+fn in_two_ways(dimension: Dimension, asking: &Asking<'_>) -> crate::error::Error {
+    let found = format!("the values of `{}` are grouped in two ways", view::column(dimension));
+    grouping::not_registered(found, "the same groups of a column or a home in each set", asking.sql)
+}
+
+fn expand(sets: &GroupingSet) -> Vec<Vec<&Expr>> {
+    match sets {
+        GroupingSet::GroupingSets(sets) => sets.iter().map(|it| it.iter().collect()).collect(),
+        GroupingSet::Rollup(columns) => {
+            (0..=columns.len()).rev().map(|it| columns.iter().take(it).collect()).collect()
+        }
+        GroupingSet::Cube(columns) => {
+            let mut all: Vec<Vec<&Expr>> = vec![Vec::new()];
+            for column in columns {
+                let with: Vec<Vec<&Expr>> =
+                    all.iter().map(|it| it.iter().copied().chain([column]).collect()).collect();
+                all.extend(with);
+            }
+            all
+        }
+    }
+}

@@ -1,0 +1,131 @@
+//! Joins: views on the person, and public lists on their key.
+
+use std::collections::BTreeSet;
+
+use datafusion::common::{Column, DFSchemaRef, JoinType};
+use datafusion::logical_expr::{BinaryExpr, Expr, Join, LogicalPlan, Operator};
+use publication::View;
+
+use super::{Kind, Leaf, Relation, Scope, number};
+use crate::asking::Asking;
+use crate::error::Result;
+use crate::predicate::conjuncts;
+use crate::rule::{join, set_operation};
+use crate::view::Source;
+
+impl Relation {
+    /// The columns of a join, whose tables and conditions are added.
+    pub(super) fn join(&mut self, join: &Join, asking: &Asking<'_>) -> Result<Vec<Expr>> {
+        let mut columns = self.node(&join.left, asking)?.columns;
+        if matches!(join.join_type, JoinType::LeftSemi | JoinType::LeftAnti) {
+            // INTERSECT and EXCEPT, which count each person once unless they keep ALL rows.
+            let is_once = matches!(*join.left, LogicalPlan::Distinct(_));
+            let ([person], true) = (&columns[..], is_once && join.filter.is_none()) else {
+                return Err(set_operation::below("this set operation", asking.sql, "select"));
+            };
+            let negated = join.join_type == JoinType::LeftAnti;
+            self.subquery(&join.right, Some(person.clone()), negated, asking)?;
+            return Ok(columns);
+        }
+        let (first, known) = (self.tables.len(), self.conditions.len());
+        let right = self.node(&join.right, asking)?.columns;
+        let is_plain = right.iter().all(|it| it.try_as_col().is_some());
+        columns.extend(right);
+        let scope = Scope { schema: DFSchemaRef::clone(&join.schema), columns };
+        let on = join.on.iter().map(|(one, other)| one.clone().eq(other.clone()));
+        let on: Vec<Expr> = on.chain(join.filter.iter().flat_map(conjuncts).cloned()).collect();
+        if join.join_type == JoinType::Inner {
+            self.within(&scope, |own| on.iter().try_for_each(|it| own.filter(it, asking)))?;
+            return Ok(scope.columns);
+        }
+        // Every person has one row of `subscriber`, and every code one of its list: a left join only adds columns.
+        let is_lookup = matches!(&self.tables[first..], [only] if only.rows().is_none());
+        if let (JoinType::Left, [on]) = (join.join_type, &on[..])
+            && is_plain
+            && is_lookup
+            && self.conditions.len() == known
+        {
+            let on = self.within(&scope, |own| own.resolve(on, asking))?;
+            let is_own = |it: &&Column| number(it) == Some(first);
+            let looks_up = on.column_refs().into_iter().filter(is_own).count() == 1;
+            let is_list = matches!(self.tables[first].kind, Kind::List(..));
+            if looks_up && self.joins(&on) && is_list == (self.conditions.len() > known) {
+                self.conditions.truncate(known);
+                return Ok(scope.columns);
+            }
+        }
+        let kind = join.join_type.to_string().to_uppercase();
+        Err(join::not_allowed(&format!("a {kind} join of rows of people"), asking.sql).remedy(
+            "use JOIN; for people without a row, write WHERE subscriber_id NOT IN (SELECT subscriber_id FROM …)",
+        ))
+    }
+
+    /// Takes a resolved condition that joins two views on the person, or a list on its key; whether it is one.
+    pub(super) fn joins(&mut self, condition: &Expr) -> bool {
+        let Expr::BinaryExpr(BinaryExpr { left, op: Operator::Eq, right }) = condition else {
+            return false;
+        };
+        if let [Some((one, Leaf::Person)), Some((other, Leaf::Person))] =
+            [self.column(left), self.column(right)]
+        {
+            self.links.push((self.absent, [one, other]));
+            return one != other;
+        }
+        let is_bound = self.binds(left, right) || self.binds(right, left);
+        self.conditions.extend(is_bound.then(|| (self.absent, left.clone().is_not_null())));
+        is_bound
+    }
+
+    /// Joins the list of `key` on a column, if that is its key and the column has its codes.
+    pub(super) fn binds(&mut self, key: &Expr, column: &Expr) -> bool {
+        let (Some(key), Some((_, Leaf::Bins(coded)))) = (key.try_as_col(), self.column(column))
+        else {
+            return false;
+        };
+        let table =
+            number(key).map(|at| &mut self.tables[at]).filter(|it| it.absent == self.absent);
+        let Some(Kind::List(list, joined @ None)) = table.map(|it| &mut it.kind) else {
+            return false;
+        };
+        let is_key = matches!(list.source(&key.name), Some(Source::Column(_)));
+        if is_key && coded.attribute.is_none() && list.describes(coded.dimension) {
+            *joined = column.try_as_col().cloned();
+        }
+        joined.is_some()
+    }
+
+    /// Refuses tables that could pair the rows of two people, or repeat a row.
+    ///
+    /// # Errors
+    /// `Q09` then.
+    pub fn check_joined(&self, asking: &Asking<'_>) -> Result<()> {
+        let wrong = |found: &str| Err(join::not_allowed(found, asking.sql));
+        if self.tables.iter().any(|it| matches!(it.kind, Kind::List(_, None))) {
+            return wrong("the public list is not joined on its key");
+        }
+        let views = || {
+            let all = self.tables.iter().enumerate();
+            all.filter(|it| matches!(it.1.kind, Kind::View(_))).map(|it| (it.0, it.1.absent))
+        };
+        // A link in a negated subquery joins nothing outside it.
+        for absent in views().map(|it| it.1).chain([None]).collect::<BTreeSet<_>>() {
+            let links = self.links.iter().filter(|it| it.0.is_none() || it.0 == absent);
+            let mut joined: BTreeSet<usize> =
+                views().filter(|it| it.1.is_none()).take(1).map(|it| it.0).collect();
+            while let Some((_, pair)) =
+                links.clone().find(|(_, it)| joined.contains(&it[0]) != joined.contains(&it[1]))
+            {
+                joined.extend(pair);
+            }
+            if views().any(|it| it.1 == absent && !joined.contains(&it.0)) {
+                return wrong("rows of people can only be joined on subscriber_id");
+            }
+        }
+        Ok(())
+    }
+
+    /// The view of a table; that of people for none.
+    pub fn view(&self, table: Option<usize>) -> View {
+        table.and_then(|at| self.tables.get(at)?.rows()).unwrap_or(View::Subscriber)
+    }
+}

@@ -1,0 +1,80 @@
+//! Subqueries in conditions: cohorts of people, and parts of public lists.
+
+use datafusion::logical_expr::expr::InSubquery;
+use datafusion::logical_expr::{Distinct, Expr, LogicalPlan, lit, when};
+
+use super::{Leaf, Relation};
+use crate::asking::Asking;
+use crate::error::Result;
+use crate::refusal::uncarry;
+use crate::rule::subquery;
+use crate::split::people;
+
+impl Relation {
+    /// Takes a condition that a person has a row in a subquery, or has none; whether it is one.
+    pub(super) fn cohort(&mut self, condition: &Expr, asking: &Asking<'_>) -> Result<bool> {
+        let (mut condition, mut negated) = (condition, false);
+        while let Expr::Not(inner) = condition {
+            (condition, negated) = (inner, !negated);
+        }
+        match condition {
+            Expr::Exists(own) => {
+                self.subquery(&own.subquery.subquery, None, negated != own.negated, asking)?;
+            }
+            Expr::InSubquery(own) if people(&own.subquery.subquery).is_some() => {
+                let person = Some(self.resolve(&own.expr, asking)?);
+                self.subquery(&own.subquery.subquery, person, negated != own.negated, asking)?;
+            }
+            _ => return Ok(false),
+        }
+        Ok(true)
+    }
+
+    /// Adds the tables of a subquery, which returns the `person` or is correlated with it.
+    pub(super) fn subquery(
+        &mut self,
+        plan: &LogicalPlan,
+        person: Option<Expr>,
+        negated: bool,
+        asking: &Asking<'_>,
+    ) -> Result<()> {
+        let of_others = || subquery::below("IN (SELECT …)", asking.sql, "in (select");
+        if person.as_ref().is_some_and(|it| self.column(it).is_none_or(|it| it.1 != Leaf::Person)) {
+            return Err(of_others());
+        }
+        let (first, around) = (self.tables.len(), self.absent);
+        if negated && self.absent.replace(first).is_some() {
+            return Err(subquery::within("a negated subquery", asking.sql, "not"));
+        }
+        let columns = self.node(plan, asking)?.columns;
+        self.tables[first..].iter_mut().for_each(|it| it.multiplies = false);
+        if let Some(person) = person
+            && !matches!(&columns[..], [only] if self.joins(&person.eq(only.clone())))
+        {
+            return Err(of_others());
+        }
+        self.absent = around;
+        Ok(())
+    }
+
+    /// `column IN (SELECT key FROM list WHERE …)` as a condition on the attributes of the column, which is resolved.
+    pub(super) fn on_list(&mut self, own: &InSubquery, asking: &Asking<'_>) -> Result<Expr> {
+        let (mut plan, column) = (own.subquery.subquery.as_ref(), own.expr.as_ref().clone());
+        if people(plan).is_some() {
+            return Err(subquery::within("IN (SELECT …)", asking.sql, "in (select"));
+        }
+        if let LogicalPlan::Distinct(Distinct::All(input)) = plan {
+            plan = input;
+        }
+        let (first, known) = (self.tables.len(), self.conditions.len());
+        let columns = self.node(plan, asking)?.columns;
+        if self.tables.len() > first + 1
+            || !matches!(&columns[..], [key] if self.binds(key, &column))
+        {
+            return Err(subquery::below("IN (SELECT …)", asking.sql, "in (select"));
+        }
+        let holds = self.conditions.drain(known..).map(|it| it.1).fold(lit(true), Expr::and);
+        let holds = if own.negated { holds.is_not_true() } else { holds.is_true() };
+        when(column.is_not_null(), holds).end().map_err(|cause| uncarry(&cause))
+    }
+}

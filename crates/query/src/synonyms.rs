@@ -1,0 +1,61 @@
+//! `district` and its kin are second names of columns, and never take a name that means something else in a statement.
+//!
+//! In `stay JOIN subscriber`, `district` is the home; in `SELECT area AS district … GROUP BY district`, the alias. So a
+//! statement is planned without the second names first.
+
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use datafusion::catalog::{CatalogProvider, MemoryCatalogProvider, SchemaProvider, TableProvider};
+use datafusion::common::Result;
+use datafusion::common::tree_node::TreeNodeRecursion;
+use datafusion::execution::session_state::SessionState;
+use datafusion::logical_expr::LogicalPlan;
+
+use super::catalog::Database;
+use super::tables::View;
+
+/// What every second name ends with.
+const DISTRICT: &str = "district";
+
+/// The tables of `state` with views that lack the second names, if a statement may mention one.
+pub fn without(state: &SessionState, sql: &str) -> Option<Arc<dyn CatalogProvider>> {
+    let whole = state.catalog_list().catalog(Database::Protected.name())?;
+    let own = sql.to_ascii_lowercase().contains(DISTRICT).then(MemoryCatalogProvider::new)?;
+    for name in whole.schema_names() {
+        own.register_schema(&name, Arc::new(Without(whole.schema(&name)?))).ok()?;
+    }
+    Some(Arc::new(own))
+}
+
+/// Whether a subquery took a district from the query around it, which its own view would have had.
+pub fn reaches_out(plan: &LogicalPlan) -> bool {
+    let visited = plan.apply_with_subqueries(|node| {
+        let is_outer = matches!(node, LogicalPlan::Subquery(it)
+            if it.outer_ref_columns.iter().any(|it| it.to_string().contains(DISTRICT)));
+        Ok(if is_outer { TreeNodeRecursion::Stop } else { TreeNodeRecursion::Continue })
+    });
+    !matches!(visited, Ok(TreeNodeRecursion::Continue))
+}
+
+#[derive(Debug)]
+struct Without(Arc<dyn SchemaProvider>);
+
+#[async_trait]
+impl SchemaProvider for Without {
+    fn table_names(&self) -> Vec<String> {
+        self.0.table_names()
+    }
+
+    async fn table(&self, name: &str) -> Result<Option<Arc<dyn TableProvider>>> {
+        let table = self.0.table(name).await?;
+        Ok(match table.as_ref().and_then(|it| it.downcast_ref::<View>()) {
+            Some(view) => Some(Arc::new(View { has_synonyms: false, ..*view })),
+            None => table,
+        })
+    }
+
+    fn table_exist(&self, name: &str) -> bool {
+        self.0.table_exist(name)
+    }
+}
