@@ -26,7 +26,10 @@ mod questions {
     mod person;
     mod places;
     mod replay;
+    mod reuse;
     mod stays;
+    mod towns;
+    mod truth;
     mod visits;
     mod wire;
     mod within;

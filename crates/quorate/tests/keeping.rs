@@ -4,6 +4,10 @@
 
 #[path = "keeping/backups.rs"]
 mod backups;
+#[path = "keeping/released.rs"]
+mod released;
+#[path = "keeping/surface.rs"]
+mod surface;
 #[path = "keeping/upgrades.rs"]
 mod upgrades;
 

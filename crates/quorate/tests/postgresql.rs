@@ -598,6 +598,15 @@ fn around_a_question(ask: &dyn Fn(&str) -> (String, String), question: &str) {
 
 /// What is refused with its code, and charges nobody.
 fn refused_without_charge(ask: &dyn Fn(&str) -> (String, String)) {
+    for name in query::view::ALL.map(|it| it.name) {
+        let reply = ask(&format!(
+            "CREATE TEMP TABLE {name} (subscriber_id int); SELECT COUNT(DISTINCT subscriber_id) FROM {name}"
+        ));
+        assert!(
+            reply.0.is_empty() && reply.1.contains(&format!("{name} refers to another table")),
+            "{reply:?}"
+        );
+    }
     for (sql, state) in [
         ("SELECT * FROM visit", "42501"),
         ("COPY subscriber TO STDOUT", "42501"),

@@ -56,6 +56,11 @@ const STEPS: &[Step] = &[
         command: "test --locked --quiet --workspace --test questions -- --ignored within::",
     },
     Step {
+        name: "reuse",
+        title: "Walks of questions over each view, in which different rows never share an answer",
+        command: "test --locked --quiet --workspace --test questions -- --ignored reuse::",
+    },
+    Step {
         name: "questions",
         title: "Statements that are asked or refused as they were made to be",
         command: "xtask questions --quiet",

@@ -195,6 +195,19 @@ fn no_person_pays_more_for_a_product_than_is_charged() {
 }
 
 #[test]
+fn the_lines_of_every_plan_add_up_to_its_charge() {
+    for name in product::ALL.map(|it| it.name) {
+        for totals in ["coarse_totals = false", "coarse_totals = true"] {
+            let policy = policy_of(name, |it| it.replace("coarse_totals = false", totals));
+            let plan = policy.plan(name, &WORLDS.whole, None).unwrap();
+            let lines = engine::policy::lines(&plan, None, None).unwrap();
+            let sum = lines.iter().map(|it| it.cost).fold(Budget::ZERO, Budget::saturating_add);
+            assert_eq!(sum, plan.cost().unwrap(), "{name}");
+        }
+    }
+}
+
+#[test]
 fn no_person_pays_more_for_coarse_totals_than_is_charged() {
     let policy =
         policy_of("presence", |it| it.replace("coarse_totals = false", "coarse_totals = true"));
@@ -223,6 +236,7 @@ fn no_person_pays_more_for_an_aggregate_than_is_charged() {
     in_session(|run, session| {
         every_function_alone(session);
         every_view_by_every_column(session);
+        expressions_and_cohorts(session);
         // Last, as stored answers make other questions free.
         answers_that_are_topped_up_or_extended(run, session);
     });
@@ -269,7 +283,11 @@ fn every_view_by_every_column(session: &QuerySession<'_>) {
                 write!(aggregates, ", MEDIAN({name})").unwrap();
             }
         }
-        let bins = view.columns.iter().filter(|it| matches!(it.meaning, Meaning::Bin(_)));
+        let mut seen = BTreeSet::new();
+        let bins = view
+            .columns
+            .iter()
+            .filter(|it| matches!(it.meaning, Meaning::Bin(own) if seen.insert(own)));
         let mut groups: Vec<String> = bins.map(|it| format!(" GROUP BY {}", it.name)).collect();
         groups.push(String::new());
         if view.name != "subscriber" {
@@ -288,6 +306,25 @@ fn every_view_by_every_column(session: &QuerySession<'_>) {
                 .fold(most, f64::max);
         }
         assert!(most > 0.0, "{}: neither person is in it, so nothing was tested", view.name);
+    }
+}
+
+fn expressions_and_cohorts(session: &QuerySession<'_>) {
+    for rest in [
+        "visit WHERE site LIKE '%.co.uk' OR hour % 2 = 0 GROUP BY hour / 6",
+        "trip WHERE from_area <> to_area GROUP BY left(to_area, 3), hour < 12",
+        "stay GROUP BY CASE WHEN hour < 9 AND segment = 'resident' THEN 1 ELSE 2 END",
+        "visit WHERE subscriber_id IN (SELECT subscriber_id FROM trip WHERE hour > 6) GROUP BY category",
+        "stay WHERE subscriber_id NOT IN (SELECT subscriber_id FROM trip) GROUP BY district",
+        "subscriber s WHERE EXISTS (SELECT 1 FROM visit v WHERE v.subscriber_id = s.subscriber_id) GROUP BY gender",
+    ] {
+        let sql = format!("SELECT COUNT(DISTINCT subscriber_id), COUNT(*) FROM {rest}");
+        for plan in session.decide(&sql).unwrap_or_else(|cause| panic!("{sql}: {cause}")).plans() {
+            assert!(
+                !plan.selection().is_empty() && check(&sql, plan).1 > 0.0,
+                "{sql}: nothing was tested"
+            );
+        }
     }
 }
 

@@ -184,6 +184,21 @@ fn a_cluster_loads_and_counts_what_one_machine_does_and_only_cells_come_back() {
     assert_eq!(charges(&mut cluster).len(), 4);
     cluster.run(&["cluster", "sync", "--all"]);
     cluster.run(&["query", QUESTION]);
+    check_cohort(&mut cluster);
+}
+
+/// Workers read the tables of a cohort too: everybody who was seen is in that of the people who were seen.
+fn check_cohort(cluster: &mut Cluster) {
+    let shown = ["", "NOT"].map(|not| {
+        let sql = format!(
+            "SELECT hour < 24, COUNT(DISTINCT subscriber_id) FROM stay \
+             WHERE subscriber_id {not} IN (SELECT subscriber_id FROM presence) GROUP BY 1"
+        );
+        let (answer, tasks) = cluster.run(&["query", &sql]);
+        assert!(!tasks.is_empty());
+        answer["rows"].as_array().unwrap().len()
+    });
+    assert_eq!(shown, [1, 0]);
 }
 
 #[test]

@@ -147,6 +147,58 @@ fn migration_counts_who_moved_between_two_half_years_and_charges_all_twelve_mont
         budget.as_array().unwrap().iter().map(|it| it["spent"]["rho"].as_str().unwrap()).collect();
     assert_eq!(spent, ["0.001"; 12], "once for each month, although it was run twice");
     assert_eq!(world.data(&["ledger", "verify"])["holds"], true);
+    if testkit::has("strace") {
+        a_restored_look_back_pays_for_no_second_release(&world);
+    }
+}
+
+/// A run is killed among its look-back charges, backed up and finished; then the backup is restored, and it runs again.
+fn a_restored_look_back_pays_for_no_second_release(world: &World) {
+    let again =
+        ["release", "run", "migration", "--period", "2026-06", "--correct", "--reason", "a drill"];
+    let months_at = |rho: &str| {
+        let budget = world.data(&["ledger", "budget"]);
+        budget.as_array().unwrap().iter().filter(|it| it["spent"]["rho"] == rho).count()
+    };
+    let mut killed = std::process::Command::new("strace");
+    killed
+        .args(["-f", "-e", "inject=write,pwrite64:signal=KILL:when=7", "-P"])
+        .arg(world.path("data/ledger/entries.log"));
+    killed.arg(env!("CARGO_BIN_EXE_quorate")).args(again).current_dir(world.path("data"));
+    assert!(!killed.env("XDG_STATE_HOME", world.path("state")).output().unwrap().status.success());
+    assert!((1..11).contains(&months_at("0.002")));
+    world.data(&["backup", "copy"]);
+    world.data(&again);
+    assert_eq!(months_at("0.002"), 12);
+    fs::remove_dir_all(world.path("data")).unwrap();
+    let keys = fs::read_dir(world.path("state/quorate")).unwrap().next().unwrap().unwrap().path();
+    world.data(&[
+        "restore",
+        "copy",
+        "data",
+        "--keys",
+        keys.to_str().unwrap(),
+        "--reason",
+        "a drill",
+        "--anchor-is-newest",
+    ]);
+    world.data(&again);
+    assert_eq!(months_at("0.003"), 12, "three releases stand");
+}
+
+#[test]
+fn a_series_without_a_new_day_stands_whatever_its_price_is_now() {
+    let world = world("daily_presence");
+    world.edit("data/policy/policy.toml", "coverage = []", "coverage = [\"M\"]");
+    load(&world, date(2026, 3, 1), 100, (0..100).flat_map(|it| night(it, 0)));
+    let run = || {
+        let id = world.data(&["release", "run", "daily_presence", "--period", "2026-03"])[0]["id"]
+            .take();
+        (id, world.data(&["ledger", "budget"])[0]["spent"].take())
+    };
+    let first = run();
+    world.edit("data/policy/daily_presence.toml", "0.012", "0.011");
+    assert_eq!(run(), first);
 }
 
 #[test]

@@ -29,7 +29,7 @@ fn files(world: &World) -> BTreeMap<PathBuf, Vec<u8>> {
 #[test]
 fn every_format_before_this_one_has_an_instance_to_test_with() {
     let older = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/older");
-    assert_eq!(fs::read_dir(older).unwrap().count(), OLDER.len());
+    assert_eq!(fs::read_dir(older).unwrap().count(), OLDER.len() + super::released::ARCHIVES.len());
     assert!((3..CURRENT).all(|format| OLDER.iter().any(|it| it.1 == format)));
 }
 

@@ -1,0 +1,32 @@
+-- Statements that DuckDB answers from the raw rows. `n` and `m` are counts. One that names no day of October reads November.
+SELECT district, COUNT(DISTINCT subscriber_id) AS n FROM stay GROUP BY district
+SELECT from_district, to_district, COUNT(*) AS n FROM trip WHERE from_district < to_district GROUP BY 1, 2
+SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE site LIKE '%bbc%'
+SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE upper(site) NOT LIKE 'BBC%' AND hour % 2 = 0
+SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE site = 'itpro.co.uk' OR hour > 12
+SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE NOT (site = 'bbc.co.uk' AND hour < 9)
+SELECT CASE WHEN hour < 9 THEN 'early' ELSE 'later' END, COUNT(DISTINCT subscriber_id) AS n FROM visit GROUP BY 1
+SELECT CASE WHEN hour < 9 THEN 'early' END, site, COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE site IN ('bbc.co.uk', 'itpro.co.uk') GROUP BY 1, 2
+SELECT left(district, 1) < 'S', COUNT(DISTINCT subscriber_id) AS n FROM presence GROUP BY 1
+SELECT extract(dow FROM day) IN (0, 6), COUNT(DISTINCT subscriber_id) AS n FROM presence GROUP BY 1
+SELECT CASE WHEN gender = 'F' AND district = 'SG19' THEN 'target' ELSE 'rest' END, COUNT(*) AS n FROM subscriber GROUP BY 1
+SELECT gender || ' ' || district, COUNT(*) AS n FROM subscriber GROUP BY 1
+SELECT district, COUNT(*) FILTER (WHERE gender = 'F') AS n, COUNT(*) AS m FROM subscriber GROUP BY 1
+SELECT SUM(CASE WHEN gender = 'M' THEN 1 ELSE 0 END) AS n FROM subscriber
+SELECT COUNT(DISTINCT CASE WHEN hour > 12 THEN subscriber_id END) AS n FROM visit
+SELECT part, COUNT(DISTINCT subscriber_id) AS n FROM (SELECT subscriber_id, hour >= 9 AS part FROM visit) v GROUP BY part
+SELECT p.district, COUNT(DISTINCT p.subscriber_id) AS n FROM presence p JOIN subscriber s ON p.subscriber_id = s.subscriber_id WHERE p.district <> s.district GROUP BY 1
+-- Cohorts.
+SELECT site, COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE subscriber_id IN (SELECT subscriber_id FROM visit WHERE site = 'itpro.co.uk') GROUP BY 1
+SELECT gender, COUNT(*) AS n FROM subscriber WHERE subscriber_id NOT IN (SELECT subscriber_id FROM visit WHERE site LIKE 'bbc%') GROUP BY 1
+SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit v WHERE EXISTS (SELECT 1 FROM trip t WHERE t.subscriber_id = v.subscriber_id AND t.to_district = 'PE28')
+SELECT COUNT(DISTINCT subscriber_id) AS n FROM stay s WHERE NOT EXISTS (SELECT 1 FROM visit v WHERE v.subscriber_id = s.subscriber_id AND v.day = DATE '2026-11-01')
+SELECT b.site, COUNT(DISTINCT b.subscriber_id) AS n FROM visit a JOIN visit b ON a.subscriber_id = b.subscriber_id WHERE a.site = 'itpro.co.uk' AND b.site <> 'itpro.co.uk' GROUP BY 1
+WITH readers AS (SELECT DISTINCT subscriber_id FROM visit WHERE site = 'theregister.co.uk') SELECT district, COUNT(DISTINCT subscriber_id) AS n FROM stay JOIN readers USING (subscriber_id) GROUP BY 1
+SELECT COUNT(DISTINCT subscriber_id) AS n FROM presence WHERE day = DATE '2026-11-02' AND subscriber_id IN (SELECT subscriber_id FROM presence WHERE day = DATE '2026-11-01')
+SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE subscriber_id IN (SELECT subscriber_id FROM subscriber WHERE gender = 'M') AND subscriber_id IN (SELECT subscriber_id FROM stay WHERE district = 'PE28')
+-- Months.
+SELECT day, COUNT(DISTINCT subscriber_id) AS n FROM presence WHERE day BETWEEN '2026-10-01' AND '2026-11-30' GROUP BY 1
+SELECT CAST(date_trunc('month', day) AS date), COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE day >= '2026-10-31' GROUP BY 1
+SELECT COUNT(DISTINCT subscriber_id) AS n FROM trip WHERE day = DATE '2026-10-31'
+SELECT COUNT(DISTINCT subscriber_id) AS n FROM stay_site WHERE day = DATE '2026-11-03'

@@ -1,0 +1,67 @@
+//! Data folders that released versions wrote: what was paid for stays free and identical, unless it was wrong.
+
+use std::fs;
+
+use serde_json::Value;
+
+use super::World;
+use super::surface::keys;
+
+/// The first two hold statements `q1.sql`, … with what that version printed for them.
+pub const ARCHIVES: [&str; 3] = ["6ff8d8f", "684ce8d6", "684ce8d6-mixed-days"];
+
+#[test]
+fn answers_and_releases_of_released_versions_are_repeated_for_nothing() {
+    for (archive, statements) in ARCHIVES.into_iter().zip([2, 4]) {
+        let world = World::older(archive);
+        world.data(&["upgrade"]);
+        let spent = world.spent();
+        for number in 1..=statements {
+            let [sql, csv, json] = ["sql", "csv", "json"]
+                .map(|it| fs::read_to_string(world.path(&format!("q{number}.{it}"))).unwrap());
+            assert_eq!(
+                String::from_utf8(world.run(&["query", "--csv", &sql]).stdout).unwrap(),
+                csv,
+                "{archive}: {sql}"
+            );
+            let (then, now) =
+                (keys(&serde_json::from_str(&json).unwrap()), keys(&world.data(&["query", &sql])));
+            assert!(then.is_subset(&now), "{archive}: {:?}", then.difference(&now));
+        }
+        world.data(&["release", "run", "--all", "--period", "2026-10"]);
+        assert_eq!(world.spent(), spent, "{archive}");
+        world.data(&["ledger", "verify"]);
+    }
+}
+
+/// The folder has an answer about 1 October, and one about the month that was topped up from it.
+#[test]
+fn a_stored_answer_with_numbers_of_another_day_is_not_served_again() {
+    let world = World::older(ARCHIVES[2]);
+    let is_charged = |days: &str, within: &str| {
+        let sql = format!("SELECT COUNT(DISTINCT subscriber_id) FROM stay_site {days}");
+        let spent = world.spent();
+        world.data(&["query", "--within", within, &sql]);
+        world.spent() != spent
+    };
+    assert_eq!(
+        [is_charged("WHERE day = '2026-10-01'", "100"), is_charged("", "50"), is_charged("", "50")],
+        [false, true, false]
+    );
+}
+
+#[test]
+fn each_level_has_a_table_with_names_and_a_sum_across_levels_gets_a_notice() {
+    let world = World::older(ARCHIVES[1]);
+    let sum = |from: &str| {
+        let output =
+            world.run(&["query", "--csv", &format!("SELECT SUM(people) FROM released.{from}")]);
+        assert!(output.status.success(), "{output:?}");
+        (output.stdout, String::from_utf8(output.stderr).unwrap().contains("residents__"))
+    };
+    let (own, all) = (sum("residents__district"), sum("residents"));
+    assert_eq!(own, sum("residents WHERE level = 'district'"));
+    assert!(all.1 && !own.1 && all.0 != own.0);
+    let named = world.data(&["query", "SELECT area_name FROM released.residents__area"]);
+    assert_eq!(named["rows"][0]["area_name"], Value::from("Halifax"));
+}
