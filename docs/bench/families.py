@@ -1,4 +1,4 @@
-"""Compares tables that have a family of their own with the same tables in a shared family, or derived from one finer table (decision 48).
+"""Compares tables that have a family of their own with the same tables in a shared family, or derived from one finer table (docs/design/statistics.md).
 
     python families.py PROGRAM DATA PERIOD     # a data folder of a simulation, with `keys_dir`; it is copied, and not changed
     python families.py PROGRAM DATA PERIOD --shared     # the shared families alone

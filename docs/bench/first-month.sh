@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A first release of presence in one simulated area, without and with coarse totals (decision 31). Usage: first-month.sh QUORATE AREA SIMS
+# A first release of presence in one simulated area, without and with coarse totals (docs/design/contributions.md). Usage: first-month.sh QUORATE AREA SIMS
 set -euo pipefail
 quorate=$(realpath "$1")
 cd "$(mktemp -d)"

@@ -1,4 +1,4 @@
-"""Weighs one row a person, with lists, against one row a visit (decision 47). Needs numpy and pyarrow.
+"""Weighs one row a person, with lists, against one row a visit (docs/design/storage.md). Needs numpy and pyarrow.
 
     python lists.py FOLDER     # writes 2.7 million people with 10 visits each, as workload W1 draws them, in each layout
 

@@ -1,6 +1,6 @@
 //! `cargo xtask check`: everything that must hold, in timed steps.
 //!
-//! Clippy compiles the workspace, so that one build serves lints and tests (decision 3). The last line sums up the
+//! Clippy compiles the workspace, so that one build serves lints and tests (docs/design/build.md). The last line sums up the
 //! runners' results. `--slow` runs the longer checks. Exported files are opened with third-party programs
 //! ([`crate::tools`]) where these are available.
 

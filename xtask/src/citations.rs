@@ -233,7 +233,7 @@ fn every_file_that_a_document_refers_to_exists() {
 
 #[test]
 fn every_decision_is_in_the_index() {
-    let folder = crate::root().join("docs/decisions");
+    let folder = crate::root().join("docs/design");
     let index = std::fs::read_to_string(folder.join("README.md")).unwrap();
     for (path, text) in texts(&["md"]) {
         let name = path.file_name().unwrap().to_string_lossy();

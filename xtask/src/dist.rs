@@ -2,7 +2,7 @@
 //!
 //! The programs are built with the profile `dist`, and no path of the machine enters them. Every time in every file is
 //! that of the commit, or `SOURCE_DATE_EPOCH`. `QUORATE_PROGRAM` names a built `quorate` instead, with the other programs
-//! beside it. Source: reproducible-builds.org; docs/decisions/0038-packages.md.
+//! beside it. Source: reproducible-builds.org; docs/design/operations.md.
 
 mod build;
 mod crates;

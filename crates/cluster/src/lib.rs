@@ -2,7 +2,7 @@
 //!
 //! Three kinds of node take part. The coordinator is whichever command has the data folder: it submits tasks, and alone
 //! holds ledger, noise and gates. The scheduler queues them. Workers fetch them, and open no port. Tables and results pass
-//! through the shared storage, never through the scheduler. Source: docs/decisions/0049-cluster.md.
+//! through the shared storage, never through the scheduler. Source: docs/design/scale.md.
 
 mod certificate;
 mod coordinator;

@@ -2,7 +2,7 @@
 //!
 //! A job is some tasks that share one large value. A task may run twice, or never end, so it writes only objects with new
 //! names, and the coordinator takes one result for each. Guarantee: a task gets nothing but what its job names; ledger,
-//! receipts and noise are no part of any. Source: docs/decisions/0049-cluster.md.
+//! receipts and noise are no part of any. Source: docs/design/scale.md.
 
 use std::any::Any;
 use std::path::Path;

@@ -5,7 +5,7 @@
 //! the given values. A hidden cell is hidden in every format.
 //!
 //! One format is one file of this crate; why each library was chosen is in
-//! `docs/decisions/0011-formats.md`.
+//! `docs/design/statistics.md`.
 
 mod bundle;
 mod dcat;

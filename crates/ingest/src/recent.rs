@@ -1,7 +1,7 @@
 //! Remembers the ids that a reader met last, so that an id that comes again is neither hashed nor looked up again.
 //!
 //! Guarantee: a row gets what a lookup of its own id would give. The ids stay in this reader's memory, as the rows that
-//! it reads do. Measured: docs/decisions/0050-sorting.md.
+//! it reads do. Measured: docs/design/scale.md.
 
 use hashbrown::HashMap;
 use smallvec::SmallVec;

@@ -1,6 +1,6 @@
 //! Reads polygons with their attributes from GeoJSON, GeoPackage, Shapefile, KML or well-known text.
 //!
-//! Coordinates are taken as degrees of WGS 84; nothing is projected. `geozero` and `kml` parse the formats (decision 47).
+//! Coordinates are taken as degrees of WGS 84; nothing is projected. `geozero` and `kml` parse the formats (docs/design/statistics.md).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error as Cause;

@@ -2,7 +2,7 @@
 //!
 //! A [`Sorter`] cuts its rows into runs, each in order of bucket. What memory does not hold goes to a file without a name, so
 //! that a killed load leaves no row behind. [`in_order`] then sorts the buckets of all runs.
-//! Guarantee: the order depends on the rows alone, and on neither threads nor memory. Measured: docs/decisions/0050-sorting.md.
+//! Guarantee: the order depends on the rows alone, and on neither threads nor memory. Measured: docs/design/scale.md.
 
 use std::fs::{self, File};
 use std::io::Write;

@@ -3,7 +3,7 @@
 //! A request passes `visit` (language, session, protection against forged forms), then one function of `pages`, which
 //! asks the service and returns a template with its values; `page` renders it. The portal decides no permission: the
 //! service and the engine's gate do, as for every protocol. Every page works without script and loads nothing from
-//! another host. Source: governance §1; docs/decisions/0035-portal.md.
+//! another host. Source: governance §1; docs/design/server.md.
 
 mod assets;
 mod cells;

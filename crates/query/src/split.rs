@@ -2,7 +2,7 @@
 //!
 //! Every aggregate directly above rows of people becomes a question, and a slot for its answer replaces it in the plan.
 //! The rest reads only slots, released tables and public lists. A view without an aggregate above it is refused.
-//! Nothing is pushed below a slot: it is a leaf. Source: privacy model §9; docs/decisions/0017-questions.md.
+//! Nothing is pushed below a slot: it is a leaf. Source: privacy model §9; docs/design/sql.md.
 
 use std::sync::Arc;
 

@@ -1,6 +1,6 @@
 //! Walks a syntax tree with any visitor through one copy of sqlparser's traversal.
 //!
-//! `Visit::visit` is compiled again for each type of visitor, and each copy adds about 0.3 MB to the program (decision 3).
+//! `Visit::visit` is compiled again for each type of visitor, and each copy adds about 0.3 MB to the program (docs/design/build.md).
 
 use std::ops::ControlFlow;
 

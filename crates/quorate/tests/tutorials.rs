@@ -180,7 +180,7 @@ fn the_commands_that_build_or_attack_work() {
 
 #[test]
 fn no_page_has_commands_that_are_not_run() {
-    for folder in ["", "docs/", "docs/spec/", "docs/decisions/"] {
+    for folder in ["", "docs/", "docs/spec/", "docs/design/"] {
         let files = fs::read_dir(project().join(folder)).unwrap().map(|it| it.unwrap().path());
         for file in files.filter(|it| it.extension().is_some_and(|it| it == "md")) {
             let page = format!("{folder}{}", file.file_name().unwrap().display());

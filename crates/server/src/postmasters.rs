@@ -2,7 +2,7 @@
 //! may read.
 //!
 //! A statement there can affect only its own user. A spare instance waits for the next user; an instance that stays
-//! unused for a while ends. Each has its own supervising process (`keeper.rs`). docs/decisions/0025.
+//! unused for a while ends. Each has its own supervising process (`keeper.rs`). docs/design/sql.md.
 
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;

@@ -1,5 +1,5 @@
 //! Compares two storage layouts for the vault on the same rows: Parquet files named by one manifest, and a Delta Lake
-//! table. These are the figures behind docs/decisions/0010-vault-layout.md.
+//! table. These are the figures behind docs/design/storage.md.
 
 use std::process::Command;
 

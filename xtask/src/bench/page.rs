@@ -38,7 +38,7 @@ const WORKLOADS: [(&str, &str, &str); 9] = [
         "w5",
         "Place: raw events to sealed stays and hourly presence, customers and topology loaded before.\n\
          Ours pseudonymises, filters, cleans, sorts and seals in 500 MB, or alone in 2.5 GB; DuckDB has 2 GB and raw ids.\n\
-         The runs beside DuckDB are older, and sealed no stays. Files in another order are slower (decision 50)",
+         The runs beside DuckDB are older, and sealed no stays. Files in another order are slower (docs/design/scale.md)",
         "4 million events a second on two cores at 27 million SIMs, in the memory that is given",
     ),
     (

@@ -238,7 +238,7 @@ fn cast(values: &ArrayRef, to: &DataType) -> Result<ArrayRef, ArrowError> {
 /// # Errors
 /// Arrow's error for an array that cannot be cast at all.
 pub fn as_texts(values: &ArrayRef, decimal: char) -> Result<StringArray, ArrowError> {
-    // The same as the cast, which is compiled with less optimisation (decision 3): every text of Parquet comes this way.
+    // The same as the cast, which is compiled with less optimisation (docs/design/build.md): every text of Parquet comes this way.
     if let Some(views) = values.as_string_view_opt()
         && let Ok(bytes) = i32::try_from(views.lengths().map(u64::from).sum::<u64>())
     {

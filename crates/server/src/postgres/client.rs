@@ -1,5 +1,5 @@
 //! This server as a client of a user's PostgreSQL. A statement from Flight SQL or HTTP is answered there, in its own
-//! session, by the same path as one from the PostgreSQL protocol, so it has the same answer. docs/decisions/0028.
+//! session, by the same path as one from the PostgreSQL protocol, so it has the same answer. docs/design/sql.md.
 //!
 //! (1) The statement is parsed first: one that returns no rows is refused before any question is asked. (2) Rows arrive
 //! as text and are converted to Arrow types. Source: PostgreSQL 16, 55.2.3.

@@ -5,7 +5,7 @@
 //! (1) A text that names a view of people, or one of our functions, is a question; it may occur in COPY, in a cursor or
 //! in CREATE TABLE. (2) A prepared question is described by a statement without rows, and asked when its values are
 //! bound. (3) A refused statement becomes a name that PostgreSQL does not know, and our error replaces PostgreSQL's.
-//! docs/decisions/0027.
+//! docs/design/sql.md.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;

@@ -1,6 +1,6 @@
 //! `first-month`: a first release of presence under three ways of bounding, at the same price.
 //!
-//! The worlds, the policy and the true counts are those of `honesty`. docs/decisions/0031 shows a result.
+//! The worlds, the policy and the true counts are those of `honesty`. docs/design/contributions.md shows a result.
 
 use std::fs;
 use std::path::Path;

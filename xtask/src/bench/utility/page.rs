@@ -37,7 +37,7 @@ here. Only PipelineDP and Quorate have a floor of 50 people; what the others sho
 
 `hard=L` counts at most L cells of a person; nobody tells an operator which L is right. `measured=K` is what releases do: K cells are
 kept, how many people have is measured first for 15 % of the same ε, and L follows from it, such that clipping takes next
-to nothing ([decision 22](decisions/0022-measured-limits.md)). `prior=K/M/N` does so with lighter weights for cells of
+to nothing ([the design](design/contributions.md)). `prior=K/M/N` does so with lighter weights for cells of
 more than N people in an earlier release of the table with hard limit M, since when every cell has changed by up to a half.
 What it costs that intervals hold the truth stands in the difference between the error of `measured` and that of the best `hard`, whose
 intervals hold the people who were kept.
