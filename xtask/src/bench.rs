@@ -60,7 +60,7 @@ pub(crate) struct Arguments {
     #[arg(long, value_enum, default_value_t = Beside::Duckdb)]
     beside: Beside,
     /// Write docs/performance.md, docs/utility.md, docs/honesty.md and docs/budget.md from the committed results,
-    /// append new results to docs/bench/history.jsonl, and measure nothing.
+    /// append new results to bench/history.jsonl, and measure nothing.
     #[arg(long)]
     page: bool,
     /// What W9 runs in the clone, with its arguments; README's first command when absent.

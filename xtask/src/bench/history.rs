@@ -1,4 +1,4 @@
-//! docs/bench/history.jsonl: the main figures of every result that was ever committed, one result a line.
+//! bench/history.jsonl: the main figures of every result that was ever committed, one result a line.
 //!
 //! A new measurement replaces the file of its workload. The history only grows, and recognises a result by the digest of its file.
 
@@ -12,7 +12,7 @@ use serde_json::Value;
 use super::{machine_text, spread};
 use crate::Outcome;
 
-const FILE: &str = "docs/bench/history.jsonl";
+const FILE: &str = "bench/history.jsonl";
 
 /// The page shows 4 figures of a result; the file has all.
 const FIGURES_SHOWN: usize = 4;
@@ -21,7 +21,7 @@ const HEAD: &str = "
 ## History
 
 Every committed result, oldest first within each workload. Times and memory are medians. Compare two rows only if their options are the same.
-[history.jsonl](bench/history.jsonl) has all figures and the machines.
+[history.jsonl](../bench/history.jsonl) has all figures and the machines.
 
 | result | commit | options | figures |
 |---|---|---|---|
@@ -60,7 +60,7 @@ pub(super) fn unseen(
 ) -> Result<Vec<Entry>, Box<dyn std::error::Error>> {
     let (seen, mut unseen) = (read(root)?, Vec::new());
     for name in names {
-        let file = root.join(format!("docs/bench/{name}.json"));
+        let file = root.join(format!("bench/{name}.json"));
         if !file.exists() {
             continue;
         }
@@ -147,10 +147,10 @@ mod tests {
     fn a_new_result_is_appended_once_and_the_old_one_stays() {
         let root = tempfile::tempdir().unwrap();
         let (root, names) = (root.path(), ["w9".to_owned(), "absent".to_owned()]);
-        fs::create_dir_all(root.join("docs/bench")).unwrap();
+        fs::create_dir_all(root.join("bench")).unwrap();
         for (commit, seconds) in [("a", 600), ("a", 600), ("b", 90)] {
             let result = serde_json::json!({ "commit": commit, "steps": [{ "seconds": seconds }] });
-            fs::write(root.join("docs/bench/w9.json"), result.to_string()).unwrap();
+            fs::write(root.join("bench/w9.json"), result.to_string()).unwrap();
             append(root, &names).unwrap();
         }
         let rows = "| w9 | a |  | 10 minutes |\n| w9 | b |  | 1.5 minutes |\n";

@@ -61,7 +61,7 @@ const WORKLOADS: [(&str, &str, &str); 9] = [
 
 const HEAD: &str = "# Performance
 
-Written by `cargo xtask bench --page` from the results in [bench](bench). Do not edit.
+Written by `cargo xtask bench --page` from the results in [bench](../bench). Do not edit.
 
 Ratios are of the same round on the same machine and files; absolute times are that machine's. A release is the
 product's own code from a vault's files to a published folder, with its charge; the others count exactly and protect nobody.
@@ -105,7 +105,7 @@ fn page(root: &Path) -> Result<String, Box<dyn std::error::Error>> {
 
 /// A committed result, if there is one.
 fn read(root: &Path, name: &str) -> Result<Option<Value>, Box<dyn std::error::Error>> {
-    let file = root.join(format!("docs/bench/{name}.json"));
+    let file = root.join(format!("bench/{name}.json"));
     if !file.exists() {
         return Ok(None);
     }

@@ -13,9 +13,9 @@ use crate::Outcome;
 const PAGE: &str = "docs/budget.md";
 
 const RESULTS: [&str; 3] = [
-    "docs/bench/budget-small.json",
-    "docs/bench/budget-medium.json",
-    "docs/bench/budget-large.json",
+    "bench/budget-small.json",
+    "bench/budget-medium.json",
+    "bench/budget-large.json",
 ];
 
 /// The reserve of the default policy, in ρ.
@@ -23,7 +23,7 @@ const RESERVE: f64 = 0.0045;
 
 const HEAD: &str = "# What a month's privacy budget pays for
 
-Written by `cargo xtask bench --page` from the results in [bench](bench). Do not edit.
+Written by `cargo xtask bench --page` from the results in [bench](../bench). Do not edit.
 
 The default policy reserves ρ = 0.0045 of each month's privacy budget for questions. This page shows what that reserve provides for each of three
 simulated operators, whose customers live all over Great Britain. Each row is the answer to one question, so noise makes its figures vary a little.

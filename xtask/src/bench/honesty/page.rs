@@ -14,7 +14,7 @@ const PAGE: &str = "docs/honesty.md";
 
 /// All worlds, and one with more people, where noise is less and bounding shows.
 const RESULTS: [&str; 3] =
-    ["docs/bench/honesty.json", "docs/bench/honesty-real.json", "docs/bench/honesty-large.json"];
+    ["bench/honesty.json", "bench/honesty-real.json", "bench/honesty-large.json"];
 
 /// Writes the page from the committed results.
 pub(super) fn write(root: &Path) -> Outcome {
@@ -28,7 +28,7 @@ fn read(root: &Path) -> Result<Vec<Value>, Box<dyn std::error::Error>> {
 
 const HEAD: &str = "# Whether intervals hold the truth
 
-Written by `cargo xtask bench --page` from the results in [bench](bench). Do not edit.
+Written by `cargo xtask bench --page` from the results in [bench](../bench). Do not edit.
 
 A printed 95 % interval is to hold the number of people who were there, before anybody was bounded. Here worlds are made
 whose people are known, loaded by the program as an operator loads them, released and asked. Every printed number is held

@@ -16,7 +16,7 @@ from pathlib import Path
 import duckdb
 
 program, people = Path(sys.argv[1]).resolve(), int(sys.argv[2]) if len(sys.argv) > 2 else 200_000
-pack = Path(__file__).parents[2] / "crates/reference/pack"
+pack = Path(__file__).parents[1] / "crates/reference/pack"
 LIST = """[sites]
 list = "sites.csv"
 key = "domain"

@@ -22,7 +22,7 @@ def sphere(lat, lon):
     return np.stack([np.cos(lat) * np.cos(lon), np.cos(lat) * np.sin(lon), np.sin(lat)], axis=-1)
 
 
-sectors = pd.read_csv(Path(__file__).parents[2] / "crates/reference/pack/sectors.csv.gz")
+sectors = pd.read_csv(Path(__file__).parents[1] / "crates/reference/pack/sectors.csv.gz")
 DISTRICT, LAD = list(sectors.sector.str.split().str[0]), list(sectors.lad)
 AREA = list(sectors.sector.str.extract("^([A-Z]+)")[0])
 

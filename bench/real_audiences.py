@@ -23,7 +23,7 @@ import duckdb
 
 program, real = Path(sys.argv[1]).resolve(), Path(sys.argv[2]).resolve()
 DRAWS = int(sys.argv[3]) if len(sys.argv) > 3 else 20
-MAPPING = (Path(__file__).parents[2] / "examples/msweb.toml").read_text()
+MAPPING = (Path(__file__).parents[1] / "examples/msweb.toml").read_text()
 SIZES = [(0, 0), (1, 49), (50, 199), (200, 499), (500, 1999), (2000, 10**9)]
 AUDIENCE = """product = "web_audience"
 purpose = "Audiences against the truth"
