@@ -1,4 +1,4 @@
-"""Holds the products of audiences against exact values and against the truth of a simulation (docs/audience.md).
+"""Holds the products of audiences against exact values and against the truth of a simulation (docs/audience-accuracy.md).
 
     python audience.py OPERATOR DATA DRAWS     # the folder that `quorate simulate` wrote, and the one that loaded it
 

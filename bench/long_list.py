@@ -1,4 +1,4 @@
-"""Loads, releases and asks the same number of web records under a short and a long list of sites (docs/web.md).
+"""Loads, releases and asks the same number of web records under a short and a long list of sites (docs/audience-accuracy.md).
 
     python long_list.py QUORATE [PEOPLE [SITES ...]]
 

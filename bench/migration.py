@@ -1,4 +1,4 @@
-"""Holds `migration` against simulated people of whom some exchange their lives in July (docs/place.md).
+"""Holds `migration` against simulated people of whom some exchange their lives in July (docs/place-accuracy.md).
 
     python migration.py PROGRAM FOLDER     # FOLDER is new
 

@@ -1,4 +1,4 @@
-"""Holds stays against a second implementation, and against the truth of a simulation (docs/place.md).
+"""Holds stays against a second implementation, and against the truth of a simulation (docs/place-accuracy.md).
 
     python place.py OPERATOR DATA           # the folder that `quorate simulate` wrote, and the one that loaded it
     python place.py OPERATOR DATA BEFORE    # uplift alone; BEFORE is the simulation of the month before, also loaded into DATA

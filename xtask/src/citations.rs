@@ -170,7 +170,8 @@ fn every_page_that_is_named_exists() {
 }
 
 /// Folders at the root: a path in a document that begins with one of them is a file of the project.
-const ROOTS: [&str; 7] = ["clients", "crates", "docs", "examples", "fuzz", "patches", "xtask"];
+const ROOTS: [&str; 8] =
+    ["bench", "clients", "crates", "docs", "examples", "fuzz", "patches", "xtask"];
 
 /// What a document refers to: relative paths and paths from the root, and labels that lead nowhere.
 fn references(text: &str) -> (Vec<&str>, Vec<&str>, Vec<&str>) {
@@ -232,15 +233,37 @@ fn every_file_that_a_document_refers_to_exists() {
 }
 
 #[test]
-fn every_decision_is_in_the_index() {
-    let folder = crate::root().join("docs/design");
+fn every_page_is_in_the_index() {
+    let folder = crate::root().join("docs");
     let index = std::fs::read_to_string(folder.join("README.md")).unwrap();
-    for (path, text) in texts(&["md"]) {
-        let name = path.file_name().unwrap().to_string_lossy();
-        let title = text.lines().next().unwrap_or_default();
-        let is_listed = name == "README.md" || index.contains(&format!("({name})"));
-        assert!(path.parent() != Some(&folder) || is_listed, "add a line for {name}: {title}");
+    // The slow check's log is no part of the manual.
+    let is_exempt = |page: &Path| {
+        ["README", "slow-check"].iter().any(|it| page.with_extension("") == Path::new(it))
+    };
+    for page in texts(&["md"]).keys().filter_map(|it| it.strip_prefix(&folder).ok()) {
+        let link = format!("({})", page.display());
+        assert!(is_exempt(page) || index.contains(&link), "docs/README.md lacks {link}");
     }
+}
+
+#[test]
+fn every_heading_that_a_link_names_exists() {
+    let anchor = |heading: &str| {
+        let words = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
+        words.replace(|it: char| !it.is_alphanumeric() && !"-_".contains(it), "")
+    };
+    let mut wrong = String::new();
+    for (page, text) in texts(&["md"]) {
+        let links = text.split("](").skip(1).filter_map(|it| it.split(')').next()?.split_once('#'));
+        for (file, name) in links.filter(|it| !it.0.contains("://")) {
+            let target = if file.is_empty() { page.clone() } else { page.with_file_name(file) };
+            let target = std::fs::read_to_string(target).unwrap_or_default();
+            if !target.lines().any(|it| it.starts_with('#') && anchor(it) == name) {
+                wrong += &format!("\n{}: {file}#{name}", page.display());
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "headings that do not exist:{wrong}");
 }
 
 #[test]

@@ -163,7 +163,7 @@ they do between any two query plans. These statements are refused:
 | over Flight SQL or HTTP: a statement that returns no result set, because each statement runs in its own session | | the PostgreSQL protocol |
 | over Flight SQL: an empty array parameter without a type | | a typed array |
 
-The three views do not behave like tables: a hidden group has no row, so a count that matches no one returns no row instead of 0. A statement that only asks
+The views of people do not behave like tables: a hidden group has no row, so a count that matches no one returns no row instead of 0. A statement that only asks
 for a view's columns (`WHERE false`) describes integer columns as `bigint`. A question may use `GROUP BY ALL` and `FOR UPDATE`, which PostgreSQL 15 refuses.
 
 Over HTTP, repeated column names get a number (`count_2`), `interval` values are returned as strings, and a numeric parameter is treated as a literal, at full precision.

@@ -27,15 +27,18 @@ const CLUSTER: &str = "docs/cluster.md";
 const WALK: &str = "docs/operating.md";
 
 /// Pages that work on one instance, in this order; `tutorials/reader.sh` does for each what it asks for in prose.
-const MANUALS: [&str; 10] = [
+const MANUALS: [&str; 13] = [
     "README.md",
     "docs/serving.md",
     "docs/clients.md",
     "docs/configuration.md",
+    "docs/requests.md",
     "docs/lab.md",
     "docs/register.md",
     "docs/audit.md",
     "docs/policy.md",
+    "docs/approvals.md",
+    "docs/incident.md",
     "docs/nightly.md",
     "docs/monitoring.md",
 ];
