@@ -23,15 +23,18 @@ const CLUSTER: &str = "docs/cluster.md";
 const WALK: &str = "docs/operating.md";
 
 /// Pages that work on one instance, in this order; `tutorials/reader.sh` does for each what it asks for in prose.
-const MANUALS: [&str; 10] = [
+const MANUALS: [&str; 13] = [
     "README.md",
     "docs/serving.md",
     "docs/clients.md",
     "docs/configuration.md",
+    "docs/requests.md",
     "docs/lab.md",
     "docs/register.md",
     "docs/audit.md",
     "docs/policy.md",
+    "docs/approvals.md",
+    "docs/incident.md",
     "docs/nightly.md",
     "docs/monitoring.md",
 ];
@@ -168,7 +171,7 @@ fn the_commands_that_build_or_attack_work() {
 
 #[test]
 fn no_page_has_commands_that_are_not_run() {
-    for folder in ["", "docs/", "docs/spec/", "docs/decisions/"] {
+    for folder in ["", "docs/", "docs/spec/", "docs/design/"] {
         let files = fs::read_dir(project().join(folder)).unwrap().map(|it| it.unwrap().path());
         for file in files.filter(|it| it.extension().is_some_and(|it| it == "md")) {
             let page = format!("{folder}{}", file.file_name().unwrap().display());

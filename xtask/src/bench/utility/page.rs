@@ -11,7 +11,7 @@ use crate::Outcome;
 
 const PAGE: &str = "docs/utility.md";
 
-const RESULT: &str = "docs/bench/utility.json";
+const RESULT: &str = "bench/utility.json";
 
 /// Writes the page from the committed result.
 pub(super) fn write(root: &Path) -> Outcome {
@@ -21,7 +21,7 @@ pub(super) fn write(root: &Path) -> Outcome {
 
 const HEAD: &str = "# What the same ε buys
 
-Written by `cargo xtask bench --page` from [bench/utility.json](bench/utility.json). Do not edit.
+Written by `cargo xtask bench --page` from [bench/utility.json](../bench/utility.json). Do not edit.
 
 Every tool releases the same distinct (person, cell) pairs at ε = 1 and δ = 1e-9 in all, counting at most L cells of a
 person, and all are scored by one program against the people *before* any bounding. Error is the mean relative error
@@ -37,7 +37,7 @@ here. Only PipelineDP and Quorate have a floor of 50 people; what the others sho
 
 `hard=L` counts at most L cells of a person; nobody tells an operator which L is right. `measured=K` is what releases do: K cells are
 kept, how many people have is measured first for 15 % of the same ε, and L follows from it, such that clipping takes next
-to nothing ([decision 22](decisions/0022-measured-limits.md)). `prior=K/M/N` does so with lighter weights for cells of
+to nothing ([the design](design/contributions.md)). `prior=K/M/N` does so with lighter weights for cells of
 more than N people in an earlier release of the table with hard limit M, since when every cell has changed by up to a half.
 What it costs that intervals hold the truth stands in the difference between the error of `measured` and that of the best `hard`, whose
 intervals hold the people who were kept.
@@ -64,7 +64,7 @@ pub(super) fn page(result: &Value) -> String {
         page.push_str(&of_table(table));
     }
     page.push_str(&settings(result));
-    page.push_str("\n## Again\n\n```console\n$ cargo xtask bench --workload utility --json [--real msweb_visits.csv.gz] > docs/bench/utility.json\n$ cargo xtask bench --page\n```\n");
+    page.push_str("\n## Again\n\n```console\n$ cargo xtask bench --workload utility --json [--real msweb_visits.csv.gz] > bench/utility.json\n$ cargo xtask bench --page\n```\n");
     page
 }
 
