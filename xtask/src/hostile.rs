@@ -28,12 +28,12 @@ pub(crate) struct Arguments {
 pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
     let target = root.join(target);
-    let profile: &[&str] = if arguments.debug { &[] } else { &["--release"] };
+    let profile: &[&str] = if arguments.debug { &[] } else { &["--profile=measure"] };
     let build = ["build", "--quiet", "--package", "quorate", "--package", "quorate-hostile"];
     if !cargo(root).args(build).args(profile).status()?.success() {
         return Err("program and clients cannot be built".into());
     }
-    let built = target.join(if arguments.debug { "debug" } else { "release" });
+    let built = target.join(if arguments.debug { "debug" } else { "measure" });
     let quorate = built.join("quorate");
     let scratch = target.with_file_name("quorate-hostile");
     if scratch.exists() {

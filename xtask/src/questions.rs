@@ -29,7 +29,7 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     };
     let started = Instant::now();
     let mut cargo = cargo(root);
-    cargo.args(["test", "--release", "--package", "quorate-query", "--lib"]);
+    cargo.args(["test", "--profile=measure", "--package", "quorate-query", "--lib"]);
     if arguments.quiet {
         cargo.arg("--quiet").stdout(Stdio::null());
     }

@@ -100,7 +100,6 @@ impl Public {
     pub fn tabulated(&self, filters: &Filters, asking: &Asking<'_>) -> Result<Tabulated> {
         let axes = self.axes(filters, asking)?;
         let (mut cells, mut values, mut bytes) = (Vec::new(), Vec::new(), 0);
-        #[expect(clippy::mutable_key_type, reason = "a value never changes")]
         let mut numbers = HashMap::new();
         self.evaluate(&axes, asking, &mut |found| {
             for row in 0..found.len() {

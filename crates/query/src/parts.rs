@@ -120,7 +120,7 @@ impl Parts {
                 // Over the rows, as SQL has it.
                 Output::Answer(Answered::Average(it)) => question.sums.extend([*it, Measure::Rows]),
                 Output::Answer(Answered::Quantile(measure, _)) => {
-                    question.quantiles = Some(*measure)
+                    question.quantiles = Some(*measure);
                 }
                 _ => {}
             }

@@ -173,7 +173,7 @@ fn score(root: &Path, command: &[&str]) -> Result<Vec<Value>, Box<dyn std::error
     let program = [
         "run",
         "--quiet",
-        "--release",
+        "--profile=measure",
         "--package",
         "quorate-privacy",
         "--example",

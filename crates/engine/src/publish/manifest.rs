@@ -104,12 +104,7 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
         cells_missing: 0,
         codes_hash: plan.codes_hash(),
         weights: None,
-        question: plan.is_question().then(|| QuestionRecord {
-            view: plan.view,
-            filters: plan.filters.clone(),
-            selection: plan.selection().clone(),
-            records: String::new(),
-        }),
+        question: plan.is_question().then(|| question(plan)),
         extends: plan.extends.as_ref().map(|it| it.manifest.id.clone()),
         tops_up: plan.tops_up.as_ref().map(|it| it.answer.clone()),
         series: None,
@@ -121,6 +116,11 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
         created: created.to_owned(),
         files: BTreeMap::new(),
     })
+}
+
+fn question(plan: &crate::plan::PrivatePlan) -> QuestionRecord {
+    let (filters, selection) = (plan.filters.clone(), plan.selection().clone());
+    QuestionRecord { view: plan.view, filters, selection, records: String::new() }
 }
 
 /// Makes the facts of a table those of both measurements: the earlier ones, and this one for `cost`.

@@ -22,15 +22,26 @@ noise. They are charged to the month's privacy budget. Everything that you calcu
 Questions read the views `subscriber`, `visit` and `presence`; the [views of stays](place.md) `stay`, `trip` and `routine`; `zone_presence` for [own zones](zones.md);
 and `located_visit` and `stay_site`, which [cross places with sites](audience.md).
 These hold person-level rows, which refusals call “rows of people”.
-A site is a website. The column `area` has two meanings: in `subscriber` it is the postcode area of the home ('AB'), and in `presence` and `stay`
-it is the postcode district where the person was seen ('AB10').
+A site is a website. A postcode district ('AB10') is called `district` in every view: `from_district` and `to_district` in `trip`, `home_district` and
+`work_district` in `routine`. In a join with `subscriber`, say whose you mean. `area` is the postcode area of the home ('AB') in `subscriber`,
+and another name of the district elsewhere.
 
 ## What you can ask
 
-    SELECT columns, COUNT(DISTINCT subscriber_id), COUNT(*), SUM(minutes), AVG(minutes)
+    SELECT groups, COUNT(DISTINCT subscriber_id), COUNT(*), SUM(minutes), AVG(minutes)  -- each with [FILTER (WHERE …)]
     FROM   a view  [JOIN subscriber USING (subscriber_id)]  [JOIN dim_area USING (area)]  [JOIN dim_site USING (site)]
-    WHERE  column IN (values) AND day BETWEEN … AND hour BETWEEN …
-    GROUP BY columns  [GROUPING SETS | ROLLUP | CUBE]
+    WHERE  conditions  [AND subscriber_id [NOT] IN (SELECT subscriber_id FROM a view WHERE conditions)]
+    GROUP BY groups  [GROUPING SETS | ROLLUP | CUBE]
+
+**Expressions.** Conditions and groups may be any deterministic expressions over columns other than `subscriber_id` and `minutes`: `site LIKE '%bbc%'`,
+`from_lad <> to_lad`, `CASE WHEN hour < 12 THEN …`. They are evaluated on the public lists of their columns, up to 16 million combinations, before a row is read.
+Each `FILTER` is a question with its own price. So is each value of a group that merges combinations of several columns, up to 64.
+
+**Cohorts.** `IN`, `EXISTS` or a join on `subscriber_id` keep the people who have, or lack, some row in the same month; up to 8 cohorts add nothing to the price.
+A published group has 50 of the people who remain.
+
+**Months.** A question that names no days is about the newest month, and says so. One that is grouped by day or by month is answered for all months
+that it names, and each month pays for its part. No group or cohort may span two months.
 
 On the result you can use almost all of SQL: `HAVING`, `ORDER BY`, `LIMIT`, arithmetic, `WITH`, `UNION`, window functions, joins of
 answers. [clients.md](clients.md) lists the exceptions.
@@ -58,6 +69,8 @@ const FREE: &str = "\
 
 - `released.<product>`: the current release of each month, one table per product. `released.<product>_all` contains every release:
   the column `release` holds its id, and the column `superseded` says whether a later release replaced it.
+  Its levels count the same people again, so a sum across them gets a notice.
+- `released.<product>__<level>`, such as `released.residents__district`: the published rows of one level, with the names of places.
 - `dim_area (area, level, name, parent, region)` lists all places, and `dim_site (site, category)` all sites. Both can be joined with
   views.
 - `SHOW TABLES`, `DESCRIBE visit`, `information_schema.tables` and `information_schema.columns`

@@ -17,5 +17,6 @@ kill "$server"
 cat <&3
 
 install
+cargo install --locked --path crates/twin
 for program in quorate quorate-twin quorate-verify; do "$CARGO_INSTALL_ROOT/bin/$program" --version; done
 attack

@@ -12,11 +12,8 @@ use crate::Outcome;
 
 const PAGE: &str = "docs/budget.md";
 
-const RESULTS: [&str; 3] = [
-    "bench/budget-small.json",
-    "bench/budget-medium.json",
-    "bench/budget-large.json",
-];
+const RESULTS: [&str; 3] =
+    ["bench/budget-small.json", "bench/budget-medium.json", "bench/budget-large.json"];
 
 /// The reserve of the default policy, in ρ.
 const RESERVE: f64 = 0.0045;
