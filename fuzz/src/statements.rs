@@ -29,7 +29,7 @@ impl Error {
 pub type Result<T> = std::result::Result<T, Error>;
 
 #[path = "../../crates/query/src/dialect.rs"]
-pub mod dialect;
+mod dialect;
 #[path = "../../crates/query/src/heading.rs"]
 mod heading;
 #[path = "../../crates/query/src/size.rs"]

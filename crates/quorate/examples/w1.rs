@@ -25,8 +25,7 @@ use reference::{Geography, Site, SiteList};
 use serde_json::{Value, json};
 
 #[cfg(feature = "jemalloc")]
-#[global_allocator]
-static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
+use allocator as _;
 
 type Outcome<T = ()> = Result<T, Box<dyn Error>>;
 

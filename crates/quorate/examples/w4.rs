@@ -17,8 +17,7 @@ use simulator::{Format, Spread, World};
 const PERIOD: &str = "2026-10";
 
 #[cfg(feature = "jemalloc")]
-#[global_allocator]
-static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
+use allocator as _;
 
 type Outcome<T = ()> = Result<T, Box<dyn Error>>;
 
