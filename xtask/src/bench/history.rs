@@ -14,19 +14,6 @@ use crate::Outcome;
 
 const FILE: &str = "bench/history.jsonl";
 
-/// The page shows 4 figures of a result; the file has all.
-const FIGURES_SHOWN: usize = 4;
-
-const HEAD: &str = "
-## History
-
-Every committed result, oldest first within each workload. Times and memory are medians. Compare two rows only if their options are the same.
-[history.jsonl](../bench/history.jsonl) has all figures and the machines.
-
-| result | commit | options | figures |
-|---|---|---|---|
-";
-
 /// One result.
 #[derive(Deserialize, Serialize)]
 pub(super) struct Entry {
@@ -75,21 +62,6 @@ pub(super) fn unseen(
         }
     }
     Ok(unseen)
-}
-
-/// The history as a section of the page.
-pub(super) fn section(root: &Path, names: &[String]) -> Result<String, Box<dyn std::error::Error>> {
-    let (entries, mut text) = (read(root)?, HEAD.to_owned());
-    for entry in names.iter().flat_map(|name| entries.iter().filter(move |it| it.name == *name)) {
-        let options = entry.again.split(" --").skip(1);
-        let options = options.filter(|it| *it != "json" && !it.starts_with("workload "));
-        let options = options.collect::<Vec<_>>().join(", ");
-        let figures = entry.figures.iter().take(FIGURES_SHOWN);
-        let figures: Vec<String> = figures.map(|it| format!("{} {}", it.value, it.of)).collect();
-        let (name, commit) = (&entry.name, &entry.commit);
-        text.push_str(&format!("| {name} | {commit} | {options} | {} |\n", figures.join("; ")));
-    }
-    Ok(text)
 }
 
 fn read(root: &Path) -> Result<Vec<Entry>, Box<dyn std::error::Error>> {
@@ -153,7 +125,8 @@ mod tests {
             fs::write(root.join("bench/w9.json"), result.to_string()).unwrap();
             append(root, &names).unwrap();
         }
-        let rows = "| w9 | a |  | 10 minutes |\n| w9 | b |  | 1.5 minutes |\n";
-        assert_eq!(section(root, &names).unwrap(), format!("{HEAD}{rows}"));
+        let entries = read(root).unwrap();
+        let found = entries.iter().map(|it| format!("{} {}", it.commit, it.figures[0].value));
+        assert_eq!(found.collect::<Vec<_>>(), ["a 10", "b 1.5"]);
     }
 }

@@ -7,7 +7,8 @@
 //! docs/honesty.md shows committed results of such runs.
 
 pub(super) mod first_month;
-mod page;
+mod report;
+mod summary;
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -48,12 +49,9 @@ const WORLDS: [(&str, &str); 6] = [
     ("plain", "People who differ in how active they are, and in nothing else that matters"),
     (
         "heavy",
-        "One person in a hundred visits 430 of 500 further sites, and is all over the place all day long",
+        "One person in a hundred visits 430 of 500 further sites, and moves between districts all day",
     ),
-    (
-        "few",
-        "Two people in a thousand are on 60 sites, and all over the place all day long: too few to be seen at once",
-    ),
+    ("few", "Two people in a thousand visit 60 sites, and move between districts all day"),
     (
         "regions",
         "Three regions of 3, 12 and 85 % of people, who are half, twice and once as active",
@@ -154,14 +152,14 @@ pub(super) fn run(arguments: &super::Arguments, root: &Path) -> Outcome {
         // A line for each table, so that two results can be compared.
         println!("{}", result.to_string().replace("{\"bias\"", "\n{\"bias\""));
     } else {
-        print!("{}", page::page(&[result]));
+        print!("{}", report::of(&result));
     }
     Ok(())
 }
 
 /// Writes docs/honesty.md from the committed results.
 pub(super) fn page(root: &Path) -> Outcome {
-    page::write(root)
+    summary::write(root)
 }
 
 /// A world on the disk: its raw files, what was loaded of them, and what the draws published.

@@ -15,7 +15,7 @@ const PAGE: &str = "docs/performance.md";
 const WORKLOADS: [(&str, &str, &str); 9] = [
     (
         "w1",
-        "Web audience by site through the whole release: bound, count, gate, noise, charge, files",
+        "A release of web audience by site, from the vault to the published folder",
         "at most 1/10 of DuckDB's exact distinct count and 1/6 of ClickHouse's, five times the plain decode of the \
          two columns, and 500 MB",
     ),
@@ -31,25 +31,25 @@ const WORKLOADS: [(&str, &str, &str); 9] = [
     ),
     (
         "w4",
-        "The door: raw files read, pseudonymised, filtered, joined with the customer record, placed, sorted, sealed",
+        "A load: raw files are read, pseudonymised, filtered, joined with the customer file, sorted and sealed.\n\
+         These runs stored neither stays nor pseudonyms of accounts. The peak at 27 million SIMs is without [jemalloc](design/scale.md#memory); with it, that load peaked at 1,831 MB",
         "at most DuckDB's time to read the same files, hash the id and write them sorted by it; 4 GB",
     ),
     (
         "w5",
-        "Place: raw events to sealed stays and hourly presence, customers and topology loaded before.\n\
-         Ours pseudonymises, filters, cleans, sorts and seals in 500 MB, or alone in 2.5 GB; DuckDB has 2 GB and raw ids.\n\
-         The runs beside DuckDB are older, and sealed no stays. Files in another order are slower (docs/design/scale.md)",
+        "A load of events alone. Quorate has 500 MB, or 2.5 GB without a peer; DuckDB has 2 GB, and neither hashes nor cleans.\n\
+         Only the run without a peer stores stays and uses [the bucket sort](design/scale.md#sorting). Files in order of time are slower",
         "4 million events a second on two cores at 27 million SIMs, in the memory that is given",
     ),
     (
         "w6",
         "Questions in SQL, in process: from the text of a statement to the rows of its answer, with its charge",
-        "95 of 100 under 20 ms on released tables, 10 ms for an answer that stands, 3 s for a fresh question",
+        "a 95th percentile under 20 ms for released tables, 10 ms for a stored answer and 3 s for a new question",
     ),
     (
         "wires",
-        "Questions in SQL over the wires: one client of each on loopback, from its call to the rows in its hands",
-        "as W6; fresh answers, and failures, on ticks of 250 ms from when they were asked for, whatever the rows",
+        "Questions in SQL over each protocol, timed by one client on loopback. This run used the built-in engine, and no private PostgreSQL",
+        "as W6; new answers and failures arrive at multiples of 250 ms",
     ),
     ("w7", "Exact discrete Gaussian draws, one core, beside OpenDP", "3 million a second"),
     (
@@ -63,8 +63,11 @@ const HEAD: &str = "# Performance
 
 Written by `cargo xtask bench --page` from the results in [bench](../bench). Do not edit.
 
-Ratios are of the same round on the same machine and files; absolute times are that machine's. A release is the
-product's own code from a vault's files to a published folder, with its charge; the others count exactly and protect nobody.
+The data are simulated. Figures are medians, with their range where a run was repeated. A relative time is Quorate's over the other program's, in the same
+round on the same files. The other programs count exactly and protect nobody. Each result is the newest of its command; compare absolute times only within one
+commit. [limits.md](limits.md) extrapolates from them.
+
+These targets are missed: the times of W1 and W2 against the query engines, the memory of W3, the slowest new questions, and stored answers over Flight SQL.
 ";
 
 /// The names of all results: each workload with its peer, and alone.
@@ -94,13 +97,13 @@ fn page(root: &Path) -> Result<String, Box<dyn std::error::Error>> {
             let _ = writeln!(
                 page,
                 "\n{}\n{}, commit {}: `{again}`",
-                measured(&result),
+                if name == "w3" { growth(&result["runs"]) } else { measured(&result) },
                 machine_text(&result),
                 result["commit"].as_str().unwrap_or("?")
             );
         }
     }
-    Ok(page + &history::section(root, &names())?)
+    Ok(page)
 }
 
 /// A committed result, if there is one.
@@ -130,6 +133,12 @@ fn measured(result: &Value) -> String {
     parts.collect::<Vec<_>>().join("\n")
 }
 
+/// W3 as ratios to its own baseline, which would otherwise be a second figure for W1.
+fn growth(runs: &Value) -> String {
+    let [time, memory] = ["seconds", "megabytes"].map(|it| table::ratio(&runs[0], &runs[1], it));
+    format!("It takes {time} times as long, and {memory} times the memory.\n")
+}
+
 /// What one step after the other took; the last is what is measured.
 fn taken(steps: &[Value]) -> String {
     let mut text = "| step | minutes |\n|---|---|\n".to_owned();
@@ -148,7 +157,7 @@ fn rate(ours: &Value) -> String {
     }
     let figure = |run: &Value, name: &str| run[name].as_f64().unwrap_or(f64::NAN);
     let [_, middle, _] = spread(runs, |it| figure(it, "rows") / figure(it, "seconds") / 1e6);
-    format!("\nOurs: {middle:.1} million rows a second.\n")
+    format!("\nQuorate reads {middle:.1} million rows a second.\n")
 }
 
 fn draws(rows: &[Value]) -> String {

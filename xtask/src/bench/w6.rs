@@ -48,7 +48,7 @@ pub(super) fn run(arguments: &Arguments, root: &Path) -> Outcome {
 /// The median, the 95th percentile and the maximum of each kind.
 pub(super) fn table(result: &Value) -> String {
     let mut out = format!(
-        "{}, at most {} MB:\n\n| | asked | ms, middle / 95 of 100 / most | target |\n|---|---|---|---|\n",
+        "{}, at most {} MB:\n\n| | asked | ms: median / 95th percentile / maximum | target |\n|---|---|---|---|\n",
         result["size"].as_str().unwrap_or_default(),
         result["megabytes"]
     );

@@ -139,7 +139,8 @@ fn add_service(dist: &Dist<'_>, tree: &Tree, manuals: &Path) -> Outcome {
         tree.put(&format!("{MANUALS}/{name}.gz"), fs::read(&page)?)?;
     }
     let docs = dist.root.join("docs");
-    for page in below(&docs)?.iter().filter(|it| it.extension().is_some_and(|it| it == "md")) {
+    let is_manual = |it: &Path| it.extension().is_some_and(|it| it == "md" || it == "svg");
+    for page in below(&docs)?.iter().filter(|it| is_manual(it)) {
         let name = page.strip_prefix(&docs)?.display();
         tree.put(&format!("usr/share/doc/quorate/{name}"), fs::read(page)?)?;
     }

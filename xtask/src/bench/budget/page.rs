@@ -12,11 +12,8 @@ use crate::Outcome;
 
 const PAGE: &str = "docs/budget.md";
 
-const RESULTS: [&str; 3] = [
-    "bench/budget-small.json",
-    "bench/budget-medium.json",
-    "bench/budget-large.json",
-];
+const RESULTS: [&str; 3] =
+    ["bench/budget-small.json", "bench/budget-medium.json", "bench/budget-large.json"];
 
 /// The reserve of the default policy, in ρ.
 const RESERVE: f64 = 0.0045;
@@ -26,14 +23,13 @@ const HEAD: &str = "# What a month's privacy budget pays for
 Written by `cargo xtask bench --page` from the results in [bench](../bench). Do not edit.
 
 The default policy reserves ρ = 0.0045 of each month's privacy budget for questions. This page shows what that reserve provides for each of three
-simulated operators, whose customers live all over Great Britain. Each row is the answer to one question, so noise makes its figures vary a little.
+simulated operators, whose customers live all over Great Britain. Each entry is the answer to one question, so noise makes its figures vary a little.
 A *site* is a website, and LS is the postcode area of Leeds.
 
 - *Accuracy* is what the question asked for (`quorate.within`). *After a release* means the default ρ, with the noise redistributed from small to
   large groups using a release of the same day's data.
 - *Questions per month* is how many such questions the reserve pays for. Each postcode area has that many for questions about its own residents.
-- *Smallest* is the smallest published count.
-- *Half-width* is the median half-width of the 95 % confidence intervals, in people ([honesty.md](honesty.md) reports their actual coverage). Near the
+- An entry has the number of published groups, the smallest published count, and the median half-width of the 95 % confidence intervals, in people ([honesty.md](honesty.md) reports their actual coverage). Near the
   threshold, intervals are wider than requested. They may also be wider in tables by site or place, because ρ is set from an assumed number of table
   cells per person, whereas the noise is scaled to the measured number.
 
@@ -54,28 +50,41 @@ fn read(root: &Path) -> Found<Vec<Value>> {
 
 /// The page of these results.
 pub(super) fn page(results: &[Value]) -> String {
+    let sizes: Vec<_> = results.iter().map(|it| format!("{} SIMs", whole(&it["people"]))).collect();
     let mut text = HEAD.to_owned();
-    for result in results {
-        let told = |name: &str| result[name].as_str().unwrap_or_default();
+    for (name, _) in super::QUESTIONS {
+        let columns: Vec<_> = results.iter().map(|it| answers(it, name)).collect();
+        let Some(first) = columns.first().filter(|it| !it.is_empty()) else { continue };
         let _ = writeln!(
             text,
-            "\n## {} SIMs\n\nCommit {}, {}: `{}`\n\n| question | accuracy | ρ | questions per month | groups published | smallest | half-width |\n\
-             |---|---|---|---|---|---|---|",
-            whole(&result["people"]),
-            told("commit"),
-            machine_text(result),
-            told("again")
+            "\n**{name}**, {} groups:\n\n| accuracy | ρ | questions per month | {} |\n|---|---|---|{}",
+            whole(&first[0]["groups"]),
+            sizes.join(" | "),
+            "---|".repeat(sizes.len())
         );
-        let answers = result["answers"].as_array().map_or(&[][..], Vec::as_slice);
-        for (name, _) in super::QUESTIONS {
-            text.extend(answers.iter().filter(|it| it["question"] == name).map(line));
+        for row in first.iter().map(|it| price(it)) {
+            let found = columns.iter().map(|all| all.iter().find(|it| price(it) == row));
+            let cells: Vec<_> =
+                found.map(|it| it.map(|it| outcome(it)).unwrap_or_default()).collect();
+            let _ = writeln!(text, "| {row} | {} |", cells.join(" | "));
         }
-        text.extend(result.get("exhausted").map(exhausted));
+    }
+    text.extend(results.iter().filter_map(|it| it.get("exhausted")).map(exhausted));
+    text.push_str("\n## Commands\n\n");
+    for result in results {
+        let [commit, again] = ["commit", "again"].map(|it| result[it].as_str().unwrap_or_default());
+        let _ = writeln!(text, "- {}, commit {commit}: `{again}`", machine_text(result));
     }
     text
 }
 
-fn line(answer: &Value) -> String {
+fn answers<'of>(result: &'of Value, question: &str) -> Vec<&'of Value> {
+    let all = result["answers"].as_array().into_iter().flatten();
+    all.filter(|it| it["question"] == question).collect()
+}
+
+/// The accuracy of an answer, its ρ, and how many of them a month pays for.
+fn price(answer: &Value) -> String {
     let accuracy = match answer["within"].as_str() {
         Some(within) => format!("± {within}"),
         None if answer["after_release"] == true => "after a release".to_owned(),
@@ -83,13 +92,16 @@ fn line(answer: &Value) -> String {
     };
     let rho = answer["rho"].as_str().unwrap_or_default();
     let month = Value::from((RESERVE / rho.parse().unwrap_or(f64::NAN) + 1e-9).floor());
-    let [published, groups, smallest, half] =
-        ["published", "groups", "smallest", "half_width"].map(|it| whole(&answer[it]));
-    let name = answer["question"].as_str().unwrap_or_default();
-    format!(
-        "| {name} | {accuracy} | {rho} | {} | {published} of {groups} | {smallest} | {half} |\n",
-        whole(&month)
-    )
+    format!("{accuracy} | {rho} | {}", whole(&month))
+}
+
+fn outcome(answer: &Value) -> String {
+    if answer["published"] == 0 {
+        return "none".to_owned();
+    }
+    let [published, smallest, half] =
+        ["published", "smallest", "half_width"].map(|it| whole(&answer[it]));
+    format!("{published} (from {smallest}, ± {half})")
 }
 
 fn exhausted(found: &Value) -> String {

@@ -23,24 +23,18 @@ const HEAD: &str = "# What the same ε buys
 
 Written by `cargo xtask bench --page` from [bench/utility.json](../bench/utility.json). Do not edit.
 
-Every tool releases the same distinct (person, cell) pairs at ε = 1 and δ = 1e-9 in all, counting at most L cells of a
-person, and all are scored by one program against the people *before* any bounding. Error is the mean relative error
-over cells of at least so many people, where a cell that is not shown counts 1; bias is the median over shown cells;
-*truth in interval* says how often the printed 95 % interval of a shown cell holds the true number of people, *kept people
-in interval* how often it holds those that bounding kept; *lost to bounding* is the share of pairs that it dropped.
-Figures are means over the repeats, with the least and the most of the error from 200 people on.
+Every tool releases the same distinct (person, cell) pairs at ε = 1 and δ = 1e-9, and is scored against the counts before any bounding.
+Figures are means over the repeats; the result file has further scores.
 
-L is where hard limits err least. Laplace noise grows with L and ours with its root, so that a tool of Laplace
-noise may do better with fewer: sites by age are released with half as many as well. With one cell a
-person and one table, Laplace noise is the narrower; ours is made for many tables, whose ρ add up, which is not measured
-here. Only PipelineDP and Quorate have a floor of 50 people; what the others show of smaller groups stands under \"under 50\".
+- *Published* is the share of cells with 50 people or more that appear. *Under 50* counts published smaller groups; only PipelineDP and Quorate have a floor.
+- *Error* is the mean relative error over cells of at least that size, where a hidden cell counts 1. *Bias* is the median over published cells.
+- *Coverage* is how often the 95 % interval contains the truth.
+- `L` and `hard=L` keep at most L cells of a person. L is the bound with the least error, which an operator would not know. Sites by age also use half
+  of it, which may suit Laplace noise better.
+- `measured=K` is what releases do: they keep K cells, and spend 15 % of the budget to [measure the bound](design/contributions.md). That adds error, and keeps
+  the coverage. `prior=K/M/N` adds lighter weights for cells above N people in an earlier release with bound M, whose cells have since changed by up to a half.
 
-`hard=L` counts at most L cells of a person; nobody tells an operator which L is right. `measured=K` is what releases do: K cells are
-kept, how many people have is measured first for 15 % of the same ε, and L follows from it, such that clipping takes next
-to nothing ([the design](design/contributions.md)). `prior=K/M/N` does so with lighter weights for cells of
-more than N people in an earlier release of the table with hard limit M, since when every cell has changed by up to a half.
-What it costs that intervals hold the truth stands in the difference between the error of `measured` and that of the best `hard`, whose
-intervals hold the people who were kept.
+For one table with one cell a person, Laplace noise is narrower. Gaussian noise gains when many tables share a budget, which is not measured here.
 ";
 
 /// The page of one result.
@@ -64,7 +58,7 @@ pub(super) fn page(result: &Value) -> String {
         page.push_str(&of_table(table));
     }
     page.push_str(&settings(result));
-    page.push_str("\n## Again\n\n```console\n$ cargo xtask bench --workload utility --json [--real msweb_visits.csv.gz] > bench/utility.json\n$ cargo xtask bench --page\n```\n");
+    page.push_str("\n## Command\n\n```console\n$ cargo xtask bench --workload utility --json [--real msweb_visits.csv.gz] > bench/utility.json\n$ cargo xtask bench --page\n```\n");
     page
 }
 
@@ -72,9 +66,9 @@ fn of_table(table: &Value) -> String {
     let name = table["table"].as_str().unwrap_or_default();
     let title = TABLES.iter().find(|it| it.name == name).map_or(name, |it| it.title);
     let mut text = format!(
-        "\n## {title}\n\n{} people, {} cells, {} pairs; a person is in {} cells in the middle, {} at most.\n\n\
-         | tool | setting | cells shown | of cells ≥ 50 | of ≥ 100 | of ≥ 200 | of ≥ 1000 | error ≥ 50 | error ≥ 200 | ≥ 1000 | bias | under 50 | truth in interval | lost to bounding | kept people in interval |\n\
-         |---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|\n",
+        "\n## {title}\n\n{} people, {} cells, {} pairs; a person is in a median of {} cells, and at most {}.\n\n\
+         | tool | setting | published | under 50 | error ≥ 200 | error ≥ 1000 | bias | coverage |\n\
+         |---|---|---|---|---|---|---|---|\n",
         table["people"], table["cells"], table["pairs"], table["median_cells"], table["most_cells"]
     );
     for run in table["runs"].as_array().into_iter().flatten() {
@@ -84,27 +78,17 @@ fn of_table(table: &Value) -> String {
         };
         let at = |name: &'static str, at: usize| mean(&over(&|it| &it[name][at]));
         let one = |name: &'static str| mean(&over(&|it| &it[name]));
-        let error = over(&|it| &it["error"][2]);
-        let least = error.iter().copied().fold(f64::INFINITY, f64::min);
-        let most = error.iter().copied().fold(f64::NEG_INFINITY, f64::max);
         let _ = writeln!(
             text,
-            "| {} | {} | {:.0} | {} | {} | {} | {} | {} | {} ({least:.3} to {most:.3}) | {} | {:+.3} | {} | {} | {} | {} |",
+            "| {} | {} | {} | {} | {} | {} | {:+.3} | {} |",
             run["tool"].as_str().unwrap_or_default(),
             run["setting"].as_str().unwrap_or_default(),
-            one("said").unwrap_or_default(),
             shown(at("shown", 0)),
-            shown(at("shown", 1)),
-            shown(at("shown", 2)),
-            shown(at("shown", 3)),
-            shown(at("error", 0)),
-            shown(mean(&error)),
+            one("under_50").unwrap_or_default(),
+            shown(at("error", 2)),
             shown(at("error", 3)),
             one("bias").unwrap_or_default(),
-            one("under_50").unwrap_or_default(),
             shown(one("covers_truth")),
-            shown(one("lost")),
-            shown(one("covers_kept")),
         );
     }
     text
@@ -152,7 +136,7 @@ mod tests {
             serde_json::json!({ "said": 1, "shown": [1.0, 1.0, null, null], "covers_truth": null });
         let run = serde_json::json!({ "tool": "other", "setting": "L=1", "scores": [score] });
         let text = of_table(&serde_json::json!({ "table": "site", "runs": [run] }));
-        assert!(text.contains("| other | L=1 | 1 | 1.000 | 1.000 | – | – |"), "{text}");
+        assert!(text.contains("| other | L=1 | 1.000 | 0 | – | – |"), "{text}");
         assert!(!text.contains("NaN"), "{text}");
     }
 }

@@ -1,38 +1,13 @@
-//! Generates docs/honesty.md from the committed result of `honesty`.
+//! Every row of one result of `honesty`, with its verdict.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
-use std::fs;
-use std::path::Path;
 
 use serde_json::Value;
 
 use super::super::machine_text;
-use crate::Outcome;
 
-const PAGE: &str = "docs/honesty.md";
-
-/// All worlds, and one with more people, where noise is less and bounding shows.
-const RESULTS: [&str; 3] =
-    ["bench/honesty.json", "bench/honesty-real.json", "bench/honesty-large.json"];
-
-/// Writes the page from the committed results.
-pub(super) fn write(root: &Path) -> Outcome {
-    Ok(fs::write(root.join(PAGE), page(&read(root)?))?)
-}
-
-fn read(root: &Path) -> Result<Vec<Value>, Box<dyn std::error::Error>> {
-    let read = |file| Ok(serde_json::from_str(&fs::read_to_string(root.join(file))?)?);
-    RESULTS.into_iter().map(read).collect()
-}
-
-const HEAD: &str = "# Whether intervals hold the truth
-
-Written by `cargo xtask bench --page` from the results in [bench](../bench). Do not edit.
-
-A printed 95 % interval is to hold the number of people who were there, before anybody was bounded. Here worlds are made
-whose people are known, loaded by the program as an operator loads them, released and asked. Every printed number is held
-against a count of DuckDB over the same raw files. Nobody in them is a child, a machine or an objector.
+const HEAD: &str = "# How often intervals contain the truth
 
 - *Shown*: of the cells of 50 people and more, the share that was printed, over all draws.
 - *Held*: the share of printed intervals that hold the truth. 93 to 97 % are wanted.
@@ -42,34 +17,22 @@ against a count of DuckDB over the same raw files. Nobody in them is a child, a 
 - *Verdict*: `within chance` where honest intervals would miss as far once in a hundred times or more often, since there are few
   numbers; `wide` where intervals hold the truth more often than they need to. Numbers of one draw lean on one another, as
   parts do on their sum and shares on their people, so verdicts are rather too strict.
-
-The world `few` shows the limit of the method. Its 60 very active people are fewer than the noise of a question's histogram can reveal, so nothing
-is added back for them: some answers are 1.5 % too low, which is less than half of their noise, and their intervals hold.
-These rows miss the target for bias; the other worlds meet it.
 ";
 
 /// The groups of tables in the summary: shares come from the same noise draws as their counts.
-const PARTS: [(&str, &[&str]); 3] = [
+pub(super) const PARTS: [(&str, &[&str]); 3] = [
     ("web_audience", &["base", "site", "category"]),
     ("presence", &["district", "average_day"]),
     ("questions", &["people by", "women of"]),
 ];
 
-const SIZES: [&str; 4] = ["50 to 200", "200 to 1,000", "1,000 to 10,000", "over 10,000"];
+pub(super) const SIZES: [&str; 4] = ["50 to 200", "200 to 1,000", "1,000 to 10,000", "over 10,000"];
 
-/// The page of some results.
-pub(super) fn page(results: &[Value]) -> String {
-    let mut page = HEAD.to_owned();
-    for result in results {
-        page.push_str(&of_result(result));
-    }
-    page
-}
-
-fn of_result(result: &Value) -> String {
+/// The report of one result.
+pub(super) fn of(result: &Value) -> String {
     let worlds = list(&result["worlds"]);
     let mut text = format!(
-        "\n## {} people a world and month\n\n{} draws under the default policy with ten times its ρ: noise beside these \
+        "{HEAD}\n## {} people a world and month\n\n{} draws under the default policy with ten times its ρ: noise beside these \
          people is as it is by default beside three times as many. Commit {}, {}: `{}`\n\n",
         worlds
             .first()
@@ -80,20 +43,33 @@ fn of_result(result: &Value) -> String {
         word(result, "again"),
     );
     text.push_str(&summary(worlds));
+    text.push_str(&misses(worlds));
+    text.extend(worlds.iter().map(of_world));
+    text
+}
+
+/// Whether a row misses a target by more than chance explains.
+pub(super) fn is_miss(row: &Value) -> bool {
+    verdict(row).contains("**")
+}
+
+/// The rows that miss.
+pub(super) fn misses(worlds: &[Value]) -> String {
+    let mut text = String::new();
     let rows = || worlds.iter().flat_map(|it| list(&it["rows"]).iter().map(move |row| (it, row)));
-    if rows().all(|it| !verdict(it.1).contains("**")) {
-        let _ = writeln!(text, "\nNone of {} rows below misses.", rows().count());
+    if rows().all(|it| !is_miss(it.1)) {
+        let _ = writeln!(text, "\nNone of {} rows misses.", rows().count());
     } else {
         let _ = writeln!(
             text,
-            "\nWhat misses, of {} rows below, of which one or two in a hundred miss by chance:\n\n\
-             | world | month | table | people of a cell | numbers | held | bias | verdict |\n|---|---|---|---|---|---|---|---|",
+            "\nOf {} rows, these miss; chance alone would make one or two in a hundred do so:\n\n\
+             | world | month | table | people of a cell | intervals | coverage | bias | verdict |\n|---|---|---|---|---|---|---|---|",
             rows().count()
         );
     }
     for (world, row) in rows() {
-        let verdict = verdict(row);
-        if verdict.contains("**") {
+        if is_miss(row) {
+            let verdict = verdict(row);
             let [month, table, size] = ["month", "table", "size"].map(|it| word(row, it));
             let _ = writeln!(
                 text,
@@ -105,9 +81,7 @@ fn of_result(result: &Value) -> String {
             );
         }
     }
-    for world in worlds {
-        text.push_str(&of_world(world));
-    }
+
     text
 }
 
@@ -182,13 +156,13 @@ fn of_world(world: &Value) -> String {
     text
 }
 
-const NONE: &str = "–";
+pub(super) const NONE: &str = "–";
 
-fn list(value: &Value) -> &[Value] {
+pub(super) fn list(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-fn word<'of>(row: &'of Value, name: &str) -> &'of str {
+pub(super) fn word<'of>(row: &'of Value, name: &str) -> &'of str {
     row[name].as_str().unwrap_or_default()
 }
 
@@ -196,12 +170,12 @@ fn percent(row: &Value, name: &str, digits: usize) -> String {
     row[name].as_f64().map_or_else(|| NONE.to_owned(), |it| format!("{:.digits$} %", it * 100.0))
 }
 
-fn share_held((held, printed): (u32, u32)) -> String {
+pub(super) fn share_held((held, printed): (u32, u32)) -> String {
     format!("{:.1} %", 100.0 * f64::from(held) / f64::from(printed.max(1)))
 }
 
 /// How many intervals contain the truth, and how many there are.
-fn held(row: &Value) -> (u32, u32) {
+pub(super) fn held(row: &Value) -> (u32, u32) {
     let count =
         |name: &str| row[name].as_u64().and_then(|it| u32::try_from(it).ok()).unwrap_or_default();
     (count("held"), count("printed"))
@@ -258,13 +232,6 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-
-    #[test]
-    fn the_page_is_what_the_committed_results_give() {
-        let root = crate::root();
-        let found = fs::read_to_string(root.join(PAGE)).unwrap();
-        assert!(found == page(&read(&root).unwrap()), "{PAGE} is old: cargo xtask bench --page");
-    }
 
     #[test]
     fn a_verdict_says_what_chance_cannot() {
