@@ -236,13 +236,12 @@ fn every_file_that_a_document_refers_to_exists() {
 fn every_page_is_in_the_index() {
     let folder = crate::root().join("docs");
     let index = std::fs::read_to_string(folder.join("README.md")).unwrap();
-    // The slow check's log is no part of the manual.
-    let is_exempt = |page: &Path| {
-        ["README", "slow-check"].iter().any(|it| page.with_extension("") == Path::new(it))
-    };
     for page in texts(&["md"]).keys().filter_map(|it| it.strip_prefix(&folder).ok()) {
         let link = format!("({})", page.display());
-        assert!(is_exempt(page) || index.contains(&link), "docs/README.md lacks {link}");
+        assert!(
+            page == Path::new("README.md") || index.contains(&link),
+            "docs/README.md lacks {link}"
+        );
     }
 }
 

@@ -71,7 +71,7 @@ fn near(rho: Rho, nats: f64) -> f64 {
 
 #[test]
 fn delta_is_never_below_the_true_value_and_within_a_millionth_above() {
-    for (first, second) in points(10_000) {
+    for (first, second) in points(testkit::cases(400, 10_000)) {
         let rho = rho(first);
         let epsilon = near(rho, 0.01 + 640.0 * second * second);
         let found = delta_of(rho, epsilon);
@@ -88,7 +88,7 @@ fn delta_is_never_below_the_true_value_and_within_a_millionth_above() {
 
 #[test]
 fn epsilon_is_never_below_the_true_value_and_within_a_millionth_above() {
-    for (first, second) in points(10_000) {
+    for (first, second) in points(testkit::cases(400, 10_000)) {
         let spent =
             Budget { rho: rho(first), delta: Delta::from_atto(1 + (1e6 * second) as u64).unwrap() };
         let outright = spent.delta.atto() as f64 / 1e18;
@@ -110,7 +110,7 @@ fn epsilon_is_never_below_the_true_value_and_within_a_millionth_above() {
 
 #[test]
 fn delta_falls_as_epsilon_grows_and_grows_with_rho() {
-    for (first, second) in points(3_000) {
+    for (first, second) in points(testkit::cases(400, 3_000)) {
         let rho = rho(first);
         let epsilon = near(rho, 0.01 + 600.0 * second);
         let more = Rho::from_nano(rho.nano() + 1 + rho.nano() / 1_000).unwrap();

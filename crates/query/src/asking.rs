@@ -21,6 +21,8 @@ pub struct Asking<'ask> {
     /// What expressions are evaluated with, and what they have taken.
     pub state: &'ask SessionState,
     pub effort: Effort,
+    /// Whether the aggregate that is being read is grouped by days, so that its rows show which days it has.
+    pub is_by_day: std::cell::Cell<bool>,
     pub period: Option<Period>,
     /// The requested accuracy; the policy's default when absent.
     pub within: Option<Within>,

@@ -111,6 +111,8 @@ pub struct Lists {
     pub words: BTreeMap<Level, &'static str>,
     /// The attributes of each key value, in list order.
     facts: BTreeMap<Attribute, Vec<Option<String>>>,
+    /// The same as columns, and the keys of places; each statement has tables of them.
+    columns: BTreeMap<Option<Attribute>, ArrayRef>,
 }
 
 impl Lists {
@@ -140,7 +142,23 @@ impl Lists {
             (Attribute::Brands, open().map(|it| Some(sites.brand_history(it.0))).collect()),
         ]);
         let words = Level::ALL.into_iter().map(|it| (it, geography.word(it))).collect();
-        Self { codes, held, places: places.into(), words, facts }
+        let column = |it: &Vec<Option<String>>| -> ArrayRef {
+            Arc::new(arrow::array::StringArray::from_iter(it))
+        };
+        let keys = (None, column(&of(|it| Some(it.code.clone()))));
+        let columns = facts.iter().map(|it| (Some(*it.0), column(it.1))).chain([keys]).collect();
+        Self { codes, held, places: places.into(), words, facts, columns }
+    }
+
+    /// A column of the public list of sites or of places: an attribute, or else the keys.
+    #[must_use]
+    pub fn column(&self, key: Dimension, attribute: Option<Attribute>) -> ArrayRef {
+        match (key, attribute) {
+            (Dimension::Site, None) => {
+                Arc::new(arrow::array::StringArray::from_iter_values(self.keys(key)))
+            }
+            _ => Arc::clone(&self.columns[&attribute]),
+        }
     }
 
     /// The value of an attribute for each key value, in list order.
@@ -200,7 +218,6 @@ impl Lists {
     #[must_use]
     pub fn describe(&self, column: &ColumnSpec) -> String {
         let Meaning::Bin(dimension) = column.meaning else { return column.summary.to_owned() };
-        let known = |it: &(String, Value)| it.1 != Value::Unknown;
         let level = match dimension.level() {
             Some(level) => level,
             None if dimension == Dimension::Day => {
@@ -211,12 +228,12 @@ impl Lists {
             None => return column.summary.to_owned(),
         };
         let word = self.words.get(&level).copied().unwrap_or_else(|| level.name());
-        let bins = self.bins(dimension).all;
-        match bins.iter().find(|it| known(it)) {
-            Some((_, example)) if !bins.iter().all(known) => {
+        let labels = self.codes.list(dimension).labels();
+        match labels.iter().find(|it| *it != UNKNOWN).map(|it| value(dimension, it)) {
+            Some(example) if labels.iter().rev().any(|it| it == UNKNOWN) => {
                 format!("{word} {}, e.g. {example}; NULL if unknown", column.summary)
             }
-            Some((_, example)) => format!("{word} {}, e.g. {example}", column.summary),
+            Some(example) => format!("{word} {}, e.g. {example}", column.summary),
             None => format!("{word} {}; your list of zones has none", column.summary),
         }
     }

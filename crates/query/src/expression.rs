@@ -5,13 +5,13 @@
 
 mod effort;
 mod grid;
+mod inputs;
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
-use arrow::array::{Array, ArrayRef, AsArray, RecordBatch, RecordBatchOptions, UInt64Array};
-use arrow::compute::take;
-use arrow::datatypes::{DataType, Field};
+use arrow::array::{Array, AsArray, RecordBatch, RecordBatchOptions};
+use arrow::datatypes::{DataType, Field, Int64Type};
 use datafusion::common::tree_node::{TreeNode, TreeNodeRecursion};
 use datafusion::common::{Column, DFSchema, DataFusionError, ScalarValue};
 use datafusion::logical_expr::simplify::SimplifyContext;
@@ -22,6 +22,7 @@ use publication::dimension::Dimension;
 
 pub use self::effort::Effort;
 pub use self::grid::{Grid, common};
+use self::inputs::Input;
 use super::asking::Asking;
 use super::bins::{Coded, Filters, array};
 use super::numbers::as_postgresql;
@@ -102,7 +103,11 @@ impl Public {
         let (mut cells, mut values, mut bytes) = (Vec::new(), Vec::new(), 0);
         let mut numbers = HashMap::new();
         self.evaluate(&axes, asking, &mut |found| {
-            for row in 0..found.len() {
+            for (row, is_repeated) in repeats(found).into_iter().enumerate() {
+                if let Some(last) = cells.last().copied().filter(|_| is_repeated) {
+                    cells.push(last);
+                    continue;
+                }
                 let value = ScalarValue::try_from_array(found, row);
                 let value = value.map_err(|cause| failed(&cause, asking))?;
                 cells.push(*numbers.entry(value).or_insert_with_key(|value| {
@@ -187,30 +192,30 @@ impl Public {
         if rows > COMBINATIONS_MAX {
             return Err(computation::too_much());
         }
-        let (mut columns, mut longest) = (Vec::new(), 0);
-        for coded in self.columns.values() {
+        let (mut columns, mut longest) = (BTreeMap::new(), 0);
+        for (column, coded) in &self.columns {
             let at = axes.partition_point(|it| it.dimension < coded.dimension);
             let firsts = axes[at].groups.iter().filter_map(|it| it.first());
             let values = asking.lists.values(*coded, firsts);
             longest = values.iter().map(|it| it.to_string().len()).fold(longest, usize::max);
-            let values = values.into_iter().map(Into::into).collect();
-            columns.push((array(values, &coded.data_type())?, product(&axes[at + 1..])));
+            let values = array(values.into_iter().map(Into::into).collect(), &coded.data_type())?;
+            columns
+                .insert(column.clone(), Input::Values { values, stride: product(&axes[at + 1..]) });
         }
         let bytes = asking.effort.spend(&self.expression, (rows, longest), asking.sql)?;
         let schema = self.schema().map_err(wrong)?;
         let typed = self.typed().map_err(wrong)?.expressions().pop().unwrap_or_default().unalias();
         let context = SimplifyContext::builder().with_schema(Arc::clone(&schema)).build();
         let simple = ExprSimplifier::new(context).simplify(typed).map_err(wrong)?;
+        let (simple, schema) = inputs::compared(simple, &mut columns).map_err(wrong)?;
         let physical = asking.state.create_physical_expr(simple, &schema).map_err(wrong)?;
         let step = (BYTES_MAX / bytes.max(1)).clamp(1, 1 << 16);
         for own in (0..rows).step_by(step).map(|first| first..rows.min(first + step)) {
-            let column = |(values, stride): &(ArrayRef, usize)| {
-                let groups = values.len();
-                let at = own.clone().map(|it| u64::try_from(it / stride % groups).unwrap_or(0));
-                take(values, &UInt64Array::from_iter_values(at), None)
-            };
             let values = || {
-                let columns = columns.iter().map(column).collect::<std::result::Result<_, _>>()?;
+                let columns = columns
+                    .values()
+                    .map(|it| it.rows(own.clone()))
+                    .collect::<std::result::Result<_, _>>()?;
                 let options = RecordBatchOptions::new().with_row_count(Some(own.len()));
                 let bins = RecordBatch::try_new_with_options(
                     Arc::clone(schema.inner()),
@@ -222,6 +227,20 @@ impl Public {
             each(&values().map_err(wrong)?)?;
         }
         Ok(())
+    }
+}
+
+/// For each row, whether it is known to have the value of the one before, as most do.
+fn repeats(values: &dyn Array) -> Vec<bool> {
+    fn of<T: PartialEq + Copy>(values: impl IntoIterator<Item = T>) -> Vec<bool> {
+        let mut before = None;
+        values.into_iter().map(|it| before.replace(it) == Some(it)).collect()
+    }
+    match values.data_type() {
+        DataType::Boolean => of(values.as_boolean()),
+        DataType::Int64 => of(values.as_primitive::<Int64Type>()),
+        DataType::Utf8 => of(values.as_string::<i32>()),
+        _ => vec![false; values.len()],
     }
 }
 

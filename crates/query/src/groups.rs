@@ -27,6 +27,8 @@ pub struct Groups {
     pub keys: Vec<Public>,
     /// The positions of the keys of each grouping set.
     pub sets: Vec<BTreeSet<usize>>,
+    /// The keys of which a condition has left only the values that have one cell each.
+    pub cleared: BTreeSet<usize>,
 }
 
 /// How the value of a key follows from the bins of a cell.
@@ -47,8 +49,12 @@ pub struct Layout {
 /// What grouping a question comes to.
 pub enum Grouped {
     Whole(Box<Question>, Layout),
-    /// The groups of the key at this position are no cells of one table: each of its values is a question.
-    ByValue(usize, Vec<ScalarValue>),
+    /// Each of these values of the key `at` spans several cells, and is a question. The rest of its values are one more.
+    ByValue {
+        at: usize,
+        values: Vec<ScalarValue>,
+        has_rest: bool,
+    },
 }
 
 impl Groups {
@@ -87,7 +93,7 @@ impl Groups {
         for column in columns.filter(|it| [of_site, own].contains(it)) {
             *column = if by_site { of_site } else { own };
         }
-        Ok((Self { keys, sets }, written))
+        Ok((Self { keys, sets, cleared: BTreeSet::new() }, written))
     }
 
     /// The dimensions that are keys of a set as they are.
@@ -125,7 +131,8 @@ impl Groups {
             for at in set {
                 let Key::Computed(key) = &keys[*at] else { continue };
                 let own = key.grid.axes.iter().filter(|it| !columns.contains(&it.dimension));
-                if key.values.len() < key.grid.cells.len() && own.clone().next().is_some() {
+                let spans = key.values.len() < key.grid.cells.len() && !self.cleared.contains(at);
+                if spans && own.clone().next().is_some() {
                     return self.by_value(*at, key, asking);
                 }
                 axes.extend(own);
@@ -161,7 +168,11 @@ impl Groups {
             let found = "grouping sets have an expression over several columns";
             return Err(grouping::not_registered(found, "expressions over one column", asking.sql));
         }
-        Ok(Grouped::ByValue(at, key.values.clone()))
+        let mut cells = vec![0_usize; key.values.len()];
+        key.grid.cells.iter().for_each(|it| cells[usize::try_from(*it).unwrap_or_default()] += 1);
+        let has_rest = cells.iter().filter(|it| **it == 1).count() > 1;
+        let values = key.values.iter().zip(cells).filter(|it| it.1 > 1 || !has_rest);
+        Ok(Grouped::ByValue { at, values: values.map(|it| it.0.clone()).collect(), has_rest })
     }
 }
 

@@ -51,6 +51,9 @@ impl Parts {
     pub fn of(aggregate: &Aggregate, asking: &Asking<'_>) -> Result<Self> {
         let mut relation = Relation::read(&aggregate.input, asking)?;
         let (groups, written) = Groups::read(aggregate, &mut relation, asking)?;
+        let has_day =
+            |set: &BTreeSet<usize>| set.iter().any(|at| months::names_days(&groups.keys[*at]));
+        asking.is_by_day.set(groups.sets.iter().all(has_day));
         let keys = groups.keys.iter().zip(aggregate.schema.fields());
         let key_types = keys.map(|(key, field)| match key.column() {
             None if !has_parameter(&key.expression) => key.data_type(asking),
@@ -131,14 +134,26 @@ impl Parts {
                 let outputs = numbers.outputs.clone();
                 self.questions.push(Asked { question: *question, layout, outputs });
             }
-            Grouped::ByValue(at, values) if values.len() <= room => {
+            Grouped::ByValue { at, values, has_rest } if values.len() <= room => {
+                let mut add = |condition: Expr, groups: &Groups| {
+                    let mut relation = relation.clone();
+                    relation.require(&condition, asking);
+                    let counted = Counted::of(&relation, &numbers.used, asking)?;
+                    self.add_month(month, (&relation, &counted, groups), numbers, asking)
+                };
+                let mut rest = lit(true);
                 for value in values.into_iter().map(lit) {
-                    let (mut relation, mut groups) = (relation.clone(), groups.clone());
+                    let mut groups = groups.clone();
                     let constant = Public { expression: value.clone(), columns: BTreeMap::new() };
                     let key = std::mem::replace(&mut groups.keys[at], constant).expression;
-                    relation.require(&binary_expr(key, Operator::IsNotDistinctFrom, value), asking);
-                    let counted = Counted::of(&relation, &numbers.used, asking)?;
-                    self.add_month(month, (&relation, &counted, &groups), numbers, asking)?;
+                    let has_value = binary_expr(key, Operator::IsNotDistinctFrom, value);
+                    add(has_value.clone(), &groups)?;
+                    rest = rest.and(!has_value);
+                }
+                if has_rest {
+                    let mut groups = groups.clone();
+                    groups.cleared.insert(at);
+                    add(rest, &groups)?;
                 }
             }
             _ => {

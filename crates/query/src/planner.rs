@@ -349,6 +349,7 @@ impl<'run> Planner<'run> {
             snapshots: &self.context.snapshots,
             state: &self.state,
             effort: Effort::default(),
+            is_by_day: false.into(),
             period: self.period,
             within: self.within.or(self.policy.questions.within),
             is_open: false,

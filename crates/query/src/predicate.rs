@@ -180,13 +180,15 @@ impl Reader<'_> {
         })
     }
 
-    /// A bound of a range of days: a day of a month in the vault, or the day after.
+    /// A bound of a range of days: a day of a month in the vault, or the day after. A total over a wider range would
+    /// lack days without showing it.
     fn edge(&self, literal: &Expr) -> Result<Value> {
         let value = self.literal(literal, Dimension::Day)?;
         let held = &self.asking.lists.held;
         let first = held.first().map(|it| it.first_day());
         let last = held.last().and_then(|it| it.days().last()).and_then(|it| it.tomorrow().ok());
         match (&value, first, last) {
+            (_, Some(_), _) if self.asking.is_by_day.get() => Ok(value),
             (Value::Day(day), Some(first), Some(last)) if (first..=last).contains(day) => Ok(value),
             _ => Err(self.at(period::outside(&value.to_string(), held), literal)),
         }
@@ -280,7 +282,8 @@ impl Test {
     }
 }
 
-fn holds(operator: Operator, order: std::cmp::Ordering) -> bool {
+/// Whether a comparison holds for two values in this order.
+pub fn holds(operator: Operator, order: std::cmp::Ordering) -> bool {
     match operator {
         Operator::Eq => order.is_eq(),
         Operator::NotEq => order.is_ne(),

@@ -222,7 +222,8 @@ impl Relation {
             }
             LogicalPlan::Projection(own) => self.projected(&own.input, &own.expr, asking),
             LogicalPlan::Filter(own) => {
-                let scope = self.node(&own.input, asking)?;
+                let unmatched = self.unmatched(own, asking).transpose();
+                let scope = unmatched.unwrap_or_else(|| self.node(&own.input, asking))?;
                 self.within(&scope, |it| it.filter(&own.predicate, asking)).map(|()| scope.columns)
             }
             LogicalPlan::Join(join) => self.join(join, asking),

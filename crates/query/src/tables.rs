@@ -3,7 +3,7 @@
 use std::fmt;
 use std::sync::Arc;
 
-use arrow::array::{ArrayRef, RecordBatch, StringArray};
+use arrow::array::RecordBatch;
 use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
 use async_trait::async_trait;
 use datafusion::catalog::Session;
@@ -137,11 +137,10 @@ impl ListTable {
     /// An Arrow error when columns differ in length, which no list causes.
     pub fn new(list: PublicList, lists: &Lists) -> Result<Self> {
         let columns = list.columns().iter().map(|(name, source)| {
-            let values: StringArray = match source {
-                Source::Column(_) => lists.keys(list.key()).into_iter().map(Some).collect(),
-                Source::Attribute(it) => lists.facts(*it).iter().map(Option::as_deref).collect(),
+            let values = match source {
+                Source::Column(_) => lists.column(list.key(), None),
+                Source::Attribute(it) => lists.column(list.key(), Some(*it)),
             };
-            let values: ArrayRef = Arc::new(values);
             (Field::new(*name, DataType::Utf8, true), values)
         });
         let (fields, arrays): (Vec<_>, Vec<_>) = columns.unzip();

@@ -69,6 +69,9 @@ impl World {
             "7",
         ]);
         world.data(&["init", "data"]);
+        let policy = world.path("data/policy/policy.toml");
+        let text = fs::read_to_string(&policy).unwrap();
+        fs::write(policy, text.replace("coverage = []", "coverage = [\"BL\"]")).unwrap();
         world.data(&["ingest", "operator/raw"]);
         world
     }

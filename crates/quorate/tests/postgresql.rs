@@ -97,7 +97,8 @@ fn a_copy_is_what_was_published_and_each_partner_sees_its_own() {
         database.ask("SELECT count(*), sum(people), count(people) FROM released.residents");
     assert_eq!(released.lines().nth(1).unwrap().replace(',', "|"), copied);
     // A partner has what its agreement says, and no more.
-    assert_eq!(database.ask("SELECT string_agg(tablename, ' ' ORDER BY 1) FROM pg_tables WHERE schemaname = 'released_uni_leeds'"), "residents residents_all");
+    assert_eq!(database.ask("SELECT string_agg(tablename, ' ' ORDER BY 1) FROM pg_tables WHERE schemaname = 'released_uni_leeds' AND tablename !~ '^residents__'"), "residents residents_all");
+    assert_eq!(database.ask("SELECT count(*) FROM released_uni_leeds.residents__district WHERE district NOT LIKE 'SG%'"), "0");
     assert_eq!(database.ask("SELECT count(*) FROM released_uni_leeds.residents WHERE district NOT IN ('all') AND district NOT LIKE 'SG%'"), "0");
     assert_eq!(
         database.ask(
@@ -408,7 +409,10 @@ fn whoever_reads_released_tables_has_a_postgresql_of_his_own() {
     let all = "SELECT count(*), sum(people), count(people) FROM released.residents";
     let reply = quorate(&data, &["query", all, "--csv"]);
     let reply = String::from_utf8(reply.stdout).unwrap();
-    assert_eq!(reply.lines().nth(1).unwrap().replace(',', "|"), serving.ask("olga", all));
+    let own = serving.ask("olga", all);
+    let (row, notice) = own.split_once('\n').unwrap();
+    assert_eq!(reply.lines().nth(1).unwrap().replace(',', "|"), row);
+    assert!(notice.contains("count the same people again"), "{notice}");
     let elsewhere = "SELECT count(*) > 0, count(*) FILTER (WHERE district <> 'all' AND district NOT LIKE 'SG%') \
                      FROM residents";
     assert_eq!(serving.ask("ada", elsewhere), "t|0");
@@ -600,7 +604,8 @@ fn around_a_question(ask: &dyn Fn(&str) -> (String, String), question: &str) {
 fn refused_without_charge(ask: &dyn Fn(&str) -> (String, String)) {
     for name in query::view::ALL.map(|it| it.name) {
         let reply = ask(&format!(
-            "CREATE TEMP TABLE {name} (subscriber_id int); SELECT COUNT(DISTINCT subscriber_id) FROM {name}"
+            "DO $$ BEGIN EXECUTE 'CREATE TEMP TABLE {name} (subscriber_id int)'; END $$; \
+             SELECT COUNT(DISTINCT subscriber_id) FROM {name}"
         ));
         assert!(
             reply.0.is_empty() && reply.1.contains(&format!("{name} refers to another table")),

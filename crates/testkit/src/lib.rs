@@ -25,6 +25,11 @@ pub fn or_skip<T>(need: &str, found: Option<T>) -> Option<T> {
     found
 }
 
+/// The size of a long test: a `sample`, or `all` if `QUORATE_ALL_CASES` is set, as in the slow check.
+pub fn cases<T>(sample: T, all: T) -> T {
+    if env::var_os("QUORATE_ALL_CASES").is_some() { all } else { sample }
+}
+
 /// Whether a program is on the path; reports a skip if it is not.
 #[must_use]
 pub fn has(program: &str) -> bool {

@@ -15,6 +15,8 @@ pub(super) fn linting(root: &Path, command: &str) -> Command {
     let mut cargo = cargo(root);
     cargo.args([command, "--locked", "--quiet", "--workspace"]);
     cargo.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
+    // Calls are inlined only within a unit, and the tests take longer than the build.
+    cargo.env("CARGO_PROFILE_DEV_CODEGEN_UNITS", "1").env("CARGO_INCREMENTAL", "0");
     cargo
 }
 

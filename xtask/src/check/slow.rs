@@ -21,6 +21,11 @@ const STEPS: &[Step] = &[
         command: "run --locked --quiet --profile measure --package quorate-privacy --features seeded-entropy --example gate_frequency",
     },
     Step {
+        name: "cases",
+        title: "All cases of the tests of which the quick check runs a sample",
+        command: "--config env.QUORATE_ALL_CASES='1' xtask check",
+    },
+    Step {
         name: "sim",
         title: "Lives of ledger and program on a disk that dies, fails and fills up",
         command: "xtask sim --quiet --seeds 20000",
@@ -47,8 +52,8 @@ const STEPS: &[Step] = &[
     },
     Step {
         name: "protocols",
-        title: "The answers that the quick check asks over two protocols, over the other two",
-        command: "test --locked --quiet --workspace --test wires -- --ignored files::",
+        title: "Every file of statements over every protocol",
+        command: "--config env.QUORATE_ALL_CASES='1' test --locked --quiet --workspace --test wires -- files::",
     },
     Step {
         name: "month",

@@ -279,7 +279,7 @@ fn plans() -> Vec<PrivatePlan> {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: 24,
+        cases: testkit::cases(6, 24),
         failure_persistence: None,
         rng_seed: proptest::test_runner::RngSeed::Fixed(8412),
         ..ProptestConfig::default()

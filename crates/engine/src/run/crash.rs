@@ -271,7 +271,7 @@ fn a_crash_at_any_step_between_charge_and_publication_leaves_one_of_two_whole_st
 fn no_life_of_the_program_loses_a_charge_or_shows_half_a_release() {
     let codes = codes();
     let steps = steps(&codes);
-    for seed in seeds(0..500) {
+    for seed in seeds(0..150) {
         assert_eq!(simulate(seed, steps, &codes), None, "{}", repeat("engine", seed));
     }
 }

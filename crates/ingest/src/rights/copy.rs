@@ -17,7 +17,7 @@ use super::{Month, read};
 use crate::calendar::Calendar;
 use crate::held::{self, WaitingRow};
 use crate::objectors::Objectors;
-use crate::register::{Status, Tenure};
+use crate::register::{ALWAYS, Status, Tenure};
 
 /// Everything that is stored about a person.
 #[derive(Clone, Debug, Serialize)]
@@ -119,14 +119,8 @@ fn contracts(tenures: &[(Tenure, Status)], calendar: &Calendar) -> BTreeMap<u32,
     let mut all = BTreeMap::<u32, Vec<Contract>>::new();
     for ((from, to), status) in tenures {
         if let Some(person) = status.ordinal().filter(|_| from <= to) {
-            let date = |day: u8| {
-                calendar.date(day).unwrap_or(if day < crate::key::FIRST_DAY {
-                    Date::MIN
-                } else {
-                    Date::MAX
-                })
-            };
-            all.entry(person).or_default().push((date(*from), date(*to)));
+            let from = calendar.date(*from).filter(|_| *from != ALWAYS.0).unwrap_or(Date::MIN);
+            all.entry(person).or_default().push((from, calendar.date(*to).unwrap_or(Date::MAX)));
         }
     }
     all
@@ -151,7 +145,7 @@ impl Holder {
             return false;
         };
         let months = 12 * (first.year() - last.year()) + i16::from(first.month() - last.month());
-        // A contract without a date began before the month before.
+        // A contract without a date began by the first day of the month before.
         let is_one_contract = if next.0 == Date::MIN { months <= 2 } else { next.0 == own.0 };
         months > 0
             && is_one_contract

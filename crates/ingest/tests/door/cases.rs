@@ -64,7 +64,11 @@ fn files_as_systems_write_them_lose_no_row() {
     }
     let world = World::new();
     load_into(&world, "duration-float").unwrap();
-    assert_eq!(world.visits().iter().map(|it| it.4).collect::<Vec<_>>(), [21; 40]);
+    assert_eq!(
+        world.visits().iter().map(|it| it.4).collect::<Vec<_>>(),
+        [20; 40],
+        "1200.0 seconds"
+    );
 }
 
 #[test]

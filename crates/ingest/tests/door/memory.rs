@@ -77,19 +77,15 @@ fn times(rows: usize) -> ArrayRef {
 #[test]
 fn one_long_text_that_a_file_repeats_is_in_memory_once() {
     let world = world();
-    let rows = 60_000;
-    // 6 GB when it is written out.
+    let rows = testkit::cases(3_000, 60_000);
+    // 6 GB at full size, when it is written out.
     let long = "y".repeat(100_000);
-    let mut ids = arrow::array::StringDictionaryBuilder::<arrow::datatypes::Int32Type>::new();
-    (0..rows).for_each(|_| ids.append_value(&long));
+    let keys = arrow::array::Int32Array::from(vec![0; rows]);
+    let ids = arrow::array::DictionaryArray::new(keys, Arc::new(StringArray::from(vec![long])));
     let cells: ArrayRef = Arc::new(StringArray::from(vec!["north-1"; rows]));
     parquet(
         &world,
-        vec![
-            ("subscriber_id", Arc::new(ids.finish())),
-            ("event_time", times(rows)),
-            ("cell_id", cells),
-        ],
+        vec![("subscriber_id", Arc::new(ids)), ("event_time", times(rows)), ("cell_id", cells)],
         false,
     );
     assert!(fs::metadata(world.raw.join("events/2026-10-02.parquet")).unwrap().len() < 1_000_000);

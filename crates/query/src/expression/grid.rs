@@ -64,6 +64,9 @@ impl Grid {
         for group in groups {
             group[1..].sort();
         }
+        if firsts.len() * stride == block {
+            return;
+        }
         let kept = self
             .cells
             .chunks(block)

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use datafusion::common::{Column, DFSchemaRef, JoinType};
-use datafusion::logical_expr::{BinaryExpr, Expr, Join, LogicalPlan, Operator};
+use datafusion::common::{Column, DFSchemaRef, JoinType, ScalarValue};
+use datafusion::logical_expr::{BinaryExpr, Expr, Filter, Join, LogicalPlan, Operator};
 use publication::View;
 
 use super::{Kind, Leaf, Relation, Scope, number};
@@ -32,8 +32,7 @@ impl Relation {
         let is_plain = right.iter().all(|it| it.try_as_col().is_some());
         columns.extend(right);
         let scope = Scope { schema: DFSchemaRef::clone(&join.schema), columns };
-        let on = join.on.iter().map(|(one, other)| one.clone().eq(other.clone()));
-        let on: Vec<Expr> = on.chain(join.filter.iter().flat_map(conjuncts).cloned()).collect();
+        let on = conditions(join);
         if join.join_type == JoinType::Inner {
             self.within(&scope, |own| on.iter().try_for_each(|it| own.filter(it, asking)))?;
             return Ok(scope.columns);
@@ -58,6 +57,41 @@ impl Relation {
         Err(join::not_allowed(&format!("a {kind} join of rows of people"), asking.sql).remedy(
             "use JOIN; for people without a row, write WHERE subscriber_id NOT IN (SELECT subscriber_id FROM …)",
         ))
+    }
+
+    /// The columns of a left join of which `filter` keeps the people without a match, as `NOT EXISTS` does.
+    pub(super) fn unmatched(
+        &mut self,
+        filter: &Filter,
+        asking: &Asking<'_>,
+    ) -> Result<Option<Scope>> {
+        let LogicalPlan::Join(join) = &*filter.input else { return Ok(None) };
+        let missing = conjuncts(&filter.predicate).into_iter().find_map(|it| match it {
+            Expr::IsNull(it) => join.right.schema().maybe_index_of_column(it.try_as_col()?),
+            _ => None,
+        });
+        let (Some(missing), JoinType::Left, None) = (missing, join.join_type, self.absent) else {
+            return Ok(None);
+        };
+        let mut own = self.clone();
+        let left = own.node(&join.left, asking)?.columns;
+        let first = *own.absent.insert(own.tables.len());
+        let right = own.node(&join.right, asking)?.columns;
+        // Any other column may be NULL in a match too.
+        if own.column(&right[missing]).is_none_or(|it| it.1 != Leaf::Person) {
+            return Ok(None);
+        }
+        own.tables[first..].iter_mut().for_each(|it| it.multiplies = false);
+        let mut scope = Scope {
+            schema: DFSchemaRef::clone(&join.schema),
+            columns: [&left[..], &right].concat(),
+        };
+        own.within(&scope, |own| {
+            conditions(join).iter().try_for_each(|it| own.filter(it, asking))
+        })?;
+        scope.columns[left.len()..].fill(Expr::Literal(ScalarValue::Null, None));
+        *self = Self { absent: None, ..own };
+        Ok(Some(scope))
     }
 
     /// Takes a resolved condition that joins two views on the person, or a list on its key; whether it is one.
@@ -128,4 +162,9 @@ impl Relation {
     pub fn view(&self, table: Option<usize>) -> View {
         table.and_then(|at| self.tables.get(at)?.rows()).unwrap_or(View::Subscriber)
     }
+}
+
+fn conditions(join: &Join) -> Vec<Expr> {
+    let on = join.on.iter().map(|(one, other)| one.clone().eq(other.clone()));
+    on.chain(join.filter.iter().flat_map(conjuncts).cloned()).collect()
 }

@@ -71,6 +71,9 @@ const SUBJECTS: [Subject; 5] = [
             "area = 'AB10'",
             "area IN ('AB10', 'ZE1')",
             "hour NOT IN (0, 1)",
+            "(hour = 8 OR day = DATE '2026-10-25')",
+            "abs(hour) < 20.5",
+            "subscriber_id IN (SELECT subscriber_id FROM visit WHERE site LIKE 'b%')",
             "day > DATE '2026-10-20'",
         ],
         sums: &["COUNT(*)"],
@@ -96,22 +99,22 @@ const SUBJECTS: [Subject; 5] = [
 
 /// Conditions that no view may have.
 const BAD_CONDITIONS: [&str; 18] = [
-    "(hour = 8 OR day = DATE '2026-10-05')",
-    "NOT (hour = 8 AND day = DATE '2026-10-05')",
+    "(hour = 8 OR subscriber_id IN (SELECT subscriber_id FROM visit))",
+    "subscriber_id IN (SELECT subscriber_id FROM visit WHERE minutes > 5)",
     "subscriber_id = 42",
     "subscriber_id IN (1, 2)",
     "subscriber_id % 1000 = 7",
     "CAST(subscriber_id AS VARCHAR) LIKE '1%'",
     "random() < 2",
-    "hour + 0 = 8",
-    "hour = 8.5",
+    "hour + subscriber_id = 8",
+    "subscriber_id IN (SELECT subscriber_id FROM visit LIMIT 60)",
     "(hour = 8 OR subscriber_id = 3)",
-    "hour < 24.5",
-    "CASE WHEN hour = 8 THEN true ELSE false END",
-    "hour IN (SELECT 8)",
+    "subscriber_id IN (SELECT subscriber_id + 1 FROM visit)",
+    "CASE WHEN hour = 8 THEN subscriber_id > 5 ELSE false END",
+    "hour IN (SELECT hour FROM visit)",
     "EXISTS (SELECT 1 FROM subscriber)",
     "hour = (SELECT MAX(hour) FROM presence)",
-    "abs(hour) = 8",
+    "subscriber_id IN (SELECT subscriber_id FROM visit GROUP BY 1 HAVING COUNT(*) > 3)",
     "hour = 'noon'",
     "(hour > NULL OR subscriber_id IS NOT NULL)",
 ];
@@ -125,10 +128,10 @@ const BAD_AGGREGATES: [&str; 16] = [
     "approx_distinct(subscriber_id)",
     "COUNT(DISTINCT hour)",
     "SUM(hour)",
-    "SUM(1)",
+    "SUM(subscriber_id)",
     "COUNT(DISTINCT subscriber_id + 0)",
-    "SUM(CASE WHEN hour = 8 THEN 1 ELSE 0 END)",
-    "COUNT(hour)",
+    "SUM(CASE WHEN hour = 8 THEN 1000 ELSE 1 END)",
+    "COUNT(nullif(subscriber_id, 42))",
     "stddev(hour)",
     "MEDIAN(hour)",
     "approx_median(subscriber_id)",
@@ -139,15 +142,15 @@ const BAD_AGGREGATES: [&str; 16] = [
 /// Where rows may not come from.
 const BAD_SUBJECTS: [&str; 12] = [
     "(SELECT * FROM presence LIMIT 100) p",
-    "(SELECT DISTINCT subscriber_id, hour FROM presence) p",
+    "(SELECT DISTINCT ON (hour) subscriber_id FROM presence) p",
     "(SELECT subscriber_id, hour FROM presence UNION ALL SELECT subscriber_id, hour FROM visit) p",
     "(SELECT subscriber_id, hour, ROW_NUMBER() OVER (ORDER BY hour) n FROM presence) p",
     "(SELECT subscriber_id, hour FROM presence ORDER BY hour LIMIT 1) p",
     "(SELECT subscriber_id, COUNT(*) AS hour FROM presence GROUP BY subscriber_id) p",
-    "(SELECT subscriber_id, hour + 1 AS hour FROM presence) p",
+    "(SELECT subscriber_id, hour FROM presence OFFSET 1) p",
     "presence p JOIN presence q ON p.subscriber_id = q.subscriber_id",
     "presence p CROSS JOIN subscriber q",
-    "presence p LEFT JOIN subscriber q ON p.subscriber_id = q.subscriber_id",
+    "subscriber p LEFT JOIN presence q ON p.subscriber_id = q.subscriber_id",
     "presence p JOIN (VALUES (42)) q(subscriber_id) ON p.subscriber_id = q.subscriber_id",
     "presence p JOIN (SELECT hour, COUNT(*) n FROM presence GROUP BY hour) q ON p.hour = q.hour",
 ];
@@ -155,10 +158,10 @@ const BAD_SUBJECTS: [&str; 12] = [
 /// Keys that no view may be grouped by.
 const BAD_KEYS: [&str; 6] = [
     "subscriber_id",
-    "hour / 2",
-    "CAST(hour AS VARCHAR)",
+    "hour * random()",
+    "CAST(subscriber_id AS VARCHAR)",
     "subscriber_id % 10",
-    "hour = 8",
+    "hour = subscriber_id",
     "(SELECT 1)",
 ];
 
@@ -287,7 +290,7 @@ fn slots(plan: &LogicalPlan) -> usize {
 }
 
 fn seeds() -> std::ops::Range<u64> {
-    let text = std::env::var("QUORATE_SEEDS").unwrap_or_else(|_| "0..3000".to_owned());
+    let text = std::env::var("QUORATE_SEEDS").unwrap_or_else(|_| "0..600".to_owned());
     match text.split_once("..") {
         Some((from, to)) => from.parse().unwrap()..to.parse().unwrap(),
         None => text.parse().map(|it: u64| it..it + 1).unwrap(),

@@ -97,7 +97,7 @@ fn a_share_off_the_grid_and_a_quantile_of_anything_else_are_refused() {
     check("MEDIAN(subscriber_id)", "Q10", "needs a column of amounts");
     check("MEDIAN(minutes * 2)", "Q05", "");
     check("MEDIAN(DISTINCT minutes)", "Q10", "");
-    check("MEDIAN(minutes) FILTER (WHERE hour = 8)", "Q10", "FILTER");
+    check("MEDIAN(minutes) FILTER (WHERE minutes = 8)", "Q06", "amount");
     check("approx_percentile_cont_with_weight(minutes, hour, 0.5)", "Q10", "");
 }
 

@@ -110,7 +110,7 @@ fn a_bit_that_was_turned_is_a_fault_that_charges_nobody() {
         let sql = format!("SELECT COUNT(DISTINCT subscriber_id) FROM {view}");
         operator.in_session(|session| session.answer(&session.decide(&sql)?).map(drop))
     };
-    for (at, file) in files.iter().enumerate() {
+    for (at, file) in files.iter().enumerate().step_by(testkit::cases(7, 1)) {
         let whole = fs::read(file).unwrap();
         let mut turned = whole.clone();
         let place = whole.len() * (at + 1) / (files.len() + 2);

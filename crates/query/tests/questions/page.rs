@@ -35,7 +35,7 @@ and another name of the district elsewhere.
 
 **Expressions.** Conditions and groups may be any deterministic expressions over columns other than `subscriber_id` and `minutes`: `site LIKE '%bbc%'`,
 `from_lad <> to_lad`, `CASE WHEN hour < 12 THEN …`. They are evaluated on the public lists of their columns, up to 16 million combinations, before a row is read.
-Each `FILTER` is a question with its own price. So is each value of a group that merges combinations of several columns, up to 64.
+Each `FILTER` is a question with its own price. So is each value of a group that merges several combinations of columns, up to 64.
 
 **Cohorts.** `IN`, `EXISTS` or a join on `subscriber_id` keep the people who have, or lack, some row in the same month; up to 8 cohorts add nothing to the price.
 A published group has 50 of the people who remain.

@@ -100,6 +100,13 @@ fn walk(view: &ViewSpec, steps: usize, random: &mut Rng) -> BTreeSet<&'static st
             let manifest: Manifest = serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap();
             let stored = (paid.charged == Budget::ZERO).then(|| paid.id.clone());
             let mut own = question.clone();
+            // A condition on an attribute of people is measured with a cell for each value.
+            if view.name == "subscriber"
+                && !manifest.codes_hash.is_empty()
+                && own.filters.remove(other).is_some()
+            {
+                own.by = Some(other);
+            }
             for (kind, id) in [
                 ("stored", stored),
                 ("extended", manifest.extends),

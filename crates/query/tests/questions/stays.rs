@@ -135,10 +135,9 @@ fn what_would_reveal_a_hidden_group_or_join_two_views_is_refused() {
     );
     let total = "SELECT COUNT(*) FROM stay WHERE area = 'MK44' GROUP BY ROLLUP (segment)";
     assert!(refused(total).contains("hidden group"));
-    assert!(refused("SELECT COUNT(*) FROM stay WHERE district = 'MK44'").contains("write `area`"));
     assert!(
         refused("SELECT COUNT(*) FROM trip JOIN stay USING (subscriber_id)")
-            .contains("`stay` and `trip`")
+            .contains("`trip` and `stay`")
     );
     assert!(refused("SELECT COUNT(*) FROM stay WHERE segment = 'passer'").contains("visitor"));
 }

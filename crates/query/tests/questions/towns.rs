@@ -36,7 +36,8 @@ pub static TOWNS: LazyLock<World> = LazyLock::new(|| {
             for (id, home) in &people {
                 if skewed() == number {
                     let (hour, goal) = (7 + 4 * skewed(), (home + 1 + skewed() % 2) % 3);
-                    let seen = [(0, *home), (hour - 1, *home), (hour, goal), (hour + 2, goal)];
+                    let seen =
+                        [(hour - 3, *home), (hour - 1, *home), (hour, goal), (hour + 2, goal)];
                     events.extend(seen.map(|it| event(id, &at(it.0), SECTORS[it.1])));
                     visits.extend(
                         [hour - 2, hour + 1].map(|it| web(id, &at(it), HOSTS[skewed()], 570)),

@@ -16,6 +16,8 @@ SELECT SUM(CASE WHEN gender = 'M' THEN 1 ELSE 0 END) AS n FROM subscriber
 SELECT COUNT(DISTINCT CASE WHEN hour > 12 THEN subscriber_id END) AS n FROM visit
 SELECT part, COUNT(DISTINCT subscriber_id) AS n FROM (SELECT subscriber_id, hour >= 9 AS part FROM visit) v GROUP BY part
 SELECT p.district, COUNT(DISTINCT p.subscriber_id) AS n FROM presence p JOIN subscriber s ON p.subscriber_id = s.subscriber_id WHERE p.district <> s.district GROUP BY 1
+SELECT from_district || ' to ' || to_district, COUNT(DISTINCT subscriber_id) AS n FROM trip GROUP BY 1
+SELECT from_district >= to_district, COUNT(DISTINCT subscriber_id) AS n FROM trip GROUP BY 1
 -- Cohorts.
 SELECT site, COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE subscriber_id IN (SELECT subscriber_id FROM visit WHERE site = 'itpro.co.uk') GROUP BY 1
 SELECT gender, COUNT(*) AS n FROM subscriber WHERE subscriber_id NOT IN (SELECT subscriber_id FROM visit WHERE site LIKE 'bbc%') GROUP BY 1
@@ -25,7 +27,11 @@ SELECT b.site, COUNT(DISTINCT b.subscriber_id) AS n FROM visit a JOIN visit b ON
 WITH readers AS (SELECT DISTINCT subscriber_id FROM visit WHERE site = 'theregister.co.uk') SELECT district, COUNT(DISTINCT subscriber_id) AS n FROM stay JOIN readers USING (subscriber_id) GROUP BY 1
 SELECT COUNT(DISTINCT subscriber_id) AS n FROM presence WHERE day = DATE '2026-11-02' AND subscriber_id IN (SELECT subscriber_id FROM presence WHERE day = DATE '2026-11-01')
 SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE subscriber_id IN (SELECT subscriber_id FROM subscriber WHERE gender = 'M') AND subscriber_id IN (SELECT subscriber_id FROM stay WHERE district = 'PE28')
+SELECT gender, COUNT(*) AS n FROM subscriber s LEFT JOIN visit v ON v.subscriber_id = s.subscriber_id AND v.hour > 9 WHERE v.subscriber_id IS NULL GROUP BY 1
+SELECT COUNT(*) AS n FROM (SELECT subscriber_id FROM stay EXCEPT SELECT subscriber_id FROM visit WHERE site = 'bbc.co.uk') x
+SELECT COUNT(*) AS n FROM (SELECT subscriber_id FROM visit WHERE hour < 6 INTERSECT SELECT subscriber_id FROM trip WHERE to_district = 'MK44') x
 -- Months.
+SELECT day, COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE day BETWEEN '2026-10-31' AND '2027-06-30' GROUP BY 1
 SELECT day, COUNT(DISTINCT subscriber_id) AS n FROM presence WHERE day BETWEEN '2026-10-01' AND '2026-11-30' GROUP BY 1
 SELECT CAST(date_trunc('month', day) AS date), COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE day >= '2026-10-31' GROUP BY 1
 SELECT COUNT(DISTINCT subscriber_id) AS n FROM trip WHERE day = DATE '2026-10-31'

@@ -163,8 +163,9 @@ fn ask_until_refused(within: &str) -> u32 {
 }
 
 #[test]
-fn a_month_answers_ninety_questions_where_it_answered_nine() {
-    assert_eq!(ask_until_refused("200"), 93);
+fn a_month_answers_more_questions_at_a_lower_accuracy() {
+    let (within, questions) = testkit::cases(("100", 23), ("200", 93));
+    assert_eq!(ask_until_refused(within), questions);
 }
 
 #[test]

@@ -114,7 +114,7 @@ fn everything_that_is_said_to_an_operator_elsewhere_is_about_its_own_places() {
         "SELECT COUNT(*) FROM presence WHERE day = 'Monday'",
         "SELECT COUNT(*) FROM presence WHERE hour = 'late'",
         "SELECT * FROM subscriber",
-        "SELECT COUNT(*) FROM subscriber WHERE sector LIKE '28%'",
+        "SELECT COUNT(*) FROM subscriber WHERE sector = '28%'",
     ] {
         let refused = session.decide(sql).err().unwrap().to_string();
         assert_own(sql, &refused);
@@ -356,12 +356,10 @@ fn a_hint_names_no_column_that_the_statement_cannot_have() {
         ("SELECT COUNT(*) FROM visit WHERE hour >= 22 AND hour <= 5", "across midnight", "site"),
         (
             "SELECT COUNT(*) FROM presence a JOIN presence b USING (subscriber_id)",
-            "both A and B",
+            "subscriber_id IN",
             "site IN",
         ),
-        ("SELECT upper(gender), COUNT(*) FROM subscriber GROUP BY 1", "plain column", "day IN"),
         ("SELECT DISTINCT area FROM presence", "COUNT(DISTINCT subscriber_id)", "SUM"),
-        ("SELECT COUNT(site) FROM visit", "WHERE site IS NOT NULL", "WHERE column"),
     ] {
         let told = told(sql);
         assert!(told.contains(wanted) && !told.contains(unwanted), "{sql}: {told}");

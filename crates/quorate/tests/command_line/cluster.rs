@@ -32,6 +32,7 @@ const QUESTION: &str = "SELECT gender, count(*) FROM subscriber GROUP BY gender"
 fn prepared() -> World {
     let world = World::operator();
     world.keep_everything();
+    world.edit("data/policy/policy.toml", "coverage = []", "coverage = [\"BL\"]");
     world.edit("data/mapping/events.toml", "# type = ", "type = ");
     world.edit("data/mapping/events.toml", "# bytes = ", "bytes = ");
     world.data(&["ingest", "--period", "2026-10", "operator/raw/customers.parquet"]);

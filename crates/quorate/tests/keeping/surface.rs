@@ -22,7 +22,7 @@ const COMMANDS: &str = "upgrade; config check; vault show; zones list; quarantin
     release plan --all --period 2026-10; release run --all --period 2026-10; release show presence-2026-10-c000003; \
     release notices; user add ada --role engineer; user list; officer list; token list; agreement list; ledger budget; \
     ledger list; ledger key; ledger verify; ledger show 1; register key; register list; keys list; subject requests; \
-    policy check; policy explain; policy calendar; mapping columns; doctor; status; trail; backup ../copy; init ../new; \
+    policy check; policy explain; policy calendar; doctor; status; trail; backup ../copy; init ../new; \
     simulate --dir ../operator --subscribers 200 --days 1; mapping infer ../operator/raw/customers.csv; \
     --config ../new/quorate.toml ingest ../operator/raw; release show none";
 

@@ -907,10 +907,10 @@ mod tests {
         ] {
             check(sql, &[sql], "#0");
         }
-        assert_eq!(
-            Around::of("SELECT COUNT(*) FROM visit WHERE site IN (SELECT site FROM visit)", false),
-            None
-        );
+        // The planner sees a subquery on people together with its question, and accepts or refuses both.
+        let rest = "FROM visit WHERE site IN (SELECT site FROM visit)";
+        let around = Around::of(&format!("SELECT COUNT(*) {rest}"), false).unwrap();
+        assert!(matches!(&around.questions[..], [only] if only.text.ends_with(rest)));
         assert_eq!(Around::of("SELECT 1", false), None);
     }
 

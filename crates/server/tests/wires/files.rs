@@ -194,41 +194,28 @@ fn check(kind: &str, protocols: &[Protocol]) {
     }
 }
 
-#[test]
-fn plans_are_the_same_over_every_wire() {
-    for protocol in [Protocol::Extended, Protocol::Simple, Protocol::Flight, Protocol::Http] {
-        check("plan_", &[protocol]);
+/// In the quick check each file goes over one protocol, and in the slow one over all.
+fn check_in_turns(kind: &str, protocols: &[Protocol]) {
+    let mut protocols = protocols.to_vec();
+    for _ in 0..testkit::cases(1, protocols.len()) {
+        check(kind, &protocols);
+        protocols.rotate_left(1);
     }
 }
 
+const ALL: [Protocol; 4] = [Protocol::Simple, Protocol::Extended, Protocol::Flight, Protocol::Http];
+
 #[test]
-fn refusals_are_the_same_over_the_postgresql_protocol() {
-    check("refuse_", &[Protocol::Extended]);
+fn plans_are_the_same_over_every_wire() {
+    check_in_turns("plan_", &ALL);
 }
 
 #[test]
-fn refusals_are_the_same_over_flight() {
-    check("refuse_", &[Protocol::Flight]);
+fn refusals_are_the_same_over_every_wire() {
+    check_in_turns("refuse_", &ALL[1..]);
 }
 
 #[test]
-fn refusals_are_the_same_over_http() {
-    check("refuse_", &[Protocol::Http]);
-}
-
-#[test]
-fn answers_are_the_same_over_the_postgresql_protocol() {
-    check("answer_", &[Protocol::Extended, Protocol::Simple]);
-}
-
-#[test]
-fn answers_are_the_same_over_flight_and_http() {
-    check("answer_", &[Protocol::Flight, Protocol::Http]);
-}
-
-#[test]
-#[ignore = "run by `cargo xtask check --slow --step protocols`"]
-fn answers_are_the_same_over_the_other_two_protocols_of_each_file() {
-    check("answer_", &[Protocol::Simple, Protocol::Extended]);
-    check("answer_", &[Protocol::Http, Protocol::Flight]);
+fn answers_are_the_same_over_every_wire() {
+    check_in_turns("answer_", &ALL);
 }

@@ -248,7 +248,9 @@ fn released_tables_are_flights() {
             client.list_flights("").await.unwrap().try_collect().await.unwrap();
         let paths: Vec<String> =
             all.iter().map(|it| it.flight_descriptor.clone().unwrap().path.join(".")).collect();
-        assert_eq!(paths, ["released.residents", "released.residents_all"]);
+        let whole: Vec<_> =
+            paths.iter().filter(|it| !it.starts_with("released.residents__")).collect();
+        assert_eq!(whole, ["released.residents", "released.residents_all"]);
         let columns = all[0].clone().try_decode_schema().unwrap();
         let descriptor = all[0].flight_descriptor.clone().unwrap();
         assert_eq!(client.get_schema(descriptor).await.unwrap(), columns);

@@ -76,7 +76,7 @@ fn no_function_does_more_harm_than_to_its_statement() {
     for mut rng in seeds().map(Rng::with_seed) {
         for (names, form, grounds) in all {
             for (at, name) in names.iter().filter(|it| **it != "pg_sleep").enumerate() {
-                for count in 1..=3 {
+                for count in testkit::cases(1 + at % 3..=1 + at % 3, 1..=3) {
                     // Each over both, by turns.
                     let form = format!("{form} {}", grounds[(at + count) % 2]);
                     check(&serving, &client, &called(&mut rng, &form, name, count));
