@@ -17,7 +17,7 @@ SELECT COUNT(DISTINCT CASE WHEN hour > 12 THEN subscriber_id END) AS n FROM visi
 SELECT part, COUNT(DISTINCT subscriber_id) AS n FROM (SELECT subscriber_id, hour >= 9 AS part FROM visit) v GROUP BY part
 SELECT p.district, COUNT(DISTINCT p.subscriber_id) AS n FROM presence p JOIN subscriber s ON p.subscriber_id = s.subscriber_id WHERE p.district <> s.district GROUP BY 1
 SELECT from_district || ' to ' || to_district, COUNT(DISTINCT subscriber_id) AS n FROM trip GROUP BY 1
-SELECT from_district >= to_district, COUNT(DISTINCT subscriber_id) AS n FROM trip GROUP BY 1
+SELECT from_district >= to_district, COUNT(DISTINCT subscriber_id) AS n FROM trip WHERE from_district IS NOT NULL AND to_district IS NOT NULL GROUP BY 1
 -- Cohorts.
 SELECT site, COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE subscriber_id IN (SELECT subscriber_id FROM visit WHERE site = 'itpro.co.uk') GROUP BY 1
 SELECT gender, COUNT(*) AS n FROM subscriber WHERE subscriber_id NOT IN (SELECT subscriber_id FROM visit WHERE site LIKE 'bbc%') GROUP BY 1
