@@ -3,7 +3,6 @@
 //! A program runs its tests in one process, where they share the worlds that they load.
 
 use std::cmp::Reverse;
-use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::Mutex;
@@ -12,15 +11,7 @@ use std::time::Instant;
 use super::build::linting;
 use super::summary::Summary;
 use crate::Outcome;
-use crate::bench::said;
 use crate::cargo::{TestProgram, plain};
-use crate::tools::POSTGRESQL;
-
-/// The tests of the protocols, which run a second time with private PostgreSQL instances.
-const WIRES: &str = "server/wires";
-
-/// The instances of a server end only with its process, so that a process gets this many of those tests.
-const WIRES_A_PROCESS: usize = 16;
 
 /// A process that runs tests.
 struct Job {
@@ -41,10 +32,6 @@ pub(super) fn run(
         Reverse((it.package.ends_with("quorate"), it.path.metadata().map_or(0, |it| it.len())))
     });
     let mut jobs: Vec<Job> = programs.iter().map(|it| Job::of(it, tools)).collect();
-    if tools.iter().any(|it| it.0 == POSTGRESQL.name) {
-        let wires = programs.iter().find(|it| it.name == WIRES).ok_or("no tests of protocols")?;
-        jobs.extend(with_postgresql(wires, tools)?);
-    }
     let mut command = linting(root, "test");
     command.arg("--doc");
     jobs.push(Job { name: "documentation".to_owned(), command });
@@ -60,20 +47,6 @@ pub(super) fn run(
         summary.add(found);
     }
     Ok(())
-}
-
-fn with_postgresql(
-    wires: &TestProgram,
-    tools: &[(&str, PathBuf)],
-) -> Result<Vec<Job>, Box<dyn Error>> {
-    let listed = said(Command::new(&wires.path).arg("--list").output()?)?;
-    let tests: Vec<&str> = listed.lines().filter_map(|it| it.strip_suffix(": test")).collect();
-    let job = |tests: &[&str]| {
-        let Job { name, mut command } = Job::of(wires, tools);
-        command.env("QUORATE_WIRES", "postgresql").arg("--exact").args(tests);
-        Job { name: format!("{name} (private PostgreSQL)"), command }
-    };
-    Ok(tests.chunks(WIRES_A_PROCESS).map(job).collect())
 }
 
 impl Job {

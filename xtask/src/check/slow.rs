@@ -56,6 +56,11 @@ const STEPS: &[Step] = &[
         command: "--config env.QUORATE_ALL_CASES='1' test --locked --quiet --workspace --test wires -- files::",
     },
     Step {
+        name: "postgresql",
+        title: "The tests of the protocols with private PostgreSQL instances",
+        command: "--config env.QUORATE_WIRES='postgresql' test --locked --quiet --workspace --test wires",
+    },
+    Step {
         name: "month",
         title: "A month's reserve, asked for until it refuses",
         command: "test --locked --quiet --workspace --test questions -- --ignored within::",

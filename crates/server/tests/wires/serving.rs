@@ -40,8 +40,8 @@ fn workers() -> Launch {
     Launch { program: std::env::current_exe().unwrap(), arguments }
 }
 
-/// Whether servers give each user a private PostgreSQL, as those of the packages do. `cargo xtask check` runs the
-/// tests both ways.
+/// Whether servers give each user a private PostgreSQL, as those of the packages do. The slow step `postgresql`
+/// runs the tests so.
 pub fn has_postgresql() -> bool {
     std::env::var_os("QUORATE_WIRES").is_some_and(|it| it == "postgresql")
 }
