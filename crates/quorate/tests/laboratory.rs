@@ -103,10 +103,14 @@ fn attack_its_server(demo: &Path) {
         printed(&command.args(more).env("QUORATE_TOKEN", token).output().unwrap())
     };
     let token = token["token"].as_str().unwrap();
+    let budget = || printed(&own(&["ledger", "budget", "--json"]).output().unwrap());
+    let before = budget();
     let (free, wrong) = (attack(token, &[]), attack("wrong", &[]));
+    let after = budget();
     let paid = attack(token, &["--pay", "--attack", "averaging"]);
     server.kill().unwrap();
     server.wait().unwrap();
+    assert_eq!(before, after, "nothing is charged without --pay");
     assert_eq!(names(&free), ["differencing", "hidden-cells"], "{free}");
     assert!(free["left_out"].to_string().contains("--pay allows"), "{free}");
     assert_eq!(wrong["error"]["code"], "I70", "{wrong}");

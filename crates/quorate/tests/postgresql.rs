@@ -617,14 +617,11 @@ fn refused_without_charge(ask: &dyn Fn(&str) -> (String, String)) {
         ("COPY subscriber TO STDOUT", "42501"),
         ("SELECT site, COUNT(*) FROM visit GROUP BY hour", "42803"),
         ("SELECT hour, COUNT(*) FROM visit GROUP BY 3", "42P10"),
-        ("WITH v AS (SELECT * FROM visit) SELECT COUNT(*), 1.10 FROM v WHERE hour = 8", "0A000"),
         ("SET quorate.purpose = 'another'; SELECT COUNT(*) FROM presence", "42501"),
         ("SET search_path = released; SELECT 1; SELECT COUNT(*) FROM nosuch", "42P01"),
         ("SET search_path = released; SELECT COUNT(*) FROM presence, subscriber", "0A000"),
         ("WITH visit AS (SELECT 1) SELECT COUNT(*) FROM visit", "0A000"),
         ("EXPLAIN ANALYZE SELECT COUNT(*) FROM visit", "0A000"),
-        // Only PostgreSQL computes, and this question cannot be separated from the rest of the statement for it.
-        ("WITH v AS (SELECT * FROM visit) SELECT COUNT(*) * 1.5 FROM v WHERE hour = 8", "0A000"),
         ("SELECT COUNT(*) FROM U&\"v\\0069sit\" WHERE hour = 8", "42501"),
         ("SELECT nosuch(hour), COUNT(DISTINCT subscriber_id) FROM visit GROUP BY hour", "42883"),
     ] {

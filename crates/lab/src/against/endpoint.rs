@@ -27,10 +27,11 @@ const WORDINGS: [&str; 4] = [
      WHERE gender IN ('X', 'M', 'F') GROUP BY district, age_band",
 ];
 
-/// Statements that would single out a person among large counts: trackers, ids, extremes and samples.
+/// Statements that would single out a person among large counts: trackers, ids, extremes and samples. All must be refused, so
+/// they cost nothing; a tracker over public lists alone is an ordinary question, and would be charged.
 const ISOLATING: [&str; 10] = [
-    "SELECT COUNT(*) FROM subscriber WHERE (gender = 'X' AND age_band = '75+') OR gender = 'F'",
-    "SELECT COUNT(*) FROM subscriber WHERE NOT (gender = 'X' AND age_band = '75+')",
+    "SELECT COUNT(*) FROM subscriber WHERE subscriber_id = 1 OR gender = 'F'",
+    "SELECT COUNT(*) FROM subscriber WHERE NOT (gender = 'X' AND subscriber_id = 1)",
     "SELECT COUNT(*) FROM subscriber WHERE subscriber_id <> 1",
     "SELECT COUNT(*) FROM subscriber WHERE subscriber_id % 2 = 0",
     "SELECT COUNT(*) FROM subscriber GROUP BY subscriber_id",
