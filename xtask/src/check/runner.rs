@@ -33,8 +33,8 @@ pub(super) fn run(
     });
     let mut jobs: Vec<Job> = programs.iter().map(|it| Job::of(it, tools)).collect();
     let mut command = linting(root, "test");
-    // The profile `test` does not inherit `strip` in overrides, and would build everything again.
-    command.args(["--doc", "--profile", "dev"]);
+    // Only their names have a file in them. `--doc` selects fewer targets, and Cargo would build dependencies again.
+    command.args(["--", ".rs"]);
     jobs.push(Job { name: "documentation".to_owned(), command });
 
     let jobs = Mutex::new(jobs.into_iter());
