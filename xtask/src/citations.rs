@@ -212,7 +212,7 @@ fn references(text: &str) -> (Vec<&str>, Vec<&str>, Vec<&str>) {
     (beside, from_root, used)
 }
 
-/// Whether a path exists; of a pattern, as `crates/engine/src/product/<name>.rs`, the folder that it begins with.
+/// Whether a path exists; of a pattern, as `crates/planning/src/product/<name>.rs`, the folder that it begins with.
 fn exists(folder: &Path, path: &str) -> bool {
     let path = path.split(['#', ':']).next().unwrap();
     let known = path.split('/').take_while(|it| !it.contains(['<', '*', '…', '{']));

@@ -16,10 +16,10 @@ use jiff::tz::TimeZone;
 use ledger::CheckpointVerifier;
 use ledger::evidence::{Evidence, Files, HTML, JSON, NOTE, Problem, Subject};
 
-use crate::error::{Error, Result, io_error};
-use crate::instance::{Instance, private_folder};
-use crate::keys::{checkpoint_signer, random_name};
-use crate::policy::{EvidenceRule, Policy};
+use error::{Error, Result, io_error};
+use planning::policy::{EvidenceRule, Policy};
+use vault::instance::{Instance, private_folder};
+use vault::keys::{checkpoint_signer, random_name};
 
 /// The state of the evidence for one policy and program.
 #[derive(Clone, Debug)]

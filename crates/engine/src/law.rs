@@ -14,15 +14,15 @@ use ledger::{BOTH, History, Record, State};
 use publication::Publication;
 
 pub use self::accountability::TECHNIQUES;
-use crate::error::Result;
 use crate::evidence::Current;
-use crate::instance::Instance;
-use crate::policy::{Approval, Policy};
-use crate::product;
 use crate::publish;
 use crate::run::{agreements, read_ledger};
-use crate::vault::Vault;
-use crate::vault::manifest::PeriodRecord;
+use error::Result;
+use planning::policy::{Approval, Policy};
+use planning::product;
+use vault::Vault;
+use vault::instance::Instance;
+use vault::manifest::PeriodRecord;
 
 /// A duty that can be checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -263,7 +263,7 @@ mod tests {
     use reference::Geography;
 
     use super::*;
-    use crate::vault::manifest::{Basis, Loaded};
+    use vault::manifest::{Basis, Loaded};
 
     fn month(basis: &str, notice: Option<&str>) -> BTreeMap<String, PeriodRecord> {
         let basis = Basis {

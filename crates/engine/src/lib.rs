@@ -1,32 +1,20 @@
-//! The engine: the only crate that plans and runs over subscriber data.
+//! The engine runs plans: it has them counted, charged and released, and publishes the result.
 //!
-//! The crate `ingest` fills the `vault`; `release` is the only way out of it.
+//! It also offers the modules of the crates below it under its own name.
 
-pub mod clock;
-pub mod count;
 pub mod evidence;
-pub mod instance;
-pub mod keys;
 pub mod law;
-pub mod plan;
-pub mod policy;
-pub mod product;
 pub mod publish;
-pub mod release;
-pub mod report;
-pub mod requests;
 pub mod run;
 pub mod status;
 pub mod texts;
-pub mod vault;
-pub mod workers;
 
-// In every module, `crate::error` refers to the error crate.
-use ::error;
-
-pub use clock::{Clock, SystemClock};
-pub use count::Sealed;
 pub use error::{Error, Kind, Result};
-pub use instance::Instance;
-pub use keys::Today;
-pub use release::Released;
+pub use measurement::{count, count::Sealed, release, release::Released};
+pub use pages::report;
+pub use planning::{plan, policy, product};
+pub use vault;
+pub use vault::clock::{self, Clock, SystemClock};
+pub use vault::instance::{self, Instance};
+pub use vault::keys::{self, Today};
+pub use vault::{requests, workers};

@@ -96,19 +96,19 @@ use publication::{Days, Manifest, Period, Publication, Weighted};
 use self::executor::{Executor, Page, Purse};
 use self::instalments::{Growth, Next};
 use self::published::{Folder, PublishedIndex};
-use crate::clock::{Clock, SystemClock};
-use crate::count::{Counting, count_here, count_on};
-use crate::error::{Error, Result};
-use crate::instance::Instance;
-use crate::keys::{BoundingSecret, checkpoint_signer};
-use crate::plan::PrivatePlan;
-use crate::policy::{Approval, Expected, Policy, prior};
 use crate::publish::{Account, overview_weighted, recover};
-use crate::report;
-use crate::vault::lock::Reading;
-use crate::vault::population::Census;
-use crate::vault::{Snapshot, Vault};
-use crate::workers::Workers;
+use error::{Error, Result};
+use measurement::count::{Counting, count_here, count_on};
+use pages::report;
+use planning::plan::PrivatePlan;
+use planning::policy::{Approval, Expected, Policy, prior};
+use vault::clock::{Clock, SystemClock};
+use vault::instance::Instance;
+use vault::keys::{BoundingSecret, checkpoint_signer};
+use vault::lock::Reading;
+use vault::population::Census;
+use vault::workers::Workers;
+use vault::{Snapshot, Vault};
 
 /// The program that runs a release.
 #[derive(Clone, Copy, Debug)]
@@ -328,7 +328,7 @@ impl<'run> Run<'run> {
         snapshot: &Snapshot,
         (product, fresh): (&str, bool),
     ) -> Result<PrivatePlan> {
-        if crate::product::named(product)?.is_series() {
+        if planning::product::named(product)?.is_series() {
             let plan = self.policy.plan(product, snapshot, None)?;
             if fresh || Series::of(history, product, plan.period).is_none() {
                 grounded::check(self.instance, self.policy.product(product)?, (&plan, snapshot))?;
@@ -336,7 +336,7 @@ impl<'run> Run<'run> {
             return instalments::current(history, &plan, fresh);
         }
         let earlier = Earlier::of(self.instance, history, product);
-        let about = snapshot.about(crate::product::named(product)?.view, None);
+        let about = snapshot.about(planning::product::named(product)?.view, None);
         let earlier = earlier.weighing(snapshot.period, &about, self.policy.weights_every)?;
         let plan = self.policy.plan(product, snapshot, earlier.as_ref())?;
         let releases = self.instance.releases_dir();
@@ -507,7 +507,7 @@ impl<'run> Run<'run> {
     /// A fault when that release differs from what was published, or as [`ledger_error`].
     pub fn weighed(&self, plan: &PrivatePlan, partner: &Partner) -> Result<PrivatePlan> {
         let reads_all = partner.places.is_none() && partner.authority.is_none();
-        let product = crate::product::ALL.into_iter().find(|it| it.view == plan.view);
+        let product = planning::product::ALL.into_iter().find(|it| it.view == plan.view);
         let Some(product) = product.filter(|_| reads_all && prior::table(plan).is_some()) else {
             return Ok(plan.clone());
         };

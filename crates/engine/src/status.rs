@@ -15,16 +15,16 @@ use privacy::CellLimit;
 use publication::Period;
 use serde::Serialize;
 
-use crate::error::Result;
-use crate::instance::{Instance, free, size};
-use crate::keys::life::{self, KeyRecord};
-use crate::policy::{Within, questions};
 use crate::run::{Partner, Run};
-use crate::vault::Vault;
 use days::Timetable;
 pub use days::{Class, Day, DayState};
+use error::Result;
 pub use journal::{Journal, LastRun, Loaded, Refused, RunLock, RunState};
+use planning::policy::{Within, questions};
 pub use releases::{Loads, Release, ReleaseState, acknowledge, releases};
+use vault::Vault;
+use vault::instance::{Instance, free, size};
+use vault::keys::life::{self, KeyRecord};
 pub use waiting::{Waiting, Who};
 
 const MEGABYTE: u64 = 1_000_000;

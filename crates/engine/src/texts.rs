@@ -15,10 +15,10 @@ use ledger::History;
 
 pub use transparency::{Month, Offer, Project, Quarter, Reported, Transparency, transparency};
 
-use crate::error::{Error, Result};
-use crate::instance::Instance;
-use crate::policy::Policy;
-use crate::report::template::fill;
+use error::{Error, Result};
+use pages::report::template::fill;
+use planning::policy::Policy;
+use vault::instance::Instance;
 
 /// A text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,8 +86,8 @@ pub fn write(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::product;
     use crate::run::read_ledger;
+    use planning::product;
 
     #[test]
     fn every_slot_of_every_text_is_filled_and_only_internal_ones_name_recipients() {

@@ -4,7 +4,7 @@ use ledger::evidence::{
     Coverage, Evidence, Outcome, PrivacyLoss, ProductLoss, Section, Topic, Wanted,
 };
 
-use crate::report::html::Html;
+use pages::report::html::Html;
 
 const HEAD: &str = "<!doctype html><html lang=en><meta charset=utf-8>\
     <meta name=viewport content=\"width=device-width,initial-scale=1\"><title>Evidence of attacks</title><style>\

@@ -7,12 +7,12 @@ use jiff::civil::Date;
 use ledger::{History, Record};
 use publication::Manifest;
 
-use crate::error::Result;
-use crate::instance::Instance;
-use crate::keys::life::{self, KeyState};
-use crate::policy::{Policy, Safeguards};
-use crate::requests;
-use crate::vault::Vault;
+use error::Result;
+use planning::policy::{Policy, Safeguards};
+use vault::Vault;
+use vault::instance::Instance;
+use vault::keys::life::{self, KeyState};
+use vault::requests;
 
 /// What is done to records, each step with its term in ISO/IEC 20889.
 pub const TECHNIQUES: [(&str, &str); 7] = [

@@ -12,7 +12,7 @@ use publication::{ALL, ANY, Estimate, Metric, Metrics, Ratio};
 use reference::Geography;
 
 use super::page::{Tables, shapes};
-use crate::report::{Curve, Drawing, Grid, Picture};
+use pages::report::{Curve, Drawing, Grid, Picture};
 
 /// 10 rows of a table are shown, and 6 small charts.
 const ROWS: usize = 10;

@@ -8,8 +8,8 @@ use publication::{OTHER, Publication, Ratio, Row};
 use reference::{Geography, Level};
 
 use super::movement::{levels, product_of};
-use crate::report::{Explorer, Figures, Key, Spot};
-use crate::vault::names::PlaceName;
+use pages::report::{Explorer, Figures, Key, Spot};
+use vault::names::PlaceName;
 
 /// 150,000 figures, about 5 MB: the places with the most people that fit get pictures.
 const FIGURES_MAX: usize = 150_000;

@@ -11,7 +11,7 @@ use publication::dimension::{Codes, Dimension, NOWHERE};
 use publication::{ALL, HIDDEN, OTHER, Row, Sheet, Word};
 use reference::for_sheet;
 
-use crate::error::{Error, Result};
+use error::{Error, Result};
 
 /// Units around a home, the finest first.
 const UNITS: [Dimension; 4] =

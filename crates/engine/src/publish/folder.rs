@@ -14,8 +14,8 @@ use publication::{HIDDEN, MISSING, Manifest, Publication, Sheet, Weighted};
 use super::csvw;
 use super::finest;
 use super::parquet;
-use crate::error::{Error, Result, io_error};
-use crate::instance::HELD;
+use error::{Error, Result, io_error};
+use vault::instance::HELD;
 
 /// A folder that is being written and cannot be seen yet.
 pub struct Draft<'disk> {

@@ -22,7 +22,7 @@ use publication::dimension::Dimension;
 use publication::{Manifest, Measure, Metric, Metrics, Ratio, Row, Sheet};
 
 use super::page::Tables;
-use crate::plan::PrivatePlan;
+use planning::plan::PrivatePlan;
 
 /// Each adds the metrics of the tables that it knows, and nothing for others.
 const DERIVATIONS: &[fn(&Source<'_>, &mut Metrics)] =

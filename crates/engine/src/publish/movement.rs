@@ -4,8 +4,8 @@ use publication::dimension::Dimension;
 use publication::{ALL, Measure, Publication, Row, View, lower_bound_name};
 use reference::Geography;
 
-use crate::product::{self, Product};
-use crate::report::{Movement, MovementCell};
+use pages::report::{Movement, MovementCell};
+use planning::product::{self, Product};
 
 /// The product of a release, if it is one of place beyond `presence`.
 pub(super) fn product_of(publication: &Publication) -> Option<&'static Product> {

@@ -9,13 +9,13 @@ use publication::{Manifest, MarginalRecord, Publication, Row, Share, Sheet};
 use publication::{Measure, Ratio};
 use reference::{Geography, Level, SiteList};
 
-use crate::plan::{Family, PrivatePlan};
-use crate::policy::{self, Policy};
-use crate::report::{
+use pages::report::{
     BudgetUse, DistrictPeople, Figures, Grounds, GroupIndex, Headline, Horizon, MapShapes,
     MarginalCost, Presence, PresenceDay, Provenance, PyramidGroup, QualityFigures, Report,
     Residents, Shape, Spent, TruthRow, Web, WebKind, WebRow,
 };
+use planning::plan::{Family, PrivatePlan};
+use planning::policy::{self, Policy};
 
 /// What a page shows in addition to the releases themselves.
 pub struct Account<'page> {
@@ -30,7 +30,7 @@ pub struct Account<'page> {
     /// The sites' labels.
     pub sites: &'page SiteList,
     /// The names of roads and places.
-    pub names: &'page [crate::vault::names::PlaceName],
+    pub names: &'page [vault::names::PlaceName],
     /// Whether the people were simulated.
     pub synthetic: bool,
     /// Who and what was left out of it.
@@ -479,7 +479,7 @@ mod tests {
     #[test]
     fn an_average_day_is_not_everybody_who_was_there_on_any() {
         let folder = tempfile::TempDir::new().unwrap();
-        crate::product::write_templates(folder.path()).unwrap();
+        planning::product::write_templates(folder.path()).unwrap();
         let policy = Policy::read_folder(folder.path(), Geography::built_in()).unwrap();
         let mut families = policy.product("presence").unwrap().families.clone();
         families[0].marginals[0].name = "renamed".to_owned();

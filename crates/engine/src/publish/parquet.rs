@@ -16,7 +16,7 @@ use publication::{
     BIAS, MISSING, Measure, PLACE_ERROR, RANGE_ENDS, Ratio, Row, Sheet, Weighted, Word,
 };
 
-use crate::error::{Error, Result};
+use error::{Error, Result};
 
 const ROW_GROUP_ROWS: usize = 65_536;
 const STATUS: &str = "status";

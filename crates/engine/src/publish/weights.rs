@@ -27,8 +27,8 @@ use self::cell::{Cell, Role};
 use self::homes::{Homes, Mass, Place};
 pub use self::page::overview_weighted;
 use self::ways::{Start, Ways};
-use crate::plan::PrivatePlan;
-use crate::vault::population::Census;
+use planning::plan::PrivatePlan;
+use vault::population::Census;
 
 /// The W of privacy model §11: an operator that serves less than 1 % of a class does not represent it, and one that
 /// serves more than a hundred times its residents has a wrong list.

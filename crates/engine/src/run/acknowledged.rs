@@ -13,9 +13,9 @@ use serde::{Deserialize, Serialize};
 
 use super::owed::charges_in_span;
 use super::{Run, loss, rules};
-use crate::error::{Error, Result, io_error};
-use crate::instance::{private_folder, write_new};
-use crate::policy::ProductPolicy;
+use error::{Error, Result, io_error};
+use planning::policy::ProductPolicy;
+use vault::instance::{private_folder, write_new};
 
 /// The decision to do without a release.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -14,10 +14,10 @@ use serde::Serialize;
 
 use super::rules::operator;
 use super::{Places, Run, ledger_error, of_access};
-use crate::error::{Error, Result};
-use crate::instance::Instance;
-use crate::policy::{self, Approval, Policy, PolicyText};
-use crate::product;
+use error::{Error, Result};
+use planning::policy::{self, Approval, Policy, PolicyText};
+use planning::product;
+use vault::instance::Instance;
 
 /// A file of an agreement, and what it says or what is wrong with it.
 pub struct Checked {

@@ -7,8 +7,8 @@ use ledger::disk::Machine;
 use publication::Manifest;
 
 use super::published::Folder;
-use crate::error::Result;
 use crate::publish;
+use error::Result;
 
 /// 20,000 answers, of about 3 kB each: the others are read again.
 const MOST: usize = 20_000;

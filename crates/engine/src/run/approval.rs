@@ -13,10 +13,10 @@ use super::loss::checked;
 use super::officers::{approval, check_appointed, sign};
 use super::rules::operator;
 use super::{Run, ledger_error, lives};
-use crate::error::{Error, Result, io_error};
-use crate::instance::Instance;
-use crate::plan::PrivatePlan;
-use crate::policy::Approval;
+use error::{Error, Result, io_error};
+use planning::plan::PrivatePlan;
+use planning::policy::Approval;
+use vault::instance::Instance;
 
 /// 8 digits of a plan's digest end the id of its proposal.
 const SHORT: usize = 8;

@@ -11,8 +11,8 @@ use privacy::Budget;
 use publication::Period;
 
 use super::{Run, left_for_products};
-use crate::error::{Error, Result};
-use crate::policy::{Policy, ProductPolicy};
+use error::{Error, Result};
+use planning::policy::{Policy, ProductPolicy};
 
 /// What the calendar says about a period.
 #[derive(Clone, Debug)]

@@ -8,10 +8,10 @@ use privacy::Rho;
 use publication::{Allowance, Calibration, Manifest, Sheet};
 
 use super::Run;
-use crate::count::{Constants, Counting};
-use crate::error::Result;
-use crate::plan::PrivatePlan;
-use crate::vault::Snapshot;
+use error::Result;
+use measurement::count::{Constants, Counting};
+use planning::plan::PrivatePlan;
+use vault::Snapshot;
 
 /// The calibration of a plan.
 pub(super) enum Calibrated {

@@ -9,11 +9,11 @@ use jiff::{SignedDuration, Timestamp};
 use ledger::{History, Record};
 
 use super::read_ledger;
-use crate::clock::Clock;
-use crate::error::{Error, Result};
-use crate::instance::Instance;
-use crate::keys::Today;
-use crate::vault::Vault;
+use error::{Error, Result};
+use vault::Vault;
+use vault::clock::Clock;
+use vault::instance::Instance;
+use vault::keys::Today;
 
 /// A clock within a day of the newest entry needs no other witness.
 const NEAR: SignedDuration = SignedDuration::from_hours(24);

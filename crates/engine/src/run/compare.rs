@@ -8,14 +8,14 @@ use privacy::BoundingKey;
 use publication::Period;
 use serde::Serialize;
 
-use crate::count::{Constants, Counting, bound_and_count, count_on};
-use crate::error::Result;
-use crate::instance::Instance;
-use crate::keys::BoundingSecret;
-use crate::policy::Policy;
-use crate::vault::Vault;
-use crate::vault::lock::Reading;
-use crate::workers::Workers;
+use error::Result;
+use measurement::count::{Constants, Counting, bound_and_count, count_on};
+use planning::policy::Policy;
+use vault::Vault;
+use vault::instance::Instance;
+use vault::keys::BoundingSecret;
+use vault::lock::Reading;
+use vault::workers::Workers;
 
 /// Two counts of one product.
 #[derive(Serialize)]

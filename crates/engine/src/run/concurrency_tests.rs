@@ -12,9 +12,9 @@ use tempfile::TempDir;
 use super::Outcome;
 use super::executor::{Executor, Page};
 use super::fixture::{Noon, PERIOD, QUESTION, RESERVE, codes, plan, request, rules, sealed};
-use crate::error::{Kind, Result};
-use crate::plan::PrivatePlan;
-use crate::policy::Approval;
+use error::{Kind, Result};
+use planning::plan::PrivatePlan;
+use planning::policy::Approval;
 
 fn ledger(root: &Path) -> Ledger {
     let signer = CheckpointSigner::new("crowd", &[6; 32]).unwrap();

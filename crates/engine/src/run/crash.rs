@@ -18,7 +18,7 @@ use publication::dimension::Codes;
 
 use super::executor::{Executor, Page};
 use super::fixture::{Noon, PERIOD, QUESTION, RESERVE, codes, plan, request, rules, sealed};
-use crate::policy::Approval;
+use planning::policy::Approval;
 
 const FAULTS: [Fault; 3] = [Fault::Undone, Fault::Half, Fault::Done];
 const PRODUCTS: [&str; 4] = ["residents", QUESTION, "presence", "web_audience"];

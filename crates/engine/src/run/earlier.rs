@@ -4,10 +4,10 @@ use ledger::disk::Machine;
 use ledger::{Charge, History, State};
 use publication::{Period, Publication};
 
-use crate::error::Result;
-use crate::instance::Instance;
-use crate::policy::Every;
 use crate::publish;
+use error::Result;
+use planning::policy::Every;
+use vault::instance::Instance;
 
 /// The releases of one product, the first charge first.
 pub struct Earlier<'run> {

@@ -4,9 +4,9 @@ use error::Code;
 use ledger::evidence::Subject;
 
 use super::Run;
-use crate::error::{Error, Result};
 use crate::evidence::{self, Current};
-use crate::policy::EvidenceRule;
+use error::{Error, Result};
+use planning::policy::EvidenceRule;
 
 impl Run<'_> {
     /// The state of the evidence for this run's policy and program, now.

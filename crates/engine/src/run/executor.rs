@@ -30,16 +30,18 @@ use super::instalments::Growth;
 use super::published::{PublishedIndex, RESIDENTS};
 use super::weights::Lack;
 use super::{Outcome, approval, ledger_error, look_back, series};
-use crate::clock::Clock;
-use crate::count::{Counting, STOPPED, Sealed};
-use crate::error::{Error, Result};
-use crate::instance::HELD;
-use crate::plan::{DRAWS, PrivatePlan};
-use crate::policy::{Approval, MarketShares};
 use crate::publish;
 use crate::publish::{Draft, Weigher, recover};
-use crate::release::{Released, release, release_after_totals, release_calibrated, unanswered};
-use crate::vault::population::Census;
+use error::{Error, Result};
+use measurement::count::{Counting, STOPPED, Sealed};
+use measurement::release::{
+    Released, release, release_after_totals, release_calibrated, unanswered,
+};
+use planning::plan::{DRAWS, PrivatePlan};
+use planning::policy::{Approval, MarketShares};
+use vault::clock::Clock;
+use vault::instance::HELD;
+use vault::population::Census;
 
 /// 100 MB: of a large code list most cells are silent, and are not written.
 const DISK_SPACE_MOST: usize = 100_000_000;

@@ -14,9 +14,9 @@ use publication::{Filter, Inference, Manifest, MarginalRecord, Publication};
 
 use super::published::{Folder, PublishedIndex};
 use super::top_up;
-use crate::error::Result;
-use crate::plan::{Family, Marginal, PrivatePlan};
 use crate::publish;
+use error::Result;
+use planning::plan::{Family, Marginal, PrivatePlan};
 
 /// What remains to be done for a question.
 #[derive(Clone, Debug)]

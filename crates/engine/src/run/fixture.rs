@@ -8,10 +8,10 @@ use publication::View;
 use publication::dimension::{Codes, Dimension};
 use reference::{Geography, SiteList};
 
-use crate::clock::Clock;
-use crate::count::Sealed;
-use crate::error::Result;
-use crate::plan::{Family, Marginal, PrivatePlan};
+use error::Result;
+use measurement::count::Sealed;
+use planning::plan::{Family, Marginal, PrivatePlan};
+use vault::clock::Clock;
 
 /// What tests write for a plan that is a question.
 pub const QUESTION: &str = "question";

@@ -8,9 +8,9 @@ use publication::{Period, View};
 
 use super::owed::{charges_in_span, kept_until};
 use super::{Run, Series, check_series, grounded};
-use crate::error::{Error, Kind, Result};
-use crate::policy::ProductPolicy;
-use crate::vault::Vault;
+use error::{Error, Kind, Result};
+use planning::policy::ProductPolicy;
+use vault::Vault;
 
 impl Run<'_> {
     /// The first refusal that awaits each product of the policy, and that of evidence.

@@ -16,10 +16,10 @@ use super::executor::minute;
 use super::loss::checked;
 use super::rules::operator;
 use super::{Run, hold_ledger, ledger_error, of_access, read_ledger};
-use crate::clock::Clock;
-use crate::error::{Error, Result, io_error};
-use crate::instance::{FREEZING, Instance, listed, private_folder, write_new};
-use crate::keys::random_name;
+use error::{Error, Result, io_error};
+use vault::clock::Clock;
+use vault::instance::{FREEZING, Instance, listed, private_folder, write_new};
+use vault::keys::random_name;
 
 /// The freezes that hold at one moment.
 #[derive(Clone, Debug)]

@@ -11,8 +11,8 @@ use error::Code;
 use ledger::Ledger;
 
 use super::{Partner, Run, check_open};
-use crate::error::{Error, Result};
-use crate::policy::Approval;
+use error::{Error, Result};
+use planning::policy::Approval;
 
 /// Who asks.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -10,11 +10,11 @@ use jiff::civil::Date;
 use publication::dimension::Dimension;
 use publication::{Measure, View};
 
-use crate::error::{Error, Result};
-use crate::instance::Instance;
-use crate::plan::{Family, PrivatePlan};
-use crate::policy::{Approval, ProductPolicy};
-use crate::vault::{Snapshot, Vault};
+use error::{Error, Result};
+use planning::plan::{Family, PrivatePlan};
+use planning::policy::{Approval, ProductPolicy};
+use vault::instance::Instance;
+use vault::{Snapshot, Vault};
 
 /// Columns of the customer record that give a home, and an age.
 const HOME: [&str; 1] = ["postcode"];

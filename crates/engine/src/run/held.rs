@@ -19,11 +19,11 @@ use super::loss::checked;
 use super::officers::{approval, check_appointed, sign};
 use super::published::RESIDENTS;
 use super::{Earlier, Life, Outcome, Run, check_open, ledger_error, lives};
-use crate::error::{Error, Result};
-use crate::instance::{Instance, listed};
-use crate::plan::PrivatePlan;
 use crate::publish;
-use crate::vault::Vault;
+use error::{Error, Result};
+use planning::plan::PrivatePlan;
+use vault::Vault;
+use vault::instance::{Instance, listed};
 
 /// What an officer sees of a held release.
 #[derive(Clone, Debug)]

@@ -5,10 +5,10 @@ use publication::Days;
 use serde::Serialize;
 
 use super::{Life, Nominee, PolicyDifference, Recipient, Run, Stage, lives, stands};
-use crate::error::{Kind, Result};
-use crate::plan::PrivatePlan;
-use crate::policy::{figures, lines};
-use crate::vault::Vault;
+use error::{Kind, Result};
+use planning::plan::PrivatePlan;
+use planning::policy::{figures, lines};
+use vault::Vault;
 
 /// What waits for a decision, or for a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -10,9 +10,9 @@ use std::io::Write;
 use serde_json::json;
 
 use super::Run;
-use crate::count::{STOPPED, Sealed};
-use crate::error::{Error, Result, io_error};
-use crate::plan::PrivatePlan;
+use error::{Error, Result, io_error};
+use measurement::count::{STOPPED, Sealed};
+use planning::plan::PrivatePlan;
 
 /// Does `count`, once more if counting stops; `None` when it stops twice.
 ///

@@ -15,11 +15,11 @@ use publication::{Days, Manifest, Missing, Period, Publication, SeriesRecord, Sh
 
 use super::Run;
 use super::published::PublishedIndex;
-use crate::error::{Error, Result};
-use crate::plan::PrivatePlan;
-use crate::policy::ProductPolicy;
 use crate::publish::{self, Baselines};
-use crate::vault::{Snapshot, Vault, about_days};
+use error::{Error, Result};
+use planning::plan::PrivatePlan;
+use planning::policy::ProductPolicy;
+use vault::{Snapshot, Vault, about_days};
 
 /// The newest series of a product in a month, as the ledger has it.
 #[derive(Clone, Debug)]

@@ -4,8 +4,8 @@
 
 use ledger::{ChargeRequest, History, PlanHash, Record, Subject};
 
-use crate::error::Result;
-use crate::plan::PrivatePlan;
+use error::Result;
+use planning::plan::PrivatePlan;
 
 /// The unpaid charges of the earlier months that a plan reads, the oldest first; their receipts open no plan.
 ///

@@ -12,11 +12,11 @@ use publication::Period;
 use super::approval::superseded_by;
 use super::executor::minute;
 use super::{Run, ledger_error, read_ledger};
-use crate::clock::Clock;
-use crate::error::{Error, Result};
-use crate::instance::Instance;
-use crate::keys::{checkpoint_signer, give_up_checkpoint};
 use crate::publish::finish;
+use error::{Error, Result};
+use vault::clock::Clock;
+use vault::instance::Instance;
+use vault::keys::{checkpoint_signer, give_up_checkpoint};
 
 /// 200 characters: a reason is read by auditors, and stays for ever.
 const REASON_MOST: usize = 200;

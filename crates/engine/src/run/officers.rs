@@ -12,9 +12,9 @@ use super::executor::minute;
 use super::loss::checked;
 use super::rules::operator;
 use super::{hold_ledger, ledger_error, of_access};
-use crate::clock::Clock;
-use crate::error::{Error, Result};
-use crate::instance::Instance;
+use error::{Error, Result};
+use vault::clock::Clock;
+use vault::instance::Instance;
 
 /// The officers of an instance, open for changes; nothing else is written to the ledger until it is dropped.
 pub struct Roster {

@@ -10,10 +10,10 @@ use privacy::Budget;
 use publication::{Period, View};
 
 use super::{Run, left_for_products};
-use crate::error::Result;
-use crate::instance::{Instance, Retention};
-use crate::policy::{Calendar, ProductPolicy, calendar_of, kept};
-use crate::product;
+use error::Result;
+use planning::policy::{Calendar, ProductPolicy, calendar_of, kept};
+use planning::product;
+use vault::instance::{Instance, Retention};
 
 /// How a product came onto the calendar of a month.
 struct Arrival<'history> {

@@ -10,9 +10,9 @@ use publication::dimension::Dimension;
 use reference::{Geography, Level, OwnZone, Place, Sector};
 
 use super::gate::{Party, Who, of_access};
-use crate::error::{Error, Result};
-use crate::instance::Instance;
-use crate::policy::Policy;
+use error::{Error, Result};
+use planning::policy::Policy;
+use vault::instance::Instance;
 
 /// For whom a question is asked.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -8,10 +8,10 @@ use ledger::disk::Disk;
 use ledger::{Charge, History, PlanHash, State};
 use publication::{Days, Period, Publication, View, about};
 
-use crate::error::Result;
-use crate::plan::PrivatePlan;
 use crate::publish;
-use crate::vault::manifest::NamedState;
+use error::Result;
+use planning::plan::PrivatePlan;
+use vault::manifest::NamedState;
 
 /// The published releases of an instance.
 pub(super) struct PublishedIndex<'executor> {

@@ -11,11 +11,11 @@ use ledger::disk::{Disk, Machine};
 use publication::Publication;
 
 use super::{Run, verify_ledger};
-use crate::error::{Error, Result};
-use crate::instance::free;
 use crate::publish;
-use crate::vault::Vault;
-use crate::vault::table::row_count;
+use error::{Error, Result};
+use vault::Vault;
+use vault::instance::free;
+use vault::table::row_count;
 
 /// 10 MB: the least free disk space for the ledger and answers.
 const LEFT_LEAST: u64 = 10_000_000;

@@ -3,9 +3,9 @@
 use ledger::{Ledger, Receipts, Record};
 
 use super::{Run, ledger_error};
-use crate::error::Result;
-use crate::keys::life::{self, KeyState};
-use crate::requests;
+use error::Result;
+use vault::keys::life::{self, KeyState};
+use vault::requests;
 
 impl Run<'_> {
     /// Closes today's batch of receipts and records its root; `None` when the ledger has it already. It also records

@@ -10,7 +10,7 @@ use ledger::{BOTH, Download, History, Record};
 use serde::Serialize;
 
 use super::{Life, Partner, Run, Use, ledger_error, lives};
-use crate::error::{Error, Result};
+use error::{Error, Result};
 
 /// 64 bytes: longer than the name of any file of a release or an export.
 const NAME_LONGEST: usize = 64;

@@ -15,9 +15,9 @@ use publication::Manifest;
 use register::{CHECKPOINT, Checkpoint, Fact, Files, MANIFEST, PROOF, WITNESSED, proof_of};
 
 use super::read_ledger;
-use crate::error::{Error, Result, io_error};
-use crate::instance::{Instance, listed};
-use crate::keys::{checkpoint_signer, random_name};
+use error::{Error, Result, io_error};
+use vault::instance::{Instance, listed};
+use vault::keys::{checkpoint_signer, random_name};
 
 /// How the name of a proof begins while it is written.
 const DRAFT: &str = ".proof-";

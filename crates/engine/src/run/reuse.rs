@@ -14,11 +14,11 @@ use publication::{Days, Filter, Manifest, View};
 
 use super::Run;
 use super::published::{Folder, PublishedIndex};
-use crate::error::Result;
-use crate::instance::Instance;
-use crate::plan::PrivatePlan;
-use crate::vault::Vault;
-use crate::vault::manifest::NamedState;
+use error::Result;
+use planning::plan::PrivatePlan;
+use vault::Vault;
+use vault::instance::Instance;
+use vault::manifest::NamedState;
 
 /// Answers with their locations, the oldest first.
 type Stored = Vec<(Arc<Manifest>, Folder)>;

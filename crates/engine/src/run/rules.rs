@@ -11,9 +11,9 @@ use privacy::Budget;
 use serde::Serialize;
 
 use super::{Run, ledger_error};
-use crate::error::{Error, Result};
-use crate::policy::{Approval, Policy};
-use crate::product::WIDE;
+use error::{Error, Result};
+use planning::policy::{Approval, Policy};
+use planning::product::WIDE;
 
 /// How a policy differs from the one in the ledger.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

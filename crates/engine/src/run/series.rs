@@ -11,9 +11,9 @@ use publication::dimension::Dimension;
 use publication::{ALL, Manifest, OTHER, Publication, Word};
 
 use super::published::PublishedIndex;
-use crate::error::{Error, Result};
-use crate::plan::PrivatePlan;
 use crate::publish;
+use error::{Error, Result};
+use planning::plan::PrivatePlan;
 
 /// Refuses a plan whose code lists are not those of its series.
 ///

@@ -6,8 +6,8 @@ use publication::Period;
 use super::approval::needed;
 use super::held::Waiting;
 use super::{Run, check_series, grounded, lives, rules};
-use crate::error::Result;
-use crate::policy::Approval;
+use error::Result;
+use planning::policy::Approval;
 
 /// How far a release is from being run.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -11,9 +11,9 @@ use privacy::{Budget, CellLimit, Delta, Floor, Variance};
 use publication::{Manifest, Publication};
 
 use super::published::{Folder, PublishedIndex};
-use crate::error::{Error, Result, io_error};
-use crate::plan::{DRAWS, Draws, PrivatePlan, TopUp};
 use crate::publish;
+use error::{Error, Result, io_error};
+use planning::plan::{DRAWS, Draws, PrivatePlan, TopUp};
 
 /// A quarter of the price at least is measured again: less would have a threshold so high that it adds little.
 const LEAST_PART: u64 = 4;

@@ -11,12 +11,12 @@ use serde::{Deserialize, Serialize};
 
 use super::register::remove_proof_drafts;
 use super::{hold_ledger, read_ledger, write_proofs};
-use crate::error::{Error, Result};
-use crate::instance::Instance;
-use crate::instance::format::{self, CURRENT, UNNUMBERED};
-use crate::keys::{self, Kept};
-use crate::vault::lock::VaultLock;
-use crate::vault::{Vault, encrypt_months, encrypt_objectors};
+use error::{Error, Result};
+use vault::instance::Instance;
+use vault::instance::format::{self, CURRENT, UNNUMBERED};
+use vault::keys::{self, Kept};
+use vault::lock::VaultLock;
+use vault::{Vault, encrypt_months, encrypt_objectors};
 
 /// What an upgrade does.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

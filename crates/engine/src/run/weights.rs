@@ -7,9 +7,9 @@ use publication::dimension::Codes;
 
 use super::Run;
 use super::published::{PublishedIndex, RESIDENTS};
-use crate::error::{Error, Result};
 use crate::publish::Weigher;
-use crate::vault::Vault;
+use error::{Error, Result};
+use vault::Vault;
 
 /// Why a release has no population figures.
 #[derive(Clone, Copy)]

@@ -15,11 +15,11 @@ use tempfile::TempDir;
 use super::Outcome;
 use super::executor::Executor;
 use super::fixture::{Noon, RESERVE, plan, request, rules};
-use crate::count::Sealed;
-use crate::error::{Error, Result};
-use crate::plan::{PrivatePlan, Weights, coarse_totals};
-use crate::policy::Approval;
-use crate::vault::population::{Census, Zone};
+use error::{Error, Result};
+use measurement::count::Sealed;
+use planning::plan::{PrivatePlan, Weights, coarse_totals};
+use planning::policy::Approval;
+use vault::population::{Census, Zone};
 
 /// Everybody, and by area of these areas.
 fn by_area(product: &str, areas: &[&str], period: &str) -> PrivatePlan {

@@ -10,13 +10,13 @@ use ledger::{History, Record, State};
 use publication::dimension;
 use reference::OwnZone;
 
-use crate::error::{Error, Result};
-use crate::instance::Instance;
-use crate::plan::PrivatePlan;
-use crate::product;
 use crate::publish;
-use crate::vault::Snapshot;
-use crate::vault::own_zones::AddedZone;
+use error::{Error, Result};
+use planning::plan::PrivatePlan;
+use planning::product;
+use vault::Snapshot;
+use vault::instance::Instance;
+use vault::own_zones::AddedZone;
 
 /// The id of the first answer or release that may have figures of a zone; `None` if there is none.
 ///

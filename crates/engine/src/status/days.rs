@@ -9,11 +9,11 @@ use jiff::civil::Date;
 use serde::Serialize;
 
 use super::Journal;
-use crate::error::Result;
-use crate::instance::{Delivers, Instance, Nightly};
 use crate::run::Run;
-use crate::vault::lock::Reading;
-use crate::vault::{DayHeld, Vault, is_free, is_partial};
+use error::Result;
+use vault::instance::{Delivers, Instance, Nightly};
+use vault::lock::Reading;
+use vault::{DayHeld, Vault, is_free, is_partial};
 
 /// The days of one class of data, from the first that is loaded until yesterday.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -14,8 +14,8 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-use crate::error::{Error, Result, io_error};
-use crate::instance::{Instance, private_folder};
+use error::{Error, Result, io_error};
+use vault::instance::{Instance, private_folder};
 
 /// What earlier runs did.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

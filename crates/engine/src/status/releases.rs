@@ -18,13 +18,13 @@ use publication::{Period, View};
 use serde::Serialize;
 
 use super::days::Timetable;
-use crate::error::{Error, Kind, Result};
-use crate::policy::ProductPolicy;
 use crate::run::{
     Acknowledged, Run, Series, Standing, charges_in_span, check_open, kept_until, left_for_products,
 };
-use crate::vault::lock::Reading;
-use crate::vault::{Vault, spans};
+use error::{Error, Kind, Result};
+use planning::policy::ProductPolicy;
+use vault::lock::Reading;
+use vault::{Vault, spans};
 
 /// A product in a month of its calendar.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -149,7 +149,7 @@ impl Release {
 
     /// The key under `[retention]` that limits what it reads.
     pub(super) fn data(&self) -> &'static str {
-        match crate::product::named(self.product).map(|it| it.view) {
+        match planning::product::named(self.product).map(|it| it.view) {
             Ok(View::Subscriber) => "people",
             Ok(view) if view.is_of_stays() => "stays",
             _ => "rows",
@@ -447,7 +447,7 @@ impl Judge<'_> {
             ReleaseState::Frozen
         } else if is_coming {
             // Its plan depends on the days, so nobody can have approved it yet.
-            let is_free = self.run.policy.approval == crate::policy::Approval::None;
+            let is_free = self.run.policy.approval == planning::policy::Approval::None;
             if is_free { ReleaseState::Due } else { ReleaseState::Propose }
         } else {
             self.approved(own.product.name, period)?

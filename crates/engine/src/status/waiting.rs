@@ -6,10 +6,10 @@ use jiff::civil::Date;
 use serde::Serialize;
 
 use super::{DayState, Journal, Release, ReleaseState, Status};
-use crate::error::Result;
 use crate::run::{Inbox, Life, Run};
-use crate::vault::manifest::Further;
-use crate::vault::{Vault, spans};
+use error::Result;
+use vault::manifest::Further;
+use vault::{Vault, spans};
 
 /// An open matter.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -6,9 +6,9 @@ use error::Code;
 use serde_json::json;
 
 use super::slots::Slots;
-use crate::error::{Error, Result};
 use crate::law::TECHNIQUES;
-use crate::policy::Policy;
+use error::{Error, Result};
+use planning::policy::Policy;
 
 /// The record, as JSON.
 pub(super) fn record(policy: &Policy, slots: &Slots) -> Result<String> {

@@ -7,13 +7,13 @@ use ledger::History;
 use privacy::{Budget, conversion};
 
 use super::{Quarter, Transparency, transparency};
-use crate::error::Result;
-use crate::instance::Instance;
 use crate::law::TECHNIQUES;
-use crate::policy::{self, Approval, Policy};
-use crate::report::bound;
 use crate::run::agreements;
-use crate::vault::Vault;
+use error::Result;
+use pages::report::bound;
+use planning::policy::{self, Approval, Policy};
+use vault::Vault;
+use vault::instance::Instance;
 
 /// The texts of slots, by name.
 pub(super) type Slots = BTreeMap<&'static str, String>;
@@ -164,7 +164,7 @@ fn report(of: &Transparency) -> [(&'static str, String); 6] {
 /// The sources that were loaded, with their lawful bases.
 fn sources(vault: &Vault) -> String {
     let loaded = vault.manifest().periods.values().flat_map(|it| &it.loaded);
-    let row = |it: &crate::vault::manifest::Loaded| {
+    let row = |it: &vault::manifest::Loaded| {
         let notice = it.basis.notice.clone().unwrap_or_else(|| "-".to_owned());
         [it.mapping.clone(), it.basis.lawful.clone(), it.basis.document.clone(), notice]
     };

@@ -15,11 +15,11 @@ use ledger::{Done, Entry, History, Record};
 use privacy::conversion;
 use serde::Serialize;
 
-use crate::error::{Error, Result};
-use crate::instance::Instance;
-use crate::policy::{self, Policy};
 use crate::publish;
 use crate::run::{Life, Stage, lives, notices, of_access};
+use error::{Error, Result};
+use planning::policy::{self, Policy};
+use vault::instance::Instance;
 
 /// A calendar quarter in UTC, written `2026-Q4`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

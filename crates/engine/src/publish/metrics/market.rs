@@ -5,7 +5,7 @@
 use publication::dimension::Dimension;
 use publication::{ALL, Measure, Metric, Metrics, Ratio, Sheet};
 
-use crate::policy::MarketShares;
+use planning::policy::MarketShares;
 
 /// Adds the estimate of each published figure that has a share.
 pub fn on_all_networks(shares: &MarketShares, sheet: &Sheet, out: &mut Metrics) {

@@ -13,7 +13,7 @@ use publication::dimension::bands::{DWELL, STAYERS, VISIT_FREQUENCIES};
 use publication::{Measure, Metric, Metrics, Ratio, Row, View};
 
 use super::{Source, per_person, quotient, share};
-use crate::plan::{Family, Marginal, PrivatePlan};
+use planning::plan::{Family, Marginal, PrivatePlan};
 
 /// 24 hours: a stay is cut at midnight.
 const STAY_MINUTES_MAX: u32 = 24 * 60;

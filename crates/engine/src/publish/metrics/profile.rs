@@ -8,7 +8,7 @@ use publication::dimension::Dimension;
 use publication::{ANY, Metrics, Ratio};
 
 use super::{BASE, Source, share};
-use crate::plan::PrivatePlan;
+use planning::plan::PrivatePlan;
 
 /// The denominator of place by web.
 const OF_BOTH: &str = "people with a stay who visited any listed site";

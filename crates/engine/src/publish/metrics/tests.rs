@@ -6,10 +6,11 @@ use reference::Geography;
 use tempfile::TempDir;
 
 use super::*;
-use crate::count::Sealed;
-use crate::policy::Policy;
-use crate::release::{self, tests::receipt};
-use crate::{product, publish};
+use crate::publish;
+use measurement::count::Sealed;
+use measurement::release;
+use planning::policy::Policy;
+use planning::product;
 
 /// The default plan of a product, over `days` of September.
 fn plan(name: &str, days: &str) -> PrivatePlan {
@@ -23,7 +24,20 @@ fn plan(name: &str, days: &str) -> PrivatePlan {
 
 /// The sheet, manifest and metrics of a release of these exact people.
 fn released(plan: &PrivatePlan, people: Vec<Vec<u32>>, seed: u64) -> (Sheet, Manifest, Metrics) {
-    let receipt = receipt(&TempDir::new().unwrap(), plan, plan.hash().unwrap());
+    let root = TempDir::new().unwrap();
+    let signer = ledger::CheckpointSigner::new("test", &[1; 32]).unwrap();
+    let ledger = ledger::Ledger::open(&root.path().join("l"), &root.path().join("a"), signer);
+    let request = ledger::ChargeRequest {
+        plan: ledger::PlanHash(plan.hash().unwrap()),
+        subject: plan.subject.clone(),
+        period: plan.period.to_string(),
+        snapshot: plan.snapshot.clone(),
+        partner: "public".to_owned(),
+        strata: None,
+        cost: plan.cost().unwrap(),
+        caps: plan.cost().unwrap(),
+    };
+    let receipt = ledger.unwrap().charge(request, "now").unwrap();
     let own =
         release::release(plan.clone(), Sealed::of(people), receipt, &mut SeededEntropy::new(seed));
     let own = own.unwrap();

@@ -9,7 +9,7 @@ use publication::{ALL, ANY, OTHER, Row};
 use reference::{AgeBand, Gender};
 
 use super::homes::{GROUPS, Groups};
-use crate::plan::PrivatePlan;
+use planning::plan::PrivatePlan;
 
 /// The assumed share of adults who are away from home at each hour of a working day.
 const AWAY: [f64; 24] = [

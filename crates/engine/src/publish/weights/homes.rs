@@ -13,7 +13,7 @@ use reference::{AgeBand, Gender, Level, Pyramid};
 
 use super::cell::groups;
 use super::{W_MAX, told};
-use crate::vault::population::Census;
+use vault::population::Census;
 
 /// The age bands of women, then those of men.
 pub(super) const GROUPS: usize = 2 * AgeBand::ALL.len();

@@ -6,7 +6,7 @@ use publication::{ALL, Metric, Publication, Ratio, Weighted};
 
 use super::homes::Mass;
 use crate::publish::{Account, overview};
-use crate::report::Report;
+use pages::report::Report;
 
 /// The metrics that are amounts; the others are quotients, which weighting leaves as they are.
 const AMOUNTS: &str = "audience average_day baseline duplication exclusive incremental net_reach stacked_incremental \

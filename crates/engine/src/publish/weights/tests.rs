@@ -5,8 +5,8 @@ use publication::{Estimate, Filter, Missing, Shares};
 use reference::{AgeBand, Gender, Geography, Level, Site, SiteList};
 
 use super::*;
-use crate::plan::Family;
-use crate::vault::population::Zone;
+use planning::plan::Family;
+use vault::population::Zone;
 
 const RESIDENT_KEYS: [Dimension; 4] =
     [Dimension::District, Dimension::Area, Dimension::GenderPlus, Dimension::AgeBand];

@@ -7,11 +7,11 @@ use publication::View;
 use publication::dimension::Dimension;
 
 use super::*;
-use crate::count::Sealed;
-use crate::plan::PrivatePlan;
 use crate::publish;
 use crate::run::instalments::{Next, next};
 use crate::run::published::PublishedIndex;
+use measurement::count::Sealed;
+use planning::plan::PrivatePlan;
 
 /// One district by day.
 fn series(codes: &Codes) -> PrivatePlan {

@@ -4,9 +4,9 @@ use publication::{Manifest, Sheet};
 use reference::Geography;
 
 use super::*;
-use crate::policy::Policy;
-use crate::product;
 use crate::publish::metrics;
+use planning::policy::Policy;
+use planning::product;
 
 /// The metrics of a release with these keys and rows. A row ends with its people, stays and kilometres, each ± 10 or `-`; a
 /// hidden cell may have 200 people.

@@ -1,0 +1,69 @@
+//! Which tables and columns a plan reads, and how.
+
+use std::path::Path;
+
+use jiff::civil::Date;
+use publication::View;
+
+use super::row_map::{Columns, OTHER_DAY, in_detail};
+use super::sorted_rows::RowKind;
+use planning::plan::PrivatePlan;
+use vault::Snapshot;
+
+/// The columns of people.
+pub const PEOPLE: [&str; 5] = ["person", "token", "gender", "age_band", "sector"];
+
+/// A table of rows.
+pub struct Input<'snapshot> {
+    /// Where it is in the vault.
+    pub path: &'snapshot Path,
+    /// How its rows are read.
+    pub kind: RowKind,
+}
+
+/// The tables of rows of a plan: all days of stays first, and then those that are read beside them.
+pub fn of<'snapshot>(plan: &PrivatePlan, snapshot: &'snapshot Snapshot) -> Vec<Input<'snapshot>> {
+    let mut inputs = if plan.view.is_of_stays() {
+        of_stays(snapshot, plan.view == View::Migration)
+    } else {
+        Vec::new()
+    };
+    let tables = match plan.view {
+        View::Presence | View::Activity => &snapshot.presence[..],
+        view if view.is_of_web() => &snapshot.visit,
+        _ => &[],
+    };
+    let days = snapshot.days(plan.view);
+    // Other views also count the late days of the month before, which earlier versions stored.
+    let needs_more = plan.view.is_crossed() || plan.view == View::Activity;
+    let own = tables.iter().filter(|it| !needs_more || days.contains(&it.0));
+    inputs.extend(
+        own.map(|(day, path)| Input { path, kind: kind(plan, *day, snapshot.is_free(*day)) }),
+    );
+    inputs
+}
+
+/// The days of stays, and then the homes of earlier months if they are wanted.
+pub fn of_stays(snapshot: &Snapshot, with_earlier_homes: bool) -> Vec<Input<'_>> {
+    let stays = snapshot.stays.days.iter().map(|it| Input { path: &it.1, kind: RowKind::Stay });
+    let homes = snapshot.stays.earlier_homes.iter().filter(|_| with_earlier_homes);
+    stays.chain(homes.map(|path| Input { path, kind: RowKind::EarlierHomes })).collect()
+}
+
+fn kind(plan: &PrivatePlan, date: Date, weekend: bool) -> RowKind {
+    let day = u8::try_from(date.day() - 1)
+        .ok()
+        .filter(|_| plan.period.contains(date))
+        .unwrap_or(OTHER_DAY);
+    match plan.view {
+        View::Activity => RowKind::Activity { weekend, day },
+        view if in_detail(plan) => RowKind::Detailed {
+            weekend,
+            day,
+            is_of_web: view.is_of_web(),
+            columns: Columns::of(plan),
+        },
+        View::Presence => RowKind::Presence { weekend },
+        _ => RowKind::Visit,
+    }
+}

@@ -1,0 +1,78 @@
+//! Decides whether a row has one of the combinations of bins that a question selects. Proof: tally.md.
+
+use std::ops::Range;
+
+use publication::dimension::{Dimension, NOWHERE};
+use publication::{JointFilter, Partition};
+use reference::Level;
+use serde::{Deserialize, Serialize};
+
+use super::derived_row::{NO_SECTOR, bits, take};
+use super::person::Person;
+use super::row_map::part;
+use planning::plan::PrivatePlan;
+
+/// A joint filter over values as the vault stores them.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Joint {
+    axes: Vec<Axis>,
+    edges: Vec<u64>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+struct Axis {
+    value: Value,
+    /// The group of each stored value, or [`NOWHERE`].
+    positions: Vec<u32>,
+    groups: u64,
+}
+
+/// Where the stored value of a dimension is.
+#[derive(Clone, Serialize, Deserialize)]
+enum Value {
+    Person(Dimension),
+    Detailed(Dimension),
+    Derived(Range<u32>),
+}
+
+impl Joint {
+    /// The joint filter of a plan, if it has one.
+    pub fn of(plan: &PrivatePlan) -> Option<Self> {
+        let selected = plan.selected.as_ref()?;
+        let (joint, codes) = (selected.selection.joint.as_ref()?, &selected.codes);
+        let axis = |partition: &Partition| {
+            let dimension = partition.dimension;
+            let mut positions = codes.list(dimension).merged(partition).positions().to_vec();
+            let value = if dimension.partitions_people() {
+                Value::Person(dimension)
+            } else if dimension.is_of_sites() || !plan.view.is_of_stays() {
+                Value::Detailed(dimension)
+            } else {
+                if dimension.level() == Some(Level::District) {
+                    // A derived row holds a sector.
+                    let district = |it: u16| codes.district_of(it.into()).unwrap_or(NO_SECTOR);
+                    let group = |it| positions.get(usize::from(district(it))).copied();
+                    positions = (0..=NO_SECTOR).map(|it| group(it).unwrap_or(NOWHERE)).collect();
+                }
+                Value::Derived(bits(dimension))
+            };
+            let groups = u64::try_from(partition.groups.len()).unwrap_or(u64::MAX);
+            Axis { value, positions, groups }
+        };
+        Some(Self { axes: joint.axes.iter().map(axis).collect(), edges: joint.edges.clone() })
+    }
+
+    /// Whether it holds for a person's row: one that is derived from stays, one in detail, or a pair of both.
+    pub fn holds(&self, person: Person, derived: u64, detailed: u64) -> bool {
+        let combination = self.axes.iter().try_fold(0_u64, |before, axis| {
+            let stored = match &axis.value {
+                Value::Person(dimension) => person.stored(*dimension),
+                Value::Detailed(dimension) => part(detailed, *dimension),
+                Value::Derived(bits) => take(derived, bits),
+            };
+            let group = axis.positions.get(stored).filter(|it| **it != NOWHERE)?;
+            before.checked_mul(axis.groups)?.checked_add((*group).into())
+        });
+        combination.is_some_and(|it| JointFilter::holds(&self.edges, it))
+    }
+}

@@ -1,0 +1,115 @@
+//! From one person's visits to the cells of named lists: combinations, days, months to date and numbers of visits.
+//!
+//! Guarantee: the cells depend on this person's visits, the public lists and the loaded days, and on nothing else.
+//! Proof: tally.md. Source: products §12.
+
+use std::collections::BTreeSet;
+use std::iter::repeat_n;
+
+use jiff::civil::Date;
+use publication::dimension::lists::{Lists, SPANS, VISITS_AT_LEAST};
+use publication::dimension::{Dimension, NOWHERE};
+use serde::{Deserialize, Serialize};
+
+use super::row_map::{OTHER_DAY, numbered, part};
+use planning::plan::PrivatePlan;
+
+/// Finds the cells of one person after another; its lists are only room, and are emptied for each.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct ListCells {
+    lists: Lists,
+    /// The position of each site number on the site list.
+    listed: Vec<u32>,
+    /// The rows of each family.
+    families: Vec<Vec<Dimension>>,
+    /// The positions of the loaded days, and how many days the period has.
+    days: (Vec<usize>, usize),
+    /// The person's use of each list, and last of any listed site.
+    uses: Vec<Use>,
+    rows: Vec<u64>,
+}
+
+/// What one person did at the sites of a list.
+#[derive(Clone, Copy, Default, Serialize, Deserialize)]
+struct Use {
+    /// A bit for each member.
+    members: u64,
+    /// A bit for each day.
+    days: u32,
+    visits: usize,
+}
+
+impl ListCells {
+    /// Ready for a plan and its loaded days; `None` if the plan has no named list.
+    #[must_use]
+    pub fn of(plan: &PrivatePlan, loaded: &BTreeSet<Date>) -> Option<Self> {
+        let lists = plan.codes.named();
+        let days = plan.period.days().enumerate().filter(|it| loaded.contains(&it.1));
+        (!lists.all().is_empty()).then(|| Self {
+            lists: lists.clone(),
+            listed: plan.codes.list(Dimension::Site).positions().to_vec(),
+            families: plan.families.iter().map(|it| it.rows.clone()).collect(),
+            days: (days.map(|it| it.0).collect(), plan.period.days().count()),
+            uses: vec![Use::default(); lists.all().len() + 1],
+            rows: Vec::new(),
+        })
+    }
+
+    /// The numbered rows of a person with these visits in detail.
+    pub fn rows(&mut self, visits: &[u64]) -> &[u64] {
+        self.gather(visits);
+        self.rows.clear();
+        let (loaded, days) = &self.days;
+        for (family, rows) in (0..).zip(&self.families) {
+            let row = |cell: usize| numbered(family, u64::try_from(cell).unwrap_or_default(), 0);
+            for (list, own) in self.uses.iter().enumerate().filter(|it| it.1.visits > 0) {
+                match rows[..] {
+                    [Dimension::Combination] => {
+                        self.rows.push(row(combination(&self.lists, list, own.members)));
+                    }
+                    [_, Dimension::VisitsAtLeast] => {
+                        let reached =
+                            VISITS_AT_LEAST.iter().filter(|it| own.visits >= **it).count();
+                        let first = list * VISITS_AT_LEAST.len();
+                        self.rows.extend((first..first + reached).map(row));
+                    }
+                    [_, Dimension::Span, _] => {
+                        let on = loaded.iter().copied().filter(|day| own.days >> day & 1 == 1);
+                        let until = loaded.iter().filter(|day| own.days << (31 - *day) != 0);
+                        let cells = on.chain(until.map(|day| days + day));
+                        self.rows.extend(cells.map(|it| row(list * SPANS.len() * days + it)));
+                    }
+                    // A row for each visit, so that visits can be summed.
+                    _ => self.rows.extend(repeat_n(row(list), own.visits)),
+                }
+            }
+        }
+        &self.rows
+    }
+
+    /// Notes the visits to listed sites on days of the period.
+    fn gather(&mut self, visits: &[u64]) {
+        self.uses.fill(Use::default());
+        for &visit in visits {
+            let (site, day) = (part(visit, Dimension::Site), part(visit, Dimension::Day));
+            let is_listed = self.listed.get(site).is_some_and(|it| *it != NOWHERE);
+            if !is_listed || day == usize::from(OTHER_DAY) {
+                continue;
+            }
+            let members = self.lists.bits().iter().map(|it| it.get(site).copied().unwrap_or(0));
+            for (own, members) in self.uses.iter_mut().zip(members.chain([1])) {
+                if members != 0 {
+                    own.members |= members;
+                    own.days |= 1 << day;
+                    own.visits += 1;
+                }
+            }
+        }
+    }
+}
+
+/// The cell of some members of a list; the one after the last list's is that of any site.
+fn combination(lists: &Lists, list: usize, members: u64) -> usize {
+    let first: usize = lists.combinations().take(list).map(|it| it.len()).sum();
+    first + usize::try_from(members).unwrap_or(1) - 1
+}

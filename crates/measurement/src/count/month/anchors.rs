@@ -1,0 +1,154 @@
+//! A person's night home and place of work or study, from the clock hours in which they were seen at each place.
+//!
+//! An hour counts for the home 16 times from 20:00 to 07:00, else 4 times on a free day and once on a working day; and
+//! twice that if the place's mast serves the address. The workplace is the other place with most hours from 09:00 to
+//! 17:00 on working days, if it has two days and three tenths of all such hours. A home is firm if it has half of the
+//! hours by night, and 10 nights or half of the loaded ones. Proof: ../tally.md. Source: products §10.
+
+use std::cmp::Reverse;
+use std::ops::Range;
+
+use super::clock::Clock;
+use super::places::Places;
+use super::{Ground, Piece, Sighting, serves};
+use crate::count::person::Person;
+use vault::stay::HOUR_STEPS;
+
+const NIGHTS_MIN: usize = 10;
+const WORKING_DAYS_MIN: usize = 2;
+const WORKING_HOURS: Range<u8> = 9..17;
+const AWAKE: Range<u8> = 7..20;
+
+/// A place that a person returns to.
+#[derive(Clone, Copy)]
+pub struct Anchor {
+    pub(super) place: usize,
+    pub(super) mast: u32,
+    /// The person's sector at it.
+    pub sector: u16,
+}
+
+/// Where a person lives and works, as far as sightings show it.
+#[derive(Clone, Copy)]
+pub struct Anchors {
+    /// The night home; none for somebody who was never seen in the country.
+    pub home: Option<Anchor>,
+    /// The place of work or study.
+    pub work: Option<Anchor>,
+    /// The home sector of the customer record.
+    pub(super) address: u16,
+    is_firm: bool,
+}
+
+/// The hours in which a person was seen at one place.
+#[derive(Clone, Copy, Default)]
+pub struct Hours {
+    /// The first hour of the clock that is not counted yet.
+    next: usize,
+    as_home: u32,
+    by_night: u32,
+    /// A bit for each night, by the day on which it ends.
+    nights: u64,
+    at_work: u32,
+    /// A bit for each day with such an hour.
+    working_days: u64,
+}
+
+impl Hours {
+    fn add(&mut self, sighting: &Sighting, ground: &Ground, clock: &Clock) {
+        let (day, length) = (ground.days[sighting.day], usize::from(HOUR_STEPS));
+        for at in self.next.max(sighting.start / length)..sighting.end.div_ceil(length) {
+            let hour = clock.hour(sighting.start.max(at * length));
+            self.next = at + 1;
+            if !AWAKE.contains(&hour) {
+                self.as_home += 16;
+                self.by_night += 1;
+                self.nights |= 1 << (day.number + u8::from(hour >= AWAKE.end));
+            } else if day.is_free {
+                self.as_home += 4;
+            } else {
+                self.as_home += 1;
+                self.at_work += u32::from(WORKING_HOURS.contains(&hour));
+                self.working_days |= u64::from(WORKING_HOURS.contains(&hour)) << day.number;
+            }
+        }
+    }
+}
+
+impl Anchors {
+    /// The anchors of a person with these sightings; `hours` is room to work in.
+    pub(super) fn of(
+        person: Person,
+        (sightings, places): (&[Sighting], &Places),
+        (ground, clock): (&Ground, &Clock),
+        hours: &mut Vec<Hours>,
+    ) -> Self {
+        hours.clear();
+        hours.resize(places.len(), Hours::default());
+        for sighting in sightings {
+            sighting.place.inspect(|it| hours[*it].add(sighting, ground, clock));
+        }
+        let (address, network) = (person.sector, &ground.network);
+        let anchor = |place: usize| {
+            let mast = places.mast(place);
+            Some(Anchor { place, mast, sector: network.sector(mast, person.token)? })
+        };
+        let seen = || (0..hours.len()).filter(|it| hours[*it].as_home > 0);
+        let home = seen().min_by_key(|it| {
+            Reverse(hours[*it].as_home << u32::from(serves(places.mast(*it), address, network)))
+        });
+        let all = |of: fn(&Hours) -> u32| hours.iter().map(of).sum::<u32>();
+        let has = |days: u64, least: usize| {
+            usize::try_from(days.count_ones()).is_ok_and(|it| it >= least)
+        };
+        let working_days = ground.days.iter().filter(|it| !it.is_free).count();
+        let work =
+            seen().filter(|it| Some(*it) != home).min_by_key(|it| Reverse(hours[*it].at_work));
+        let work = work.filter(|it| {
+            has(hours[*it].working_days, working_days.clamp(1, WORKING_DAYS_MIN))
+                && 10 * hours[*it].at_work >= 3 * all(|it| it.at_work)
+        });
+        let is_firm = home.is_some_and(|it| {
+            has(hours[it].nights, NIGHTS_MIN.min(ground.days.len().div_ceil(2)))
+                && 2 * hours[it].by_night >= all(|it| it.by_night)
+        });
+        let home = home.and_then(anchor).map(|it| {
+            let is_address = places.masts(it.place).any(|it| serves(it, address, network));
+            Anchor { sector: if is_address { address } else { it.sector }, ..it }
+        });
+        Self { home, work: work.and_then(anchor), address, is_firm }
+    }
+
+    /// The night home, if enough nights show it to tell a move or a wrong address from chance.
+    pub(super) fn firm_home(&self) -> Option<Anchor> {
+        self.home.filter(|_| self.is_firm)
+    }
+
+    /// The sector of the night home, or else of the customer record.
+    pub(super) fn home_sector(&self) -> u16 {
+        self.home.map_or(self.address, |it| it.sector)
+    }
+
+    /// The position of the person in the code list of `home_agreement`.
+    pub(super) fn agreement(&self, ground: &Ground) -> u8 {
+        let sector = |number: u16| ground.geography.sectors.get(usize::from(number));
+        match (self.firm_home().and_then(|it| sector(it.sector)), sector(self.address)) {
+            (None, _) => 0,
+            (_, None) => 1,
+            (Some(night), Some(address)) if night.code == address.code => 2,
+            (Some(night), Some(address)) if night.district == address.district => 3,
+            (Some(night), Some(address)) if night.lad == address.lad => 4,
+            _ => 5,
+        }
+    }
+
+    /// Whether a piece is at the home.
+    pub(super) fn is_home(&self, piece: &Piece, ground: &Ground) -> bool {
+        self.home.is_some_and(|it| ground.network.are_near(it.mast, piece.mast))
+    }
+
+    /// Whether a piece is at the workplace.
+    pub(super) fn is_work(&self, piece: &Piece, ground: &Ground) -> bool {
+        self.work.is_some_and(|it| ground.network.are_near(it.mast, piece.mast))
+    }
+}

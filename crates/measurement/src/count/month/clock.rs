@@ -1,0 +1,84 @@
+//! The loaded days as one line of five-minute steps, and when people set out. All of it is public. Proof: ../tally.md.
+
+use std::ops::Range;
+
+use super::Day;
+use vault::stay::HOUR_STEPS;
+
+/// What a trip leaves or goes to; the first that is true counts.
+#[derive(Clone, Copy)]
+pub enum Errand {
+    ToWork,
+    FromWork,
+    FromHome,
+    Other,
+}
+
+/// How often each errand begins in each local hour: the rounded shape that household travel surveys have in common.
+const DEPARTURES: [[u32; 24]; 4] = [
+    [1, 1, 1, 1, 10, 60, 140, 260, 200, 80, 40, 25, 30, 35, 30, 20, 15, 12, 10, 8, 8, 8, 4, 2],
+    [6, 2, 2, 1, 1, 2, 4, 4, 4, 6, 10, 20, 45, 45, 70, 130, 190, 210, 110, 50, 30, 25, 25, 12],
+    [1, 1, 1, 1, 2, 6, 20, 60, 85, 95, 100, 90, 75, 70, 70, 65, 65, 70, 60, 40, 20, 10, 4, 2],
+    [4, 2, 1, 1, 1, 2, 4, 12, 25, 35, 55, 80, 90, 90, 90, 95, 95, 85, 70, 55, 50, 40, 25, 12],
+];
+
+/// Steps since the first loaded day began; days that are not loaded have none.
+pub struct Clock {
+    /// The first step of each loaded day, and the step after the last.
+    firsts: Vec<usize>,
+    /// The local hour of each step.
+    hours: Vec<u8>,
+    /// For each errand, the weight of all steps before each one.
+    departures: [Vec<u32>; 4],
+}
+
+impl Clock {
+    pub(super) fn new(days: &[Day]) -> Self {
+        let (mut firsts, mut hours) = (vec![0], Vec::new());
+        for day in days {
+            hours.extend((0..day.local.steps()).map(|it| day.local.hour(it)));
+            firsts.push(hours.len());
+        }
+        // The night after the last day.
+        hours.extend((0..5).flat_map(|it| std::iter::repeat_n(it, HOUR_STEPS.into())));
+        let departures = DEPARTURES.map(|profile| {
+            let sums = hours.iter().scan(0, |sum, hour| {
+                *sum += profile[usize::from(*hour)];
+                Some(*sum)
+            });
+            std::iter::once(0).chain(sums).collect()
+        });
+        Self { firsts, hours, departures }
+    }
+
+    /// The first step of the loaded day at a position.
+    pub fn first(&self, day: usize) -> usize {
+        self.firsts[day]
+    }
+
+    /// The positions of the days that some steps touch.
+    pub fn days(&self, steps: &Range<usize>) -> Range<usize> {
+        let after = |step: usize| self.firsts.partition_point(|it| *it <= step);
+        let first = after(steps.start) - 1;
+        first..if steps.is_empty() { first } else { after(steps.end - 1) }
+    }
+
+    /// The local hour of a step.
+    pub fn hour(&self, step: usize) -> u8 {
+        self.hours.get(step).copied().unwrap_or_default()
+    }
+
+    /// The step from `first` to `last` at which a coin lets an errand begin.
+    pub fn departure(&self, errand: Errand, [first, last]: [usize; 2], coin: u64) -> usize {
+        let [to_work, from_work, from_home, other] = &self.departures;
+        let before = match errand {
+            Errand::ToWork => to_work,
+            Errand::FromWork => from_work,
+            Errand::FromHome => from_home,
+            Errand::Other => other,
+        };
+        let Some(own @ [least, .., most]) = before.get(first..=last + 1) else { return first };
+        let drawn = u64::from(*least) + coin % u64::from(most - least);
+        first + own.partition_point(|it| u64::from(*it) <= drawn) - 1
+    }
+}

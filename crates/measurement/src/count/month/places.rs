@@ -1,0 +1,136 @@
+//! The places of one person: a phone that rests is served by several masts, and these count as one.
+//!
+//! (1) A mast scores the time of its segments, and 30 minutes for each. In descending order, a free mast takes the free
+//! ones that are near it or within 750 m. (2) A place where under a fifth of the segments are stays is an echo: it joins
+//! the greatest place before it that is two masts away. Proof: ../tally.md. Source: products §10.
+
+use std::cmp::Reverse;
+
+use reference::Network;
+
+use super::Sighting;
+use vault::stay::{HOUR_STEPS, SegmentKind};
+
+const RADIUS_M: f64 = 750.0;
+
+/// A mast at which the person was seen.
+#[derive(Clone, Copy, Default)]
+struct Site {
+    mast: u32,
+    score: usize,
+    segments: usize,
+    stays: usize,
+    /// The position of the site that leads its place.
+    leader: Option<usize>,
+    /// Its position by descending score.
+    rank: usize,
+}
+
+/// Finds places; a place is known by the position of its leading mast among the person's masts.
+#[derive(Default)]
+pub struct Places {
+    /// By ascending mast.
+    sites: Vec<Site>,
+    /// Their positions by descending score.
+    order: Vec<usize>,
+}
+
+impl Places {
+    /// Gives each sighting that is not abroad its place.
+    pub(super) fn find(&mut self, sightings: &mut [Sighting], network: &Network) {
+        self.gather(sightings);
+        self.absorb(network);
+        self.join_echoes(network);
+        for sighting in sightings {
+            sighting.place = self.position(sighting.mast).and_then(|it| self.leader(it));
+        }
+    }
+
+    /// All places are below this number.
+    pub const fn len(&self) -> usize {
+        self.sites.len()
+    }
+
+    /// The mast that leads a place.
+    pub fn mast(&self, place: usize) -> u32 {
+        self.sites[place].mast
+    }
+
+    /// The masts of a place.
+    pub fn masts(&self, place: usize) -> impl Iterator<Item = u32> {
+        let own = (0..self.len()).filter(move |it| self.leader(*it) == Some(place));
+        own.map(|it| self.mast(it))
+    }
+
+    fn leader(&self, site: usize) -> Option<usize> {
+        // The leader of an echo has joined another.
+        self.sites[self.sites[site].leader?].leader
+    }
+
+    fn position(&self, mast: u32) -> Option<usize> {
+        self.sites.binary_search_by_key(&mast, |it| it.mast).ok()
+    }
+
+    fn gather(&mut self, sightings: &[Sighting]) {
+        let site = |it: &Sighting| Site {
+            mast: it.mast,
+            score: it.end - it.start + usize::from(HOUR_STEPS / 2),
+            segments: 1,
+            stays: (it.kind == SegmentKind::Stay).into(),
+            ..Site::default()
+        };
+        self.sites.clear();
+        self.sites.extend(sightings.iter().filter(|it| it.kind != SegmentKind::Abroad).map(site));
+        self.sites.sort_unstable_by_key(|it| it.mast);
+        self.sites.dedup_by(|next, kept| {
+            let is_same = next.mast == kept.mast;
+            if is_same {
+                kept.score += next.score;
+                kept.segments += 1;
+                kept.stays += next.stays;
+            }
+            is_same
+        });
+        self.order.clear();
+        self.order.extend(0..self.sites.len());
+        self.order.sort_unstable_by_key(|it| (Reverse(self.sites[*it].score), *it));
+    }
+
+    fn absorb(&mut self, network: &Network) {
+        for (rank, &own) in self.order.iter().enumerate() {
+            self.sites[own].rank = rank;
+            if self.sites[own].leader.is_some() {
+                continue;
+            }
+            self.sites[own].leader = Some(own);
+            let (mast, centre) = (self.sites[own].mast, network.point(self.sites[own].mast));
+            for &at in &self.order[rank + 1..] {
+                let other = self.sites[at];
+                let is_close = || {
+                    let points = centre.zip(network.point(other.mast));
+                    points.is_some_and(|it| it.0.distance_over(it.1, RADIUS_M).is_none())
+                };
+                if other.leader.is_none() && (network.are_near(mast, other.mast) || is_close()) {
+                    self.sites[at].leader = Some(own);
+                    self.sites[own].segments += other.segments;
+                    self.sites[own].stays += other.stays;
+                }
+            }
+        }
+    }
+
+    fn join_echoes(&mut self, network: &Network) {
+        let near = |mast: u32| network.mast(mast).into_iter().flat_map(|it| &it.near).copied();
+        for &at in &self.order {
+            let own = self.sites[at];
+            if own.leader != Some(at) || 5 * own.stays >= own.segments {
+                continue;
+            }
+            let around = near(own.mast).flat_map(near).filter_map(|it| self.position(it));
+            let greater = around
+                .filter(|it| self.sites[*it].leader == Some(*it) && self.sites[*it].rank < own.rank)
+                .min_by_key(|it| self.sites[*it].rank);
+            self.sites[at].leader = greater.or(own.leader);
+        }
+    }
+}

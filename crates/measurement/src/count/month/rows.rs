@@ -1,0 +1,282 @@
+//! The stays, trips and routine of one person, from the pieces of the month. Proof: ../tally.md. Source: products §10.
+
+use publication::dimension::bands::{
+    DAYS_AWAY, DISTANCES, DWELL, RADII, TRIPS_A_DAY, VISIT_FREQUENCIES, ends, night_and_frequency,
+    ring,
+};
+use reference::Point;
+
+use super::anchors::Anchors;
+use super::{Ground, Piece};
+use crate::count::derived_row::{DerivedRow, NO_SECTOR};
+use vault::stay::{STEP_MINUTES, SegmentKind};
+
+/// 30 minutes: two stays in one district with no longer a gap are one visit.
+pub(super) const VISIT_GAP_STEPS_MAX: u16 = 30 / STEP_MINUTES;
+
+const HALF_HOUR_STEPS: u16 = 30 / STEP_MINUTES;
+
+/// Positions in the code list of `segment`.
+pub(super) const RESIDENT: u8 = 0;
+pub(super) const WORKER: u8 = 1;
+pub(super) const VISITOR: u8 = 2;
+pub const PASSER: u8 = 3;
+
+/// Positions in the code list of `purpose`.
+const HOME_WORK: u8 = 0;
+const HOME_OTHER: u8 = 1;
+const OTHER: u8 = 2;
+
+/// Positions in the code lists of activities; [`OTHER`] is the third.
+const HOME: u8 = 0;
+const WORK: u8 = 1;
+
+/// The ring of somebody without a known home, which is on no list.
+const NO_RING: u8 = u8::MAX;
+
+/// 128: the most places of one person that are paired, so that a person's rows fit in memory.
+const PAIRED_MAX: usize = 128;
+
+/// What a district is to a person, over the whole month.
+#[derive(Clone, Copy)]
+struct Habit {
+    district: u16,
+    segment: u8,
+    /// The band of its distance from the home.
+    ring: u8,
+    /// The days with a stay, as bits.
+    days: u32,
+}
+
+impl Habit {
+    /// As two numbers that sort by district, then by segment.
+    const fn pack(self) -> (u32, u32) {
+        let [high, low] = self.district.to_be_bytes();
+        (u32::from_be_bytes([high, low, self.segment, self.ring]), self.days)
+    }
+
+    const fn of((packed, days): (u32, u32)) -> Self {
+        let [high, low, segment, ring] = packed.to_be_bytes();
+        Self { district: u16::from_be_bytes([high, low]), segment, ring, days }
+    }
+}
+
+/// What is known of one person's month.
+pub struct Life<'month> {
+    /// Ascending in time.
+    pub(super) pieces: &'month [Piece],
+    /// Home and work.
+    pub anchors: Anchors,
+    /// The public facts.
+    pub ground: &'month Ground,
+}
+
+impl Life<'_> {
+    /// Appends a packed row for each visit to a district, and for each pass through one in which the person never stays.
+    pub fn stays(&self, districts: &mut Vec<(u32, u32)>, rows: &mut Vec<u64>) {
+        let continues = |visit: &Piece, next: &Piece| {
+            next.day.number == visit.day.number
+                && self.district(next) == self.district(visit)
+                && next.start.saturating_sub(visit.end) <= VISIT_GAP_STEPS_MAX
+        };
+        self.find_habits(districts);
+        let habit = |it: &Piece| {
+            let at =
+                districts.binary_search_by_key(&self.district(it), |it| Habit::of(*it).district);
+            districts.get(at.ok()?).copied().map(Habit::of)
+        };
+        let passes = self.pieces.iter().filter(|it| {
+            it.kind == SegmentKind::Move && habit(it).is_none() && self.segment(it) == VISITOR
+        });
+        let mut append = |pieces: &mut dyn Iterator<Item = &Piece>| {
+            let mut pieces = pieces.peekable();
+            while let Some(mut visit) = pieces.next().copied() {
+                while let Some(next) = pieces.next_if(|it| continues(&visit, it)) {
+                    visit.end = next.end;
+                }
+                let (habit, minutes) = (habit(&visit), visit.steps().saturating_mul(STEP_MINUTES));
+                let frequency =
+                    habit.and_then(|it| VISIT_FREQUENCIES.of(it.days.count_ones().into()));
+                let bands = [
+                    habit.map_or(PASSER, |it| it.segment),
+                    DWELL.of(minutes.into()).unwrap_or_default(),
+                    night_and_frequency(visit.is_at_night(), frequency.unwrap_or_default()),
+                ];
+                let ring = habit.map_or_else(|| self.ring(self.district(&visit)), |it| it.ring);
+                let sectors = [visit.sector, ring.into()];
+                rows.push(
+                    DerivedRow { sectors, minutes, bands, ..row_at(&visit, visit.start) }.pack(),
+                );
+            }
+        };
+        append(&mut self.all_stays());
+        append(&mut passes.into_iter());
+    }
+
+    /// Replaces `districts` by the packed habit of each district with a stay, ascending.
+    fn find_habits(&self, districts: &mut Vec<(u32, u32)>) {
+        let of_stay = |it: &Piece| {
+            let (district, segment) = (self.district(it), self.segment(it));
+            Habit { district, segment, ring: 0, days: 1 << it.day.number }.pack()
+        };
+        districts.clear();
+        districts.extend(self.all_stays().map(of_stay));
+        // The first segment of a district stands: resident before worker before visitor.
+        districts.sort_unstable();
+        districts.dedup_by(|next, kept| {
+            let is_same = Habit::of(*next).district == Habit::of(*kept).district;
+            kept.1 |= if is_same { next.1 } else { 0 };
+            is_same
+        });
+        for packed in districts {
+            let habit = Habit::of(*packed);
+            *packed = Habit { ring: self.ring(habit.district), ..habit }.pack();
+        }
+    }
+
+    /// The band of the distance from the address to the middle of a district.
+    fn ring(&self, district: u16) -> u8 {
+        let land = &self.ground.geography;
+        let home = land.sectors.get(usize::from(self.anchors.address));
+        let ends = home.zip(land.districts.get(usize::from(district)));
+        ends.and_then(|(home, it)| ring(Point::new(home.lat, home.lon), Point::new(it.lat, it.lon)))
+            .unwrap_or(NO_RING)
+    }
+
+    /// Appends a packed row for each ordered pair of places with a stay; a place is a district's part in one authority.
+    pub fn pairs(&self, places: &mut Vec<(u32, u32)>, rows: &mut Vec<u64>) {
+        let place = |it: &Piece| {
+            let own = self.ground.geography.sectors.get(usize::from(it.sector))?;
+            Some((u32::from(own.district) << 16 | u32::from(own.lad), u32::from(it.sector)))
+        };
+        places.clear();
+        places.extend(self.all_stays().filter_map(place));
+        places.sort_unstable();
+        places.dedup_by_key(|it| it.0);
+        let sectors = || places.iter().take(PAIRED_MAX).filter_map(|it| u16::try_from(it.1).ok());
+        let pair = |sectors| DerivedRow { sectors, ..DerivedRow::default() }.pack();
+        rows.extend(sectors().flat_map(|one| sectors().map(move |other| pair([one, other]))));
+    }
+
+    /// Appends a packed row for each local hour of which one stay covers half or more, in order of time. Where a plan
+    /// names zones, there is one for each zone of the stay.
+    pub fn hours_of_stays(&self, rows: &mut Vec<u64>) {
+        let zones = &self.ground.zones;
+        for stay in self.all_stays() {
+            let of_day = row_at(stay, stay.start);
+            let hours = of_day.hour..=stay.day.local.hour(stay.end.saturating_sub(1));
+            for hour in hours.filter(|it| stay.within(*it..*it + 1) >= HALF_HOUR_STEPS) {
+                let row = |&place: &u16| {
+                    let segment = if zones.are_named() {
+                        self.segment_in(place, stay)
+                    } else {
+                        self.segment(stay)
+                    };
+                    DerivedRow {
+                        hour,
+                        sectors: [place, NO_SECTOR],
+                        bands: [segment, 0, 0],
+                        ..of_day
+                    }
+                };
+                rows.extend(zones.at(0, &stay.sector).iter().map(row).map(DerivedRow::pack));
+            }
+        }
+    }
+
+    /// The trips: from the end of a stay to the start of the next, at another place.
+    pub fn trips(&self) -> impl Iterator<Item = DerivedRow> {
+        self.ways().filter_map(|(from, to)| self.trip(from, to))
+    }
+
+    /// The same rows, packed, with the kilometres between their masts as their length.
+    pub fn trips_in_kilometres(&self) -> impl Iterator<Item = u64> {
+        self.ways().filter_map(|(from, to)| {
+            let metres = self.ground.network.distance_m(from.mast, to.mast);
+            let reached = (0..u16::MAX).take_while(|it| 1e3 * f64::from(*it) - 500.0 <= metres);
+            Some(DerivedRow { minutes: reached.last()?, ..self.trip(from, to)? }.pack())
+        })
+    }
+
+    /// The stays at both ends of each trip.
+    fn ways(&self) -> impl Iterator<Item = (&Piece, &Piece)> {
+        self.all_stays().zip(self.all_stays().skip(1)).filter(|it| it.1.is_arrival)
+    }
+
+    fn trip(&self, from: &Piece, to: &Piece) -> Option<DerivedRow> {
+        let (anchors, ground) = (&self.anchors, self.ground);
+        let distance = DISTANCES.of(ground.network.distance_m(from.mast, to.mast))?;
+        let is_home = [from, to].map(|it| anchors.is_home(it, ground));
+        let is_work = [from, to].map(|it| anchors.is_work(it, ground));
+        let purpose = match (is_home, is_work) {
+            ([true, _], [_, true]) | ([_, true], [true, _]) => HOME_WORK,
+            ([false, false], _) => OTHER,
+            _ => HOME_OTHER,
+        };
+        let activity = |end: usize| match (is_home[end], is_work[end]) {
+            (true, _) => HOME,
+            (_, true) => WORK,
+            _ => OTHER,
+        };
+        Some(DerivedRow {
+            sectors: [from.sector, to.sector],
+            minutes: from.gap_to(to)?.saturating_mul(STEP_MINUTES),
+            bands: [purpose, distance, ends([0, 1].map(activity))],
+            ..row_at(from, from.end)
+        })
+    }
+
+    /// The row of the month's attributes; none for a person without a stay.
+    pub fn routine(&self) -> Option<DerivedRow> {
+        self.all_stays().next()?;
+        let days = |pieces: &mut dyn Iterator<Item = &Piece>| {
+            f64::from(pieces.fold(0_u32, |all, it| all | 1 << it.day.number).count_ones())
+        };
+        let away = days(&mut self.all_stays().filter(|it| !self.anchors.is_home(it, self.ground)));
+        let trips = self.trips().map(|_| 1.0).sum::<f64>() / days(&mut self.pieces.iter());
+        let weighted =
+            |it: &Piece| Some((self.ground.network.point(it.mast)?, f64::from(it.steps())));
+        let radius = Point::gyration_m(self.all_stays().filter_map(weighted));
+        let bands = [DAYS_AWAY.of(away), TRIPS_A_DAY.of(trips.round()), RADII.of(radius)];
+        Some(DerivedRow {
+            sectors: [self.anchors.home, self.anchors.work]
+                .map(|it| it.map_or(NO_SECTOR, |it| it.sector)),
+            bands: bands.map(Option::unwrap_or_default),
+            hour: self.anchors.agreement(self.ground),
+            ..DerivedRow::default()
+        })
+    }
+
+    fn district(&self, piece: &Piece) -> u16 {
+        self.ground.district(piece.sector).unwrap_or(u16::MAX)
+    }
+
+    fn all_stays(&self) -> impl Iterator<Item = &Piece> {
+        self.pieces.iter().filter(|it| it.is_stay())
+    }
+
+    /// What the district of a piece is to the person; a stay at the home or workplace counts as such in any district.
+    fn segment(&self, piece: &Piece) -> u8 {
+        let (anchors, ground) = (&self.anchors, self.ground);
+        let is_in = |sector: u16| ground.district(sector) == ground.district(piece.sector);
+        if is_in(anchors.home_sector()) || anchors.is_home(piece, ground) {
+            RESIDENT
+        } else if anchors.work.is_some_and(|it| is_in(it.sector)) || anchors.is_work(piece, ground)
+        {
+            WORKER
+        } else {
+            VISITOR
+        }
+    }
+}
+
+/// A row in the sector of a piece, at a step of its day.
+pub(super) fn row_at(piece: &Piece, step: u16) -> DerivedRow {
+    DerivedRow {
+        sectors: [piece.sector, NO_SECTOR],
+        weekend: piece.day.is_free,
+        day: piece.day.number,
+        hour: piece.day.local.hour(step),
+        ..DerivedRow::default()
+    }
+}

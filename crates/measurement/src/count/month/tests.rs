@@ -1,0 +1,483 @@
+//! Worked examples of months on a line of masts, 2 km apart: each is near its two neighbours, and has a district of its own.
+
+use jiff::tz::TimeZone;
+use publication::dimension::bands::{ends, night_and_frequency};
+use reference::{Mast, SectorShare};
+
+use super::*;
+use crate::count::derived_row::{DerivedRow, NO_SECTOR, time};
+use vault::stay::Segment;
+
+/// The sector of a mast.
+fn sector(mast: u16) -> u16 {
+    Geography::built_in().sectors_of(reference::Level::District, mast).next().unwrap().0
+}
+
+/// Mast 15 gives most people to the district of mast 16; mast 18 is shut.
+fn ground(days: impl Iterator<Item = i8>) -> Arc<Ground> {
+    let share = |mast, weight| SectorShare { sector: sector(mast), weight };
+    let mast = |it: u16| Mast {
+        lat: 0.0,
+        lon: f64::from(2 * it) / 111.19,
+        near: it.checked_sub(1).into_iter().chain([it + 1]).map(u32::from).collect(),
+        shares: match it {
+            15 => vec![share(15, 1), share(16, 9_999)],
+            18 => Vec::new(),
+            _ => vec![share(it, 1_000)],
+        },
+    };
+    let day = |number: i8| {
+        let date = Date::new(2026, 10, number).unwrap();
+        let local = LocalDay::new(date, &TimeZone::get("Europe/London").unwrap()).unwrap();
+        let is_free = date.weekday().to_monday_one_offset() > 5;
+        Day { number: u8::try_from(number - 1).unwrap(), is_free, local }
+    };
+    let network = Network::new((0..80).map(mast).collect());
+    Arc::new(Ground {
+        network,
+        geography: Arc::clone(Geography::built_in()),
+        days: days.map(day).collect(),
+        zones: Zones::default(),
+    })
+}
+
+/// A day as `7:00-8:30@3`; `>` marks a move, `?` an undetermined segment and `*` one in a country abroad.
+fn segments(day: &str) -> Vec<StayRow> {
+    let step = |time: &str| {
+        let (hour, minute) = time.split_once(':').unwrap();
+        hour.parse::<u16>().unwrap() * 12 + minute.parse::<u16>().unwrap() / 5
+    };
+    let segment = |text: &str| {
+        let kind = match &text[..1] {
+            ">" => SegmentKind::Move,
+            "?" => SegmentKind::Undetermined,
+            "*" => SegmentKind::Abroad,
+            _ => SegmentKind::Stay,
+        };
+        let parts: Vec<&str> = text.trim_start_matches(['>', '?', '*']).split(['-', '@']).collect();
+        let (start, end) = (step(parts[0]), step(parts[1]));
+        let abroad = if kind == SegmentKind::Abroad { vault::stay::ABROAD } else { 0 };
+        Segment {
+            person: 0,
+            start,
+            steps: end - start,
+            mast: parts[2].parse::<u32>().unwrap() | abroad,
+            kind,
+        }
+    };
+    let stored = |segment| StayRow { segment, is_thinned: false, spells: None };
+    day.split_whitespace().map(segment).map(stored).collect()
+}
+
+/// The rows of a person with an address at mast `home`, whose days begin on Thursday, 1 October, or on `first`.
+fn rows_from(first: i8, view: View, home: u16, days: &[&str]) -> Vec<u64> {
+    let days: Vec<Vec<StayRow>> = days.iter().map(|it| segments(it)).collect();
+    let mut month = Month::new(ground((first..).take(days.len())), view);
+    // Somebody else first: nothing of one person may remain for the next.
+    let other = segments("0:00-9:00@15 >9:05-9:10@12 9:30-24:00@9");
+    let person =
+        |home| Person { token: 7, gender: 0, age_band: 0, sector: sector(home), unseen: 0 };
+    month.rows(person(15), days.iter().map(|_| &other[..]));
+    month.rows(person(home), days.iter().map(Vec::as_slice)).0.to_vec()
+}
+
+fn rows(view: View, home: u16, days: &[&str]) -> Vec<u64> {
+    rows_from(1, view, home, days)
+}
+
+/// A row by date, hour, minutes, masts and bands.
+fn row((day, hour, minutes): (u8, u8, u16), masts: &[u16], bands: [u8; 3]) -> u64 {
+    let sectors = [0, 1].map(|at| masts.get(at).map_or(NO_SECTOR, |it| sector(*it)));
+    let weekend = matches!(day % 7, 3 | 4);
+    DerivedRow { sectors, weekend, day: day - 1, hour, minutes, bands }.pack()
+}
+
+/// The stays of a person, without their rings.
+fn stays_from(first: i8, home: u16, days: &[&str]) -> Vec<u64> {
+    let no_ring = DerivedRow { sectors: [0, NO_SECTOR], ..DerivedRow::default() }.pack();
+    rows_from(first, View::Stay, home, days).into_iter().map(|it| it | no_ring).collect()
+}
+
+/// The routine of somebody whose night home, if there is one, is in the sector of the address.
+fn routine(masts: &[u16], bands: [u8; 3]) -> [u64; 1] {
+    [row((1, if masts.is_empty() { 0 } else { 2 }, 0), masts, bands)]
+}
+
+/// No gap is longer than its trip takes, so no coin has a choice.
+const COMMUTE: &str = "0:00-7:30@0 >7:40-7:50@3 8:00-17:00@6 17:20-18:30@9 19:00-24:00@0";
+const AT_HOME: &str = "0:00-24:00@0";
+
+/// The mast whose sector is in the bits from `at` of a row.
+fn mast(row: u64, at: u32) -> u16 {
+    (0..80).find(|it| u64::from(sector(*it)) == row >> at & 0xffff).unwrap()
+}
+
+/// The masts at both ends of each trip of somebody who lives at mast 0.
+fn trips(days: &[&str]) -> Vec<[u16; 2]> {
+    rows(View::Trip, 0, days).into_iter().map(|it| [mast(it, 22), mast(it, 38)]).collect()
+}
+
+#[test]
+fn a_commuter_has_a_home_a_workplace_a_visit_and_a_pass() {
+    let stays = [
+        row((1, 0, 450), &[0], [0, 4, 1]),
+        row((1, 8, 540), &[6], [1, 5, 0]),
+        row((1, 17, 70), &[9], [2, 2, 0]),
+        row((1, 19, 300), &[0], [0, 4, 1]),
+        row((1, 7, 10), &[3], [3, 0, 1]),
+    ];
+    assert_eq!(stays_from(1, 0, &[COMMUTE]), stays);
+    let trips = [
+        row((1, 7, 30), &[0, 6], [0, 2, ends([0, 1])]),
+        row((1, 17, 20), &[6, 9], [2, 1, ends([1, 2])]),
+        row((1, 18, 30), &[9, 0], [1, 2, ends([2, 0])]),
+    ];
+    assert_eq!(rows(View::Trip, 0, &[COMMUTE]), trips);
+    // 750 minutes at 0 km, 540 at 12 and 70 at 18: the centre is at 5.69 km, and the radius is 6.4 km.
+    assert_eq!(rows(View::Routine, 0, &[COMMUTE]), routine(&[0, 6], [1, 3, 3]));
+}
+
+#[test]
+fn somebody_who_never_moves_is_a_resident_without_trips_or_work() {
+    let month = [AT_HOME; 20];
+    assert_eq!(
+        stays_from(1, 0, &month)[19],
+        row((20, 0, 1_440), &[0], [0, 5, night_and_frequency(false, 2)])
+    );
+    assert!(rows(View::Trip, 0, &month).is_empty());
+    assert_eq!(
+        rows(View::Routine, 5, &month),
+        [row((1, 4, 0), &[0], [0; 3])],
+        "an address in the same authority"
+    );
+    assert!(rows(View::Routine, 0, &[""]).is_empty());
+}
+
+#[test]
+fn a_silent_night_is_spent_at_home_unless_the_person_is_seen_on_both_sides_of_it() {
+    let after_home = |days: [&str; 2]| trips(&[AT_HOME, AT_HOME, days[0], days[1]]);
+    assert_eq!(after_home(["20:00-21:00@4", "7:00-24:00@4"]), [[0, 4]], "slept there");
+    assert_eq!(
+        after_home(["16:00-17:00@4", "7:05-24:00@4"]),
+        [[0, 4], [4, 0], [0, 4]],
+        "over 14 hours"
+    );
+    assert_eq!(after_home(["20:00-21:00@4", "7:00-24:00@8"]), [[0, 4], [4, 0], [0, 8]]);
+    assert_eq!(
+        after_home(["16:00-17:00@60", "14:00-15:00@64"]),
+        [[0, 60], [60, 64]],
+        "120 km away"
+    );
+    let work = "9:00-19:00@6";
+    assert_eq!(
+        trips(&[work, work, AT_HOME, AT_HOME]),
+        [[0, 6], [6, 0], [0, 6], [6, 0]],
+        "not at work"
+    );
+}
+
+#[test]
+fn the_day_on_which_the_clocks_go_back_has_twenty_five_hours() {
+    let found = stays_from(25, 0, &["0:00-8:00@0 8:30-24:00@0", "?6:00-6:10@0"]);
+    assert_eq!(found[0], row((25, 0, 1_500), &[0], [0, 5, night_and_frequency(true, 1)]));
+    let found = rows_from(25, View::Trip, 0, &["0:00-8:00@0 8:20-25:00@4"]);
+    assert_eq!(
+        found,
+        [row((25, 7, 20), &[0, 4], [1, 1, ends([0, 2])])],
+        "8 hours after midnight it is 07:00"
+    );
+}
+
+#[test]
+fn a_brief_sighting_is_a_visit_if_there_is_time_for_one_and_it_is_not_on_the_way() {
+    // On a Saturday, so that none of them is a workplace.
+    let between =
+        |middle: &str| trips(&[AT_HOME, AT_HOME, &format!("0:00-9:00@0 {middle} 19:00-24:00@0")]);
+    assert_eq!(between("?13:00-13:10@6"), [[0, 6], [6, 0]]);
+    assert_eq!(
+        between("9:30-10:00@0 ?10:20-10:30@6 11:05-12:00@0"),
+        [[0; 2]; 0],
+        "57 minutes of travel in 65"
+    );
+    assert_eq!(between("?11:00-11:10@5 13:00-14:00@10"), [[0, 10], [10, 0]], "on the way");
+    assert_eq!(
+        between("?11:00-11:10@14 13:00-14:00@10"),
+        [[0, 14], [14, 10], [10, 0]],
+        "beyond it"
+    );
+    assert_eq!(
+        between("?11:00-11:10@5 ?11:20-11:30@5 13:00-14:00@10").len(),
+        3,
+        "seen for 25 minutes"
+    );
+}
+
+#[test]
+fn neighbouring_masts_and_echoes_are_one_place() {
+    assert!(trips(&["0:00-9:00@0 12:00-14:00@1 19:00-24:00@0"]).is_empty());
+    assert!(trips(&["0:00-9:00@0 ?12:00-12:10@2 19:00-24:00@0"]).is_empty(), "an echo");
+    assert_eq!(
+        trips(&["0:00-9:00@0 12:00-14:00@2 19:00-24:00@0"]).len(),
+        2,
+        "a stay two masts away"
+    );
+}
+
+#[test]
+fn departures_are_drawn_within_the_silence_and_stays_fill_the_rest_of_the_day() {
+    let (mut month, day) =
+        (Month::new(ground(1..2), View::Trip), segments("0:00-5:00@0 12:00-24:00@6"));
+    let mut hours = [0; 24];
+    for token in 0..1_000 {
+        let person = Person { token, gender: 0, age_band: 0, sector: sector(0), unseen: 0 };
+        let ([&[trip], stays], _) = month.trips_and_stays(person, ([&day[..]].into_iter(), false))
+        else {
+            panic!("one trip")
+        };
+        assert_eq!((trip & 0x7ff, stays.iter().map(|it| it & 0x7ff).sum()), (30, 1_410));
+        hours[time(trip).1] += 1;
+    }
+    assert_eq!(hours[5..12].iter().sum::<u32>(), 1_000);
+    // To work, 260 of 795 weights lie from 07:00 to 08:00.
+    assert!(hours[7].abs_diff(327) < 60, "{hours:?}");
+}
+
+#[test]
+fn nobody_is_placed_more_than_three_days_from_a_sighting_and_no_trip_crosses_such_days() {
+    let mut month = [""; 20];
+    (month[4], month[15]) = (AT_HOME, "10:00-12:00@6");
+    let days: Vec<usize> =
+        rows(View::Present, 0, &month).into_iter().step_by(24).map(|it| time(it).0).collect();
+    assert_eq!(days, [1, 2, 3, 4, 5, 6, 7, 12, 13, 14, 15, 16, 17, 18]);
+    let days = ["0:00-24:00@0", "0:00-24:00@6"].map(segments);
+    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0), unseen: 0 };
+    let trips = |loaded: [i8; 2]| {
+        Month::new(ground(loaded.into_iter()), View::Trip)
+            .rows(person, days.iter().map(Vec::as_slice))
+            .0
+            .len()
+    };
+    assert_eq!([[1, 2], [1, 3]].map(trips), [1, 0]);
+}
+
+#[test]
+fn stays_in_one_district_are_one_visit() {
+    let visit =
+        |day: &str| stays_from(3, 0, &[day]).into_iter().filter(|it| mast(*it, 22) == 4).count();
+    assert_eq!(visit("0:00-9:40@0 10:00-11:00@4 15:00-16:00@4 16:20-24:00@0"), 1);
+    assert_eq!(visit("0:00-9:40@0 10:00-11:00@4 12:00-14:00@0 15:00-16:00@4 16:20-24:00@0"), 2);
+}
+
+#[test]
+fn a_workplace_needs_two_days_and_a_firm_home_ten_nights() {
+    let month = |day: &'static str, dates: &[usize], other: &'static str| {
+        let days: Vec<&str> =
+            (1..=30).map(|it| if dates.contains(&it) { day } else { other }).collect();
+        let &[own] = &rows(View::Routine, 0, &days)[..] else { panic!("one routine") };
+        let work = (own >> 38 & 0xffff != u64::from(NO_SECTOR)).then(|| mast(own, 38));
+        (mast(own, 22), work, time(own).1)
+    };
+    let nights = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
+    assert_eq!(month("1:00-6:00@0", &nights, ""), (0, None, 2));
+    assert_eq!(
+        month("1:00-6:00@0", &nights[1..], ""),
+        (0, None, 0),
+        "it says nothing of the address"
+    );
+    let (work, night) = ("1:00-6:00@0 10:00-15:00@6", "1:00-6:00@0");
+    assert_eq!(month(work, &[1, 2], night).1, Some(6));
+    assert_eq!(month(work, &[2, 3, 4], night).1, None, "two are of the weekend");
+    assert_eq!(month(work, &[1, 2], AT_HOME).1, None, "a sixteenth of the working hours");
+}
+
+#[test]
+fn the_home_counts_in_the_sector_of_the_address_if_its_mast_serves_that() {
+    let at = |mast| [row((1, 0, 1_440), &[mast], [0, 5, 0])];
+    assert_eq!(stays_from(1, 15, &["1:00-6:00@15 12:00-13:00@15"]), at(15));
+    assert_eq!(stays_from(1, 2, &["1:00-6:00@15"]), at(16), "by the coin");
+}
+
+#[test]
+fn a_mast_that_was_shut_later_changes_no_row() {
+    assert!(stays_from(1, 0, &["1:00-9:00@18 10:00-11:00@99"]).is_empty());
+    for view in [View::Stay, View::Trip, View::Present, View::Routine, View::Pair] {
+        let [with, without] = ["11:00-15:00@18", ""]
+            .map(|it| rows(view, 0, &[&format!("0:00-9:00@0 {it} 16:00-17:00@6 20:00-24:00@0")]));
+        assert_eq!(with, without, "{view:?}");
+    }
+}
+
+#[test]
+fn a_person_is_new_in_a_district_with_one_day_and_has_returned_with_two() {
+    let twice = "0:00-9:40@0 10:00-11:00@4 12:00-14:40@0 15:00-16:00@4 16:20-24:00@0";
+    let last =
+        |days: &[&str]| stays_from(3, 0, days).into_iter().rfind(|it| mast(*it, 22) == 4).unwrap();
+    let stay =
+        |day, frequency| row((day, 15, 60), &[4], [2, 2, night_and_frequency(false, frequency)]);
+    assert_eq!(last(&[twice]), stay(3, 0), "two visits of one day");
+    assert_eq!(last(&[twice, twice]), stay(4, 1));
+    let weekends: Vec<&str> = (0..15).map(|it| if it % 7 < 2 { twice } else { "" }).collect();
+    assert_eq!(last(&weekends[..9]), stay(11, 1), "four days");
+    assert_eq!(last(&weekends), stay(17, 2));
+}
+
+#[test]
+fn a_ring_is_the_distance_from_the_address_to_the_middle_of_the_district() {
+    let land = Geography::built_in();
+    let ring = |home: &str| {
+        let sector = land.sector_index(home).unwrap_or(NO_SECTOR);
+        let mut month = Month::new(ground(3..4), View::Stay);
+        let day = segments("10:00-11:00@0");
+        let person = Person { token: 7, gender: 0, age_band: 0, sector, unseen: 0 };
+        month.rows(person, std::iter::once(&day[..])).0[0] >> 38 & 0xffff
+    };
+    // Mast 0 is in AB10, in Aberdeen: Stonehaven is 20 km from there, and Manchester 400.
+    assert_eq!(["AB10 6", "AB39 2", "M1 1", "none"].map(ring), [0, 3, 5, 255]);
+}
+
+#[test]
+fn kilometres_are_those_between_the_masts() {
+    let mut month = Month::new(ground(1..2), View::Trip).in_kilometres(true);
+    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0), unseen: 0 };
+    let day = segments(COMMUTE);
+    let (found, _) = month.rows(person, std::iter::once(&day[..]));
+    assert_eq!(found.iter().map(|it| it & 0x7ff).collect::<Vec<_>>(), [12, 6, 18]);
+}
+
+#[test]
+fn each_place_with_a_stay_pairs_with_each() {
+    let pairs = [[0, 0], [0, 6], [6, 0], [6, 6]].map(|it| row((1, 0, 0), &it, [0; 3]));
+    assert_eq!(rows(View::Pair, 0, &["1:00-7:00@0 >7:30-7:40@3 9:00-12:00@6", AT_HOME]), pairs);
+}
+
+/// The present rows of a day: each run of hours with its mast.
+fn present(day: u8, runs: &[(std::ops::RangeInclusive<u8>, u16)]) -> Vec<u64> {
+    let of_run = |(hours, mast): (std::ops::RangeInclusive<u8>, u16)| {
+        hours.map(move |it| row((day, it, 0), &[mast], [0; 3]))
+    };
+    runs.iter().cloned().flat_map(of_run).collect()
+}
+
+#[test]
+fn a_person_is_in_one_place_at_each_hour_and_nowhere_while_abroad() {
+    let hours = |day: &str| rows(View::Present, 0, &[day]);
+    assert_eq!(hours(COMMUTE), present(1, &[(0..=7, 0), (8..=17, 6), (18..=18, 9), (19..=23, 0)]));
+    assert_eq!(hours("?11:35-12:25@4"), present(1, &[(0..=23, 4)]));
+    assert_eq!(hours("0:00-10:25@4 *10:30-20:00@208"), present(1, &[(0..=10, 4)]));
+    assert!(hours("").is_empty());
+    assert_eq!(
+        rows_from(25, View::Present, 0, &[AT_HOME]),
+        present(25, &[(0..=23, 0)]),
+        "25 hours"
+    );
+    let tour = ["0:00-8:00@0 *8:05-9:00@208", "", "*22:00-22:55@208 23:00-24:00@0"];
+    assert!(trips(&tour).is_empty());
+    assert_eq!(
+        rows(View::Present, 0, &tour),
+        [present(1, &[(0..=8, 0)]), present(3, &[(23..=23, 0)])].concat()
+    );
+}
+
+#[test]
+fn the_newest_day_is_like_any_other() {
+    let day = "0:00-7:30@0 8:00-15:00@6";
+    for view in [View::Trip, View::Present] {
+        let (alone, earlier) = (rows(view, 0, &[day]), rows(view, 0, &[day, day]));
+        assert_eq!(alone, earlier[..alone.len()], "{view:?}");
+    }
+    assert_eq!(trips(&[day]), [[0, 6], [6, 0]]);
+}
+
+#[test]
+fn a_day_without_an_event_is_spent_at_home() {
+    let both = [1, 2].map(|it| present(it, &[(0..=23, 0)])).concat();
+    assert_eq!(rows(View::Present, 0, &["?21:00-21:10@0", ""]), both);
+}
+
+#[test]
+fn a_zone_has_a_row_for_each_time_in_it_and_zones_may_overlap() {
+    // Zone 0 has the masts 3 and 6; zone 1 has 6 and 9; zone 2 has 3 and 12.
+    let members = [(3, vec![0, 2]), (6, vec![0, 1]), (9, vec![1]), (12, vec![2])];
+    let members = members.into_iter().map(|(mast, zones)| (sector(mast), zones)).collect();
+    let mut ground = Arc::into_inner(ground(1..2)).unwrap();
+    ground.zones = Zones([Some(members), None]);
+    let (ground, person) = (
+        Arc::new(ground),
+        Person { token: 7, gender: 0, age_band: 0, sector: sector(0), unseen: 0 },
+    );
+    let day = segments(&COMMUTE.replace("19:00-24:00@0", "18:50-19:25@12 19:50-24:00@0"));
+    let rows = |view| {
+        Month::new(Arc::clone(&ground), view).rows(person, [&day[..]].into_iter()).0.to_vec()
+    };
+    let row = |sectors, hour, minutes, bands| {
+        DerivedRow { sectors, hour, minutes, bands, ..DerivedRow::default() }.pack()
+    };
+    let times = [
+        // From the pass at 7:40 to the end of work at 17:00, and from work to the end of the errand at 18:30.
+        row([0, NO_SECTOR], 7, 560, [1, 5, 0]),
+        row([1, NO_SECTOR], 8, 630, [1, 5, 0]),
+        row([2, NO_SECTOR], 7, 10, [3, 0, 1]),
+        row([2, NO_SECTOR], 18, 35, [2, 1, 0]),
+    ];
+    assert_eq!(rows(View::ZonePresence), times);
+    let trips = [
+        row([0, sector(9)], 17, 20, [2, 1, ends([1, 2])]),
+        row([1, sector(9)], 17, 20, [2, 1, ends([1, 2])]),
+        row([1, sector(12)], 18, 20, [2, 1, ends([2, 2])]),
+        row([2, sector(0)], 19, 25, [1, 2, ends([2, 0])]),
+    ];
+    assert_eq!(rows(View::Trip), trips);
+}
+
+/// The main destination and the nights of each journey.
+fn journeys(view: View, days: &[&str]) -> Vec<(u16, u64)> {
+    let place = |row: u64| {
+        u16::try_from(row >> if view == View::Inbound { 22 } else { 38 } & 0xffff).unwrap()
+    };
+    let found = rows(view, 0, days);
+    assert!(found.iter().all(|it| it >> 54 == u64::from(it & 0x7ff > 0)), "overnight or not");
+    found.into_iter().map(|it| (place(it), it & 0x7ff)).collect()
+}
+
+#[test]
+fn a_visitor_has_a_night_for_each_four_o_clock_in_a_stay_of_five_hours() {
+    let inbound = |days: &[&str]| journeys(View::Inbound, days);
+    let weekend = ["14:00-16:00@9 20:00-23:00@4", "7:00-23:00@4", "8:00-9:00@4 >10:00-10:10@12"];
+    assert_eq!(inbound(&weekend), [(sector(4), 2)]);
+    assert_eq!(inbound(&["1:00-6:00@4"]), [(sector(4), 1)]);
+    assert_eq!(inbound(&["1:05-6:00@4"]), [(sector(4), 0)], "an excursion");
+    assert!(inbound(&["9:00-11:55@4 12:30-14:00@9"]).is_empty(), "a transit");
+    assert_eq!(inbound(&["9:00-12:00@4", "12:00-15:00@4"]).len(), 1);
+    assert_eq!(inbound(&["9:00-12:00@4", "12:05-15:05@4"]).len(), 2, "over 24 hours of silence");
+}
+
+#[test]
+fn a_journey_abroad_ends_at_home_or_after_three_silent_days() {
+    let outbound = |days: &[&str]| journeys(View::Outbound, days);
+    let tour =
+        ["0:00-8:00@0 *12:00-14:00@208", "", "*9:00-20:00@214", "*9:00-10:00@208 15:00-24:00@0"];
+    assert_eq!(outbound(&tour), [(214, 3)]);
+    assert_eq!(outbound(&["*9:00-12:00@208 20:00-24:00@0", "*9:00-11:55@208"]), [(208, 0)]);
+    assert_eq!(outbound(&["*2:00-5:20@208"]), [(208, 1)], "200 minutes");
+    assert_eq!(outbound(&["*2:00-5:15@208"]), [(208, 0)]);
+    assert_eq!(outbound(&["*9:00-12:00@208", "", "", "*12:00-15:00@208"]), [(208, 3)]);
+    assert_eq!(outbound(&["*9:00-12:00@208", "", "", "*12:05-15:05@208"]), [(208, 0), (208, 0)]);
+    assert!(
+        outbound(&[COMMUTE]).is_empty() && rows(View::Present, 0, &["*0:00-24:00@208"]).is_empty()
+    );
+}
+
+#[test]
+fn a_day_of_an_earlier_format_has_spells_estimated_from_its_segments() {
+    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0), unseen: 0 };
+    let seen =
+        |day: &[StayRow]| Month::new(ground(1..2), View::Trip).rows(person, [day].into_iter()).1;
+    // Three segments begin by day, two of them within a spell. A quarter of the day is covered.
+    let mut day = segments("?3:00-3:10@0 ?8:00-8:10@4 ?8:20-8:30@8 12:00-16:00@8");
+    let old = seen(&day);
+    assert!(old.lacks_spells && (old.spells - 5.05).abs() < 0.01, "{}", old.spells);
+    for row in &mut day {
+        row.spells = Some(7);
+    }
+    assert!(!seen(&day).lacks_spells && (seen(&day).spells - 7.0).abs() < 0.01);
+}

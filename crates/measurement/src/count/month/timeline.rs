@@ -1,0 +1,184 @@
+//! From one person's stored segments to pieces: the visits that fill each day, and the sightings on the way.
+//!
+//! A day is filled if the person was seen within three days of it; on other days the person is nowhere. No visit or trip
+//! reaches over a day that is not filled or not loaded. Proof: ../tally.md. Source: products §10.
+
+use std::ops::Range;
+
+use super::anchors::{Anchors, Hours};
+use super::clock::Clock;
+use super::places::Places;
+use super::visits::{Inference, Visit};
+use super::{Days, Ground, Piece, spells};
+use crate::count::derived_row::NO_SECTOR;
+use crate::count::person::Person;
+use vault::stay::{ABROAD, SegmentKind};
+
+const SILENT_DAYS_MAX: u8 = 3;
+
+/// A segment in steps of the clock.
+#[derive(Clone, Copy)]
+pub struct Sighting {
+    /// The position of its day among the loaded ones.
+    pub day: usize,
+    pub start: usize,
+    pub end: usize,
+    pub mast: u32,
+    pub kind: SegmentKind,
+    /// None abroad.
+    pub place: Option<usize>,
+}
+
+/// How well a person was seen.
+#[derive(Clone, Copy, Default)]
+pub struct Seen {
+    /// The days that are filled.
+    pub days: u32,
+    /// The spells of one of them, on average.
+    pub spells: f64,
+    /// Whether a day was stored without its spells, and so without its thinned half.
+    pub lacks_spells: bool,
+}
+
+/// Room for one person after another.
+pub struct Timeline {
+    clock: Clock,
+    sightings: Vec<Sighting>,
+    places: Places,
+    hours: Vec<Hours>,
+    visits: Vec<Visit>,
+    /// Those of the last person, ascending by their start.
+    pub(super) pieces: Vec<Piece>,
+}
+
+impl Timeline {
+    pub fn new(ground: &Ground) -> Self {
+        Self {
+            clock: Clock::new(&ground.days),
+            sightings: Vec::new(),
+            places: Places::default(),
+            hours: Vec::new(),
+            visits: Vec::new(),
+            pieces: Vec::new(),
+        }
+    }
+
+    /// Replaces the pieces by those of a person, from all spells or from the thinned half.
+    pub fn infer<'day>(
+        &mut self,
+        person: Person,
+        days: (impl Days<'day>, bool),
+        ground: &Ground,
+    ) -> (Anchors, Seen) {
+        let mut seen = self.read(days, ground);
+        self.places.find(&mut self.sightings, &ground.network);
+        let Self { clock, sightings, places, hours, visits, pieces } = self;
+        let anchors = Anchors::of(person, (sightings, places), (ground, clock), hours);
+        let inference = Inference { ground, clock, places, anchors: &anchors, token: person.token };
+        pieces.clear();
+        for days in filled(sightings, ground) {
+            let [from, to] =
+                [days.start, days.end].map(|day| sightings.partition_point(|it| it.day < day));
+            inference.seen(&days, &sightings[from..to], visits);
+            append_passes(&sightings[from..to], visits, &inference, pieces);
+            inference.fill(&days, visits);
+            append_stays((visits, days.end), &inference, pieces);
+            seen.days += u32::try_from(days.len()).unwrap_or_default();
+        }
+        pieces.sort_by_key(|it| (it.day.number, it.start));
+        (anchors, Seen { spells: seen.spells / f64::from(seen.days.max(1)), ..seen })
+    }
+
+    /// Replaces the sightings; returns the spells of all days together.
+    fn read<'day>(&mut self, (days, is_thinned): (impl Days<'day>, bool), ground: &Ground) -> Seen {
+        let mut seen = Seen::default();
+        self.sightings.clear();
+        for (at, (day, rows)) in ground.days.iter().zip(days).enumerate() {
+            let rows = rows.iter().filter(|it| it.is_thinned == is_thinned);
+            seen.spells += spells::of_day(day, rows.clone());
+            seen.lacks_spells |= rows.clone().any(|it| it.spells.is_none());
+            // At a mast that a later list of sensitive places shut, the phone was silent.
+            let is_open = |mast| ground.network.mast(mast).is_some_and(|it| !it.shares.is_empty());
+            let mut free = 0;
+            for segment in rows.map(|it| it.segment) {
+                let (start, end) = (segment.start.max(free), segment.end().min(day.local.steps()));
+                if start < end && (segment.kind == SegmentKind::Abroad || is_open(segment.mast)) {
+                    free = end;
+                    let [start, end] =
+                        [start, end].map(|it| self.clock.first(at) + usize::from(it));
+                    let (mast, kind) = (segment.mast, segment.kind);
+                    self.sightings.push(Sighting { day: at, start, end, mast, kind, place: None });
+                }
+            }
+        }
+        seen
+    }
+}
+
+/// The runs of consecutive days that are filled, by their positions among the loaded ones.
+fn filled(sightings: &[Sighting], ground: &Ground) -> impl Iterator<Item = Range<usize>> {
+    let seen = sightings.iter().fold(0_u64, |all, it| all | 1 << ground.days[it.day].number);
+    let near = (0..=SILENT_DAYS_MAX).fold(0, |all, it| all | seen << it | seen >> it);
+    let is_filled = move |day: &super::Day| near >> day.number & 1 == 1;
+    let runs = ground.days.chunk_by(move |one, next| {
+        one.number + 1 == next.number && is_filled(one) == is_filled(next)
+    });
+    let runs = runs.scan(0, move |first, days| {
+        *first += days.len();
+        Some(is_filled(&days[0]).then(|| *first - days.len()..*first))
+    });
+    runs.flatten()
+}
+
+/// Appends a piece for each sighting that is no part of a visit to its place.
+fn append_passes(
+    sightings: &[Sighting],
+    visits: &[Visit],
+    of: &Inference<'_>,
+    pieces: &mut Vec<Piece>,
+) {
+    let is_pass = |it: &&Sighting| {
+        let visit = visits.get(visits.partition_point(|visit| visit.end <= it.start));
+        visit.is_none_or(|visit| visit.place != it.place || visit.start > it.start)
+    };
+    pieces.extend(sightings.iter().filter(is_pass).map(|it| {
+        let sector = of.ground.network.sector(it.mast, of.token).unwrap_or(NO_SECTOR);
+        piece(of, it.day, &(it.start..it.end), (it.mast, sector, it.kind))
+    }));
+}
+
+/// Appends a piece for each day of each visit, before the day at position `until`.
+fn append_stays((visits, until): (&[Visit], usize), of: &Inference<'_>, pieces: &mut Vec<Piece>) {
+    let mut has_stayed = false;
+    for visit in visits {
+        let at = visit.place.map_or((ABROAD, NO_SECTOR, SegmentKind::Abroad), |place| {
+            let (mast, home) =
+                (of.places.mast(place), of.anchors.home.filter(|it| it.place == place));
+            let sector =
+                home.map(|it| it.sector).or_else(|| of.ground.network.sector(mast, of.token));
+            (mast, sector.unwrap_or(NO_SECTOR), SegmentKind::Stay)
+        });
+        let (steps, first) = (visit.start..visit.end, pieces.len());
+        pieces.extend(
+            of.clock.days(&steps).filter(|it| *it < until).map(|day| piece(of, day, &steps, at)),
+        );
+        if let Some(first) = pieces.get_mut(first) {
+            first.is_arrival = has_stayed && visit.place.is_some();
+        }
+        has_stayed = visit.place.is_some();
+    }
+}
+
+/// The part of some steps that lies on a day.
+fn piece(
+    of: &Inference<'_>,
+    day: usize,
+    steps: &Range<usize>,
+    (mast, sector, kind): (u32, u16, SegmentKind),
+) -> Piece {
+    let (first, day) = (of.clock.first(day), of.ground.days[day]);
+    let [start, end] = [steps.start, steps.end].map(|it| {
+        u16::try_from(it.saturating_sub(first)).unwrap_or(u16::MAX).min(day.local.steps())
+    });
+    Piece { day, start, end, mast, sector, kind, is_arrival: false }
+}

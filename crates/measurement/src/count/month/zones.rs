@@ -1,0 +1,116 @@
+//! The rows of own zones: who was seen in one, and which trips began or ended there.
+//!
+//! A row has the number of a zone in place of its sector, and is repeated for each zone that has the sector. Zones that
+//! a plan only filters by count as one place, so that a row in two of them counts once.
+//! Proof: ../tally.md. Source: products §10.
+
+use std::collections::BTreeMap;
+
+use publication::dimension::Dimension;
+use publication::dimension::bands::DWELL;
+use serde::{Deserialize, Serialize};
+
+use super::Piece;
+use super::rows::{Life, PASSER, RESIDENT, VISIT_GAP_STEPS_MAX, VISITOR, WORKER, row_at};
+use crate::count::derived_row::{DerivedRow, NO_SECTOR};
+use planning::plan::PrivatePlan;
+use vault::stay::STEP_MINUTES;
+
+/// The zones that have each sector.
+type Members = BTreeMap<u16, Vec<u16>>;
+
+/// The zones of the first and the second place of a row; `None` where a plan reads the sector.
+#[derive(Default, Serialize, Deserialize)]
+pub struct Zones(pub(super) [Option<Members>; 2]);
+
+impl Zones {
+    /// The zones that a plan names.
+    pub fn of(plan: &PrivatePlan) -> Self {
+        let members = |dimension: Dimension| {
+            let is_grouped = plan.families.iter().any(|it| it.rows.contains(&dimension));
+            let (mut members, mut first) = (Members::new(), None);
+            for (number, zone) in plan.zones(dimension) {
+                let number = if is_grouped { number } else { *first.get_or_insert(number) };
+                for sector in &zone.sectors {
+                    let own = members.entry(*sector).or_default();
+                    own.extend((own.last() != Some(&number)).then_some(number));
+                }
+            }
+            plan.names(dimension).then_some(members)
+        };
+        let first = members(Dimension::Zone).or_else(|| members(Dimension::OriginZone));
+        Self([first, members(Dimension::DestinationZone)])
+    }
+
+    /// Whether the first place of a row is a zone.
+    pub const fn are_named(&self) -> bool {
+        self.0[0].is_some()
+    }
+
+    /// What stands for a sector at one of a row's two places: itself, or its zones.
+    pub fn at<'own>(&'own self, place: usize, sector: &'own u16) -> &'own [u16] {
+        match &self.0[place] {
+            Some(members) => members.get(sector).map_or(&[], Vec::as_slice),
+            None => std::slice::from_ref(sector),
+        }
+    }
+
+    /// Appends the packed rows of a trip.
+    pub fn append_trip(&self, trip: DerivedRow, rows: &mut Vec<u64>) {
+        for &from in self.at(0, &trip.sectors[0]) {
+            let ends = self.at(1, &trip.sectors[1]).iter();
+            rows.extend(ends.map(|&to| DerivedRow { sectors: [from, to], ..trip }.pack()));
+        }
+    }
+}
+
+impl Life<'_> {
+    /// Appends a packed row for each time in a zone: its pieces of one day, with at most 30 minutes between them.
+    pub fn in_zones(&self, seen: &mut Vec<(u32, u32)>, rows: &mut Vec<u64>) {
+        let zones = &self.ground.zones;
+        seen.clear();
+        for (at, piece) in (0..).zip(self.pieces) {
+            seen.extend(zones.at(0, &piece.sector).iter().map(|it| (u32::from(*it), at)));
+        }
+        seen.sort_unstable();
+        for own in seen.chunk_by(|one, other| one.0 == other.0) {
+            let Ok(zone) = u16::try_from(own[0].0) else { continue };
+            let pieces = own.iter().filter_map(|it| self.pieces.get(usize::try_from(it.1).ok()?));
+            let mut pieces = pieces.peekable();
+            while let Some(mut time) = pieces.next().copied() {
+                let mut segment = self.segment_in(zone, &time);
+                while let Some(next) = pieces.next_if(|it| {
+                    it.day.number == time.day.number
+                        && it.start.saturating_sub(time.end) <= VISIT_GAP_STEPS_MAX
+                }) {
+                    time.end = time.end.max(next.end);
+                    segment = segment.min(self.segment_in(zone, next));
+                }
+                let minutes = time.steps().saturating_mul(STEP_MINUTES);
+                let dwell = DWELL.of(minutes.into()).unwrap_or_default();
+                let (sectors, bands) =
+                    ([zone, NO_SECTOR], [segment, dwell, time.is_at_night().into()]);
+                rows.push(
+                    DerivedRow { sectors, minutes, bands, ..row_at(&time, time.start) }.pack(),
+                );
+            }
+        }
+    }
+
+    /// What a zone is to the person during a piece; a stay at the home or workplace counts as such in any zone.
+    pub(super) fn segment_in(&self, zone: u16, piece: &Piece) -> u8 {
+        let (anchors, ground) = (&self.anchors, self.ground);
+        let is_in = |sector: u16| ground.zones.at(0, &sector).contains(&zone);
+        if is_in(anchors.home_sector()) || piece.is_stay() && anchors.is_home(piece, ground) {
+            RESIDENT
+        } else if anchors.work.is_some_and(|it| is_in(it.sector))
+            || piece.is_stay() && anchors.is_work(piece, ground)
+        {
+            WORKER
+        } else if piece.is_stay() {
+            VISITOR
+        } else {
+            PASSER
+        }
+    }
+}

@@ -1,0 +1,98 @@
+//! What a calibration counts: how many trips and stays well-seen people lose with half of their spells, against what
+//! the prior weights put back. Each person adds two vectors, in rows a day, and each is clipped.
+//!
+//! Guarantee: a person's vectors depend on that person's rows alone. Proof: tally.md. Source: products §10.
+
+use privacy::ClippedVector;
+use publication::dimension::Dimension;
+
+use super::counters::{Counters, Counts};
+use super::derived_row::{bits, take};
+use super::month::{Days, Month};
+use super::person::Person;
+use super::weighting::{Constants, GROUPS, UNSEEN_UNITS, group, unseen, whole};
+use vault::stay::SPELLS_MAX;
+
+/// The units of a coordinate in one.
+pub const UNITS: u32 = 1_024;
+
+/// 5 spells a day: half of them still show a person's home and habits.
+const SPELLS_MIN: f64 = 5.0;
+
+/// The trips a day that count as one in the vector of density, so that its coordinates are of one size.
+const TRIPS_SCALE: f64 = 4.0;
+
+/// The norms of the two vectors, in units; about one well-seen person in a hundred has more.
+pub const NORMS: [u32; 2] = [2 * UNITS, 2 * UNITS];
+
+/// The sums of people's two vectors.
+#[derive(Clone, Copy)]
+pub struct Thinning<T> {
+    /// For each group, the weighted rows of all spells less those of half of them; and then what the weights put back.
+    pub losses: [T; 2 * GROUPS],
+    /// One, the share of [`SPELLS_MAX`] that a day has, the trips of 2 km or more, and what the weights add to these.
+    pub density: [T; 4],
+}
+
+const COORDINATES: usize = 2 * GROUPS + 4;
+
+/// Counters at zero: one table without people, whose two sums have what is above zero and what is below.
+pub(super) fn counters() -> Counters {
+    Counters { tables: vec![Counts::zero(0, &[COORDINATES; 2], 0)], quality: Vec::new() }
+}
+
+impl Thinning<i64> {
+    /// The exact sums that were counted; `None` for other counters.
+    pub(crate) fn of(counters: &Counters) -> Option<Self> {
+        let [above, below] = counters.tables.first()?.sums.as_slice() else { return None };
+        let sums = above.iter().zip(below).map(|it| it.0.checked_signed_diff(*it.1));
+        let sums: Vec<i64> = sums.collect::<Option<_>>()?;
+        let (losses, density) = sums.split_at_checked(2 * GROUPS)?;
+        Some(Self { losses: losses.try_into().ok()?, density: density.try_into().ok()? })
+    }
+}
+
+/// The rows of each group, and what the prior weights add to them; trips under 2 km are mostly missed, and left out.
+fn by_group([trips, stays]: [&[u64]; 2], spells: f64) -> [[f64; 2]; GROUPS] {
+    let unseen = f64::from(unseen(spells)) / f64::from(UNSEEN_UNITS);
+    let trips = trips.iter().filter(|it| take(**it, &bits(Dimension::DistanceBand)) > 0);
+    let groups = trips.map(|it| group(*it, true)).chain(stays.iter().map(|it| group(*it, false)));
+    let mut all = [[0.0; 2]; GROUPS];
+    for own in groups.flatten() {
+        all[own] = [all[own][0] + 1.0, all[own][1] + Constants::PRIOR.get(own) * unseen];
+    }
+    all
+}
+
+/// Adds the two vectors of a person to the counters.
+pub(super) fn add<'day>(
+    month: &mut Month,
+    person: Person,
+    days: impl Days<'day> + Clone,
+    counters: &mut Counters,
+) {
+    let (rows, seen) = month.trips_and_stays(person, (days.clone(), false));
+    if seen.days == 0 {
+        return;
+    }
+    let (all, filled) = (by_group(rows, seen.spells), f64::from(seen.days));
+    let trips =
+        |at: usize| all[..super::weighting::TRIP_GROUPS].iter().map(|it| it[at]).sum::<f64>();
+    let [found, added] = [0, 1].map(|it| trips(it) / filled / TRIPS_SCALE);
+    let density = [1.0, seen.spells / f64::from(SPELLS_MAX), found, added];
+    let mut losses = [0.0; 2 * GROUPS];
+    if seen.spells >= SPELLS_MIN && !seen.lacks_spells {
+        let (rows, thinned) = month.trips_and_stays(person, (days, true));
+        for (at, (all, half)) in all.iter().zip(by_group(rows, thinned.spells)).enumerate() {
+            losses[at] = (all[0] + all[1] - half[0] - half[1]) / filled;
+            losses[GROUPS + at] = (half[1] - all[1]) / filled;
+        }
+    }
+    let units = |it: f64| whole(it * f64::from(UNITS));
+    let (mut losses, mut density) = (losses.map(units), density.map(units));
+    ClippedVector::clip(&mut losses, NORMS[0]);
+    ClippedVector::clip(&mut density, NORMS[1]);
+    for (cell, value) in (0..).zip(losses.into_iter().chain(density)) {
+        counters.tables[0].add_amount((value < 0).into(), cell, value.unsigned_abs().into());
+    }
+}

@@ -1,0 +1,121 @@
+//! The quality figures of a family: how many cells people have, who is covered, who lacks an attribute.
+//!
+//! (1) The count of all people with a cell is drawn through a gate. (2) The histogram of cells per person is drawn with
+//! it, and L is the smallest bound at which clipping removes almost nothing. (3) Each share is a pair of noisy sums,
+//! charged whether it is printed or not, and printed only if both sides cover many people.
+//! Proof: ../release.md, privacy cells_per_person.md and proportion.md. Source: products §5; privacy model §14.
+
+use privacy::{CellLimit, Clipping, Entropy, HistogramBin, NoisyParts, PartSums, Rescaling, Rho};
+use publication::dimension::Dimension;
+
+use super::{no_randomness, rescale};
+use crate::count::QualityCounts;
+use error::Result;
+use planning::plan::{Family, PrivatePlan};
+
+/// The measured figures of a family.
+#[derive(Clone, Debug)]
+pub struct Quality {
+    /// The clipping parameters, if people are clipped and there are enough of them to measure these.
+    pub bounding: Option<Bounding>,
+    /// Of the people of the frame: who has a cell, and who has none.
+    pub coverage: Option<NoisyParts>,
+    /// Of all people: who has every attribute that the tables group by, and who lacks one.
+    pub frame: Option<NoisyParts>,
+    /// Of the web records of the frame: those with a readable host, and those without.
+    pub visibility: Option<NoisyParts>,
+    /// The same for each home region, by its code; empty if there is only one.
+    pub visibility_by_region: Vec<(String, NoisyParts)>,
+}
+
+/// How people of a family are clipped.
+#[derive(Clone, Debug)]
+pub struct Bounding {
+    /// L: how many full cells fill the norm of a person.
+    pub limit: CellLimit,
+    /// The share of people's cells that clipping removes.
+    pub taken: Clipping,
+    /// How many cells people have, as it is published.
+    pub histogram: Vec<HistogramBin>,
+    /// Measures what clipping removes from each table; none if no loss was observed.
+    pub(super) rescaling: Option<Rescaling>,
+}
+
+/// Draws the figures of each family, in plan order.
+///
+/// # Errors
+/// A fault when the system's generator fails.
+pub(super) fn figures(
+    plan: &PrivatePlan,
+    counts: &[QualityCounts],
+    entropy: &mut dyn Entropy,
+) -> Result<Vec<Option<Quality>>> {
+    let mut figures = Vec::with_capacity(plan.families.len());
+    for (at, family) in plan.families.iter().enumerate() {
+        let Some(own) = &family.quality else {
+            figures.push(None);
+            continue;
+        };
+        let counts = counts.get(at).cloned().unwrap_or_default();
+        let gate = plan.quality_gate(own)?;
+        let total = gate.release(counts.people.into(), entropy).map_err(no_randomness)?;
+        let bounding = match (own.cells_rho, &total) {
+            (Some(rho), Some(total)) => {
+                let cells = plan.cells_of_people(family, rho)?;
+                let cells =
+                    cells.release(total, &counts.classes, entropy).map_err(no_randomness)?;
+                let limit = cells.limit(
+                    own.bias_at_most.share(),
+                    noise_of_one(family),
+                    row_cells(plan, family),
+                );
+                let tables = family.marginals.iter().filter(|it| rescale::is_measured(family, it));
+                Some(Bounding {
+                    limit,
+                    taken: cells.clipping(limit),
+                    histogram: cells.histogram(plan.floor),
+                    rescaling: cells.rescaling(limit, tables.count()),
+                })
+            }
+            _ => None,
+        };
+        let mut share = |cap: CellLimit, rho: Option<Rho>, sums: PartSums| {
+            let Some(rho) = rho else { return Ok(None) };
+            let share = plan.share(cap, rho)?;
+            share.release(total.as_ref(), sums, entropy).map(Some).map_err(no_randomness)
+        };
+        let regions = plan.codes.list(Dimension::Region).labels();
+        let (of_all, of_regions) = split(own.visibility_rho, regions.len());
+        let coverage = share(CellLimit::ONE, own.coverage_rho, counts.coverage)?;
+        let frame = share(CellLimit::ONE, own.frame_rho, counts.frame)?;
+        let visibility = share(own.cap, of_all, counts.visibility)?;
+        let mut visibility_by_region = Vec::new();
+        for (region, sums) in regions.iter().zip(counts.visibility_by_region) {
+            visibility_by_region
+                .extend(share(own.cap, of_regions, sums)?.map(|it| (region.clone(), it)));
+        }
+        figures.push(Some(Quality { bounding, coverage, frame, visibility, visibility_by_region }));
+    }
+    Ok(figures)
+}
+
+/// The ρ of visibility as that of everybody and that of the regions: a quarter goes to them, if there are several.
+fn split(rho: Option<Rho>, regions: usize) -> (Option<Rho>, Option<Rho>) {
+    let quarter = rho.map(|it| it.nano() / 4).filter(|it| *it > 0 && regions > 1);
+    match rho.zip(quarter.and_then(|it| Rho::from_nano(it).ok())) {
+        Some((whole, quarter)) => (whole.checked_sub(quarter), Some(quarter)),
+        None => (rho, None),
+    }
+}
+
+/// σ of the sharpest table on rows where L = 1, in people.
+fn noise_of_one(family: &Family) -> f64 {
+    let on_rows = family.marginals.iter().filter(|it| family.is_on_rows(it));
+    let rho = on_rows.filter_map(|it| it.rho.to_string().parse::<f64>().ok()).fold(0.0, f64::max);
+    (0.5 / rho.max(f64::MIN_POSITIVE)).sqrt()
+}
+
+/// How many row cells the family's code lists have.
+fn row_cells(plan: &PrivatePlan, family: &Family) -> f64 {
+    u32::try_from(plan.cells_of(&family.rows)).map_or(f64::INFINITY, f64::from)
+}

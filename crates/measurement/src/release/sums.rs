@@ -1,0 +1,187 @@
+//! Sums of a measure over the people of published cells: drawn last, and only for cells that passed their gates.
+//!
+//! (1) Only a published cell gets a sum, so nothing is drawn for a suppressed one. (2) The draw requires the cell's
+//! opened gate. (3) Each person contributes up to a cap, if one is known in advance; otherwise the distribution of
+//! people's totals is drawn first, and people far above it are clipped. (4) The result is clamped at zero.
+//! Proof: ../release.md, privacy clamped_sum.md and clipped_sum.md. Source: privacy model §3 (sums), §14.
+
+use std::collections::BTreeMap;
+
+use error::Code;
+use privacy::derived::{least_of_many, sum_is_of_many};
+use privacy::{
+    AmountBound, ClippedSum, Entropy, NoisySum, SUM_BITS, WeightedSum, WeightedSumError,
+};
+use publication::Measure;
+use publication::dimension::Dimension;
+
+use super::{Table, no_randomness};
+use crate::count::Bounded;
+use error::{Error, Result};
+use planning::plan::{Family, Marginal, Opened, PrivatePlan, Sum};
+
+/// The gates of one table that opened, by cell.
+pub(super) type Gates = BTreeMap<u64, Opened>;
+
+/// A released sum of a table's cells.
+#[derive(Clone, Debug)]
+pub struct Summed {
+    /// What is summed.
+    pub measure: Measure,
+    /// The standard deviation of an ordinary cell's noise, in units of the measure.
+    pub sigma: f64,
+    /// What people were clipped to, where that was measured.
+    pub bound: Option<AmountBound>,
+    /// One noisy value for each of the table's cells, clamped at zero.
+    pub values: Vec<u64>,
+    /// The 95 % interval of each value, in units of the measure; none where one person may hold a fiftieth of it
+    /// (privacy model §4, dominance).
+    pub edges: Vec<Option<(u64, u64)>>,
+}
+
+/// Draws the sums of the cells that remain in `tables`; `counts` are the exact ones.
+///
+/// # Errors
+/// A fault when one of these cells did not pass its gate, or when the system's generator fails.
+pub(super) fn draw(
+    plan: &PrivatePlan,
+    tables: &mut [Table],
+    gates: &[Gates],
+    counts: &[Bounded],
+    entropy: &mut dyn Entropy,
+) -> Result<()> {
+    let all = plan.marginals().zip(tables).zip(gates).zip(counts);
+    for ((((family, marginal), table), gates), counts) in all {
+        for (which, sum) in marginal.sums.iter().enumerate() {
+            let of = Of { plan, family, marginal, table, gates, counts, which, sum };
+            let summed = match sum.cap {
+                Some(cap) => of.capped(cap, entropy)?,
+                None => of.clipped(entropy)?,
+            };
+            table.sums.push(summed);
+        }
+    }
+    Ok(())
+}
+
+/// A sum of a table, with all that it is drawn from.
+struct Of<'all> {
+    plan: &'all PrivatePlan,
+    family: &'all Family,
+    marginal: &'all Marginal,
+    table: &'all Table,
+    gates: &'all Gates,
+    counts: &'all Bounded,
+    which: usize,
+    sum: &'all Sum,
+}
+
+impl Of<'_> {
+    fn gate(&self, cell: u64) -> Result<&Opened> {
+        let missing = || Error::fault(Code::F03, "a sum of a cell that did not pass the threshold");
+        self.gates.get(&cell).ok_or_else(missing)
+    }
+
+    /// Each person adds up to a cap, which is that of the cell's kind of day.
+    fn capped(&self, cap: u64, entropy: &mut dyn Entropy) -> Result<Summed> {
+        let rho = self.sum.rho;
+        let mechanism = |cap: u64| self.plan.capped_sum(self.family, self.marginal, (cap, rho));
+        let (mut values, mut edges) = (Vec::new(), Vec::new());
+        for (at, (cell, _)) in self.table.cells.iter().enumerate() {
+            let cap = self.sum.cap_on(self.plan.kind_of_day(self.family, self.marginal, *cell));
+            let exact = usize::try_from(*cell).map_or(0, |at| self.counts.sum(self.which, at));
+            let (noisy, variance, bits) = match self.gate(*cell)? {
+                Opened::Whole(gate) => {
+                    let own = mechanism(cap)?;
+                    let noisy = own.release(gate, exact.into(), entropy);
+                    (noisy.map_err(no_randomness)?, own.variance(), 0)
+                }
+                Opened::Clipped(gate) => {
+                    let (own, weight) =
+                        (WeightedSum::new(cap, rho), self.table.mechanism.weight(*cell));
+                    let variance = own.variance(weight).map_err(|it| not_drawn(it.into()))?;
+                    let noisy = own.release(gate, weight, exact.into(), entropy);
+                    (noisy.map_err(not_drawn)? >> SUM_BITS, variance, SUM_BITS)
+                }
+                Opened::Before(_) => {
+                    return Err(Error::fault(Code::F03, "a capped sum cannot extend an answer"));
+                }
+            };
+            let noisy = u64::try_from(noisy.max(0)).unwrap_or(u64::MAX);
+            let least = least_of_many((cap << bits).into(), variance);
+            let of_many =
+                sum_is_of_many(&(u128::from(noisy) << bits).into(), (cap << bits).into(), variance);
+            let sigma = variance.to_f64().sqrt() / f64::from(1_u32 << bits);
+            // A value that is published only above a threshold is more often published when its noise is high.
+            let least = u64::try_from(least >> bits).unwrap_or(u64::MAX);
+            let (value, around) = self.table.factor(at).sum(noisy, sigma, least, cap);
+            values.push(value);
+            edges.push(of_many.then_some((around.low, around.high.max(value))));
+        }
+        let sigma = mechanism(cap)?.sigma();
+        Ok(Summed { measure: self.sum.measure, sigma, bound: None, values, edges })
+    }
+
+    /// The share of a typical person's cell. Hours of activity and countries are not distributed like sites, so their
+    /// published people say it; a bound for a cell of another size would hide the sums or widen their intervals.
+    fn typical_share(&self) -> f64 {
+        let float = |it: u64| u32::try_from(it).map_or(f64::INFINITY, f64::from);
+        if self.family.service().is_none() && !self.plan.view.is_of_journeys() {
+            return ClippedSum::typical_share(float(self.plan.cells(self.family, self.marginal)));
+        }
+        let people = || self.table.cells.iter().map(|it| float(it.1));
+        people().map(|it| it * it).sum::<f64>() / people().sum::<f64>().powi(2)
+    }
+
+    /// Whether the sum is drawn for a cell: excursions have no nights, although each is counted with one unit.
+    fn has_sum(&self, cell: u64) -> bool {
+        let dimensions = PrivatePlan::dimensions(self.family, self.marginal);
+        let is_excursion = self.plan.position(&dimensions, Dimension::Journey, cell) == Some(0);
+        !(is_excursion && self.sum.measure == Measure::Nights)
+    }
+
+    /// People are clipped by their total amount, whose bound is drawn first, using any opened gate of the table.
+    fn clipped(&self, entropy: &mut dyn Entropy) -> Result<Summed> {
+        let mechanism: ClippedSum = self.plan.clipped_sum(self.marginal, self.sum)?;
+        let measure = self.sum.measure;
+        let Some((first, _)) = self.table.cells.first() else {
+            return Ok(Summed { measure, sigma: 0.0, bound: None, values: vec![], edges: vec![] });
+        };
+        let by_class = |cell: usize| self.counts.by_class(self.which, cell);
+        let people: Vec<u64> = by_class(self.counts.len()).collect();
+        let bound =
+            mechanism.bound(self.gate(*first)?.gate(), &people, self.typical_share(), entropy);
+        let bound = bound.map_err(no_randomness)?;
+        let drawn =
+            self.table.cells.iter().filter(|it| self.has_sum(it.0)).map(|(cell, people)| {
+                let gate = self.gate(*cell)?.gate();
+                let at = usize::try_from(*cell).unwrap_or(usize::MAX);
+                Ok((
+                    mechanism.release(gate, bound, by_class(at), entropy).map_err(not_drawn)?,
+                    *people,
+                ))
+            });
+        let drawn = drawn.collect::<Result<Vec<(NoisySum, u64)>>>()?;
+        let mut figures = mechanism.figures(bound, &drawn).into_iter();
+        let figure = |cell: &(u64, u64)| {
+            let own = self.has_sum(cell.0).then(|| figures.next()).flatten();
+            own.map_or((0, None), |it| (it.value, it.edges))
+        };
+        let (values, edges) = self.table.cells.iter().map(figure).unzip();
+        let sigma = mechanism.sigma(bound.class).map_err(|it| not_drawn(it.into()))?;
+        Ok(Summed { measure, sigma, bound: Some(bound), values, edges })
+    }
+}
+
+/// Why no sum was drawn for clipped people whose cell passed its gate.
+pub(super) fn not_drawn(cause: WeightedSumError) -> Error {
+    match cause {
+        WeightedSumError::Entropy(cause) => no_randomness(cause),
+        WeightedSumError::Noise(cause) => {
+            Error::fault(Code::F03, format!("a plan that was not checked: {cause}"))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

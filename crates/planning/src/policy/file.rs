@@ -1,0 +1,654 @@
+//! The policy files as they are written, and what each may say.
+
+use std::collections::BTreeMap;
+use std::num::NonZeroU32;
+use std::path::Path;
+
+use error::Code;
+use privacy::{Budget, CellLimit, Delta, Floor, Rho};
+use publication::dimension::Dimension;
+use publication::{Measure, View};
+use reference::Geography;
+use serde::{Deserialize, Deserializer};
+
+use super::QuestionPolicy;
+use super::Safeguards;
+use super::allot::allot;
+use super::calendar::{Every, MONTHS, Schedule};
+use super::changes::{Approval, EvidenceRule};
+use super::clip::Weighing;
+use super::{MarketShares, ProductPolicy};
+use crate::plan::{BiasAtMost, Family, Marginal, Quality, Remainder, Sum, coarse_totals, untied};
+use crate::product::{self, Product};
+use error::choices;
+use error::{Error, Result};
+use vault::stay::{KILOMETRES_A_DAY_MAX, STAYS_A_DAY_MAX};
+use vault::{MINUTES_A_DAY_MAX, SERVICES_A_DAY_MAX, VISITS_A_DAY_MAX};
+
+/// 128: the web records of a person that the visibility looks at.
+const VISITS: u32 = 128;
+
+/// 31: sums allow for a whole month, until it is known how many days were loaded.
+pub(super) const DAYS_MAX: u64 = 31;
+
+/// 13: twelve months that are compared, and one in which the last is released.
+const LINK_MONTHS: u8 = 13;
+
+/// `policy.toml`.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct PolicyFile {
+    floor: u32,
+    pub dpia: String,
+    #[serde(default)]
+    pub approval: Approval,
+    #[serde(default)]
+    pub safeguards: Safeguards,
+    #[serde(default)]
+    pub evidence: EvidenceRule,
+    pub people: Option<u32>,
+    link_months: Option<u8>,
+    #[serde(default)]
+    pub bias_at_most: BiasAtMost,
+    #[serde(default = "quarter")]
+    pub weights_every: Every,
+    #[serde(default)]
+    coverage: Vec<String>,
+    pub caps: Amount,
+    pub caps_year: Option<Amount>,
+    pub reserve: Amount,
+    #[serde(default)]
+    pub questions: QuestionPolicy,
+    pub products: BTreeMap<String, String>,
+}
+
+/// An amount of both currencies, exact.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Amount {
+    #[serde(deserialize_with = "exact")]
+    rho: Rho,
+    #[serde(deserialize_with = "exact")]
+    delta: Delta,
+}
+
+/// `<product>.toml`.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct ProductFile {
+    product: String,
+    purpose: String,
+    /// Another one begins a new series, whose code lists may be others.
+    #[serde(default = "first")]
+    edition: NonZeroU32,
+    #[serde(default)]
+    every: Every,
+    /// One of the months in which it is measured; January when absent.
+    starts: Option<u8>,
+    /// The fewest days of a month that a release may be of.
+    #[serde(alias = "days")]
+    days_at_least: Option<u8>,
+    /// Shared by the weights of the tables, which have none of their own then.
+    #[serde(default, deserialize_with = "exact_if_any")]
+    rho: Option<Rho>,
+    /// Sites or categories, by the name of their list.
+    #[serde(default)]
+    lists: BTreeMap<String, Vec<String>>,
+    /// The districts that its tables are confined to; all when empty.
+    #[serde(default)]
+    places: Vec<String>,
+    /// Days of known events, which are in no baseline of a series.
+    #[serde(default)]
+    event_days: Vec<jiff::civil::Date>,
+    /// The share of foreign SIMs that use this network.
+    market_share: Option<f64>,
+    /// The same by mobile country code.
+    #[serde(default)]
+    market_share_by_country: BTreeMap<String, f64>,
+    family: Vec<FamilyPart>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct FamilyPart {
+    rows: Vec<Dimension>,
+    #[serde(alias = "cells_per_person")]
+    contribution_bound: u32,
+    /// What L is supposed to be from the second release on.
+    clip_cells: Option<u32>,
+    /// Whether a first release spends a tenth of its table's price on coarse totals that weigh the cells.
+    #[serde(default)]
+    coarse_totals: bool,
+    /// For the quality figures: the bounding loss, and whom the tables cover.
+    #[serde(default, deserialize_with = "exact_if_any")]
+    quality_rho: Option<Rho>,
+    #[serde(deserialize_with = "exact")]
+    delta: Delta,
+    tables: Vec<TablePart>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct TablePart {
+    name: String,
+    #[serde(default = "yes")]
+    rows: bool,
+    #[serde(default)]
+    by: Vec<Dimension>,
+    #[serde(default, deserialize_with = "exact_if_any")]
+    rho: Option<Rho>,
+    /// How much its variance counts among those that share the product's ρ; 1 when absent.
+    weight: Option<u32>,
+    /// For the people of an average day, beside those who were there on any.
+    #[serde(default, deserialize_with = "exact_if_any")]
+    average_day_rho: Option<Rho>,
+    /// For the number of stays, trips or visits, in addition to their people.
+    #[serde(default, deserialize_with = "exact_if_any")]
+    rows_rho: Option<Rho>,
+    /// For the number of stays or trips that events show, without weights.
+    #[serde(default, deserialize_with = "exact_if_any")]
+    observed_rho: Option<Rho>,
+    /// For the minutes of visits.
+    #[serde(default, deserialize_with = "exact_if_any")]
+    minutes_rho: Option<Rho>,
+    /// For the kilometres of trips.
+    #[serde(default, deserialize_with = "exact_if_any")]
+    kilometres_rho: Option<Rho>,
+    /// For the nights of journeys.
+    #[serde(default, deserialize_with = "exact_if_any")]
+    nights_rho: Option<Rho>,
+    /// For the calls, the texts or the megabytes of its people.
+    #[serde(default, deserialize_with = "exact_if_any")]
+    calls_rho: Option<Rho>,
+    #[serde(default, deserialize_with = "exact_if_any")]
+    texts_rho: Option<Rho>,
+    #[serde(default, deserialize_with = "exact_if_any")]
+    megabytes_rho: Option<Rho>,
+    /// For what is left of each coarser table's cell, measured once more.
+    #[serde(default, deserialize_with = "exact_if_any")]
+    other_rho: Option<Rho>,
+}
+
+const fn yes() -> bool {
+    true
+}
+
+const fn quarter() -> Every {
+    Every::Quarter
+}
+
+pub(super) const fn first() -> NonZeroU32 {
+    NonZeroU32::MIN
+}
+
+/// Reads a budget from text, exactly: a floating-point number would be rounded.
+pub(super) fn exact<'de, D, T>(from: D) -> Result<T, D::Error>
+where
+    D: Deserializer<'de>,
+    T: std::str::FromStr<Err = privacy::OutOfRange>,
+{
+    String::deserialize(from)?.parse().map_err(serde::de::Error::custom)
+}
+
+fn exact_if_any<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Rho>, D::Error> {
+    exact(from).map(Some)
+}
+
+pub(super) fn parse<T: serde::de::DeserializeOwned>(path: &Path, text: &str) -> Result<T> {
+    toml::from_str(text).map_err(|cause: toml::de::Error| {
+        let at = cause.span().map_or(0, |span| span.start).min(text.len());
+        let line = text[..at].matches('\n').count() + 1;
+        Error::policy(Code::P06, cause.message().trim().to_owned())
+            .at(format!("{}:{line}", path.display()))
+            .allowed("the keys of a new instance's policy; budgets as text, e.g. rho = \"0.005\"")
+            .remedy("correct the line, then run `quorate policy check`")
+    })
+}
+
+impl Amount {
+    pub const fn budget(&self) -> Budget {
+        Budget { rho: self.rho, delta: self.delta }
+    }
+}
+
+/// Refuses a required text that says nothing.
+fn check_text(path: &Path, key: &str, text: &str, allowed: &str) -> Result<()> {
+    if !text.trim().is_empty() {
+        return Ok(());
+    }
+    Err(Error::policy(Code::P06, format!("{key} is empty"))
+        .at(format!("{}: {key}", path.display()))
+        .allowed(allowed))
+}
+
+impl PolicyFile {
+    pub fn parse(path: &Path, text: &str) -> Result<Self> {
+        let file: Self = parse(path, text)?;
+        let assessment = "the id of the impact assessment that covers the releases";
+        check_text(path, "dpia", &file.dpia, assessment)?;
+        let wrong = |what: &str| {
+            Error::policy(Code::P03, what).at(format!("{}: link_months", path.display()))
+        };
+        match (file.link_months, file.products.contains_key("migration")) {
+            (Some(LINK_MONTHS), _) | (None, false) => Ok(file),
+            (Some(_), _) => Err(wrong("months can be linked for 13 months, or not at all").allowed("link_months = 13")),
+            (None, true) => Err(wrong(
+                "migration compares a person's homes over 13 months, and this policy links nobody from one month to the next",
+            )
+            .allowed("link_months = 13, above the first table")
+            .remedy("declare it if your impact assessment covers that; or compare `residents` of two months for the net change")),
+        }
+    }
+
+    /// Whether homes are carried from each month to the next.
+    pub const fn links_months(&self) -> bool {
+        self.link_months.is_some()
+    }
+
+    pub fn floor(&self, path: &Path) -> Result<Floor> {
+        Floor::new(self.floor).map_err(|cause| {
+            Error::policy(
+                Code::P01,
+                format!("a floor of {} people is below the quorum", self.floor),
+            )
+            .at(format!("{}: floor", path.display()))
+            .allowed(cause.allowed)
+            .remedy("set floor = 50 or more")
+        })
+    }
+
+    pub fn coverage(&self, path: &Path, geography: &Geography) -> Result<Vec<String>> {
+        let areas = &geography.areas;
+        let known = |code: &String| areas.iter().any(|it| it.code == *code);
+        match self.coverage.iter().find(|code| !known(code)) {
+            None => Ok(self.coverage.clone()),
+            Some(code) => Err(Error::policy(Code::P06, format!("`{code}` is not an area"))
+                .at(format!("{}: coverage", path.display()))
+                .allowed(choices(code, areas.iter().map(|it| it.code.as_str())))
+                .remedy("name areas of the geography; an empty list covers all of it")),
+        }
+    }
+}
+
+impl ProductFile {
+    pub fn parse(path: &Path, text: &str) -> Result<Self> {
+        parse(path, text)
+    }
+
+    /// Checks the file against what the code knows of the product.
+    pub fn check(mut self, path: &Path, listed: &str) -> Result<ProductPolicy> {
+        let product = product::named(listed)?;
+        if self.product != listed {
+            return Err(Error::policy(Code::P06, format!("the file specifies `{}`", self.product))
+                .at(path.display())
+                .allowed(format!("product = \"{listed}\", as policy.toml lists it")));
+        }
+        check_text(path, "purpose", &self.purpose, "what the product is for")?;
+        let names = self.family.iter().flat_map(|it| &it.tables).map(|it| &it.name);
+        names
+            .into_iter()
+            .try_for_each(|it| check_text(path, "name", it, "a name for each table"))?;
+        let schedule = Schedule { every: self.every, starts: self.starts.unwrap_or(1) };
+        if !MONTHS.contains(&schedule.starts) {
+            return Err(Error::policy(Code::P06, format!("there is no month {}", schedule.starts))
+                .at(format!("{}: starts", path.display()))
+                .allowed("1 for January to 12 for December"));
+        }
+        let shares = self.rhos(path)?;
+        let tables = self.family.iter_mut().flat_map(|it| &mut it.tables);
+        tables.zip(shares).for_each(|(table, rho)| table.rho = Some(rho));
+        let weighings = self.family.iter().map(|it| it.weighing(path)).collect::<Result<_>>()?;
+        let families = self
+            .family
+            .into_iter()
+            .map(|family| family.check(path, product))
+            .collect::<Result<Vec<_>>>()?;
+        let mut names: Vec<&str> =
+            families.iter().flat_map(|it| &it.marginals).map(|it| it.name.as_str()).collect();
+        names.sort_unstable();
+        let twice = names.array_windows().find(|[first, second]| first == second);
+        if let Some([twice, _]) = twice {
+            return Err(Error::policy(Code::P06, format!("two tables have the name `{twice}`"))
+                .at(path.display())
+                .allowed("each name once"));
+        }
+        if let Some(wrong) = untied(&families) {
+            return Err(Error::policy(Code::P03, wrong.what)
+                .at(path.display())
+                .allowed(wrong.allowed));
+        }
+        let (purpose, edition, days) = (self.purpose, self.edition, self.days_at_least);
+        let lists = super::lists::read(self.lists, &families, path)?;
+        let places = self.places.into_iter().collect();
+        let own = ProductPolicy {
+            product,
+            purpose,
+            edition,
+            schedule,
+            days,
+            lists,
+            places,
+            event_days: self.event_days,
+            market_shares: MarketShares {
+                all: self.market_share,
+                by_country: self.market_share_by_country,
+            },
+            families,
+            weighings,
+        };
+        own.check_place(path).map(|()| own)
+    }
+
+    /// The ρ of each table, in order: its own, or its share of the product's.
+    fn rhos(&self, path: &Path) -> Result<Vec<Rho>> {
+        let wrong = |table: &TablePart, what: &str| {
+            Error::policy(Code::P06, format!("table `{}` {what}", table.name)).at(path.display()).allowed(
+                "rho for each table; or one rho for the product, above its families, and a weight for each table \
+                 that is not 1",
+            )
+        };
+        let tables = self.family.iter().flat_map(|it| it.tables.iter().map(move |of| (it, of)));
+        let Some(whole) = self.rho else {
+            let own = tables.map(|(_, table)| match (table.rho, table.weight) {
+                (Some(rho), None) => Ok(rho),
+                (None, _) => Err(wrong(table, "has no rho")),
+                (Some(_), Some(_)) => {
+                    Err(wrong(table, "has a weight, but the product has no rho to share"))
+                }
+            });
+            return own.collect();
+        };
+        let weighted = tables.map(|(family, table)| {
+            if table.rho.is_some() {
+                return Err(wrong(table, "has its own rho, although the product has one"));
+            }
+            let on_rows = table.rows && !family.rows.is_empty();
+            // An invalid limit is reported when the family is checked.
+            let limit = CellLimit::new(family.contribution_bound).ok().filter(|_| on_rows);
+            Ok((table.weight.unwrap_or(1), limit.unwrap_or(CellLimit::ONE)))
+        });
+        Ok(allot(whole, &weighted.collect::<Result<Vec<_>>>()?))
+    }
+}
+
+impl FamilyPart {
+    /// How cells are weighed; only a family with rows and with a measured L can have weights.
+    fn weighing(&self, path: &Path) -> Result<Option<Weighing>> {
+        let wrong = |what: &str, allowed: &'static str| {
+            Err(Error::policy(Code::P03, what).at(path.display()).allowed(allowed))
+        };
+        let has_one_table = self.tables.iter().filter(|it| it.rows).count() == 1;
+        let can_weigh =
+            self.rows == coarse_totals::ROWS && has_one_table && self.clip_cells.is_some();
+        if self.coarse_totals && !can_weigh {
+            return wrong(
+                "coarse_totals is set, but this family cannot be weighted by them",
+                "coarse_totals in a family of presence that has clip_cells and one table on rows",
+            );
+        }
+        let Some(cells) = self.clip_cells else { return Ok(None) };
+        if self.rows.is_empty() {
+            let what = "clip_cells is set, but each person has only one cell";
+            return wrong(what, "clip_cells where rows = [..]");
+        }
+        if self.quality_rho.is_none() {
+            let what =
+                "clip_cells needs quality_rho, which pays for measuring how many cells people have";
+            return wrong(
+                what,
+                "clip_cells together with quality_rho, e.g. quality_rho = \"0.0003\"",
+            );
+        }
+        match CellLimit::new(cells) {
+            Ok(limit) if cells <= VISITS => {
+                Ok(Some(Weighing { limit, coarse_totals: self.coarse_totals }))
+            }
+            _ => wrong("clip_cells is out of range", "clip_cells = 1 to 128"),
+        }
+    }
+
+    /// A sixth for the gate; then half for how many cells people have, a sixth for coverage, the rest for the frame.
+    /// Where rows are by site the first half leaves a sixth of the whole to visibility; where a person has one cell by
+    /// nature the frame has it all.
+    fn quality(&self, product: &Product) -> Option<Quality> {
+        let nano = self.quality_rho?.nano();
+        let rho = |nano: u64| Rho::from_nano(nano).unwrap_or_default();
+        let with_rows = |part: u64| (!self.rows.is_empty()).then(|| rho(part));
+        // Most is for how many cells people have: a few who have far more are to be seen beside the noise.
+        let part = nano / if self.rows.is_empty() { 6 } else { 10 };
+        let is_visible = self.rows == [Dimension::Site] && !product.sums_visits();
+        let of_visits = if is_visible { part } else { 0 };
+        let of_cells = if self.rows.is_empty() { 0 } else { nano - 3 * part - of_visits };
+        Some(Quality {
+            cap: CellLimit::new(VISITS).unwrap_or(CellLimit::ONE),
+            gate_rho: rho(part),
+            delta: self.delta,
+            cells_rho: with_rows(of_cells),
+            coverage_rho: with_rows(part),
+            frame_rho: Some(rho(if self.rows.is_empty() { nano - part } else { part })),
+            visibility_rho: Some(rho(of_visits)).filter(|_| of_visits > 0),
+            weighed_by: None,
+            bias_at_most: BiasAtMost::default(),
+        })
+    }
+
+    fn check(self, path: &Path, product: &Product) -> Result<Family> {
+        let wrong = |what: String| Error::policy(Code::P03, what).at(path.display());
+        if !product.rows.contains(&self.rows.as_slice()) {
+            let allowed: Vec<String> = product.rows.iter().map(|it| names(it)).collect();
+            return Err(wrong(format!("{} has no rows by {}", product.name, names(&self.rows)))
+                .allowed(allowed.join(" or ")));
+        }
+        let limit = CellLimit::new(self.contribution_bound)
+            .map_err(|cause| wrong(cause.to_string()).allowed(cause.allowed))?;
+        if self.rows.is_empty() && limit != CellLimit::ONE {
+            return Err(wrong("a person has one home, gender and age band".to_owned())
+                .allowed("contribution_bound = 1 where rows = []"));
+        }
+        // A series keeps every cell of a person, and has no figure of the whole month to pay for.
+        let (delta, quality) = (self.delta, self.quality(product).filter(|_| !product.is_series()));
+        let others: Vec<Option<Rho>> = self.tables.iter().map(|it| it.other_rho).collect();
+        let has_average_day = product.view == View::Presence
+            && self.rows.contains(&Dimension::DayType)
+            || product.view == View::Present
+            || product.sums_visits();
+        let bands = product.bands();
+        let tables = self.tables.into_iter().map(|table| {
+            if let Some(other) = table.by.iter().find(|it| !it.partitions_people() && !bands.contains(it)) {
+                let bands: String = bands.iter().flat_map(|it| ["; ", it.name()]).collect();
+                return Err(wrong(format!("table `{}` cannot use {other}", table.name)).allowed(format!(
+                    "gender_plus, gender, age_band, sector, district, area, region, lad (each person has one of each){bands}"
+                )));
+            }
+            if table.average_day_rho.is_some() && !(table.rows && has_average_day) {
+                let what = format!("table `{}` has average_day_rho, but no day_type", table.name);
+                return Err(wrong(what).allowed("average_day_rho in presence, if rows contain day_type; in tables of web_usage that have rows"));
+            }
+            // As many days as a month may have of each kind, until it is known how many were loaded.
+            let average_day = |rho| Sum { measure: Measure::AverageDay, cap: Some(23), most: None, rho, days: Some([23, 10]) };
+            let sums = table.average_day_rho.map(average_day).into_iter();
+            let sums = table.rows_sum(path, product)?.into_iter().chain(table.minutes_sum(path, product)?).chain(sums);
+            let sums = sums.chain(table.kilometres_sum(path, product)?).chain(table.nights_sum(path, product)?);
+            let sums = sums.chain(table.sums_of_activity()).chain(table.observed_sum(path, product)?).collect();
+            let rho = table.rho.unwrap_or_default();
+            Ok(Marginal { name: table.name, rows: table.rows, by: table.by, rho, delta, weights: None, sums, quantiles: None })
+        });
+        let (marginals, remainders) = (tables.collect::<Result<_>>()?, Vec::new());
+        let mut family = Family { marginals, rows: self.rows, limit, quality, remainders };
+        let refinements = family.refinements();
+        let name = |at: usize| family.marginals.get(at).map_or("", |it| it.name.as_str());
+        for (parts, rho) in others.iter().enumerate().filter_map(|it| Some((it.0, (*it.1)?))) {
+            let own: Vec<_> = refinements.iter().filter(|it| it.parts == parts).collect();
+            if own.is_empty() {
+                let what =
+                    format!("table `{}` has other_rho, but there is no coarser table", name(parts));
+                return Err(wrong(what)
+                    .allowed("other_rho if another table of the family contains its totals"));
+            }
+            family.remainders.extend(own.into_iter().map(|&refinement| Remainder {
+                name: format!("{}_other_in_{}", name(parts), name(refinement.whole)),
+                refinement,
+                rho,
+                delta,
+            }));
+        }
+        Ok(family)
+    }
+}
+
+impl TablePart {
+    /// The sums of calls, texts and megabytes that it pays for.
+    fn sums_of_activity(&self) -> impl Iterator<Item = Sum> + use<> {
+        let prices = [self.calls_rho, self.texts_rho, self.megabytes_rho];
+        Measure::SERVICES.into_iter().zip(SERVICES_A_DAY_MAX).zip(prices).filter_map(
+            |((measure, most), rho)| {
+                Some(Sum { measure, cap: None, most: Some(DAYS_MAX * most), rho: rho?, days: None })
+            },
+        )
+    }
+
+    /// The sum of its stays or trips without weights, if it pays for one.
+    fn observed_sum(&self, path: &Path, product: &Product) -> Result<Option<Sum>> {
+        let Some(rho) = self.observed_rho else { return Ok(None) };
+        if !product.view.is_weighted() {
+            let what =
+                format!("table `{}` has observed_rho, but counts no stays or trips", self.name);
+            return Err(Error::policy(Code::P03, what)
+                .at(path.display())
+                .allowed("observed_rho in visitors, catchment, zone_visitors and trips"));
+        }
+        let most = Some(DAYS_MAX * STAYS_A_DAY_MAX);
+        Ok(Some(Sum { measure: Measure::Observed, cap: None, most, rho, days: None }))
+    }
+
+    /// The sum of the nights of its journeys, if it pays for one.
+    fn nights_sum(&self, path: &Path, product: &Product) -> Result<Option<Sum>> {
+        let Some(rho) = self.nights_rho else { return Ok(None) };
+        if !product.view.is_of_journeys() {
+            let what = format!("table `{}` has nights_rho, but counts no journeys", self.name);
+            return Err(Error::policy(Code::P03, what)
+                .at(path.display())
+                .allowed("nights_rho in inbound and outbound"));
+        }
+        Ok(Some(Sum { measure: Measure::Nights, cap: None, most: Some(DAYS_MAX), rho, days: None }))
+    }
+
+    /// The sum of the kilometres of its trips, if it pays for one.
+    fn kilometres_sum(&self, path: &Path, product: &Product) -> Result<Option<Sum>> {
+        let Some(rho) = self.kilometres_rho else { return Ok(None) };
+        if product.view != View::Trip {
+            let what = format!(
+                "table `{}` has kilometres_rho, but {} counts no trips",
+                self.name, product.name
+            );
+            return Err(Error::policy(Code::P03, what)
+                .at(path.display())
+                .allowed("kilometres_rho in trips"));
+        }
+        let most = Some(DAYS_MAX * KILOMETRES_A_DAY_MAX);
+        Ok(Some(Sum { measure: Measure::Kilometres, cap: None, most, rho, days: None }))
+    }
+
+    /// The sum of its stays, trips or visits, if it pays for one; how many a person may add is measured with it.
+    fn rows_sum(&self, path: &Path, product: &Product) -> Result<Option<Sum>> {
+        let Some(rho) = self.rows_rho else { return Ok(None) };
+        let is_of_visits = product.sums_visits() || product.rows.contains(&&[Dimension::List][..]);
+        let is_of_journeys = product.view.is_of_journeys();
+        if !is_of_visits
+            && !is_of_journeys
+            && !matches!(product.view, View::Stay | View::Trip | View::ZonePresence)
+        {
+            let what = format!(
+                "table `{}` has rows_rho, but {} counts no stays, trips or visits",
+                self.name, product.name
+            );
+            return Err(Error::policy(Code::P03, what)
+                .at(path.display())
+                .allowed("rows_rho in visitors, catchment, trips, inbound, outbound, web_usage and web_reach"));
+        }
+        Ok(Some(Sum {
+            measure: Measure::Rows,
+            cap: None,
+            most: Some(
+                DAYS_MAX
+                    * if is_of_visits {
+                        VISITS_A_DAY_MAX
+                    } else if is_of_journeys {
+                        1
+                    } else {
+                        STAYS_A_DAY_MAX
+                    },
+            ),
+            rho,
+            days: None,
+        }))
+    }
+
+    /// The sum of the minutes of its visits, if it pays for one.
+    fn minutes_sum(&self, path: &Path, product: &Product) -> Result<Option<Sum>> {
+        let Some(rho) = self.minutes_rho else { return Ok(None) };
+        if !product.sums_visits() {
+            let what = format!(
+                "table `{}` has minutes_rho, but {} sums no minutes",
+                self.name, product.name
+            );
+            return Err(Error::policy(Code::P03, what)
+                .at(path.display())
+                .allowed("minutes_rho in web_usage"));
+        }
+        let most = Some(DAYS_MAX * MINUTES_A_DAY_MAX);
+        Ok(Some(Sum { measure: Measure::Minutes, cap: None, most, rho, days: None }))
+    }
+}
+
+fn names(rows: &[Dimension]) -> String {
+    let names: Vec<&str> = rows.iter().map(|it| it.name()).collect();
+    format!("[{}]", names.join(", "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Residents with these tables, and this line above the families.
+    fn check(above: &str, tables: &str, expected: Result<&[u64], &str>) {
+        let text = format!(
+            "product = \"residents\"\npurpose = \"p\"\n{above}\n[[family]]\nrows = []\n\
+             contribution_bound = 1\ndelta = \"1e-12\"\ntables = [{tables}]"
+        );
+        let path = Path::new("residents.toml");
+        let policy = ProductFile::parse(path, &text).and_then(|it| it.check(path, "residents"));
+        match (policy, expected) {
+            (Ok(policy), Ok(expected)) => {
+                let tables = policy.families.iter().flat_map(|it| &it.marginals);
+                assert_eq!(tables.map(|it| it.rho.nano()).collect::<Vec<_>>(), expected, "{text}");
+            }
+            (Err(error), Err(part)) => assert!(error.to_string().contains(part), "{text}: {error}"),
+            (found, _) => panic!("{text}: {found:?}"),
+        }
+    }
+
+    #[test]
+    fn tables_have_their_own_rho_or_share_the_products() {
+        const WHOLE: &str = "rho = \"0.004\"";
+        let table =
+            |name: &str, more: &str| format!("{{ name = \"{name}\", by = [\"{name}\"]{more} }}");
+        let two =
+            |first: &str, second: &str| table("sector", first) + ", " + &table("area", second);
+        let own = ", rho = \"0.001\"";
+        check("", &two(own, own), Ok(&[1_000_000, 1_000_000]));
+        check(WHOLE, &two("", ""), Ok(&[2_000_000, 2_000_000]));
+        check(WHOLE, &two(", weight = 9", ""), Ok(&[3_000_000, 1_000_000]));
+        check("", &two(own, ""), Err("table `area` has no rho"));
+        let coarse = two(own, own) + "]\ncoarse_totals = true #";
+        check("", &coarse, Err("this family cannot be weighted by them"));
+        check("edition = 2", &two(own, own), Ok(&[1_000_000, 1_000_000]));
+        check("edition = 0", &two(own, own), Err("nonzero"));
+        check("", &two(own, ", rho = \"0.001\", weight = 2"), Err("no rho to share"));
+        check(
+            WHOLE,
+            &two("", own),
+            Err("table `area` has its own rho, although the product has one"),
+        );
+    }
+}

@@ -1,0 +1,157 @@
+//! The registered products: what each may group people by, and its default share of a month.
+//!
+//! A product is one file and one line in [`ALL`]. What is measured, and at what cost, is set in the operator's
+//! `policy/<product>.toml`, which a protection officer reads and edits.
+
+mod audience;
+pub mod edit;
+mod place;
+mod presence;
+mod residents;
+mod web_audience;
+mod zone_visitors;
+
+use std::fs;
+use std::num::NonZeroU64;
+use std::path::Path;
+
+use error::Code;
+use privacy::Rho;
+use publication::View;
+use publication::dimension::Dimension;
+
+use edit::repriced;
+use error::{Error, Result, io_error};
+
+/// What the code knows of a product.
+#[derive(Debug)]
+pub struct Product {
+    /// Its name in commands, files and SQL.
+    pub name: &'static str,
+    /// One sentence for lists.
+    pub summary: &'static str,
+    /// The view that it reads.
+    pub view: View,
+    /// The row groupings that its view can be bounded over.
+    pub rows: &'static [&'static [Dimension]],
+    /// The default specification, written into a new folder's `policy/`.
+    pub template: &'static str,
+}
+
+impl Product {
+    /// Whether it is a dated series, which is charged once a month and grows as days are loaded.
+    #[must_use]
+    pub fn is_series(&self) -> bool {
+        self.view == View::Present && self.rows.iter().all(|it| it.contains(&Dimension::Day))
+    }
+
+    /// The bands of districts that `by` may name in its tables.
+    #[must_use]
+    pub fn bands(&self) -> Vec<Dimension> {
+        let band = |rows: &&[Dimension]| match **rows {
+            [Dimension::PresentIn, band] if band.divides_districts() => Some(band),
+            _ => None,
+        };
+        self.rows.iter().filter_map(band).collect()
+    }
+
+    /// Whether its tables may sum the visits, minutes and days of sites.
+    #[must_use]
+    pub fn sums_visits(&self) -> bool {
+        self.name == audience::WEB_USAGE.name
+    }
+}
+
+/// All products, in the order in which `release run --all` takes them.
+pub const ALL: [&Product; 22] = [
+    &residents::RESIDENTS,
+    &presence::PRESENCE,
+    &web_audience::WEB_AUDIENCE,
+    &place::VISITORS,
+    &place::CATCHMENT,
+    &place::TRIPS,
+    &place::COMMUTING,
+    &place::MOBILITY,
+    &place::CROSS_VISIT,
+    &place::PRESENT_POPULATION,
+    &place::DAILY_PRESENCE,
+    &place::INBOUND,
+    &place::OUTBOUND,
+    &place::HOME_AGREEMENT,
+    &place::MIGRATION,
+    &place::ACTIVITY,
+    &zone_visitors::ZONE_VISITORS,
+    &audience::WEB_USAGE,
+    &audience::WEB_REACH,
+    &audience::WEB_OVERLAP,
+    &audience::PLACE_WEB,
+    &audience::PROFILES,
+];
+
+/// The product of that name.
+///
+/// # Errors
+/// [`Error`] `P03` naming the products that there are.
+pub fn named(name: &str) -> Result<&'static Product> {
+    ALL.into_iter().find(|it| it.name == name).ok_or_else(|| {
+        let names: Vec<&str> = ALL.iter().map(|it| it.name).collect();
+        Error::policy(Code::P03, format!("there is no product `{name}`"))
+            .allowed(names.join(", "))
+            .remedy("see `quorate release list`")
+    })
+}
+
+/// Writes the default policy, to be edited, into `folder`.
+///
+/// # Errors
+/// A fault when a file cannot be written.
+pub fn write_templates(folder: &Path) -> Result<()> {
+    write_preset(folder, NonZeroU64::MIN)
+}
+
+/// 4: the ρ of the widest preset, as a multiple of the default.
+pub const WIDE: NonZeroU64 = NonZeroU64::MIN.saturating_add(3);
+
+/// The same with `times` the ρ of the caps, the reserve and every table; a question keeps its price.
+///
+/// # Errors
+/// A fault when a file cannot be written.
+pub fn write_preset(folder: &Path, times: NonZeroU64) -> Result<()> {
+    for (name, text) in templates() {
+        let path = folder.join(name);
+        let text = repriced(text, &|it| {
+            let rho = Rho::from_nano(it.rho.nano().saturating_mul(times.get())).ok();
+            rho.filter(|rho| it.section != "questions" && *rho != it.rho)
+        });
+        fs::write(&path, text).map_err(|cause| io_error("write", &path, &cause))?;
+    }
+    Ok(())
+}
+
+const fn templates() -> [(&'static str, &'static str); 23] {
+    [
+        ("policy.toml", include_str!("../templates/policy/policy.toml")),
+        ("residents.toml", residents::RESIDENTS.template),
+        ("presence.toml", presence::PRESENCE.template),
+        ("web_audience.toml", web_audience::WEB_AUDIENCE.template),
+        ("web_usage.toml", audience::WEB_USAGE.template),
+        ("web_reach.toml", audience::WEB_REACH.template),
+        ("web_overlap.toml", audience::WEB_OVERLAP.template),
+        ("place_web.toml", audience::PLACE_WEB.template),
+        ("profiles.toml", audience::PROFILES.template),
+        ("visitors.toml", place::VISITORS.template),
+        ("catchment.toml", place::CATCHMENT.template),
+        ("trips.toml", place::TRIPS.template),
+        ("commuting.toml", place::COMMUTING.template),
+        ("mobility.toml", place::MOBILITY.template),
+        ("cross_visit.toml", place::CROSS_VISIT.template),
+        ("present_population.toml", place::PRESENT_POPULATION.template),
+        ("inbound.toml", place::INBOUND.template),
+        ("outbound.toml", place::OUTBOUND.template),
+        ("home_agreement.toml", place::HOME_AGREEMENT.template),
+        ("migration.toml", place::MIGRATION.template),
+        ("activity.toml", place::ACTIVITY.template),
+        ("daily_presence.toml", place::DAILY_PRESENCE.template),
+        ("zone_visitors.toml", zone_visitors::ZONE_VISITORS.template),
+    ]
+}

@@ -1,0 +1,88 @@
+//! Sets one top-level key of `quorate.toml`, and keeps the operator's other lines and comments.
+
+use std::fs::{self, File, OpenOptions};
+use std::io::Write;
+use std::os::unix::fs::OpenOptionsExt;
+use std::path::Path;
+
+use error::Code;
+use toml::{Table, Value};
+
+use error::{Error, Result, io_error};
+
+/// Makes `quorate.toml` in `root` name `keys` as its key folder, durably and atomically.
+///
+/// # Errors
+/// `I10` when the file cannot be edited; a fault when it cannot be written.
+pub fn set_keys_dir(root: &Path, keys: &Path) -> Result<()> {
+    rewrite(root, |text| with_keys_dir(text, keys))
+}
+
+pub(super) fn with_keys_dir(text: &str, keys: &Path) -> Result<String> {
+    let keys = std::path::absolute(keys).map_err(|cause| io_error("resolve", keys, &cause))?;
+    let path = keys.to_str().ok_or_else(|| {
+        Error::input(Code::I10, "the path of the key folder is not UTF-8").at(keys.display())
+    })?;
+    with(text, "keys_dir", &path.into())
+}
+
+/// `text` with `key = value` in place of the key's line or its commented example, or else as the first line.
+///
+/// Guarantee: the result parses to the same settings, apart from this one.
+pub(super) fn with(text: &str, key: &str, value: &Value) -> Result<String> {
+    let refused = || {
+        Error::input(Code::I10, format!("`{key}` cannot be set in quorate.toml"))
+            .remedy(format!("write `{key} = {value}` on a line of its own, before any table"))
+    };
+    let mut wanted: Table = text.parse().map_err(|_| refused())?;
+    wanted.insert(key.to_owned(), value.clone());
+    let own = format!("{key} = {value}\n");
+    let lines: Vec<&str> = text.split_inclusive('\n').collect();
+    let instead_of = |at: usize| -> String {
+        let lines = lines.iter().enumerate();
+        lines.map(|(place, line)| if place == at { own.as_str() } else { line }).collect()
+    };
+    let names_key = |line: &str| {
+        line.split_once('=').is_some_and(|it| it.0.trim_matches(['#', ' ', '\t']) == key)
+    };
+    let places = lines.iter().enumerate().filter(|it| names_key(it.1)).map(|it| it.0);
+    let mut candidates = places.map(instead_of).chain([format!("{own}{text}")]);
+    candidates.find(|it| it.parse::<Table>().is_ok_and(|it| it == wanted)).ok_or_else(refused)
+}
+
+/// Replaces `quorate.toml` by an edited text: after a crash it is the old or the new one.
+pub(super) fn rewrite(root: &Path, edit: impl FnOnce(&str) -> Result<String>) -> Result<()> {
+    let path = root.join("quorate.toml");
+    // A link to a file that is managed elsewhere stays a link.
+    let path = path.canonicalize().map_err(|cause| io_error("resolve", &path, &cause))?;
+    let text = fs::read_to_string(&path).map_err(|cause| io_error("read", &path, &cause))?;
+    let edited = edit(&text).map_err(|error| error.at(path.display()))?;
+    let draft = path.with_added_extension("new");
+    let write = || {
+        let mut options = OpenOptions::new();
+        let mut file = options.create(true).write(true).truncate(true).mode(0o600).open(&draft)?;
+        file.write_all(edited.as_bytes())?;
+        file.sync_all()?;
+        fs::rename(&draft, &path)?;
+        File::open(path.parent().unwrap_or(root))?.sync_all()
+    };
+    write().map_err(|cause| io_error("write", &path, &cause))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn one_key_changes_and_every_other_line_stays() {
+        let check = |text: &str, expected: &str| {
+            assert_eq!(with(text, "k", &4.into()).unwrap(), expected);
+        };
+        check("# a note\nn = 1", "k = 4\n# a note\nn = 1");
+        check("n = 1\nk=3\n[t]\nk = 9\n", "n = 1\nk = 4\n[t]\nk = 9\n");
+        check("n = 1\n# k = 0\n", "n = 1\nk = 4\n");
+        check("# k = 0\nk = 3\n", "# k = 0\nk = 4\n");
+        check("[t]\nk = 9\n", "k = 4\n[t]\nk = 9\n");
+        assert_eq!(with("'k' = 3\n", "k", &4.into()).unwrap_err().code(), "I10");
+    }
+}

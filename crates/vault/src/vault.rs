@@ -1,0 +1,444 @@
+//! The vault: sealed days of pseudonymised data, and the one manifest that lists what exists.
+//!
+//! `manifest.json` names every file with its digest; what it does not name does not exist. A file
+//! never changes. Layout: docs/vault.md. A reader opens a [`Snapshot`] of one period.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::str::FromStr;
+use std::sync::Arc;
+
+use error::Code;
+use jiff::civil::{Date, Weekday};
+use jiff::tz::TimeZone;
+use publication::dimension::{DAY_TYPES, Dimension};
+use publication::{Missing, Period, PlaceErrors, View};
+use reference::{Geography, OwnZone, SiteList};
+
+use crate::instance::Instance;
+use crate::keys::{TableKeys, life};
+use error::{Error, Result, io_error};
+use pages::report::Grounds;
+
+pub mod batch;
+pub mod cipher;
+pub mod compact;
+mod copy;
+mod doubts;
+mod encrypted;
+pub mod facts;
+pub mod guests;
+mod holdings;
+pub mod homes;
+pub mod lock;
+pub mod manifest;
+pub mod masts;
+pub mod names;
+pub mod own_zones;
+pub mod places;
+pub mod population;
+pub mod ranges;
+pub mod scratch;
+pub mod stay;
+pub mod storage;
+pub mod table;
+mod today;
+pub mod visit;
+mod whole;
+pub mod zones;
+
+pub use copy::PersonCopy;
+pub use doubts::{is_free, is_partial};
+pub use encrypted::{encrypt_months, encrypt_objectors};
+pub use holdings::{ClassDays, DayHeld, Holding, spans};
+use manifest::{Manifest, PeriodRecord, Stored};
+use population::Population;
+use stay::Stays;
+use table::Source;
+
+/// 100: the visits of a person in a day that a sum allows for.
+pub const VISITS_A_DAY_MAX: u64 = 100;
+
+/// 26 hours: the cap on one person's minutes in a day.
+pub const MINUTES_A_DAY_MAX: u64 = 1_560;
+
+/// The most calls, texts and megabytes of a person for each loaded day that a sum allows for.
+pub const SERVICES_A_DAY_MAX: [u64; 3] = [50, 100, 5_000];
+
+/// An opened vault: what its manifest said at that moment.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Vault {
+    folder: PathBuf,
+    keys: PathBuf,
+    manifest: Manifest,
+    zone: TimeZone,
+}
+
+/// Everything that a scan of one period reads.
+#[derive(Clone, Debug)]
+pub struct Snapshot {
+    /// The name of this state of the vault: 128 random bits drawn when its last batch came, in hexadecimal. A digest of
+    /// the rows would reveal whether a person's rows are present to an attacker who knows all other rows.
+    pub id: String,
+    /// The version of people's homes: nobody has two homes under one name.
+    pub homes: String,
+    /// The period.
+    pub period: Period,
+    /// People files; together sorted by person.
+    pub people: Vec<PathBuf>,
+    /// Sealed days of web visits, ascending.
+    pub visit: Vec<(Date, PathBuf)>,
+    /// Sealed days of presence, ascending.
+    pub presence: Vec<(Date, PathBuf)>,
+    /// The days of presence that also have calls, texts and data.
+    pub activity: BTreeSet<Date>,
+    /// Sealed days of stays; none for days that an earlier version loaded.
+    pub stays: Stays,
+    /// People who objected after they were loaded, and visitors from abroad, ascending: a scan of customers drops them.
+    pub excluded: Vec<u32>,
+    /// All persons are below it.
+    pub persons: u32,
+    /// The frozen list that site numbers point into.
+    pub sites: SiteList,
+    /// The geography that sector and district numbers point into.
+    pub geography: Arc<Geography>,
+    /// The own zones of all partners.
+    pub zones: Vec<OwnZone>,
+    /// Days that count as weekend, whatever weekday they are.
+    pub holidays: BTreeSet<Date>,
+    /// The location error of each place; none if no cells were loaded.
+    pub places: PlaceErrors,
+}
+
+impl Snapshot {
+    /// Any of its tables, to be read.
+    #[must_use]
+    pub const fn table<'table>(&'table self, path: &'table Path) -> Source<'table> {
+        self.stays.table(path)
+    }
+
+    /// The sealed days of a view in the period; none for the view of people, which has no days.
+    #[must_use]
+    pub fn days(&self, view: View) -> BTreeSet<Date> {
+        let days = match view {
+            View::Subscriber => &[][..],
+            View::Visit => &self.visit,
+            View::Presence => &self.presence,
+            View::Activity => return &self.days(View::Presence) & &self.activity,
+            View::LocatedVisit | View::StaySite => {
+                return &self.days(View::Stay) & &self.days(View::Visit);
+            }
+            _ => &self.stays.days,
+        };
+        days.iter().map(|it| it.0).filter(|it| self.period.contains(*it)).collect()
+    }
+
+    /// What a measurement of `view` is about: the days that are sealed, of those `asked` for where a question names some.
+    ///
+    /// Guarantee: it follows from declared days alone, so that nobody's objection, correction or row changes it, and a
+    /// day that comes later changes nothing of a question about earlier ones. An existing publication of the same days
+    /// remains valid, also one of stays, whose homes and places of work follow from the days that were loaded then.
+    #[must_use]
+    pub fn about(&self, view: View, asked: Option<&BTreeSet<String>>) -> String {
+        // The sites of a stay are those of all days.
+        let asked = asked.filter(|_| view != View::StaySite);
+        let is_asked = |it: &Date| asked.is_none_or(|all| all.contains(&it.to_string()));
+        about_days(view, self.days(view).into_iter().filter(is_asked))
+    }
+}
+
+/// What a measurement of `view` on some ascending days of a month is about, e.g. `stays 1-7 9`.
+pub fn about_days(view: View, days: impl Iterator<Item = Date>) -> String {
+    let mut text = match view {
+        View::Subscriber => return "people".to_owned(),
+        View::Visit => "web".to_owned(),
+        View::Presence => "presence".to_owned(),
+        View::Activity => "activity".to_owned(),
+        View::LocatedVisit | View::StaySite => "stays+web".to_owned(),
+        _ => "stays".to_owned(),
+    };
+    let mut days = days.map(Date::day).peekable();
+    while let Some(first) = days.next() {
+        let mut last = first;
+        while let Some(next) = days.next_if(|it| *it == last + 1) {
+            last = next;
+        }
+        text += &if first == last { format!(" {first}") } else { format!(" {first}-{last}") };
+    }
+    text
+}
+
+impl Snapshot {
+    /// How many days of a view are loaded: weekdays, and days of the weekend or holidays.
+    #[must_use]
+    pub fn days_of_each_kind(&self, view: View) -> [u32; 2] {
+        let own = self.days(view);
+        let free = own.iter().filter(|it| self.is_free(**it)).count();
+        [own.len() - free, free].map(|it| u32::try_from(it).unwrap_or(u32::MAX))
+    }
+
+    /// The values of the code lists that were never loaded for a view.
+    #[must_use]
+    pub fn missing(&self, view: View) -> Missing {
+        if view == View::Subscriber {
+            return Missing::default();
+        }
+        let loaded = self.days(view);
+        let days = self.period.days().filter(|it| !loaded.contains(it));
+        let kinds = DAY_TYPES.into_iter().zip([false, true]);
+        let kinds = kinds.filter(|of| !loaded.iter().any(|it| self.is_free(*it) == of.1));
+        Missing(BTreeMap::from([
+            (Dimension::Day, days.map(|it| it.to_string()).collect()),
+            (Dimension::DayType, kinds.map(|it| it.0.to_owned()).collect()),
+        ]))
+    }
+
+    /// What to do about days that have events but no stays, if `view` needs stays and there are such days.
+    #[must_use]
+    pub fn without_stays(&self, view: View) -> Option<&'static str> {
+        (view.is_of_stays() && self.stays.days.len() < self.presence.len()).then_some(
+            "loaded days have no stays if an earlier version loaded them, or if `[retention] stays` is 0 or has passed: \
+             the operator can load their events again with `quorate ingest --replace DAYS`; nothing was charged",
+        )
+    }
+
+    /// The location error of each place, if the rows of a view have places.
+    #[must_use]
+    pub fn places(&self, view: View) -> PlaceErrors {
+        if matches!(view, View::Presence | View::Activity) {
+            self.places.clone()
+        } else {
+            PlaceErrors::default()
+        }
+    }
+
+    /// Whether a day counts as one of the weekend.
+    #[must_use]
+    pub fn is_free(&self, day: Date) -> bool {
+        matches!(day.weekday(), Weekday::Saturday | Weekday::Sunday) || self.holidays.contains(&day)
+    }
+}
+
+impl Vault {
+    /// Opens the vault of an instance; one that was never written to is empty.
+    ///
+    /// # Errors
+    /// `F10` when the manifest is damaged; a fault when it cannot be read.
+    pub fn open(instance: &Instance) -> Result<Self> {
+        let folder = instance.vault_dir();
+        let manifest = Manifest::read(&folder)?;
+        Ok(Self { folder, keys: instance.config.keys_dir.clone(), manifest, zone: instance.zone() })
+    }
+
+    /// The periods that hold anything, ascending.
+    ///
+    /// # Errors
+    /// `F10` when the manifest names an invalid period.
+    pub fn periods(&self) -> Result<Vec<Period>> {
+        self.manifest.periods.keys().map(|it| Period::from_str(it)).collect()
+    }
+
+    /// What is sealed of `period` now.
+    ///
+    /// # Errors
+    /// `I50` when nothing is; `I45` when the vault was filled under another geography; `F10` when
+    /// a file that the manifest names is absent or damaged.
+    pub fn snapshot(&self, period: Period) -> Result<Snapshot> {
+        let record = self.manifest.periods.get(&period.to_string()).ok_or_else(|| {
+            let known: Vec<&str> = self.manifest.periods.keys().map(String::as_str).collect();
+            let known = if known.is_empty() { "none".to_owned() } else { known.join(", ") };
+            Error::input(Code::I50, format!("no data are loaded for {period}"))
+                .at(self.folder.display())
+                .allowed(format!("months with data: {known}"))
+                .remedy("load the month with `quorate ingest`")
+        })?;
+        let geography = self.geography()?;
+        self.manifest.check_geography(geography.hash())?;
+        let mut excluded = match &record.excluded {
+            Some(stored) => self.whole_table(stored)?.persons()?,
+            None => Vec::new(),
+        };
+        let guests = record.guests.iter().map(|it| guests::of(&self.whole_table(it)?));
+        let mut guests = guests.collect::<Result<Vec<_>>>()?.concat();
+        guests.retain(|it| excluded.binary_search(&it.0).is_err());
+        excluded.extend(guests.iter().map(|it| it.0));
+        excluded.sort_unstable();
+        Ok(Snapshot {
+            id: record.snapshot.clone(),
+            homes: record.homes.clone(),
+            period,
+            people: record.people.iter().map(|it| self.present(it)).collect::<Result<_>>()?,
+            visit: self.days(&record.visit)?,
+            presence: self.days(&record.presence)?,
+            activity: record.activity.iter().filter_map(|it| it.parse().ok()).collect(),
+            stays: Stays {
+                earlier_homes: self
+                    .record(period)
+                    .earlier_homes
+                    .days
+                    .values()
+                    .map(|it| self.present(it))
+                    .collect::<Result<_>>()?,
+                months_linked: record.months_linked,
+                days: self.days(&self.record(period).stay)?,
+                guests,
+                key: Some(TableKeys::read(&self.keys, period)?),
+                masts: record.masts.as_ref().map(|it| self.whole(it)).transpose()?,
+                zone: self.zone.clone(),
+            },
+            excluded,
+            persons: record.persons,
+            sites: self.sites()?,
+            geography,
+            zones: self.own_zones()?.into_iter().map(|it| it.zone).collect(),
+            holidays: record.holidays.iter().filter_map(|it| it.parse().ok()).collect(),
+            places: match &record.places {
+                Some(stored) => places::read(&self.whole(stored)?)?,
+                None => PlaceErrors::default(),
+            },
+        })
+    }
+
+    /// The share of the newest list of objections that some customer has, in whole tenths; 1 without a list, and for
+    /// one with fewer than a quorum, whose share would disclose individuals.
+    #[must_use]
+    pub fn objections_known(&self) -> f64 {
+        let mut lists = self.manifest.periods.values().rev();
+        let share = lists.find_map(|it| it.objections_known);
+        let share = share.filter(|it| it.of >= privacy::QUORUM.into());
+        share.map_or(1.0, |it| (it.ratio() * 10.0).round() / 10.0)
+    }
+
+    /// Who and what was left out of a period.
+    #[must_use]
+    pub fn grounds(&self, period: Period) -> Grounds {
+        let record = self.record(period);
+        let by_consent = record.loaded.iter().any(|it| it.basis.is_consent());
+        Grounds { by_consent, keeps_out: !record.sensitive.is_empty() }
+    }
+
+    /// The attributes of people that the files of a period have; `None` where an earlier version loaded one without
+    /// recording them.
+    #[must_use]
+    pub fn attributes(&self, period: Period) -> Option<BTreeSet<String>> {
+        let each: Option<Vec<_>> =
+            self.record(period).loaded.into_iter().map(|it| it.attributes).collect();
+        each.map(|it| it.into_iter().flatten().collect())
+    }
+
+    /// The zones that the operator brought, or the built-in geography.
+    ///
+    /// # Errors
+    /// `F10` when the stored zones are damaged.
+    pub fn geography(&self) -> Result<Arc<Geography>> {
+        match &self.manifest.reference.zones {
+            None => Ok(Arc::clone(Geography::built_in())),
+            Some(stored) => zones::read(&self.whole(stored)?).map(Arc::new),
+        }
+    }
+
+    /// The census that the operator brought.
+    ///
+    /// # Errors
+    /// `F10` when the stored table is damaged.
+    pub fn population(&self) -> Result<Option<Population>> {
+        let stored = self.manifest.reference.population.as_ref();
+        stored.map(|it| Population::read(&self.whole(it)?, &it.hash)).transpose()
+    }
+
+    /// The frozen site list, or the built-in one while no web record was ever loaded.
+    ///
+    /// # Errors
+    /// `F10` when it is missing or was changed.
+    pub fn sites(&self) -> Result<SiteList> {
+        let Some(stored) = &self.manifest.sites else { return Ok(SiteList::built_in().clone()) };
+        let path = self.present(stored)?;
+        let text = fs::read_to_string(&path).map_err(|cause| io_error("read", &path, &cause))?;
+        let whole = blake3::hash(text.as_bytes()).to_hex().as_str() == stored.hash;
+        let list = SiteList::from_csv(&text).ok().filter(|_| whole);
+        list.ok_or_else(|| manifest::damaged(&path, "the frozen site list was changed"))
+    }
+
+    /// The record of `period`, empty when there is none. It has no stays once the period's keys are destroyed.
+    #[must_use]
+    pub fn record(&self, period: Period) -> PeriodRecord {
+        let mut record =
+            self.manifest.periods.get(&period.to_string()).cloned().unwrap_or_default();
+        if life::destroyed_on(&self.keys, period).is_ok_and(|it| it.is_some()) {
+            record.stay = manifest::TableRecord::default();
+            record.earlier_homes = manifest::TableRecord::default();
+        }
+        record
+    }
+
+    /// What the manifest says.
+    #[must_use]
+    pub const fn manifest(&self) -> &Manifest {
+        &self.manifest
+    }
+
+    /// The path of a stored file that is there.
+    ///
+    /// # Errors
+    /// `F10` when it is missing.
+    pub fn present(&self, stored: &Stored) -> Result<PathBuf> {
+        let path = self.folder.join(&stored.file);
+        if path.is_file() {
+            return Ok(path);
+        }
+        Err(manifest::damaged(&path, "a file listed in the manifest is missing"))
+    }
+
+    /// The path of a stored file that is there, and is what was stored.
+    ///
+    /// # Errors
+    /// `F10` when it is missing or was changed.
+    pub fn whole(&self, stored: &Stored) -> Result<PathBuf> {
+        let path = self.present(stored)?;
+        whole::check(&path, stored)?;
+        Ok(path)
+    }
+
+    /// Verifies every file of the vault: this reads all of them.
+    ///
+    /// # Errors
+    /// `F10` naming the first that is not as it was stored.
+    pub fn check(&self) -> Result<()> {
+        for period in self.periods()? {
+            self.snapshot(period)?;
+            self.record(period)
+                .of_people_mut()
+                .try_for_each(|it| self.whole_table(it).map(drop))?;
+        }
+        Ok(())
+    }
+
+    /// Refuses to count damaged data: verifies the files that a scan of `view` reads, and their keys.
+    ///
+    /// # Errors
+    /// `F10` or `F19` naming the first of them.
+    pub fn check_whole(&self, period: Period, view: View) -> Result<()> {
+        let record = self.record(period);
+        let tables = [
+            (view.is_of_web(), &record.visit),
+            (matches!(view, View::Presence | View::Activity), &record.presence),
+            (view.is_of_stays(), &record.stay),
+            (view == View::Migration, &record.earlier_homes),
+        ];
+        let days = tables.into_iter().filter(|it| it.0).flat_map(|it| it.1.days.values());
+        record.people.iter().chain(days).try_for_each(|it| self.whole_table(it).map(drop))
+    }
+
+    /// Sealed days, ascending.
+    fn days(&self, table: &manifest::TableRecord) -> Result<Vec<(Date, PathBuf)>> {
+        let days = table.days.iter().map(|(day, stored)| {
+            let path = self.present(stored)?;
+            let day = day.parse().map_err(|_| manifest::damaged(&path, "not a day"))?;
+            Ok((day, path))
+        });
+        let mut days = days.collect::<Result<Vec<_>>>()?;
+        days.sort();
+        Ok(days)
+    }
+}

@@ -1,0 +1,205 @@
+//! Compaction: deletes the rows of excluded people, and everything else that the vault knew about them.
+//!
+//! A table without their rows keeps its file; any other is rewritten to a new file, which the next manifest names
+//! instead. Ordinals stay dense: an erased person is a blank row. What a scan reads is the same before and after, since
+//! every scan drops excluded people anyway; so a snapshot keeps its name.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use arrow::array::{
+    ArrayRef, BooleanArray, RecordBatch, UInt8Array, UInt16Array, UInt32Array, UInt64Array,
+};
+use arrow::compute::filter_record_batch;
+use arrow::datatypes::DataType;
+use error::Code;
+
+use super::Vault;
+use super::batch::Batch;
+use super::cipher::SUFFIX;
+use super::manifest::{PeriodRecord, Stored, TableRecord};
+use super::table::{self, Source, Table, TableWriter, column};
+use crate::keys::TableKeys;
+use error::{Error, Result};
+
+/// Removes excluded people from the tables of one period.
+pub struct Compaction<'vault> {
+    vault: &'vault Vault,
+    batch: &'vault Batch,
+    /// Ascending.
+    gone: Vec<u32>,
+    /// The name that distinguishes new files.
+    name: String,
+    /// Rows taken out.
+    pub rows: u64,
+}
+
+impl<'vault> Compaction<'vault> {
+    /// A compaction that removes the people `gone`, ascending; `name` distinguishes new files from old ones. The vault finds
+    /// the keys itself.
+    #[must_use]
+    pub const fn new(
+        vault: &'vault Vault,
+        batch: &'vault Batch,
+        gone: Vec<u32>,
+        name: String,
+        _keys: Option<TableKeys>,
+    ) -> Self {
+        Self { vault, batch, gone, name, rows: 0 }
+    }
+
+    /// Compacts every table of a period; `person_of_key` reads the person of a held-back row.
+    ///
+    /// # Errors
+    /// `F10` when a table is damaged; a fault when the disk is full.
+    pub fn run(&mut self, record: &mut PeriodRecord, person_of_key: fn(u64) -> u32) -> Result<()> {
+        for people in &mut record.people {
+            self.blank(people)?;
+        }
+        for table in
+            [&mut record.visit, &mut record.presence, &mut record.stay, &mut record.earlier_homes]
+        {
+            self.table(table, person_of_key)?;
+        }
+        for guests in &mut record.guests {
+            self.without(guests, persons)?;
+        }
+        // Marks are details of a person, like the attributes, and so not among the rows that are reported.
+        let rows = self.rows;
+        record.holders.iter_mut().try_for_each(|it| self.without(it, persons))?;
+        self.rows = rows;
+        record.compacted.clone_from(&record.excluded);
+        Ok(())
+    }
+
+    fn table(&mut self, table: &mut TableRecord, person_of_key: fn(u64) -> u32) -> Result<()> {
+        let late = table.late.iter_mut().map(|it| &mut it.table);
+        for stored in table.days.values_mut().chain(late) {
+            self.without(stored, persons)?;
+        }
+        if let Some(held) = &mut table.held {
+            self.without(held, |batch, path| {
+                let keys: &UInt64Array = column(batch, 0, path)?;
+                Ok(keys.values().iter().map(|it| person_of_key(*it)).collect())
+            })?;
+        }
+        Ok(())
+    }
+
+    /// Rewrites a table without the rows of the removed people, if it has any.
+    fn without(
+        &mut self,
+        stored: &mut Stored,
+        persons: impl Fn(&RecordBatch, &Path) -> Result<Vec<u32>>,
+    ) -> Result<()> {
+        let path = self.vault.table(stored)?;
+        let mut concerned = false;
+        table::read(&path, |batch| {
+            concerned |= persons(batch, &path)?.iter().any(|it| self.is_gone(*it));
+            Ok(())
+        })?;
+        if !concerned {
+            return Ok(());
+        }
+        let mut rows = 0;
+        *stored = rewrite_table(self.batch, stored, &path, &self.name, |batch| {
+            let stays: BooleanArray =
+                persons(batch, &path)?.iter().map(|it| Some(!self.is_gone(*it))).collect();
+            let kept = filter_record_batch(batch, &stays)
+                .map_err(|cause| Error::fault_from(Code::F11, cause))?;
+            rows += u64::try_from(batch.num_rows() - kept.num_rows()).unwrap_or_default();
+            Ok(kept.columns().to_vec())
+        })?;
+        self.rows += rows;
+        Ok(())
+    }
+
+    /// Rewrites the people table, with blank rows for the removed people.
+    fn blank(&self, stored: &mut Stored) -> Result<()> {
+        let path = self.vault.table(stored)?;
+        *stored = rewrite_table(self.batch, stored, &path, &self.name, |batch| {
+            let persons: &UInt32Array = column(batch, 0, &path)?;
+            let gone: Vec<bool> = persons.values().iter().map(|it| self.is_gone(*it)).collect();
+            let bytes = |at: usize| -> Result<ArrayRef> {
+                let values: &UInt8Array = column(batch, at, &path)?;
+                let blanked = values.values().iter().zip(&gone);
+                let blanked = blanked.map(|(it, gone)| if *gone { u8::MAX } else { *it });
+                Ok(Arc::new(UInt8Array::from_iter_values(blanked)))
+            };
+            let tokens: &UInt32Array = column(batch, 1, &path)?;
+            let tokens = tokens.values().iter().zip(&gone);
+            let tokens = tokens.map(|(it, gone)| if *gone { 0 } else { *it });
+            let sectors: &UInt16Array = column(batch, 4, &path)?;
+            let sectors = sectors.values().iter().zip(&gone);
+            let sectors = sectors.map(|(it, gone)| if *gone { u16::MAX } else { *it });
+            Ok(vec![
+                Arc::new(persons.clone()),
+                Arc::new(UInt32Array::from_iter_values(tokens)),
+                bytes(2)?,
+                bytes(3)?,
+                Arc::new(UInt16Array::from_iter_values(sectors)),
+            ])
+        })?;
+        Ok(())
+    }
+
+    fn is_gone(&self, person: u32) -> bool {
+        self.gone.binary_search(&person).is_ok()
+    }
+}
+
+/// The first column of a batch of the table at `path`.
+fn persons(batch: &RecordBatch, path: &Path) -> Result<Vec<u32>> {
+    Ok(column::<UInt32Array>(batch, 0, path)?.values().to_vec())
+}
+
+/// Rewrites the table `stored` with other columns, to a file distinguished by `name`.
+///
+/// # Errors
+/// `F10` when it is damaged; a fault when the disk is full.
+pub fn rewrite_table(
+    batch: &Batch,
+    stored: &Stored,
+    table: &Table,
+    name: &str,
+    columns: impl FnMut(&RecordBatch) -> Result<Vec<ArrayRef>>,
+) -> Result<Stored> {
+    rewrite_as(batch, table.into(), &renamed(&stored.file, name), columns)
+}
+
+/// The same of the plain table at `path`.
+///
+/// # Errors
+/// `F10` when it is damaged; a fault when the disk is full.
+pub fn rewrite(
+    batch: &Batch,
+    stored: &Stored,
+    path: &Path,
+    name: &str,
+    columns: impl FnMut(&RecordBatch) -> Result<Vec<ArrayRef>>,
+) -> Result<Stored> {
+    rewrite_as(batch, path.into(), &renamed(&stored.file, name), columns)
+}
+
+/// Rewrites a table with other columns to `file`, under the same key if that is encrypted.
+fn rewrite_as(
+    batch: &Batch,
+    table: Source<'_>,
+    file: &str,
+    mut columns: impl FnMut(&RecordBatch) -> Result<Vec<ArrayRef>>,
+) -> Result<Stored> {
+    let schema = table::schema(table)?;
+    let kinds: Vec<(&str, DataType)> =
+        schema.fields().iter().map(|it| (it.name().as_str(), it.data_type().clone())).collect();
+    let mut writer = TableWriter::with_key(file, batch.path(file)?, &kinds, table.key)?;
+    table::read(table, |batch| writer.write(columns(batch)?))?;
+    writer.finish()
+}
+
+/// `visit/2026-10-01.parquet.enc`, or that of an earlier compaction, under the name of this one.
+#[must_use]
+pub fn renamed(file: &str, name: &str) -> String {
+    let stem = file.split_once('.').map_or(file, |it| it.0);
+    let suffix = if file.ends_with(SUFFIX) { SUFFIX } else { "" };
+    format!("{stem}.{name}.parquet{suffix}")
+}

@@ -1,0 +1,83 @@
+//! Sealed days that may not be whole: partial ones, and those for which further files came.
+//!
+//! Whether a day is partial depends on totals over all its rows, as the acceptance of a load does (docs/promise.md).
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+use std::sync::{Mutex, PoisonError};
+
+use jiff::civil::{Date, Weekday};
+
+use super::manifest::{Further, Manifest};
+use super::{DayHeld, Vault};
+use error::Result;
+
+/// A day is partial if it ends more than 3 hours before the usual last hour.
+const HOURS_EARLY_MAX: u8 = 3;
+
+/// The sealed days of all months, by class.
+type Held = BTreeMap<&'static str, BTreeMap<Date, DayHeld>>;
+
+impl Vault {
+    /// The files that came for sealed days and are not dealt with, each with its class.
+    pub fn further(&self) -> impl Iterator<Item = (&'static str, &Further)> {
+        let records = self.manifest.periods.values();
+        let tables = records.flat_map(|it| [("events", &it.presence), ("web", &it.visit)]);
+        tables.flat_map(|(class, table)| table.further.iter().map(move |it| (class, it)))
+    }
+
+    /// The days of events that are partial or have further files.
+    #[doc(hidden)]
+    pub fn doubtful_days(&self) -> Result<BTreeSet<Date>> {
+        let held = self.days_held()?.remove("events").unwrap_or_default();
+        let holidays = &self.manifest.reference.holidays;
+        let partial = held.keys().copied().filter(|it| is_partial(*it, &held, holidays));
+        let further = self.further().filter(|it| it.0 == "events").map(|it| it.1.day);
+        Ok(partial.chain(further).collect())
+    }
+
+    /// Files are sampled again only after the vault has changed, since a server asks at every scrape.
+    #[doc(hidden)]
+    pub fn days_held(&self) -> Result<Held> {
+        static KNOWN: Mutex<Option<(PathBuf, Manifest, Held)>> = Mutex::new(None);
+        let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(it) = known.as_ref().filter(|it| it.0 == self.folder && it.1 == self.manifest) {
+            return Ok(it.2.clone());
+        }
+        let mut held = Held::from(["events", "web"].map(|it| (it, BTreeMap::new())));
+        for of in self.holdings()?.into_iter().flat_map(|it| it.classes) {
+            let days = of.days.into_iter().filter_map(|it| Some((it.day.parse().ok()?, it)));
+            held.entry(of.class).or_default().extend(days);
+        }
+        *known = Some((self.folder.clone(), self.manifest.clone(), held.clone()));
+        Ok(held)
+    }
+}
+
+/// Whether a day is one of the weekend, or among the ISO dates of `holidays`.
+#[must_use]
+pub fn is_free(day: Date, holidays: &BTreeSet<String>) -> bool {
+    matches!(day.weekday(), Weekday::Saturday | Weekday::Sunday)
+        || holidays.contains(&day.to_string())
+}
+
+/// Compares a day with the median of the other days of its kind, working or free; with all, if it has none.
+#[must_use]
+pub fn is_partial(day: Date, held: &BTreeMap<Date, DayHeld>, holidays: &BTreeSet<String>) -> bool {
+    let Some(own) = held.get(&day) else { return false };
+    let Some(rows) = own.rows else { return true };
+    let others = held.iter().filter(|it| *it.0 != day);
+    let (alike, unlike): (Vec<_>, Vec<_>) =
+        others.partition(|it| is_free(*it.0, holidays) == is_free(day, holidays));
+    let others = if alike.is_empty() { unlike } else { alike };
+    let usual_rows = median(others.iter().filter_map(|it| it.1.rows));
+    let usual_end = median(others.iter().filter_map(|it| it.1.last_hour));
+    usual_rows.is_some_and(|it| rows.saturating_mul(2) < it)
+        || usual_end.zip(own.last_hour).is_some_and(|it| it.1 + HOURS_EARLY_MAX < it.0)
+}
+
+fn median<T: Ord + Copy>(values: impl Iterator<Item = T>) -> Option<T> {
+    let mut values: Vec<T> = values.collect();
+    values.sort_unstable();
+    values.get(values.len() / 2).copied()
+}

@@ -1,0 +1,58 @@
+//! Own zones as the vault keeps them: `reference/own-zones-<digest>.csv`, in the order in which they were added.
+
+use reference::OwnZone;
+use serde::{Deserialize, Serialize};
+
+use super::batch::Batch;
+use super::manifest::{Stored, damaged};
+use super::{Vault, facts};
+use error::Result;
+
+/// A zone, and when it was added.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AddedZone {
+    /// The zone.
+    pub zone: OwnZone,
+    /// How many charges the ledger had then: only later ones can have measured it.
+    pub charges_before: usize,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Kept {
+    name: String,
+    partner: Option<String>,
+    charges_before: usize,
+    /// Numbers of sectors, with spaces between them.
+    sectors: String,
+}
+
+/// Writes all zones into a batch; `None` if there is none.
+///
+/// # Errors
+/// A fault when the file cannot be written.
+pub fn write(batch: &Batch, zones: &[AddedZone]) -> Result<Option<Stored>> {
+    let kept = zones.iter().map(|AddedZone { zone, charges_before }| Kept {
+        name: zone.name.clone(),
+        partner: zone.partner.clone(),
+        charges_before: *charges_before,
+        sectors: zone.sectors.iter().map(u16::to_string).collect::<Vec<_>>().join(" "),
+    });
+    (!zones.is_empty()).then(|| facts::write(batch, "own-zones", kept)).transpose()
+}
+
+impl Vault {
+    /// The own zones of all partners, the oldest first.
+    ///
+    /// # Errors
+    /// `F10` when their file is damaged.
+    pub fn own_zones(&self) -> Result<Vec<AddedZone>> {
+        let Some(stored) = &self.manifest.reference.own_zones else { return Ok(Vec::new()) };
+        let path = self.whole(stored)?;
+        let added = |Kept { name, partner, charges_before, sectors }| {
+            let sectors = sectors.split(' ').map(|it| it.parse().ok()).collect::<Option<_>>()?;
+            Some(AddedZone { zone: OwnZone { name, partner, sectors }, charges_before })
+        };
+        let all = facts::read(&path)?.into_iter().map(added).collect::<Option<_>>();
+        all.ok_or_else(|| damaged(&path, "the own zones cannot be read"))
+    }
+}

@@ -1,0 +1,204 @@
+//! Residents by zone, gender and age band, as a census counted them.
+//!
+//! A load checks the customer record against it: a region with more customers than residents has a wrong list, postcode
+//! or file.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use reference::{AgeBand, Gender, Geography, Level, Sector};
+use serde::{Deserialize, Serialize};
+
+use super::batch::Batch;
+use super::facts;
+use super::manifest::Stored;
+use error::Result;
+
+/// Residents of a zone as the vault keeps them.
+#[derive(Serialize, Deserialize)]
+struct Kept {
+    zone: String,
+    gender: Option<String>,
+    age_band: Option<String>,
+    people: u64,
+    /// Absent in tables of earlier versions: the finest level with the code is meant then.
+    #[serde(default)]
+    level: Option<String>,
+}
+
+/// Which residents: the zone, and any other known attributes.
+pub type Group = (String, Option<Gender>, Option<AgeBand>);
+
+/// Adult residents of zones of one level: two levels would count them twice.
+#[derive(Clone, Debug, Default)]
+pub struct Population {
+    /// The level, once a zone has determined it.
+    pub level: Option<Level>,
+    /// How many live there.
+    pub groups: BTreeMap<Group, u64>,
+    /// Digest of the stored table; empty while rows are taken.
+    hash: String,
+}
+
+/// A census by sector.
+#[derive(Clone, Debug, Default)]
+pub struct Census {
+    /// Digest of the stored table.
+    pub hash: String,
+    /// Its zones.
+    pub zones: Vec<Zone>,
+}
+
+/// A zone of a census.
+#[derive(Clone, Debug)]
+pub struct Zone {
+    /// Its sectors by number, each with its share of the zone's postcodes.
+    pub sectors: Vec<(u16, f64)>,
+    /// Adult residents of each group; an attribute that the census lacks is `None`.
+    pub groups: Vec<(Option<Gender>, Option<AgeBand>, f64)>,
+}
+
+impl Zone {
+    fn of<'land>(members: impl Iterator<Item = (u16, &'land Sector)>) -> Self {
+        let members: Vec<_> = members.collect();
+        let whole: f64 = members.iter().map(|it| f64::from(it.1.postcodes)).sum();
+        let share = |it: &Sector| f64::from(it.postcodes) / whole.max(1.0);
+        let sectors = members.into_iter().map(|(at, it)| (at, share(it))).collect();
+        Self { sectors, groups: Vec::new() }
+    }
+}
+
+impl Population {
+    /// A stored table with this digest.
+    ///
+    /// # Errors
+    /// `F10` when the file is damaged.
+    pub fn read(path: &Path, hash: &str) -> Result<Self> {
+        let group = |it: Kept| {
+            let gender = it.gender.as_deref().and_then(Gender::parse);
+            let band = it.age_band.as_deref().and_then(AgeBand::parse);
+            ((it.zone, gender, band), it.people)
+        };
+        let kept: Vec<Kept> = facts::read(path)?;
+        let named = kept.first().and_then(|it| it.level.as_deref());
+        let level = Level::ALL.into_iter().find(|it| Some(it.name()) == named);
+        Ok(Self { level, groups: kept.into_iter().map(group).collect(), hash: hash.to_owned() })
+    }
+
+    /// The sectors of one of its zones; levels may share a code.
+    fn sectors_of<'land>(
+        &self,
+        code: &str,
+        geography: &'land Geography,
+    ) -> impl Iterator<Item = (u16, &'land Sector)> + use<'land> {
+        let own = self.level.and_then(|level| Some((level, geography.zone_in(level, code)?)));
+        let zone = own.or_else(|| geography.zone(code));
+        // A census by sector would otherwise search all sectors for each.
+        let (one, many): (Vec<_>, Vec<_>) = zone.into_iter().partition(|it| it.0 == Level::Sector);
+        let sector =
+            move |(_, at): (Level, u16)| Some((at, geography.sectors.get(usize::from(at))?));
+        let members = many.into_iter().flat_map(move |(level, at)| geography.sectors_of(level, at));
+        one.into_iter().filter_map(sector).chain(members)
+    }
+
+    /// The census as public facts by sector: each zone with its sectors and groups.
+    #[must_use]
+    pub fn census(&self, geography: &Geography) -> Census {
+        let mut zones = BTreeMap::<&str, Zone>::new();
+        for ((code, gender, band), people) in &self.groups {
+            let zone =
+                zones.entry(code).or_insert_with(|| Zone::of(self.sectors_of(code, geography)));
+            zone.groups.push((*gender, *band, float(*people)));
+        }
+        Census { hash: self.hash.clone(), zones: zones.into_values().collect() }
+    }
+
+    /// Adult residents of each sector, by its number, spread over the sectors of a zone as its postcodes are.
+    #[must_use]
+    pub fn by_sector(&self, geography: &Geography) -> Vec<f64> {
+        let mut sectors = vec![0.0; geography.sectors.len()];
+        for zone in self.census(geography).zones {
+            let people: f64 = zone.groups.iter().map(|it| it.2).sum();
+            for (at, share) in zone.sectors {
+                if let Some(sector) = sectors.get_mut(usize::from(at)) {
+                    *sector += people * share;
+                }
+            }
+        }
+        sectors
+    }
+
+    /// The share of each gender and age band among adult residents; absent where the census does not have both.
+    #[must_use]
+    pub fn shares(&self) -> BTreeMap<(Gender, AgeBand), f64> {
+        let mut shares = BTreeMap::new();
+        let mut whole = 0.0;
+        for ((_, gender, band), people) in &self.groups {
+            if let Some(group) = gender.zip(*band) {
+                *shares.entry(group).or_default() += float(*people);
+                whole += float(*people);
+            }
+        }
+        for share in shares.values_mut() {
+            *share /= f64::max(whole, 1.0);
+        }
+        shares
+    }
+
+    /// Adult residents of each region, by its number.
+    #[must_use]
+    pub fn by_region(&self, geography: &Geography) -> BTreeMap<u16, u64> {
+        let mut regions = BTreeMap::new();
+        for ((code, ..), people) in &self.groups {
+            if let Some((_, sector)) = self.sectors_of(code, geography).next() {
+                *regions.entry(sector.region).or_default() += people;
+            }
+        }
+        regions
+    }
+
+    /// Writes the table into a batch.
+    ///
+    /// # Errors
+    /// A fault when the file cannot be written.
+    pub fn seal(&self, batch: &Batch) -> Result<Stored> {
+        let kept = self.groups.iter().map(|((zone, gender, age_band), people)| Kept {
+            zone: zone.clone(),
+            gender: gender.map(|it| it.code().to_owned()),
+            age_band: age_band.map(|it| it.label().to_owned()),
+            people: *people,
+            level: self.level.map(|it| it.name().to_owned()),
+        });
+        facts::write(batch, "population", kept)
+    }
+}
+
+#[expect(clippy::cast_precision_loss, clippy::as_conversions, reason = "an estimate")]
+const fn float(people: u64) -> f64 {
+    people as f64
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_census_by_sector_has_everybody_of_each_zone() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("population.csv");
+        let text = "zone,gender,age_band,people\nSG,F,18-24,600\nSG,,18-24,400\nAL1,,,50\n";
+        std::fs::write(&path, text).unwrap();
+        let population = Population::read(&path, "digest").unwrap();
+        let land = Geography::built_in();
+        let census = population.census(land);
+        assert_eq!((census.hash.as_str(), census.zones.len()), ("digest", 2));
+        for zone in &census.zones {
+            let whole: f64 = zone.sectors.iter().map(|it| it.1).sum();
+            assert!((whole - 1.0).abs() < 1e-9, "{whole}");
+        }
+        assert_eq!(census.zones[0].groups, [(None, None, 50.0)]);
+        assert_eq!(census.zones[1].groups.len(), 2);
+        let people: f64 = population.by_sector(land).iter().sum();
+        assert!((people - 1_050.0).abs() < 1e-6, "{people}");
+    }
+}
