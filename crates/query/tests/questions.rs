@@ -19,6 +19,7 @@ mod questions {
     mod database;
     mod evidence;
     mod files;
+    mod frozen;
     mod functions;
     mod incident;
     mod inference;

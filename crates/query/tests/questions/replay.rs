@@ -57,7 +57,7 @@ impl Entropy for Tape<'_> {
 
 /// Counts, charges and draws a plan as the executor does; returns what is published, the draws, and the factors before
 /// any rounding.
-fn run(
+pub(super) fn run(
     plan: &PrivatePlan,
     snapshot: &Snapshot,
     forced: Forced<'_>,
