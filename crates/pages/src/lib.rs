@@ -1,3 +1,4 @@
 //! Pages for people to read.
 
+pub mod assets;
 pub mod report;

@@ -3,6 +3,7 @@
 use std::io::Read;
 use std::sync::LazyLock;
 
+use ::pages::assets as shared;
 use axum::Router;
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
@@ -27,12 +28,16 @@ const FILES: [(&str, &str, Content); 6] = [
     (
         "portal.css",
         "text/css; charset=utf-8",
-        Content::Parts(&[engine::report::PALETTE, include_str!("../assets/portal.css")]),
+        Content::Parts(&[
+            engine::report::PALETTE,
+            shared::STYLE,
+            include_str!("../assets/portal.css"),
+        ]),
     ),
     ("portal.js", SCRIPT, Content::Parts(&[include_str!("../assets/portal.js")])),
-    ("chart.js", SCRIPT, Content::Parts(&[include_str!("../assets/chart.js")])),
-    ("d3.js", SCRIPT, Content::Packed(include_bytes!("../assets/d3.min.js.gz"))),
-    ("plot.js", SCRIPT, Content::Packed(include_bytes!("../assets/plot.umd.min.js.gz"))),
+    ("chart.js", SCRIPT, Content::Parts(&[shared::CHARTS])),
+    ("d3.js", SCRIPT, Content::Packed(shared::D3)),
+    ("plot.js", SCRIPT, Content::Packed(shared::PLOT)),
     ("icon.svg", "image/svg+xml", Content::Parts(&[include_str!("../assets/icon.svg")])),
 ];
 
