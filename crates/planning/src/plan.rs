@@ -7,6 +7,7 @@ pub mod calibration;
 pub mod coarse_totals;
 mod family;
 mod mechanism;
+mod rules;
 mod selection;
 mod series;
 mod shape;
@@ -20,6 +21,7 @@ pub use family::{
     BiasAtMost, Family, Marginal, Quality, Quantiles, Refinement, Remainder, Sum, Weights,
 };
 pub use mechanism::{Mechanism, Opened};
+pub use rules::{ListPairs, Rules, Subtraction};
 pub use selection::Selected;
 pub use series::snapshot_hours;
 pub use shape::{Untied, untied};
@@ -54,6 +56,8 @@ pub struct PrivatePlan {
     pub snapshot: String,
     /// The smallest group that may be published.
     pub floor: Floor,
+    /// How it is suppressed and laid out.
+    pub rules: Rules,
     /// The registered view whose rows are bounded and counted.
     pub view: View,
     /// What people and rows are confined to before anything is bounded; none in products.
@@ -90,6 +94,8 @@ struct Canonical<'plan> {
     snapshot: &'plan str,
     unit: &'static str,
     floor: u32,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    subtraction: Option<Subtraction>,
     view: View,
     #[serde(skip_serializing_if = "<[Filter]>::is_empty")]
     filters: &'plan [Filter],
@@ -127,6 +133,7 @@ impl PrivatePlan {
             snapshot: &self.snapshot,
             unit: UNIT,
             floor: self.floor.people(),
+            subtraction: Some(self.rules.subtraction).filter(|it| *it != Subtraction::Range),
             view: self.view,
             filters: &self.filters,
             selection: self.selection(),

@@ -56,6 +56,8 @@ pub use within::Within;
 pub struct Policy {
     /// The smallest group that may be published.
     pub floor: Floor,
+    /// How releases of products are suppressed and laid out.
+    pub rules: crate::plan::Rules,
     /// The impact assessment that covers the releases.
     pub dpia: String,
     /// Who approves releases.
@@ -197,6 +199,10 @@ impl Policy {
         let policy = Self {
             links_months: main.links_months(),
             floor: main.floor(&path)?,
+            rules: crate::plan::Rules {
+                subtraction: main.subtraction,
+                list_pairs: main.list_pairs,
+            },
             coverage: main.coverage(&path, geography)?,
             geography: Arc::clone(geography),
             sites: SiteList::built_in().clone(),
@@ -263,6 +269,7 @@ impl Policy {
                 snapshot.about(own.product.view, None)
             },
             floor: self.floor,
+            rules: self.rules,
             view: own.product.view,
             filters: Vec::new(),
             families,
@@ -295,6 +302,7 @@ impl Policy {
             period,
             snapshot: String::new(),
             floor: self.floor,
+            rules: self.rules,
             view: own.product.view,
             filters: Vec::new(),
             families: own.families_in(period, &codes),

@@ -177,6 +177,7 @@ pub fn price(
         filters: asked.filters(),
         families,
         policy_hash: policy.hash.clone(),
+        rules: engine::plan::Rules::default(),
         extends: None,
         tops_up: None,
         selected,

@@ -68,6 +68,7 @@ pub fn plan(product: &str, codes: &Codes) -> PrivatePlan {
             remainders: Vec::new(),
         }],
         policy_hash: String::new(),
+        rules: planning::plan::Rules::default(),
         extends: None,
         tops_up: None,
         selected: None,

@@ -166,6 +166,7 @@ fn plan(view: View, rows: &[Dimension], limit: u32, by: &[&[Dimension]]) -> Priv
             remainders: Vec::new(),
         }],
         policy_hash: String::new(),
+        rules: planning::plan::Rules::default(),
         extends: None,
         tops_up: None,
         selected: None,

@@ -171,6 +171,7 @@ mod tests {
                 family(Dimension::Category, "category"),
             ],
             policy_hash: String::new(),
+            rules: planning::plan::Rules::default(),
             extends: None,
             tops_up: None,
             selected: None,

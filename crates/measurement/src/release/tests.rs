@@ -46,6 +46,7 @@ pub(super) fn plan() -> PrivatePlan {
             remainders: Vec::new(),
         }],
         policy_hash: String::new(),
+        rules: planning::plan::Rules::default(),
         extends: None,
         tops_up: None,
         selected: None,

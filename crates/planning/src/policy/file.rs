@@ -39,6 +39,10 @@ const LINK_MONTHS: u8 = 13;
 #[serde(deny_unknown_fields)]
 pub(super) struct PolicyFile {
     floor: u32,
+    #[serde(default)]
+    pub subtraction: crate::plan::Subtraction,
+    #[serde(default)]
+    pub list_pairs: crate::plan::ListPairs,
     pub dpia: String,
     #[serde(default)]
     pub approval: Approval,

@@ -56,6 +56,7 @@ fn catchment() -> PrivatePlan {
             family(PresentLad, vec![table(true, &[]), table(true, &[Lad])]),
         ],
         policy_hash: String::new(),
+        rules: planning::plan::Rules::default(),
         extends: None,
         tops_up: None,
         selected: None,

@@ -2,6 +2,7 @@
 
 mod attacker;
 mod bands;
+mod products;
 
 use std::collections::BTreeSet;
 
@@ -86,6 +87,7 @@ fn plan(product: &str, coverage: &[&str], rho: &str, others: bool) -> PrivatePla
         filters: Vec::new(),
         families,
         policy_hash: String::new(),
+        rules: planning::plan::Rules::default(),
         extends: None,
         tops_up: None,
         selected: None,

@@ -1,0 +1,73 @@
+//! The tables of every product under a policy that names no rule of subtraction.
+
+use std::hash::Hasher;
+
+use planning::policy::Policy;
+use planning::product;
+
+use super::*;
+use crate::release::figures;
+
+/// The plans of all products at fixed prices, in some postcode areas.
+pub(super) fn plans(coverage: &[&str]) -> Vec<PrivatePlan> {
+    let folder = tempfile::tempdir().unwrap();
+    product::write_templates(folder.path()).unwrap();
+    let policy = Policy::read_folder(folder.path(), Geography::built_in()).unwrap();
+    let mut policy = policy.with_unlisted().unwrap();
+    policy.coverage = coverage.iter().map(|&it| it.to_owned()).collect();
+    let plan = |it: &planning::policy::ProductPolicy| {
+        policy.outline(it.product.name, "2026-10".parse().unwrap(), None).unwrap()
+    };
+    policy.products.iter().map(plan).collect()
+}
+
+/// Tables in which most cells passed, with numbers that need not add up: many differences are small.
+fn invented(plan: &PrivatePlan, rng: &mut fastrand::Rng) -> Vec<Table> {
+    let table = |(family, it): (&Family, &Marginal)| {
+        let (mechanism, cells) = (plan.mechanism(family, it).unwrap(), plan.cells(family, it));
+        let (least, most) = (mechanism.widest().threshold + 1, 3_000_000 / cells.max(1) + 500);
+        let shown = (0..cells.min(4_000))
+            .filter_map(|cell| (rng.u8(0..12) > 0).then(|| (cell, least + rng.u64(0..most))));
+        Table::drawn(mechanism.clone(), shown.collect())
+    };
+    plan.marginals().map(table).collect()
+}
+
+#[test]
+#[expect(deprecated, reason = "a digest that is the same in every version of Rust")]
+fn existing_policies_publish_the_cells_and_figures_that_they_always_did() {
+    let products = [
+        "residents",
+        "web_audience",
+        "web_reach",
+        "web_overlap",
+        "place_web",
+        "profiles",
+        "visitors",
+        "catchment",
+        "cross_visit",
+    ];
+    let plans = plans(&["BL", "HS", "OL"]);
+    let found = products.map(|name| {
+        let plan = plans.iter().find(|it| it.subject.name() == name).unwrap();
+        let (mut digest, mut stay) = (std::hash::SipHasher::new(), 0);
+        for seed in 0..3 {
+            let mut own = invented(plan, &mut fastrand::Rng::with_seed(seed));
+            let cells = plan.marginals().map(|it| usize::try_from(plan.cells(it.0, it.1)).unwrap());
+            let counts = whole_of(&cells.map(|it| vec![900; it]).collect::<Vec<_>>());
+            let mut others =
+                tables(plan, &mut own, &counts, &mut SeededEntropy::new(seed)).unwrap().0;
+            figures::add(plan, &mut own, &mut others).unwrap();
+            for table in own.iter().chain(&others) {
+                stay += table.cells.len();
+                for ((cell, noisy), it) in table.cells.iter().zip(&table.figures) {
+                    for number in [*cell, *noisy, it.people, it.interval.low, it.interval.high] {
+                        digest.write(&number.to_le_bytes());
+                    }
+                }
+            }
+        }
+        (stay, digest.finish() >> 40)
+    });
+    assert_eq!(found, [(0, 0); 9]);
+}
