@@ -1,16 +1,19 @@
 //! Where people live: sectors, districts, areas, regions, countries, local authorities.
 //!
-//! Great Britain by postcode is built in; an operator elsewhere brings its own list of zones. Every list is sorted by
-//! code, and its order is what the vault's numbers mean; `hash` shows whether two geographies agree.
+//! Great Britain by postcode is built in; an operator may choose hexagons or a list of zones instead. Every list is sorted
+//! by code, and its order is what the vault's numbers mean; `hash` shows whether two geographies agree.
 
 mod atlas;
+mod hexagons;
 mod level;
+mod levels;
 mod model;
 mod network;
 mod own_zone;
 mod parse;
 mod place_error;
 mod point;
+mod resolution;
 mod shape;
 mod sphere;
 mod tiles;
@@ -22,12 +25,15 @@ use std::sync::{Arc, LazyLock};
 use crate::pack;
 
 pub use atlas::Atlas;
+pub use hexagons::{HexagonError, Hexagons};
 pub use level::Level;
+pub use levels::{LevelName, Levels, System};
 pub use model::{District, Geography, Place, Ring, Sector};
 pub use network::{MAST_M, Mast, Network, SectorShare, coin};
 pub use own_zone::{Atoms, OwnZone, Sliver};
 pub use place_error::place_errors;
 pub use point::Point;
+pub use resolution::Resolution;
 pub use shape::{Fit, Sample, Shape, ShapeError};
 pub use tiles::MastSites;
 pub use towns::{TOWNS_ATTRIBUTION, Town};
@@ -48,7 +54,7 @@ impl Geography {
     /// Whether it is Great Britain by postcode.
     #[must_use]
     pub fn is_built_in(&self) -> bool {
-        self.hash == BUILT_IN.hash
+        self.hash() == BUILT_IN.hash()
     }
 
     /// What it is all of: its countries by name.
@@ -61,16 +67,10 @@ impl Geography {
         names.join(", ")
     }
 
-    /// What people call a zone of a level.
+    /// What people call a zone of a level in a geography of postcodes; [`Levels::label`] knows every geography.
     #[must_use]
     pub fn word(&self, level: Level) -> &'static str {
-        match level {
-            Level::Sector if self.is_built_in() => "postcode sector",
-            Level::District if self.is_built_in() => "postcode district",
-            Level::Area if self.is_built_in() => "postcode area",
-            Level::Lad => "local authority",
-            other => other.name(),
-        }
+        if self.is_built_in() { BUILT_IN.levels().label(level) } else { level.words()[0] }
     }
 }
 

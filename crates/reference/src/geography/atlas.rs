@@ -3,12 +3,16 @@
 //! The outline around a place decides, even if another centre is nearer. Among several outlines, the one with the
 //! fewest sectors wins, and then the nearest. A place in no outline, or on the border of one, belongs to the nearest
 //! outline or centre within 50 km. Ties, to a millimetre, are broken by level, the finest first, and then by code.
+//! In a geography of hexagons, a place belongs to its hexagon or to none.
+
+use std::collections::BTreeMap;
 
 use geo::coordinate_position::{CoordPos, coord_pos_relative_to_ring};
-use geo::{Coord, Distance, Euclidean, Line, LineString, Winding};
+use geo::{Area, Coord, Distance, Euclidean, Line, LineString, Polygon, Winding};
 use rstar::primitives::{GeomWithData, Rectangle};
 use rstar::{AABB, PointDistance, RTree};
 
+use super::hexagons::Hexagons;
 use super::level::Level;
 use super::model::{Geography, Ring, Sector};
 use super::sphere::{RADIUS_KM, on_sphere};
@@ -26,7 +30,10 @@ const SLACK: f64 = 1.05;
 pub(super) const DEGREE_KM: f64 = 111.2;
 
 /// A spatial index of a geography, for looking up many places.
+#[derive(Default)]
 pub struct Atlas {
+    /// The grid and the index of each sector, ascending, in a geography of hexagons; the rest is then empty.
+    hexagons: Option<(Hexagons, Vec<u64>)>,
     /// The sectors by number, then the outlines of coarser zones.
     zones: Vec<Shape>,
     /// Positions in `zones` of those with an outline, by the rectangle around it.
@@ -38,8 +45,8 @@ pub struct Atlas {
 /// Where a zone is.
 struct Shape {
     level: Level,
-    number: u16,
-    sectors: Vec<u16>,
+    number: usize,
+    sectors: Vec<usize>,
     extent: Extent,
 }
 
@@ -52,21 +59,31 @@ impl Atlas {
     /// The atlas of a geography.
     #[must_use]
     pub fn new(geography: &Geography) -> Self {
-        let centre = |(number, it): (u16, &Sector)| Shape {
+        if let Some(grid) = Hexagons::of(geography.levels()) {
+            let all =
+                geography.codes(Level::Sector).filter_map(|it| u64::from_str_radix(it, 16).ok());
+            return Self { hexagons: Some((grid, all.collect())), ..Self::default() };
+        }
+        let centre = |(number, it): (usize, &Sector)| Shape {
             level: Level::Sector,
             number,
             sectors: vec![number],
             extent: Extent::Centre(Coord { x: it.lon, y: it.lat }),
         };
-        let mut zones: Vec<Shape> = (0..).zip(&geography.sectors).map(centre).collect();
-        for (level, number, outline) in &geography.outlines {
+        let mut zones: Vec<Shape> = geography.sectors.iter().enumerate().map(centre).collect();
+        let mut members = BTreeMap::new();
+        for (&(level, number), outline) in &geography.outlines {
             let extent = Extent::Outline(outline.iter().map(line).collect());
-            match zones.get_mut(usize::from(*number)) {
-                Some(sector) if *level == Level::Sector => sector.extent = extent,
-                _ => {
-                    let sectors = geography.sectors_of(*level, *number).map(|it| it.0).collect();
-                    zones.push(Shape { level: *level, number: *number, sectors, extent });
-                }
+            if level == Level::Sector {
+                zones[number].extent = extent;
+            } else {
+                let all = members.entry(level).or_insert_with(|| geography.members(level));
+                zones.push(Shape {
+                    level,
+                    number,
+                    sectors: std::mem::take(&mut all[number]),
+                    extent,
+                });
             }
         }
         let frames = zones.iter().enumerate().filter_map(|(at, it)| it.frame(at)).collect();
@@ -75,21 +92,30 @@ impl Atlas {
             Extent::Outline(_) => None,
         });
         let centres = RTree::bulk_load(centres.collect());
-        Self { zones, frames: RTree::bulk_load(frames), centres }
+        Self { hexagons: None, zones, frames: RTree::bulk_load(frames), centres }
     }
 
     /// The number of the sector of a place, in degrees; `None` when it is of none.
     #[must_use]
     pub fn sector(&self, lat: f64, lon: f64) -> Option<u16> {
+        self.position(lat, lon)?.try_into().ok()
+    }
+
+    /// The same as a position in the list of sectors.
+    #[must_use]
+    pub fn position(&self, lat: f64, lon: f64) -> Option<usize> {
         if !(-90.0..=90.0).contains(&lat) || !(-180.0..=180.0).contains(&lon) {
             return None;
+        }
+        if let Some((grid, sectors)) = &self.hexagons {
+            return sectors.binary_search(&grid.sector(lat, lon)?).ok();
         }
         let place = Coord { x: lon, y: lat };
         let zone = self.around(place).next().or_else(|| self.near(place))?;
         if let [only] = zone.sectors[..] {
             return Some(only);
         }
-        let sectors = zone.sectors.iter().filter_map(|it| self.zones.get(usize::from(*it)));
+        let sectors = zone.sectors.iter().filter_map(|it| self.zones.get(*it));
         nearest(place, sectors).map(|it| it.1.number)
     }
 
@@ -100,16 +126,26 @@ impl Atlas {
         others.map(|it| RADIUS_KM * it.1.sqrt()).sum::<f64>() / 3.0
     }
 
+    /// The square kilometres of a sector: by its outline, or else by the distance to its neighbours.
+    pub(super) fn area_km2(&self, number: usize, sector: &Sector) -> f64 {
+        let Some(Extent::Outline(rings)) = self.zones.get(number).map(|it| &it.extent) else {
+            return self.spacing_km(sector).powi(2);
+        };
+        let degrees: f64 =
+            rings.iter().map(|it| Polygon::new(it.clone(), Vec::new()).signed_area()).sum();
+        degrees * DEGREE_KM.powi(2) * sector.lat.to_radians().cos()
+    }
+
     /// Two zones of `level` that both hold the centre of a sector, the sector's own first.
-    pub(super) fn overlap(&self, level: Level, geography: &Geography) -> Option<(u16, u16)> {
-        (0..).zip(&geography.sectors).find_map(|(number, sector)| {
-            let own = if level == Level::Sector { number } else { sector.district };
+    pub(super) fn overlap(&self, level: Level, geography: &Geography) -> Option<[usize; 2]> {
+        geography.sectors.iter().enumerate().find_map(|(number, sector)| {
+            let own = geography.number(number, level)?;
             let around = self.around(Coord { x: sector.lon, y: sector.lat });
-            let (is_own, others): (Vec<u16>, Vec<u16>) = around
+            let (is_own, others): (Vec<usize>, Vec<usize>) = around
                 .filter(|it| it.level == level)
                 .map(|it| it.number)
                 .partition(|it| *it == own);
-            is_own.first().copied().zip(others.first().copied())
+            Some([*is_own.first()?, *others.first()?])
         })
     }
 

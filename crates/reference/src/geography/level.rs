@@ -1,4 +1,7 @@
-//! The levels of a geography, from sectors to countries.
+//! The graph of levels: each is declared once here, with its names and the levels that contain it.
+//!
+//! A level is a role, which every geography fills with zones of its own ([`super::Levels`]). Plans and their hashes
+//! name the role.
 
 use std::fmt;
 use std::str::FromStr;
@@ -20,22 +23,116 @@ pub enum Level {
     Lad,
 }
 
+struct Declared {
+    level: Level,
+    name: &'static str,
+    label: &'static str,
+    plural: &'static str,
+    parents: &'static [Level],
+    above: Option<Level>,
+}
+
+/// In the order of the variants. A postcode area may cross regions, so `above` says less than `parents`.
+const GRAPH: &[Declared] = &[
+    Declared {
+        level: Level::Sector,
+        name: "sector",
+        label: "sector",
+        plural: "sectors",
+        parents: &[Level::District, Level::Lad, Level::Region],
+        above: Some(Level::District),
+    },
+    Declared {
+        level: Level::District,
+        name: "district",
+        label: "district",
+        plural: "districts",
+        parents: &[Level::Area],
+        above: Some(Level::Area),
+    },
+    Declared {
+        level: Level::Area,
+        name: "area",
+        label: "area",
+        plural: "areas",
+        parents: &[],
+        above: Some(Level::Region),
+    },
+    Declared {
+        level: Level::Region,
+        name: "region",
+        label: "region",
+        plural: "regions",
+        parents: &[Level::Country],
+        above: Some(Level::Country),
+    },
+    Declared {
+        level: Level::Country,
+        name: "country",
+        label: "country",
+        plural: "countries",
+        parents: &[],
+        above: None,
+    },
+    Declared {
+        level: Level::Lad,
+        name: "lad",
+        label: "local authority",
+        plural: "local authorities",
+        parents: &[],
+        above: Some(Level::Region),
+    },
+];
+
 impl Level {
     /// All, the finest first.
-    pub const ALL: [Self; 6] =
-        [Self::Sector, Self::District, Self::Area, Self::Region, Self::Country, Self::Lad];
+    pub const ALL: [Self; GRAPH.len()] = {
+        let (mut all, mut at) = ([Self::Sector; GRAPH.len()], 0);
+        while at < all.len() {
+            all[at] = GRAPH[at].level;
+            assert!(all[at].position() == at);
+            at += 1;
+        }
+        all
+    };
 
-    /// Its name in files.
+    /// Its position in [`Self::ALL`].
+    #[expect(clippy::as_conversions, reason = "the number of a variant")]
+    pub(super) const fn position(self) -> usize {
+        self as usize
+    }
+
+    /// Its name in plans, and in the files of a geography that gives it no other.
     #[must_use]
     pub const fn name(self) -> &'static str {
-        match self {
-            Self::Sector => "sector",
-            Self::District => "district",
-            Self::Area => "area",
-            Self::Region => "region",
-            Self::Country => "country",
-            Self::Lad => "lad",
+        GRAPH[self.position()].name
+    }
+
+    /// What people call one of its zones, and several, in such a geography.
+    pub(super) const fn words(self) -> [&'static str; 2] {
+        [GRAPH[self.position()].label, GRAPH[self.position()].plural]
+    }
+
+    /// The nearest levels of which one zone contains each of its zones, in every geography.
+    #[must_use]
+    pub const fn parents(self) -> &'static [Self] {
+        GRAPH[self.position()].parents
+    }
+
+    /// The next coarser level, of which one zone contains most of each of its zones.
+    #[must_use]
+    pub const fn parent(self) -> Option<Self> {
+        GRAPH[self.position()].above
+    }
+
+    /// Whether each of its zones lies within one zone of `other`, in every geography; true of itself.
+    #[must_use]
+    pub const fn is_within(self, other: Self) -> bool {
+        let (parents, mut at) = (self.parents(), 0);
+        while at < parents.len() && !parents[at].is_within(other) {
+            at += 1;
         }
+        at < parents.len() || self.position() == other.position()
     }
 }
 

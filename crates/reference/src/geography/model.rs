@@ -1,8 +1,20 @@
 //! The lists of a geography, and look-ups in them.
 
+use std::borrow::Cow;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
+use super::hexagons;
 use super::level::Level;
+use super::levels::{Levels, System};
+
+/// The most sectors of a geography.
+pub(super) const SECTORS_MAX: usize = 65_535;
+
+/// The most zones of any other level.
+pub(super) const ZONES_MAX: usize = 65_535;
 
 /// A postcode sector, e.g. `AB1 2`. Numbers are positions in the lists of [`Geography`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -79,21 +91,139 @@ pub struct Geography {
     pub countries: Vec<Place>,
     /// Local authorities.
     pub lads: Vec<Place>,
+    /// The zones of each level, in the order of [`Level::ALL`]; the lists above are made from them.
+    lists: Vec<List>,
+    levels: Levels,
     /// Outlines that say where a zone is, by level and number. The built-in ones do not: they are drawn from what is
     /// nearest to a sector's point.
     #[serde(skip)]
-    pub(super) outlines: Vec<(Level, u16, Vec<Ring>)>,
+    pub(super) outlines: BTreeMap<(Level, usize), Vec<Ring>>,
     #[serde(skip)]
     pub(super) attribution: &'static str,
-    pub(super) hash: String,
+    hash: String,
 }
 
+/// The zones of one level.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(super) struct List {
+    /// Sorted by code.
+    pub places: Vec<Place>,
+    /// The position among them of each sector's zone; empty if the geography lacks the level.
+    pub of_sector: Vec<usize>,
+}
+
+/// The latitude, longitude and postcodes of a sector.
+pub(super) type Middle = (f64, f64, u32);
+
 impl Geography {
+    /// The geography of a list for each level, without outlines.
+    pub(super) fn new(levels: Levels, lists: Vec<List>, middles: &[Middle], hash: String) -> Self {
+        let places = |level: Level| lists[level.position()].places.clone();
+        let sector = |(at, (place, &(lat, lon, postcodes))): (usize, (Place, &Middle))| {
+            let of = |level: Level| {
+                let number = lists[level.position()].of_sector.get(at);
+                number.and_then(|it| u16::try_from(*it).ok()).unwrap_or_default()
+            };
+            Sector {
+                code: place.code,
+                district: of(Level::District),
+                area: of(Level::Area),
+                region: of(Level::Region),
+                country: of(Level::Country),
+                lad: of(Level::Lad),
+                lat,
+                lon,
+                postcodes,
+            }
+        };
+        let sectors: Vec<Sector> =
+            places(Level::Sector).into_iter().zip(middles).enumerate().map(sector).collect();
+        let mut members = vec![Vec::new(); lists[Level::District.position()].places.len()];
+        for sector in &sectors {
+            members[usize::from(sector.district)].push(sector);
+        }
+        let districts = places(Level::District).into_iter().zip(&members);
+        Self {
+            districts: districts.map(|(place, members)| district(place, members)).collect(),
+            areas: places(Level::Area),
+            regions: places(Level::Region),
+            countries: places(Level::Country),
+            lads: places(Level::Lad),
+            sectors,
+            lists,
+            levels,
+            outlines: BTreeMap::new(),
+            attribution: "",
+            hash,
+        }
+    }
+
+    /// What it calls its levels.
+    #[must_use]
+    pub const fn levels(&self) -> &Levels {
+        &self.levels
+    }
+
+    /// The zones of a level by number; the name of a zone that has none is its code.
+    #[must_use]
+    pub fn places(&self, level: Level) -> &[Place] {
+        &self.lists[level.position()].places
+    }
+
+    /// How many zones a level has.
+    #[must_use]
+    pub fn count(&self, level: Level) -> usize {
+        self.places(level).len()
+    }
+
+    /// The codes of a level's zones, by number.
+    pub fn codes(&self, level: Level) -> impl Iterator<Item = &str> {
+        self.places(level).iter().map(|it| it.code.as_str())
+    }
+
+    /// The code of a zone.
+    #[must_use]
+    pub fn code(&self, level: Level, number: usize) -> Option<&str> {
+        self.places(level).get(number).map(|it| it.code.as_str())
+    }
+
+    /// The number of the zone of `level` with this code.
+    #[must_use]
+    pub fn position(&self, level: Level, code: &str) -> Option<usize> {
+        self.places(level).binary_search_by(|it| it.code.as_str().cmp(code)).ok()
+    }
+
+    /// The number of the zone of `level` in which a sector lies; `None` if the geography lacks either.
+    #[must_use]
+    pub fn number(&self, sector: usize, level: Level) -> Option<usize> {
+        self.lists[level.position()].of_sector.get(sector).copied()
+    }
+
+    /// The numbers of the sectors of each zone of a level, ascending.
+    #[must_use]
+    pub fn members(&self, level: Level) -> Vec<Vec<usize>> {
+        let mut all = vec![Vec::new(); self.count(level)];
+        for (sector, zone) in self.lists[level.position()].of_sector.iter().enumerate() {
+            all[*zone].push(sector);
+        }
+        all
+    }
+
+    /// The outline of a zone; empty where none is known.
+    #[must_use]
+    pub fn outline(&self, level: Level, number: usize) -> Cow<'_, [Ring]> {
+        if self.levels.system() == System::H3 {
+            return self.code(level, number).and_then(hexagons::outline).into_iter().collect();
+        }
+        let drawn = self.districts.get(number).filter(|_| level == Level::District);
+        let known = drawn.map(|it| &it.outline).or_else(|| self.outlines.get(&(level, number)));
+        Cow::Borrowed(known.map_or(&[], Vec::as_slice))
+    }
+
     /// The number of a sector by its code, e.g. `AB1 2`.
     #[must_use]
     pub fn sector_index(&self, code: &str) -> Option<u16> {
-        let at = self.sectors.binary_search_by(|it| it.code.bytes().cmp(code.bytes())).ok()?;
-        u16::try_from(at).ok()
+        self.zone_in(Level::Sector, code)
     }
 
     /// The finest zone with this code: its level, and its number in that level's list.
@@ -105,31 +235,13 @@ impl Geography {
     /// The number of the zone of `level` with this code.
     #[must_use]
     pub fn zone_in(&self, level: Level, code: &str) -> Option<u16> {
-        let place = |all: &[Place]| all.binary_search_by(|it| it.code.as_str().cmp(code)).ok();
-        let number = match level {
-            Level::Sector => return self.sector_index(code),
-            Level::District => {
-                self.districts.binary_search_by(|it| it.code.as_str().cmp(code)).ok()
-            }
-            Level::Area => place(&self.areas),
-            Level::Region => place(&self.regions),
-            Level::Country => place(&self.countries),
-            Level::Lad => place(&self.lads),
-        };
-        u16::try_from(number?).ok()
+        self.position(level, code)?.try_into().ok()
     }
 
     /// The sectors of a zone, with their numbers.
     pub fn sectors_of(&self, level: Level, number: u16) -> impl Iterator<Item = (u16, &Sector)> {
-        let is_in = move |at: u16, it: &Sector| match level {
-            Level::Sector => at == number,
-            Level::District => it.district == number,
-            Level::Area => it.area == number,
-            Level::Region => it.region == number,
-            Level::Country => it.country == number,
-            Level::Lad => it.lad == number,
-        };
-        (0_u16..).zip(&self.sectors).filter(move |it| is_in(it.0, it.1))
+        let all = (0..).zip(&self.sectors).zip(&self.lists[level.position()].of_sector);
+        all.filter(move |it| Ok(number) == (*it.1).try_into()).map(|it| it.0)
     }
 
     /// The number of the sector of a postcode in any spacing and case; `None` for anything else.
@@ -151,19 +263,7 @@ impl Geography {
     /// The name of the zone of `level` with this code, where it has one of its own.
     #[must_use]
     pub fn name_of(&self, level: Level, code: &str) -> Option<&str> {
-        let at = usize::from(self.zone_in(level, code)?);
-        let places = match level {
-            Level::Sector => return None,
-            Level::District => {
-                let name = self.districts.get(at).map(|it| it.name.as_str());
-                return name.filter(|it| *it != code);
-            }
-            Level::Area => &self.areas,
-            Level::Region => &self.regions,
-            Level::Country => &self.countries,
-            Level::Lad => &self.lads,
-        };
-        places.get(at).map(|it| it.name.as_str()).filter(|it| *it != code)
+        Some(self.places(level)[self.position(level, code)?].name.as_str()).filter(|it| *it != code)
     }
 
     /// Who must be named wherever a map of it is shown.
@@ -176,5 +276,30 @@ impl Geography {
     #[must_use]
     pub fn hash(&self) -> &str {
         &self.hash
+    }
+}
+
+fn district(place: Place, members: &[&Sector]) -> District {
+    let postcodes: u32 = members.iter().map(|it| it.postcodes).sum();
+    let mean = |of: fn(&Sector) -> f64| {
+        let sum: f64 = members.iter().map(|it| of(it) * f64::from(it.postcodes)).sum();
+        sum / f64::from(postcodes.max(1))
+    };
+    let mut by_region = BTreeMap::<(u16, u16), u32>::new();
+    for sector in members {
+        *by_region.entry((sector.region, sector.country)).or_default() += sector.postcodes;
+    }
+    let most = by_region.into_iter().max_by_key(|it| (it.1, Reverse(it.0)));
+    let (region, country) = most.map_or((0, 0), |it| it.0);
+    District {
+        code: place.code,
+        name: place.name,
+        area: members.first().map_or(0, |it| it.area),
+        region,
+        country,
+        lat: mean(|it| it.lat),
+        lon: mean(|it| it.lon),
+        postcodes,
+        outline: Vec::new(),
     }
 }

@@ -5,6 +5,13 @@
 //! Guarantee: every union, intersection and difference of districts, authorities and zones consists of whole atoms. So
 //! it has enough residents, or districts and authorities alone give it, because the atoms of districts and authorities
 //! are the second kind, and each cut replaces one atom by two of the first kind. Source: privacy model §6.
+//!
+//! A *venue* is a zone that cuts no atom, and may have few residents. It shares no sector with another venue, and each
+//! atom that it touches keeps enough residents outside all venues; later cuts count only those.
+//! Guarantee: a sum or difference of figures of all these areas describes enough residents, or districts and authorities
+//! alone give it, or it is made of venues' own figures, which the floor hides when they are small. For it weighs the
+//! sectors of an atom that are in no venue alike: either these count, or only venues do. The figure of a union is no
+//! such sum, so a venue is never counted together with another zone.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,6 +37,8 @@ pub struct Atoms {
     members: Vec<Vec<u16>>,
     /// The residents of each sector.
     residents: Vec<f64>,
+    /// Whether each sector is in a venue.
+    in_venue: Vec<bool>,
     /// The fewest residents of a part.
     least: f64,
 }
@@ -59,7 +68,13 @@ impl Atoms {
             atom
         };
         let of_sector = (0..=u16::MAX).zip(&geography.sectors).map(atom).collect();
-        Self { of_sector, members, residents, least }
+        Self {
+            of_sector,
+            members,
+            residents,
+            in_venue: vec![false; geography.sectors.len()],
+            least,
+        }
     }
 
     /// The residents of some sectors.
@@ -68,14 +83,36 @@ impl Atoms {
         sectors.iter().filter_map(|it| self.residents.get(usize::from(*it))).sum()
     }
 
+    /// The residents of those of some sectors that are in no venue.
+    fn outside_venues(&self, sectors: &[u16]) -> f64 {
+        let own = sectors.iter().map(|it| usize::from(*it)).filter(|it| !self.in_venue[*it]);
+        own.filter_map(|it| self.residents.get(it)).sum()
+    }
+
+    /// Whether these ascending sectors may be a venue.
+    #[must_use]
+    pub fn allows_venue(&self, zone: &[u16]) -> bool {
+        let cuts = self.cuts(zone);
+        cuts.iter().map(|it| it.1.len()).sum::<usize>() == zone.len()
+            && zone.iter().all(|it| !self.in_venue[usize::from(*it)])
+            && cuts.iter().all(|it| self.outside_venues(&it.2) >= self.least)
+    }
+
+    /// Takes note of a venue.
+    pub fn add_venue(&mut self, zone: &[u16]) {
+        for sector in zone {
+            self.in_venue[usize::from(*sector)] = true;
+        }
+    }
+
     /// The parts with too few residents that a zone of these ascending sectors would set apart.
     #[must_use]
     pub fn slivers(&self, zone: &[u16]) -> Vec<Sliver> {
         let smaller = |(_, inside, outside): (usize, Vec<u16>, Vec<u16>)| {
-            let size = |it: &[u16]| (self.residents(it), it.len());
+            let size = |it: &[u16]| (self.outside_venues(it), it.len());
             let is_inside = size(&inside) < size(&outside);
             let (sectors, others) = if is_inside { (inside, outside) } else { (outside, inside) };
-            Sliver { residents: self.residents(&sectors), sectors, is_inside, others }
+            Sliver { residents: self.outside_venues(&sectors), sectors, is_inside, others }
         };
         self.cuts(zone).into_iter().map(smaller).filter(|it| it.residents < self.least).collect()
     }
@@ -153,6 +190,27 @@ mod tests {
         assert_eq!(slivers(&atoms, &["M1 2", "M1 4"]), [(numbers(&["M1 4"]), true)]);
         assert_eq!(atoms.snapped(&numbers(&["M1 2", "M1 4"])), numbers(&["M1 2"]));
         assert_eq!(atoms.snapped(&numbers(&["M1 4"])), numbers(&["M1 1", "M1 4"]));
+    }
+
+    #[test]
+    fn no_difference_of_other_areas_gives_a_venue() {
+        let mut atoms = atoms();
+        let (venue, rest) =
+            (numbers(&["M1 6"]), numbers(&["M1 1", "M1 2", "M1 3", "M1 4", "M1 5", "M1 7"]));
+        assert!(atoms.allows_venue(&venue) && !atoms.allows_venue(&rest));
+        atoms.add_venue(&venue);
+        // Its complement in the district, as a zone or as a venue; itself with more; a whole district.
+        assert!(!atoms.slivers(&rest).is_empty() && !atoms.allows_venue(&rest));
+        assert!(!atoms.allows_venue(&numbers(&["M1 4", "M1 6"])));
+        assert!(!atoms.slivers(&numbers(&["M1 4", "M1 6"])).is_empty());
+        let mut whole = [rest, venue].concat();
+        whole.sort_unstable();
+        assert!(!self::atoms().allows_venue(&whole));
+        // A zone with it, and the same zone without it.
+        assert_eq!(atoms.slivers(&numbers(&["M1 2", "M1 6"])), []);
+        atoms.add(&numbers(&["M1 2", "M1 6"]));
+        let without = numbers(&["M1 2"]);
+        assert!(!atoms.slivers(&without).is_empty() && !atoms.allows_venue(&without));
     }
 
     /// The guarantee, by brute force: sectors are grouped by all the areas that hold them.

@@ -3,10 +3,11 @@
 //! A line that cannot be read is left out: the tests of this crate rule that out for what is
 //! built in.
 
-use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::model::{District, Geography, Place, Ring, Sector};
+use super::level::Level;
+use super::levels::{LevelName, Levels, System};
+use super::model::{Geography, List, Place, Ring};
 use crate::pack;
 
 /// One line of the sectors' table.
@@ -34,12 +35,18 @@ impl<'text> Row<'text> {
         })
     }
 
-    fn district(&self) -> &'text str {
-        self.code.split(' ').next().unwrap_or_default()
-    }
-
-    fn area(&self) -> &'text str {
-        self.code.split(|it: char| it.is_ascii_digit()).next().unwrap_or_default()
+    /// The code of its zone of a level.
+    fn code(&self, level: Level) -> &'text str {
+        match level {
+            Level::Sector => self.code,
+            Level::District => self.code.split(' ').next().unwrap_or_default(),
+            Level::Area => {
+                self.code.split(|it: char| it.is_ascii_digit()).next().unwrap_or_default()
+            }
+            Level::Region => self.region,
+            Level::Country => self.country,
+            Level::Lad => self.lad,
+        }
     }
 }
 
@@ -48,92 +55,35 @@ pub(super) fn geography(sectors: &str, places: &str, outlines: &str) -> Geograph
     let names: BTreeMap<&str, &str> =
         places.lines().skip(1).filter_map(|line| line.split_once(',')).collect();
     let rows: Vec<Row<'_>> = sectors.lines().skip(1).filter_map(Row::parse).collect();
-    let list = |of: fn(&Row<'_>) -> String| list(rows.iter().map(of), &names);
-    let areas = list(|it| it.area().to_owned());
-    let regions = list(|it| it.region.to_owned());
-    let countries = list(|it| it.country.to_owned());
-    let lads = list(|it| it.lad.to_owned());
-    let codes = list(|it| it.district().to_owned());
-    let sectors: Vec<Sector> = rows
-        .iter()
-        .map(|row| Sector {
-            code: row.code.to_owned(),
-            district: position(&codes, row.district()),
-            area: position(&areas, row.area()),
-            region: position(&regions, row.region),
-            country: position(&countries, row.country),
-            lad: position(&lads, row.lad),
-            lat: row.lat,
-            lon: row.lon,
-            postcodes: row.postcodes,
-        })
-        .collect();
-    let districts = districts(codes, &sectors, outlines);
-    let hash = blake3::hash(&[pack::SECTORS, pack::OUTLINES].concat()).to_hex().to_string();
-    let outlines = Vec::new();
-    let attribution = crate::ATTRIBUTION;
-    Geography { sectors, districts, areas, regions, countries, lads, outlines, attribution, hash }
-}
-
-/// Distinct codes in order, each with its name; a code without one is its own name.
-fn list(codes: impl Iterator<Item = String>, names: &BTreeMap<&str, &str>) -> Vec<Place> {
-    let mut codes: Vec<String> = codes.collect();
-    codes.sort();
-    codes.dedup();
-    let place = |code: String| {
-        let name = names.get(code.as_str()).map_or_else(|| code.clone(), |it| (*it).to_owned());
-        Place { code, name }
+    let list = |level: Level| {
+        let mut codes: Vec<&str> = rows.iter().map(|it| it.code(level)).collect();
+        codes.sort_unstable();
+        codes.dedup();
+        let number = |it: &Row<'_>| codes.binary_search(&it.code(level)).unwrap_or_default();
+        let place = |&code: &&str| Place {
+            code: code.to_owned(),
+            name: names.get(code).copied().unwrap_or(code).to_owned(),
+        };
+        List {
+            places: codes.iter().map(place).collect(),
+            of_sector: rows.iter().map(number).collect(),
+        }
     };
-    codes.into_iter().map(place).collect()
-}
-
-fn position(list: &[Place], code: &str) -> u16 {
-    let at = list.binary_search_by(|it| it.code.as_str().cmp(code)).unwrap_or_default();
-    u16::try_from(at).unwrap_or_default()
-}
-
-fn districts(codes: Vec<Place>, sectors: &[Sector], outlines: &str) -> Vec<District> {
-    let outlines: BTreeMap<&str, Vec<Ring>> = outlines
-        .lines()
-        .filter_map(|line| line.split_once(';'))
-        .map(|(code, rings)| (code, rings.split('|').map(ring).collect()))
-        .collect();
-    let mut members: Vec<Vec<&Sector>> = vec![Vec::new(); codes.len()];
-    for sector in sectors {
-        if let Some(members) = members.get_mut(usize::from(sector.district)) {
-            members.push(sector);
+    let named = [Level::Sector, Level::District, Level::Area].map(|level| {
+        let [label, plural] = level.words().map(|it| format!("postcode {it}"));
+        (level, LevelName { name: level.name().to_owned(), label, plural })
+    });
+    let middles: Vec<_> = rows.iter().map(|it| (it.lat, it.lon, it.postcodes)).collect();
+    let hash = blake3::hash(&[pack::SECTORS, pack::OUTLINES].concat()).to_hex().to_string();
+    let levels = Levels::new(System::Postcodes, named);
+    let mut land = Geography::new(levels, Level::ALL.map(list).into(), &middles, hash);
+    land.attribution = crate::ATTRIBUTION;
+    for (code, rings) in outlines.lines().filter_map(|line| line.split_once(';')) {
+        if let Some(at) = land.position(Level::District, code) {
+            land.districts[at].outline = rings.split('|').map(ring).collect();
         }
     }
-    let whole = codes.into_iter().zip(members).map(|(place, members)| {
-        let outline = outlines.get(place.code.as_str()).cloned().unwrap_or_default();
-        district(place, &members, outline)
-    });
-    whole.collect()
-}
-
-fn district(place: Place, members: &[&Sector], outline: Vec<Ring>) -> District {
-    let postcodes: u32 = members.iter().map(|it| it.postcodes).sum();
-    let mean = |of: fn(&Sector) -> f64| {
-        let sum: f64 = members.iter().map(|it| of(it) * f64::from(it.postcodes)).sum();
-        sum / f64::from(postcodes.max(1))
-    };
-    let mut by_region = BTreeMap::<(u16, u16), u32>::new();
-    for sector in members {
-        *by_region.entry((sector.region, sector.country)).or_default() += sector.postcodes;
-    }
-    let most = by_region.into_iter().max_by_key(|it| (it.1, Reverse(it.0)));
-    let (region, country) = most.map_or((0, 0), |it| it.0);
-    District {
-        code: place.code,
-        name: place.name,
-        area: members.first().map_or(0, |it| it.area),
-        region,
-        country,
-        lat: mean(|it| it.lat),
-        lon: mean(|it| it.lon),
-        postcodes,
-        outline,
-    }
+    land
 }
 
 /// Reads steps `lon lat lon lat …` in ten-thousandths of a degree, the first from (0, 0), and

@@ -86,6 +86,22 @@ impl Shape {
         Self::new(vec![Polygon::new((0..360).map(corner).collect(), Vec::new())])
     }
 
+    /// The rectangle from a south-western to a north-eastern latitude and longitude in degrees.
+    ///
+    /// # Errors
+    /// [`ShapeError`] for corners out of range, or out of order.
+    pub fn rectangle(
+        (south, west): (f64, f64),
+        (north, east): (f64, f64),
+    ) -> Result<Self, ShapeError> {
+        let from = in_degrees(Coord { x: west, y: south })?;
+        let to = in_degrees(Coord { x: east, y: north })?;
+        if south >= north || west >= east {
+            return Err(ShapeError::Empty);
+        }
+        Self::new(vec![Rect::new(from, to).to_polygon()])
+    }
+
     /// The shape of some polygons, which may overlap.
     ///
     /// # Errors
@@ -120,20 +136,32 @@ impl Shape {
         self.0.iter().any(|it| it.intersects(&Coord { x: lon, y: lat }))
     }
 
+    /// Tells for many longitudes and latitudes whether they lie in it.
+    pub(super) fn index(&self) -> impl Fn((f64, f64)) -> bool + use<> {
+        let all: Vec<_> = self.indices().collect();
+        move |(x, y)| all.iter().any(|it| (it.1)(&Coord { x, y }))
+    }
+
+    /// The frame of each polygon, and whether a point lies in it. One index of all would take their overlap for a hole.
+    fn indices(&self) -> impl Iterator<Item = (Rect, impl Fn(&Coord) -> bool + use<>)> {
+        self.0.iter().filter_map(|polygon| {
+            let frame = polygon.bounding_rect()?;
+            // The index counts windings, so a hole must run against its outline.
+            let oriented = MultiPolygon(vec![polygon.orient(Direction::Default)]);
+            let index = IntervalTreeMultiPolygon::new(&oriented);
+            Some((frame, move |it: &Coord| frame.intersects(it) && index.contains(it)))
+        })
+    }
+
     /// Its sectors; `atlas` is that of `geography`.
     #[must_use]
     pub fn fit(&self, geography: &Geography, atlas: &Atlas) -> Fit {
         let mut fit = Fit::default();
-        // Each by itself: one index of all would take their overlap for a hole.
-        for (polygon, frame) in self.0.iter().filter_map(|it| Some((it, it.bounding_rect()?))) {
-            // The index counts windings, so a hole must run against its outline.
-            let oriented = MultiPolygon(vec![polygon.orient(Direction::Default)]);
-            let index = IntervalTreeMultiPolygon::new(&oriented);
-            let holds = |it: &Coord| frame.intersects(it) && index.contains(it);
+        for (frame, holds) in self.indices() {
             let points = geography.sectors.iter().map(|it| Coord { x: it.lon, y: it.lat });
             fit.sectors.extend((0..=u16::MAX).zip(points).filter(|it| holds(&it.1)).map(|it| it.0));
             let cell = frame.width() * frame.height() / f64::from(GRID * GRID);
-            fit.samples.extend(grid(frame).filter(holds).map(|it| Sample {
+            fit.samples.extend(grid(frame).filter(&holds).map(|it| Sample {
                 point: Point::new(it.y, it.x),
                 sector: atlas.sector(it.y, it.x),
                 area: cell * it.y.to_radians().cos(),

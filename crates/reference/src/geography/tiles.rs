@@ -2,7 +2,7 @@
 //!
 //! (1) A cell joins the first mast within 100 m, or begins a new one, so later cells never renumber a mast. (2) Two
 //! masts are near if their Voronoi tiles touch and they are at most 10 km apart. (3) Each tile is divided among the
-//! sectors in it: by area, times the density of postcodes where the geography has them. Source: products §10.
+//! sectors in it: by area, times the density of postcodes or census areas where the geography has them. Source: products §10.
 
 use std::collections::BTreeMap;
 use std::f64::consts::{FRAC_PI_4, TAU};
@@ -12,6 +12,7 @@ use rstar::primitives::GeomWithData;
 use spade::{DelaunayTriangulation, HasPosition, Point2, Triangulation};
 
 use super::atlas::{Atlas, DEGREE_KM};
+use super::levels::System;
 use super::model::Geography;
 use super::network::{MAST_M, Mast, Network, SectorShare};
 use super::sphere::{RADIUS_KM, on_sphere};
@@ -24,6 +25,9 @@ const LONE_KM: f64 = 1.0;
 
 /// The weights of a mast's sectors add up to about this.
 const WEIGHTS: u16 = 1_000;
+
+/// 16 steps along each side of a tile's triangles give about 1,500 points.
+const STEPS_MAX: u8 = 16;
 
 /// Kilometres east and north of a mast.
 type Offset = [f64; 2];
@@ -63,12 +67,15 @@ impl MastSites {
     /// The network of these masts; `atlas` is that of `geography`.
     #[must_use]
     pub fn network(&self, geography: &Geography, atlas: &Atlas) -> Network {
-        let mut densities = BTreeMap::new();
+        let (mut densities, system) = (BTreeMap::new(), geography.levels().system());
         let mut density = |number: u16| {
             let sector = geography.sectors.get(usize::from(number));
             *densities.entry(number).or_insert_with(|| match sector {
                 Some(it) if geography.is_built_in() => {
                     f64::from(it.postcodes.max(1)) / atlas.spacing_km(it).max(0.1).powi(2)
+                }
+                Some(it) if system == System::Census => {
+                    1.0 / atlas.area_km2(usize::from(number), it).max(0.01)
                 }
                 _ => 1.0,
             })
@@ -80,16 +87,28 @@ impl MastSites {
                 other.map_or([0.0; 2], |it| [turn(it.1 - lon) * east_km, (it.0 - lat) * DEGREE_KM])
             };
             near.retain(|it| length(offset(it)) <= NEAR_KM);
-            // The mast's own sector always has a share, whichever points are sampled.
-            let mut people: BTreeMap<u16, f64> =
-                atlas.sector(lat, lon).map(|it| (it, 0.0)).into_iter().collect();
-            for ([east, north], area) in
-                samples(&tile(&near.iter().map(offset).collect::<Vec<_>>()))
-            {
-                if let Some(it) = atlas.sector(lat + north / DEGREE_KM, turn(lon + east / east_km))
-                {
-                    *people.entry(it).or_default() += area * density(it);
+            let corners = tile(&near.iter().map(offset).collect::<Vec<_>>());
+            let mut spread = |points: &mut dyn Iterator<Item = (Offset, f64)>| {
+                // The mast's own sector always has a share, whichever points are sampled.
+                let mut people: BTreeMap<u16, f64> =
+                    atlas.sector(lat, lon).map(|it| (it, 0.0)).into_iter().collect();
+                for ([east, north], area) in points {
+                    if let Some(it) =
+                        atlas.sector(lat + north / DEGREE_KM, turn(lon + east / east_km))
+                    {
+                        *people.entry(it).or_default() += area * density(it);
+                    }
                 }
+                people
+            };
+            let (mut people, mut steps) = (spread(&mut samples(&corners)), 2);
+            // Small zones need more points.
+            while system != System::Postcodes
+                && steps < STEPS_MAX
+                && people.len() > usize::from(steps).pow(2) / 4
+            {
+                steps *= 2;
+                people = spread(&mut lattice(&corners, steps));
             }
             Mast { lat, lon, near, shares: shares(&people) }
         });
@@ -169,6 +188,30 @@ fn samples(corners: &[Offset]) -> impl Iterator<Item = (Offset, f64)> {
     })
 }
 
+/// The same with `steps`² points in each triangle: the centres of its equal parts.
+fn lattice(corners: &[Offset], steps: u8) -> impl Iterator<Item = (Offset, f64)> {
+    edges(corners).flat_map(move |(from, to)| {
+        let whole = f64::from(steps);
+        let area = (from[0] * to[1] - from[1] * to[0]).abs() / 2.0 / whole.powi(2);
+        let square = (0..steps).flat_map(move |one| (0..steps).map(move |other| [one, other]));
+        square.map(move |at| {
+            // The half of the square beyond the edge is folded onto the parts that point the other way.
+            let own = at.map(|it| (f64::from(it) + 1.0 / 3.0) / whole);
+            let [one, other] = if at[0] + at[1] < steps { own } else { own.map(|it| 1.0 - it) };
+            ([0, 1].map(|it| one * from[it] + other * to[it]), area)
+        })
+    })
+}
+
+/// The square kilometres of the tile of a mast.
+pub(super) fn area_km2(mast: &Mast, network: &Network) -> f64 {
+    let east_km = DEGREE_KM * mast.lat.to_radians().cos();
+    let offset = |it: &Mast| [turn(it.lon - mast.lon) * east_km, (it.lat - mast.lat) * DEGREE_KM];
+    let near: Vec<Offset> =
+        mast.near.iter().filter_map(|it| network.mast(*it)).map(offset).collect();
+    samples(&tile(&near)).map(|it| it.1).sum()
+}
+
 /// People by sector as whole weights, each at least one.
 #[expect(
     clippy::as_conversions,
@@ -199,6 +242,8 @@ mod tests {
         let corners = tile(&[[2.0, 0.0], [0.0, 2.0], [-2.0, 0.0], [0.0, -2.0]]);
         let area: f64 = samples(&corners).map(|it| it.1).sum();
         assert!((area - 4.0).abs() < 1e-9, "{area}");
+        let quarter = lattice(&corners, 16).filter(|it| it.0[0] > 0.5).map(|it| it.1).sum::<f64>();
+        assert!((quarter - 1.0).abs() < 0.02, "{quarter}");
         assert!(samples(&corners).all(|it| it.0[0].abs() < 1.0 && it.0[1].abs() < 1.0));
     }
 

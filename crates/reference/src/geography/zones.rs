@@ -4,8 +4,10 @@
 //! that leaves a gap anywhere is refused entirely, since numbers of people would fall into it.
 
 use super::atlas::Atlas;
+use super::hexagons::Hexagons;
 use super::level::Level;
-use super::model::{District, Geography, Place, Ring, Sector};
+use super::levels::{Levels, System};
+use super::model::{Geography, List, Middle, Place, Ring, SECTORS_MAX, ZONES_MAX};
 
 /// One zone of a list.
 #[derive(Clone, Debug, PartialEq)]
@@ -24,6 +26,22 @@ pub struct Zone {
     pub point: Option<(f64, f64)>,
     /// Its outline, by [`ring`].
     pub outline: Vec<Ring>,
+}
+
+impl Zone {
+    /// A zone that has nothing but a level and a code yet.
+    #[must_use]
+    pub const fn new(level: Level, id: String) -> Self {
+        Self {
+            id,
+            name: String::new(),
+            level,
+            parent: None,
+            lad: None,
+            point: None,
+            outline: Vec::new(),
+        }
+    }
 }
 
 /// Why a list of zones is not a valid geography.
@@ -72,13 +90,17 @@ pub enum GeographyError {
         other: String,
     },
     /// More zones than numbers.
-    #[error("the list has {count} zones of level {level}, but the limit is 65,535")]
+    #[error("the list has {count} zones of level {level}, but the limit is {}", most(*.level))]
     TooMany {
         /// Of what level.
         level: Level,
         /// How many.
         count: usize,
     },
+}
+
+const fn most(level: Level) -> usize {
+    if matches!(level, Level::Sector) { SECTORS_MAX } else { ZONES_MAX }
 }
 
 /// A ring of (longitude, latitude) as outlines have it, however it was drawn: closed, counter-clockwise around land and
@@ -102,54 +124,101 @@ impl Geography {
     /// [`GeographyError`] when a code is there twice, a zone lies in none of the next level, a sector has no
     /// place, a coarser zone has no sector, or two zones overlap.
     pub fn of_zones(zones: &[Zone]) -> Result<Self, GeographyError> {
-        let mut sorted: Vec<&Zone> = zones.iter().collect();
-        sorted.sort_by(|a, b| (a.level, &a.id).cmp(&(b.level, &b.id)));
-        let twice = sorted.array_windows().find(|[a, b]| (a.level, &a.id) == (b.level, &b.id));
-        if let Some([twice, _]) = twice {
-            return Err(GeographyError::Twice { level: twice.level, id: twice.id.clone() });
-        }
-        let lists = Lists { sorted: &sorted };
-        lists.check_sizes()?;
-        let sectors = lists.sectors()?;
-        lists.check_used(&sectors)?;
-        let districts = lists.districts(&sectors)?;
+        Self::of_system(Levels::default(), zones)
+    }
+
+    /// The same with levels that have names of their own; for H3, the list is that of [`Hexagons::cover`].
+    ///
+    /// # Errors
+    /// As [`Self::of_zones`].
+    pub fn of_system(levels: Levels, zones: &[Zone]) -> Result<Self, GeographyError> {
+        let geography = Self::of_checked(levels, zones)?;
+        geography.check_overlap().map(|()| geography)
+    }
+
+    /// The same of a list that was accepted before, without the slow search for overlaps.
+    ///
+    /// # Errors
+    /// As [`Self::of_zones`].
+    pub fn of_checked(levels: Levels, zones: &[Zone]) -> Result<Self, GeographyError> {
+        let listed = Lists::new(zones)?;
         let mut hasher = blake3::Hasher::new();
-        for zone in &sorted {
+        for zone in &listed.sorted {
             hasher.update(format!("{zone:?}\n").as_bytes());
         }
-        let geography = Self {
-            areas: lists.places(Level::Area),
-            regions: lists.places(Level::Region),
-            countries: lists.places(Level::Country),
-            lads: lists.places(Level::Lad),
-            outlines: lists.outlines(),
-            sectors,
-            districts,
-            attribution: "Zones: a list of the operator's own.",
-            hash: hasher.finalize().to_hex().to_string(),
+        for (role, name) in levels.renamed() {
+            hasher.update(format!("{role} {name}\n").as_bytes());
+        }
+        let hexagons = Hexagons::of(&levels).map(|it| it.zones(zones).unwrap_or_default());
+        let lists = hexagons.as_deref().map_or(Ok(listed), Lists::new)?;
+        lists.check_sizes()?;
+        let attribution = match levels.system() {
+            System::Postcodes | System::Hierarchy => "Zones: a list of the operator's own.",
+            System::Census => CENSUS_ATTRIBUTION,
+            System::H3 => "Zones: the H3 grid.",
         };
-        lists.check_overlap(&geography)?;
+        let hash = hasher.finalize().to_hex().to_string();
+        let mut geography = Self::new(levels, lists.lists()?, &lists.middles()?, hash);
+        geography.attribution = attribution;
+        for level in Level::ALL {
+            let outlined = lists.of(level).iter().enumerate().filter(|it| !it.1.outline.is_empty());
+            geography.outlines.extend(outlined.map(|(at, it)| ((level, at), it.outline.clone())));
+        }
+        for (at, members) in geography.members(Level::District).into_iter().enumerate() {
+            let own = |level, at| geography.outlines.get(&(level, at)).cloned();
+            let parts =
+                || members.iter().filter_map(|it| own(Level::Sector, *it)).flatten().collect();
+            geography.districts[at].outline = own(Level::District, at).unwrap_or_else(parts);
+        }
         Ok(geography)
+    }
+
+    /// People where two zones overlap would be in one of them by chance. Looked for at the centres of sectors: where
+    /// outlines overlap elsewhere, the order of the atlas decides.
+    fn check_overlap(&self) -> Result<(), GeographyError> {
+        if self.outlines.is_empty() || self.levels().system() == System::H3 {
+            return Ok(());
+        }
+        let atlas = Atlas::new(self);
+        for level in [Level::Sector, Level::District] {
+            if let Some(two) = atlas.overlap(level, self) {
+                let [one, other] = two.map(|it| self.places(level)[it].code.clone());
+                return Err(GeographyError::Overlap { level, one, other });
+            }
+        }
+        Ok(())
     }
 }
 
+const CENSUS_ATTRIBUTION: &str = "Zones: Office for National Statistics and Scottish Government, Open Government Licence \
+                                  v3.0. Contains OS data © Crown copyright and database right.";
+
 /// Zones by level and code.
 struct Lists<'list> {
-    sorted: &'list [&'list Zone],
+    sorted: Vec<&'list Zone>,
 }
 
 impl<'list> Lists<'list> {
-    fn of(&self, level: Level) -> &'list [&'list Zone] {
+    fn new(zones: &'list [Zone]) -> Result<Self, GeographyError> {
+        let mut sorted: Vec<&Zone> = zones.iter().collect();
+        sorted.sort_by(|a, b| (a.level, &a.id).cmp(&(b.level, &b.id)));
+        match sorted.array_windows().find(|[a, b]| (a.level, &a.id) == (b.level, &b.id)) {
+            Some([it, _]) => Err(GeographyError::Twice { level: it.level, id: it.id.clone() }),
+            None => Ok(Self { sorted }),
+        }
+    }
+
+    fn of(&self, level: Level) -> &[&'list Zone] {
         let from = self.sorted.partition_point(|it| it.level < level);
         let to = self.sorted.partition_point(|it| it.level <= level);
         self.sorted.get(from..to).unwrap_or_default()
     }
 
     fn check_sizes(&self) -> Result<(), GeographyError> {
-        for level in Level::ALL {
+        for level in tree().chain([Level::Lad]) {
             match self.of(level).len() {
                 0 if level != Level::Lad => return Err(GeographyError::Empty(level)),
-                count if count > usize::from(u16::MAX) => {
+                count if count > most(level) => {
                     return Err(GeographyError::TooMany { level, count });
                 }
                 _ => {}
@@ -158,138 +227,60 @@ impl<'list> Lists<'list> {
         Ok(())
     }
 
-    /// The zone of `level` that a zone lies in, and its number.
-    fn parent(&self, zone: &Zone, level: Level) -> Result<(u16, &'list Zone), GeographyError> {
-        let code = if level == Level::Lad { &zone.lad } else { &zone.parent };
-        let found = code.as_ref().and_then(|code| {
-            let all = self.of(level);
-            let at = all.binary_search_by(|it| it.id.cmp(code)).ok()?;
-            Some((u16::try_from(at).ok()?, *all.get(at)?))
-        });
-        found.ok_or_else(|| GeographyError::NoParent {
-            level: zone.level,
-            id: zone.id.clone(),
-            parent: level,
-        })
-    }
-
-    fn outlines(&self) -> Vec<(Level, u16, Vec<Ring>)> {
-        let of = |level| {
-            let outlined = (0..).zip(self.of(level)).filter(|it| !it.1.outline.is_empty());
-            outlined.map(move |(number, it)| (level, number, it.outline.clone()))
+    /// For each zone of `level`, the number of the zone of `parent` that it names.
+    fn parents(&self, level: Level, parent: Level) -> Result<Vec<usize>, GeographyError> {
+        let all = self.of(parent);
+        let number = |zone: &&Zone| {
+            let code = if parent == Level::Lad { &zone.lad } else { &zone.parent };
+            let found =
+                code.as_ref().and_then(|code| all.binary_search_by(|it| it.id.cmp(code)).ok());
+            found.ok_or_else(|| GeographyError::NoParent { level, id: zone.id.clone(), parent })
         };
-        Level::ALL.into_iter().flat_map(of).collect()
+        self.of(level).iter().map(number).collect()
     }
 
-    /// People where two zones overlap would be in one of them by chance. Looked for at the centres of sectors: where
-    /// outlines overlap elsewhere, the order of the atlas decides.
-    fn check_overlap(&self, geography: &Geography) -> Result<(), GeographyError> {
-        if geography.outlines.is_empty() {
-            return Ok(());
+    /// The list of each level; a zone that nobody can be in would be an empty cell for ever.
+    fn lists(&self) -> Result<Vec<List>, GeographyError> {
+        let mut numbers = vec![Vec::new(); Level::ALL.len()];
+        numbers[Level::Sector.position()] = (0..self.of(Level::Sector).len()).collect();
+        let lads = self.of(Level::Lad).first().map(|_| (Level::Sector, Level::Lad));
+        for (level, parent) in tree().zip(tree().skip(1)).chain(lads) {
+            let parents = self.parents(level, parent)?;
+            numbers[parent.position()] =
+                numbers[level.position()].iter().map(|it| parents[*it]).collect();
         }
-        let atlas = Atlas::new(geography);
-        for level in [Level::Sector, Level::District] {
-            let zone = |number: u16| self.of(level).get(usize::from(number));
-            let two = atlas.overlap(level, geography);
-            if let Some((one, other)) = two.and_then(|it| zone(it.0).zip(zone(it.1))) {
-                let (one, other) = (one.id.clone(), other.id.clone());
-                return Err(GeographyError::Overlap { level, one, other });
-            }
-        }
-        Ok(())
-    }
-
-    fn places(&self, level: Level) -> Vec<Place> {
-        let place = |it: &Zone| Place { code: it.id.clone(), name: name(it) };
-        self.of(level).iter().map(|it| place(it)).collect()
-    }
-
-    fn sectors(&self) -> Result<Vec<Sector>, GeographyError> {
-        let above = self.above()?;
-        let has_lads = !self.of(Level::Lad).is_empty();
-        let sector = |zone: &&Zone| {
-            let (district, _) = self.parent(zone, Level::District)?;
-            let (area, region, country) =
-                above.get(usize::from(district)).copied().unwrap_or_default();
-            let lad = if has_lads { self.parent(zone, Level::Lad)?.0 } else { 0 };
-            let place = zone.point.or_else(|| centre(&zone.outline));
-            let on_globe = |it: &(f64, f64)| it.0.abs() <= 180.0 && it.1.abs() <= 90.0;
-            let (lon, lat) =
-                place.filter(on_globe).ok_or_else(|| GeographyError::NoPlace(zone.id.clone()))?;
-            let code = zone.id.clone();
-            Ok(Sector { code, district, area, region, country, lad, lat, lon, postcodes: 1 })
-        };
-        self.of(Level::Sector).iter().map(sector).collect()
-    }
-
-    /// For each district: its area, region and country.
-    fn above(&self) -> Result<Vec<(u16, u16, u16)>, GeographyError> {
-        let chain = |district: &&Zone| {
-            let (area, zone) = self.parent(district, Level::Area)?;
-            let (region, zone) = self.parent(zone, Level::Region)?;
-            Ok((area, region, self.parent(zone, Level::Country)?.0))
-        };
-        self.of(Level::District).iter().map(chain).collect()
-    }
-
-    /// A zone that nobody can be in would be an empty cell for ever.
-    fn check_used(&self, sectors: &[Sector]) -> Result<(), GeographyError> {
-        for level in Level::ALL.into_iter().filter(|it| *it != Level::Sector) {
+        let list = |(level, of_sector): (Level, Vec<usize>)| {
             let mut used = vec![false; self.of(level).len()];
-            for sector in sectors {
-                let at = match level {
-                    Level::Sector | Level::District => sector.district,
-                    Level::Area => sector.area,
-                    Level::Region => sector.region,
-                    Level::Country => sector.country,
-                    Level::Lad => sector.lad,
-                };
-                if let Some(flag) = used.get_mut(usize::from(at)) {
-                    *flag = true;
-                }
+            for at in &of_sector {
+                used[*at] = true;
             }
             if let Some((zone, _)) = self.of(level).iter().zip(used).find(|it| !it.1) {
                 return Err(GeographyError::Childless { level, id: zone.id.clone() });
             }
-        }
-        Ok(())
+            let place = |it: &&Zone| Place {
+                code: it.id.clone(),
+                name: if it.name.is_empty() { &it.id } else { &it.name }.clone(),
+            };
+            Ok(List { places: self.of(level).iter().map(place).collect(), of_sector })
+        };
+        Level::ALL.into_iter().zip(numbers).map(list).collect()
     }
 
-    fn districts(&self, sectors: &[Sector]) -> Result<Vec<District>, GeographyError> {
-        let above = self.above()?;
-        let mut own: Vec<(Vec<&Sector>, Vec<Ring>)> = vec![Default::default(); above.len()];
-        for (sector, zone) in sectors.iter().zip(self.of(Level::Sector)) {
-            if let Some((members, rings)) = own.get_mut(usize::from(sector.district)) {
-                members.push(sector);
-                rings.extend(zone.outline.iter().cloned());
-            }
-        }
-        let whole = self.of(Level::District).iter().zip(above).zip(own);
-        let mut districts = Vec::new();
-        for ((zone, (area, region, country)), (members, rings)) in whole {
-            let count = u32::try_from(members.len()).unwrap_or(u32::MAX);
-            let mean = |of: fn(&Sector) -> f64| {
-                members.iter().map(|it| of(it)).sum::<f64>() / f64::from(count.max(1))
-            };
-            let outline = if zone.outline.is_empty() { rings } else { zone.outline.clone() };
-            districts.push(District {
-                code: zone.id.clone(),
-                name: name(zone),
-                area,
-                region,
-                country,
-                lat: mean(|it| it.lat),
-                lon: mean(|it| it.lon),
-                postcodes: count,
-                outline,
-            });
-        }
-        Ok(districts)
+    fn middles(&self) -> Result<Vec<Middle>, GeographyError> {
+        let middle = |zone: &&Zone| {
+            let place = zone.point.or_else(|| centre(&zone.outline));
+            let place = place.filter(|it| it.0.abs() <= 180.0 && it.1.abs() <= 90.0);
+            place
+                .map(|(lon, lat)| (lat, lon, 1))
+                .ok_or_else(|| GeographyError::NoPlace(zone.id.clone()))
+        };
+        self.of(Level::Sector).iter().map(middle).collect()
     }
 }
 
-fn name(zone: &Zone) -> String {
-    if zone.name.is_empty() { zone.id.clone() } else { zone.name.clone() }
+/// The levels from sectors to countries, of which each zone of a list names the next.
+fn tree() -> impl Iterator<Item = Level> {
+    std::iter::successors(Some(Level::Sector), |it| it.parent())
 }
 
 /// The middle of the box around an outline; `None` for no outline.
