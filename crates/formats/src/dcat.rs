@@ -112,16 +112,18 @@ const fn file_type(kind: Kind) -> &'static str {
         | Kind::Finest
         | Kind::Weighted
         | Kind::Metrics
+        | Kind::MatrixCsv
         | Kind::SdmxCsv => "CSV",
         Kind::Csvw | Kind::Manifest | Kind::JsonStat | Kind::DataPackage => "JSON",
         Kind::Parquet | Kind::WeightedParquet | Kind::GeoParquet => "PARQUET",
         Kind::Page => "HTML",
-        Kind::Xlsx => "XLSX",
+        Kind::Xlsx | Kind::MatrixXlsx => "XLSX",
+        Kind::Omx => "HDF",
         Kind::GeoPackage => "GPKG",
         Kind::SdmxStructure => "XML",
         Kind::Dcat => "JSON_LD",
         Kind::Registry => "YAML",
-        Kind::Proof | Kind::Evidence => "TXT",
+        Kind::Proof | Kind::Evidence | Kind::MatrixNotes => "TXT",
     }
 }
 

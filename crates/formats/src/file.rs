@@ -58,6 +58,14 @@ pub enum Kind {
     Registry,
     /// `weighted.parquet`.
     WeightedParquet,
+    /// The matrices of a table of pairs, for transport models.
+    Omx,
+    /// The same as a workbook.
+    MatrixXlsx,
+    /// One of them as text.
+    MatrixCsv,
+    /// How to read them.
+    MatrixNotes,
 }
 
 impl Kind {
@@ -80,6 +88,10 @@ impl Kind {
             Self::Proof => "Proof of inclusion in the public register (C2SP tlog-proof)",
             Self::Evidence => "Evidence of attacks: its results, its page or its signature",
             Self::Xlsx => "All tables (Excel workbook)",
+            Self::Omx => "Flows as matrices, for transport models (Open Matrix 0.2)",
+            Self::MatrixXlsx => "Flows as matrices with names (Excel workbook)",
+            Self::MatrixCsv => "Flows as a matrix with names (CSV)",
+            Self::MatrixNotes => "How to read the matrices",
             Self::GeoPackage => "Tables on the map (GeoPackage)",
             Self::GeoParquet => "A table on the map (GeoParquet)",
             Self::SdmxStructure => "Structures of the SDMX files (SDMX-ML 3.0)",
@@ -95,15 +107,23 @@ impl Kind {
     #[must_use]
     pub const fn media_type(self) -> &'static str {
         match self {
-            Self::Csv | Self::Viajes | Self::Finest | Self::Weighted | Self::Metrics => "text/csv",
+            Self::Csv
+            | Self::Viajes
+            | Self::Finest
+            | Self::Weighted
+            | Self::Metrics
+            | Self::MatrixCsv => "text/csv",
             Self::Csvw => "application/csvm+json",
             Self::Parquet | Self::WeightedParquet | Self::GeoParquet => {
                 "application/vnd.apache.parquet"
             }
             Self::Manifest | Self::JsonStat => "application/json",
             Self::Page => "text/html",
-            Self::Proof | Self::Evidence => "text/plain",
-            Self::Xlsx => "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+            Self::Proof | Self::Evidence | Self::MatrixNotes => "text/plain",
+            Self::Omx => "application/x-hdf5",
+            Self::Xlsx | Self::MatrixXlsx => {
+                "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+            }
             Self::GeoPackage => "application/geopackage+sqlite3",
             Self::SdmxStructure => "application/vnd.sdmx.structure+xml;version=3.0.0",
             Self::SdmxCsv => "application/vnd.sdmx.data+csv;version=2.0.0",
@@ -122,6 +142,7 @@ impl Kind {
                 | Self::Manifest
                 | Self::Proof
                 | Self::Evidence
+                | Self::MatrixNotes
                 | Self::SdmxStructure
                 | Self::DataPackage
                 | Self::Dcat

@@ -11,6 +11,7 @@ mod bundle;
 mod dcat;
 mod error;
 mod file;
+mod flows;
 mod frictionless;
 mod geopackage;
 mod geoparquet;
@@ -34,7 +35,7 @@ pub use geoparquet::geoparquet;
 pub use json_stat::json_stat;
 pub use places::{drawn, geometry_type};
 pub use registry::registry_entry;
-pub use release::{About, files, written};
+pub use release::{About, files, matrices, written};
 pub use sdmx::{sdmx_csv, sdmx_structure};
 pub use tables::{
     Cell, Code, Facts, Key, Level, Licence, Measure, Shape, Status, Table, Tables, Value,

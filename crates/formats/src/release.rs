@@ -32,6 +32,7 @@ pub fn files(
     licence: Licence,
     geography: Arc<Geography>,
 ) -> Result<Vec<File>> {
+    let flows = matrices(publication, about, (licence.clone(), Arc::clone(&geography)))?;
     let tables = checked(publication, about, licence, geography)?;
     let given = [
         ("data.csv", Kind::Csv),
@@ -65,6 +66,7 @@ pub fn files(
     given.extend(
         crate::spain::viajes(publication, weighted.as_ref()).map_err(|cause| fault(&cause))?,
     );
+    given.extend(flows);
     let mut made = crate::every_file(&tables, &given).map_err(|cause| fault(&cause))?;
     // Catalogues list neither the evidence nor the proofs of single files.
     let listed = publication.manifest.files.keys().map(String::as_str);
@@ -90,6 +92,20 @@ pub fn written<T>(
     write: impl FnOnce(&Tables) -> crate::Result<T>,
 ) -> Result<T> {
     write(&checked(publication, about, licence, geography)?).map_err(|cause| fault(&cause))
+}
+
+/// The tables of pairs of places as matrices in OMX, XLSX and CSV; none if the release has no such table.
+///
+/// # Errors
+/// A fault when a format cannot hold the release.
+pub fn matrices(
+    publication: &Publication,
+    about: About<'_>,
+    (licence, geography): (Licence, Arc<Geography>),
+) -> Result<Vec<File>> {
+    let facts = facts(publication, about, licence, geography);
+    crate::flows::files((publication, weighted(publication)?.as_ref()), &facts)
+        .map_err(|cause| fault(&cause))
 }
 
 fn checked(

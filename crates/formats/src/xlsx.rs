@@ -16,7 +16,7 @@ use crate::error::{Result, Wrong};
 use crate::file::{File, Kind};
 use crate::tables::{Table, Tables};
 use sheet::Place;
-use text::text;
+pub(crate) use text::text;
 
 const PATH: &str = "data.xlsx";
 

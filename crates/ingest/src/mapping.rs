@@ -16,6 +16,7 @@ use serde::Deserialize;
 
 use crate::network::country_of;
 use crate::schema::{Class, Kind};
+use crate::shapes::Crs;
 use crate::store::Beside;
 use crate::wire::Origin;
 use engine::vault::manifest::Basis;
@@ -85,6 +86,8 @@ pub struct Mapping {
     pub spelling: Spelling,
     /// The encoding of texts, where a file has no byte order mark; UTF-8 when absent.
     pub encoding: Option<&'static Encoding>,
+    /// The system of its coordinates: `longitude` holds the easting, and `latitude` the northing.
+    pub crs: Crs,
     /// How many digits a postcode has, if a program stripped its leading zeros; `None` otherwise.
     pub postcode_digits: Option<usize>,
     /// At whose midnight files of a day are cut, when it is not the operator's own.
@@ -145,6 +148,7 @@ struct Keys {
     format: Option<Format>,
     sheet: Option<String>,
     encoding: Option<String>,
+    crs: Option<String>,
     #[serde(default)]
     columns: BTreeMap<String, OneOrMore<String>>,
     #[serde(default)]
@@ -318,6 +322,7 @@ impl Mapping {
             constants: keys.constants.into_iter().map(|(key, it)| (key, constant(it))).collect(),
             spelling: spelling.read(keys.class, home)?,
             encoding,
+            crs: keys.crs.as_deref().map(str::parse).transpose()?.unwrap_or_default(),
             postcode_digits: keys.postcode_digits,
             cut,
             home_mcc: keys.home_mcc.into_iter().flatten().map(country_of).collect(),
@@ -445,6 +450,11 @@ fn check(keys: &Keys) -> Result<()> {
 
 /// Keys that belong to some classes alone.
 fn check_digits_and_cut(keys: &Keys) -> Result<()> {
+    if keys.crs.is_some()
+        && ["latitude", "geometry"].iter().all(|it| keys.class.column(it).is_none())
+    {
+        return Err(wrong("crs applies only to classes with coordinates".to_owned()));
+    }
     if keys.postcode_digits.is_some_and(|it| keys.class != Class::Customers || it > 10) {
         return Err(wrong("postcode_digits cannot be used".to_owned())
             .allowed("at most 10, in a mapping of class \"customers\""));

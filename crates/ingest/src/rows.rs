@@ -45,6 +45,7 @@ mod json;
 pub mod layout;
 pub mod listing;
 mod nested;
+mod projected;
 mod reading;
 pub mod spaced;
 pub mod table;
@@ -208,6 +209,8 @@ impl<'file> SourceRows<'file> {
             }
             columns.push(read.values);
         }
+        let nowhere = projected::to_degrees(&self.file.mapping, &mut columns);
+        refused.extend(nowhere.into_iter().map(|it| (it, Reason::BadPlace)));
         refused.extend(batch.malformed.iter().map(|it| (*it, Reason::MalformedRow)));
         refused.extend(batch.empty.iter().map(|it| (*it, Reason::EmptyRow)));
         let rows = batch.rows.num_rows();

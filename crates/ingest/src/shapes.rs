@@ -1,7 +1,8 @@
 //! Reads polygons with their attributes from GeoJSON, GeoPackage, Shapefile, KML or well-known text.
 //!
-//! Coordinates are taken as degrees of WGS 84; nothing is projected. Limits: docs/zones.md.
+//! Coordinates become degrees of WGS 84, from the system that the file names. Limits: docs/zones.md.
 
+mod crs;
 mod dbase;
 mod kml;
 mod record;
@@ -16,8 +17,9 @@ use error::{Code, Error, Result};
 use geo::{Coord, LineString, Polygon};
 use reference::{Shape, ShapeError};
 
+pub use crs::Crs;
 pub use record::Feature;
-use record::Parsed;
+use record::{Layer, Parsed};
 
 /// The endings of files that can be read.
 const ENDINGS: &str = ".geojson, .json, .gpkg, .shp (with its .shx and .dbf), .kml or .wkt";
@@ -38,25 +40,40 @@ impl Features {
     /// Reads a file, whose ending names its format; of a GeoPackage with several layers, `layer` names one.
     ///
     /// # Errors
-    /// `I90` when it cannot be read, or has no polygon.
+    /// `I90` when it cannot be read, has no polygon, or names a coordinate system that is not supported.
     pub fn read(path: &Path, layer: Option<&str>) -> Result<Self> {
+        Self::read_in(path, layer, None)
+    }
+
+    /// The same in the system `crs`, if one is given, whichever the file names.
+    ///
+    /// # Errors
+    /// As [`Self::read`].
+    pub fn read_in(path: &Path, layer: Option<&str>, crs: Option<&Crs>) -> Result<Self> {
         let ending = path.extension().and_then(|it| it.to_str()).unwrap_or_default();
         let parsed = match ending.to_ascii_lowercase().as_str() {
             "geojson" | "json" => whole(path).and_then(|it| simple::geojson(&it)),
             "wkt" => whole(path).and_then(|it| simple::wkt(&it)),
-            "kml" => whole(path).and_then(|it| kml::read(&it)),
+            "kml" => whole(path).and_then(|it| Ok((kml::read(&it)?, None))),
             "shp" => read_shapefile(path),
             "gpkg" => simple::geopackage(path, layer),
             _ => Err("its format is not known; unpack a .zip or .kmz first".into()),
         };
         let wrong = |what: String| Error::input(Code::I90, what).at(path.display());
         let unread = |it| wrong(format!("the shapes cannot be read: {it}")).allowed(ENDINGS);
-        let mut all = parsed.map_err(unread)?;
+        let (mut all, named) = parsed.map_err(unread)?;
         let others = all.extract_if(.., |it| it.polygons.is_empty()).count();
         if all.is_empty() {
             return Err(wrong("the file has no polygon".to_owned())
                 .allowed("polygons and multipolygons")
                 .remedy("for a point, give a circle with --circle; draw a strip around a line"));
+        }
+        let named = || named.map_or_else(|| Ok(Crs::default()), |it| it.parse::<Crs>());
+        let crs = crs.cloned().map_or_else(named, Ok).map_err(|it| it.at(path.display()))?;
+        for corner in all.iter_mut().flat_map(|it| &mut it.polygons).flatten().flatten() {
+            let (x, y) = corner.x_y();
+            let outside = || wrong(format!("the corner ({x}, {y}) lies outside of {}", crs.name()));
+            *corner = crs.degrees((x, y)).ok_or_else(outside)?.into();
         }
         Ok(Self { all, others })
     }
@@ -119,7 +136,7 @@ fn whole(path: &Path) -> Parsed<Vec<u8>> {
 }
 
 /// Reads a `.shp` with the files of its name, whose endings may be in any case.
-fn read_shapefile(path: &Path) -> Parsed<Vec<Feature>> {
+fn read_shapefile(path: &Path) -> Parsed<Layer> {
     let (shp, path) = (whole(path)?, std::path::absolute(path)?);
     let folder = fs::read_dir(path.parent().unwrap_or(&path))?;
     let mut others: Vec<_> = folder.filter_map(|it| Some(it.ok()?.path())).collect();
@@ -131,7 +148,9 @@ fn read_shapefile(path: &Path) -> Parsed<Vec<Feature>> {
     };
     let (shx, dbf, cpg) = (beside("shx")?, beside("dbf")?, beside("cpg")?);
     let (shx, dbf, cpg) = (shx.as_deref(), dbf.as_deref(), cpg.as_deref());
-    shapefile::read(shapefile::Files { shp: &shp, shx, dbf, cpg })
+    let system = beside("prj")?.map(|it| String::from_utf8_lossy(&it).into_owned());
+    let all = shapefile::read(shapefile::Files { shp: &shp, shx, dbf, cpg })?;
+    Ok((all, system.filter(|it| !it.trim().is_empty())))
 }
 
 impl Feature {
@@ -161,7 +180,8 @@ pub fn invalid(name: &str, cause: ShapeError) -> Error {
     Error::input(Code::I90, format!("the shape of `{name}` is not valid: {cause}")).remedy(match cause {
         ShapeError::Empty => "give at least three corners",
         ShapeError::NotDegrees(..) => {
-            "give degrees of WGS 84; `ogr2ogr -t_srs EPSG:4326 new.gpkg FILE` converts a projected file"
+            "the file does not name its coordinate system: put its .prj beside it, name it as in --crs EPSG:27700, or \
+             convert it with ogr2ogr"
         }
         ShapeError::Antimeridian => "split it at that meridian",
         ShapeError::Crossing(..) => {

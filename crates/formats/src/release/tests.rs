@@ -145,3 +145,43 @@ outflow,E08000003,all,06-10,all,900,800,1000,4000,3500,4600,A
             .is_none()
     );
 }
+
+/// One pair is not listed, one is hidden, and one has people and no trips.
+const FLOWS: &str = "level,origin_lad,destination_lad,daypart,people,people_lo,people_hi,rows,rows_lo,rows_hi,status
+flow,E08000003,E08000003,07-10,900,800,1000,4000,3900,4100,A
+flow,E08000003,E08000006,07-10,300,200,400,1200,1100,1300,A
+flow,E08000006,E08000003,07-10,[c],[c],[c],[c],[c],[c],[c]
+flow,E08000006,E08000003,16-19,200,150,250,[c],[c],[c],A
+outflow,E08000003,all,07-10,1300,1200,1400,5300,5200,5400,A
+";
+
+#[test]
+fn a_matrix_has_the_published_pairs_with_their_names_and_no_zero() {
+    let (folder, publication) = release("trips", "stays 1-7", FLOWS);
+    let licence = Licence { name: "CC BY 4.0".to_owned(), url: "https://example.org".to_owned() };
+    let about = About { publisher: "North", summary: "Who went where." };
+    let files =
+        matrices(&publication, about, (licence, Arc::clone(Geography::built_in()))).unwrap();
+    let bytes = |path: &str| files.iter().find(|it| it.path == path).unwrap().bytes.clone();
+    let expected = "origin_lad,destination_lad,E08000003,E08000006\ncode,name,Manchester,Salford\n\
+                    E08000003,Manchester,4000,1200\nE08000006,Salford,[c],[c]\n";
+    assert_eq!(String::from_utf8(bytes("flows/flow/trips_07_10.csv")).unwrap(), expected);
+    assert_eq!(files.len(), 7, "{files:?}");
+    let mut book = Xlsx::new(Cursor::new(bytes("flows/flow.xlsx"))).unwrap();
+    let sheet = book.worksheet_range("trips_07_10").unwrap();
+    let line = |row: &[Data]| row.iter().map(Data::to_string).collect::<Vec<_>>().join(",") + "\n";
+    assert_eq!(sheet.rows().map(line).collect::<String>(), expected);
+
+    let Some(python) = testkit::python() else { return };
+    let path = folder.path().join("flow.omx");
+    std::fs::write(&path, bytes("flows/flow.omx")).unwrap();
+    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/outside/matrices.py");
+    let run = std::process::Command::new(python).args(["-B", script]).arg(path).output().unwrap();
+    assert!(run.status.success(), "{}", String::from_utf8_lossy(&run.stderr));
+    let matrices = serde_json::json!({
+        "trips_07_10": [[4000, 1200], [null, null]], "trips_16_19": [[null, null], [null, null]],
+        "people_07_10": [[900, 300], [null, null]], "people_16_19": [[null, null], [200, null]],
+    });
+    let found: Json = serde_json::from_slice(&run.stdout).unwrap();
+    assert_eq!(found, serde_json::json!([matrices, ["Manchester", "Salford"]]));
+}

@@ -7,7 +7,7 @@ const CELL_UNITS: usize = 32_767;
 pub(super) const LINE: f64 = 15.0;
 
 /// `it`, cut to what a cell holds.
-pub(super) fn text(it: &str) -> String {
+pub(crate) fn text(it: &str) -> String {
     if it.encode_utf16().count() <= CELL_UNITS {
         return it.to_owned();
     }

@@ -7,6 +7,9 @@ use geo::Coord;
 /// A parser's result; its error completes "the shapes cannot be read: ".
 pub type Parsed<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
+/// The features of a file, and the code or the description of their coordinate system, if it has one.
+pub type Layer = (Vec<Feature>, Option<String>);
+
 /// The corners of a ring.
 pub type Ring = Vec<Coord>;
 

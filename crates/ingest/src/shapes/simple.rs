@@ -9,19 +9,32 @@ use geozero::{
     PropertyProcessor,
 };
 use rusqlite::types::ValueRef;
-use rusqlite::{Connection, OpenFlags};
+use rusqlite::{Connection, OpenFlags, OptionalExtension};
 
-use super::record::{DEPTH_MOST, Feature, Parsed, check_count};
+use super::Crs;
+use super::record::{DEPTH_MOST, Feature, Layer, Parsed, check_count};
 
 /// The features of GeoJSON; `serde_json` refuses more than 128 levels.
-pub fn geojson(bytes: &[u8]) -> Parsed<Vec<Feature>> {
+pub fn geojson(bytes: &[u8]) -> Parsed<Layer> {
     let mut read = Collected::default();
     geozero::geojson::GeoJson(text(bytes)?).process(&mut read)?;
-    Ok(read.all)
+    let system = serde_json::from_str::<Head>(text(bytes)?)?.crs.map(|it| {
+        let own = &it["properties"];
+        let name = own["name"].as_str().or_else(|| own["href"].as_str()).map(str::to_owned);
+        name.or_else(|| Some(format!("EPSG:{}", own["code"].as_u64()?)))
+            .unwrap_or_else(|| it.to_string())
+    });
+    Ok((read.all, system))
 }
 
-/// The one feature of well-known text.
-pub fn wkt(bytes: &[u8]) -> Parsed<Vec<Feature>> {
+/// The member of GeoJSON (2008) that names a system; RFC 7946 dropped it, and GDAL and ArcGIS still write it.
+#[derive(serde::Deserialize)]
+struct Head {
+    crs: Option<serde_json::Value>,
+}
+
+/// The one feature of well-known text, which may begin as PostGIS writes it: `SRID=27700;`.
+pub fn wkt(bytes: &[u8]) -> Parsed<Layer> {
     let text = text(bytes)?.to_ascii_uppercase();
     // Their depth would become the parser's recursion depth.
     if text.contains("COLLECTION") {
@@ -31,9 +44,10 @@ pub fn wkt(bytes: &[u8]) -> Parsed<Vec<Feature>> {
     if text.matches("POLYGON").count() > 1 {
         return Err("it has several geometries; write them as one MULTIPOLYGON".into());
     }
+    let named = text.trim_start().strip_prefix("SRID=").and_then(|it| it.split_once(';'));
     let mut read = Collected::default();
-    geozero::wkt::Wkt(text).process_geom(&mut read)?;
-    Ok(read.all)
+    geozero::wkt::Wkt(named.map_or(&*text, |it| it.1)).process_geom(&mut read)?;
+    Ok((read.all, named.filter(|it| it.0 != "0").map(|it| format!("EPSG:{}", it.0))))
 }
 
 fn text(bytes: &[u8]) -> Parsed<&str> {
@@ -41,7 +55,7 @@ fn text(bytes: &[u8]) -> Parsed<&str> {
 }
 
 /// The features of a GeoPackage's only layer, or of the one that is named.
-pub fn geopackage(path: &Path, layer: Option<&str>) -> Parsed<Vec<Feature>> {
+pub fn geopackage(path: &Path, layer: Option<&str>) -> Parsed<Layer> {
     let file = Connection::open_with_flags(path, OpenFlags::SQLITE_OPEN_READ_ONLY)?;
     let mut layers = file.prepare("SELECT table_name, column_name FROM gpkg_geometry_columns")?;
     let layers = layers.query_map([], |it| Ok((it.get(0)?, it.get(1)?)))?;
@@ -70,7 +84,20 @@ pub fn geopackage(path: &Path, layer: Option<&str>) -> Parsed<Vec<Feature>> {
             read.last().fields.insert(name.clone(), value);
         }
     }
-    Ok(read.all)
+    Ok((read.all, system(&file, table)?))
+}
+
+/// The system of a layer; the ids 0 and -1 mean that it has none, and so does GDAL's "Undefined SRS".
+fn system(file: &Connection, table: &str) -> Parsed<Option<String>> {
+    let sql = "SELECT srs_name, upper(organization) || ':' || organization_coordsys_id, definition \
+               FROM gpkg_spatial_ref_sys JOIN gpkg_geometry_columns USING (srs_id) \
+               WHERE table_name = ?1 AND srs_id NOT IN (0, -1) AND srs_name NOT LIKE 'Undefined %'";
+    let row = file.query_row(sql, [table], |it| Ok([it.get(0)?, it.get(1)?, it.get(2)?]));
+    Ok(row.optional()?.map(|[name, code, text]: [String; 3]| match code.parse::<Crs>() {
+        Ok(_) => code,
+        Err(_) if text.contains('[') => text,
+        Err(_) => format!("{name}, {code}"),
+    }))
 }
 
 /// The features so far.

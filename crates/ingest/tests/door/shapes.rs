@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use engine::Result;
-use ingest::shapes::{Features, shape};
+use ingest::shapes::{Crs, Features, shape};
+use reference::Point;
 use tempfile::TempDir;
 
 /// Latitude and longitude of the centres of three cities.
@@ -65,6 +66,55 @@ fn seeded_shapefiles_and_kml_are_read_as_gdal_reads_them() {
     for (name, expected) in all {
         let found = held(&folder.path().join(&name), &grid).unwrap();
         assert_eq!(found, expected.into_iter().collect(), "{name}");
+    }
+}
+
+#[test]
+fn projected_files_lie_within_five_metres_of_gdal_or_are_refused_by_name() {
+    let Some(python) = testkit::python() else { return };
+    let folder = TempDir::new().unwrap();
+    let run = Command::new(python).arg(file("projected.py")).arg(folder.path()).output().unwrap();
+    assert!(run.status.success(), "{}", String::from_utf8_lossy(&run.stderr));
+    let all: BTreeMap<String, Vec<(f64, f64)>> = serde_json::from_slice(&run.stdout).unwrap();
+    assert_eq!(all.len(), 72);
+    let mut wrong = Vec::new();
+    for (name, places) in all {
+        match Features::read(&folder.path().join(&name), None) {
+            Ok(read) if read.all.len() == places.len() => {
+                for (square, place) in read.all.iter().zip(places) {
+                    let (lon, lat) = shape("a", [square]).unwrap().middle().unwrap();
+                    let off = Point::new(lat, lon).distance_m(Point::new(place.1, place.0));
+                    println!("{name}: {off:.2} m");
+                    wrong.extend((off > 5.0).then(|| format!("{name}: {off:.1} m")));
+                }
+            }
+            Err(it) if places.is_empty() && it.to_string().contains("the coordinate system `") => {}
+            other => wrong.push(format!("{name}: {:?}", other.map(drop))),
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn a_system_is_read_from_its_code_or_its_description() {
+    // Caister water tower, in ETRS89 and on the National Grid.
+    let tower = Point::new(52.658_007_8, 1.716_074);
+    for name in ["EPSG:27700", "27700", "urn:ogc:def:crs:EPSG::27700"] {
+        let (lon, lat) = name.parse::<Crs>().unwrap().degrees((651_409.8, 313_177.45)).unwrap();
+        assert!(Point::new(lat, lon).distance_m(tower) < 5.0, "{name}: {lat} {lon}");
+    }
+    for name in ["EPSG:4326", "EPSG:4258", "urn:ogc:def:crs:OGC:1.3:CRS84"] {
+        assert!(name.parse::<Crs>().unwrap().is_degrees(), "{name}");
+    }
+    let deep = "A[".repeat(100_000);
+    for (name, told) in [
+        ("EPSG:99999", "`EPSG:99999`"),
+        ("EPSG:23030", "`EPSG:23030`"),
+        ("ESRI:54009", "`ESRI:54009`"),
+        ("LOCAL_CS[\"Site grid\",UNIT[\"metre\",1]]", "`Site grid`"),
+        (&deep, "`A[A["),
+    ] {
+        assert!(name.parse::<Crs>().unwrap_err().to_string().contains(told), "{told}");
     }
 }
 

@@ -9,7 +9,7 @@ use engine::policy::Policy;
 use engine::run::{Partner, Party, of_access};
 use engine::{Instance, Result};
 use ingest::own_zones::{self, Adding, Described, Field, Levels};
-use ingest::shapes::{Features, invalid, shape};
+use ingest::shapes::{Crs, Features, invalid, shape};
 use reference::Shape;
 use serde_json::json;
 
@@ -41,9 +41,9 @@ pub struct Add {
     name: Option<String>,
     /// A circle, e.g. 53.4794,-2.2453,5000.
     #[arg(long, value_name = "LAT,LON,METRES", allow_hyphen_values = true, value_parser = circle)]
-    #[arg(conflicts_with_all = ["name_field", "layer", "only"])]
+    #[arg(conflicts_with_all = ["name_field", "layer", "crs", "only"])]
     circle: Option<[f64; 3]>,
-    /// Polygons in degrees, as .geojson, .gpkg, .shp, .kml or .wkt.
+    /// Polygons, as .geojson, .gpkg, .shp, .kml or .wkt.
     #[arg(long)]
     file: Option<PathBuf>,
     /// Add a zone for each value of this field of the file.
@@ -65,7 +65,7 @@ pub struct Add {
 /// A geography to take.
 #[derive(Args)]
 pub struct Geography {
-    /// Polygons in degrees, as .geojson, .gpkg, .shp or .kml.
+    /// Polygons, as .geojson, .gpkg, .shp or .kml.
     file: PathBuf,
     /// The field with the code of the finest zone.
     #[arg(long, value_name = "FIELD")]
@@ -98,6 +98,9 @@ struct Choice {
     /// The layer of a GeoPackage that has several.
     #[arg(long)]
     layer: Option<String>,
+    /// The coordinate system of a file that names none, or a wrong one, e.g. EPSG:27700.
+    #[arg(long, value_name = "CODE")]
+    crs: Option<String>,
     /// Read only the polygons with this value; may be repeated.
     #[arg(long = "where", value_name = "FIELD=VALUE", value_parser = condition)]
     only: Vec<(String, String)>,
@@ -181,7 +184,8 @@ impl Geography {
 
 impl Choice {
     fn read(&self, file: &Path) -> Result<Features> {
-        let mut features = Features::read(file, self.layer.as_deref())?;
+        let crs = self.crs.as_deref().map(str::parse::<Crs>).transpose()?;
+        let mut features = Features::read_in(file, self.layer.as_deref(), crs.as_ref())?;
         if features.others > 0 {
             Output::note(&format!(
                 "features that are no polygons were left out: {}",

@@ -1,0 +1,261 @@
+//! Tables of pairs of places as square matrices, for transport models: OMX, XLSX and CSV.
+//!
+//! A pair has a number only if the release publishes one, and is hidden otherwise, whether or not `data.csv` lists it.
+
+mod omx;
+mod square;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use publication::dimension::Dimension;
+use publication::{ALL, HIDDEN, MISSING, Measure, OTHER, Publication, Row, Sheet, Weighted};
+use reference::Geography;
+
+use crate::error::Result;
+use crate::file::{File, Kind};
+use crate::tables::Facts;
+
+/// 1,000 zones: beyond them, matrices have only the zones with a published pair.
+const ALL_ZONES_MOST: usize = 1_000;
+
+/// The matrices of one table.
+struct Flows {
+    name: String,
+    /// What the rows and the columns are.
+    ends: [Dimension; 2],
+    /// Those of both rows and columns, by ascending number.
+    zones: Vec<Zone>,
+    matrices: Vec<Matrix>,
+}
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Zone {
+    /// Its position in the geography, from 1: the same in every release.
+    number: i32,
+    code: String,
+    name: String,
+}
+
+/// One measure, for one value of each other key.
+struct Matrix {
+    /// Such as `trips_07_10`: letters, digits and `_`.
+    name: String,
+    /// The same in words.
+    title: String,
+    /// The published values, by row and column.
+    values: BTreeMap<[usize; 2], i64>,
+    /// What stands for any other.
+    mark: &'static str,
+}
+
+/// The files below `flows/`; none for a release without a table of pairs.
+///
+/// # Errors
+/// [`crate::Wrong`] when one cannot be written.
+pub(crate) fn files(
+    (publication, weighted): (&Publication, Option<&Weighted>),
+    facts: &Facts,
+) -> Result<Vec<File>> {
+    let sheet = &publication.sheet;
+    let mut tables = BTreeMap::<&str, Vec<(usize, &Row)>>::new();
+    for (at, row) in sheet.rows.iter().enumerate() {
+        tables.entry(row.level.as_str()).or_default().push((at, row));
+    }
+    let (mut files, mut notes) = (Vec::new(), notes(facts));
+    let shared = notes.clone();
+    for (name, rows) in tables {
+        let Some(flows) = Flows::of((name, &rows), (sheet, weighted), &facts.geography) else {
+            continue;
+        };
+        let ([from, to], zones) = (flows.ends.map(Dimension::name), flows.zones.len());
+        notes.push(format!("{name}: {zones} zones; rows are {from}, and columns are {to}."));
+        let mut fitting = |format: &str, cells: usize| {
+            let (own, others) =
+                flows.matrices.split_at((cells / zones.pow(2)).min(flows.matrices.len()));
+            let others = others.iter().map(|it| &it.name);
+            notes.extend(others.map(|it| {
+                format!("{name}: {it} does not fit into {format}; data.csv has its cells.")
+            }));
+            own
+        };
+        files.extend(omx::files(&flows, fitting("OMX", omx::CELLS_MOST), facts, &shared)?);
+        files.extend(square::workbook(
+            &flows,
+            fitting("XLSX", square::SHEET_CELLS_MOST),
+            facts,
+            &shared,
+        )?);
+        for matrix in fitting("CSV", square::CSV_CELLS_MOST) {
+            files.push(square::csv(&flows, matrix)?);
+        }
+    }
+    if notes.len() > shared.len() {
+        files.push(File::new(
+            "flows/README.txt",
+            Kind::MatrixNotes,
+            (notes.join("\n\n") + "\n").into_bytes(),
+        ));
+    }
+    Ok(files)
+}
+
+/// What a modeller must know.
+fn notes(facts: &Facts) -> Vec<String> {
+    let mark = if facts.synthetic { " (synthetic people)" } else { "" };
+    let own = [
+        format!("{}{mark}. Release {} of {}.", facts.title, facts.id, facts.publisher),
+        format!("Licence: {}, {}", facts.licence.name, facts.licence.url),
+        crate::words::hidden(),
+        crate::words::missing(),
+        "OMX has NaN for both. A sum of published pairs lacks the hidden ones, so take totals from the release's own \
+         tables. Every pair of a zone that is not listed is hidden."
+            .to_owned(),
+        "Values are totals of the loaded days, not of an average day. `people` counts each person once in a pair. \
+         Matrices with _weighted are of the adult population, and the others of customers. data.csv has the intervals."
+            .to_owned(),
+    ];
+    own.into_iter().chain(facts.notes.iter().cloned()).collect()
+}
+
+impl Flows {
+    /// The matrices of a table, if it has two keys with the same kind of place; rows come with their positions.
+    fn of(
+        (name, rows): (&str, &[(usize, &Row)]),
+        (sheet, weighted): (&Sheet, Option<&Weighted>),
+        land: &Geography,
+    ) -> Option<Self> {
+        let used =
+            sheet.keys.iter().copied().enumerate().filter(|it| rows[0].1.labels[it.0] != *ALL);
+        let (mut places, others): (Vec<_>, Vec<_>) = used.partition(|it| is_place(it.1));
+        places.sort_by_key(|it| !is_start(it.1));
+        let [from, to] = places[..] else { return None };
+        if from.1.level() != to.1.level() || rows[0].1.labels.iter().any(|it| *it == *OTHER) {
+            return None;
+        }
+        let zones = zones(sheet, (rows, [from, to]), land);
+        let position: BTreeMap<&str, usize> =
+            zones.iter().map(|it| it.code.as_str()).zip(0..).collect();
+        let mut slices = Vec::<(Vec<&str>, Vec<(usize, &Row)>)>::new();
+        for (at, row) in rows {
+            let own: Vec<&str> = others.iter().map(|it| row.labels[it.0].as_str()).collect();
+            match slices.iter_mut().find(|it| it.0 == own) {
+                Some(slice) => slice.1.push((*at, row)),
+                None => slices.push((own, vec![(*at, row)])),
+            }
+        }
+        let mut matrices = Vec::<Matrix>::new();
+        for column in columns(sheet, rows, weighted) {
+            let is_of_trips = from.1.name().starts_with("origin");
+            let measure = column.name(if is_of_trips { "trips" } else { "rows" });
+            for (labels, rows) in &slices {
+                let value = |(at, row): &(usize, &Row)| {
+                    let [one, other] = [from, to].map(|it| position.get(row.labels[it.0].as_str()));
+                    Some(([*one?, *other?], column.value(sheet, (*at, row))?))
+                };
+                let told = others
+                    .iter()
+                    .zip(labels)
+                    .map(|(key, label)| format!(", {} {label}", key.1.name()));
+                let words = std::iter::once(measure.as_str()).chain(labels.iter().copied());
+                let mut name = words
+                    .collect::<Vec<_>>()
+                    .join("_")
+                    .replace(|it: char| !it.is_ascii_alphanumeric(), "_");
+                if matrices.iter().any(|it| it.name.eq_ignore_ascii_case(&name)) {
+                    name += &format!("_{}", matrices.len() + 1);
+                }
+                matrices.push(Matrix {
+                    name,
+                    title: format!("{measure}{}", told.collect::<String>()),
+                    values: rows.iter().filter_map(value).collect(),
+                    mark: if sheet.is_missing(rows[0].1) { MISSING } else { HIDDEN },
+                });
+            }
+        }
+        (!zones.is_empty()).then(|| Self {
+            name: name.to_owned(),
+            ends: [from.1, to.1],
+            zones,
+            matrices,
+        })
+    }
+}
+
+fn is_place(key: Dimension) -> bool {
+    key.level().is_some() || key.is_zone()
+}
+
+/// Whether people come from such a place, so that it is in the rows.
+fn is_start(key: Dimension) -> bool {
+    key.is_home() || ["origin", "night_home"].iter().any(|it| key.name().starts_with(it))
+}
+
+/// The places of the kind of `ends` in any table of a sheet or, if they are too many, those of the published `rows`.
+fn zones(
+    sheet: &Sheet,
+    (rows, ends): (&[(usize, &Row)], [(usize, Dimension); 2]),
+    land: &Geography,
+) -> Vec<Zone> {
+    let level = ends[0].1.level();
+    let alike = sheet.keys.iter().enumerate().filter(|it| is_place(*it.1) && it.1.level() == level);
+    let mut codes: BTreeSet<&str> = alike
+        .flat_map(|(at, _)| sheet.rows.iter().map(move |row| row.labels[at].as_str()))
+        .collect();
+    if codes.len() > ALL_ZONES_MOST {
+        let shown = rows.iter().filter(|it| it.1.people.is_some());
+        codes = shown.flat_map(|row| ends.map(|it| row.1.labels[it.0].as_str())).collect();
+    }
+    codes.retain(|it| ![ALL, OTHER, ""].contains(it));
+    let zone = |(code, at): (&str, i32)| {
+        let number =
+            level.and_then(|it| i32::try_from(u64::from(land.zone_in(it, code)?) + 1).ok());
+        let name = level.and_then(|it| land.name_of(it, code)).unwrap_or(code);
+        Zone { number: number.unwrap_or(at), code: code.to_owned(), name: name.to_owned() }
+    };
+    let mut zones: Vec<Zone> = codes.into_iter().zip(1..).map(zone).collect();
+    zones.sort();
+    zones
+}
+
+/// People or one of their sums, of customers or of the population.
+#[derive(Clone, Copy)]
+struct Column<'own>(Option<Measure>, Option<&'own Weighted>);
+
+/// The columns in which a table has a value, the sums first; people in any case.
+fn columns<'own>(
+    sheet: &Sheet,
+    rows: &[(usize, &Row)],
+    weighted: Option<&'own Weighted>,
+) -> Vec<Column<'own>> {
+    let measures = sheet.measures.iter().copied().map(Some).chain([None]);
+    let all = measures.flat_map(|it| {
+        [Column(it, None)].into_iter().chain(weighted.map(|of| Column(it, Some(of))))
+    });
+    all.filter(|it| {
+        matches!(it, Column(None, None)) || rows.iter().any(|row| it.value(sheet, *row).is_some())
+    })
+    .collect()
+}
+
+impl Column<'_> {
+    fn name(self, of_rows: &str) -> String {
+        let name =
+            self.0.map_or("people", |it| if it == Measure::Rows { of_rows } else { it.name() });
+        format!("{name}{}", if self.1.is_some() { "_weighted" } else { "" })
+    }
+
+    fn value(self, sheet: &Sheet, (at, row): (usize, &Row)) -> Option<i64> {
+        let people = row.people?;
+        match self {
+            Self(None, None) => Some(people.value),
+            Self(Some(own), None) => {
+                Some((*row.sums.get(sheet.measures.iter().position(|it| *it == own)?)?)?.value)
+            }
+            // The columns of people come before those of a sum.
+            Self(own, Some(weighted)) => {
+                let before = own.map_or(0, |_| Weighted::columns(&[]).count());
+                weighted.values(at, own.as_slice()).nth(before)?
+            }
+        }
+    }
+}
