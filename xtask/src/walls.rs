@@ -3,12 +3,16 @@
 use crate::cargo::cargo;
 
 /// These crates compile without DataFusion, including their tests, so the first failing test takes seconds.
-const QUICK: [&str; 14] = [
+const QUICK: [&str; 18] = [
     "access",
+    "backup",
+    "engine",
     "error",
     "formats",
+    "ingest",
     "lab",
     "ledger",
+    "measurement",
     "privacy",
     "publication",
     "reference",

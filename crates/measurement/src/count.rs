@@ -1,9 +1,10 @@
 //! Bounded, exact counting of people: a plan goes in, sealed aggregates come out.
 //!
-//! One pass over rows sorted by person, as a `DataFusion` physical plan; nothing here draws noise
-//! and nothing here can print what it counted.
+//! One pass over rows sorted by person serves any number of plans; nothing here draws noise, and nothing here can print
+//! what it counted.
 
 mod amounts;
+mod blocks;
 mod bound_and_count;
 mod bounded;
 mod counters;
@@ -14,12 +15,12 @@ mod inputs;
 mod joint;
 mod list_cells;
 mod month;
+mod paged;
 mod person;
 mod ranges;
 mod row_map;
 mod scan;
 mod settings;
-mod sieve;
 mod sorted_rows;
 mod tally;
 mod terms;
@@ -27,29 +28,24 @@ pub(crate) mod thinning;
 pub(crate) mod weighting;
 
 use std::ops::Range;
-use std::sync::Arc;
-use std::time::Duration;
+use std::path::Path;
+use std::sync::atomic::Ordering::Relaxed;
+use std::sync::atomic::{AtomicU64, AtomicUsize};
+use std::thread::ScopedJoinHandle;
+use std::time::{Duration, Instant};
 
-use datafusion::arrow::array::{Array, RecordBatch, UInt32Array, UInt64Array};
-use datafusion::execution::TaskContext;
-use datafusion::physical_plan::{ExecutionPlan, ExecutionPlanProperties};
-use error::Code;
-use futures::StreamExt;
-use privacy::{BoundingKey, PartSums};
-use tokio::runtime::Runtime;
+use error::{Code, Error, Result};
+use planning::plan::PrivatePlan;
+use privacy::BoundingKey;
+use vault::Snapshot;
 
-use bound_and_count::{BoundAndCountExec, OF_REGIONS, QUALITY_PEOPLE, Row, Whom};
+use bound_and_count::{Whom, fitting};
 pub(crate) use bounded::Bounded;
 pub(crate) use counters::{Counters, Counts, QualityCounts};
-use error::{Error, Result};
 pub use homes::homes_for_next_month;
-use inputs::Input;
-use planning::plan::PrivatePlan;
-pub use ranges::count_on;
-pub use ranges::count_range;
+pub use ranges::{count_all_on, count_on, count_range};
 pub use settings::Counting;
 use settings::Settings;
-use vault::Snapshot;
 pub use weighting::Constants;
 #[cfg(test)]
 pub(crate) use {person::Person, tally::Tally, tally::TallySpec};
@@ -110,11 +106,32 @@ impl Sealed {
     }
 }
 
-/// How many people of consecutive ordinals one partition should at least hold.
-const PEOPLE_PER_PARTITION_MIN: u32 = 8_192;
+/// How many people of consecutive ordinals one thread should at least count.
+const PEOPLE_PER_THREAD_MIN: u32 = 8_192;
 
 /// The error code of an aborted count.
 pub const STOPPED: Code = Code::F04;
+
+/// What a pass may use, and who hears of it.
+#[derive(Clone, Copy)]
+pub struct Effort<'effort> {
+    /// Threads of this machine.
+    pub threads: usize,
+    /// The time after which it stops.
+    pub limit: Option<Duration>,
+    /// The bytes of all counters together. The last plans are given up as far as needed, but never the first.
+    pub memory: usize,
+    /// Hears how many people were read, and how many there are.
+    pub progress: &'effort (dyn Fn(u64, u64) + Sync),
+}
+
+impl Effort<'_> {
+    /// So many threads and so much time, with any memory and in silence.
+    #[must_use]
+    pub fn of(threads: usize, limit: Option<Duration>) -> Self {
+        Self { threads, limit, memory: usize::MAX, progress: &|_, _| () }
+    }
+}
 
 /// Counts what `plan` asks for over `snapshot`, with the given number of threads and time limit.
 ///
@@ -140,46 +157,69 @@ pub fn count_here(
     key: BoundingKey,
     (threads, limit): (usize, Option<Duration>),
 ) -> Result<Sealed> {
-    let settings = Settings::of(plan, snapshot, counting)?;
-    let mut counters = settings.counters()?;
-    if snapshot.persons > 0 {
-        let (ranges, whom) = (ranges(snapshot.persons, threads), Whom::of(plan, snapshot));
-        let mut all = Vec::new();
-        for pass in plan.passes() {
-            all.extend(scans(snapshot, &inputs::of(&pass, snapshot), &ranges)?);
-        }
-        let count = BoundAndCountExec::new(all, settings, (ranges, whom), key);
-        add(&mut counters, run(Arc::new(count), (threads, limit))?)?;
+    only(count_all(&[(plan, counting, key)], snapshot, &Effort::of(threads, limit))?)
+}
+
+/// Counts several plans in one pass; returns the aggregates of as many of the first ones as the memory holds.
+///
+/// Guarantee: each is what [`count_here`] gives for its plan alone.
+///
+/// # Errors
+/// As [`bound_and_count`].
+pub fn count_all(
+    plans: &[(&PrivatePlan, Counting, BoundingKey)],
+    snapshot: &Snapshot,
+    effort: &Effort<'_>,
+) -> Result<Vec<Sealed>> {
+    let settings = Settings::of(plans.iter().map(|it| (it.0, it.1)), snapshot)?;
+    if snapshot.persons == 0 {
+        return settings.counters().map(sealed);
     }
-    Ok(Sealed { counters })
+    let (files, begun) = (settings.sources.open(snapshot)?, Instant::now());
+    let keys: Vec<_> = plans.iter().map(|it| it.2).collect();
+    let (read, wanted) = (AtomicU64::new(0), AtomicUsize::new(plans.len()));
+    let go_on = |people: usize, fit: usize| {
+        let people = u64::try_from(people).unwrap_or_default();
+        (effort.progress)(read.fetch_add(people, Relaxed) + people, snapshot.persons.into());
+        in_time(begun, effort.limit).map(|()| wanted.fetch_min(fit, Relaxed).min(fit))
+    };
+    let ranges = ranges(snapshot.persons, effort.threads);
+    let count = |range: &Range<u32>| {
+        let (whom, memory) = (Whom::of(&settings, snapshot, range), effort.memory / ranges.len());
+        bound_and_count::count((&settings, &keys), (&files, range, &whom), memory, go_on)
+    };
+    let counted: Vec<_> = std::thread::scope(|scope| {
+        let start = |it| std::thread::Builder::new().spawn_scoped(scope, move || count(it));
+        let threads: Vec<_> = ranges.iter().map(start).collect();
+        threads.into_iter().map(|it| it.map(ScopedJoinHandle::join)).collect()
+    });
+    let mut all: Option<Vec<Counters>> = None;
+    for own in counted {
+        let own = own.map_err(|cause| {
+            Error::fault(Code::F06, format!("cannot start the threads for counting: {cause}"))
+                .caused_by(cause)
+        })?;
+        let own = own.map_err(|_| stopped(&"a thread panicked"))??;
+        match &mut all {
+            Some(all) => add(all, own, effort.memory)?,
+            None => all = Some(own),
+        }
+    }
+    Ok(sealed(all.unwrap_or_default()))
 }
 
-/// Runs the operator, and returns the cells of all its partitions.
-fn run(
-    count: Arc<dyn ExecutionPlan>,
-    (threads, limit): (usize, Option<Duration>),
-) -> Result<impl Iterator<Item = Row>> {
-    let batches = runtime(threads)?.block_on(within(limit, collect(count)))?;
-    let columns = batches.iter().map(rows).collect::<Option<Vec<_>>>().ok_or_else(outside)?;
-    Ok(columns.into_iter().flatten())
+/// The files of rows that a count of `plan` reads.
+///
+/// # Errors
+/// `P03` for a day that is not on the list.
+pub fn tables_of<'own>(plan: &PrivatePlan, snapshot: &'own Snapshot) -> Result<Vec<&'own Path>> {
+    let inputs = plan.passes().into_iter().map(|it| inputs::of(&it, snapshot));
+    Ok(inputs.collect::<Result<Vec<_>>>()?.iter().flatten().map(|it| it.path).collect())
 }
 
-fn runtime(threads: usize) -> Result<Runtime> {
-    let built = tokio::runtime::Builder::new_multi_thread()
-        .worker_threads(threads.max(1))
-        .enable_time()
-        .build();
-    built.map_err(|cause| {
-        Error::fault(Code::F06, format!("cannot start the threads for counting: {cause}"))
-            .caused_by(cause)
-    })
-}
-
-/// Waits for a count until the time limit; unfinished work ends with its runtime.
-async fn within<T>(limit: Option<Duration>, count: impl Future<Output = Result<T>>) -> Result<T> {
-    let Some(limit) = limit else { return count.await };
-    let late = |_| stopped(&format!("it took more than {} s", limit.as_secs()));
-    tokio::time::timeout(limit, count).await.map_err(late)?
+fn in_time(begun: Instant, limit: Option<Duration>) -> Result<()> {
+    let late = limit.filter(|it| begun.elapsed() > *it);
+    late.map_or(Ok(()), |it| Err(stopped(&format!("it took more than {} s", it.as_secs()))))
 }
 
 fn stopped(cause: &dyn std::fmt::Display) -> Error {
@@ -187,21 +227,9 @@ fn stopped(cause: &dyn std::fmt::Display) -> Error {
         .remedy("nothing was charged or released; check the vault and run again")
 }
 
-/// The scans of the vault's own files: people, and then each table of rows.
-fn scans(
-    snapshot: &Snapshot,
-    inputs: &[Input<'_>],
-    ranges: &[Range<u32>],
-) -> Result<Vec<Arc<dyn ExecutionPlan>>> {
-    let people: Vec<_> = snapshot.people.iter().map(|it| snapshot.table(it)).collect();
-    let rows =
-        inputs.iter().map(|it| scan::scan(&[snapshot.table(it.path)], &it.kind.columns(), ranges));
-    std::iter::once(scan::scan(&people, &inputs::PEOPLE, ranges)).chain(rows).collect()
-}
-
 /// Cuts people into at most `threads` ranges of nearly equal length.
 fn ranges(persons: u32, threads: usize) -> Vec<Range<u32>> {
-    let most = persons.div_ceil(PEOPLE_PER_PARTITION_MIN);
+    let most = persons.div_ceil(PEOPLE_PER_THREAD_MIN);
     let parts = u32::try_from(threads).unwrap_or(u32::MAX).clamp(1, most.max(1));
     let edge = |part: u32| {
         let edge = u64::from(persons) * u64::from(part) / u64::from(parts);
@@ -210,80 +238,25 @@ fn ranges(persons: u32, threads: usize) -> Vec<Range<u32>> {
     (0..parts).map(|part| edge(part)..edge(part + 1)).collect()
 }
 
-/// Runs every partition at once and gathers their small tables of cells.
-async fn collect(plan: Arc<dyn ExecutionPlan>) -> Result<Vec<RecordBatch>> {
-    let context = Arc::new(TaskContext::default());
-    let partitions = plan.output_partitioning().partition_count();
-    let tasks: Vec<_> = (0..partitions)
-        .map(|partition| {
-            let stream = plan.execute(partition, Arc::clone(&context));
-            tokio::spawn(async move {
-                let mut batches = Vec::new();
-                let mut stream = stream?;
-                while let Some(batch) = stream.next().await {
-                    batches.push(batch?);
-                }
-                Ok::<_, datafusion::common::DataFusionError>(batches)
-            })
-        })
-        .collect();
-    let mut all = Vec::new();
-    for task in tasks {
-        all.extend(task.await.map_err(|it| stopped(&it))?.map_err(|it| stopped(&it))?);
-    }
-    Ok(all)
+/// Adds the counters of a range to those of the others. A plan that the range gave up, or that no longer fits into
+/// `memory`, is given up for all.
+fn add(all: &mut Vec<Counters>, own: Vec<Counters>, memory: usize) -> Result<()> {
+    all.truncate(own.len());
+    all.iter_mut().zip(own).try_for_each(|it| it.0.merge(&it.1)).ok_or_else(outside)?;
+    all.truncate(fitting(all.iter().map(Counters::bytes), memory));
+    Ok(())
 }
 
-/// The rows of a partition's batch; `None` for other columns.
-fn rows(batch: &RecordBatch) -> Option<impl Iterator<Item = Row> + use<>> {
-    let small = |at: usize| batch.column(at).as_any().downcast_ref::<UInt32Array>().cloned();
-    let large = |at: usize| batch.column(at).as_any().downcast_ref::<UInt64Array>().cloned();
-    let (tables, parts, cells, people, units) =
-        (small(0)?, small(1)?, large(2)?, small(3)?, large(4)?);
-    Some((0..batch.num_rows()).map(move |at| Row {
-        table: tables.value(at),
-        part: parts.value(at),
-        cell: cells.value(at),
-        people: people.value(at),
-        units: units.value(at),
-    }))
+fn sealed(all: Vec<Counters>) -> Vec<Sealed> {
+    all.into_iter().map(|counters| Sealed { counters }).collect()
 }
 
-/// Adds the cells of partitions to those of the others.
-fn add(counters: &mut Counters, rows: impl IntoIterator<Item = Row>) -> Result<()> {
-    rows.into_iter().try_for_each(|it| add_row(counters, &it)).ok_or_else(outside)
+fn only(all: Vec<Sealed>) -> Result<Sealed> {
+    all.into_iter().next().ok_or_else(outside)
 }
 
 fn outside() -> Error {
-    Error::fault(Code::F03, "a counted cell lies outside its table")
-}
-
-/// Adds one row of a partition's batch; `None` for one that does not belong to the plan.
-fn add_row(counters: &mut Counters, row: &Row) -> Option<()> {
-    let table = usize::try_from(row.table).ok()?;
-    if let Some(counts) = counters.tables.get_mut(table) {
-        return match row.part.checked_sub(1) {
-            None => counts.add(row.cell, row.people),
-            Some(which) => counts.add_amount(which, row.cell, row.units),
-        };
-    }
-    let quality = counters.quality.get_mut(table.checked_sub(counters.tables.len())?)?;
-    if let Some(behind) = row.cell.checked_sub(QUALITY_PEOPLE).filter(|_| row.part != OF_REGIONS) {
-        let own = match behind.checked_sub(1) {
-            None => &mut quality.people,
-            Some(class) => quality.classes.get_mut(usize::try_from(class).ok()?)?,
-        };
-        *own += row.people;
-        return Some(());
-    }
-    let parts = if row.cell.is_multiple_of(2) { [row.units, 0] } else { [0, row.units] };
-    let at = usize::try_from(row.cell / 2).ok()?;
-    let pair = match row.part {
-        OF_REGIONS => quality.visibility_by_region.get_mut(at),
-        _ => quality.pairs().into_iter().nth(at),
-    };
-    pair?.merge(PartSums::of_parts(parts));
-    Some(())
+    Error::fault(Code::F03, "the counters are not those of the plan")
 }
 
 #[cfg(test)]

@@ -1,20 +1,22 @@
 //! The exact counters of a plan: people by cell and class, their sums and bins, and each family's quality figures.
 //!
-//! Serialised as rows of numbers between threads (`bound_and_count`); read once L is known (`bounded`). Proof: tally.md.
+//! Each range of people has its own, and these are added up; they are read once L is known (`bounded`). Proof: tally.md.
 
 use privacy::{CellLimit, PartSums};
+use serde::{Deserialize, Serialize};
 
+use super::paged::Paged;
 use vault::visit::Records;
 
 /// Exact counts of one table, one class of people after the other where they are clipped.
-#[derive(Clone, Default, PartialEq)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Counts {
-    pub(super) people: Vec<u32>,
+    pub(super) people: Paged<u32>,
     /// The sums of the same people, in plan order. If people are clipped by their amounts, the sums are stored class by
     /// class, and each class's number of people follows its cells.
-    pub(super) sums: Vec<Vec<u64>>,
+    pub(super) sums: Vec<Paged<u64>>,
     /// How many of the same people are in each bin of amounts; none without quantiles.
-    pub(super) bins: Vec<Vec<u32>>,
+    pub(super) bins: Vec<Paged<u32>>,
     /// Buffered increments: cells in which one more person is still to be counted.
     waiting: Vec<u64>,
 }
@@ -24,7 +26,8 @@ pub(crate) struct Counts {
 const WAITING_MOST: usize = 1_024;
 
 /// The quality counts of a whole family.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, Serialize, Deserialize)]
+#[serde(into = "Sent", from = "Sent")]
 pub(crate) struct QualityCounts {
     /// Everybody with a cell.
     pub people: u32,
@@ -40,20 +43,33 @@ pub(crate) struct QualityCounts {
     pub visibility_by_region: Vec<PartSums>,
 }
 
-impl PartialEq for QualityCounts {
-    fn eq(&self, other: &Self) -> bool {
-        let sums = |it: &Self| {
-            let all = [&it.coverage, &it.frame, &it.visibility]
-                .into_iter()
-                .chain(&it.visibility_by_region);
-            all.map(|it| it.parts()).collect::<Vec<_>>()
-        };
-        (self.people, &self.classes, sums(self)) == (other.people, &other.classes, sums(other))
+/// The same as plain numbers, in the same order.
+type Sent = (u32, Vec<u32>, [[u64; 2]; 3], Vec<[u64; 2]>);
+
+impl From<QualityCounts> for Sent {
+    fn from(own: QualityCounts) -> Self {
+        let pairs = [own.coverage, own.frame, own.visibility].map(PartSums::parts);
+        let regions = own.visibility_by_region.into_iter().map(PartSums::parts);
+        (own.people, own.classes, pairs, regions.collect())
     }
 }
 
-/// The counts of a plan.
-#[derive(Clone, Default, PartialEq)]
+impl From<Sent> for QualityCounts {
+    fn from((people, classes, pairs, regions): Sent) -> Self {
+        let [coverage, frame, visibility] = pairs.map(PartSums::of_parts);
+        let visibility_by_region = regions.into_iter().map(PartSums::of_parts).collect();
+        Self { people, classes, coverage, frame, visibility, visibility_by_region }
+    }
+}
+
+impl PartialEq for QualityCounts {
+    fn eq(&self, other: &Self) -> bool {
+        Sent::from(self.clone()) == Sent::from(other.clone())
+    }
+}
+
+/// The counts of a plan. They are serialised only for the encrypted result of a worker's task.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Counters {
     /// One per marginal, in plan order.
     pub tables: Vec<Counts>,
@@ -61,79 +77,95 @@ pub(crate) struct Counters {
     pub quality: Vec<QualityCounts>,
 }
 
+/// Merges each of `other` into its counterpart; `None` if they differ in shape.
+fn each<T>(own: &mut [T], other: &[T], merge: impl Fn(&mut T, &T) -> Option<()>) -> Option<()> {
+    (own.len() == other.len()).then_some(())?;
+    own.iter_mut().zip(other).try_for_each(|it| merge(it.0, it.1))
+}
+
 impl Counters {
+    /// Adds the counts of other people; `None` if they are of another plan.
+    pub(super) fn merge(&mut self, other: &Self) -> Option<()> {
+        each(&mut self.tables, &other.tables, |own, other| {
+            own.people.merge(&other.people)?;
+            each(&mut own.sums, &other.sums, Paged::merge)?;
+            each(&mut own.bins, &other.bins, Paged::merge)
+        })?;
+        each(&mut self.quality, &other.quality, QualityCounts::merge)
+    }
+
+    /// The memory that they hold.
+    pub(super) fn bytes(&self) -> usize {
+        let of_table = |it: &Counts| {
+            let people = it.bins.iter().chain([&it.people]).map(Paged::bytes);
+            people.chain(it.sums.iter().map(Paged::bytes)).sum::<usize>()
+        };
+        self.tables.iter().map(of_table).sum()
+    }
+
     /// The people of every table, for a test.
     #[cfg(test)]
     pub(crate) fn into_people(self) -> Vec<Vec<u32>> {
-        self.tables.into_iter().map(|it| it.people).collect()
+        let all = |it: Counts| (0..it.people.len()).map(|cell| it.people.get(cell)).collect();
+        self.tables.into_iter().map(all).collect()
     }
 }
 
 impl Counts {
     /// Zeroed counters for the given numbers of cells, sums and bins.
     pub(super) fn zero(cells: usize, sums: &[usize], bins: usize) -> Self {
-        let sums = sums.iter().map(|it| vec![0; *it]).collect();
-        let bins = vec![vec![0; cells]; bins];
-        Self { people: vec![0; cells], sums, bins, waiting: Vec::new() }
+        let sums = sums.iter().map(|it| Paged::zero(*it)).collect();
+        let bins = (0..bins).map(|_| Paged::zero(cells)).collect();
+        Self { people: Paged::zero(cells), sums, bins, waiting: Vec::new() }
     }
 
     /// Test counts of unclipped people.
     #[cfg(any(test, feature = "made-up-counts"))]
-    pub(crate) const fn of(people: Vec<u32>) -> Self {
+    pub(crate) fn of(people: Vec<u32>) -> Self {
         Self::with_sums(people, Vec::new())
     }
 
     /// Test counts of unclipped people, with their sums.
     #[cfg(any(test, feature = "made-up-counts"))]
-    pub(crate) const fn with_sums(people: Vec<u32>, sums: Vec<Vec<u64>>) -> Self {
-        Self { people, sums, bins: Vec::new(), waiting: Vec::new() }
+    pub(crate) fn with_sums(people: Vec<u32>, sums: Vec<Vec<u64>>) -> Self {
+        let sums = sums.into_iter().map(Paged::from).collect();
+        Self { people: people.into(), sums, ..Self::default() }
     }
 
     /// The same with the people of each bin.
     #[cfg(any(test, feature = "made-up-counts"))]
     pub(crate) fn and_bins(self, bins: Vec<Vec<u32>>) -> Self {
-        Self { bins, ..self }
+        Self { bins: bins.into_iter().map(Paged::from).collect(), ..self }
     }
 
-    /// The non-zero counters other than people, first sums and then bins: their number, cell and value.
-    pub(super) fn some_amounts(&self) -> impl Iterator<Item = (u32, u64, u64)> + '_ {
-        let sums = (0_u32..).zip(&self.sums).flat_map(|(which, sums)| {
-            (0_u64..).zip(sums).map(move |(cell, sum)| (which, cell, *sum))
-        });
-        let behind = u32::try_from(self.sums.len()).unwrap_or(u32::MAX);
-        let bins = (behind..).zip(&self.bins).flat_map(|(which, bins)| {
-            (0_u64..).zip(bins).map(move |(cell, people)| (which, cell, u64::from(*people)))
-        });
-        sums.chain(bins).filter(|it| it.2 > 0)
+    /// Adds to sum number `which` of a cell.
+    #[inline]
+    pub(super) fn add_amount(&mut self, which: usize, cell: u64, amount: u64) {
+        self.sums[which].add(position(cell), amount);
     }
 
-    /// Adds to a sum or bin, numbered as [`Self::some_amounts`] does; `None` for a cell or a number that the table does
-    /// not have.
-    pub(super) fn add_amount(&mut self, which: u32, cell: u64, amount: u64) -> Option<()> {
-        let (which, cell) = (usize::try_from(which).ok()?, usize::try_from(cell).ok()?);
-        match which.checked_sub(self.sums.len()) {
-            None => {
-                let own = self.sums.get_mut(which)?.get_mut(cell)?;
-                *own = own.saturating_add(amount);
-            }
-            Some(bin) => {
-                let own = self.bins.get_mut(bin)?.get_mut(cell)?;
-                *own = own.saturating_add(u32::try_from(amount).ok()?);
-            }
+    /// Counts one more person in a bin of a cell.
+    pub(super) fn add_bin(&mut self, bin: usize, cell: u64) {
+        self.bins.get_mut(bin).into_iter().for_each(|it| it.add(position(cell), 1));
+    }
+
+    /// Counts one more person in each of these cells, at the latest when [`Self::settle`] is called.
+    #[inline]
+    pub(super) fn count(&mut self, cells: impl Iterator<Item = u64>) {
+        self.waiting.extend(cells);
+        if self.waiting.len() >= WAITING_MOST {
+            self.settle();
         }
-        Some(())
     }
 
-    /// The cells with people.
-    pub(super) fn some(&self) -> impl Iterator<Item = (u64, u32)> + '_ {
-        (0_u64..).zip(self.people.iter().copied()).filter(|it| it.1 > 0)
+    /// Flushes the buffered increments.
+    pub(super) fn settle(&mut self) {
+        self.waiting.drain(..).for_each(|it| self.people.add(position(it), 1));
     }
+}
 
-    /// Adds people to a cell; `None` for one that the table does not have.
-    pub(super) fn add(&mut self, cell: u64, people: u32) -> Option<()> {
-        *self.people.get_mut(usize::try_from(cell).ok()?)? += people;
-        Some(())
-    }
+fn position(cell: u64) -> usize {
+    usize::try_from(cell).unwrap_or(usize::MAX)
 }
 
 impl QualityCounts {
@@ -150,33 +182,17 @@ impl QualityCounts {
         }
     }
 
-    /// The pairs of sums, in the order in which they are sent.
-    pub(super) fn pairs(&mut self) -> [&mut PartSums; 3] {
-        [&mut self.coverage, &mut self.frame, &mut self.visibility]
-    }
-}
-
-impl Counts {
-    /// Counts one more person in a bin of a cell.
-    pub(super) fn add_bin(&mut self, bin: usize, cell: u64) {
-        let own = self.bins.get_mut(bin).zip(usize::try_from(cell).ok());
-        own.and_then(|(bin, cell)| bin.get_mut(cell)).into_iter().for_each(|it| *it += 1);
-    }
-
-    /// Counts one more person in each of these cells, at the latest when [`Self::settle`] is called.
-    pub(super) fn count(&mut self, cells: impl Iterator<Item = u64>) {
-        self.waiting.extend(cells);
-        if self.waiting.len() >= WAITING_MOST {
-            self.settle();
-        }
-    }
-
-    /// Flushes the buffered increments.
-    pub(super) fn settle(&mut self) {
-        for cell in self.waiting.drain(..).filter_map(|it| usize::try_from(it).ok()) {
-            if let Some(people) = self.people.get_mut(cell) {
-                *people += 1;
-            }
-        }
+    fn merge(&mut self, other: &Self) -> Option<()> {
+        self.people += other.people;
+        self.coverage.merge(other.coverage);
+        self.frame.merge(other.frame);
+        self.visibility.merge(other.visibility);
+        each(&mut self.classes, &other.classes, |own, it| {
+            own.checked_add(*it).map(|it| *own = it)
+        })?;
+        each(&mut self.visibility_by_region, &other.visibility_by_region, |own, other| {
+            own.merge(*other);
+            Some(())
+        })
     }
 }

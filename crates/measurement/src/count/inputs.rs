@@ -1,12 +1,15 @@
-//! Which tables and columns a plan reads, and how.
+//! Which tables and columns a plan reads, and how. Proof: tally.md.
 
 use std::path::Path;
 
 use jiff::civil::Date;
 use publication::View;
+use publication::dimension::Dimension;
 
 use super::row_map::{Columns, OTHER_DAY, in_detail};
 use super::sorted_rows::RowKind;
+use super::terms::Term;
+use error::Result;
 use planning::plan::PrivatePlan;
 use vault::Snapshot;
 
@@ -22,7 +25,10 @@ pub struct Input<'snapshot> {
 }
 
 /// The tables of rows of a plan: all days of stays first, and then those that are read beside them.
-pub fn of<'snapshot>(plan: &PrivatePlan, snapshot: &'snapshot Snapshot) -> Vec<Input<'snapshot>> {
+///
+/// # Errors
+/// `P03` for a day that is not on the list.
+pub fn of<'own>(plan: &PrivatePlan, snapshot: &'own Snapshot) -> Result<Vec<Input<'own>>> {
     let mut inputs = if plan.view.is_of_stays() {
         of_stays(snapshot, plan.view == View::Migration)
     } else {
@@ -37,10 +43,27 @@ pub fn of<'snapshot>(plan: &PrivatePlan, snapshot: &'snapshot Snapshot) -> Vec<I
     // Other views also count the late days of the month before, which earlier versions stored.
     let needs_more = plan.view.is_crossed() || plan.view == View::Activity;
     let own = tables.iter().filter(|it| !needs_more || days.contains(&it.0));
+    let asked = days_asked(plan)?;
+    let own = own.filter(|it| Term::cell(&asked, |_| position(plan, it.0).into()).is_some());
     inputs.extend(
         own.map(|(day, path)| Input { path, kind: kind(plan, *day, snapshot.is_free(*day)) }),
     );
-    inputs
+    Ok(inputs)
+}
+
+/// The filters on days, if the stored rows of other days change no counter.
+fn days_asked(plan: &PrivatePlan) -> Result<Vec<Term>> {
+    // The sites of a stay, named lists and the share of readable records are of all days.
+    let reads_all = plan.view == View::StaySite
+        || !plan.codes.named().all().is_empty()
+        || plan.families.iter().flat_map(|it| &it.quality).any(|it| it.visibility_rho.is_some());
+    let filters = plan.filters.iter().filter(|it| it.dimension == Dimension::Day && !reads_all);
+    filters.map(|it| Term::confined(plan, it)).collect()
+}
+
+/// The position of a day among those of the period.
+fn position(plan: &PrivatePlan, date: Date) -> u8 {
+    u8::try_from(date.day() - 1).ok().filter(|_| plan.period.contains(date)).unwrap_or(OTHER_DAY)
 }
 
 /// The days of stays, and then the homes of earlier months if they are wanted.
@@ -51,10 +74,7 @@ pub fn of_stays(snapshot: &Snapshot, with_earlier_homes: bool) -> Vec<Input<'_>>
 }
 
 fn kind(plan: &PrivatePlan, date: Date, weekend: bool) -> RowKind {
-    let day = u8::try_from(date.day() - 1)
-        .ok()
-        .filter(|_| plan.period.contains(date))
-        .unwrap_or(OTHER_DAY);
+    let day = position(plan, date);
     match plan.view {
         View::Activity => RowKind::Activity { weekend, day },
         view if in_detail(plan) => RowKind::Detailed {

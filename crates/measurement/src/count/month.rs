@@ -24,11 +24,12 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use publication::View;
+use publication::{Measure, View};
 use reference::{Geography, Network};
 use serde::{Deserialize, Serialize};
 
 use super::person::Person;
+use anchors::Anchors;
 use error::Result;
 use planning::plan::PrivatePlan;
 pub(super) use rows::PASSER;
@@ -43,9 +44,9 @@ use zones::Zones;
 const WAKING: Range<u8> = 8..20;
 
 /// The public facts that stays are read with.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct Ground {
-    network: Network,
+    network: Arc<Network>,
     geography: Arc<Geography>,
     /// The loaded days, ascending.
     days: Vec<Day>,
@@ -62,19 +63,11 @@ struct Day {
 }
 
 impl Ground {
-    /// The ground of a snapshot, with the own zones that a plan names.
-    ///
-    /// # Errors
-    /// `F10` when its masts cannot be read.
-    pub fn of(snapshot: &Snapshot, plan: &PrivatePlan) -> Result<Self> {
-        Ok(Self { zones: Zones::of(plan), ..Self::without_zones(snapshot)? })
-    }
-
     /// The ground of a snapshot.
     ///
     /// # Errors
-    /// As [`Self::of`].
-    pub fn without_zones(snapshot: &Snapshot) -> Result<Self> {
+    /// `F10` when its masts cannot be read.
+    pub fn of(snapshot: &Snapshot) -> Result<Self> {
         let stays = &snapshot.stays;
         let network = stays.masts.as_deref().map(masts::read).transpose()?.unwrap_or_default();
         let day = |date: Date| {
@@ -84,7 +77,7 @@ impl Ground {
         };
         let days = stays.days.iter().map(|it| day(it.0)).collect::<Result<_>>()?;
         Ok(Self {
-            network,
+            network: Arc::new(network),
             geography: Arc::clone(&snapshot.geography),
             days,
             zones: Zones::default(),
@@ -147,16 +140,46 @@ fn serves(mast: u32, sector: u16, network: &Network) -> bool {
     network.mast(mast).is_some_and(|it| it.shares.iter().any(|it| it.sector == sector))
 }
 
-/// A person's stored rows of each loaded day.
-pub trait Days<'day>: Iterator<Item = &'day [StayRow]> {}
+/// How the rows of a view follow from a month.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub struct Derivation {
+    view: View,
+    /// Whether the length of a trip is its kilometres, and not its minutes.
+    in_kilometres: bool,
+    zones: Zones,
+}
 
-impl<'day, T: Iterator<Item = &'day [StayRow]>> Days<'day> for T {}
+impl Derivation {
+    /// That of a plan, with the own zones that it names.
+    #[must_use]
+    pub fn of(plan: &PrivatePlan) -> Self {
+        let zones = Zones::of(plan);
+        let view = match plan.view {
+            View::StaySite if zones.are_named() => View::ZonePresence,
+            View::StaySite => View::Stay,
+            view => view,
+        };
+        Self { view, in_kilometres: plan.sums(Measure::Kilometres), zones }
+    }
 
-/// Derives the rows of one person after another; its lists are only room, and are emptied for each.
+    /// Ready to derive rows on some ground.
+    #[must_use]
+    pub fn on(&self, ground: &Ground) -> Deriver {
+        let ground = Ground { zones: self.zones.clone(), ..ground.clone() };
+        Deriver { view: self.view, in_kilometres: self.in_kilometres, ground }
+    }
+}
+
+/// A derivation with its ground.
+pub struct Deriver {
+    pub view: View,
+    in_kilometres: bool,
+    ground: Ground,
+}
+
+/// Infers the month of one person after another; its lists are only room, and are emptied for each.
 pub struct Month {
     ground: Arc<Ground>,
-    view: View,
-    in_kilometres: bool,
     timeline: Timeline,
     /// Masts or districts, each with a number of steps.
     tally: Vec<(u32, u32)>,
@@ -164,85 +187,96 @@ pub struct Month {
 }
 
 impl Month {
-    /// Ready to derive rows of `view`.
     #[must_use]
-    pub fn new(ground: Arc<Ground>, view: View) -> Self {
-        let (timeline, tally, rows) = (Timeline::new(&ground), Vec::new(), Vec::new());
-        Self { ground, view, in_kilometres: false, timeline, tally, rows }
+    pub fn new(ground: Arc<Ground>) -> Self {
+        Self { timeline: Timeline::new(&ground), ground, tally: Vec::new(), rows: Vec::new() }
     }
 
-    /// The same, with the length of a trip in kilometres or in minutes.
-    #[must_use]
-    pub fn in_kilometres(self, in_kilometres: bool) -> Self {
-        Self { in_kilometres, ..self }
+    /// The month of a person with these stored rows of each loaded day.
+    pub const fn of<'own>(&'own mut self, person: Person, days: Days<'own>) -> Lived<'own> {
+        Lived { month: self, person, days, inferred: None }
+    }
+}
+
+/// A person's stored rows of each loaded day.
+pub type Days<'day> = &'day [&'day [StayRow]];
+
+/// The month of one person, which is inferred when it is first needed.
+pub struct Lived<'own> {
+    month: &'own mut Month,
+    person: Person,
+    days: Days<'own>,
+    /// What the timeline holds: whether it is of the thinned half, and what was found.
+    inferred: Option<(bool, Anchors, Seen)>,
+}
+
+impl Lived<'_> {
+    fn infer(&mut self, is_thinned: bool) -> (Anchors, Seen) {
+        if let Some((_, anchors, seen)) = self.inferred.filter(|it| it.0 == is_thinned) {
+            return (anchors, seen);
+        }
+        let Month { ground, timeline, .. } = &mut *self.month;
+        let (anchors, seen) = timeline.infer(self.person, (self.days, is_thinned), ground);
+        self.inferred = Some((is_thinned, anchors, seen));
+        (anchors, seen)
     }
 
-    /// The night home of a person.
-    pub fn home<'day>(&mut self, person: Person, days: impl Days<'day>) -> migration::Home {
-        let (anchors, _) = self.timeline.infer(person, (days, false), &self.ground);
-        migration::home(&anchors, &self.ground)
+    /// The spells of an average day, as the last rows were inferred from; none if none were.
+    pub fn spells(&self) -> f64 {
+        self.inferred.map_or(0.0, |it| it.2.spells)
     }
 
-    /// The packed row of a person who moved, given the packed homes of `earlier` months.
-    pub fn migration<'day>(
-        &mut self,
-        person: Person,
-        days: impl Days<'day>,
-        earlier: &[u64],
-    ) -> &[u64] {
-        let (now, earlier) =
-            (self.home(person, days), earlier.iter().copied().map(EarlierHome::unpack));
-        self.rows.clear();
-        self.rows.extend(migration::row(now, earlier, &self.ground));
-        &self.rows
+    /// The night home.
+    pub fn home(&mut self) -> migration::Home {
+        migration::home(&self.infer(false).0, &self.month.ground)
     }
 
-    /// The packed trips and the packed stays of a person, from all spells or from the thinned half.
-    pub fn trips_and_stays<'day>(
-        &mut self,
-        person: Person,
-        days: (impl Days<'day>, bool),
-    ) -> ([&[u64]; 2], Seen) {
-        let (anchors, seen) = self.timeline.infer(person, days, &self.ground);
-        let life = rows::Life { pieces: &self.timeline.pieces, anchors, ground: &self.ground };
-        self.rows.clear();
-        self.rows.extend(life.trips().map(super::derived_row::DerivedRow::pack));
-        let trips = self.rows.len();
-        life.stays(&mut self.tally, &mut self.rows);
-        (self.rows.split_at(trips).into(), seen)
+    /// The packed trips and the packed stays, from all spells or from the thinned half.
+    pub fn trips_and_stays(&mut self, is_thinned: bool) -> ([&[u64]; 2], Seen) {
+        let (anchors, seen) = self.infer(is_thinned);
+        let Month { ground, timeline, tally, rows } = &mut *self.month;
+        let life = rows::Life { pieces: &timeline.pieces, anchors, ground };
+        rows.clear();
+        rows.extend(life.trips().map(super::derived_row::DerivedRow::pack));
+        let trips = rows.len();
+        life.stays(tally, rows);
+        (rows.split_at(trips).into(), seen)
     }
 
-    /// The packed rows of a person, and how well the person was seen.
-    pub fn rows<'day>(&mut self, person: Person, days: impl Days<'day>) -> (&[u64], Seen) {
-        self.rows.clear();
-        let (ground, tally, rows) = (&*self.ground, &mut self.tally, &mut self.rows);
-        if self.view.is_of_journeys() {
-            let segments = ground.days.iter().zip(days).flat_map(|(day, own)| {
+    /// Appends the packed rows of a view; that of migration needs the packed homes of `earlier` months.
+    pub fn append(&mut self, of: &Deriver, earlier: &[u64], rows: &mut Vec<u64>) {
+        let ground = &of.ground;
+        if of.view.is_of_journeys() {
+            let segments = ground.days.iter().zip(self.days).flat_map(|(day, own)| {
                 own.iter().filter(|it| !it.is_thinned).map(|it| (*day, it.segment))
             });
-            if self.view == View::Inbound {
-                journeys::inbound(segments, (ground, person.token), tally, rows);
-            } else {
-                journeys::outbound(segments, tally, rows);
-            }
-            return (rows, Seen::default());
+            let tally = &mut self.month.tally;
+            return match of.view {
+                View::Inbound => {
+                    journeys::inbound(segments, (ground, self.person.token), tally, rows);
+                }
+                _ => journeys::outbound(segments, tally, rows),
+            };
         }
-        let (anchors, seen) = self.timeline.infer(person, (days, false), ground);
-        let life = rows::Life { pieces: &self.timeline.pieces, anchors, ground };
-        match self.view {
+        let anchors = self.infer(false).0;
+        let Month { timeline, tally, .. } = &mut *self.month;
+        let life = rows::Life { pieces: &timeline.pieces, anchors, ground };
+        match of.view {
             View::Present => {
                 let days = life.pieces.chunk_by(|one, other| one.day.number == other.day.number);
-                rows.extend(days.flat_map(present::snapshots));
+                days.for_each(|day| rows.extend(present::snapshots(day)));
             }
-            View::StaySite if ground.zones.are_named() => life.in_zones(tally, rows),
-            View::Stay | View::StaySite => life.stays(tally, rows),
+            View::Migration => {
+                let earlier = earlier.iter().copied().map(EarlierHome::unpack);
+                rows.extend(migration::row(migration::home(&anchors, ground), earlier, ground));
+            }
+            View::Stay => life.stays(tally, rows),
             View::LocatedVisit => life.hours_of_stays(rows),
             View::Pair => life.pairs(tally, rows),
-            View::Trip if self.in_kilometres => rows.extend(life.trips_in_kilometres()),
+            View::Trip if of.in_kilometres => rows.extend(life.trips_in_kilometres()),
             View::Trip => life.trips().for_each(|it| ground.zones.append_trip(it, rows)),
             View::ZonePresence => life.in_zones(tally, rows),
             _ => rows.extend(life.routine().map(super::derived_row::DerivedRow::pack)),
         }
-        (rows, seen)
     }
 }

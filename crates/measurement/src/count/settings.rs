@@ -1,17 +1,17 @@
-//! What the operator counts, and how: plain data that says nothing of anybody.
+//! What one pass over the vault counts, and how: plain data that says nothing of anybody.
 
 use std::sync::Arc;
 
-use publication::{Measure, View};
+use publication::View;
 use serde::{Deserialize, Serialize};
 
+use super::blocks::{Sources, shared};
 use super::counters::Counters;
 use super::crossing::Crossing;
-use super::inputs::{self, PEOPLE};
+use super::inputs;
 use super::joint::Joint;
 use super::list_cells::ListCells;
-use super::month::Ground;
-use super::sorted_rows::RowKind;
+use super::month::{Derivation, Ground};
 use super::tally::TallySpec;
 use super::weighting::Constants;
 use error::Result;
@@ -19,7 +19,7 @@ use planning::plan::PrivatePlan;
 use vault::Snapshot;
 
 /// What is counted of the people of a plan.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Counting {
     /// Its cells, with these constants for the weights of stays and trips.
     Cells(Constants),
@@ -27,30 +27,46 @@ pub enum Counting {
     Thinning,
 }
 
-/// The passes of a count, in the order of [`PrivatePlan::passes`].
-#[derive(Clone, Serialize, Deserialize)]
+impl Counting {
+    /// Whether the cells of `plan` depend on the constants.
+    #[must_use]
+    pub fn needs_constants(plan: &PrivatePlan) -> bool {
+        plan.view.is_weighted() && plan.marginals().any(|it| it.1.has_amounts())
+    }
+}
+
+/// The counts of a pass, and the rows that they share.
+#[derive(Default, Serialize, Deserialize)]
 pub struct Settings {
-    /// The pass of each cohort, and whether the cohort is negated.
-    pub cohorts: Vec<(Pass, bool)>,
-    /// The pass that counts.
-    pub own: Pass,
-    /// What it counts.
+    pub sources: Sources,
+    /// What stays are read with, if any are.
+    pub ground: Option<Arc<Ground>>,
+    /// Each list of rows that is derived from stays, and the list of the sources with the earlier homes that it needs.
+    pub derived: Vec<(Derivation, Option<usize>)>,
+    pub counts: Vec<Count>,
+}
+
+/// The count of one plan.
+#[derive(Serialize, Deserialize)]
+pub struct Count {
+    /// The rows of each cohort, and whether the cohort is negated.
+    pub cohorts: Vec<(Feed, bool)>,
+    /// The rows that are counted.
+    pub own: Feed,
     pub counting: Counting,
 }
 
-/// One reading of the people and of the rows of a view.
-#[derive(Clone, Serialize, Deserialize)]
-pub struct Pass {
+/// The rows of a view, as one plan sees them.
+#[derive(Serialize, Deserialize)]
+pub struct Feed {
     /// What to count.
     pub spec: TallySpec,
-    /// How to read each row input, in order.
-    pub kinds: Vec<RowKind>,
     /// The view: people themselves, or rows of people.
     pub view: View,
-    /// What the rows are derived with, if the inputs are days of stays.
-    pub ground: Option<Arc<Ground>>,
-    /// Whether the length of a trip is its kilometres, and not its minutes.
-    pub in_kilometres: bool,
+    /// The position of its stored rows among the lists of the sources.
+    pub stored: usize,
+    /// The position of its rows among the derived lists, if it is a view of stays.
+    pub derived: Option<usize>,
     /// What turns a person's visits into cells, if the plan is by named lists.
     pub lists: Option<ListCells>,
     /// What pairs stays with visits, if the view is crossed.
@@ -60,60 +76,58 @@ pub struct Pass {
 }
 
 impl Settings {
-    /// The settings of a plan.
+    /// The settings of some plans of one snapshot.
     ///
     /// # Errors
-    /// `P03` when the plan asks for what its view does not have; `F10` when the masts cannot be read.
-    pub fn of(plan: &PrivatePlan, snapshot: &Snapshot, counting: Counting) -> Result<Self> {
-        let cohorts = plan
-            .passes()
-            .into_iter()
-            .zip(&plan.selection().cohorts)
-            .map(|(own, it)| Ok((Pass::of(&own, snapshot, TallySpec::of(&own)?)?, it.negated)));
-        let (cohorts, mut own) =
-            (cohorts.collect::<Result<_>>()?, Pass::of(plan, snapshot, TallySpec::of(plan)?)?);
-        if let Counting::Cells(constants) = counting {
-            own.spec = own.spec.weighted(plan.view, constants);
+    /// `P03` when a plan asks for what its view does not have; `F10` when the masts cannot be read.
+    pub fn of<'plan>(
+        plans: impl IntoIterator<Item = (&'plan PrivatePlan, Counting)>,
+        snapshot: &Snapshot,
+    ) -> Result<Self> {
+        let mut all = Self::default();
+        for (plan, counting) in plans {
+            let mut cohorts = Vec::new();
+            // A calibration is of all rows of the people who pay.
+            if counting != Counting::Thinning {
+                for (own, it) in plan.passes().iter().zip(&plan.selection().cohorts) {
+                    cohorts.push((all.feed(own, snapshot, counting)?, it.negated));
+                }
+            }
+            let own = all.feed(plan, snapshot, counting)?;
+            all.counts.push(Count { cohorts, own, counting });
         }
-        Ok(Self { cohorts, own, counting })
+        Ok(all)
     }
 
-    /// Its counters at zero.
+    /// The counters of each count, at zero.
     ///
     /// # Errors
     /// As [`TallySpec::counters`].
-    pub fn counters(&self) -> Result<Counters> {
-        match self.counting {
-            Counting::Cells(_) => self.own.spec.counters(),
+    pub fn counters(&self) -> Result<Vec<Counters>> {
+        let zero = |it: &Count| match it.counting {
+            Counting::Cells(_) => it.own.spec.counters(),
             Counting::Thinning => Ok(super::thinning::counters()),
-        }
+        };
+        self.counts.iter().map(zero).collect()
     }
 
-    /// All passes, in order.
-    pub fn passes(&self) -> impl Iterator<Item = &Pass> {
-        self.cohorts.iter().map(|it| &it.0).chain([&self.own])
-    }
-
-    /// The columns of each input: for each pass those of people, and then those of its tables of rows.
-    pub fn columns(&self) -> impl Iterator<Item = Vec<&'static str>> {
-        self.passes().flat_map(|pass| {
-            std::iter::once(PEOPLE.to_vec()).chain(pass.kinds.iter().map(|it| it.columns()))
-        })
-    }
-}
-
-impl Pass {
-    fn of(plan: &PrivatePlan, snapshot: &Snapshot, spec: TallySpec) -> Result<Self> {
+    fn feed(&mut self, plan: &PrivatePlan, snapshot: &Snapshot, how: Counting) -> Result<Feed> {
         let (view, days) = (plan.view, snapshot.days(plan.view));
-        Ok(Self {
+        let (mut spec, mut derived) = (TallySpec::of(plan)?, None);
+        let stored = self.sources.add(&inputs::of(plan, snapshot)?);
+        if view.is_of_stays() && self.ground.is_none() {
+            self.ground = Some(Arc::new(Ground::of(snapshot)?));
+        }
+        if let Counting::Cells(constants) = how {
+            spec = spec.weighted(view, constants);
+            let own = (Derivation::of(plan), (view == View::Migration).then_some(stored));
+            derived = view.is_of_stays().then(|| shared(&mut self.derived, own));
+        }
+        Ok(Feed {
             spec,
-            kinds: inputs::of(plan, snapshot).iter().map(|it| it.kind).collect(),
             view,
-            ground: view
-                .is_of_stays()
-                .then(|| Ground::of(snapshot, plan).map(Arc::new))
-                .transpose()?,
-            in_kilometres: plan.sums(Measure::Kilometres),
+            stored,
+            derived,
             lists: ListCells::of(plan, &days),
             crossing: view.is_crossed().then(|| Crossing::of(plan, &days)).transpose()?,
             joint: Joint::of(plan).filter(|_| !view.is_crossed()),

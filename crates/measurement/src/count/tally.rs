@@ -136,12 +136,6 @@ impl TallySpec {
             && rows.any(|row| self.families.iter().any(|it| it.rows.cell(row).is_some()))
     }
 
-    /// How many marginals there are.
-    #[must_use]
-    pub fn marginals(&self) -> usize {
-        self.families.iter().map(|it| it.marginals.len()).sum()
-    }
-
     /// Allocates the counts of every marginal, in plan order, and of every family's quality.
     ///
     /// # Errors
@@ -330,6 +324,11 @@ impl Tally {
         }
     }
 
+    /// The memory that its counters hold.
+    pub(super) fn bytes(&self) -> usize {
+        self.counters.bytes()
+    }
+
     /// The exact counts.
     #[must_use]
     pub(crate) fn into_counters(mut self) -> Counters {
@@ -413,7 +412,7 @@ impl MarginalSpec {
     ) {
         let cells = || own_cells.clone().map(|it| first + it);
         counts.count(cells());
-        for (which, (measure, caps, most)) in (0..).zip(&self.sums) {
+        for (which, (measure, caps, most)) in self.sums.iter().enumerate() {
             let own = self.row_amounts(amounts, *measure);
             if caps.is_empty() {
                 self.add_clipped(counts, (which, *most), own_cells.clone().zip(own));
@@ -445,7 +444,7 @@ impl MarginalSpec {
     fn add_clipped(
         &self,
         counts: &mut Counts,
-        (which, most): (u32, u64),
+        (which, most): (usize, u64),
         amounts: impl Iterator<Item = (u64, u64)> + Clone,
     ) {
         let (class, most) =

@@ -427,10 +427,56 @@ fn rows_that_are_not_sorted_are_a_fault() {
 
 #[test]
 fn a_count_that_takes_too_long_stops() {
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build().unwrap();
-    let endless = std::future::pending::<error::Result<()>>();
-    let late = runtime.block_on(super::within(Some(Duration::ZERO), endless)).unwrap_err();
-    assert_eq!(late.code(), super::STOPPED);
-    let quick = super::within(Some(Duration::ZERO), std::future::ready(Ok(7)));
-    assert_eq!(runtime.block_on(quick).unwrap(), 7);
+    let folder = TempDir::new().unwrap();
+    let snapshot = snapshot(folder.path(), &crowd(50));
+    let (plan, key) =
+        (plan(View::Visit, &[Dimension::Site], 1, &[&[]]), BoundingKey::from_bytes(KEY));
+    let within = |seconds| {
+        super::bound_and_count(&plan, &snapshot, key, (1, Some(Duration::from_secs(seconds))))
+    };
+    assert_eq!(within(0).err().map(|it| it.code()), Some(STOPPED));
+    assert!(within(3_600).is_ok());
+}
+
+#[test]
+fn plans_in_one_pass_count_what_each_does_alone_and_the_last_give_way_to_memory() {
+    let (folder, plans) = (TempDir::new().unwrap(), plans());
+    let snapshot = snapshot(folder.path(), &crowd(17_000));
+    let cells = Counting::Cells(Constants::PRIOR);
+    let all = (0..).zip(&plans).map(|(at, it)| (it, cells, BoundingKey::from_bytes([at; 16])));
+    let all: Vec<_> = all.collect();
+    let alone = all.iter().map(|it| count_here((it.0, it.1), &snapshot, it.2, (1, None)).unwrap());
+    let alone: Vec<Sealed> = alone.collect();
+    let first_two = alone[..2].iter().map(|it| it.counters.bytes()).sum();
+    for (threads, memory, counted) in [(2, usize::MAX, 5), (1, first_two, 2), (2, 0, 1)] {
+        let read = AtomicU64::new(0);
+        let progress = |done, total| assert!(read.fetch_max(done, Relaxed) < total);
+        let effort = Effort { threads, limit: None, memory, progress: &progress };
+        let together = count_all(&all, &snapshot, &effort).unwrap();
+        assert_eq!((together.len(), read.into_inner()), (counted, 17_000));
+        assert!(together.iter().zip(&alone).all(|it| it.0.equals(it.1)), "{memory}");
+    }
+}
+
+#[test]
+fn a_question_about_a_day_reads_no_other() {
+    let (folder, people) = (TempDir::new().unwrap(), crowd(400));
+    let snapshot = snapshot(folder.path(), &people);
+    for (view, rows) in [(View::Visit, Dimension::Site), (View::Presence, Dimension::Hour)] {
+        let mut plan = plan(view, &[rows], 24, &[&[]]);
+        let bins = vec![DAYS[1].to_string()];
+        plan.subject = ledger::Subject::Question;
+        plan.codes = plan.codes.for_questions(plan.period);
+        plan.filters.push(publication::Filter { dimension: Dimension::Day, bins });
+        let days = if view == View::Visit { &snapshot.visit } else { &snapshot.presence };
+        assert_eq!(tables_of(&plan, &snapshot).unwrap(), [&days[1].1]);
+        let mut of_day = people.clone();
+        for someone in &mut of_day {
+            someone.rows.retain(|row| row.0 == 1);
+        }
+        let counts = count(&plan, &people, 1);
+        assert!(counts[1][0] > 100 && counts[1][0] < 300);
+        plan.filters.clear();
+        assert_eq!(counts, count(&plan, &of_day, 1));
+    }
 }

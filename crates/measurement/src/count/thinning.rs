@@ -8,8 +8,7 @@ use publication::dimension::Dimension;
 
 use super::counters::{Counters, Counts};
 use super::derived_row::{bits, take};
-use super::month::{Days, Month};
-use super::person::Person;
+use super::month::Lived;
 use super::weighting::{Constants, GROUPS, UNSEEN_UNITS, group, unseen, whole};
 use vault::stay::SPELLS_MAX;
 
@@ -45,7 +44,7 @@ impl Thinning<i64> {
     /// The exact sums that were counted; `None` for other counters.
     pub(crate) fn of(counters: &Counters) -> Option<Self> {
         let [above, below] = counters.tables.first()?.sums.as_slice() else { return None };
-        let sums = above.iter().zip(below).map(|it| it.0.checked_signed_diff(*it.1));
+        let sums = (0..above.len()).map(|it| above.get(it).checked_signed_diff(below.get(it)));
         let sums: Vec<i64> = sums.collect::<Option<_>>()?;
         let (losses, density) = sums.split_at_checked(2 * GROUPS)?;
         Some(Self { losses: losses.try_into().ok()?, density: density.try_into().ok()? })
@@ -64,16 +63,11 @@ fn by_group([trips, stays]: [&[u64]; 2], spells: f64) -> [[f64; 2]; GROUPS] {
     all
 }
 
-/// Adds the two vectors of a person to the counters.
-pub(super) fn add<'day>(
-    month: &mut Month,
-    person: Person,
-    days: impl Days<'day> + Clone,
-    counters: &mut Counters,
-) {
-    let (rows, seen) = month.trips_and_stays(person, (days.clone(), false));
+/// The two clipped vectors of a person, one after the other; none for somebody who was not seen.
+pub(super) fn vectors(month: &mut Lived<'_>) -> Option<impl Iterator<Item = i32> + Clone + use<>> {
+    let (rows, seen) = month.trips_and_stays(false);
     if seen.days == 0 {
-        return;
+        return None;
     }
     let (all, filled) = (by_group(rows, seen.spells), f64::from(seen.days));
     let trips =
@@ -82,7 +76,7 @@ pub(super) fn add<'day>(
     let density = [1.0, seen.spells / f64::from(SPELLS_MAX), found, added];
     let mut losses = [0.0; 2 * GROUPS];
     if seen.spells >= SPELLS_MIN && !seen.lacks_spells {
-        let (rows, thinned) = month.trips_and_stays(person, (days, true));
+        let (rows, thinned) = month.trips_and_stays(true);
         for (at, (all, half)) in all.iter().zip(by_group(rows, thinned.spells)).enumerate() {
             losses[at] = (all[0] + all[1] - half[0] - half[1]) / filled;
             losses[GROUPS + at] = (half[1] - all[1]) / filled;
@@ -92,7 +86,12 @@ pub(super) fn add<'day>(
     let (mut losses, mut density) = (losses.map(units), density.map(units));
     ClippedVector::clip(&mut losses, NORMS[0]);
     ClippedVector::clip(&mut density, NORMS[1]);
-    for (cell, value) in (0..).zip(losses.into_iter().chain(density)) {
+    Some(losses.into_iter().chain(density))
+}
+
+/// Adds the vectors of a person to the counters.
+pub(super) fn add(vectors: impl Iterator<Item = i32>, counters: &mut Counters) {
+    for (cell, value) in (0..).zip(vectors) {
         counters.tables[0].add_amount((value < 0).into(), cell, value.unsigned_abs().into());
     }
 }

@@ -34,7 +34,7 @@ fn ground(days: impl Iterator<Item = i8>) -> Arc<Ground> {
     };
     let network = Network::new((0..80).map(mast).collect());
     Arc::new(Ground {
-        network,
+        network: Arc::new(network),
         geography: Arc::clone(Geography::built_in()),
         days: days.map(day).collect(),
         zones: Zones::default(),
@@ -69,16 +69,34 @@ fn segments(day: &str) -> Vec<StayRow> {
     day.split_whitespace().map(segment).map(stored).collect()
 }
 
+/// The rows of a view, and how well the person was seen.
+fn derived(
+    ground: &Arc<Ground>,
+    view: View,
+    person: Person,
+    days: &[Vec<StayRow>],
+) -> (Vec<u64>, Seen) {
+    let deriver = Deriver { view, in_kilometres: false, ground: (**ground).clone() };
+    let (mut month, mut rows) = (Month::new(Arc::clone(ground)), Vec::new());
+    // Somebody else first: nothing of one person may remain for the next.
+    let other = segments("0:00-9:00@15 >9:05-9:10@12 9:30-24:00@9");
+    let others = vec![&other[..]; days.len()];
+    month.of(Person { sector: sector(15), ..person }, &others).append(
+        &deriver,
+        &[],
+        &mut Vec::new(),
+    );
+    let days: Vec<&[StayRow]> = days.iter().map(Vec::as_slice).collect();
+    let mut lived = month.of(person, &days);
+    lived.append(&deriver, &[], &mut rows);
+    (rows, lived.infer(false).1)
+}
+
 /// The rows of a person with an address at mast `home`, whose days begin on Thursday, 1 October, or on `first`.
 fn rows_from(first: i8, view: View, home: u16, days: &[&str]) -> Vec<u64> {
     let days: Vec<Vec<StayRow>> = days.iter().map(|it| segments(it)).collect();
-    let mut month = Month::new(ground((first..).take(days.len())), view);
-    // Somebody else first: nothing of one person may remain for the next.
-    let other = segments("0:00-9:00@15 >9:05-9:10@12 9:30-24:00@9");
-    let person =
-        |home| Person { token: 7, gender: 0, age_band: 0, sector: sector(home), unseen: 0 };
-    month.rows(person(15), days.iter().map(|_| &other[..]));
-    month.rows(person(home), days.iter().map(Vec::as_slice)).0.to_vec()
+    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(home), unseen: 0 };
+    derived(&ground((first..).take(days.len())), view, person, &days).0
 }
 
 fn rows(view: View, home: u16, days: &[&str]) -> Vec<u64> {
@@ -225,15 +243,13 @@ fn neighbouring_masts_and_echoes_are_one_place() {
 
 #[test]
 fn departures_are_drawn_within_the_silence_and_stays_fill_the_rest_of_the_day() {
-    let (mut month, day) =
-        (Month::new(ground(1..2), View::Trip), segments("0:00-5:00@0 12:00-24:00@6"));
+    let (mut month, day) = (Month::new(ground(1..2)), segments("0:00-5:00@0 12:00-24:00@6"));
     let mut hours = [0; 24];
     for token in 0..1_000 {
         let person = Person { token, gender: 0, age_band: 0, sector: sector(0), unseen: 0 };
-        let ([&[trip], stays], _) = month.trips_and_stays(person, ([&day[..]].into_iter(), false))
-        else {
-            panic!("one trip")
-        };
+        let days = [&day[..]];
+        let mut lived = month.of(person, &days);
+        let ([&[trip], stays], _) = lived.trips_and_stays(false) else { panic!("one trip") };
         assert_eq!((trip & 0x7ff, stays.iter().map(|it| it & 0x7ff).sum()), (30, 1_410));
         hours[time(trip).1] += 1;
     }
@@ -251,12 +267,8 @@ fn nobody_is_placed_more_than_three_days_from_a_sighting_and_no_trip_crosses_suc
     assert_eq!(days, [1, 2, 3, 4, 5, 6, 7, 12, 13, 14, 15, 16, 17, 18]);
     let days = ["0:00-24:00@0", "0:00-24:00@6"].map(segments);
     let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0), unseen: 0 };
-    let trips = |loaded: [i8; 2]| {
-        Month::new(ground(loaded.into_iter()), View::Trip)
-            .rows(person, days.iter().map(Vec::as_slice))
-            .0
-            .len()
-    };
+    let trips =
+        |loaded: [i8; 2]| derived(&ground(loaded.into_iter()), View::Trip, person, &days).0.len();
     assert_eq!([[1, 2], [1, 3]].map(trips), [1, 0]);
 }
 
@@ -326,10 +338,9 @@ fn a_ring_is_the_distance_from_the_address_to_the_middle_of_the_district() {
     let land = Geography::built_in();
     let ring = |home: &str| {
         let sector = land.sector_index(home).unwrap_or(NO_SECTOR);
-        let mut month = Month::new(ground(3..4), View::Stay);
         let day = segments("10:00-11:00@0");
         let person = Person { token: 7, gender: 0, age_band: 0, sector, unseen: 0 };
-        month.rows(person, std::iter::once(&day[..])).0[0] >> 38 & 0xffff
+        derived(&ground(3..4), View::Stay, person, &[day]).0[0] >> 38 & 0xffff
     };
     // Mast 0 is in AB10, in Aberdeen: Stonehaven is 20 km from there, and Manchester 400.
     assert_eq!(["AB10 6", "AB39 2", "M1 1", "none"].map(ring), [0, 3, 5, 255]);
@@ -337,10 +348,11 @@ fn a_ring_is_the_distance_from_the_address_to_the_middle_of_the_district() {
 
 #[test]
 fn kilometres_are_those_between_the_masts() {
-    let mut month = Month::new(ground(1..2), View::Trip).in_kilometres(true);
+    let (ground, mut found) = (ground(1..2), Vec::new());
+    let deriver = Deriver { view: View::Trip, in_kilometres: true, ground: (*ground).clone() };
     let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0), unseen: 0 };
     let day = segments(COMMUTE);
-    let (found, _) = month.rows(person, std::iter::once(&day[..]));
+    Month::new(ground).of(person, &[&day]).append(&deriver, &[], &mut found);
     assert_eq!(found.iter().map(|it| it & 0x7ff).collect::<Vec<_>>(), [12, 6, 18]);
 }
 
@@ -406,9 +418,7 @@ fn a_zone_has_a_row_for_each_time_in_it_and_zones_may_overlap() {
         Person { token: 7, gender: 0, age_band: 0, sector: sector(0), unseen: 0 },
     );
     let day = segments(&COMMUTE.replace("19:00-24:00@0", "18:50-19:25@12 19:50-24:00@0"));
-    let rows = |view| {
-        Month::new(Arc::clone(&ground), view).rows(person, [&day[..]].into_iter()).0.to_vec()
-    };
+    let rows = |view| derived(&ground, view, person, std::slice::from_ref(&day)).0;
     let row = |sectors, hour, minutes, bands| {
         DerivedRow { sectors, hour, minutes, bands, ..DerivedRow::default() }.pack()
     };
@@ -470,8 +480,7 @@ fn a_journey_abroad_ends_at_home_or_after_three_silent_days() {
 #[test]
 fn a_day_of_an_earlier_format_has_spells_estimated_from_its_segments() {
     let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0), unseen: 0 };
-    let seen =
-        |day: &[StayRow]| Month::new(ground(1..2), View::Trip).rows(person, [day].into_iter()).1;
+    let seen = |day: &[StayRow]| derived(&ground(1..2), View::Trip, person, &[day.to_vec()]).1;
     // Three segments begin by day, two of them within a spell. A quarter of the day is covered.
     let mut day = segments("?3:00-3:10@0 ?8:00-8:10@4 ?8:20-8:30@8 12:00-16:00@8");
     let old = seen(&day);

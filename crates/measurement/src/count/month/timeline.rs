@@ -64,10 +64,10 @@ impl Timeline {
     }
 
     /// Replaces the pieces by those of a person, from all spells or from the thinned half.
-    pub fn infer<'day>(
+    pub fn infer(
         &mut self,
         person: Person,
-        days: (impl Days<'day>, bool),
+        days: (Days<'_>, bool),
         ground: &Ground,
     ) -> (Anchors, Seen) {
         let mut seen = self.read(days, ground);
@@ -90,7 +90,7 @@ impl Timeline {
     }
 
     /// Replaces the sightings; returns the spells of all days together.
-    fn read<'day>(&mut self, (days, is_thinned): (impl Days<'day>, bool), ground: &Ground) -> Seen {
+    fn read(&mut self, (days, is_thinned): (Days<'_>, bool), ground: &Ground) -> Seen {
         let mut seen = Seen::default();
         self.sightings.clear();
         for (at, (day, rows)) in ground.days.iter().zip(days).enumerate() {

@@ -20,7 +20,7 @@ use vault::stay::STEP_MINUTES;
 type Members = BTreeMap<u16, Vec<u16>>;
 
 /// The zones of the first and the second place of a row; `None` where a plan reads the sector.
-#[derive(Default, Serialize, Deserialize)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Zones(pub(super) [Option<Members>; 2]);
 
 impl Zones {

@@ -43,8 +43,8 @@ fn counters(spec: &TallySpec, people: &[&[Stay]]) -> Counters {
 /// The cell, people and stays of each cell with people, table by table.
 fn counted(spec: &TallySpec, people: &[&[Stay]]) -> Vec<Vec<(u64, u32, u64)>> {
     let cells = |it: &Counts| {
-        let stays = |cell: u64| it.sums[0][usize::try_from(cell).unwrap()];
-        it.some().map(|(cell, people)| (cell, people, stays(cell))).collect()
+        let cell = |(at, people)| (u64::try_from(at).unwrap(), people, it.sums[0].get(at));
+        it.people.some().map(cell).collect()
     };
     counters(spec, people).tables.iter().map(cells).collect()
 }

@@ -9,6 +9,10 @@ use Dimension::{GenderPlus, Site};
 use planning::plan::{Quality, Weights};
 use vault::visit::OLD_MARK;
 
+fn pairs(of: &QualityCounts) -> [[u64; 2]; 3] {
+    [of.coverage, of.frame, of.visibility].map(privacy::PartSums::parts)
+}
+
 const KEPT: u32 = 3;
 const LIMIT: u32 = 2;
 
@@ -184,14 +188,14 @@ proptest! {
         let by_region = |side: usize| own.visibility_by_region.iter().map(|it| it.parts()[side]).sum::<u64>();
         prop_assert_eq!([0, 1].map(by_region), [listed, hidden]);
         own.visibility = quality.visibility;
-        prop_assert_eq!(own.pairs().map(|it| it.parts()), quality.pairs().map(|it| it.parts()));
+        prop_assert_eq!(pairs(&own), pairs(&quality));
     }
 
     #[test]
     fn encrypted_hosts_change_the_share_that_is_visible_and_nothing_else(
         people in prop::collection::vec(anyone(), 1..60),
     ) {
-        let ((with, mut marked), (without, mut plain)) =
+        let ((with, mut marked), (without, plain)) =
             (counters(&with_marks(&people, 5), 1), counters(&people, 1));
         for (with, without) in with.iter().zip(&without) {
             let units = |it: &Bounded| (0..it.len()).map(|at| it.at(at).units()).collect::<Vec<_>>();
@@ -200,7 +204,7 @@ proptest! {
         prop_assert_eq!((marked.people, &marked.classes), (plain.people, &plain.classes));
         prop_assert_eq!(plain.visibility.parts()[1], 0);
         marked.visibility = plain.visibility;
-        prop_assert_eq!(marked.pairs().map(|it| it.parts()), plain.pairs().map(|it| it.parts()));
+        prop_assert_eq!(pairs(&marked), pairs(&plain));
     }
 
     #[test]
@@ -242,11 +246,11 @@ proptest! {
 #[test]
 fn threads_and_ranges_change_nothing() {
     let people = crowd(30_000);
-    let ((one, mut own), (many, mut of_many)) = (counters(&people, 1), counters(&people, 3));
+    let ((one, own), (many, of_many)) = (counters(&people, 1), counters(&people, 3));
     for (one, many) in one.iter().zip(&many) {
         assert!((0..one.len()).all(|it| one.at(it).units() == many.at(it).units()));
     }
-    assert_eq!(own.pairs().map(|it| it.parts()), of_many.pairs().map(|it| it.parts()));
+    assert_eq!(pairs(&own), pairs(&of_many));
     assert_eq!((own.people, own.classes), (of_many.people, of_many.classes));
 }
 

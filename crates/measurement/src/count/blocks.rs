@@ -1,0 +1,212 @@
+//! Reads the tables of a pass side by side, a block of people at a time. Each table is decoded once, whoever needs it.
+//!
+//! Guarantee: a person of the range is in one block, with all their rows. Proof: tally.md.
+
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+
+use error::Result;
+use serde::{Deserialize, Serialize};
+
+use super::inputs::{Input, PEOPLE};
+use super::person::Person;
+use super::row_map::ROW_BITS;
+use super::scan::VaultFile;
+use super::sorted_rows::{RowCursor, RowKind, people_of};
+use vault::Snapshot;
+use vault::stay::StayRow;
+
+/// 8,192 days of people in a block, so that its rows stay in the cache; and as many rows in a batch.
+const BATCH: usize = 8_192;
+
+/// 128 people at least, so that turning from one table to the next costs little.
+const PEOPLE_MIN: usize = 128;
+
+/// The tables that a pass reads, and the lists of rows that it makes of them.
+#[derive(Default, Serialize, Deserialize)]
+pub struct Sources {
+    /// Where each table is in the vault; a worker gets objects instead.
+    #[serde(skip)]
+    pub paths: Vec<PathBuf>,
+    /// The table of each day of stays, if any is read.
+    days: Vec<usize>,
+    /// The tables of each list of packed rows, and how they are read.
+    lists: Vec<Vec<(usize, RowKind)>>,
+}
+
+/// The position of `item` in `all`, to which it is added if it is new.
+pub fn shared<T: PartialEq>(all: &mut Vec<T>, item: T) -> usize {
+    all.iter().position(|it| *it == item).unwrap_or_else(|| {
+        all.push(item);
+        all.len() - 1
+    })
+}
+
+/// Packed rows, person by person.
+#[derive(Clone, Default)]
+pub struct Rows {
+    all: Vec<u64>,
+    ends: Vec<usize>,
+}
+
+impl Rows {
+    /// The rows of the person at a position in the block.
+    #[inline]
+    pub fn of(&self, at: usize) -> &[u64] {
+        &self.all[at.checked_sub(1).map_or(0, |it| self.ends[it])..self.ends[at]]
+    }
+
+    pub fn clear(&mut self) {
+        self.all.clear();
+        self.ends.clear();
+    }
+
+    /// Adds the next person, with the rows that `append` appends.
+    pub fn push(&mut self, append: impl FnOnce(&mut Vec<u64>)) {
+        append(&mut self.all);
+        self.ends.push(self.all.len());
+    }
+
+    /// Replaces them by the `rows` of so many people, which have their person's position above [`ROW_BITS`].
+    fn group(&mut self, rows: &[u64], people: usize, is_sorted: bool) {
+        let person = |row: u64| usize::try_from(row >> ROW_BITS).unwrap_or_default();
+        let cell = |row: u64| row & ((1 << ROW_BITS) - 1);
+        self.clear();
+        self.ends.resize(people, 0);
+        let (ends, mut before) = (&mut self.ends[..], 0);
+        if is_sorted {
+            self.all.extend(rows.iter().map(|it| cell(*it)));
+            (1..).zip(rows).for_each(|(end, row)| ends[person(*row)] = end);
+            for end in ends {
+                before = before.max(*end);
+                *end = before;
+            }
+            return;
+        }
+        // A counting sort: each end begins as its person's start.
+        for row in rows {
+            ends[person(*row)] += 1;
+        }
+        for end in &mut *ends {
+            before += std::mem::replace(end, before);
+        }
+        self.all.resize(rows.len(), 0);
+        for &row in rows {
+            let end = &mut ends[person(row)];
+            self.all[*end] = cell(row);
+            *end += 1;
+        }
+    }
+}
+
+/// Consecutive people with their rows.
+#[derive(Default)]
+pub struct Block {
+    /// The ordinal of the first.
+    pub first: u32,
+    pub people: Vec<Person>,
+    /// One for each list of the sources.
+    pub lists: Vec<Rows>,
+    /// The segments of each day, by person.
+    days: Vec<Vec<StayRow>>,
+}
+
+impl Block {
+    /// Calls `each` with every person's position and ordinal, and their segments of each day.
+    pub fn each_month(&self, mut each: impl FnMut((usize, u32), Person, &[&[StayRow]])) {
+        let mut later: Vec<&[StayRow]> = self.days.iter().map(Vec::as_slice).collect();
+        let mut own = later.clone();
+        for (at, (ordinal, &person)) in (self.first..).zip(&self.people).enumerate() {
+            for (own, later) in own.iter_mut().zip(&mut later) {
+                let rows = later.iter().take_while(|it| it.segment.person == ordinal).count();
+                (*own, *later) = later.split_at(rows);
+            }
+            each((at, ordinal), person, &own);
+        }
+    }
+}
+
+/// The open files of a pass.
+pub struct Files {
+    /// Together sorted by person.
+    pub people: Vec<VaultFile>,
+    /// One for each table of the sources.
+    pub tables: Vec<VaultFile>,
+}
+
+impl Sources {
+    /// Adds the tables of one view; returns the position of the list of those that are no stays.
+    pub fn add(&mut self, inputs: &[Input<'_>]) -> usize {
+        let tables = inputs.iter().map(|it| (shared(&mut self.paths, it.path.to_owned()), it.kind));
+        let (days, list): (Vec<_>, Vec<_>) = tables.partition(|it| it.1 == RowKind::Stay);
+        if !days.is_empty() {
+            self.days = days.into_iter().map(|it| it.0).collect();
+        }
+        shared(&mut self.lists, list)
+    }
+
+    /// Opens its files in the vault.
+    ///
+    /// # Errors
+    /// As [`VaultFile::open`].
+    pub fn open(&self, snapshot: &Snapshot) -> Result<Files> {
+        let open = |paths: &[PathBuf]| -> Result<Vec<VaultFile>> {
+            paths.iter().map(|it| VaultFile::open(snapshot.table(it))).collect()
+        };
+        Ok(Files { people: open(&snapshot.people)?, tables: open(&self.paths)? })
+    }
+
+    /// Calls `each` with every block of a range of people.
+    ///
+    /// # Errors
+    /// `F04` when a table cannot be read or is not sorted; any error of `each`.
+    pub fn read(
+        &self,
+        files: &Files,
+        range: &Range<u32>,
+        mut each: impl FnMut(&Block) -> Result<()>,
+    ) -> Result<()> {
+        let mut tables = Vec::new();
+        for (table, file) in files.tables.iter().enumerate() {
+            let (day, lists) = (self.days.iter().position(|it| *it == table), self.lists_of(table));
+            let kinds = lists.iter().map(|it| it.1).chain(day.map(|_| RowKind::Stay));
+            let mut columns: Vec<&str> = kinds.flat_map(RowKind::columns).collect();
+            columns.sort_unstable();
+            columns.dedup();
+            tables.push((RowCursor::new(file.scan(&columns, range, BATCH)?), day, lists));
+        }
+        let mut packed = vec![Vec::new(); self.lists.len()];
+        let mut block = Block::default();
+        block.lists.resize(self.lists.len(), Rows::default());
+        block.days.resize(self.days.len(), Vec::new());
+        let (size, mut next) = ((BATCH / tables.len().max(1)).max(PEOPLE_MIN), None);
+        let scans = files.people.iter().map(|it| it.scan(&PEOPLE, range, size));
+        for batch in scans.collect::<Result<Vec<_>>>()?.into_iter().flatten() {
+            let Some(own) = people_of(&batch?, (range, next), &mut block.people)? else { continue };
+            (block.first, next) = (own.start, Some(own.end));
+            block.days.iter_mut().for_each(Vec::clear);
+            packed.iter_mut().for_each(Vec::clear);
+            for (cursor, day, lists) in &mut tables {
+                cursor.take(&own, |batch, rows| {
+                    if let Some(day) = *day {
+                        block.days[day].extend(StayRow::rows(batch, rows.clone(), Path::new(""))?);
+                    }
+                    lists.iter().try_for_each(|(list, kind)| {
+                        kind.pack((batch, rows.clone()), own.start, &mut packed[*list])
+                    })
+                })?;
+            }
+            for ((rows, packed), tables) in block.lists.iter_mut().zip(&packed).zip(&self.lists) {
+                rows.group(packed, block.people.len(), tables.len() < 2);
+            }
+            each(&block)?;
+        }
+        Ok(())
+    }
+
+    /// The lists that a table is in, and how each reads it.
+    fn lists_of(&self, table: usize) -> Vec<(usize, RowKind)> {
+        let lists = self.lists.iter().enumerate();
+        lists.filter_map(|(at, list)| Some((at, list.iter().find(|it| it.0 == table)?.1))).collect()
+    }
+}
