@@ -42,8 +42,9 @@ pub(crate) fn run(root: &Path) -> Outcome {
         .args([target.join("debug/quorate-twin"), scratch.join("leeds")])
         .status()?;
     let products = node("products.mjs").arg(scratch.join("products")).status()?;
+    let answers = node("answers.mjs").arg(scratch.join("products")).status()?;
     let national = node("national.mjs").arg(scratch.join("national")).status()?;
-    if [walks, products, national].iter().all(ExitStatus::success) {
+    if [walks, products, answers, national].iter().all(ExitStatus::success) {
         Ok(())
     } else {
         Err("a step failed".into())

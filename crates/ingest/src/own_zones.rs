@@ -86,7 +86,8 @@ pub fn add(
     shapes: &[(String, Shape)],
     how: Adding<'_>,
 ) -> Result<Vec<Described>> {
-    let _lock = VaultLock::take(instance)?;
+    // A partner's trial must not keep a load from starting.
+    let _lock = (!how.is_dry_run).then(|| VaultLock::take(instance)).transpose()?;
     let (vault, policy) = (Vault::open(instance)?, Policy::read(instance)?);
     let (mut known, mut places) = (Known::of(&vault, &policy)?, SensitivePlaces::default());
     for stored in vault.manifest().periods.values().flat_map(|it| &it.sensitive) {

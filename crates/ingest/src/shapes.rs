@@ -78,6 +78,22 @@ impl Features {
         Ok(Self { all, others })
     }
 
+    /// Reads GeoJSON, KML or well-known text, whichever it begins like.
+    ///
+    /// # Errors
+    /// `I90` when it cannot be read.
+    pub fn of_text(text: &str) -> Result<Self> {
+        let parsed = match text.trim_start().chars().next() {
+            Some('{') => simple::geojson(text.as_bytes()),
+            Some('<') => kml::read(text.as_bytes()),
+            _ => simple::wkt(text.as_bytes()),
+        };
+        let unread = |it| Error::input(Code::I90, format!("the shapes cannot be read: {it}"));
+        let mut all = parsed.map_err(unread)?;
+        let others = all.extract_if(.., |it| it.polygons.is_empty()).count();
+        Ok(Self { all, others })
+    }
+
     /// Keeps the features that have this value in a field.
     ///
     /// # Errors

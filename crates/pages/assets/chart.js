@@ -1,7 +1,8 @@
 // Draws each chart with Observable Plot from the table in its section, so that the two cannot disagree.
 //
 // A chart is `<div class="chart" data-chart="columns">`, or `lines`. A row of its table has `data-tick`, and for each series
-// a cell with `data-series`, which has `data-value`, `data-lo` and `data-hi` unless its number is hidden. A row may have the
+// a cell with `data-series`, which has `data-value`, `data-lo` and `data-hi` unless its number is hidden, and `data-outage`
+// if masts were out of service. A row may have the
 // class `chosen`, and a link. After replacing content, dispatch `updated` on the document.
 
 /* global Plot */
@@ -16,7 +17,7 @@
       return {
         at, tick: row.dataset.tick, link: row.querySelector("a")?.href, isChosen: row.classList.contains("chosen"),
         said: [words(row.cells[0]), ...cells.map(it => `${it.dataset.series}: ${words(it)}`)].join("\n"),
-        points: cells.map(({ dataset }, series) => ({ at, series, value: amount(dataset.value), lo: amount(dataset.lo), hi: amount(dataset.hi) })),
+        points: cells.map(({ dataset }, series) => ({ at, series, value: amount(dataset.value), lo: amount(dataset.lo), hi: amount(dataset.hi), isOut: "outage" in dataset })),
       };
     });
   }
@@ -61,6 +62,7 @@
       marks: [
         Plot.rect(rows.filter(it => it.isChosen), { ...slot, fill: "var(--ink)", fillOpacity: 0.08 }),
         box.dataset.chart === "lines" ? lines(points) : columns(points, rows[0].points.length, top),
+        Plot.text(points.filter(it => it.isOut), { x: "at", y: it => it.hi || 0, dy: -9, text: () => "†", fill: "var(--warm)", fontSize: 16 }),
         Plot.rect(rows, { ...slot, fill: "transparent", href: "link", title: "said", className: "slots" }),
       ],
     });

@@ -68,10 +68,20 @@ fold(document);
 for (const form of document.querySelectorAll("form[data-live]")) {
   const update = updater(form);
   form.querySelector("[data-update]").hidden = true;
-  form.addEventListener("input", event => { if (event.target.type !== "text") update(); });
+  // A control that is marked `data-reloads` changes what the page is about, so its form is sent as usual.
+  form.addEventListener("input", event => { if (!["text", "search"].includes(event.target.type)) update(); });
   form.addEventListener("change", event => { if (event.target.type === "text") update(); });
-  form.addEventListener("submit", event => { event.preventDefault(); update(); });
+  form.addEventListener("submit", event => {
+    if (event.submitter?.matches("[data-reloads]")) return;
+    event.preventDefault();
+    update();
+  });
   clock(form, update);
+}
+
+for (const button of document.querySelectorAll("[data-print]")) {
+  button.hidden = false;
+  button.addEventListener("click", () => print());
 }
 
 document.getElementById("sql")?.addEventListener("keydown", event => {

@@ -60,21 +60,31 @@ export async function says(page, ...texts) {
   for (const text of texts) assert(shown.includes(text), `${page.url()} lacks "${text}":\n${shown.slice(0, 600)}`);
 }
 
+/** Waits until every map is drawn, and every chart at its present width. */
+export async function drawn(page) {
+  await page.waitForFunction(() => !document.querySelector("[data-map]:not([data-ready])")
+    && [...document.querySelectorAll(".chart")].every(it => Number(it.firstChild?.getAttribute("width")) === it.clientWidth));
+}
+
 /** Checks a page with axe at 390 and 1,280 pixels; QUORATE_SCREENSHOTS names a folder for pictures of both. */
 export async function audit(page, name) {
+  await drawn(page);
   await page.evaluate(axe.source);
+  const before = page.viewportSize();
   for (const width of [390, 1280]) {
     await page.setViewportSize({ width, height: 800 });
+    await drawn(page);
     const { violations } = await page.evaluate(runOnly => window.axe.run({ runOnly, resultTypes: ["violations"] }), RULES);
     faults.push(...violations.map(it => `${name} at ${width}: ${it.id}: ${it.nodes[0].html.slice(0, 160)}`));
     if (await page.evaluate(() => document.documentElement.scrollWidth) > width) faults.push(`${name} is wider than ${width} pixels`);
     const folder = process.env.QUORATE_SCREENSHOTS;
     if (folder) await page.screenshot({ path: path.join(folder, `${name}-${width}.png`), fullPage: true });
   }
+  await page.setViewportSize(before);
   audited.add(name);
 }
 
-/** Opens an address with an empty cache; returns the seconds until it shows text and until it has loaded, and the bytes sent and unpacked. */
+/** Opens an address with an empty cache; returns the seconds until it shows text and until its maps and charts are drawn, and the bytes sent and unpacked. */
 export async function measure(page, address, { slow = false } = {}) {
   const tools = await page.context().newCDPSession(page);
   await tools.send("Network.enable");
@@ -83,11 +93,12 @@ export async function measure(page, address, { slow = false } = {}) {
   const line = slow ? { latency: 400, downloadThroughput: 50_000, uploadThroughput: 50_000 } : { latency: 0, downloadThroughput: -1, uploadThroughput: -1 };
   await tools.send("Network.emulateNetworkConditions", { offline: false, ...line });
   assert.equal((await page.goto(address, { timeout: 120_000 })).status(), 200, address);
+  await drawn(page);
   const taken = await page.evaluate(() => {
     const [own] = performance.getEntriesByType("navigation"), all = [own, ...performance.getEntriesByType("resource")];
     const sum = key => all.reduce((total, it) => total + it[key], 0);
     const painted = performance.getEntriesByName("first-contentful-paint")[0]?.startTime ?? own.loadEventStart;
-    return { painted: painted / 1000, seconds: own.loadEventStart / 1000, sent: sum("transferSize"), unpacked: sum("decodedBodySize") };
+    return { painted: painted / 1000, seconds: performance.now() / 1000, sent: sum("transferSize"), unpacked: sum("decodedBodySize") };
   });
   await tools.detach();
   return taken;

@@ -47,6 +47,26 @@ export class Instance {
     fs.writeFileSync(path.join(this.data, "agreements/council.toml"), `${this.agreement}[periods]\nfrom = "${MONTHS[0]}"\n`);
   }
 
+  /** Two months of a simulated operator in Bolton, with every product; a folder that has them is reused. */
+  simulate() {
+    this.once("all", () => {
+      this.create(["BL"]);
+      this.edit("mapping/events.toml", [/^home_mcc = /m, "keep_visitors = true\n$&"], [/^# (?=(type|bytes) = )/gm, ""]);
+      for (const month of MONTHS) {
+        const world = path.join(this.folder, month);
+        this.run(["simulate", "--dir", world, "--subscribers", "20000", "--days", "4", "--varied", "--rate", "visitor=5", "--first-day", `${month}-01`]);
+        this.run(["ingest", path.join(world, "raw")]);
+      }
+      this.run(["zones", "add", "centre", "--circle", "53.578,-2.429,2500", "--snap"]);
+      const products = this.list(this.products(), 0.48);
+      this.approve();
+      for (const month of MONTHS) {
+        const due = month === MONTHS[1] ? products : ["residents", "present_population", "web_audience"];
+        for (const product of due) this.run(["release", "run", product, "--period", month, "--partial"]);
+      }
+    });
+  }
+
   /** Both officers approve the policy, since its caps are above every preset. */
   approve() {
     for (const name of ["olu", "dan"]) this.run(["policy", "approve", "--by", name, "--reason", "a test"], PASSWORD);

@@ -59,7 +59,7 @@ async function first(user, address, options) {
   try {
     const taken = await measure(await signIn(page, user), address, options);
     if (process.env.QUORATE_SCREENSHOTS) await page.screenshot({ path: path.join(process.env.QUORATE_SCREENSHOTS, `national-${user}${address.replace(/\W+/g, "-")}.png`), fullPage: true });
-    assert(options || taken.unpacked < 1_000_000 && taken.seconds < 2, told(taken));
+    assert(options || taken.sent < 600_000 && taken.seconds < 2, told(taken));
     return told(taken);
   } finally {
     await page.context().close();
@@ -68,7 +68,7 @@ async function first(user, address, options) {
 }
 
 const products = ["presence", "residents", "present_population", "present_population?table=district_daypart_home_area", "daily_presence", "catchment", "catchment?metric=catchment_share", "trips"];
-for (const address of ["/places?q=Leeds", "/place?code=LS1", "/catalogue", ...products.map(it => `/products/${it}`)]) {
+for (const address of ["/places", "/places?q=Leeds", "/place?code=LS1", "/place?code=LS1&vs=M1", "/flows", "/area", "/catalogue", ...products.map(it => `/products/${it}`)]) {
   await step(`Great Britain, first page after a start: \`${address}\``, () => first("bea", address));
 }
 await step("Great Britain: the whole map at 400 kbit/s", () => first("bea", "/products/presence", { slow: true }));

@@ -3,21 +3,11 @@
 // Usage: node products.mjs REPOSITORY PROGRAM FOLDER; a folder that exists is reused.
 
 import assert from "node:assert/strict";
-import path from "node:path";
 import { audit, audited, faults, launch, press, signIn, step, visitor } from "./browser.mjs";
 import { Instance, MONTHS, freePort } from "./instance.mjs";
 
 const [, program, folder] = process.argv.slice(2), instance = new Instance(program, folder), month = MONTHS[1];
-instance.once("all", () => {
-  instance.create(["BL"]);
-  instance.run(["simulate", "--dir", folder, "--subscribers", "20000", "--days", "4", "--varied", "--rate", "visitor=5", "--first-day", `${month}-01`]);
-  instance.edit("mapping/events.toml", [/^home_mcc = /m, "keep_visitors = true\n$&"], [/^# (?=(type|bytes) = )/gm, ""]);
-  instance.run(["ingest", path.join(folder, "raw")]);
-  instance.run(["zones", "add", "centre", "--circle", "53.578,-2.429,2500", "--snap"]);
-  const products = instance.list(instance.products(), 0.48);
-  instance.approve();
-  for (const product of products) instance.run(["release", "run", product, "--period", month, "--partial"]);
-});
+instance.simulate();
 
 const port = await freePort(), stop = await instance.serve(port), browser = await launch();
 const page = await signIn(await visitor(browser, `http://127.0.0.1:${port}`), "bea");
@@ -56,13 +46,10 @@ for (const product of instance.products()) {
   });
 }
 
-await step("A series by day, and a place with all products", async () => {
+await step("A series by day", async () => {
   await page.goto("/products/daily_presence?by=day");
   await page.locator(".chart svg").waitFor();
   await audit(page, "series");
-  await page.goto("/place?code=BL1");
-  await audit(page, "place-all");
-  return `${await page.locator(".product section").count()} breakdowns`;
 });
 await step("All products: axe, both widths, no policy violation", () => assert.deepEqual(faults, []));
 await browser.close();

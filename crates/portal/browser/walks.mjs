@@ -78,18 +78,19 @@ await step("Officer: approves the agreement and the plan, reviews the held value
 
 await step("Buyer: how many at 18:00, against last month, from where, in two clicks", async () => {
   await bea.goto("/");
-  await bea.getByLabel("Town, local authority or postcode").fill("Leeds");
+  await bea.getByLabel("Place, area or website").fill("Leeds");
   await press(bea, "Search");
   await audit(bea, "places");
   await press(bea, /Leeds/, "main .results");
   const [now, then] = [month, before].map(it => instance.published(it, "LS1", 18));
-  await says(bea, "LS1, Leeds", `${number(now.average_day_lo)} to ${number(now.average_day_hi)}`, "From where at 18:00?", "Open Government Licence", "How it was made safe");
-  const shown = (await bea.locator(".big").allInnerTexts()).slice(0, 2);
+  await says(bea, "LS1, Leeds", `${number(now.average_day_lo)} to ${number(now.average_day_hi)}`, "Where do they live?");
+  await bea.getByText("Whole files, citation and licence").click();
+  await says(bea, "Open Government Licence", "How it was made safe");
+  const shown = (await bea.locator(".big, .tile b").allInnerTexts()).slice(0, 2);
   const change = (now.average_day - then.average_day).toLocaleString("en", { signDisplay: "exceptZero" }).replace("-", "−");
   assert.deepEqual(shown, [number(now.average_day), change]);
   const origin = instance.rows(`present_population-${month}`).find(it => it.present_in === "LS1" && it.daypart === "16-20" && it.area === "LS");
-  const from = [origin.average_day, origin.average_day_lo, origin.average_day_hi].map(number);
-  assert.equal(await bea.locator(".card ol li").first().innerText(), `LS, Leeds: ${from[0]} (${from[1]} to ${from[2]})`);
+  assert.equal((await bea.locator("#homes tbody tr").first().innerText()).split(/\s+/).slice(0, 3).join(" "), `LS, Leeds ${number(origin.average_day)}`);
   await audit(bea, "place");
 });
 
@@ -97,12 +98,13 @@ await step("Buyer: slider, map, table, downloads and the twin's sample", async (
   await bea.getByRole("slider").press("ArrowLeft");
   await bea.getByRole("heading", { name: "How many at 17:00?" }).waitFor();
   assert.equal(await bea.locator(".big").first().innerText(), number(instance.published(month, "LS1", 17).average_day));
-  await Promise.all([bea.waitForEvent("load"), bea.locator(".chart a rect").nth(17).click()]);
-  assert.equal((await download(bea, "The main table of this page")).buffer.toString().trim().split("\n").length, 1 + 48);
+  await Promise.all([bea.waitForEvent("load"), bea.locator("#hours .chart a rect").nth(17).click()]);
+  assert.equal((await download(bea, /Download the table.*When are they here/)).buffer.toString().trim().split("\n").length, 1 + 48);
+  await bea.getByText("Whole files, citation and licence").click();
   zip = await download(bea, "The whole release");
   const own = fs.readFileSync(path.join(instance.data, "releases", zip.name.replace(".zip", ""), "data.csv"));
   assert((await download(bea, "All tables (CSV)")).buffer.equals(own));
-  await Promise.all([bea.waitForEvent("load"), bea.locator('.map a[href$="code=LS2"] path').click()]);
+  await Promise.all([bea.waitForEvent("load"), bea.locator('.map [data-code="LS2"]').click()]);
   await says(bea, "LS2, Leeds", "How many at 17:00?");
   await press(bea, "Releases", "nav");
   await audit(bea, "products");
@@ -116,7 +118,7 @@ await step("Buyer: slider, map, table, downloads and the twin's sample", async (
 await step("Buyer: with the keyboard alone", async () => {
   const page = await arrive();
   const reach = async selector => {
-    for (let turn = 0; turn < 40; turn++) {
+    for (let turn = 0; turn < 80; turn++) {
       await page.keyboard.press("Tab");
       const outline = await page.evaluate(it => document.activeElement.matches(it) && getComputedStyle(document.activeElement).outlineStyle, selector);
       if (outline) return assert.equal(outline, "solid", `the focus on ${selector} is visible`);
@@ -127,7 +129,7 @@ await step("Buyer: with the keyboard alone", async () => {
   await reach("main a.button"); await enter();
   await reach("#name"); await page.keyboard.type("bea");
   await reach("#password"); await page.keyboard.type(PASSWORD); await enter();
-  await reach("#q"); await page.keyboard.type("ls1 4ap"); await enter();
+  await reach("main #q"); await page.keyboard.type("ls1 4ap"); await enter();
   await reach(".results a"); await enter();
   await reach("#hour"); await page.keyboard.press("ArrowRight");
   await page.getByRole("heading", { name: "How many at 19:00?" }).waitFor();
@@ -137,18 +139,18 @@ await step("Buyer: with the keyboard alone", async () => {
 
 await step("Buyer: without script, at 390 pixels", async () => {
   const page = await signIn(await arrive({ javaScriptEnabled: false, viewport: { width: 390, height: 800 } }), "bea");
-  await page.getByLabel("Town, local authority or postcode").fill("Leeds");
+  await page.getByLabel("Place, area or website").fill("Leeds");
   await press(page, "Search");
   await press(page, /Leeds/, "main .results");
   await page.getByRole("slider").press("ArrowLeft");
   await press(page, "Update");
-  await says(page, "How many at 17:00?", `17:00\t${number(instance.published(month, "LS1", 17).average_day)}\t`);
+  await says(page, "How many at 17:00?", `17:00\t${number(instance.published(month, "LS1", 17).average_day)} `);
 });
 
 await step("Buyer: a place at 400 kbit/s with 400 ms of latency", async () => {
   const { painted, seconds, sent } = await measure(await signIn(await arrive(), "bea"), "/place?code=LS1", { slow: true });
   assert(painted < 5, `${painted} s`);
-  return `numbers and map after ${painted.toFixed(1)} s, the chart after ${seconds.toFixed(1)} s; ${Math.round(sent / 1000)} kB`;
+  return `numbers after ${painted.toFixed(1)} s, the charts after ${seconds.toFixed(1)} s; ${Math.round(sent / 1000)} kB`;
 });
 
 await step("Buyer: in Spanish, with dark colours", async () => {
@@ -292,8 +294,8 @@ await step("Officer: budget, requests, policy difference, freeze and thaw, withd
 
 await step("The libraries are the published ones; only the verifier's policy has an exception, which it needs", async () => {
   const page = await arrive();
-  for (const [name, file] of [["d3", "d3/dist/d3.min.js"], ["plot", "@observablehq/plot/dist/plot.umd.min.js"]]) {
-    assert((await (await page.request.get(`/assets/${name}.js`)).body()).equals(fs.readFileSync(`node_modules/${file}`)), name);
+  for (const [name, file] of [["d3", "d3/dist/d3.min.js"], ["plot", "@observablehq/plot/dist/plot.umd.min.js"], ["leaflet", "leaflet/dist/leaflet.js"], ["leaflet", "leaflet/dist/leaflet.css"]]) {
+    assert((await (await page.request.get(`/assets/${name}${path.extname(file)}`)).body()).equals(fs.readFileSync(`node_modules/${file}`)), name);
   }
   const exceptions = async path => (await page.request.get(path)).headers()["content-security-policy"].match(/[\w-]*unsafe[\w-]*/g);
   for (const path of ["/", "/docs", "/openapi.json", "/v1/tables"]) assert.equal(await exceptions(path), null, path);

@@ -12,6 +12,7 @@ use flate2::read::GzDecoder;
 
 use crate::page::{accepts_gzip, compressed};
 
+const STYLE: &str = "text/css; charset=utf-8";
 const SCRIPT: &str = "text/javascript; charset=utf-8";
 
 /// The content of a file.
@@ -24,10 +25,10 @@ enum Content {
 }
 
 /// Name, media type and content of each file.
-const FILES: [(&str, &str, Content); 6] = [
+const FILES: [(&str, &str, Content); 9] = [
     (
         "portal.css",
-        "text/css; charset=utf-8",
+        STYLE,
         Content::Parts(&[
             engine::report::PALETTE,
             shared::STYLE,
@@ -38,6 +39,9 @@ const FILES: [(&str, &str, Content); 6] = [
     ("chart.js", SCRIPT, Content::Parts(&[shared::CHARTS])),
     ("d3.js", SCRIPT, Content::Packed(shared::D3)),
     ("plot.js", SCRIPT, Content::Packed(shared::PLOT)),
+    ("map.js", SCRIPT, Content::Parts(&[include_str!("../assets/map.js")])),
+    ("leaflet.js", SCRIPT, Content::Packed(include_bytes!("../assets/leaflet.js.gz"))),
+    ("leaflet.css", STYLE, Content::Packed(include_bytes!("../assets/leaflet.css.gz"))),
     ("icon.svg", "image/svg+xml", Content::Parts(&[include_str!("../assets/icon.svg")])),
 ];
 

@@ -17,6 +17,7 @@ use serde::Serialize;
 const PEOPLE: &str = "people";
 
 const STATUS: &str = "status";
+const OUTAGE: &str = "outage";
 
 /// Shares from 0 to 1, which pages show as percentages.
 const PERCENTAGES: [&str; 2] = ["reach", "composition"];
@@ -38,6 +39,18 @@ pub struct Cell {
     pub status: String,
     /// The place error, as a share.
     pub place_error: Option<f64>,
+    /// The share of its time in which masts were out of service, if they were.
+    pub outage: Option<f64>,
+    /// Of a share of a profile: 100 times its ratio to that of everybody.
+    pub index: Option<f64>,
+    pub index_ends: (f64, f64),
+}
+
+impl Cell {
+    /// Its range, or else its interval; a lower bound has no upper end.
+    pub fn ends(&self) -> (f64, Option<f64>) {
+        self.range.unwrap_or((self.lo, Some(self.hi)))
+    }
 }
 
 /// Values of keys; a table ignores the keys that it does not have.
@@ -80,16 +93,49 @@ pub fn cut(
     (by, measure): (Option<Dimension>, &str),
     wanted: &query::Wanted<'_>,
 ) -> Result<Vec<Cell>> {
-    let (by, lo, hi) =
-        (by.map_or("", Dimension::name), format!("{measure}_lo"), format!("{measure}_hi"));
+    let (rows, cell) = read(table, [by, None], measure, wanted)?;
+    Ok((0..rows.num_rows()).map(cell).collect())
+}
+
+/// The published cells of a table of pairs, each with the code of the first key, and that of the second beside it.
+///
+/// # Errors
+/// As [`usual`].
+pub fn pairs(
+    table: &Table,
+    (from, to): (Dimension, Dimension),
+    measure: &str,
+    wanted: &query::Wanted<'_>,
+) -> Result<Vec<(Cell, String)>> {
+    let (rows, cell) = read(table, [Some(from), Some(to)], measure, wanted)?;
+    let (values, ends) = (numbers(&rows, measure)?, column(&rows, to.name(), &DataType::Utf8)?);
+    let published = (0..rows.num_rows()).filter(|it| values.is_valid(*it));
+    Ok(published.map(|it| (cell(it), ends.as_string::<i32>().value(it).to_owned())).collect())
+}
+
+/// The wanted rows with some keys, and what makes the cell of a row along the first.
+fn read(
+    table: &Table,
+    keys: [Option<Dimension>; 2],
+    measure: &str,
+    wanted: &query::Wanted<'_>,
+) -> Result<(RecordBatch, impl Fn(usize) -> Cell + use<>)> {
+    let [by, other] = keys.map(|it| it.map_or("", Dimension::name));
+    let (lo, hi) = (format!("{measure}_lo"), format!("{measure}_hi"));
+    let indices =
+        ["index", "index_lo", "index_hi"].map(|it| if measure == "composition" { it } else { "" });
     let [least, most] = RANGE_ENDS.map(|end| format!("{measure}{end}"));
-    let rows = table.rows(wanted, &[by, measure, &lo, &hi, &least, &most, STATUS, PLACE_ERROR])?;
+    let columns = [by, other, measure, &lo, &hi, &least, &most, STATUS, PLACE_ERROR, OUTAGE];
+    let rows = table.rows(wanted, &[&columns[..], &indices].concat())?;
+    let [index, index_lo, index_hi] = indices.map(|it| numbers(&rows, it));
+    let (index, index_ends) = (index?, (index_lo?, index_hi?));
+    let (decimals, outages) = (u8::from(PERCENTAGES.contains(&measure)), numbers(&rows, OUTAGE)?);
     let (least, most) = (numbers(&rows, &least)?, numbers(&rows, &most)?);
     let (codes, status) =
         (column(&rows, by, &DataType::Utf8)?, column(&rows, STATUS, &DataType::Utf8)?);
     let (value, lo, hi) = (numbers(&rows, measure)?, numbers(&rows, &lo)?, numbers(&rows, &hi)?);
     let (errors, scale) = (numbers(&rows, PLACE_ERROR)?, scale(measure));
-    let cell = |row: usize| {
+    let cell = move |row: usize| {
         let number = |of: &Float64Array| of.is_valid(row).then(|| of.value(row));
         let text =
             |of: &ArrayRef| of.is_valid(row).then(|| of.as_string::<i32>().value(row).to_owned());
@@ -102,12 +148,15 @@ pub fn cut(
             lo: number(&lo).unwrap_or_default() * scale,
             hi: number(&hi).unwrap_or_default() * scale,
             range: number(&least).filter(|_| is_wider).map(|it| (it, number(&most))),
-            decimals: PERCENTAGES.contains(&measure).into(),
+            decimals,
             status: status.unwrap_or_else(|| HIDDEN.to_owned()),
             place_error: number(&errors),
+            outage: number(&outages).filter(|it| *it > 0.0),
+            index: number(&index),
+            index_ends: number(&index_ends.0).zip(number(&index_ends.1)).unwrap_or_default(),
         }
     };
-    Ok((0..rows.num_rows()).map(cell).collect())
+    Ok((rows, cell))
 }
 
 /// All published numbers of a measure in the wanted rows.

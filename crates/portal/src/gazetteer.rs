@@ -1,17 +1,23 @@
 //! Finds districts by postcode, code or the name of a town, and names places. It uses public geography only.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use engine::policy::Policy;
 use engine::vault::names::PlaceName;
 use publication::dimension::Dimension;
-use reference::{District, Geography, Level, Town};
+use reference::{District, Geography, Level, Place, Town};
 use serde::Serialize;
+use serde_json::{Value, json};
+
+/// Longitude and latitude in degrees.
+pub type Point = (f64, f64);
 
 /// The districts of the operator's coverage.
 pub struct Gazetteer {
     pub geography: Arc<Geography>,
+    /// Differs whenever the outlines or the coverage do.
+    pub edition: String,
     /// In the order of the geography.
     entries: Vec<Entry>,
     /// Each town with the words of its name, the largest first.
@@ -36,6 +42,8 @@ pub struct Entry {
     pub code: String,
     /// Its own name, or else that of its local authority.
     pub name: String,
+    /// What pages call it: the largest town whose centre it holds, or else its name.
+    pub called: String,
     /// The name of its postcode area.
     pub area: String,
     /// The codes of its area, of the local authority with most of its postcodes, and of its region.
@@ -67,6 +75,11 @@ impl Gazetteer {
         for it in &geography.sectors {
             *lads.entry(it.district).or_default().entry(it.lad).or_default() += it.postcodes.max(1);
         }
+        let mut centres = BTreeMap::new();
+        for town in geography.towns() {
+            let district = geography.sectors.get(usize::from(town.sector)).map(|it| it.district);
+            centres.entry(district).or_insert(town.name);
+        }
         let entry = |(number, district): (u16, &District)| {
             let lad = lads.get(&number).and_then(|it| it.iter().max_by_key(|it| it.1));
             let lad = lad.and_then(|it| geography.lads.get(usize::from(*it.0)));
@@ -74,9 +87,13 @@ impl Gazetteer {
             let region = geography.regions.get(usize::from(district.region));
             let own = Some(&district.name).filter(|it| **it != district.code);
             let around = [(Level::Area, area), (Level::Lad, lad), (Level::Region, region)];
+            let name = own.or(lad.or(area).map(|it| &it.name)).cloned().unwrap_or_default();
             Entry {
                 code: district.code.clone(),
-                name: own.or(lad.or(area).map(|it| &it.name)).cloned().unwrap_or_default(),
+                called: centres
+                    .get(&Some(number))
+                    .map_or_else(|| name.clone(), |it| (*it).to_owned()),
+                name,
                 area: area.map(|it| it.name.clone()).unwrap_or_default(),
                 around: around
                     .map(|(level, it)| (level, it.map(|it| it.code.clone()).unwrap_or_default())),
@@ -86,7 +103,9 @@ impl Gazetteer {
         };
         let entries = (0..).zip(&geography.districts).map(entry).collect();
         let towns = geography.towns().into_iter().map(|it| (it, words(it.name))).collect();
-        Self { geography: Arc::clone(geography), entries, towns, roads: BTreeMap::new() }
+        let edition = format!("{} {coverage:?} {}", geography.hash(), crate::assets::version());
+        let edition = blake3::hash(edition.as_bytes()).to_hex().chars().take(12).collect();
+        Self { geography: Arc::clone(geography), edition, entries, towns, roads: BTreeMap::new() }
     }
 
     /// Each district with its entry.
@@ -149,10 +168,50 @@ impl Gazetteer {
             .collect()
     }
 
+    /// The codes of the local authorities with a covered district that a text names, the shortest names first.
+    pub fn authorities(&self, text: &str) -> Vec<&str> {
+        let covered = self.entries.iter().filter(|it| it.is_covered);
+        let covered: BTreeSet<&str> = covered.filter_map(|it| it.within(Level::Lad)).collect();
+        let (wanted, all) = (plain(text), self.geography.lads.iter());
+        let is_named = |it: &&Place| plain(&it.name).contains(&wanted) || plain(&it.code) == wanted;
+        let all = all.filter(|it| !wanted.is_empty() && covered.contains(it.code.as_str()));
+        let mut found: Vec<&Place> = all.filter(is_named).collect();
+        found.sort_by_key(|it| it.name.len());
+        found.into_iter().map(|it| it.code.as_str()).collect()
+    }
+
+    /// The middle of a place: the mean of its sectors.
+    pub fn centre(&self, level: Level, code: &str) -> Option<Point> {
+        let sectors = self.geography.sectors_of(level, self.geography.zone_in(level, code)?);
+        let (lon, lat, all) = sectors.fold((0.0, 0.0, 0.0), |sum, (_, it)| {
+            let weight = f64::from(it.postcodes.max(1));
+            (sum.0 + weight * it.lon, sum.1 + weight * it.lat, sum.2 + weight)
+        });
+        (all > 0.0).then_some((lon / all, lat / all))
+    }
+
+    /// The point of a postcode's sector, of a town's centre, or of the district that a text names best.
+    pub fn locate(&self, text: &str) -> Option<Point> {
+        let best = self.search(text).into_iter().next()?;
+        let towns =
+            self.towns.iter().filter(|it| Some(it.0.name) == best.town).map(|it| it.0.sector);
+        let sectors = self.geography.sector_of_postcode(text).into_iter().chain(towns);
+        let mut sectors = sectors.filter_map(|it| self.geography.sectors.get(usize::from(it)));
+        let own = self.geography.zone_in(Level::District, &best.entry.code);
+        let sector = sectors.find(|it| Some(it.district) == own);
+        sector.map(|it| (it.lon, it.lat)).or_else(|| self.centre(Level::District, &best.entry.code))
+    }
+
+    /// What one place of a level is called, and several.
+    pub fn level(&self, level: Level) -> Value {
+        let levels = self.geography.levels();
+        json!({ "label": levels.label(level), "plural": levels.plural(level) })
+    }
+
     /// The name of a value of a key, if the key holds places and the place has a name.
     pub fn name(&self, key: Dimension, code: &str) -> Option<&str> {
         match key.level()? {
-            Level::District => self.district(code).map(|it| it.name.as_str()),
+            Level::District => self.district(code).map(|it| it.called.as_str()),
             level => self.geography.name_of(level, code),
         }
     }
@@ -163,7 +222,7 @@ fn words(text: &str) -> Vec<String> {
 }
 
 /// Letters and digits in lower case.
-fn plain(text: &str) -> String {
+pub fn plain(text: &str) -> String {
     text.chars().filter(|it| it.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 

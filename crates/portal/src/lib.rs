@@ -6,8 +6,10 @@
 //! another host. Source: governance §1; docs/design/server.md.
 
 mod assets;
+mod brief;
 mod cells;
 mod change;
+mod find;
 mod gazetteer;
 mod map;
 mod page;
@@ -15,7 +17,9 @@ mod pages;
 mod secret;
 mod sessions;
 mod sign_in;
+mod source;
 mod texts;
+mod time;
 mod visit;
 
 use std::path::PathBuf;
@@ -27,6 +31,7 @@ use engine::{Instance, Result};
 use server::Service;
 
 use gazetteer::Gazetteer;
+pub use pages::area::{Drawing, Fitted, Wish, Zoning};
 use secret::Key;
 use sessions::Sessions;
 use sign_in::Provider;
@@ -82,4 +87,9 @@ pub fn routes(service: &'static Service, options: Options) -> Result<Router> {
     let visited = pages::routes().merge(sign_in::routes());
     let visited = visited.layer(from_fn_with_state(portal, visit::around));
     Ok(visited.merge(assets::routes()).layer(map_response(page::secured)))
+}
+
+/// The same routes, with the means to check and add the areas that partners draw.
+pub fn with_zones(routes: Router, zoning: Zoning) -> Router {
+    routes.layer(axum::Extension(zoning))
 }

@@ -1,128 +1,191 @@
-//! A map as SVG paths, from the outlines of districts; an area or a local authority is drawn as its districts.
+//! What assets/map.js draws: the public outlines and towns, from one address that browsers keep, and each map's numbers.
 //!
-//! Corners are rounded to a thousandth of the map's width, which simplifies a map of a whole country to what a screen
-//! can show. The projection is equirectangular at the middle latitude, as on the report page.
+//! A larger place is drawn as the districts that lie mostly in it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use publication::dimension::Dimension;
-use reference::{District, Level};
+use axum::Extension;
+use axum::http::header;
+use axum::response::{IntoResponse, Response};
+use reference::{District, Level, OwnZone, Ring};
 use serde::Serialize;
+use serde_json::{Value, json};
 
+use crate::brief::Panel;
 use crate::cells::Cell;
-use crate::gazetteer::Gazetteer;
+use crate::gazetteer::{Entry, Gazetteer, Point};
+use crate::page::{Answer, compressed};
+use crate::visit::Visiting;
 
-/// The width of every map, in its own units.
-const WIDTH: f64 = 1_000.0;
+/// The districts of a map around one place.
+const NEAREST: usize = 300;
 
-/// The height of a map around one place.
-const HEIGHT_AROUND: f64 = 720.0;
+/// Outlines are sent in steps of a 10,000th of a degree: about 10 m.
+const STEPS: f64 = 10_000.0;
 
-/// A map around one place reaches to the centre of its 14th neighbour.
-const NEIGHBOURS: usize = 14;
+/// The sectors around a zone that decide where its border is drawn.
+const BORDERING: usize = 12;
 
-/// A district at least this wide and high has room for its code.
-const LABELLED: (f64, f64) = (90.0, 60.0);
+/// The ends of a range; a lower bound has no upper one.
+type Range = (f64, Option<f64>);
 
-/// Longitude and latitude in degrees, or x and y in the map's units.
-type Point = (f64, f64);
-
-/// A map, ready to be drawn.
-#[derive(Serialize)]
-pub struct Map<'data> {
-    height: f64,
-    shapes: Vec<Shape<'data>>,
+/// The numbers of a map.
+#[derive(Default, Serialize)]
+pub struct Map {
+    level: &'static str,
+    /// Code, number and range of each place.
+    cells: Vec<(String, Option<f64>, Range)>,
     /// The lower end of each class, with its shade from 0 to 5.
     classes: Vec<(f64, usize)>,
-    /// The digits after the point of those ends.
     decimals: u8,
-    /// Whether its shapes are larger places, which districts only approximate.
-    is_joined: bool,
-    attribution: &'static str,
+    /// Where a map of the nearest districts has its middle.
+    pub around: Option<Point>,
+    /// The codes of the places that are ringed.
+    pub chosen: Vec<String>,
+    /// Where a click on a place leads, with its code at the end.
+    link: Option<String>,
+    pub lines: Vec<Line>,
+    zones: Vec<Value>,
+    /// The outline that a reader drew.
+    pub drawn: Vec<Ring>,
 }
 
+/// A flow.
 #[derive(Serialize)]
-struct Shape<'data> {
-    code: &'data str,
-    name: Option<&'data str>,
-    path: String,
-    /// `None` for a place that the table does not have.
-    cell: Option<&'data Cell>,
-    shade: Option<usize>,
-    /// Where its code is written, if there is room.
-    label: Option<Point>,
+pub struct Line {
+    pub codes: [String; 2],
+    pub ends: (Point, Point),
+    pub value: f64,
+    pub range: Range,
 }
 
-/// The part of the earth that a map shows.
-struct Window {
-    north_west: Point,
-    /// Units for each degree of longitude and of latitude.
-    scale: Point,
-    height: f64,
-}
-
-/// The districts that a map shows.
-pub struct Extent<'data> {
-    gazetteer: &'data Gazetteer,
-    /// The key whose places are drawn.
-    by: Dimension,
-    window: Window,
-    /// By the codes of those places.
-    districts: BTreeMap<&'data str, Vec<&'data District>>,
-}
-
-impl<'data> Extent<'data> {
-    /// The districts around one of them.
-    pub fn around(gazetteer: &'data Gazetteer, code: &str) -> Option<Self> {
-        let all = &gazetteer.geography.districts;
-        let window = Window::around(all.iter().find(|it| it.code == code)?, all);
-        let inside = all.iter().filter(|it| window.shows(it));
-        let districts = inside.map(|it| (it.code.as_str(), vec![it])).collect();
-        Some(Self { gazetteer, by: Dimension::PresentIn, window, districts })
-    }
-
-    /// The covered districts of the places that have cells; `None` for a key whose places have no outlines.
-    pub fn over(gazetteer: &'data Gazetteer, by: Dimension, cells: &[Cell]) -> Option<Self> {
-        let level = by.level()?;
-        let codes: BTreeSet<&str> = cells.iter().map(|it| it.code.as_str()).collect();
-        let mut districts = BTreeMap::<_, Vec<_>>::new();
-        for (district, entry) in gazetteer.districts() {
-            let is_drawn =
-                |it: &&str| codes.contains(it) && (entry.is_covered || level == Level::District);
-            if let Some(code) = entry.within(level).filter(is_drawn) {
-                districts.entry(code).or_default().push(district);
-            }
-        }
-        let window = Window::over(&districts.values().flatten().copied().collect::<Vec<_>>())?;
-        Some(Self { gazetteer, by, window, districts })
-    }
-
-    /// The codes of its places.
-    pub fn codes(&self) -> Vec<&'data str> {
-        self.districts.keys().copied().collect()
-    }
-
+impl Map {
     /// The map of some cells. Its classes follow from `amounts`, so that maps of different hours can be compared.
-    pub fn map(&self, cells: &'data [Cell], amounts: Vec<f64>) -> Map<'data> {
-        let Self { gazetteer, by, window, districts } = self;
-        let decimals = cells.first().map_or(0, |it| it.decimals);
-        let cells: BTreeMap<&str, &Cell> = cells.iter().map(|it| (it.code.as_str(), it)).collect();
+    pub fn of(level: Level, cells: &[Cell], amounts: Vec<f64>) -> Self {
         let ends = classes(amounts);
         let shades = (0..).map(|it| it * 5 / ends.len().saturating_sub(1).max(1));
-        let classes: Vec<(f64, usize)> = ends.iter().copied().zip(shades).collect();
-        let is_joined = by.level() != Some(Level::District);
-        let shape = |(&code, own): (&&'data str, &Vec<&District>)| {
-            let cell = cells.get(code).copied();
-            let class = |value| classes.iter().rfind(|it| it.0 <= value).map_or(0, |it| it.1);
-            let label = own.first().filter(|_| !is_joined).and_then(|it| window.label(it));
-            let path = own.iter().map(|it| window.path(it)).collect();
-            let shade = cell.and_then(|it| it.value).map(class);
-            Shape { code, name: gazetteer.name(*by, code), path, cell, shade, label }
-        };
-        let shapes = districts.iter().map(shape).collect();
-        let attribution = gazetteer.geography.attribution().trim();
-        Map { height: window.height, shapes, classes, decimals, is_joined, attribution }
+        Self {
+            level: level.name(),
+            classes: ends.iter().copied().zip(shades).collect(),
+            decimals: cells.first().map_or(0, |it| it.decimals),
+            cells: cells.iter().map(|it| (it.code.clone(), it.value, it.ends())).collect(),
+            ..Self::default()
+        }
     }
+
+    /// The map of a panel's first series.
+    pub fn of_panel(level: Level, panel: &Panel) -> Self {
+        let cells = panel.series.first().map_or(&[][..], |it| &it.cells);
+        Self::of(level, cells, cells.iter().filter_map(|it| it.value).collect())
+    }
+
+    /// The same map, on which a click leads to `link` with a place's code at the end.
+    pub fn leading_to(self, link: Option<String>) -> Self {
+        Self { link, ..self }
+    }
+
+    /// Adds a zone as the outlines of its sectors. Without outlines, a sector is what lies nearest to its point, so the
+    /// zone is added as these points and those around it.
+    pub fn add_zone(&mut self, gazetteer: &Gazetteer, zone: &OwnZone, link: Option<String>) {
+        let all: Vec<Point> =
+            gazetteer.geography.sectors.iter().map(|it| (it.lon, it.lat)).collect();
+        let own: BTreeSet<usize> = zone.sectors.iter().map(|it| usize::from(*it)).collect();
+        let outlines = own.iter().map(|it| gazetteer.geography.outline(Level::Sector, *it));
+        let outlines: Vec<_> = outlines.filter(|it| !it.is_empty()).collect();
+        if outlines.len() == own.len() {
+            self.zones.push(json!({ "name": zone.name, "link": link, "outlines": outlines }));
+            return;
+        }
+        let inside: Vec<Point> = own.iter().filter_map(|it| all.get(*it)).copied().collect();
+        let mut around = BTreeSet::new();
+        let mut order: Vec<usize> = (0..all.len()).collect();
+        // A large zone has its border wherever a sample of its sectors has other neighbours.
+        for point in inside.iter().step_by(inside.len().div_ceil(200).max(1)) {
+            let (away, last) = (distance(*point), BORDERING.min(all.len() - 1));
+            order.select_nth_unstable_by(last, |one, other| {
+                away(all[*one]).total_cmp(&away(all[*other]))
+            });
+            around.extend(order[..=last].iter().copied().filter(|it| !own.contains(it)));
+        }
+        let outside: Vec<Point> = around.into_iter().map(|it| all[it]).collect();
+        self.zones
+            .push(json!({ "name": zone.name, "link": link, "inside": inside, "outside": outside }));
+    }
+
+    /// What the macro `map` takes.
+    pub fn shown(&self, gazetteer: &Gazetteer) -> Value {
+        let geography = &gazetteer.geography;
+        let towns = if geography.is_built_in() { reference::TOWNS_ATTRIBUTION } else { "" };
+        json!({
+            "data": json!(self).to_string(), "edition": gazetteer.edition, "classes": self.classes, "decimals": self.decimals,
+            "is_joined": self.level != Level::District.name(), "has_hidden": self.cells.iter().any(|it| it.1.is_none()),
+            "has_zones": !self.zones.is_empty(), "has_drawn": !self.drawn.is_empty(), "has_lines": !self.lines.is_empty(),
+            "attribution": format!("{} {towns}", geography.attribution().trim()),
+        })
+    }
+}
+
+/// The squared distance from a point, in degrees of latitude.
+fn distance((lon, lat): Point) -> impl Fn(Point) -> f64 {
+    let squeeze = lat.to_radians().cos();
+    move |it| ((it.0 - lon) * squeeze).powi(2) + (it.1 - lat).powi(2)
+}
+
+/// The districts of a map around a point.
+pub fn nearest(gazetteer: &Gazetteer, centre: Point) -> Vec<(&District, &Entry)> {
+    let (mut all, away) = (gazetteer.districts().collect::<Vec<_>>(), distance(centre));
+    all.sort_by(|one, other| {
+        away((one.0.lon, one.0.lat)).total_cmp(&away((other.0.lon, other.0.lat)))
+    });
+    all.truncate(NEAREST);
+    all
+}
+
+/// The outlines and towns of all districts, or of those around `lon` and `lat`.
+pub async fn outlines(Extension(visit): Visiting) -> Answer<Response> {
+    let made = visit.publicly(|visit, _| {
+        let gazetteer = &visit.portal.gazetteer;
+        let centre = visit.field("lon").parse().ok().zip(visit.field("lat").parse().ok());
+        let districts = centre.map_or_else(|| gazetteer.districts().collect(), |it| nearest(gazetteer, it));
+        let shown: BTreeSet<&str> = districts.iter().map(|it| it.1.code.as_str()).collect();
+        let geography = &gazetteer.geography;
+        let town = |it: reference::Town| {
+            let sector = geography.sectors.get(usize::from(it.sector))?;
+            let district = geography.districts.get(usize::from(sector.district))?;
+            shown.contains(district.code.as_str()).then_some((it.name, sector.lon, sector.lat))
+        };
+        let larger = [Level::Lad, Level::Area, Level::Region];
+        let names = larger.map(|level| {
+            let codes = districts.iter().filter_map(|it| it.1.within(level));
+            let named = codes.map(|it| (it.to_owned(), json!(geography.name_of(level, it))));
+            (level.name().to_owned(), Value::Object(named.collect()))
+        });
+        let district = |(it, entry): &(&District, &Entry)| {
+            let number = geography.position(Level::District, &it.code).unwrap_or_default();
+            let rings: Vec<_> = geography.outline(Level::District, number).iter().map(|it| steps(it)).collect();
+            let larger = larger.map(|it| entry.within(it));
+            json!([it.code, entry.called, larger, entry.is_covered, steps(&[(it.lon, it.lat)]), rings])
+        };
+        let all = json!({
+            "districts": districts.iter().map(district).collect::<Vec<_>>(), "names": Value::Object(names.into_iter().collect()),
+            "towns": geography.towns().into_iter().filter_map(town).collect::<Vec<_>>(),
+        });
+        let headers = [(header::CONTENT_TYPE, "application/json"), (header::CACHE_CONTROL, "public, max-age=86400")];
+        let accepted = visit.header(header::ACCEPT_ENCODING.as_str());
+        Ok(compressed(accepted, headers.into_response(), all.to_string().into_bytes()))
+    });
+    made.await
+}
+
+/// Points as the differences of their coordinates from those before, in whole steps and separated by blanks.
+fn steps(points: &[Point]) -> String {
+    let mut last = (0.0, 0.0);
+    let pair = |it: &Point| {
+        let now = ((it.0 * STEPS).round(), (it.1 * STEPS).round());
+        let before = std::mem::replace(&mut last, now);
+        format!("{} {}", now.0 - before.0, now.1 - before.1)
+    };
+    points.iter().map(pair).collect::<Vec<_>>().join(" ")
 }
 
 /// The lower ends of up to six classes with about equally many amounts, to two significant digits.
@@ -142,91 +205,6 @@ fn classes(mut amounts: Vec<f64>) -> Vec<f64> {
     ends
 }
 
-impl Window {
-    fn around(centre: &District, all: &[District]) -> Self {
-        let squeeze = centre.lat.to_radians().cos();
-        let away = |(lon, lat): Point| ((lon - centre.lon) * squeeze).hypot(lat - centre.lat);
-        let mut distances: Vec<f64> = all.iter().map(|it| away((it.lon, it.lat))).collect();
-        distances.sort_by(f64::total_cmp);
-        let reach = distances.get(NEIGHBOURS).or(distances.last()).copied().unwrap_or_default();
-        let unit = WIDTH / 2.0 / reach.max(0.005);
-        let scale = (unit * squeeze, unit);
-        let north_west =
-            (centre.lon - WIDTH / 2.0 / scale.0, centre.lat + HEIGHT_AROUND / 2.0 / scale.1);
-        Self { north_west, scale, height: HEIGHT_AROUND }
-    }
-
-    fn over(districts: &[&District]) -> Option<Self> {
-        let ((west, south), (east, north)) = bounds(districts.iter().flat_map(|it| corners(it)))?;
-        let squeeze = south.midpoint(north).to_radians().cos();
-        // A tall country has empty space at its sides.
-        let (wide, high) = ((east - west) * squeeze, north - south);
-        let unit = (WIDTH - 40.0) / wide.max(high / 1.5).max(0.005);
-        let scale = (unit * squeeze, unit);
-        let north_west = (west.midpoint(east) - WIDTH / 2.0 / scale.0, north + 20.0 / unit);
-        Some(Self { north_west, scale, height: (high * unit + 40.0).ceil() })
-    }
-
-    fn project(&self, (lon, lat): Point) -> Point {
-        let (x, y) =
-            ((lon - self.north_west.0) * self.scale.0, (self.north_west.1 - lat) * self.scale.1);
-        (x.round(), y.round())
-    }
-
-    fn extent(&self, district: &District) -> (Point, Point) {
-        bounds(corners(district).map(|it| self.project(it))).unwrap_or_default()
-    }
-
-    fn shows(&self, district: &District) -> bool {
-        let (least, most) = self.extent(district);
-        most.0 >= 0.0 && most.1 >= 0.0 && least.0 <= WIDTH && least.1 <= self.height
-    }
-
-    fn label(&self, district: &District) -> Option<Point> {
-        let ((least, most), (x, y)) =
-            (self.extent(district), self.project((district.lon, district.lat)));
-        let has_room = most.0 - least.0 >= LABELLED.0 && most.1 - least.1 >= LABELLED.1;
-        let is_inside =
-            (50.0..WIDTH - 50.0).contains(&x) && (25.0..self.height - 25.0).contains(&y);
-        (has_room && is_inside).then_some((x, y))
-    }
-
-    /// The outline in relative steps; a dot for a district without one.
-    fn path(&self, district: &District) -> String {
-        if district.outline.is_empty() {
-            let (x, y) = self.project((district.lon, district.lat));
-            return format!("M{} {y}a9 9 0 1 0 18 0a9 9 0 1 0-18 0z", x - 9.0);
-        }
-        let mut path = String::new();
-        for ring in &district.outline {
-            let mut last = (0.0, 0.0);
-            // After the first pair, `m` draws lines.
-            let mut between = 'm';
-            path.push_str("M0 0");
-            for point in ring.iter().map(|it| self.project(*it)) {
-                let step = (point.0 - last.0, point.1 - last.1);
-                if between == 'm' || step.0.abs() + step.1.abs() > 0.5 {
-                    path.push_str(&format!("{between}{} {}", step.0, step.1));
-                    (last, between) = (point, ' ');
-                }
-            }
-            path.push('z');
-        }
-        path
-    }
-}
-
-fn corners(district: &District) -> impl Iterator<Item = Point> {
-    district.outline.iter().flatten().copied().chain([(district.lon, district.lat)])
-}
-
-/// The least and the greatest of both coordinates.
-fn bounds(points: impl Iterator<Item = Point>) -> Option<(Point, Point)> {
-    points.map(|it| (it, it)).reduce(|(least, most), (it, _)| {
-        ((least.0.min(it.0), least.1.min(it.1)), (most.0.max(it.0), most.1.max(it.1)))
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -236,5 +214,11 @@ mod tests {
         let ends = classes(vec![0.37, 123.0, 129.0, 4_567.0, 4_599.0, 98_765.0]);
         assert_eq!(ends, vec![0.3, 120.0, 4_500.0, 98_000.0]);
         assert!(classes(Vec::new()).is_empty());
+    }
+
+    #[test]
+    fn rounding_does_not_add_up_along_an_outline() {
+        let points = [(-2.0, 53.0), (-1.999_96, 53.000_04), (-1.999_92, 53.000_08)];
+        assert_eq!(steps(&points), "-20000 530000 0 0 1 1");
     }
 }

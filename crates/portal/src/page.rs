@@ -27,6 +27,9 @@ const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; i
 /// The media type of pages.
 pub const HTML: &str = "text/html; charset=utf-8";
 
+/// The media type of tables.
+pub const CSV: &str = "text/csv; charset=utf-8";
+
 /// What a page's function returns.
 pub type Answer<T = Page> = Result<T, Refusal>;
 

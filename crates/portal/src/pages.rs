@@ -1,10 +1,12 @@
 //! The pages, by who reads them. Each asks the service, which decides, and hands values to a template.
 
 mod api;
+pub mod area;
 mod catalogue;
 mod console;
 mod decision;
 mod downloads;
+mod flows;
 mod inbox;
 mod metrics;
 mod operations;
@@ -12,7 +14,9 @@ mod place;
 mod policy;
 mod product;
 mod public;
-mod shown;
+mod search;
+pub mod shown;
+mod site;
 mod twin;
 
 use access::Act;
@@ -29,8 +33,13 @@ pub fn routes() -> Router {
     Router::new()
         .route("/", get(door))
         // Buyers, and everybody else who reads releases.
-        .route("/places", get(place::search))
+        .route("/places", get(search::show))
         .route("/place", get(place::show))
+        .route("/site", get(site::show))
+        .route("/flows", get(flows::show))
+        .route("/area", get(area::show).post(area::send))
+        .route("/areas", get(area::approval::show).post(area::approval::decide))
+        .route("/map.json", get(crate::map::outlines))
         .route("/products", get(product::list))
         .route("/products/{product}", get(product::show))
         .route("/products/{product}/rows.csv", get(downloads::rows))

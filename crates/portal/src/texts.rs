@@ -8,7 +8,7 @@ use std::sync::Arc;
 use engine::{Error, Result};
 use error::Code;
 use minijinja::value::{Kwargs, Serde, merge_maps};
-use minijinja::{Environment, ErrorKind, Value};
+use minijinja::{Environment, ErrorKind, HtmlEscape, Value};
 
 /// The code and the texts of each language; the first is the default.
 const TEXTS: [(&str, &str); 2] =
@@ -22,7 +22,8 @@ macro_rules! templates {
 
 const TEMPLATES: &[(&str, &str)] = templates![
     "frame" "parts" "figures" "refusal" "sign_in" "door"
-    "places" "place" "products" "product" "metrics" "twin" "catalogue" "console" "api"
+    "brief_parts" "brief" "places" "flows" "area" "areas"
+    "products" "product" "metrics" "twin" "catalogue" "console" "api"
     "inbox" "review" "decision" "budget" "requests" "policy" "freeze" "operations" "load"
     "transparency" "register" "object" "receipt"
 ];
@@ -136,17 +137,25 @@ impl Texts {
     }
 
     /// A text with each `{name}` replaced by its value; values are not searched for further names.
-    fn text(&self, key: &str, values: &Kwargs) -> Result<String, minijinja::Error> {
+    ///
+    /// If a macro has escaped a value already, the rest is escaped here, so that nothing is escaped twice.
+    fn text(&self, key: &str, values: &Kwargs) -> Result<Value, minijinja::Error> {
         let missing = || minijinja::Error::new(ErrorKind::UndefinedError, format!("no text {key}"));
         let mut pieces = self.0.get(key).ok_or_else(missing)?.split(['{', '}']);
-        let mut text = String::new();
+        let mut parts = Vec::new();
         while let Some(plain) = pieces.next() {
-            text.push_str(plain);
+            parts.push(Value::from(plain));
             if let Some(name) = pieces.next() {
-                text.push_str(&values.get::<Value>(name)?.to_string());
+                parts.push(values.get::<Value>(name)?);
             }
         }
-        Ok(text)
+        if !parts.iter().any(Value::is_safe) {
+            return Ok(parts.iter().map(Value::to_string).collect::<String>().into());
+        }
+        let escaped = |it: &Value| {
+            if it.is_safe() { it.to_string() } else { HtmlEscape(&it.to_string()).to_string() }
+        };
+        Ok(Value::from_safe_string(parts.iter().map(escaped).collect()))
     }
 
     /// What a code of the data is called; the code itself, in plain letters, if it has no text.
@@ -222,6 +231,17 @@ mod tests {
                 assert!(!source.contains(banned), "{name}: {banned}");
             }
         }
+    }
+
+    #[test]
+    fn a_name_is_escaped_once_whether_or_not_a_macro_wrote_it() {
+        let mut english = Language::read(TEXTS[0]).unwrap();
+        let source = "{% macro own() %}{{ name }}{% endmacro %}{{ t('flows.around', name=own()) }}|\
+                      {{ t('places.more', shown=own(), count=name) }}";
+        english.templates.add_template("own.html", source).unwrap();
+        let values = serde_json::json!({ "name": "<A & B>" });
+        let page = english.render("own.html", &values, &values).unwrap();
+        assert_eq!(page.matches("&lt;A &amp; B&gt;").count(), 3, "{page}");
     }
 
     #[test]

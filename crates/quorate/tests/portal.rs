@@ -4,6 +4,8 @@
 
 #![expect(clippy::unwrap_used, reason = "a test may fail and say why")]
 
+#[path = "portal/answers.rs"]
+mod answers;
 #[path = "portal/served.rs"]
 mod served;
 
@@ -19,6 +21,8 @@ fn the_portal_gives_each_visitor_what_the_engine_allows_and_no_more() {
     let served = &Served::new();
     each_role_reaches_its_own_pages(served);
     a_page_shows_the_numbers_of_the_release_file(served);
+    answers::a_chart_downloads_its_numbers_and_two_places_share_it(served);
+    answers::an_area_becomes_a_zone_only_when_an_officer_approves(served);
     an_agreement_limits_pages_and_downloads(served);
     a_question_is_charged_only_by_the_button_under_its_prices(served);
     a_form_from_elsewhere_changes_nothing(served);
@@ -53,7 +57,7 @@ fn pages_show_the_population_where_a_release_has_it_and_never_against_customers(
         let cells = format!(
             ">{value}</td><td class=\"number soft\">{lo} to {hi} <span class=\"hint\">({least} to {most})<"
         );
-        assert!(page.contains(&cells) && page.contains("In brackets"), "{cells}: {page}");
+        assert!(path == place || page.contains(&cells) && page.contains("In brackets"), "{page}");
         assert_eq!([of_adults, of_customers].map(|it| page.matches(it).count()), [1, 0], "{path}");
         let before = bea.get(&format!("{path}&month=2026-10")).body;
         assert_eq!(
@@ -66,8 +70,8 @@ fn pages_show_the_population_where_a_release_has_it_and_never_against_customers(
     }
     let page = bea.get(place).body;
     assert!(page.contains(&format!("\"big\">{value}<")));
-    assert!(page.contains(&format!("error: {least} to {most}.")));
-    assert!(page.contains("Only one of the two months") && !page.contains("data-before"));
+    assert!(page.contains(&format!("Likely range: <strong>{least} to {most}<")));
+    assert!(page.contains("Only one of the two months") && !page.contains("id=\"trend\""));
 
     let rows = "/products/present_population/rows.csv?table=district_hour_day_type";
     let saved = row(&bea.get(rows).body);
@@ -103,6 +107,8 @@ fn each_role_reaches_its_own_pages(served: &Served) {
     let read = [
         "/places",
         "/place?code=HS1",
+        "/site?domain=bbc.co.uk",
+        "/flows",
         "/products",
         "/products/presence",
         rows,
@@ -157,22 +163,22 @@ fn a_page_shows_the_numbers_of_the_release_file(served: &Served) {
     let page = bea.get("/place?code=HS1").body;
     assert!(
         page.contains(&format!("\"big\">{now}<"))
-            && page.contains(&format!("\"big\">+{}<", now - before))
+            && page.contains(&format!("<b>+{}<", now - before))
     );
-    assert!(page.contains("says where the people in this place come from"));
+    assert!(page.contains("Your releases do not answer: Where do they live?"));
     assert!(page.contains("active phones on an average weekday") && !page.contains("People on an"));
     let mut tom = served.signed_in("tom");
     for (month, source) in [("2026-10", "Present population"), ("2026-11", "Active phones")] {
         let page = tom.get(&format!("/place?code=HS1&month={month}")).body;
-        assert!(page.contains(&format!("Source: {source}.")), "{month}");
+        assert!(page.contains(&format!(">{source} (")), "{month}");
     }
     for (query, said) in [
         ("hour=3", "Not published"),
         ("day_type=weekend", "Not measured"),
-        ("month=2026-10", "for the month before"),
+        ("month=2026-12", "This page shows November 2026"),
     ] {
         let page = bea.get(&format!("/place?code=HS1&{query}")).body;
-        assert!(page.split("class=\"columns\"").next().unwrap().contains(said), "{query}");
+        assert!(page.split("data-live").next().unwrap().contains(said), "{query}");
     }
     assert!(
         bea.send("GET /place?code=HS1", "Accept-Language: es-MX,en\r\n", "")
@@ -198,7 +204,7 @@ fn an_agreement_limits_pages_and_downloads(served: &Served) {
             browser
                 .get("/place?code=HS1")
                 .body
-                .contains("counts people in this district by the hour")
+                .contains("No release that you may see counts its people")
         );
         for path in [&files, &format!("{files}/data.csv")] {
             assert!([403, 404].contains(&browser.get(path).status), "{path}");
@@ -269,6 +275,9 @@ fn what_visitors_write_is_never_markup(served: &Served) {
     let query = encoded(&hostile);
     for reply in [
         ada.get(&format!("/places?q={query}")),
+        ada.get(&format!("/place?code=HS1&vs={query}")),
+        ada.get(&format!("/site?domain=bbc.co.uk&vs={query}")),
+        ada.submit("/area", &[("name", &hostile), ("shape", &hostile), ("use", "private")]),
         ada.get(&format!("/console?sql={query}")),
         ada.get(&format!("/register?release={query}")),
         ada.get(&format!("/sign-in?name={query}")),

@@ -18,10 +18,10 @@ use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
 use crate::cells::wanted;
+pub use crate::page::CSV;
 use crate::page::{Answer, Refusal, attachment, saved};
 use crate::visit::{Visit, Visiting};
 
-pub const CSV: &str = "text/csv; charset=utf-8";
 const ZIP: &str = "application/zip";
 
 /// What writes the files of an export.

@@ -36,6 +36,7 @@ pub async fn show(Extension(visit): Visiting) -> Answer {
             Ok((run.inbox()?, evidence(run)?, run.policy.caps.rho.to_string()))
         })?;
         Ok(json!({
+            "areas": super::area::approval::count(run.instance)?,
             "inbox": inbox, "evidence": evidence, "cap": cap, "published": paged(visit, &published),
             "done": super::decision::Step::named(visit.field("done")),
         }))

@@ -1,210 +1,238 @@
-//! Finding a place, and what the releases say about it: how many at an hour, against the month before, and from where.
-//!
-//! Each answer comes from whichever table has the keys for it. If no table that the reader may see has them, the page
-//! says so.
-
-mod breakdown;
-
-use std::cmp::Reverse;
-use std::collections::BTreeSet;
+//! A place, or two side by side: how many people, when, who, from where, how long, how often, and their websites.
 
 use axum::Extension;
+use axum::response::Response;
 use engine::Result;
-use engine::run::Partner;
-use publication::dimension::bands::DAYPARTS;
-use publication::dimension::{DAY_TYPES, Dimension};
-use publication::{Manifest, Period};
-use query::{Current, QuerySession, Table};
+use publication::dimension::Dimension;
+use reference::{Level, OwnZone};
 use serde_json::{Value, json};
 
-use super::shown::{self, chosen};
-use crate::cells::{self, Cell, wanted};
-use crate::change::Change;
-use crate::gazetteer::{Entry, Found};
-use crate::map::Extent;
-use crate::page::{Answer, Page, Refusal};
-use crate::visit::{Visit, Visiting};
+pub use crate::brief::are_comparable;
+use crate::brief::{self, Anchor, Brief, Cut, Form, Panel, Question, Shelf, Subject};
+use crate::cells;
+use crate::find;
+use crate::map::{self, Map};
+use crate::page::Answer;
+use crate::visit::Visiting;
 
-/// The hour that a page shows first.
-const EVENING: u8 = 18;
+/// The most rows of a ranking, in its file; the page shows the first few.
+const RANKED: usize = 200;
 
-/// The most results of a search.
-const LISTED: usize = 30;
+const DAILY: &[&str] = &["average_day", "people"];
+const STAYS: &[&str] = &["visitors", "zone_visitors", "profiles", "catchment"];
 
-/// A table, and the release that it is in.
-struct Source<'page> {
-    product: &'page Current,
-    release: &'page Manifest,
-    table: Table,
+const PRESENT: Question<'_> = Question {
+    id: "present",
+    products: &["present_population", "presence"],
+    measures: DAILY,
+    needs: Some(Dimension::Hour),
+    at: &[Dimension::Hour, Dimension::DayType],
+    ..Question::PEOPLE
+};
+
+/// The numbers at the top. The first that all subjects have is the answer.
+pub const FIGURES: [Question<'_>; 3] = [
+    PRESENT,
+    Question { id: "monthly", products: STAYS, ..Question::PEOPLE },
+    Question { id: "residents", products: &["residents"], ..Question::PEOPLE },
+];
+
+const HOURS: Question<'_> = Question {
+    id: "hours",
+    form: Form::Lines,
+    by: &[Dimension::Hour],
+    split: Some(Dimension::DayType),
+    ..PRESENT
+};
+
+const ARRIVALS: Question<'_> = Question {
+    id: "arrivals",
+    form: Form::Columns,
+    products: &["zone_visitors"],
+    by: &[Dimension::Daypart],
+    needs: None,
+    ..HOURS
+};
+
+const BARS: Question<'_> = Question { form: Form::Bars, products: STAYS, ..Question::PEOPLE };
+const PROFILE: Question<'_> = Question { measures: &["composition", "people"], ..BARS };
+
+const HOMES: Question<'_> = Question {
+    id: "homes",
+    form: Form::Ranked,
+    products: &["catchment", "visitors", "zone_visitors", "profiles", "present_population"],
+    by: &[Dimension::District, Dimension::NightHome, Dimension::Lad, Dimension::Area],
+    measures: DAILY,
+    at: &[Dimension::Daypart],
+    may_widen: true,
+    ..BARS
+};
+
+const DAYS: Question<'_> = Question {
+    id: "days",
+    form: Form::Columns,
+    products: &["daily_presence"],
+    by: &[Dimension::Day],
+    at: &[Dimension::Daypart],
+    ..BARS
+};
+
+const WEB: Question<'_> =
+    Question { form: Form::Ranked, products: &["place_web"], may_widen: true, ..BARS };
+
+/// The panels between the map and the trend.
+const PANELS: [Question<'_>; 11] = [
+    HOMES,
+    Question { id: "age", by: &[Dimension::AgeBand], ..PROFILE },
+    Question { id: "segment", by: &[Dimension::Segment, Dimension::ZoneSegment], ..BARS },
+    Question { id: "gender", by: &[Dimension::GenderPlus, Dimension::Gender], ..PROFILE },
+    Question { id: "dwell", by: &[Dimension::Dwell], at: &[Dimension::ZoneSegment], ..BARS },
+    Question { id: "frequency", by: &[Dimension::VisitFrequency], ..BARS },
+    Question { id: "sites", by: &[Dimension::Site], ..WEB },
+    Question { id: "categories", by: &[Dimension::Category], ..WEB },
+    Question { id: "distance", by: &[Dimension::HomeDistance], ..BARS },
+    DAYS,
+    Question {
+        id: "days_by_segment",
+        form: Form::Lines,
+        needs: Some(Dimension::Segment),
+        at: &[Dimension::Daypart, Dimension::Segment],
+        split: Some(Dimension::Segment),
+        ..DAYS
+    },
+];
+
+pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
+    brief::answer(&visit, describe).await
 }
 
-/// The time that a request asks about.
-pub struct Time {
-    hour: String,
-    daypart: &'static str,
-    day_type: &'static str,
+/// A district, a local authority or an own zone, by the key of its people.
+fn subject(shelf: &Shelf<'_>, key: Dimension, code: &str) -> Subject {
+    let anchor = |key, code: &str, is_wider| Anchor { key, code: code.to_owned(), is_wider };
+    let mut anchors = vec![anchor(key, code, false)];
+    if key == Dimension::PresentIn {
+        let lad = shelf.visit.portal.gazetteer.district(code).and_then(|it| it.within(Level::Lad));
+        anchors.push(anchor(Dimension::District, code, false));
+        anchors.extend(lad.map(|it| anchor(Dimension::PresentLad, it, true)));
+    } else if key == Dimension::PresentLad {
+        anchors.push(anchor(Dimension::Lad, code, false));
+    }
+    Subject { label: shelf.label(key, code), anchors }
 }
 
-impl Time {
-    pub fn of(visit: &Visit) -> Self {
-        let hour = visit.field("hour").parse().ok().filter(|it: &u8| *it < 24).unwrap_or(EVENING);
-        Self {
-            hour: hour.to_string(),
-            daypart: DAYPARTS.label(hour.into()).unwrap_or_default(),
-            day_type: chosen(&DAY_TYPES, visit.field("day_type"), ""),
+fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
+    let (visit, gazetteer) = (shelf.visit, &shelf.visit.portal.gazetteer);
+    let zones = find::zones(visit, &shelf.source.partner)?;
+    let is_known = |&(field, key): &(&str, Dimension)| match key.level() {
+        Some(level) => gazetteer.geography.zone_in(level, visit.field(field)).is_some(),
+        None => zones.iter().any(|it| it.name == visit.field(field)),
+    };
+    let fields =
+        [("code", Dimension::PresentIn), ("lad", Dimension::PresentLad), ("zone", Dimension::Zone)];
+    let Some((field, key)) = fields.into_iter().find(is_known) else { return Ok(None) };
+    let (code, typed) = (visit.field(field), visit.field("vs").trim());
+    // Of several places with a name, one of the same kind.
+    let mut found = find::places(shelf, &zones, typed);
+    found.sort_by_key(|it| it.0 != key);
+    let other = found.first().map(|it| subject(shelf, it.0, &it.1));
+    let subjects: Vec<Subject> = [subject(shelf, key, code)].into_iter().chain(other).collect();
+
+    let (figures, cuts) = figures(shelf, &FIGURES, &subjects)?;
+    let hours = shelf.ask(&HOURS, &subjects)?;
+    let mut panels: Vec<Panel> =
+        hours.into_iter().chain(shelf.ask(&ARRIVALS, &subjects)?).collect();
+    panels.extend(match zones.iter().find(|it| key.is_zone() && it.name == code) {
+        Some(zone) => Some(zone_map(shelf, zone, &subjects[..1])?),
+        None => cuts.first().map(|it| nearby(shelf, &it.1, &subjects)).transpose()?.flatten(),
+    });
+    let mut lacking = Vec::new();
+    for question in PANELS.iter().filter(|it| it.split.is_none() || subjects.len() == 1) {
+        match shelf.ask(question, &subjects)? {
+            Some(panel) => panels.push(panel),
+            None => lacking.push(question.id),
         }
     }
-
-    /// Its value of each key of time that is finer than the date.
-    pub fn fixed(&self) -> [(Dimension, &str); 3] {
-        [
-            (Dimension::DayType, self.day_type),
-            (Dimension::Daypart, self.daypart),
-            (Dimension::Hour, &self.hour),
-        ]
-    }
-}
-
-pub async fn search(Extension(visit): Visiting) -> Answer {
-    let reader = visit.reader()?;
-    let notices = visit.portal.service.notices(&reader).await?;
-    let page = visit.portal.service.reading(&reader, move |session, partner| {
-        let products = super::product::listed(&session.current(None)?);
-        let is_agreed = |it: &Found<'_>| {
-            partner.places.as_ref().is_none_or(|own| own.hold(Dimension::PresentIn, &it.entry.code))
-        };
-        let found = visit.portal.gazetteer.search(visit.field("q"));
-        let found: Vec<Found<'_>> = found.into_iter().filter(is_agreed).collect();
-        Ok(json!({
-            "q": visit.field("q").trim(), "count": found.len(), "products": products,
-            "found": found.into_iter().take(LISTED).collect::<Vec<_>>(),
-            "credit": reference::TOWNS_ATTRIBUTION, "notices": notices, "is_authority": partner.authority.is_some(),
-            "areas": partner.places.as_ref().map(engine::run::Places::codes),
-        }))
-    });
-    Ok(Page::new("places.html", page.await?))
-}
-
-pub async fn show(Extension(visit): Visiting) -> Answer {
-    let (reader, portal) = (visit.reader()?, visit.portal);
-    let place = portal.gazetteer.district(visit.field("code")).ok_or_else(Refusal::not_found)?;
-    let page = portal
-        .service
-        .reading(&reader, move |session, partner| describe(&visit, place, (session, partner)));
-    Ok(Page::new("place.html", page.await?))
-}
-
-fn describe(
-    visit: &Visit,
-    place: &Entry,
-    (session, partner): (&QuerySession<'_>, &Partner),
-) -> Result<Value> {
-    let products = session.current(None)?;
-    let asked = visit.field("month").parse::<Period>().ok().map(|it| it.to_string());
-    let mut sources = Vec::new();
-    for product in &products {
-        let is_due = |it: &&Manifest| asked.as_ref().is_none_or(|asked| it.period <= *asked);
-        let Some(release) = product.manifests.iter().rfind(is_due) else { continue };
-        let tables = shown::tables(product, release)?;
-        sources.extend(tables.into_iter().map(|table| Source { product, release, table }));
-    }
-    let (mut hourly, others): (Vec<_>, Vec<_>) =
-        sources.into_iter().partition(|it| is_hourly(&it.table));
-    // The newest month; in it, present people before active phones.
-    hourly.sort_by_key(|it| Reverse((&it.release.period, shown::is_instant(it.product.product))));
-    let periods = hourly.iter().flat_map(|it| &it.product.manifests).map(|it| it.period.as_str());
-    let months: Vec<&str> = periods.collect::<BTreeSet<_>>().into_iter().rev().collect();
-    let time = Time::of(visit);
-    // A product may be confined to some places.
-    let of_place = |it| present(visit, place, it, &time).transpose().map(|found| (it, found));
-    let (now, present) = hourly.iter().find_map(of_place).unzip();
-    let (now, present) = (now.or(hourly.first()), present.transpose()?);
-    let release =
-        now.filter(|_| present.is_some()).map(|it| shown::release(visit, partner, it.release));
-    let breakdowns = breakdown::all(&visit.portal.gazetteer, place, &others, &time.fixed())?;
-    // What happened to the months from the one that is shown up to the one that was asked for.
-    let shown = now.map(|it| it.release.period.as_str());
-    let mut notices = visit.portal.service.run().notices(partner)?;
-    notices.retain(|it| {
-        shown.is_none_or(|own| own <= it.period.as_str())
-            && asked.as_ref().is_none_or(|own| it.period <= *own)
-    });
-    Ok(json!({
-        "asked": asked, "notices": notices, "is_authority": partner.authority.is_some(),
-        "place": place, "months": months, "month": now.map(|it| &it.release.period), "hour": time.hour,
-        "day_type": time.day_type, "present": present, "release": release, "breakdowns": breakdowns,
-    }))
-}
-
-impl Source<'_> {
-    fn month_before(&self) -> Option<String> {
-        Some(self.release.period.parse().and_then(Period::before).ok()?.to_string())
-    }
-
-    /// The release of the month before.
-    fn before(&self) -> Option<&Manifest> {
-        let month = self.month_before()?;
-        self.product.manifests.iter().find(|it| it.period == month)
-    }
-}
-
-/// Whether a table counts everybody by district, hour and kind of day.
-fn is_hourly(table: &Table) -> bool {
-    table.keys == [Dimension::PresentIn, Dimension::Hour, Dimension::DayType]
-}
-
-/// How many were in a place: at the hour, through the day, around it, and in the month before.
-fn present(visit: &Visit, place: &Entry, now: &Source<'_>, time: &Time) -> Result<Option<Value>> {
-    let measures = cells::measures(&now.table)?;
-    let measure = chosen(&measures, visit.field("measure"), "");
-    let by_hour = (Some(Dimension::Hour), measure);
-    let fixed = [(Dimension::PresentIn, place.code.as_str()), (Dimension::DayType, time.day_type)];
-    let hours = cells::cut(&now.table, by_hour, &wanted(&fixed))?;
-    let at_hour = |it: &&Cell| it.code == time.hour;
-    let Some(cell) = hours.iter().find(at_hour) else { return Ok(None) };
-    let before = now.before();
-    let methods = before.and_then(|it| now.release.method_change(it));
-    let is_one_weighted =
-        before.is_some_and(|it| shown::is_weighted(it) != shown::is_weighted(now.release));
-    let is_alike = methods.is_none() && !is_one_weighted;
-    let comparable = before.filter(|it| is_alike && are_comparable(now.release, it));
-    let tables = comparable.map(|it| shown::tables(now.product, it)).transpose()?;
-    let earlier = tables.into_iter().flatten().find(is_hourly);
-    let earlier = earlier.map(|it| cells::cut(&it, by_hour, &wanted(&fixed))).transpose()?;
-    let earlier = earlier.unwrap_or_default();
-    Ok(Some(json!({
-        "table": now.table.name, "measure": measure, "measures": measures, "cell": cell,
-        "whom": shown::whom(now.release, measure),
-        "map": map(visit, place, (&now.table, measure), time)?,
-        "hours": shown::cut(&visit.portal.gazetteer, &now.release.product, by_hour, &hours), "earlier": earlier,
-        "before": {
-            "month": now.month_before(), "is_released": before.is_some(), "is_comparable": comparable.is_some(),
-            "methods": methods, "is_one_weighted": is_one_weighted, "days": before.and_then(Manifest::days).map(|it| it.loaded),
-            "change": earlier.iter().find(at_hour).and_then(|it| Change::between(it, cell)),
-        },
-    })))
-}
-
-/// The districts around a place; the classes of the map are the same at every hour.
-fn map(
-    visit: &Visit,
-    place: &Entry,
-    (table, measure): (&Table, &str),
-    time: &Time,
-) -> Result<Value> {
-    let Some(extent) = Extent::around(&visit.portal.gazetteer, &place.code) else {
-        return Ok(Value::Null);
+    panels.iter_mut().filter(|it| it.form == Form::Ranked).for_each(|it| it.truncate(RANKED));
+    panels.extend(shelf.trend(&cuts)?);
+    let has = |id: &str| panels.iter().any(|it| it.id == id);
+    lacking.retain(|it| *it != "days_by_segment" && !(*it == "days" && has("days_by_segment")));
+    let is_timed = |it: &Panel| {
+        it.series.iter().flat_map(|it| &it.at).any(|it| ["hour", "daypart"].contains(&it.key))
     };
-    let (codes, time) = (extent.codes(), time.fixed());
-    let around = [(Dimension::PresentIn, &codes[..])];
-    let at_time = [&around[..], &wanted(&time)].concat();
-    let cells = cells::cut(table, (Some(Dimension::PresentIn), measure), &at_time)?;
-    Ok(json!(extent.map(&cells, cells::amounts(table, measure, &around)?)))
+    let values = json!({
+        "kind": "place", "path": "/place", "own": [field, code], "vs": typed, "lacking": lacking,
+        "subjects": subjects.iter().map(|it| &it.label).collect::<Vec<_>>(), "changes": changes(shelf, &cuts)?,
+        "level": key.level().map(|it| gazetteer.level(it)), "hour": shelf.time.hour.to_string(), "day_type": shelf.time.day_type,
+        "area": gazetteer.district(code).filter(|_| field == "code").map(|it| &it.area),
+        "is_timed": figures.iter().chain(&panels).any(is_timed),
+        "flows": (!key.is_zone()).then(|| shelf.link("/flows", ("place", code))),
+    });
+    Ok(Some(Brief { template: "brief.html", values, figures, panels }))
 }
 
-/// Months are compared if both are complete or have equally many days: more days include more people.
-pub fn are_comparable(one: &Manifest, other: &Manifest) -> bool {
-    one.days().zip(other.days()).is_none_or(|(one, other)| {
-        one.loaded == other.loaded || one.loaded == one.of && other.loaded == other.of
-    })
+/// The cuts of a page's answer, each with the position of its subject.
+type Cuts<'page> = Vec<(usize, Cut<'page>)>;
+
+/// The single numbers of a page, with the first that most subjects have in front; and its cuts.
+pub fn figures<'page>(
+    shelf: &'page Shelf<'_>,
+    questions: &[Question<'_>],
+    subjects: &'page [Subject],
+) -> Result<(Vec<Panel>, Cuts<'page>)> {
+    let mut all = Vec::new();
+    for question in questions {
+        all.extend(shelf.ask(question, subjects)?.map(|it| (question, it)));
+    }
+    all.sort_by_key(|it| subjects.len() - it.1.series.len());
+    let cuts = all.first().map_or(Ok(Vec::new()), |it| shelf.cuts(it.0, subjects))?;
+    Ok((all.into_iter().map(|it| it.1).collect(), cuts))
+}
+
+/// How each subject's answer has changed.
+pub fn changes(shelf: &Shelf<'_>, cuts: &[(usize, Cut<'_>)]) -> Result<Vec<Value>> {
+    let mut changes = vec![Value::Null; 2];
+    for (subject, cut) in cuts {
+        changes[*subject] = shelf.change(cut)?;
+    }
+    Ok(changes)
+}
+
+/// The answer for the places around the first subject. The classes of the map are the same at every hour.
+fn nearby(shelf: &Shelf<'_>, answer: &Cut<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
+    let gazetteer = &shelf.visit.portal.gazetteer;
+    let Some((anchor, level)) = answer.anchor.and_then(|it| Some((it, it.key.level()?))) else {
+        return Ok(None);
+    };
+    let Some(centre) = gazetteer.centre(level, &anchor.code) else { return Ok(None) };
+    let near = map::nearest(gazetteer, centre).into_iter().filter_map(|it| it.1.within(level));
+    let codes: Vec<&str> = near.collect();
+    let around = [(anchor.key, &codes[..])];
+    let mut cut = Cut { by: Some(anchor.key), anchor: None, ..answer.clone() };
+    let fixed = answer.fixed();
+    let wanted = [&around[..], &cells::wanted(&fixed)].concat();
+    cut.cells = cells::cut(&cut.table, (cut.by, cut.measure), &wanted)?;
+    let mut panel = shelf.panel(("nearby", Form::Map), &cut);
+    shelf.add(&mut panel, cut.by, shelf.series(0, &cut));
+    panel.rank();
+    let mut map = Map::of(level, &cut.cells, cells::amounts(&cut.table, cut.measure, &around)?);
+    map.around = Some(centre);
+    map.chosen = subjects.iter().map(|it| it.label.code.clone()).collect();
+    map = map.leading_to(Some(
+        shelf.link("/place", (if level == Level::Lad { "lad" } else { "code" }, "")),
+    ));
+    panel.more = map.shown(gazetteer);
+    Ok(Some(panel))
+}
+
+/// An own zone on the map of its people's homes.
+fn zone_map(shelf: &Shelf<'_>, zone: &OwnZone, subject: &[Subject]) -> Result<Panel> {
+    let gazetteer = &shelf.visit.portal.gazetteer;
+    let homes = Question { id: "zone_map", by: &[Dimension::District], ..HOMES };
+    let mut panel = shelf.ask(&homes, subject)?.unwrap_or_default();
+    (panel.id, panel.form) = (homes.id, Form::Map);
+    let mut map = Map::of_panel(Level::District, &panel);
+    map = map.leading_to(Some(shelf.link("/place", ("code", ""))));
+    map.add_zone(gazetteer, zone, None);
+    panel.more = map.shown(gazetteer);
+    Ok(panel)
 }

@@ -9,12 +9,12 @@ use query::{Current, Table};
 use reference::Level;
 use serde_json::{Value, json};
 
-use super::place::Time;
 use super::shown::{self, Paged, chosen, is_ranked, is_series, paged};
 use crate::cells::{self, Fixed, wanted};
 use crate::gazetteer::Gazetteer;
-use crate::map::Extent;
+use crate::map::Map;
 use crate::page::{Answer, Page, Refusal};
+use crate::time::Time;
 use crate::visit::{Visit, Visiting, address};
 
 /// A key with more values than this is typed instead of chosen from a list.
@@ -64,7 +64,7 @@ pub async fn show(Extension(visit): Visiting, Path(name): Path<String>) -> Answe
         }
         let named = tables.iter().find(|it| it.name == visit.field("table"));
         let table = named.or_else(|| tables.iter().min_by_key(|it| order(it)));
-        let described = |it: &Table| json!({ "name": it.name, "keys": it.keys });
+        let described = |it: &Table| json!({ "name": it.name, "keys": it.keys, "is_remainder": shown::is_remainder(it) });
         values["tables"] = tables.iter().map(described).collect();
         values["cut"] = table.map(|it| cut(&visit, release, it)).transpose()?.into();
         Ok(Some(Page::new("product.html", values)))
@@ -111,11 +111,13 @@ fn cut(visit: &Visit, release: &Manifest, table: &Table) -> Result<Value> {
     let Paged { rows, page, pages } =
         if by.is_some_and(is_series) { whole } else { paged(visit, &cells) };
     let mut shown = shown::cut(gazetteer, &release.product, (by, measure), rows);
-    if let Some(extent) = by.and_then(|by| Extent::over(gazetteer, by, &cells)) {
+    let level =
+        by.and_then(Dimension::level).filter(|it| ![Level::Sector, Level::Country].contains(it));
+    let mut map = None;
+    if let Some(level) = level.filter(|_| !cells.is_empty()) {
         // Maps of different times have the same classes.
         let timeless: Vec<_> = fixed.iter().copied().filter(|it| !is_series(it.0)).collect();
-        shown["map"] =
-            json!(extent.map(&cells, cells::amounts(table, measure, &wanted(&timeless))?));
+        map = Some(Map::of(level, &cells, cells::amounts(table, measure, &wanted(&timeless))?));
     }
     let (by, path) = (by.map_or("", Dimension::name), format!("/products/{}", release.product));
     let own = [
@@ -126,11 +128,14 @@ fn cut(visit: &Visit, release: &Manifest, table: &Table) -> Result<Value> {
     ];
     let query = || own.into_iter().chain(fixed.iter().map(|it| (it.0.name(), it.1)));
     let time = query().filter(|it| ["month", "hour", "day_type"].contains(&it.0));
+    let link = address("/place", time.chain([("code", "")]));
+    let link = Some(link).filter(|_| level == Some(Level::District));
+    shown["map"] = map.map(|it| it.leading_to(link.clone()).shown(gazetteer)).into();
     shown["about"] = json!({
         "table": table.name, "keys": table.keys, "measures": measures, "page": page, "pages": pages,
         "whom": shown::whom(release, measure),
         "controls": keys.iter().map(|it| control(gazetteer, it, &fixed)).collect::<Vec<_>>(),
-        "place": address("/place", time), "address": address(&path, query()),
+        "place": link, "address": address(&path, query()),
         "csv": address(&format!("{path}/rows.csv"), query()),
     });
     Ok(shown)
@@ -145,9 +150,8 @@ fn values(visit: &Visit, table: &Table, keys: &[Key]) -> Result<Vec<(Dimension, 
         let listed = listed.or_else(|| labels.iter().find(|it| it.eq_ignore_ascii_case(typed)));
         // A value that was typed stays, even if the table does not have it.
         let kept = (labels.len() > CHOICES && !typed.is_empty()).then_some(typed);
-        let usual = time.fixed().into_iter().find(|it| it.0 == *key).map(|it| it.1);
-        let value = listed.map(String::as_str).or(kept).or(usual);
-        values.extend(value.map(|it| (*key, it.to_owned())));
+        let value = listed.map(String::as_str).or(kept).map(str::to_owned);
+        values.extend(value.or_else(|| time.value(*key, labels)).map(|it| (*key, it)));
     }
     if values.len() < keys.len() {
         let given: Vec<_> = values.iter().map(|it| (it.0, it.1.as_str())).collect();

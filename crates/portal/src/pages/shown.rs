@@ -56,6 +56,11 @@ pub fn whom(release: &Manifest, measure: &str) -> Option<&'static str> {
     }
 }
 
+/// Whether a table has only what another leaves over: the small groups of each place or site together.
+pub fn is_remainder(table: &Table) -> bool {
+    table.name.contains("_other_in_")
+}
+
 /// Whether the cells along a key are listed by their size, and not in the order of its code list.
 pub fn is_ranked(by: Dimension, cells: usize) -> bool {
     !is_series(by) && (cells > ROWS || by.level().is_some() || by == Dimension::Category)

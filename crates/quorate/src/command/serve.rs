@@ -176,6 +176,7 @@ impl Serve {
         }
         if let Some(at) = self.http.0 {
             let pages = portal::routes(service, self.portal(tls.is_some()))?;
+            let pages = portal::with_zones(pages, portal::Zoning(super::zones::of_portal));
             let (port, at) = taken(at, "--http")?;
             let scheme = if tls.is_some() { "https" } else { "http" };
             Output::note(&format!("HTTP        {scheme}://{at}/docs"));

@@ -232,3 +232,19 @@ fn circle(text: &str) -> std::result::Result<[f64; 3], &'static str> {
 fn condition(text: &str) -> std::result::Result<(String, String), &'static str> {
     text.split_once('=').map(|it| (it.0.to_owned(), it.1.to_owned())).ok_or("write FIELD=VALUE")
 }
+
+/// Adds the zone of an area that a partner gave in the portal.
+pub fn of_portal(instance: &Instance, wish: portal::Wish<'_>) -> Result<portal::Fitted> {
+    let drawn = match wish.drawing {
+        &portal::Drawing::Circle { centre: (lon, lat), metres } => {
+            Shape::circle((lat, lon), metres).map_err(|it| invalid(wish.name, it))?
+        }
+        portal::Drawing::Text(text) => shape(wish.name, &Features::of_text(text)?.all)?,
+    };
+    let how = Adding { partner: wish.partner, snaps: true, is_dry_run: wish.is_dry_run };
+    let outline = drawn.outline();
+    let added = own_zones::add(instance, &[(wish.name.to_owned(), drawn)], how)?.pop();
+    let Described { name, sectors, residents, covered, .. } =
+        added.ok_or_else(|| invalid(wish.name, reference::ShapeError::Empty))?;
+    Ok(portal::Fitted { name, sectors, residents, covered: covered.unwrap_or_default(), outline })
+}

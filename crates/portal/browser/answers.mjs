@@ -1,0 +1,227 @@
+// A buyer's questions with real clicks, on a phone and on a desk: places, websites, flows and a drawn area.
+//
+// Usage: node answers.mjs REPOSITORY PROGRAM FOLDER; a folder that exists is reused. Numbers are held against the releases' own files.
+
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import path from "node:path";
+import { audit, drawn, faults, launch, press, says, signIn, step, visitor } from "./browser.mjs";
+import { Instance, MONTHS, PASSWORD, freePort } from "./instance.mjs";
+
+const [, program, folder] = process.argv.slice(2), instance = new Instance(program, folder), month = MONTHS[1];
+instance.simulate();
+const port = await freePort(), stop = await instance.serve(port), browser = await launch();
+const arrive = async (name, options) => signIn(await visitor(browser, `http://127.0.0.1:${port}`, options), name);
+const number = it => Number(it).toLocaleString("en");
+const files = new Map(), rowsOf = release => files.get(release) ?? files.set(release, instance.rows(release)).get(release);
+const released = (product, keys) => rowsOf(`${product}-${month}`).find(row => Object.entries(keys).every(([key, code]) => row[key] === code));
+
+async function search(page, text, result) {
+  await page.getByRole("searchbox", { name: "Place, area or website" }).fill(text);
+  await press(page, "Search");
+  await press(page, result, "main");
+}
+
+/** The answer is that of the release's population, with its range, and needs no scrolling. */
+async function answers(page, row, measure, at = 0) {
+  const [value, lo, hi] = ["", "_range_lo", "_range_hi"].map(end => number(row[`${measure}_weighted${end}`]));
+  const said = page.locator(".hero [data-say]").nth(at), box = await said.locator(".note strong").boundingBox();
+  assert.deepEqual(await said.locator(".big, .note strong").allInnerTexts(), [value, `${lo} to ${hi}`]);
+  assert(box.y + box.height < page.viewportSize().height, `the range is at ${box.y} pixels`);
+}
+
+/** No jargon, and no sentence twice. */
+async function readsPlainly(page) {
+  const text = await page.locator("main").innerText();
+  assert.doesNotMatch(text, /ρ|ε|\brows\b|[a-z]_[a-z]|\[[cx]\]|customers of data|\bnone\b(?! of)|undefined|NaN/);
+  const sentences = (await page.locator("main :is(.about li, .basis, .inset, .hero .note)").allInnerTexts()).flatMap(it => it.split(/(?<=\.) /));
+  const long = sentences.filter(it => it.length > 50);
+  assert.deepEqual(long, [...new Set(long)]);
+}
+
+/** Downloads the table of every panel, and finds its largest number in its release; returns how many there are. */
+async function savesEachTable(page) {
+  const panels = await page.locator(".panel:has(tbody tr)").evaluateAll(all => all.map(it => it.id));
+  for (const id of panels) {
+    const [file] = await Promise.all([page.waitForEvent("download"), page.locator(`#${id} .save a`).click()]);
+    const [head, ...lines] = fs.readFileSync(await file.path(), "utf8").trim().split("\n").map(line => [...`${line},`.matchAll(/(?:"([^"]*)"|([^,]*)),/g)].map(it => it[1] ?? it[2]));
+    const column = head[head.indexOf("range_low") - 1], rows = lines.map(it => Object.fromEntries(head.map((name, at) => [name, it[at]])));
+    const saved = rows.reduce((one, other) => Number(other[column]) > Number(one[column]) ? other : one), isShare = column.endsWith("_percent");
+    if (!saved[column]) continue;
+    const measure = column === "trips" ? "rows" : column.replace("_percent", ""), keys = head.filter(it => it in rowsOf(saved.release)[0] && ![measure, "status", "index"].includes(it) && saved[it]);
+    const value = row => isShare ? 100 * row[measure] : Number(row[saved.counts === "population" ? `${measure}_weighted` : measure]);
+    assert(rowsOf(saved.release).some(row => keys.every(it => row[it] === saved[it]) && Math.abs(value(row) - saved[column]) < 0.051), `${id}: ${JSON.stringify(saved)}`);
+    assert((await page.locator(`#${id}`).textContent()).includes(isShare ? saved[column] : number(saved[column])), `${id} shows ${saved[column]}`);
+  }
+  return panels.length;
+}
+
+async function pansAndZooms(page, map) {
+  await drawn(page);
+  await map.scrollIntoViewIfNeeded();
+  const scale = map.locator(".leaflet-control-scale-line"), town = map.locator(".town span", { hasText: /^Bolton$/ }), box = await map.boundingBox();
+  const from = await town.boundingBox(), start = [box.x + box.width / 2, box.y + box.height - 60];
+  await page.mouse.move(...start);
+  await page.mouse.down();
+  await page.mouse.move(start[0] + 30, start[1], { steps: 3 });
+  await page.waitForFunction(([own, x]) => own.getBoundingClientRect().x > x + 15, [await town.elementHandle(), from.x]);
+  await page.mouse.up();
+  const before = await scale.evaluate(it => it.outerHTML);
+  await map.getByRole("button", { name: "Zoom in" }).click();
+  await page.waitForFunction(([own, old]) => own.outerHTML !== old, [await scale.elementHandle(), before]);
+}
+
+const present = (district, hour) => released("present_population", { present_in: district, hour: String(hour), day_type: "weekday" });
+const audience = site => released("web_audience", { level: "site", site });
+
+for (const width of [390, 1280]) {
+  const page = await arrive("bea", { viewport: { width, height: 800 } }), isAudited = width === 1280;
+  const check = async name => {
+    await readsPlainly(page);
+    const count = await savesEachTable(page);
+    if (isAudited) await audit(page, name);
+    return `${count} tables equal their releases`;
+  };
+
+  await step(`${width} px: the first page`, () => check("start"));
+
+  await step(`${width} px: a place in two clicks`, async () => {
+    await search(page, "Bolton", /^BL1/);
+    await answers(page, present("BL1", 18), "average_day");
+    await says(page, "When are they here?", "Where do they live?", "How old are they?", "How long do they stay?", "How often do they come?", "Which websites do they use?", "from month to month");
+    await page.getByRole("slider").press("ArrowLeft");
+    await page.getByRole("heading", { name: "How many at 17:00?" }).waitFor();
+    await answers(page, present("BL1", 17), "average_day");
+    return check("place");
+  });
+
+  await step(`${width} px: two places`, async () => {
+    await page.getByLabel("Compare with another place").fill("Bury");
+    await press(page, "Compare");
+    await answers(page, present("BL1", 17), "average_day");
+    await answers(page, present("BL9", 17), "average_day", 1);
+    return check("two-places");
+  });
+
+  await step(`${width} px: a website, and two`, async () => {
+    await search(page, "https://www.bbc.co.uk/news", "bbc.co.uk");
+    await answers(page, audience("bbc.co.uk"), "people");
+    await says(page, "Reach among web users", "Index", "When is it used?", "Where do its users spend time?", "Only bbc.co.uk", "from month to month");
+    await check("site");
+    await page.getByLabel("Compare with another website").fill("guardian");
+    await press(page, "Compare");
+    await answers(page, audience("theguardian.com"), "people", 1);
+    await says(page, "Only bbc.co.uk and theguardian.com", "Only theguardian.com");
+    return check("two-sites");
+  });
+
+  await step(`${width} px: flows`, async () => {
+    await press(page, "Flows", "nav");
+    await press(page, "Trips between local authorities");
+    const between = rowsOf(`trips-${month}`).filter(it => it.level === "flow" && it.origin_lad !== it.destination_lad && Number(it.rows_weighted));
+    await answers(page, between.reduce((one, other) => Number(other.rows_weighted) > Number(one.rows_weighted) ? other : one), "rows");
+    const tables = await check("flows");
+    await pansAndZooms(page, page.locator("#flows .map"));
+    await page.getByLabel("Time").selectOption("16-20");
+    await page.locator("#matrix, #top_flows").getByText("16:00–20:00").first().waitFor();
+    await savesEachTable(page);
+    return tables;
+  });
+
+  await step(`${width} px: an area is drawn or uploaded, approved, and found on the map`, async () => {
+    const name = `King's Road & ${width}`;
+    await press(page, "My area", "nav");
+    await drawn(page);
+    if (isAudited) {
+      const map = page.locator(".map"), box = await map.boundingBox();
+      for (const [x, y] of [[0.3, 0.3], [0.62, 0.32], [0.6, 0.62], [0.32, 0.6]]) await map.click({ position: { x: x * box.width, y: y * box.height } });
+      await audit(page, "area");
+    } else {
+      const outline = { type: "Polygon", coordinates: [[[-2.34, 53.57], [-2.26, 53.57], [-2.26, 53.62], [-2.34, 53.62], [-2.34, 53.57]]] };
+      await page.getByLabel("Or upload its outline").setInputFiles({ name: "bury.geojson", mimeType: "application/geo+json", buffer: Buffer.from(JSON.stringify(outline)) });
+      await page.waitForFunction(() => document.getElementById("shape").value);
+    }
+    await page.getByLabel("Name of the area").fill(name);
+    await press(page, "Show what will be counted");
+    await says(page, name, "What will be counted", "What it costs");
+    const sectors = await page.locator(".tile b").first().innerText();
+    if (isAudited) await audit(page, "area-preview");
+    await press(page, "Send for approval");
+    await says(page, "Waits for approval");
+    const olu = await arrive("olu", { viewport: { width, height: 800 } });
+    await press(olu, /^Areas that partners drew/);
+    await olu.getByLabel("Reason").fill("a town centre");
+    await olu.getByLabel("Your password").fill(PASSWORD);
+    if (isAudited) await audit(olu, "area-approval");
+    await press(olu, "Approve the area");
+    await olu.context().close();
+    try {
+      assert.equal(String(JSON.parse(instance.run(["zones", "list", "--json"])).find(it => it.name === name).sectors.length), sectors);
+      await press(page, "Explore", "nav");
+      await page.locator(".zone-name", { hasText: name }).waitFor();
+      await search(page, "king's road", name);
+      await page.locator(".map .zone").waitFor();
+      await says(page, "with the next release");
+    } finally {
+      instance.run(["zones", "remove", name]);
+      fs.rmSync(path.join(instance.data, "areas"), { recursive: true });
+    }
+  });
+
+  await step(`${width} px: a zone with its numbers`, async () => {
+    await search(page, "centre", /^centre$/);
+    await answers(page, released("zone_visitors", { level: "zone", zone: "centre" }), "people");
+    return check("zone");
+  });
+  await page.context().close();
+}
+
+const BRIEFS = ["/place?code=BL1", "/place?code=BL1&vs=BL9", "/place?lad=E08000001", "/site?domain=bbc.co.uk", "/flows"];
+
+await step("Each page prints as a brief", async () => {
+  const page = await arrive("bea"), sheets = [];
+  for (const [at, address] of BRIEFS.entries()) {
+    await page.goto(address);
+    await drawn(page);
+    await page.evaluate(() => addEventListener("beforeprint", () => { document.body.dataset.printed = ""; }));
+    await page.getByRole("button", { name: "Print as a brief" }).click();
+    await page.locator("body[data-printed]").waitFor();
+    const pictures = process.env.QUORATE_SCREENSHOTS, file = await page.pdf({ format: "A4", path: pictures && path.join(pictures, `brief-${at}.pdf`) });
+    sheets.push(file.toString("latin1").match(/\/Type \/Page\b/g).length);
+  }
+  assert(sheets.every(it => it <= 4), `${sheets}`);
+  return `sheets of A4: ${sheets.join(", ")}`;
+});
+
+await step("Without script: every table, a comparison and an area", async () => {
+  const page = await arrive("bea", { javaScriptEnabled: false, viewport: { width: 390, height: 800 } });
+  for (const address of BRIEFS) {
+    await page.goto(address);
+    for (const table of await page.locator(".panel table").all()) assert(await table.isVisible(), address);
+  }
+  await search(page, "BL1", /^BL1/);
+  await page.getByLabel("Compare with another place").fill("BL9");
+  await press(page, "Compare");
+  await answers(page, present("BL9", 18), "average_day", 1);
+  await press(page, "My area", "nav");
+  await page.getByLabel("Name of the area").fill("Market");
+  await page.getByLabel("Around this postcode or town").fill("Bury");
+  await press(page, "Show what will be counted");
+  await says(page, "BL9 ", "What it costs");
+});
+
+await step("In Spanish, with dark colours", async () => {
+  const page = await arrive("bea", { colorScheme: "dark" });
+  await press(page, "Español");
+  for (const [at, address] of [...BRIEFS, "/area"].entries()) {
+    await page.goto(address);
+    // Credits and the names of categories are English.
+    const text = (await page.locator("main :is(h2, label, thead, dt, summary, .note, .about li)").allInnerTexts()).join("\n");
+    assert.doesNotMatch(text, /\b(the|people|with|from|of|days|district)\b/i, address);
+    if ([0, 4].includes(at)) await audit(page, `spanish-dark-${at}`);
+  }
+});
+
+await step("Answers: axe, both widths, no policy violation, no other host", () => assert.deepEqual(faults, []));
+await browser.close();
+await stop();

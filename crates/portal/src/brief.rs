@@ -1,0 +1,129 @@
+//! A brief: a page that answers questions about a place, a website or flows.
+//!
+//! A page lists its [`Question`]s. The [`Shelf`] finds a table for each by its keys, and cuts a [`Panel`] from it. This
+//! file adds what all briefs have: each caveat once, the sources, and any panel as a file, at the page's address with `csv`.
+
+mod panel;
+mod shelf;
+mod trend;
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use axum::response::{IntoResponse, Response};
+use engine::Result;
+use publication::{MISSING, Manifest};
+use serde_json::{Value, json};
+
+pub use self::panel::{Form, Label, Panel};
+pub use self::shelf::{Anchor, Cut, Question, Shelf, Subject};
+pub use self::trend::are_comparable;
+use crate::page::{Answer, CSV, Page, Refusal, attachment};
+use crate::pages::shown;
+use crate::source;
+use crate::visit::Visit;
+
+/// What a page has to say.
+pub struct Brief {
+    pub template: &'static str,
+    pub values: Value,
+    /// Single numbers, the answer first.
+    pub figures: Vec<Panel>,
+    pub panels: Vec<Panel>,
+}
+
+enum Made {
+    Page(Page),
+    File(String, Vec<u8>),
+}
+
+/// The page that `make` describes, or the table of one of its panels.
+///
+/// # Errors
+/// The refusal of the service; "not found" if `make` gives nothing, or the page has no such panel.
+pub async fn answer(
+    visit: &Arc<Visit>,
+    make: fn(&Shelf<'_>) -> Result<Option<Brief>>,
+) -> Answer<Response> {
+    let made = source::reading(visit, move |visit, source| {
+        let shelf = Shelf::new(visit, source);
+        let Some(brief) = make(&shelf)? else { return Ok(None) };
+        if visit.field("csv").is_empty() {
+            return Ok(Some(Made::Page(brief.page(&shelf))));
+        }
+        let Some(panel) = brief.all().find(|it| it.id == visit.field("csv")) else {
+            return Ok(None);
+        };
+        for origin in panel.origins().filter(|_| source.is_recorded) {
+            visit.portal.service.run().download_rows(&source.partner, &origin.id)?;
+        }
+        Ok(Some(Made::File(panel.file_name(), panel.csv()?)))
+    });
+    Ok(match made.await?.ok_or_else(Refusal::not_found)? {
+        Made::Page(page) => page.into_response(),
+        Made::File(name, file) => {
+            attachment(&name, CSV, visit.portal.service.delivered(&visit.reader()?, file)?)
+        }
+    })
+}
+
+impl Brief {
+    fn all(&self) -> impl Iterator<Item = &Panel> {
+        self.figures.iter().chain(&self.panels)
+    }
+
+    fn page(self, shelf: &Shelf<'_>) -> Page {
+        let (visit, source) = (shelf.visit, shelf.source);
+        let mut releases: Vec<&Manifest> = Vec::new();
+        for origin in self.all().flat_map(Panel::origins) {
+            let mut all = source.products.iter().flat_map(|it| &it.manifests);
+            let is_new = releases.iter().all(|it| it.id != origin.id);
+            releases.extend(all.find(|it| it.id == origin.id).filter(|_| is_new));
+        }
+        let first = self.all().flat_map(Panel::origins).next();
+        let month = first.map(|it| it.month.as_str());
+        // What happened to the months from the one that is shown up to the one that was asked for.
+        let notices = source.notices.iter().filter(|it| {
+            month.is_none_or(|own| own <= it.period.as_str())
+                && shelf.month.as_ref().is_none_or(|own| it.period <= *own)
+        });
+        let used = |product: &str| releases.iter().any(|it| it.product == product);
+        let products = source.products.iter().filter(|it| releases.is_empty() || used(it.product));
+        let months: BTreeSet<&str> =
+            products.flat_map(|it| &it.manifests).map(|it| it.period.as_str()).collect();
+        let sources = releases
+            .iter()
+            .map(|it| json!({ "product": it.product, "month": it.period, "id": it.id }));
+        let page = json!({
+            "month": month, "asked": shelf.month, "months": months.iter().rev().collect::<Vec<_>>(),
+            "whom": first.and_then(|it| it.whom), "notes": self.notes(&releases),
+            "sources": sources.collect::<Vec<_>>(), "notices": notices.collect::<Vec<_>>(),
+            "release": releases.first().map(|it| shown::release(visit, &source.partner, it)),
+            "is_authority": source.partner.authority.is_some(),
+            "csv": format!("{}{}csv=", visit.address, if visit.address.contains('?') { '&' } else { '?' }),
+        });
+        let Self { template, mut values, figures, panels } = self;
+        (values["page"], values["numbers"], values["panels"]) =
+            (page, json!(figures), json!(panels));
+        Page::new(template, values)
+    }
+
+    /// The texts of the caveats that apply to anything on the page.
+    fn notes(&self, releases: &[&Manifest]) -> Vec<&'static str> {
+        let cells = || self.all().flat_map(|it| &it.series).flat_map(|it| &it.cells);
+        let counts = |whom| self.all().flat_map(Panel::origins).any(|it| it.whom == Some(whom));
+        let measures = |what| releases.iter().any(|it| it.snapshot.contains(what));
+        let notes = [
+            ("phones", self.all().any(|it| it.words == "phones")),
+            ("range", cells().any(|it| it.value.is_some())),
+            ("inferred", measures("stays")),
+            ("web", measures("web")),
+            ("consent", counts("population_web")),
+            ("index", cells().any(|it| it.index.is_some())),
+            ("hidden", cells().any(|it| it.value.is_none() && it.status != MISSING)),
+            ("outage", cells().any(|it| it.outage.is_some())),
+            ("near_threshold", cells().any(|it| it.status == "near_threshold")),
+        ];
+        notes.into_iter().filter(|it| it.1).map(|it| it.0).collect()
+    }
+}

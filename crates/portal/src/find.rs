@@ -1,0 +1,70 @@
+//! What a text names among the places, own zones and websites that a reader may see.
+
+use engine::Result;
+use engine::run::Partner;
+use engine::vault::Vault;
+use publication::dimension::Dimension;
+use reference::{OwnZone, Site};
+
+use crate::brief::Shelf;
+use crate::gazetteer::{Found, plain};
+use crate::visit::Visit;
+
+/// The own zones that a partner may know of. They are read anew, since officers add them while the server runs.
+///
+/// # Errors
+/// A fault when the vault cannot be read.
+pub fn zones(visit: &Visit, partner: &Partner) -> Result<Vec<OwnZone>> {
+    let all = Vault::open(visit.portal.service.run().instance)?.own_zones()?;
+    let is_seen = |it: &OwnZone| partner.sees(it, &visit.portal.gazetteer.geography);
+    Ok(all.into_iter().map(|it| it.zone).filter(is_seen).collect())
+}
+
+fn is_agreed(partner: &Partner, key: Dimension, code: &str) -> bool {
+    let is_fine = partner.authority.is_some() && key != Dimension::PresentLad;
+    !is_fine && partner.places.as_ref().is_none_or(|it| it.hold(key, code))
+}
+
+pub fn districts<'page>(shelf: &Shelf<'page>, text: &str) -> Vec<Found<'page>> {
+    let mut found = shelf.visit.portal.gazetteer.search(text);
+    found.retain(|it| is_agreed(&shelf.source.partner, Dimension::PresentIn, &it.entry.code));
+    found
+}
+
+/// The zones, districts and local authorities that a text names, in this order, each by the key of its people.
+pub fn places(shelf: &Shelf<'_>, zones: &[OwnZone], text: &str) -> Vec<(Dimension, String)> {
+    let wanted = plain(text);
+    let mut zones: Vec<&OwnZone> =
+        zones.iter().filter(|it| !wanted.is_empty() && plain(&it.name).contains(&wanted)).collect();
+    zones.sort_by_key(|it| it.name.len());
+    let districts = districts(shelf, text).into_iter().map(|it| it.entry.code.as_str());
+    let lads = shelf.visit.portal.gazetteer.authorities(text).into_iter();
+    let lads = lads.filter(|it| is_agreed(&shelf.source.partner, Dimension::PresentLad, it));
+    let all = zones.into_iter().map(|it| (Dimension::Zone, it.name.as_str()));
+    let all = all.chain(districts.map(|it| (Dimension::PresentIn, it)));
+    all.chain(lads.map(|it| (Dimension::PresentLad, it)))
+        .map(|it| (it.0, it.1.to_owned()))
+        .collect()
+}
+
+/// The listed sites that a text names: that of an address first, and then the most popular. Never a sensitive one.
+pub fn sites<'page>(shelf: &Shelf<'page>, text: &str) -> Vec<&'page Site> {
+    let list = &shelf.visit.portal.service.run().policy.sites;
+    let (typed, wanted) = (text.trim().to_lowercase(), plain(text));
+    let host = typed.split_once("://").map_or(typed.as_str(), |it| it.1).split('/').next();
+    let own = host.and_then(|it| list.site(list.site_of(it)?)).map(|it| it.domain.as_str());
+    let rank = |it: &Site| {
+        let (domain, label) = (plain(&it.domain), plain(&it.label));
+        let matches = [
+            it.domain == text || Some(it.domain.as_str()) == own,
+            label == wanted,
+            domain.starts_with(&wanted),
+            wanted.len() > 2
+                && [domain, label, plain(&it.category)].iter().any(|it| it.contains(&wanted)),
+        ];
+        matches.iter().position(|it| *it).filter(|_| !wanted.is_empty() && !it.sensitive)
+    };
+    let mut found: Vec<_> = list.sites.iter().filter_map(|it| Some((rank(it)?, it))).collect();
+    found.sort_by(|one, other| one.0.cmp(&other.0).then(other.1.weight.total_cmp(&one.1.weight)));
+    found.into_iter().map(|it| it.1).collect()
+}

@@ -1,0 +1,225 @@
+//! Flows between places: the largest on a map and in a list, and a matrix of the busiest places, by time of day.
+
+use std::collections::BTreeMap;
+
+use axum::Extension;
+use axum::response::Response;
+use engine::Result;
+use publication::Manifest;
+
+use publication::dimension::Dimension;
+use query::Table;
+use reference::Level;
+use serde_json::json;
+
+use crate::brief::{self, Brief, Cut, Form, Label, Panel, Shelf};
+use crate::cells::{self, Cell};
+use crate::find;
+use crate::map::{Line, Map};
+use crate::page::Answer;
+use crate::visit::{Visiting, address};
+
+/// The product and the two ends of each kind of flow.
+const KINDS: [(&str, Dimension, Dimension); 4] = [
+    ("trips", Dimension::Origin, Dimension::Destination),
+    ("trips", Dimension::OriginLad, Dimension::DestinationLad),
+    ("commuting", Dimension::NightHome, Dimension::Workplace),
+    ("commuting", Dimension::NightHomeLad, Dimension::WorkplaceLad),
+];
+
+/// The most flows on a map, and in its file.
+const DRAWN: usize = 200;
+
+/// The places on each side of the matrix.
+const SIDE: usize = 8;
+
+/// A kind of flow that the reader may see.
+struct Offer<'page> {
+    release: &'page Manifest,
+    ends: (Dimension, Dimension),
+    level: Level,
+    /// Each time, with its table and its key; the empty one is any time.
+    times: Vec<(String, Table, Option<Dimension>)>,
+}
+
+/// The published number of a pair of places; the cell's code is that of the start.
+struct Flow {
+    cell: Cell,
+    to: String,
+}
+
+pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
+    brief::answer(&visit, describe).await
+}
+
+fn offers<'page>(shelf: &Shelf<'page>) -> Result<Vec<Offer<'page>>> {
+    let mut offers = Vec::new();
+    for (product, from, to) in KINDS {
+        let Some((release, level)) = shelf.releases(product).first().copied().zip(from.level())
+        else {
+            continue;
+        };
+        let mut times = Vec::new();
+        for table in shelf.tables(release)? {
+            let others: Vec<_> =
+                table.keys.iter().copied().filter(|it| ![from, to].contains(it)).collect();
+            let codes = match others[..] {
+                _ if table.keys.len() != others.len() + 2 => continue,
+                [] => vec![String::new()],
+                [key @ (Dimension::Daypart | Dimension::DayType)] => table.values(key)?,
+                _ => continue,
+            };
+            // An agreement may leave out all rows of a table.
+            if table.has("people")? {
+                times.extend(
+                    codes.into_iter().map(|it| (it, table.clone(), others.first().copied())),
+                );
+            }
+        }
+        times.sort_by(|one, other| one.0.cmp(&other.0));
+        if !times.is_empty() {
+            offers.push(Offer { release, ends: (from, to), level, times });
+        }
+    }
+    Ok(offers)
+}
+
+fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
+    let (visit, gazetteer, offers) = (shelf.visit, &shelf.visit.portal.gazetteer, offers(shelf)?);
+    let typed = visit.field("place").trim();
+    let named = offers.iter().find(|it| it.ends.0.name() == visit.field("kind"));
+    let mut brief = Brief {
+        template: "flows.html",
+        values: json!({}),
+        figures: Vec::new(),
+        panels: Vec::new(),
+    };
+    let places = find::places(shelf, &[], typed);
+    let within = |level: Level| {
+        places.iter().find_map(|(key, code)| match key.level() {
+            Some(Level::District) => gazetteer.district(code)?.within(level),
+            own => (own == Some(level)).then_some(code.as_str()),
+        })
+    };
+    let fitting = || offers.iter().find(|it| within(it.level).is_some());
+    let Some(offer) = named.or_else(fitting).or(offers.first()) else { return Ok(Some(brief)) };
+    let focus = within(offer.level);
+    let (time, table, key) =
+        offer.times.iter().find(|it| it.0 == visit.field("time")).unwrap_or(&offer.times[0]);
+    let is_of_trips = offer.release.product == "trips" && table.has("rows")?;
+    let cut = Cut {
+        release: offer.release,
+        table: table.clone(),
+        by: Some(offer.ends.0),
+        measure: if is_of_trips { "rows" } else { "people" },
+        anchor: None,
+        at: key.iter().map(|it| (*it, time.clone())).collect(),
+        cells: Vec::new(),
+    };
+    let pairs = cells::pairs(table, offer.ends, cut.measure, &cells::wanted(&cut.fixed()))?;
+    let mut flows: Vec<Flow> = pairs.into_iter().map(|(cell, to)| Flow { cell, to }).collect();
+    flows.sort_by(|one, other| other.size().total_cmp(&one.size()));
+    let touches = |it: &&Flow| focus.is_none_or(|own| it.cell.code == own || it.to == own);
+    let between = flows.iter().filter(touches).filter(|it| it.cell.code != it.to);
+    let drawn: Vec<&Flow> = between.take(DRAWN).collect();
+
+    let mut map = offer.list(shelf, &cut, ("flows", Form::Map), &drawn);
+    map.more = offer.map(shelf, &drawn, focus).shown(gazetteer);
+    let ends = |is_wanted: &dyn Fn(&Flow) -> bool| drawn.iter().copied().find(|it| is_wanted(it));
+    let inside = flows.iter().filter(touches).find(|it| it.cell.code == it.to);
+    let back =
+        drawn.first().and_then(|top| ends(&|it| it.cell.code == top.to && it.to == top.cell.code));
+    for (id, flow) in [("largest", drawn.first().copied()), ("back", back), ("inside", inside)] {
+        brief.figures.extend(flow.map(|it| offer.list(shelf, &cut, (id, Form::Figure), &[it])));
+    }
+    brief.panels = vec![map, offer.list(shelf, &cut, ("top_flows", Form::Ranked), &drawn)];
+    brief.panels.extend(offer.matrix(shelf, &cut, &flows, flows.iter().filter(touches)));
+    let tab = |it: &Offer<'_>| {
+        let query = [("kind", it.ends.0.name()), ("place", typed), ("month", visit.field("month"))];
+        let link = address("/flows", query.into_iter().filter(|it| !it.1.is_empty()));
+        json!({ "product": it.release.product, "level": gazetteer.level(it.level), "link": link, "is_shown": it.ends == offer.ends })
+    };
+    let times = offer.times.iter().map(|it| json!({ "key": it.2, "code": it.0 }));
+    brief.values = json!({
+        "tabs": offers.iter().map(tab).collect::<Vec<_>>(), "kind": offer.ends.0, "product": offer.release.product,
+        "times": times.collect::<Vec<_>>(), "time": time, "place": typed,
+        "focus": focus.map(|it| shelf.label(offer.ends.0, it)),
+    });
+    Ok(Some(brief))
+}
+
+impl Flow {
+    fn size(&self) -> f64 {
+        self.cell.value.unwrap_or_default()
+    }
+}
+
+impl Offer<'_> {
+    /// A row for each flow.
+    fn list(
+        &self,
+        shelf: &Shelf<'_>,
+        cut: &Cut<'_>,
+        kind: (&'static str, Form),
+        flows: &[&Flow],
+    ) -> Panel {
+        let row = |it: &&Flow| {
+            let to = Some(Box::new(shelf.label(self.ends.1, &it.to)));
+            Label { to, link: None, ..shelf.label(self.ends.0, &it.cell.code) }
+        };
+        let mut series = shelf.series(0, cut);
+        series.cells = flows.iter().map(|it| it.cell.clone()).collect();
+        let (rows, words) = (flows.iter().map(row).collect(), "flow");
+        Panel { rows, series: vec![series], words, ..shelf.panel(kind, cut) }
+    }
+
+    fn map(&self, shelf: &Shelf<'_>, flows: &[&Flow], focus: Option<&str>) -> Map {
+        let (gazetteer, mut centres) = (&shelf.visit.portal.gazetteer, BTreeMap::new());
+        let mut map = Map::of(self.level, &[], Vec::new());
+        for it in flows {
+            let [from, to] = [&it.cell.code, &it.to].map(|code| {
+                *centres.entry(code).or_insert_with(|| gazetteer.centre(self.level, code))
+            });
+            let codes = [it.cell.code.clone(), it.to.clone()];
+            map.lines.extend(from.zip(to).map(|ends| Line {
+                codes,
+                ends,
+                value: it.size(),
+                range: it.cell.ends(),
+            }));
+        }
+        map.chosen = focus.into_iter().map(str::to_owned).collect();
+        let kept = ["time", "month"].map(|it| (it, shelf.visit.field(it)));
+        map.leading_to(Some(address(
+            "/flows",
+            kept.into_iter().chain([("kind", self.ends.0.name()), ("place", "")]),
+        )))
+    }
+
+    /// All flows between the places that the `ranked` ones name first.
+    fn matrix<'all>(
+        &self,
+        shelf: &Shelf<'_>,
+        cut: &Cut<'_>,
+        flows: &[Flow],
+        ranked: impl Iterator<Item = &'all Flow>,
+    ) -> Option<Panel> {
+        let mut places: Vec<&str> = Vec::new();
+        for code in ranked.flat_map(|it| [it.cell.code.as_str(), it.to.as_str()]) {
+            if places.len() < SIDE && !places.contains(&code) {
+                places.push(code);
+            }
+        }
+        let mut panel = Panel { words: "flow", ..shelf.panel(("matrix", Form::Matrix), cut) };
+        panel.rows = places.iter().map(|it| shelf.label(self.ends.0, it)).collect();
+        for to in &places {
+            let own =
+                flows.iter().filter(|it| it.to == *to && places.contains(&it.cell.code.as_str()));
+            let mut series = shelf.series(0, cut);
+            series.part = Some(shelf.label(self.ends.1, to));
+            series.cells = own.map(|it| it.cell.clone()).collect();
+            shelf.add(&mut panel, cut.by, series);
+        }
+        (!places.is_empty()).then_some(panel)
+    }
+}

@@ -1,0 +1,78 @@
+//! The one search box, for places, own zones and websites; and without a search, where to begin.
+
+use axum::Extension;
+use axum::response::Response;
+use engine::Result;
+use engine::run::Places;
+use publication::dimension::Dimension;
+use reference::{Level, OwnZone};
+use serde_json::{Value, json};
+
+use super::{place, site};
+use crate::brief::{self, Brief, Form, Panel, Question, Shelf, Subject};
+use crate::find::{districts, places, sites, zones};
+use crate::map::Map;
+use crate::page::Answer;
+use crate::visit::Visiting;
+
+/// The most results of each kind.
+const LISTED: usize = 30;
+
+pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
+    brief::answer(&visit, describe).await
+}
+
+fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
+    let (visit, partner) = (shelf.visit, &shelf.source.partner);
+    let (q, zones) = (visit.field("q").trim(), zones(visit, partner)?);
+    let (districts, places) = (districts(shelf, q), places(shelf, &zones, q));
+    let labels = |key: Dimension| -> Vec<Value> {
+        let own = places.iter().filter(|it| it.0 == key).take(LISTED);
+        own.map(|it| json!(shelf.label(key, &it.1))).collect()
+    };
+    let has_web = shelf.source.products.iter().any(|it| it.product.contains("web"));
+    let sites = sites(shelf, q).into_iter().filter(|_| has_web && partner.authority.is_none());
+    let sites =
+        sites.take(LISTED).map(|it| json!({ "domain": it.domain, "category": it.category }));
+    let levels = [Level::District, Level::Lad].map(|it| visit.portal.gazetteer.level(it));
+    let values = json!({
+        "q": q, "count": districts.len(), "found": districts.iter().take(LISTED).collect::<Vec<_>>(),
+        "zones": labels(Dimension::Zone), "lads": labels(Dimension::PresentLad), "sites": sites.collect::<Vec<_>>(),
+        "levels": levels, "credit": reference::TOWNS_ATTRIBUTION, "areas": partner.places.as_ref().map(Places::codes),
+        "has_products": !shelf.source.products.is_empty(),
+    });
+    let panels = if q.is_empty() { overview(shelf, &zones)? } else { Vec::new() };
+    Ok(Some(Brief { template: "places.html", values, figures: Vec::new(), panels }))
+}
+
+/// All places on a map, the busiest of them, and the largest websites.
+fn overview(shelf: &Shelf<'_>, zones: &[OwnZone]) -> Result<Vec<Panel>> {
+    let (gazetteer, everybody) = (&shelf.visit.portal.gazetteer, [Subject::everybody()]);
+    let by = [Dimension::PresentIn, Dimension::District, Dimension::PresentLad, Dimension::Lad];
+    let mut panels = Vec::new();
+    for question in place::FIGURES {
+        let question = Question { id: "all_places", form: Form::Map, by: &by, ..question };
+        let Some(mut panel) = shelf.ask(&question, &everybody)?.filter(|it| !it.rows.is_empty())
+        else {
+            continue;
+        };
+        let level = by.iter().find(|it| it.name() == panel.by).and_then(|it| it.level());
+        let mut map = Map::of_panel(level.unwrap_or(Level::District), &panel);
+        map = map.leading_to(Some(
+            shelf.link("/place", (if level == Some(Level::Lad) { "lad" } else { "code" }, "")),
+        ));
+        for zone in zones.iter().take(LISTED) {
+            map.add_zone(gazetteer, zone, shelf.label(Dimension::Zone, &zone.name).link);
+        }
+        let mut busiest = Panel { id: "busiest", form: Form::Ranked, ..panel.clone() };
+        busiest.retain(|it| it.value.is_some());
+        busiest.truncate(LISTED);
+        panel.more = map.shown(gazetteer);
+        panels = vec![panel, busiest];
+        break;
+    }
+    let sites =
+        Question { id: "top_sites", form: Form::Ranked, by: &[Dimension::Site], ..site::AUDIENCE };
+    panels.extend(shelf.ask(&sites, &everybody)?);
+    Ok(panels)
+}

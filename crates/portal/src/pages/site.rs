@@ -1,0 +1,134 @@
+//! A website, or two side by side: audience, reach, profile, hours, map, overlap and trend.
+
+use std::collections::BTreeSet;
+
+use axum::Extension;
+use axum::response::Response;
+use engine::Result;
+use publication::dimension::Dimension;
+use reference::Site;
+use serde_json::json;
+
+use super::place::{changes, figures};
+use crate::brief::{self, Anchor, Brief, Form, Panel, Question, Shelf, Subject};
+use crate::find;
+use crate::map::Map;
+use crate::page::Answer;
+use crate::visit::Visiting;
+
+pub const AUDIENCE: Question<'_> =
+    Question { id: "audience", products: &["web_audience", "web_usage"], ..Question::PEOPLE };
+
+const FIGURES: [Question<'_>; 3] = [
+    AUDIENCE,
+    Question { id: "reach", measures: &["reach"], ..AUDIENCE },
+    Question { id: "daily", measures: &["average_day"], ..AUDIENCE },
+];
+
+const PROFILE: Question<'_> =
+    Question { form: Form::Bars, measures: &["composition", "people"], ..AUDIENCE };
+
+const PANELS: [Question<'_>; 4] = [
+    Question { id: "age", by: &[Dimension::AgeBand], ..PROFILE },
+    Question {
+        id: "site_hours",
+        form: Form::Columns,
+        by: &[Dimension::Hour, Dimension::Daypart],
+        may_widen: true,
+        ..AUDIENCE
+    },
+    Question { id: "gender", by: &[Dimension::GenderPlus, Dimension::Gender], ..PROFILE },
+    Question {
+        id: "homes",
+        form: Form::Ranked,
+        by: &[Dimension::Area, Dimension::Region],
+        ..PROFILE
+    },
+];
+
+const MAP: Question<'_> = Question {
+    id: "site_map",
+    form: Form::Map,
+    products: &["place_web"],
+    by: &[Dimension::PresentIn, Dimension::PresentLad],
+    may_widen: true,
+    ..Question::PEOPLE
+};
+
+const OVERLAP: Question<'_> = Question {
+    id: "overlap",
+    form: Form::Bars,
+    products: &["web_overlap"],
+    by: &[Dimension::Combination],
+    ..Question::PEOPLE
+};
+
+pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
+    brief::answer(&visit, describe).await
+}
+
+fn subject(shelf: &Shelf<'_>, site: &Site) -> Subject {
+    let anchors =
+        [(Dimension::Site, &site.domain, false), (Dimension::Category, &site.category, true)];
+    let anchors = anchors.map(|(key, code, is_wider)| Anchor { key, code: code.clone(), is_wider });
+    Subject { label: shelf.label(Dimension::Site, &site.domain), anchors: anchors.into() }
+}
+
+fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
+    let (domain, typed) = (shelf.visit.field("domain"), shelf.visit.field("vs").trim());
+    let Some(site) = find::sites(shelf, domain).into_iter().find(|it| it.domain == domain) else {
+        return Ok(None);
+    };
+    let sites = [site].into_iter().chain(find::sites(shelf, typed).first().copied());
+    let subjects: Vec<Subject> = sites.map(|it| subject(shelf, it)).collect();
+    let (figures, cuts) = figures(shelf, &FIGURES, &subjects)?;
+    let mut answers = Vec::new();
+    for question in &PANELS {
+        answers.push((question.id, shelf.ask(question, &subjects)?));
+    }
+    answers.push((OVERLAP.id, overlap(shelf, &subjects)?));
+    for (subject, id) in subjects.chunks(1).zip([MAP.id, "other_map"]) {
+        answers.push((MAP.id, map(shelf, subject)?.map(|it| Panel { id, ..it })));
+    }
+    let mut lacking: Vec<&str> =
+        answers.iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
+    lacking.dedup();
+    let panels = answers.into_iter().filter_map(|it| it.1).chain(shelf.trend(&cuts)?).collect();
+    let values = json!({
+        "kind": "site", "path": "/site", "own": ["domain", domain], "vs": typed, "lacking": lacking,
+        "subjects": subjects.iter().map(|it| &it.label).collect::<Vec<_>>(), "changes": changes(shelf, &cuts)?,
+        "category": site.category,
+    });
+    Ok(Some(Brief { template: "brief.html", values, figures, panels }))
+}
+
+/// Where the users of one site stay.
+fn map(shelf: &Shelf<'_>, subject: &[Subject]) -> Result<Option<Panel>> {
+    let Some(mut panel) = shelf.ask(&MAP, subject)? else { return Ok(None) };
+    let level = MAP.by.iter().find(|it| it.name() == panel.by).and_then(|it| it.level());
+    let map = level.map(|it| Map::of_panel(it, &panel).shown(&shelf.visit.portal.gazetteer));
+    panel.more = map.into();
+    Ok(Some(panel))
+}
+
+/// The list and the members of a combination, such as `news: bbc.co.uk + sky.com`.
+fn members(combination: &str) -> (&str, Vec<&str>) {
+    let (list, members) = combination.split_once(": ").unwrap_or_default();
+    (list, members.split(" + ").collect())
+}
+
+/// The combinations with these sites, in the list that has most of them.
+fn overlap(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
+    let Some(mut panel) = shelf.ask(&OVERLAP, &[Subject::everybody()])? else { return Ok(None) };
+    let shared = |code: &str| {
+        subjects.iter().filter(|it| members(code).1.contains(&it.label.code.as_str())).count()
+    };
+    let codes: Vec<String> = panel.rows.iter().map(|it| it.code.clone()).collect();
+    let best = codes.iter().rev().max_by_key(|it| shared(it)).filter(|it| shared(it) > 0);
+    let Some((list, _)) = best.map(|it| members(it)) else { return Ok(None) };
+    let own = codes.iter().map(|it| members(it)).filter(|it| it.0 == list);
+    panel.more = json!({ "among": own.flat_map(|it| it.1).collect::<BTreeSet<_>>() });
+    panel.retain(|it| members(&it.code).0 == list && shared(&it.code) > 0);
+    panel.rank();
+    Ok(Some(panel))
+}

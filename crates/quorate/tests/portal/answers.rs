@@ -1,0 +1,106 @@
+//! The pages that answer a buyer's questions, and the way of a drawn area.
+
+use std::collections::BTreeMap;
+
+use crate::served::{Browser, PASSWORD, Served};
+
+type Row = BTreeMap<String, String>;
+
+fn rows(text: &str) -> Vec<Row> {
+    csv::Reader::from_reader(text.as_bytes()).into_deserialize().map(Result::unwrap).collect()
+}
+
+pub fn a_chart_downloads_its_numbers_and_two_places_share_it(served: &Served) {
+    let mut bea = served.signed_in("bea");
+    let released = |row: &Row| {
+        let file = served.data.join("releases").join(&row["release"]).join("data.csv");
+        let all = rows(&std::fs::read_to_string(file).unwrap());
+        let is_same =
+            |it: &Row| ["present_in", "hour", "day_type"].iter().all(|key| it[*key] == row[*key]);
+        all.into_iter().find(is_same).unwrap()
+    };
+    for (chart, lines, published) in [("hours", 48, 2), ("trend", 4, 4)] {
+        let saved = rows(&bea.get(&format!("/place?code=HS1&vs=hs9+5aa&csv={chart}")).body);
+        let numbers: Vec<&Row> = saved.iter().filter(|it| !it["average_day"].is_empty()).collect();
+        assert_eq!((saved.len(), numbers.len()), (lines, published), "{chart}");
+        for row in numbers {
+            let own = released(row);
+            assert_eq!(
+                [&row["average_day"], &row["interval_low"], &row["interval_high"]],
+                [&own["average_day"], &own["average_day_lo"], &own["average_day_hi"]]
+            );
+        }
+    }
+    assert_eq!(bea.get("/place?code=HS1&csv=nothing").status, 404);
+    assert_eq!(bea.get("/site?domain=unlisted.example").status, 404);
+
+    // An agreement for HS9 gives nothing of HS1, not beside it and not on its map.
+    let mut ian = served.signed_in("ian");
+    for chart in ["hours", "nearby", "trend"] {
+        let saved = rows(&ian.get(&format!("/place?code=HS9&vs=HS1&csv={chart}")).body);
+        assert!(!saved.is_empty() && saved.iter().all(|it| it["present_in"] == "HS9"), "{chart}");
+    }
+}
+
+pub fn an_area_becomes_a_zone_only_when_an_officer_approves(served: &Served) {
+    let [mut bea, mut ian, mut olu] = ["bea", "ian", "olu"].map(|it| served.signed_in(it));
+    let square = "POLYGON((-6.45 58.18, -6.30 58.18, -6.30 58.25, -6.45 58.25, -6.45 58.18))";
+    let send = |browser: &mut Browser<'_>, name, shape, step| {
+        browser.submit(
+            "/area",
+            &[("name", name), ("shape", shape), ("use", "private"), ("step", step)],
+        )
+    };
+    let crossed = "POLYGON((-6.45 58.18, -6.30 58.25, -6.30 58.18, -6.45 58.25, -6.45 58.18))";
+    for (reply, said) in [
+        (send(&mut bea, "Harbour", "", "send"), "There is no area yet"),
+        (send(&mut bea, "Harbour", crossed, "send"), "must not cross itself"),
+        (send(&mut bea, "Harbour", "{}", "send"), "The outline cannot be used"),
+        (send(&mut bea, "../up", square, "send"), "This name is taken or not allowed"),
+        (send(&mut ian, "Harbour", square, "send"), "beyond the places of your agreement"),
+        (
+            bea.submit("/area", &[("name", "Harbour"), ("shape", square), ("use", "shared")]),
+            "Choose who",
+        ),
+    ] {
+        assert!(reply.status == 400 && reply.body.contains(said), "{said}");
+    }
+    assert!(send(&mut bea, "Harbour", square, "").body.contains("HS1 2"));
+    assert!(olu.get("/areas").body.contains("No area waits"));
+
+    let decide = |olu: &mut Browser<'_>, page: &str, step, password| {
+        let id = page.split("name=\"id\" value=\"").nth(1).unwrap().split('"').next().unwrap();
+        olu.submit(
+            "/areas",
+            &[("id", id), ("step", step), ("reason", "too wide"), ("password", password)],
+        )
+        .status
+    };
+    assert_eq!(send(&mut bea, "Harbour", square, "send").status, 303);
+    let first = olu.get("/areas").body;
+    assert_eq!(decide(&mut olu, &first, "decline", PASSWORD), 303);
+    assert!(bea.get("/area").body.contains("<q>too wide</q>"));
+    assert_eq!(send(&mut bea, "Harbour", square, "send").status, 303);
+    assert!(olu.get("/inbox").body.contains("wait for you: 1"));
+    let second = olu.get("/areas").body;
+    assert_eq!(
+        decide(&mut olu, &first, "approve", PASSWORD),
+        409,
+        "not the request that was shown"
+    );
+    assert_eq!(decide(&mut bea, &second, "approve", PASSWORD), 403);
+    assert_eq!(decide(&mut olu, &second, "approve", "a wrong password"), 403);
+    assert_eq!(bea.get("/place?zone=Harbour").status, 404);
+
+    assert_eq!(decide(&mut olu, &second, "approve", PASSWORD), 303);
+    assert!(served.run("zones list", "").contains("Harbour, for council"));
+    assert!(bea.get("/places?q=harb").body.contains("zone=Harbour"));
+    assert_eq!(bea.get("/place?zone=Harbour").status, 200);
+    let mut tom = served.signed_in("tom");
+    assert_eq!(tom.get("/place?zone=Harbour").status, 404);
+    assert!(
+        ["/area", "/places", "/places?q=harb"]
+            .iter()
+            .all(|it| !tom.get(it).body.contains("Harbour"))
+    );
+}
