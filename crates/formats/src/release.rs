@@ -314,21 +314,15 @@ fn measures(sheet: &Sheet) -> Vec<Measure> {
     let own = header.iter().filter(|it| !keys.contains(&it.as_str()));
     let own = own.filter(|it| !["level", "status"].contains(&it.as_str()));
     own.map(|name| {
-        let count = ["people", "average_day"].iter().any(|it| name.starts_with(it))
-            || name.ends_with("_of");
+        let is_own = |it: &publication::Measure| {
+            name.starts_with(it.name()) && !name.starts_with("minutes_p")
+        };
+        let summed = publication::Measure::ALL.into_iter().find(is_own);
         let (unit, shape) = match name.as_str() {
-            _ if count => ("people", Shape::Integer),
-            name if name.starts_with("rows") || name.starts_with("observed") => {
-                ("rows", Shape::Integer)
+            name if name.starts_with("people") || name.ends_with("_of") => {
+                ("people", Shape::Integer)
             }
-            name if name.starts_with("minutes") && !name.starts_with("minutes_p") => {
-                ("minutes", Shape::Integer)
-            }
-            name if name.starts_with("calls") => ("calls", Shape::Integer),
-            name if name.starts_with("texts") => ("texts", Shape::Integer),
-            name if name.starts_with("megabytes") => ("MB", Shape::Integer),
-            name if name.starts_with("nights") => ("nights", Shape::Integer),
-            name if name.starts_with("kilometres") => ("km", Shape::Integer),
+            _ if let Some(measure) = summed => (measure.facts().unit, Shape::Integer),
             name if name.starts_with("index") => ("base = 100", Shape::Decimal(1)),
             BIAS => ("share of the interval", Shape::Decimal(2)),
             PLACE_ERROR => ("share of people", Shape::Decimal(2)),

@@ -13,6 +13,7 @@ mod derived_row;
 mod homes;
 mod inputs;
 mod joint;
+mod layout;
 mod list_cells;
 mod month;
 mod paged;

@@ -13,6 +13,7 @@ mod marker;
 mod method;
 mod metrics;
 mod missing;
+pub mod model;
 mod period;
 mod places;
 mod quality;

@@ -6,7 +6,7 @@ use error::Code;
 use error::{Error, Result};
 use reference::{for_sheet, from_sheet};
 
-use crate::dimension::{self, Dimension};
+use crate::dimension::Dimension;
 use crate::estimate::Estimate;
 use crate::marker::{ALL, HIDDEN};
 use crate::missing::{MISSING, Missing};
@@ -195,8 +195,7 @@ impl Sheet {
         };
         let mut reader = csv::Reader::from_reader(bytes);
         let header = reader.headers().map_err(|_| wrong(1))?.clone();
-        let named = |name: &str| dimension::ALL.into_iter().find(|it| it.name() == name);
-        let keys: Vec<Dimension> = header.iter().filter_map(named).collect();
+        let keys: Vec<Dimension> = header.iter().filter_map(Dimension::named).collect();
         let bias = header.iter().position(|it| it == BIAS);
         let place = header.iter().position(|it| it == PLACE_ERROR);
         let with_shares = header.iter().any(|it| it == shares::COLUMNS[0]);

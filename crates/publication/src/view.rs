@@ -1,93 +1,90 @@
-//! What a table measures: a registered view, the bins that it is confined to, and what is summed in addition to people.
+//! What a table measures: a view, the bins that it is confined to, and what is summed in addition to people.
 
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use crate::dimension::Dimension;
-
-/// A registered private view: rows that depend on one person's records alone.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum View {
-    /// One row a person: home and attributes of the customer record.
-    Subscriber,
-    /// One row for each district, day and hour in which a person was seen.
-    Presence,
-    /// One row for each visit of a person to a site.
-    Visit,
-    /// One row for each stay of 15 minutes or more in a district, cut at midnight.
-    Stay,
-    /// One row for each way from a stay to the next.
-    Trip,
-    /// One row for each person with a stay: night home, place of work and mobility in the month.
-    Routine,
-    /// One row for each full hour at which a person's place is known: a person is in one place at a time.
-    Present,
-    /// One row for each ordered pair of places in which a person stayed; a place also pairs with itself.
-    Pair,
-    /// One row for each journey of a SIM from abroad; no other view has these SIMs.
-    Inbound,
-    /// One row for each journey of a customer abroad.
-    Outbound,
-    /// One row for each time that a person was seen in an own zone, staying or passing, cut at midnight.
-    ZonePresence,
-    /// One row for each visit to a site that began in an hour which the person spent mostly in one stay.
-    LocatedVisit,
-    /// One row for each stay and each site that its person visited on any loaded day.
-    StaySite,
-    /// One row for each district, day and hour in which a person made calls, one for texts, and one for data.
-    Activity,
-    /// One row for each person whose home of the last six months lies in another authority than that of the six before.
-    Migration,
-}
+use crate::model::{Dimension, Holds, Reads};
+pub use crate::model::{Measure, View};
 
 impl View {
+    /// Whether its rows have a dimension or a measure.
+    #[must_use]
+    pub const fn has(self, wanted: Holds) -> bool {
+        let (columns, more, mut at) = (self.facts().columns, self.facts().more, 0);
+        while at < columns.len() + more.len() {
+            match (wanted, if at < more.len() { more[at] } else { columns[at - more.len()].1 }) {
+                (Holds::Bin(one), Holds::Bin(it)) if one.number() == it.number() => return true,
+                (Holds::Amount(one), Holds::Amount(it)) if one.number() == it.number() => {
+                    return true;
+                }
+                _ => at += 1,
+            }
+        }
+        false
+    }
+
+    /// The dimensions of its rows.
+    pub fn dimensions(self) -> impl Iterator<Item = Dimension> {
+        Dimension::ALL.into_iter().filter(move |it| self.has(Holds::Bin(*it)))
+    }
+
+    /// The most of a measure that a sum allows a person for each loaded day.
+    #[must_use]
+    pub const fn most_a_day(self, measure: Measure) -> u64 {
+        match measure.facts().a_day {
+            Some(most) if self.has(Holds::Amount(measure)) => most,
+            Some(_) => 0,
+            None => self.facts().rows_a_day,
+        }
+    }
+
     /// Whether its rows are derived from a person's stays of the whole month.
     #[must_use]
     pub const fn is_of_stays(self) -> bool {
-        matches!(
-            self,
-            Self::Stay
-                | Self::Trip
-                | Self::Routine
-                | Self::ZonePresence
-                | Self::Present
-                | Self::Pair
-                | Self::Migration
-        ) || self.is_crossed()
-            || self.is_of_journeys()
-    }
-
-    /// Whether its rows are stays or trips, whose numbers are weighted.
-    #[must_use]
-    pub const fn is_weighted(self) -> bool {
-        matches!(self, Self::Stay | Self::Trip | Self::ZonePresence)
-    }
-
-    /// How many months before its own it reads; each of them pays too.
-    #[must_use]
-    pub const fn earlier_months(self) -> u8 {
-        if matches!(self, Self::Migration) { 11 } else { 0 }
-    }
-
-    /// Whether its rows are journeys across the border.
-    #[must_use]
-    pub const fn is_of_journeys(self) -> bool {
-        matches!(self, Self::Inbound | Self::Outbound)
-    }
-
-    /// Whether its rows pair a person's stays with the same person's web visits.
-    #[must_use]
-    pub const fn is_crossed(self) -> bool {
-        matches!(self, Self::LocatedVisit | Self::StaySite)
+        matches!(self.facts().reads, Reads::Stays | Reads::StaysAndWeb)
     }
 
     /// Whether it reads web visits.
     #[must_use]
     pub const fn is_of_web(self) -> bool {
-        matches!(self, Self::Visit) || self.is_crossed()
+        matches!(self.facts().reads, Reads::Web | Reads::StaysAndWeb)
     }
+
+    /// Whether it reads hourly presence.
+    #[must_use]
+    pub const fn is_of_presence(self) -> bool {
+        matches!(self.facts().reads, Reads::Presence | Reads::Activity)
+    }
+
+    /// Whether its rows pair a person's stays with the same person's web visits.
+    #[must_use]
+    pub const fn is_crossed(self) -> bool {
+        self.is_of_stays() && self.is_of_web()
+    }
+
+    /// Whether its rows are stays or trips, whose numbers are weighted.
+    #[must_use]
+    pub const fn is_weighted(self) -> bool {
+        self.has(Holds::Amount(Measure::Observed))
+    }
+
+    /// Whether its rows are journeys across the border.
+    #[must_use]
+    pub const fn is_of_journeys(self) -> bool {
+        self.has(Holds::Bin(Dimension::Journey))
+    }
+
+    /// How many months before its own it reads; each of them pays too.
+    #[must_use]
+    pub const fn earlier_months(self) -> u8 {
+        self.facts().earlier_months
+    }
+}
+
+impl Measure {
+    /// Those of the view of activity, each of which has its own rows.
+    pub const SERVICES: [Self; 3] = [Self::Calls, Self::Texts, Self::Megabytes];
 }
 
 /// Bins of a dimension: whoever, or whichever row, is in no other.
@@ -106,63 +103,5 @@ impl Filter {
     pub fn contains(&self, other: &Self) -> bool {
         let own: BTreeSet<&String> = self.bins.iter().collect();
         self.dimension == other.dimension && other.bins.iter().all(|it| own.contains(it))
-    }
-}
-
-/// Something of a person that is summed in a cell; at least one unit of whoever is in the cell.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Measure {
-    /// Rows of the view; stays and trips are weighted for those that left no trace.
-    Rows,
-    /// Minutes of the rows, each at least one.
-    Minutes,
-    /// People of an average day: days on which a person was there, divided by the days that were loaded.
-    AverageDay,
-    /// Kilometres of trips, in a straight line from mast to mast, each at least one.
-    Kilometres,
-    /// Nights of journeys that have any.
-    Nights,
-    /// Calls of the people who made or took any.
-    Calls,
-    /// Texts of the people who sent or got any.
-    Texts,
-    /// Megabytes of the people who used half of one or more in an hour and district.
-    Megabytes,
-    /// Stays or trips that events show, without weights.
-    Observed,
-}
-
-impl Measure {
-    /// Every measure, in the order of columns.
-    pub const ALL: [Self; 9] = [
-        Self::Rows,
-        Self::Minutes,
-        Self::AverageDay,
-        Self::Kilometres,
-        Self::Nights,
-        Self::Calls,
-        Self::Texts,
-        Self::Megabytes,
-        Self::Observed,
-    ];
-
-    /// Those of the view of activity, each of which has its own rows.
-    pub const SERVICES: [Self; 3] = [Self::Calls, Self::Texts, Self::Megabytes];
-
-    /// The name in files and plans.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Rows => "rows",
-            Self::Minutes => "minutes",
-            Self::AverageDay => "average_day",
-            Self::Kilometres => "kilometres",
-            Self::Nights => "nights",
-            Self::Calls => "calls",
-            Self::Texts => "texts",
-            Self::Megabytes => "megabytes",
-            Self::Observed => "observed",
-        }
     }
 }

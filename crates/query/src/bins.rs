@@ -225,6 +225,11 @@ impl Lists {
                 let example = first.map(|it| format!(", e.g. {it}")).unwrap_or_default();
                 return format!("{}{example}", column.summary);
             }
+            None if column.summary.ends_with(':') => {
+                let bins = self.codes.list(dimension).labels().iter().filter(|it| *it != UNKNOWN);
+                let bins: Vec<&str> = bins.map(String::as_str).collect();
+                return format!("{} {}", column.summary, bins.join(", "));
+            }
             None => return column.summary.to_owned(),
         };
         let word = self.words.get(&level).copied().unwrap_or_else(|| level.name());

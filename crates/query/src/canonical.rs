@@ -13,10 +13,10 @@ use publication::dimension::{CodeList, Codes, Dimension, NOWHERE};
 use super::question::Question;
 
 /// Dimensions whose bins group the same underlying values of the vault, the coarsest first; brands cut across the others.
-const ALIKE: [&[Dimension]; 2] = [
-    &[Dimension::Region, Dimension::Area, Dimension::Lad, Dimension::District, Dimension::Sector],
-    &[Dimension::Category, Dimension::Site, Dimension::Brand],
-];
+fn alike() -> [Vec<Dimension>; 2] {
+    let homes = Dimension::homes().into_iter().rev().collect();
+    [homes, vec![Dimension::Category, Dimension::Site, Dimension::Brand]]
+}
 
 /// The question with its conditions in their canonical form.
 #[must_use]
@@ -30,7 +30,7 @@ pub fn canonical(question: &Question, codes: &Codes) -> Question {
 /// The question with its conditions merged.
 pub fn confined(question: &Question, codes: &Codes) -> Question {
     let mut own = question.clone();
-    for alike in ALIKE {
+    for alike in alike() {
         let conditions: Vec<_> = alike
             .iter()
             .filter_map(|it| Some((codes.list(*it), own.filters.get(it)?.clone())))
@@ -45,8 +45,8 @@ pub fn confined(question: &Question, codes: &Codes) -> Question {
         let is_grouped = |it: &Dimension| question.sets.iter().any(|set| set.contains(it));
         let named = |it: &Dimension| Some((*it, named(codes.list(*it), &chosen)?));
         let grouped = alike.iter().filter(|it| is_grouped(it)).find_map(named);
-        // Brands come last, so that a question about sites keeps its form when their brands change.
-        let size = |it: &(Dimension, Named)| (it.0 == Dimension::Brand, it.1.bins.len());
+        // Lists outside the hash come last, so that a question keeps its form when brands change or a level is added.
+        let size = |it: &(Dimension, Named)| (!it.0.facts().is_hashed, it.1.bins.len());
         let fewest = || alike.iter().filter_map(named).min_by_key(size);
         // Only conditions on both a brand and a site that changes its brand need two dimensions; they remain.
         let Some((dimension, Named { bins, is_all })) = grouped.or_else(fewest) else { continue };

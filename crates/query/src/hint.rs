@@ -9,7 +9,7 @@ use datafusion::sql::sqlparser::ast::{TableFactor, Visitor};
 use datafusion::sql::sqlparser::dialect::PostgreSqlDialect;
 use datafusion::sql::sqlparser::parser::Parser;
 use datafusion::sql::sqlparser::tokenizer::{Token, Tokenizer};
-use publication::dimension::Dimension;
+use publication::dimension::{Dimension, Role};
 
 use reference::Level;
 
@@ -227,15 +227,8 @@ fn slip<'name>(wrong: &str, texts: &[&'name str]) -> Option<&'name str> {
 fn at_level(own: &str, place: &Placed, bins: &Bins, lists: &Lists) -> String {
     let word = |level: Level| lists.words.get(&level).copied().unwrap_or_else(|| level.name());
     let (code, level) = (&place.code, word(place.level));
-    let column = match place.level {
-        Level::Sector => Dimension::Sector,
-        Level::District => Dimension::District,
-        Level::Area => Dimension::Area,
-        Level::Region => Dimension::Region,
-        Level::Lad => Dimension::Lad,
-        Level::Country => {
-            return format!("'{code}' is the {level} {}: remove the condition", place.name);
-        }
+    let Some(column) = Dimension::place(Role::Home, place.level) else {
+        return format!("'{code}' is the {level} {}: remove the condition", place.name);
     };
     if bins.dimension.is_home() {
         return format!("'{code}' is a {level}: write  {} = '{code}'", column.name());

@@ -421,36 +421,13 @@ fn is_of(places: &Places, keys: &[Dimension], row: &Row) -> bool {
     keys.iter().zip(&row.labels).any(|(key, label)| places.hold(*key, label.as_str()))
 }
 
-/// The dimensions that a public authority may not read tables by: single sites and brands, places below a postcode area or local
-/// authority, and times.
-const FINE: [Dimension; 18] = [
-    Dimension::Zone,
-    Dimension::OriginZone,
-    Dimension::DestinationZone,
-    Dimension::AlsoIn,
-    Dimension::Site,
-    Dimension::List,
-    Dimension::Combination,
-    Dimension::Brand,
-    Dimension::Sector,
-    Dimension::District,
-    Dimension::PresentIn,
-    Dimension::Origin,
-    Dimension::Destination,
-    Dimension::NightHome,
-    Dimension::Workplace,
-    Dimension::Day,
-    Dimension::Daypart,
-    Dimension::Hour,
-];
-
 /// Whether a row belongs to a table that a public authority may read.
 fn is_coarse(keys: &[Dimension], row: &Row) -> bool {
     keys.iter().zip(&row.labels).all(|(key, label)| !is_fine(*key, label))
 }
 
 fn is_fine(key: Dimension, label: &str) -> bool {
-    FINE.contains(&key) && label != ALL
+    key.is_fine() && label != ALL
 }
 
 /// Whether a column is hidden from a reader of some places: a group's share of a site's people would reveal the site's
@@ -462,24 +439,15 @@ fn is_of_all_places(column: &str) -> bool {
 /// What a column of a released table holds.
 #[must_use]
 pub fn summary(column: &str) -> &'static str {
+    if let Some(measure) = Measure::named(column) {
+        return measure.facts().summary;
+    }
     match column {
         "period" => "calendar month, e.g. 2026-10",
         "release" => "id of the release",
         "superseded" => "whether a later release of the month replaced it",
         "level" => "the table of the release that the row belongs to",
         "people" => "distinct people, with noise, 50 or more; NULL where not published",
-        "calls" => "calls of the people who made or took any, with noise",
-        "texts" => "texts of the people who sent or got any, with noise",
-        "megabytes" => "megabytes of the people who used data, with noise",
-        "nights" => "nights of the journeys, with noise",
-        "kilometres" => "kilometres of the trips, in a straight line from mast to mast, with noise",
-        "average_day" => "people on an average day, over the loaded days, with noise",
-        "rows" => {
-            "the number of stays, trips or visits, with noise; NULL where one person could account for a fiftieth"
-        }
-        "minutes" => {
-            "the minutes of visits, with noise; NULL where one person could account for a fiftieth"
-        }
         "metric" => "what the value is, e.g. net_reach",
         "value" => {
             "computed from published cells; shares are 0 to 1; NULL where a cell that it needs is hidden"

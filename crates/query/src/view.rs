@@ -1,20 +1,17 @@
-//! Defines the views that questions read: their columns, bins and units.
+//! The views that questions read, with their columns as `publication::model` declares them.
 //!
 //! A view contains rows of people as the vault stores them. A statement never reads one of these rows; it reads
 //! only released aggregates (privacy model §9). Names and columns: interfaces §4.
 
-mod crossed;
-mod stays;
-
 use std::sync::Arc;
 
 use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
-use engine::vault::{MINUTES_A_DAY_MAX as MINUTES_A_DAY, VISITS_A_DAY_MAX};
 use publication::dimension::Dimension;
+use publication::model::Holds;
 use publication::{Measure, View};
 
 /// A view as the catalog describes it.
-#[derive(Debug)]
+#[derive(Clone, Copy, Debug)]
 pub struct ViewSpec {
     /// Its name in SQL.
     pub name: &'static str,
@@ -31,39 +28,20 @@ pub struct ViewSpec {
 }
 
 /// Bins for a person's minutes in a cell, as wide as durations are commonly rounded; the last edge is the maximum.
+#[rustfmt::skip]
 const MINUTES_EDGES: [u64; 22] = [
-    1,
-    2,
-    5,
-    10,
-    15,
-    20,
-    30,
-    45,
-    60,
-    90,
-    120,
-    180,
-    240,
-    300,
-    420,
-    600,
-    900,
-    1_500,
-    3_000,
-    6_000,
-    15_000,
-    31 * MINUTES_A_DAY,
+    1, 2, 5, 10, 15, 20, 30, 45, 60, 90, 120, 180, 240, 300, 420, 600, 900, 1_500, 3_000, 6_000, 15_000,
+    31 * View::Visit.most_a_day(Measure::Minutes),
 ];
 
 /// A column of a view.
-#[derive(Debug)]
+#[derive(Clone, Copy, Debug)]
 pub struct ColumnSpec {
     /// Its name in SQL.
     pub name: &'static str,
     /// What it may be used for.
     pub meaning: Meaning,
-    /// Bins or unit, for catalogs; the catalog adds an example for places and days.
+    /// Bins or unit, for catalogs; the catalog adds an example for places and days, and the bins after a colon.
     pub summary: &'static str,
 }
 
@@ -117,98 +95,59 @@ impl Attribute {
     }
 }
 
-const fn unit() -> ColumnSpec {
-    ColumnSpec {
-        name: "subscriber_id",
-        meaning: Meaning::Unit,
-        summary: "the person; for COUNT(DISTINCT subscriber_id), or as the key of a join",
+/// The columns of each view by its number, in room for 32.
+const COLUMNS: &[[ColumnSpec; 32]] = &{
+    let blank = ColumnSpec { name: "", meaning: Meaning::Unit, summary: "" };
+    let (mut all, mut at) = ([[blank; 32]; View::ALL.len()], 0);
+    while at < View::ALL.len() * 32 {
+        let (view, column) = (View::ALL[at / 32], at % 32);
+        if column < view.facts().columns.len() {
+            let (name, holds, summary) = view.facts().columns[column];
+            let meaning = match holds {
+                Holds::Person => Meaning::Unit,
+                Holds::Bin(dimension) => Meaning::Bin(dimension),
+                Holds::Amount(measure) => Meaning::Amount(measure),
+            };
+            all[view.number()][column] = ColumnSpec { name, meaning, summary };
+        }
+        at += 1;
+    }
+    all
+};
+
+const fn spec(view: View) -> ViewSpec {
+    let minutes = view.most_a_day(Measure::Minutes);
+    ViewSpec {
+        name: view.name(),
+        view,
+        summary: view.facts().summary,
+        columns: COLUMNS[view.number()].split_at(view.facts().columns.len()).0,
+        most_a_day: [view.most_a_day(Measure::Rows), minutes],
+        minutes_edges: if minutes > 0 { &MINUTES_EDGES } else { &[] },
     }
 }
 
-/// The alias of the person column.
-const fn alias() -> ColumnSpec {
-    ColumnSpec { name: "id", meaning: Meaning::Unit, summary: "an alias of subscriber_id" }
-}
-
-const fn bin(name: &'static str, dimension: Dimension, summary: &'static str) -> ColumnSpec {
-    ColumnSpec { name, meaning: Meaning::Bin(dimension), summary }
-}
-
-const DAY: ColumnSpec = bin("day", Dimension::Day, "calendar day in local time");
-
-const DISTRICT: ColumnSpec =
-    bin("district", Dimension::PresentIn, "where the person stayed; the same as area");
-
-const SUBSCRIBER: ViewSpec = ViewSpec {
-    name: "subscriber",
-    view: View::Subscriber,
-    summary: "one row per person, with attributes and home location from the customer file",
-    columns: &[
-        unit(),
-        bin("gender", Dimension::Gender, "F, M or X; X includes people of unknown gender"),
-        bin("age_band", Dimension::AgeBand, "18-24 to 75+; NULL if unknown"),
-        bin("sector", Dimension::Sector, "of the home"),
-        bin("district", Dimension::District, "of the home"),
-        bin("area", Dimension::Area, "of the home"),
-        bin("region", Dimension::Region, "of the home"),
-        bin("lad", Dimension::Lad, "of the home"),
-        alias(),
-    ],
-    most_a_day: [1, 0],
-    minutes_edges: &[],
+/// Each view by its number, and how many have columns.
+const SPECS: &([ViewSpec; View::ALL.len()], usize) = &{
+    let (mut all, mut in_sql, mut at) = ([spec(View::Subscriber); View::ALL.len()], 0, 0);
+    while at < all.len() {
+        all[View::ALL[at].number()] = spec(View::ALL[at]);
+        in_sql += if View::ALL[at].facts().columns.is_empty() { 0 } else { 1 };
+        at += 1;
+    }
+    (all, in_sql)
 };
 
-const VISIT: ViewSpec = ViewSpec {
-    name: "visit",
-    view: View::Visit,
-    summary: "one row per visit of a person to a listed site; a visit ends after 30 minutes without activity, and at \
-              midnight",
-    columns: &[
-        unit(),
-        bin("site", Dimension::Site, "registrable domain on the public site list"),
-        bin("category", Dimension::Category, "category of the site"),
-        DAY,
-        bin("hour", Dimension::Hour, "local hour in which the visit began, 0 to 23"),
-        ColumnSpec {
-            name: "minutes",
-            meaning: Meaning::Amount(Measure::Minutes),
-            summary: "length of the visit in whole minutes, at least 1, with 30 seconds for a last record without a duration; SUM and AVG are over visits, with at most 26 \
-                      hours per person and day; MEDIAN is the median of each person's total minutes",
-        },
-        bin("brand", Dimension::Brand, "brand of the site on the day of the visit"),
-    ],
-    most_a_day: [VISITS_A_DAY_MAX, MINUTES_A_DAY],
-    minutes_edges: &MINUTES_EDGES,
+/// Every view that SQL has, in catalog order.
+pub const ALL: [&ViewSpec; SPECS.1] = {
+    let (mut all, mut at) = ([of(View::Subscriber); SPECS.1], 0);
+    while at < all.len() {
+        assert!(!View::ALL[at].facts().columns.is_empty(), "the views of SQL are declared first");
+        all[at] = of(View::ALL[at]);
+        at += 1;
+    }
+    all
 };
-
-const PRESENCE: ViewSpec = ViewSpec {
-    name: "presence",
-    view: View::Presence,
-    summary: "one row for each district, day and hour in which a person was seen",
-    columns: &[
-        unit(),
-        bin("area", Dimension::PresentIn, "where the person was seen"),
-        DAY,
-        bin("hour", Dimension::Hour, "local hour, 0 to 23"),
-        bin("district", Dimension::PresentIn, "where the person was seen; the same as area"),
-    ],
-    // Masts of two districts may take turns in each hour.
-    most_a_day: [48, 0],
-    minutes_edges: &[],
-};
-
-/// Every view, in catalog order.
-pub const ALL: [&ViewSpec; 9] = [
-    &SUBSCRIBER,
-    &VISIT,
-    &PRESENCE,
-    &stays::STAY,
-    &stays::TRIP,
-    &stays::ROUTINE,
-    &stays::ZONE_PRESENCE,
-    &crossed::LOCATED_VISIT,
-    &crossed::STAY_SITE,
-];
 
 /// The view of that name.
 #[must_use]
@@ -216,26 +155,11 @@ pub fn named(name: &str) -> Option<&'static ViewSpec> {
     ALL.into_iter().find(|it| it.name == name)
 }
 
-/// The specification of a view.
+/// The specification of a view; for one that only products read, that of the view which it is made of.
 #[must_use]
 pub const fn of(view: View) -> &'static ViewSpec {
-    match view {
-        View::Subscriber => &SUBSCRIBER,
-        View::Visit => &VISIT,
-        View::Presence | View::Activity => &PRESENCE,
-        // Only products read the others, which are made of stays.
-        View::Stay
-        | View::Present
-        | View::Pair
-        | View::Inbound
-        | View::Outbound
-        | View::Migration => &stays::STAY,
-        View::Trip => &stays::TRIP,
-        View::Routine => &stays::ROUTINE,
-        View::ZonePresence => &stays::ZONE_PRESENCE,
-        View::LocatedVisit => &crossed::LOCATED_VISIT,
-        View::StaySite => &crossed::STAY_SITE,
-    }
+    let like = if view.is_of_stays() { View::Stay } else { View::Presence };
+    &SPECS.0[if view.facts().columns.is_empty() { like } else { view }.number()]
 }
 
 /// The column of a dimension, as statements name it.

@@ -13,7 +13,8 @@ use error::Code;
 use jiff::civil::{Date, Weekday};
 use jiff::tz::TimeZone;
 use publication::dimension::{DAY_TYPES, Dimension};
-use publication::{Missing, Period, PlaceErrors, View};
+use publication::model::Reads;
+use publication::{Measure, Missing, Period, PlaceErrors, View};
 use reference::{Geography, OwnZone, SiteList};
 
 use crate::instance::Instance;
@@ -58,13 +59,16 @@ use stay::Stays;
 use table::Source;
 
 /// 100: the visits of a person in a day that a sum allows for.
-pub const VISITS_A_DAY_MAX: u64 = 100;
+pub const VISITS_A_DAY_MAX: u64 = View::Visit.most_a_day(Measure::Rows);
 
 /// 26 hours: the cap on one person's minutes in a day.
-pub const MINUTES_A_DAY_MAX: u64 = 1_560;
+pub const MINUTES_A_DAY_MAX: u64 = View::Visit.most_a_day(Measure::Minutes);
 
 /// The most calls, texts and megabytes of a person for each loaded day that a sum allows for.
-pub const SERVICES_A_DAY_MAX: [u64; 3] = [50, 100, 5_000];
+pub const SERVICES_A_DAY_MAX: [u64; 3] = {
+    let (view, [calls, texts, data]) = (View::Activity, Measure::SERVICES);
+    [view.most_a_day(calls), view.most_a_day(texts), view.most_a_day(data)]
+};
 
 /// An opened vault: what its manifest said at that moment.
 #[derive(Debug, PartialEq, Eq)]
@@ -121,15 +125,13 @@ impl Snapshot {
     /// The sealed days of a view in the period; none for the view of people, which has no days.
     #[must_use]
     pub fn days(&self, view: View) -> BTreeSet<Date> {
-        let days = match view {
-            View::Subscriber => &[][..],
-            View::Visit => &self.visit,
-            View::Presence => &self.presence,
-            View::Activity => return &self.days(View::Presence) & &self.activity,
-            View::LocatedVisit | View::StaySite => {
-                return &self.days(View::Stay) & &self.days(View::Visit);
-            }
-            _ => &self.stays.days,
+        let days = match view.facts().reads {
+            Reads::People => &[][..],
+            Reads::Web => &self.visit,
+            Reads::Presence => &self.presence,
+            Reads::Stays => &self.stays.days,
+            Reads::Activity => return &self.days(View::Presence) & &self.activity,
+            Reads::StaysAndWeb => return &self.days(View::Stay) & &self.days(View::Visit),
         };
         days.iter().map(|it| it.0).filter(|it| self.period.contains(*it)).collect()
     }
@@ -150,14 +152,14 @@ impl Snapshot {
 
 /// What a measurement of `view` on some ascending days of a month is about, e.g. `stays 1-7 9`.
 pub fn about_days(view: View, days: impl Iterator<Item = Date>) -> String {
-    let mut text = match view {
-        View::Subscriber => return "people".to_owned(),
-        View::Visit => "web".to_owned(),
-        View::Presence => "presence".to_owned(),
-        View::Activity => "activity".to_owned(),
-        View::LocatedVisit | View::StaySite => "stays+web".to_owned(),
-        _ => "stays".to_owned(),
-    };
+    let mut text = String::from(match view.facts().reads {
+        Reads::People => return "people".to_owned(),
+        Reads::Web => "web",
+        Reads::Presence => "presence",
+        Reads::Activity => "activity",
+        Reads::Stays => "stays",
+        Reads::StaysAndWeb => "stays+web",
+    });
     let mut days = days.map(Date::day).peekable();
     while let Some(first) = days.next() {
         let mut last = first;
@@ -206,11 +208,7 @@ impl Snapshot {
     /// The location error of each place, if the rows of a view have places.
     #[must_use]
     pub fn places(&self, view: View) -> PlaceErrors {
-        if matches!(view, View::Presence | View::Activity) {
-            self.places.clone()
-        } else {
-            PlaceErrors::default()
-        }
+        if view.is_of_presence() { self.places.clone() } else { PlaceErrors::default() }
     }
 
     /// Whether a day counts as one of the weekend.
@@ -422,9 +420,9 @@ impl Vault {
         let record = self.record(period);
         let tables = [
             (view.is_of_web(), &record.visit),
-            (matches!(view, View::Presence | View::Activity), &record.presence),
+            (view.is_of_presence(), &record.presence),
             (view.is_of_stays(), &record.stay),
-            (view == View::Migration, &record.earlier_homes),
+            (view.earlier_months() > 0, &record.earlier_homes),
         ];
         let days = tables.into_iter().filter(|it| it.0).flat_map(|it| it.1.days.values());
         record.people.iter().chain(days).try_for_each(|it| self.whole_table(it).map(drop))

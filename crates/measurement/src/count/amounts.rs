@@ -9,7 +9,8 @@ use super::row_map::{OTHER_DAY, RowMap, amount};
 #[derive(Clone, Copy, Default)]
 pub struct Amounts {
     rows: u64,
-    minutes: u64,
+    /// The sum of the one measure that the rows carry.
+    carried: u64,
     /// The rows that weighting adds.
     unseen: u32,
     /// A bit for each day with a row, where rows are read in detail.
@@ -35,13 +36,13 @@ impl Amounts {
     fn add(&mut self, map: &RowMap, row: u64) {
         self.rows += 1;
         self.days |= map.day(row);
-        self.minutes += amount(row, Measure::Minutes);
+        self.carried += amount(row, Measure::Minutes);
     }
 
     /// Adds rows that were not seen, and their lengths.
-    pub fn add_unseen(&mut self, [rows, minutes]: [u64; 2]) {
+    pub fn add_unseen(&mut self, [rows, carried]: [u64; 2]) {
         self.unseen = rows.try_into().unwrap_or(u32::MAX);
-        self.minutes += minutes;
+        self.carried += carried;
     }
 
     /// The amount of one measure.
@@ -54,7 +55,7 @@ impl Amounts {
             // A person has one row a day, place and hour.
             Measure::AverageDay | Measure::Observed => self.rows,
             Measure::Rows => self.rows + u64::from(self.unseen),
-            _ => self.minutes,
+            _ => self.carried,
         }
     }
 }

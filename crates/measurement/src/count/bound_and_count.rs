@@ -10,6 +10,7 @@ use std::sync::Arc;
 use error::Result;
 use privacy::BoundingKey;
 use publication::View;
+use publication::dimension::Dimension;
 use serde::{Deserialize, Serialize};
 
 use super::blocks::{Block, Files, Rows};
@@ -245,7 +246,7 @@ fn derive(
                     lived.append(deriver, earlier.unwrap_or_default(), rows);
                 }
                 if let Role::Guest(country) = role {
-                    let country = DerivedRow { sectors: [0, country], ..DerivedRow::default() };
+                    let country = DerivedRow::default().with(Dimension::Mcc, country);
                     rows[first..].iter_mut().for_each(|it| *it |= country.pack());
                 }
             });

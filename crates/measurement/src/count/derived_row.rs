@@ -6,93 +6,65 @@
 use std::ops::Range;
 
 use error::Code;
-use publication::Filter;
-use publication::View;
-use publication::dimension::{Codes, Dimension, NOWHERE, bands};
-use reference::Level;
+use publication::dimension::{Codes, Dimension, NOWHERE, Role, bands};
+use publication::model::{Holds, Values};
+use publication::{Filter, Measure, View};
 use serde::{Deserialize, Serialize};
 
+use super::layout::{AMOUNT, DAY, HOUR, PARTS, mask, part, place};
+pub use super::layout::{bits, take};
 use super::terms::Term;
 use error::{Error, Result};
 use planning::plan::{PrivatePlan, snapshot_hours};
 
-/// A row that is derived from a person's stays.
+/// A row that is derived from a person's stays. A value too large for its bits becomes the largest that fits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct DerivedRow {
-    /// The sector of a stay, of a trip's origin or of the night home; then that of the destination, the workplace or the
-    /// second place of a pair. A stay has the position of its `home_distance` there, and a journey its country.
-    /// Where a plan names zones, the number of a zone replaces it.
-    pub sectors: [u16; 2],
-    /// Whether its day is a weekend day or a holiday.
-    pub weekend: bool,
-    /// The position of its day among those of the period.
-    pub day: u8,
-    /// The local hour in which it began; a routine has the position of its `home_agreement` there.
-    pub hour: u8,
-    /// Its length; that of a trip is in kilometres where these are summed, and that of a journey in nights.
-    pub minutes: u16,
-    /// The positions of its bands, the last below 16 and the others below 8, in the order of [`BANDS`].
-    pub bands: [u8; 3],
-}
+pub struct DerivedRow(u64);
 
 /// The number of a sector that is not known.
 pub const NO_SECTOR: u16 = u16::MAX;
 
-/// The dimensions that each of a row's bands can be: of a stay, of a trip, of a routine.
-const BANDS: [&[Dimension]; 3] = [
-    &[
-        Dimension::Segment,
-        Dimension::ZoneSegment,
-        Dimension::Purpose,
-        Dimension::Journey,
-        Dimension::DaysAway,
-    ],
-    &[Dimension::Dwell, Dimension::DistanceBand, Dimension::TripsADay],
-    &[
-        Dimension::Night,
-        Dimension::VisitFrequency,
-        Dimension::OriginActivity,
-        Dimension::DestinationActivity,
-        Dimension::Radius,
-    ],
-];
-
-/// The dimensions of a row's second sector.
-const SECOND: [Dimension; 9] = [
-    Dimension::AlsoIn,
-    Dimension::AlsoInLad,
-    Dimension::HomeDistance,
-    Dimension::Mcc,
-    Dimension::DestinationZone,
-    Dimension::Destination,
-    Dimension::DestinationLad,
-    Dimension::Workplace,
-    Dimension::WorkplaceLad,
-];
-
-/// The minutes take the lowest bits, as in every row that has them.
-const MINUTES: Range<u32> = 0..11;
-const HOUR: Range<u32> = 11..16;
-const DAY: Range<u32> = 16..21;
-const WEEKEND: Range<u32> = 21..22;
-const SECTORS: [Range<u32>; 2] = [22..38, 38..54];
-const BAND_BITS: [Range<u32>; 3] = [54..57, 57..60, 60..64];
-
-/// The bits that one table of cells is indexed by.
-const PARTS: [Range<u32>; 4] = [11..22, 22..38, 38..54, 54..64];
-
 impl DerivedRow {
-    /// The row as one number; a value too large for its bits becomes the largest that fits.
+    #[inline]
+    fn put(self, value: u16, at: &Range<u32>) -> Self {
+        Self(self.0 & !(mask(at) << at.start) | u64::from(value).min(mask(at)) << at.start)
+    }
+
+    /// With the stored value of a dimension.
+    #[inline]
+    pub fn with(self, dimension: Dimension, value: impl Into<u16>) -> Self {
+        self.put(value.into(), &bits(dimension))
+    }
+
+    /// With the band of a dimension that has a quantity; the first for one below all.
+    #[inline]
+    pub fn banded(self, dimension: Dimension, quantity: impl Into<f64>) -> Self {
+        let Values::Bands(bands) = dimension.facts().values else { return self };
+        self.with(dimension, bands.of(quantity.into()).unwrap_or_default())
+    }
+
+    /// With the sector of a place, or its zone where a plan names zones.
+    #[inline]
+    pub fn at(self, role: Role, number: u16) -> Self {
+        self.put(number, &place(role))
+    }
+
+    /// The number of a place.
+    pub fn place(self, role: Role) -> u16 {
+        u16::try_from(take(self.0, &place(role))).unwrap_or(NO_SECTOR)
+    }
+
+    /// With what it adds to the measure that its plan sums.
+    #[inline]
+    pub fn adding(self, amount: u16) -> Self {
+        self.put(amount, &AMOUNT)
+    }
+
+    /// The row as one number.
+    #[inline]
     #[must_use]
-    pub fn pack(self) -> u64 {
-        let put = |value: u16, at: &Range<u32>| u64::from(value).min(mask(at)) << at.start;
-        let sectors = self.sectors.into_iter().zip(&SECTORS);
-        let bands = self.bands.into_iter().map(u16::from).zip(&BAND_BITS);
-        put(self.minutes, &MINUTES)
-            | put(self.hour.into(), &HOUR)
-            | put(self.day.into(), &DAY)
-            | put(self.weekend.into(), &WEEKEND)
-            | sectors.chain(bands).fold(0, |row, (value, at)| row | put(value, at))
+    pub const fn pack(self) -> u64 {
+        self.0
     }
 }
 
@@ -102,86 +74,22 @@ pub fn time(row: u64) -> (usize, usize) {
     (take(row, &DAY), take(row, &HOUR))
 }
 
-const fn mask(bits: &Range<u32>) -> u64 {
-    (1 << (bits.end - bits.start)) - 1
+/// Refuses `rows` and filters that the view of a plan does not have, and a dimension that is named twice.
+pub fn check_dimensions(plan: &PrivatePlan, rows: &[Dimension]) -> Result<()> {
+    let filters = plan.filters.iter().map(|it| it.dimension).filter(|it| !it.partitions_people());
+    let twice = (1..rows.len()).find(|at| rows[..*at].contains(&rows[*at])).map(|at| rows[at]);
+    let lacking = || rows.iter().copied().chain(filters).find(|it| !plan.view.has(Holds::Bin(*it)));
+    let Some(wrong) = twice.or_else(lacking) else { return Ok(()) };
+    Err(no_such(plan.view, &format!("grouped or filtered by {wrong}")))
 }
 
-/// The value in some bits of a packed row.
-pub fn take(row: u64, bits: &Range<u32>) -> usize {
-    usize::try_from(row >> bits.start & mask(bits)).unwrap_or(usize::MAX)
-}
-
-/// The bits of a dimension.
-pub fn bits(dimension: Dimension) -> Range<u32> {
-    match dimension {
-        Dimension::Hour | Dimension::Daypart | Dimension::HomeAgreement => HOUR,
-        Dimension::Day => DAY,
-        Dimension::DayType => WEEKEND,
-        _ => match BANDS.iter().position(|it| it.contains(&dimension)) {
-            Some(at) => BAND_BITS[at].clone(),
-            None => SECTORS[usize::from(SECOND.contains(&dimension))].clone(),
-        },
-    }
-}
-
-/// The dimensions that the rows of a view have; for a crossed view, those of its stays; none for a view
-/// that is not derived from stays.
-#[must_use]
-pub const fn dimensions(view: View) -> &'static [Dimension] {
-    use Dimension as D;
-    match view {
-        View::Stay => &[
-            D::PresentIn,
-            D::PresentLad,
-            D::Day,
-            D::Hour,
-            D::Daypart,
-            D::DayType,
-            D::Segment,
-            D::Night,
-            D::Dwell,
-            D::VisitFrequency,
-            D::HomeDistance,
-        ],
-        View::Trip => &[
-            D::Origin,
-            D::OriginLad,
-            D::OriginZone,
-            D::DestinationZone,
-            D::Destination,
-            D::DestinationLad,
-            D::Day,
-            D::Hour,
-            D::Daypart,
-            D::DayType,
-            D::Purpose,
-            D::DistanceBand,
-            D::OriginActivity,
-            D::DestinationActivity,
-        ],
-        View::Present => &[D::PresentIn, D::PresentLad, D::Day, D::Hour, D::Daypart, D::DayType],
-        View::Inbound => &[D::PresentIn, D::PresentLad, D::Mcc, D::Journey],
-        View::Outbound => &[D::Mcc, D::Journey],
-        View::Pair => &[D::PresentIn, D::PresentLad, D::AlsoIn, D::AlsoInLad],
-        View::Routine => &[
-            D::NightHome,
-            D::NightHomeLad,
-            D::Workplace,
-            D::WorkplaceLad,
-            D::DaysAway,
-            D::TripsADay,
-            D::Radius,
-            D::HomeAgreement,
-        ],
-        View::Migration => &[D::OriginLad, D::DestinationLad],
-        View::ZonePresence => {
-            &[D::Zone, D::Day, D::Hour, D::Daypart, D::DayType, D::ZoneSegment, D::Night, D::Dwell]
-        }
-        View::LocatedVisit | View::StaySite => {
-            &[D::PresentIn, D::PresentLad, D::Zone, D::Day, D::Hour, D::Daypart, D::Segment]
-        }
-        View::Subscriber | View::Presence | View::Visit | View::Activity => &[],
-    }
+/// The refusal of something that the rows of a view cannot be.
+pub fn no_such(view: View, what: &str) -> Error {
+    let sums = Measure::ALL.into_iter().filter(|it| view.has(Holds::Amount(*it)));
+    let names: Vec<&str> =
+        view.dimensions().map(Dimension::name).chain(sums.map(Measure::name)).collect();
+    Error::policy(Code::P03, format!("rows of view {view:?} cannot be {what}"))
+        .allowed(format!("{}, each once", names.join(", ")))
 }
 
 /// What each part of a row adds to its cell, or [`NOWHERE`]; nothing for a part that no term reads.
@@ -195,18 +103,8 @@ impl DerivedLookups {
     /// [`Error`] `P03` for a dimension that the view does not have, or one that is named twice; `P05` for more cells
     /// than can be numbered.
     pub fn of(plan: &PrivatePlan, rows: &[Dimension]) -> Result<Self> {
-        let known = dimensions(plan.view);
         let filters = || plan.filters.iter().filter(|it| !it.dimension.partitions_people());
-        let twice = (1..rows.len()).find(|at| rows[..*at].contains(&rows[*at])).map(|at| rows[at]);
-        let mut used = rows.iter().copied().chain(filters().map(|it| it.dimension));
-        if let Some(wrong) = twice.or_else(|| used.find(|it| !known.contains(it))) {
-            let names: Vec<&str> = known.iter().map(|it| it.name()).collect();
-            let what =
-                format!("rows of view {:?} cannot be grouped or filtered by {wrong}", plan.view);
-            return Err(
-                Error::policy(Code::P03, what).allowed(format!("{}, each once", names.join(", ")))
-            );
-        }
+        check_dimensions(plan, rows)?;
         plan.check_zones(rows)?;
         let (mut terms, cells) = Term::by(plan, rows)?;
         if cells >= NOWHERE.into() {
@@ -253,17 +151,17 @@ impl DerivedLookups {
 }
 
 /// What every value of a part of a row adds to its cell.
-fn table(terms: &[Term], part: &Range<u32>, codes: &Codes) -> Vec<u32> {
+fn table(terms: &[Term], bits: &Range<u32>, codes: &Codes) -> Vec<u32> {
     let value = |row: u64, dimension: Dimension| {
-        let stored = take(row, &bits(dimension));
-        if dimension.level() == Some(Level::District) {
+        let stored = part(row, dimension);
+        if dimension.is_by_district() {
             codes.district_of(stored).unwrap_or(NO_SECTOR).into()
         } else {
             stored
         }
     };
-    let cell = |own: u64| Term::cell(terms, |it| value(own << part.start, it));
-    (0..=mask(part))
+    let cell = |own: u64| Term::cell(terms, |it| value(own << bits.start, it));
+    (0..=mask(bits))
         .map(|it| cell(it).and_then(|it| it.try_into().ok()).unwrap_or(NOWHERE))
         .collect()
 }

@@ -4,7 +4,6 @@ use std::ops::Range;
 
 use publication::dimension::{Dimension, NOWHERE};
 use publication::{JointFilter, Partition};
-use reference::Level;
 use serde::{Deserialize, Serialize};
 
 use super::derived_row::{NO_SECTOR, bits, take};
@@ -48,7 +47,7 @@ impl Joint {
             } else if dimension.is_of_sites() || !plan.view.is_of_stays() {
                 Value::Detailed(dimension)
             } else {
-                if dimension.level() == Some(Level::District) {
+                if dimension.is_by_district() {
                     // A derived row holds a sector.
                     let district = |it: u16| codes.district_of(it.into()).unwrap_or(NO_SECTOR);
                     let group = |it| positions.get(usize::from(district(it))).copied();

@@ -24,14 +24,16 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use jiff::civil::Date;
+use publication::dimension::Dimension;
 use publication::{Measure, View};
 use reference::{Geography, Network};
 use serde::{Deserialize, Serialize};
 
+use super::derived_row::DerivedRow;
 use super::person::Person;
 use anchors::Anchors;
 use error::Result;
-use planning::plan::PrivatePlan;
+use planning::plan::{Family, PrivatePlan};
 pub(super) use rows::PASSER;
 pub(super) use timeline::Seen;
 use timeline::{Sighting, Timeline};
@@ -51,6 +53,8 @@ pub struct Ground {
     /// The loaded days, ascending.
     days: Vec<Day>,
     zones: Zones,
+    /// Whether the rows of the present population say what a place is to a person.
+    has_segments: bool,
 }
 
 /// A loaded day.
@@ -81,6 +85,7 @@ impl Ground {
             geography: Arc::clone(&snapshot.geography),
             days,
             zones: Zones::default(),
+            has_segments: false,
         })
     }
 
@@ -146,6 +151,7 @@ pub struct Derivation {
     view: View,
     /// Whether the length of a trip is its kilometres, and not its minutes.
     in_kilometres: bool,
+    has_segments: bool,
     zones: Zones,
 }
 
@@ -159,13 +165,17 @@ impl Derivation {
             View::StaySite => View::Stay,
             view => view,
         };
-        Self { view, in_kilometres: plan.sums(Measure::Kilometres), zones }
+        let is_segment = |it: &Family| it.finest().contains(&Dimension::Segment);
+        let has_segments = view == View::Present
+            && (plan.names(Dimension::Segment) || plan.families.iter().any(is_segment));
+        Self { view, in_kilometres: plan.sums(Measure::Kilometres), has_segments, zones }
     }
 
     /// Ready to derive rows on some ground.
     #[must_use]
     pub fn on(&self, ground: &Ground) -> Deriver {
-        let ground = Ground { zones: self.zones.clone(), ..ground.clone() };
+        let ground =
+            Ground { zones: self.zones.clone(), has_segments: self.has_segments, ..ground.clone() };
         Deriver { view: self.view, in_kilometres: self.in_kilometres, ground }
     }
 }
@@ -237,7 +247,7 @@ impl Lived<'_> {
         let Month { ground, timeline, tally, rows } = &mut *self.month;
         let life = rows::Life { pieces: &timeline.pieces, anchors, ground };
         rows.clear();
-        rows.extend(life.trips().map(super::derived_row::DerivedRow::pack));
+        rows.extend(life.trips().map(DerivedRow::pack));
         let trips = rows.len();
         life.stays(tally, rows);
         (rows.split_at(trips).into(), seen)
@@ -262,10 +272,7 @@ impl Lived<'_> {
         let Month { timeline, tally, .. } = &mut *self.month;
         let life = rows::Life { pieces: &timeline.pieces, anchors, ground };
         match of.view {
-            View::Present => {
-                let days = life.pieces.chunk_by(|one, other| one.day.number == other.day.number);
-                days.for_each(|day| rows.extend(present::snapshots(day)));
-            }
+            View::Present => life.snapshots(tally, rows),
             View::Migration => {
                 let earlier = earlier.iter().copied().map(EarlierHome::unpack);
                 rows.extend(migration::row(migration::home(&anchors, ground), earlier, ground));
@@ -276,7 +283,9 @@ impl Lived<'_> {
             View::Trip if of.in_kilometres => rows.extend(life.trips_in_kilometres()),
             View::Trip => life.trips().for_each(|it| ground.zones.append_trip(it, rows)),
             View::ZonePresence => life.in_zones(tally, rows),
-            _ => rows.extend(life.routine().map(super::derived_row::DerivedRow::pack)),
+            View::Routine => rows.extend(life.routine().map(DerivedRow::pack)),
+            // The other views are not made of this month's stays alone.
+            _ => {}
         }
     }
 }

@@ -25,13 +25,14 @@ impl Person {
         usize::from(self.gender) + usize::try_from(coin).unwrap_or_default()
     }
 
-    /// The stored value of a dimension that partitions people.
+    /// The stored value of a dimension that partitions people; of any other, one that is on no list.
     pub(super) fn stored(self, dimension: Dimension) -> usize {
         match dimension {
             Dimension::Gender => usize::from(self.gender),
             Dimension::GenderPlus => self.gender_plus(),
             Dimension::AgeBand => usize::from(self.age_band),
-            _ => usize::from(self.sector),
+            home if home.is_home() => usize::from(self.sector),
+            _ => usize::MAX,
         }
     }
 }

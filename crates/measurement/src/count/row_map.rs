@@ -6,11 +6,14 @@
 //! Proof: tally.md.
 
 use error::Code;
-use publication::dimension::{Codes, Dimension, NOWHERE};
+use publication::dimension::{Codes, Dimension, Field, NOWHERE};
+use publication::model::Holds;
 use publication::{Filter, Measure, View};
 use serde::{Deserialize, Serialize};
 
-use super::derived_row::DerivedLookups;
+use super::derived_row::{DerivedLookups, check_dimensions, no_such};
+pub use super::layout::part;
+use super::layout::{AMOUNT, DAY, HOUR, PLACES, WEEKEND};
 use super::terms::Term;
 use error::{Error, Result};
 use planning::plan::{Family, Marginal, PrivatePlan};
@@ -63,7 +66,7 @@ impl Columns {
     /// What a plan needs.
     #[must_use]
     pub fn of(plan: &PrivatePlan) -> Self {
-        let is_hourly = |it: &Dimension| matches!(it, Dimension::Hour | Dimension::Daypart);
+        let is_hourly = |it: &Dimension| it.field() == Field::Hour;
         let by_hour = plan.families.iter().flat_map(|it| &it.rows).any(is_hourly);
         let confined = plan.filtered().any(|it| is_hourly(&it));
         let minutes = plan.marginals().any(|(_, it)| {
@@ -94,24 +97,20 @@ pub struct Detail {
     pub minutes: u16,
 }
 
-/// The dimensions of the time of a row in detail.
-const OF_TIME: [Dimension; 4] =
-    [Dimension::Day, Dimension::Hour, Dimension::Daypart, Dimension::DayType];
-
 /// The day of rows of another month, which is on no list.
 pub const OTHER_DAY: u8 = 31;
 
 /// 2047: more minutes than a day has, so that none is lost.
-const MINUTES_MAX: u16 = (1 << HOUR_AT) - 1;
+const AMOUNT_MAX: u16 = (1 << AMOUNT.end) - 1;
 /// 16 rows hold 32 GB in an hour, which bounds the memory of one person.
 const ROWS_OF_AMOUNT_MAX: u64 = 16;
-const HOUR_AT: u32 = 11;
-const DAY_AT: u32 = 16;
-const WEEKEND_AT: u32 = 21;
-const PLACE_AT: u32 = 22;
+const HOUR_AT: u32 = HOUR.start;
+const DAY_AT: u32 = DAY.start;
+const WEEKEND_AT: u32 = WEEKEND.start;
+const PLACE_AT: u32 = PLACES[0].start;
 /// 38 bits in all; a row of activity has the number of its service above them.
-const DETAIL_BITS: u32 = PLACE_AT + u16::BITS;
-const _: () = assert!(MINUTES_MAX > 24 * 60 && DETAIL_BITS + 2 <= ROW_BITS);
+const DETAIL_BITS: u32 = PLACES[0].end;
+const _: () = assert!(AMOUNT_MAX > 24 * 60 && DETAIL_BITS + 2 <= ROW_BITS);
 const _: () = assert!(OTHER_DAY < 1 << (WEEKEND_AT - DAY_AT) && 24 < 1 << (DAY_AT - HOUR_AT));
 
 impl Detail {
@@ -122,7 +121,7 @@ impl Detail {
             | u64::from(self.weekend) << WEEKEND_AT
             | u64::from(self.day.min(OTHER_DAY)) << DAY_AT
             | u64::from(self.hour.min(OTHER_DAY)) << HOUR_AT
-            | u64::from(self.minutes.min(MINUTES_MAX))
+            | u64::from(self.minutes.min(AMOUNT_MAX))
     }
 
     /// The packed rows of so many calls, texts and kilobytes at its place and time. An amount takes the place of the minutes,
@@ -132,7 +131,7 @@ impl Detail {
         let mixed = |it: u64| (it ^ it >> 31).wrapping_mul(0x9e37_79b9_7f4a_7c15);
         let dither =
             (mixed(mixed(u64::from(kilobytes) << DETAIL_BITS | self.pack())) >> 32) % 1_000;
-        let (most, megabytes) = (u64::from(MINUTES_MAX), (u64::from(kilobytes) + dither) / 1_000);
+        let (most, megabytes) = (u64::from(AMOUNT_MAX), (u64::from(kilobytes) + dither) / 1_000);
         (1_u64..).zip([calls.into(), texts.into(), megabytes]).flat_map(move |(service, amount)| {
             let parts = (0..amount.div_ceil(most).min(ROWS_OF_AMOUNT_MAX))
                 .map(move |it| most.min(amount - it * most));
@@ -141,22 +140,11 @@ impl Detail {
     }
 }
 
-/// The value of a dimension in a packed row, as code lists are indexed by.
-pub fn part(row: u64, dimension: Dimension) -> usize {
-    let bits = |from: u32, to: u32| usize::try_from(row >> from & ((1 << (to - from)) - 1));
-    let value = match dimension {
-        Dimension::Hour | Dimension::Daypart => bits(HOUR_AT, DAY_AT),
-        Dimension::Day => bits(DAY_AT, WEEKEND_AT),
-        Dimension::DayType => bits(WEEKEND_AT, PLACE_AT),
-        _ => bits(PLACE_AT, DETAIL_BITS),
-    };
-    value.unwrap_or(usize::MAX)
-}
-
 impl Lookups {
     /// The lists of these terms of rows.
     fn of(terms: Vec<Term>, service: u64) -> Result<Self> {
-        let of_time = |it: &Term| OF_TIME.contains(&it.dimension());
+        let of_time =
+            |it: &Term| matches!(it.dimension().field(), Field::Hour | Field::Day | Field::Weekend);
         let (time, place): (Vec<Term>, Vec<Term>) = terms.into_iter().partition(of_time);
         let list = |terms: &[Term], from: u32, to: u32| {
             let value = |bits: u64| {
@@ -193,7 +181,7 @@ fn too_many() -> Error {
 pub fn amount(row: u64, measure: Measure) -> u64 {
     match measure {
         Measure::Rows | Measure::AverageDay => 1,
-        _ => (row & u64::from(MINUTES_MAX)).max(1),
+        _ => (row & u64::from(AMOUNT_MAX)).max(1),
     }
 }
 
@@ -234,19 +222,11 @@ impl RowMap {
                 Some(it) => Err(no_such(plan.view, &format!("filtered by {}", it.dimension))),
             };
         }
-        let (allowed, listed): (&[_], _) = match plan.view {
-            View::Presence | View::Activity => (&[Dimension::PresentIn], Dimension::PresentIn),
-            _ => (&[Dimension::Site, Dimension::Brand, Dimension::Category], Dimension::Site),
-        };
-        let known = |it: &Dimension| allowed.contains(it) || OF_TIME.contains(it);
-        let twice = (1..rows.len()).any(|at| rows[..at].contains(&rows[at]));
-        let cross = allowed.iter().filter(|it| rows.contains(it)).count() > 1;
-        if twice || cross || !rows.iter().all(known) {
-            return Err(no_such(plan.view, &format!("grouped by {rows:?}")));
+        check_dimensions(plan, rows)?;
+        if rows.iter().filter(|it| it.is_of_sites()).count() > 1 {
+            return Err(no_such(plan.view, "grouped by more than one of site, brand and category"));
         }
-        if let Some(it) = filters().find(|it| !known(&it.dimension)) {
-            return Err(no_such(plan.view, &format!("filtered by {}", it.dimension)));
-        }
+        let listed = if plan.view.is_of_web() { Dimension::Site } else { Dimension::PresentIn };
         let (mut terms, _) = Term::by(plan, rows)?;
         terms.push(Term::listed(plan, listed));
         let confined = filters().map(|it: &Filter| Term::confined(plan, it));
@@ -289,34 +269,21 @@ fn check_measures(plan: &PrivatePlan) -> Result<()> {
     if plan.view == View::StaySite && plan.marginals().any(|it| it.1.has_amounts()) {
         return Err(no_such(plan.view, "summed"));
     }
-    let told = in_detail(plan) && plan.view == View::Visit
-        || matches!(plan.view, View::Stay | View::Trip | View::ZonePresence | View::LocatedVisit);
-    let minutes = |it: &Measure| *it == Measure::Minutes && !told;
-    if plan.marginals().flat_map(|it| &it.1.sums).any(|it| minutes(&it.measure)) {
-        return Err(no_such(plan.view, "summed in minutes"));
+    // A row carries one amount, or is of one service; products that read one number of a visit have none.
+    let ranked = || plan.marginals().filter_map(|it| it.1.quantiles.as_ref());
+    let is_used = |it: &Measure| plan.sums(*it) || ranked().any(|of| of.measure == *it);
+    let carried = Measure::ALL.into_iter().filter(|it| it.facts().a_day.is_some()).filter(is_used);
+    let has_amounts = plan.view.is_of_stays() || in_detail(plan);
+    for (before, measure) in carried.enumerate() {
+        let is_second = before > 0 && plan.view != View::Activity;
+        if is_second || !has_amounts || !plan.view.has(Holds::Amount(measure)) {
+            return Err(no_such(plan.view, &format!("summed in {}", measure.name())));
+        }
     }
-    if plan.marginals().filter_map(|it| it.1.quantiles.as_ref()).any(|it| minutes(&it.measure)) {
-        return Err(no_such(plan.view, "ranked by minutes"));
-    }
-    let is_of_one_service = |it: &Family| it.service().is_some() == (plan.view == View::Activity);
-    if !plan.families.iter().all(is_of_one_service) {
-        return Err(no_such(plan.view, "summed in these measures"));
-    }
-    // A row has one length.
-    if plan.sums(Measure::Nights) && !plan.view.is_of_journeys() {
-        return Err(no_such(plan.view, "summed in nights"));
-    }
-    if plan.sums(Measure::Kilometres) && (plan.view != View::Trip || Columns::of(plan).minutes) {
-        return Err(no_such(plan.view, "summed in kilometres"));
+    if plan.view == View::Activity && plan.families.iter().any(|it| it.service().is_none()) {
+        return Err(no_such(plan.view, "counted without a sum of calls, texts or megabytes"));
     }
     Ok(())
-}
-
-fn no_such(view: View, what: &str) -> Error {
-    Error::policy(Code::P03, format!("rows of view {view:?} cannot be {what}")).allowed(
-        "subscriber: no rows; presence: present_in, day, hour, day_type; visit: site, brand or category, day, hour, \
-         day_type, and minutes",
-    )
 }
 
 /// How many row cells a view has for each value of its key column: hours times kinds of day.
@@ -371,7 +338,7 @@ mod tests {
             let at = |(place, hour)| Detail { place, hour, ..Detail::default() };
             let all = (0..1_000).flat_map(|place| (0..24).map(move |hour| at((place, hour))));
             let rows = all.flat_map(|it| it.of_activity([0, 0, kilobytes]));
-            let megabytes: u64 = rows.map(|it| it & u64::from(MINUTES_MAX)).sum();
+            let megabytes: u64 = rows.map(|it| it & u64::from(AMOUNT_MAX)).sum();
             // Four standard deviations of 24,000 fair coins.
             assert!(
                 megabytes.abs_diff(24 * u64::from(kilobytes)) < 310,

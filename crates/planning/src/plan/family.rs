@@ -196,12 +196,10 @@ impl Family {
     /// published of it follows from what the lattice publishes (`release/non_nested.rs`).
     #[must_use]
     pub fn is_non_nested(&self, table: &Marginal) -> bool {
-        let cut: &[Dimension] = match table.by.iter().find(|it| it.is_home()) {
-            Some(Dimension::Lad) => &[Dimension::District, Dimension::Area, Dimension::Region],
-            Some(Dimension::Region) => &[Dimension::District, Dimension::Area],
-            _ => &[],
-        };
-        self.marginals.iter().any(|it| it.by.iter().any(|it| cut.contains(it)))
+        let Some(own) = table.by.iter().find(|it| it.is_home()) else { return false };
+        // Of two levels that cut each other, the earlier one stays in the lattice.
+        let cuts = |it: &Dimension| it.cuts(*own) && it.level() < own.level();
+        self.marginals.iter().any(|it| it.by.iter().any(cuts))
     }
 
     /// Whether a table counts the same people clipped whom another counts whole: it is the other side of shares, and

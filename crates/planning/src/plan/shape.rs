@@ -189,8 +189,7 @@ fn among(tables: &[&Marginal]) -> Option<Untied> {
             }
             let places = [one, other].map(|it| it.by.iter().find(|it| it.is_home()));
             if let [Some(one_place), Some(place)] = places
-                && !one_place.is_within(*place)
-                && !place.is_within(*one_place)
+                && one_place.cuts(*place)
             {
                 let what = named("have places that cut across each other", other, one);
                 return Some(Untied {

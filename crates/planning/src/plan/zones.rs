@@ -2,24 +2,23 @@
 
 use error::Code;
 use publication::View;
-use publication::dimension::Dimension;
+use publication::dimension::{ALL, Dimension};
 use reference::OwnZone;
 
 use super::PrivatePlan;
 use error::{Error, Result};
 
-/// Each dimension of zones, and the other dimensions of the same place of a row.
-const SAME_PLACE: [(Dimension, [Dimension; 2]); 3] = [
-    (Dimension::Zone, [Dimension::PresentIn, Dimension::PresentLad]),
-    (Dimension::OriginZone, [Dimension::Origin, Dimension::OriginLad]),
-    (Dimension::DestinationZone, [Dimension::Destination, Dimension::DestinationLad]),
-];
+fn of_zones() -> impl Iterator<Item = Dimension> {
+    ALL.into_iter().filter(|it| it.is_zone())
+}
 
 /// A dimension of zones and another of the same place, if both are used: a row has only one of them.
 #[must_use]
 pub fn beside_zone(is_used: impl Fn(Dimension) -> bool) -> Option<(Dimension, Dimension)> {
-    let mut used = SAME_PLACE.into_iter().filter(|it| is_used(it.0));
-    used.find_map(|(zone, others)| Some((zone, others.into_iter().find(|it| is_used(*it))?)))
+    let other = |zone: Dimension| {
+        ALL.into_iter().find(|it| *it != zone && it.role() == zone.role() && is_used(*it))
+    };
+    of_zones().filter(|it| is_used(*it)).find_map(|zone| Some((zone, other(zone)?)))
 }
 
 impl PrivatePlan {
@@ -56,7 +55,7 @@ impl PrivatePlan {
     #[doc(hidden)]
     pub fn check_zones(&self, rows: &[Dimension]) -> Result<()> {
         let is_own = |it| rows.contains(&it) || self.filters.iter().any(|own| own.dimension == it);
-        let is_missing = SAME_PLACE.iter().any(|it| self.names(it.0) && !is_own(it.0))
+        let is_missing = of_zones().any(|it| self.names(it) && !is_own(it))
             || self.view == View::ZonePresence && !is_own(Dimension::Zone);
         if is_missing || beside_zone(is_own).is_some() {
             return Err(Error::policy(

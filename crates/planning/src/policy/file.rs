@@ -7,6 +7,7 @@ use std::path::Path;
 use error::Code;
 use privacy::{Budget, CellLimit, Delta, Floor, Rho};
 use publication::dimension::Dimension;
+use publication::model::Holds;
 use publication::{Measure, View};
 use reference::Geography;
 use serde::{Deserialize, Deserializer};
@@ -22,8 +23,6 @@ use crate::plan::{BiasAtMost, Family, Marginal, Quality, Remainder, Sum, coarse_
 use crate::product::{self, Product};
 use error::choices;
 use error::{Error, Result};
-use vault::stay::{KILOMETRES_A_DAY_MAX, STAYS_A_DAY_MAX};
-use vault::{MINUTES_A_DAY_MAX, SERVICES_A_DAY_MAX, VISITS_A_DAY_MAX};
 
 /// 128: the web records of a person that the visibility looks at.
 const VISITS: u32 = 128;
@@ -460,20 +459,15 @@ impl FamilyPart {
         let tables = self.tables.into_iter().map(|table| {
             if let Some(other) = table.by.iter().find(|it| !it.partitions_people() && !bands.contains(it)) {
                 let bands: String = bands.iter().flat_map(|it| ["; ", it.name()]).collect();
-                return Err(wrong(format!("table `{}` cannot use {other}", table.name)).allowed(format!(
-                    "gender_plus, gender, age_band, sector, district, area, region, lad (each person has one of each){bands}"
-                )));
+                let of_people: Vec<&str> = View::Subscriber.dimensions().map(Dimension::name).collect();
+                let allowed = format!("{} (each person has one of each){bands}", of_people.join(", "));
+                return Err(wrong(format!("table `{}` cannot use {other}", table.name)).allowed(allowed));
             }
             if table.average_day_rho.is_some() && !(table.rows && has_average_day) {
                 let what = format!("table `{}` has average_day_rho, but no day_type", table.name);
                 return Err(wrong(what).allowed("average_day_rho in presence, if rows contain day_type; in tables of web_usage that have rows"));
             }
-            // As many days as a month may have of each kind, until it is known how many were loaded.
-            let average_day = |rho| Sum { measure: Measure::AverageDay, cap: Some(23), most: None, rho, days: Some([23, 10]) };
-            let sums = table.average_day_rho.map(average_day).into_iter();
-            let sums = table.rows_sum(path, product)?.into_iter().chain(table.minutes_sum(path, product)?).chain(sums);
-            let sums = sums.chain(table.kilometres_sum(path, product)?).chain(table.nights_sum(path, product)?);
-            let sums = sums.chain(table.sums_of_activity()).chain(table.observed_sum(path, product)?).collect();
+            let sums = table.sums(path, product)?;
             let rho = table.rho.unwrap_or_default();
             Ok(Marginal { name: table.name, rows: table.rows, by: table.by, rho, delta, weights: None, sums, quantiles: None })
         });
@@ -501,107 +495,51 @@ impl FamilyPart {
 }
 
 impl TablePart {
-    /// The sums of calls, texts and megabytes that it pays for.
-    fn sums_of_activity(&self) -> impl Iterator<Item = Sum> + use<> {
-        let prices = [self.calls_rho, self.texts_rho, self.megabytes_rho];
-        Measure::SERVICES.into_iter().zip(SERVICES_A_DAY_MAX).zip(prices).filter_map(
-            |((measure, most), rho)| {
-                Some(Sum { measure, cap: None, most: Some(DAYS_MAX * most), rho: rho?, days: None })
-            },
-        )
+    /// The sums that it pays for, in the order of columns.
+    fn sums(&self, path: &Path, product: &Product) -> Result<Vec<Sum>> {
+        let price = |measure| match measure {
+            Measure::Rows => self.rows_rho,
+            Measure::Minutes => self.minutes_rho,
+            Measure::AverageDay => self.average_day_rho,
+            Measure::Kilometres => self.kilometres_rho,
+            Measure::Nights => self.nights_rho,
+            Measure::Calls => self.calls_rho,
+            Measure::Texts => self.texts_rho,
+            Measure::Megabytes => self.megabytes_rho,
+            Measure::Observed => self.observed_rho,
+        };
+        let sum = |(measure, rho)| {
+            if measure == Measure::AverageDay {
+                // As many days as a month may have of each kind, until it is known how many were loaded.
+                return Ok(Sum { measure, cap: Some(23), most: None, rho, days: Some([23, 10]) });
+            }
+            if !may_sum(product, measure) {
+                let (table, name) = (&self.name, measure.name());
+                let others = crate::product::ALL.into_iter().filter(|it| may_sum(it, measure));
+                let others: Vec<&str> = others.map(|it| it.name).collect();
+                let what = format!(
+                    "table `{table}` has {name}_rho, but {} cannot sum `{name}`",
+                    product.name
+                );
+                let allowed = format!("{name}_rho in {}", others.join(", "));
+                return Err(Error::policy(Code::P03, what).at(path.display()).allowed(allowed));
+            }
+            let most = Some(DAYS_MAX * product.view.most_a_day(measure));
+            Ok(Sum { measure, cap: None, most, rho, days: None })
+        };
+        Measure::ALL.into_iter().filter_map(|it| Some((it, price(it)?))).map(sum).collect()
     }
+}
 
-    /// The sum of its stays or trips without weights, if it pays for one.
-    fn observed_sum(&self, path: &Path, product: &Product) -> Result<Option<Sum>> {
-        let Some(rho) = self.observed_rho else { return Ok(None) };
-        if !product.view.is_weighted() {
-            let what =
-                format!("table `{}` has observed_rho, but counts no stays or trips", self.name);
-            return Err(Error::policy(Code::P03, what)
-                .at(path.display())
-                .allowed("observed_rho in visitors, catchment, zone_visitors and trips"));
+/// Whether the tables of a product may sum a measure; of those that read visits, only some read them in detail.
+fn may_sum(product: &Product, measure: Measure) -> bool {
+    let (view, is_of_lists) = (product.view, product.rows.contains(&&[Dimension::List][..]));
+    match measure {
+        Measure::Rows => {
+            view.is_weighted() || view.is_of_journeys() || product.sums_visits() || is_of_lists
         }
-        let most = Some(DAYS_MAX * STAYS_A_DAY_MAX);
-        Ok(Some(Sum { measure: Measure::Observed, cap: None, most, rho, days: None }))
-    }
-
-    /// The sum of the nights of its journeys, if it pays for one.
-    fn nights_sum(&self, path: &Path, product: &Product) -> Result<Option<Sum>> {
-        let Some(rho) = self.nights_rho else { return Ok(None) };
-        if !product.view.is_of_journeys() {
-            let what = format!("table `{}` has nights_rho, but counts no journeys", self.name);
-            return Err(Error::policy(Code::P03, what)
-                .at(path.display())
-                .allowed("nights_rho in inbound and outbound"));
-        }
-        Ok(Some(Sum { measure: Measure::Nights, cap: None, most: Some(DAYS_MAX), rho, days: None }))
-    }
-
-    /// The sum of the kilometres of its trips, if it pays for one.
-    fn kilometres_sum(&self, path: &Path, product: &Product) -> Result<Option<Sum>> {
-        let Some(rho) = self.kilometres_rho else { return Ok(None) };
-        if product.view != View::Trip {
-            let what = format!(
-                "table `{}` has kilometres_rho, but {} counts no trips",
-                self.name, product.name
-            );
-            return Err(Error::policy(Code::P03, what)
-                .at(path.display())
-                .allowed("kilometres_rho in trips"));
-        }
-        let most = Some(DAYS_MAX * KILOMETRES_A_DAY_MAX);
-        Ok(Some(Sum { measure: Measure::Kilometres, cap: None, most, rho, days: None }))
-    }
-
-    /// The sum of its stays, trips or visits, if it pays for one; how many a person may add is measured with it.
-    fn rows_sum(&self, path: &Path, product: &Product) -> Result<Option<Sum>> {
-        let Some(rho) = self.rows_rho else { return Ok(None) };
-        let is_of_visits = product.sums_visits() || product.rows.contains(&&[Dimension::List][..]);
-        let is_of_journeys = product.view.is_of_journeys();
-        if !is_of_visits
-            && !is_of_journeys
-            && !matches!(product.view, View::Stay | View::Trip | View::ZonePresence)
-        {
-            let what = format!(
-                "table `{}` has rows_rho, but {} counts no stays, trips or visits",
-                self.name, product.name
-            );
-            return Err(Error::policy(Code::P03, what)
-                .at(path.display())
-                .allowed("rows_rho in visitors, catchment, trips, inbound, outbound, web_usage and web_reach"));
-        }
-        Ok(Some(Sum {
-            measure: Measure::Rows,
-            cap: None,
-            most: Some(
-                DAYS_MAX
-                    * if is_of_visits {
-                        VISITS_A_DAY_MAX
-                    } else if is_of_journeys {
-                        1
-                    } else {
-                        STAYS_A_DAY_MAX
-                    },
-            ),
-            rho,
-            days: None,
-        }))
-    }
-
-    /// The sum of the minutes of its visits, if it pays for one.
-    fn minutes_sum(&self, path: &Path, product: &Product) -> Result<Option<Sum>> {
-        let Some(rho) = self.minutes_rho else { return Ok(None) };
-        if !product.sums_visits() {
-            let what = format!(
-                "table `{}` has minutes_rho, but {} sums no minutes",
-                self.name, product.name
-            );
-            return Err(Error::policy(Code::P03, what)
-                .at(path.display())
-                .allowed("minutes_rho in web_usage"));
-        }
-        let most = Some(DAYS_MAX * MINUTES_A_DAY_MAX);
-        Ok(Some(Sum { measure: Measure::Minutes, cap: None, most, rho, days: None }))
+        Measure::Minutes => product.sums_visits(),
+        carried => view.has(Holds::Amount(carried)),
     }
 }
 

@@ -100,11 +100,7 @@ impl<'land> Expected<'land> {
         let (mut place, mut genders, mut band) = (None, [1.0; 3], None);
         for (dimension, label) in dimensions.iter().zip(labels) {
             match dimension {
-                Dimension::Sector => place = Some((Level::Sector, *label)),
-                Dimension::District => place = Some((Level::District, *label)),
-                Dimension::Area => place = Some((Level::Area, *label)),
-                Dimension::Region => place = Some((Level::Region, *label)),
-                Dimension::Lad => place = Some((Level::Lad, *label)),
+                home if home.is_home() => place = Some((home.level()?, *label)),
                 Dimension::Gender => genders = Gender::ALL.map(|it| share(it.code() == *label)),
                 Dimension::GenderPlus => {
                     let [of_women, of_men] = GENDERS_PLUS.map(|it| share(it == *label));

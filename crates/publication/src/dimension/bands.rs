@@ -1,12 +1,10 @@
-//! The public bands of stays, trips and routines: their labels, and where each begins. Source: products §10.
+//! The public bands of people, stays, trips and routines: their labels, and where each begins. Source: products §10.
 
 use reference::Point;
 
-use super::{CodeList, Dimension};
-
 /// Labelled bands of a quantity, ascending, each with its lowest value.
 #[derive(Clone, Copy, Debug)]
-pub struct Bands(&'static [(&'static str, u32)]);
+pub struct Bands(pub(crate) &'static [(&'static str, u32)]);
 
 impl Bands {
     /// The position of the band that has a value; `None` below the first.
@@ -28,10 +26,16 @@ impl Bands {
         self.0
     }
 
-    fn labels(self) -> Vec<String> {
+    pub(super) fn labels(self) -> Vec<String> {
         self.0.iter().map(|it| it.0.to_owned()).collect()
     }
 }
+
+/// The values of `gender_plus`, in code-list order.
+pub const GENDERS_PLUS: [&str; 2] = ["F+", "M+"];
+
+/// The two kinds of day, in code-list order; a public holiday is of the weekend.
+pub const DAY_TYPES: [&str; 2] = ["weekday", "weekend"];
 
 /// Parts of the day, by local hour.
 pub const DAYPARTS: Bands =
@@ -121,49 +125,18 @@ pub const JOURNEYS: [&str; 2] = ["excursion", "overnight"];
 pub const AGREEMENTS: [&str; 6] =
     ["no night home", "no address", "same sector", "same district", "same authority", "elsewhere"];
 
-/// The one value by which the lists of `night` and `visit_frequency` are indexed.
+/// `night` and `visit_frequency` as one number.
+#[deprecated(note = "each of these lists is indexed by its own position")]
 #[must_use]
 pub fn night_and_frequency(is_night: bool, frequency: u8) -> u8 {
     u8::from(is_night) + 2 * frequency
 }
 
-/// The one value by which the lists of the activities at both ends of a trip are indexed.
+/// The activities at both ends of a trip as one number.
+#[deprecated(note = "each of these lists is indexed by its own position")]
 #[must_use]
 pub const fn ends([origin, destination]: [u8; 2]) -> u8 {
     3 * origin + destination
-}
-
-/// The code list of a dimension that has bands; empty for any other.
-pub(super) fn list(dimension: Dimension) -> CodeList {
-    let words = |all: &[&str]| all.iter().map(|&it| it.to_owned()).collect();
-    let shared = |values: usize, own: fn(usize) -> usize, labels: Vec<String>| {
-        CodeList::grouped((0..values).map(|it| Some(own(it))), &labels)
-    };
-    CodeList::whole(match dimension {
-        Dimension::Daypart => {
-            let parts = (0..24).map(|hour| DAYPARTS.of(hour.into()).map(usize::from));
-            return CodeList::grouped(parts, &DAYPARTS.labels());
-        }
-        Dimension::Segment | Dimension::ZoneSegment => words(&[&STAYERS[..], &[PASSER]].concat()),
-        Dimension::Night => return shared(6, |it| it % 2, words(&["no", "yes"])),
-        Dimension::VisitFrequency => return shared(6, |it| it / 2, VISIT_FREQUENCIES.labels()),
-        Dimension::OriginActivity => return shared(9, |it| it / 3, words(&ACTIVITIES)),
-        Dimension::DestinationActivity => return shared(9, |it| it % 3, words(&ACTIVITIES)),
-        Dimension::Journey => words(&JOURNEYS),
-        Dimension::HomeAgreement => words(&AGREEMENTS),
-        // Countries have the codes from 200 to 799.
-        Dimension::Mcc => {
-            return CodeList::filtered((0..800).map(|it| (it >= 200).then(|| it.to_string())));
-        }
-        Dimension::HomeDistance => RINGS.labels(),
-        Dimension::Purpose => words(&PURPOSES),
-        Dimension::Dwell => DWELL.labels(),
-        Dimension::DistanceBand => DISTANCES.labels(),
-        Dimension::DaysAway => DAYS_AWAY.labels(),
-        Dimension::TripsADay => TRIPS_A_DAY.labels(),
-        Dimension::Radius => RADII.labels(),
-        _ => Vec::new(),
-    })
 }
 
 #[cfg(test)]
@@ -174,20 +147,5 @@ mod tests {
     fn a_band_has_its_lower_edge_and_not_its_upper() {
         let found = [499.9, 500.0, 1_999.9, 2_000.0, 1e7, f64::NAN].map(|it| DISTANCES.of(it));
         assert_eq!(found, [None, Some(0), Some(0), Some(1), Some(3), None]);
-        let dayparts = list(Dimension::Daypart);
-        assert_eq!([5, 6, 9, 10, 23].map(|it| dayparts.positions()[it]), [0, 1, 1, 2, 4]);
-        assert_eq!(DAYPART_HOURS.map(|it| dayparts.positions()[usize::from(it)]), [0, 1, 2, 3, 4]);
-    }
-
-    #[test]
-    fn two_lists_that_share_a_value_each_read_their_part() {
-        let read = |dimensions: [Dimension; 2], value: u8| {
-            dimensions.map(|it| list(it).positions()[usize::from(value)])
-        };
-        let of_stay = [Dimension::Night, Dimension::VisitFrequency];
-        assert_eq!(read(of_stay, night_and_frequency(true, 2)), [1, 2]);
-        assert_eq!(read(of_stay, night_and_frequency(false, 1)), [0, 1]);
-        let of_trip = [Dimension::OriginActivity, Dimension::DestinationActivity];
-        assert_eq!(read(of_trip, ends([2, 1])), [2, 1]);
     }
 }

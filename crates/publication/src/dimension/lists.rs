@@ -5,8 +5,9 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::{CodeList, Codes, Dimension, NOWHERE};
+use super::code_list::{CodeList, NOWHERE};
 use crate::marker::ANY;
+use crate::model::Dimension;
 
 /// 6 members have 63 combinations.
 pub const COMBINED_MAX: usize = 6;
@@ -38,33 +39,35 @@ pub struct Lists {
     named: Arc<[NamedList]>,
     /// For each list and each site number of the vault, a bit for each member that contains the site.
     bits: Arc<[Vec<u64>]>,
-    list: CodeList,
-    combination: CodeList,
-    span: CodeList,
-    visits_at_least: CodeList,
 }
 
 impl Lists {
     /// Looks the members up in `codes`; an unknown one contains no site.
-    pub(super) fn of(named: &[NamedList], codes: &Codes) -> Self {
+    pub(super) fn of<'codes>(
+        named: &[NamedList],
+        codes: impl Fn(Dimension) -> &'codes CodeList,
+    ) -> Self {
         let bits = |list: &NamedList| {
-            let mut bits = vec![0; codes.site.positions.len()];
+            let mut bits = vec![0; codes(Dimension::Site).positions.len()];
             for (bit, member) in list.members.iter().take(MEMBERS_MAX).enumerate() {
-                let Some((of, at)) = find(codes, member) else { continue };
+                let Some((of, at)) = find(MEMBERS_OF.map(&codes), member) else { continue };
                 let sites = bits.iter_mut().zip(of.positions());
                 sites.filter(|it| *it.1 == at).for_each(|it| *it.0 |= 1_u64 << bit);
             }
             bits
         };
-        let any = || [ANY.to_owned()];
-        Self {
-            bits: named.iter().map(bits).collect(),
-            list: CodeList::whole(named.iter().map(|it| it.name.clone()).chain(any())),
-            combination: CodeList::whole(named.iter().flat_map(combinations).chain(any())),
-            span: CodeList::whole(SPANS.map(str::to_owned)),
-            visits_at_least: CodeList::whole(VISITS_AT_LEAST.map(|it| it.to_string())),
-            named: named.into(),
-        }
+        Self { bits: named.iter().map(bits).collect(), named: named.into() }
+    }
+
+    /// The code lists that follow from them.
+    pub(super) fn code_lists(&self) -> [(Dimension, CodeList); 4] {
+        let (named, any) = (|| self.named.iter(), || [ANY.to_owned()]);
+        [
+            (Dimension::List, CodeList::whole(named().map(|it| it.name.clone()).chain(any()))),
+            (Dimension::Combination, CodeList::whole(named().flat_map(combinations).chain(any()))),
+            (Dimension::Span, CodeList::whole(SPANS.map(str::to_owned))),
+            (Dimension::VisitsAtLeast, CodeList::whole(VISITS_AT_LEAST.map(|it| it.to_string()))),
+        ]
     }
 
     /// The lists, in code-list order.
@@ -98,15 +101,6 @@ impl Lists {
         })
     }
 
-    pub(super) const fn list(&self, dimension: Dimension) -> &CodeList {
-        match dimension {
-            Dimension::Combination => &self.combination,
-            Dimension::Span => &self.span,
-            Dimension::VisitsAtLeast => &self.visits_at_least,
-            _ => &self.list,
-        }
-    }
-
     /// Adds the names and members to a digest; nothing if there is no list.
     pub(super) fn hash(&self, hasher: &mut blake3::Hasher) {
         for list in self.named.iter() {
@@ -120,8 +114,8 @@ impl Lists {
 }
 
 /// The code list that has a member, and its position there.
-fn find<'codes>(codes: &'codes Codes, member: &str) -> Option<(&'codes CodeList, u32)> {
-    MEMBERS_OF.into_iter().map(|it| codes.list(it)).find_map(|list| {
+fn find<'codes>(lists: [&'codes CodeList; 3], member: &str) -> Option<(&'codes CodeList, u32)> {
+    lists.into_iter().find_map(|list| {
         let at = list.labels.iter().position(|it| it == member)?;
         Some((list, u32::try_from(at).ok().filter(|it| *it != NOWHERE)?))
     })

@@ -4,10 +4,11 @@ use std::collections::BTreeSet;
 
 use reference::SiteList;
 
-use super::CodeList;
+use super::code_list::CodeList;
+use crate::model::Dimension;
 
 /// The lists of sites, brands and categories. Sensitive sites are in none.
-pub(super) fn lists(list: &SiteList) -> [CodeList; 3] {
+pub(super) fn lists(list: &SiteList) -> [(Dimension, CodeList); 3] {
     let is_open = |number: u32| list.site(number).is_some_and(|it| !it.sensitive);
     let numbers = || (0..).zip(list.positions());
     let grouped = |parent: &dyn Fn(u32, u32) -> Option<usize>, labels: &[String]| {
@@ -21,9 +22,10 @@ pub(super) fn lists(list: &SiteList) -> [CodeList; 3] {
         let own = list.brand_of(number)?;
         brands.binary_search_by(|it| it.as_str().cmp(own)).ok()
     };
+    let category = |number: u32, _: u32| Some(list.category_index(number).into());
     [
-        grouped(&|_, site| usize::try_from(site).ok(), &domains),
-        grouped(&brand, &brands),
-        grouped(&|number, _| Some(list.category_index(number).into()), &list.categories),
+        (Dimension::Site, grouped(&|_, site| usize::try_from(site).ok(), &domains)),
+        (Dimension::Brand, grouped(&brand, &brands)),
+        (Dimension::Category, grouped(&category, &list.categories)),
     ]
 }

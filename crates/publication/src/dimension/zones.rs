@@ -6,14 +6,6 @@ use reference::OwnZone;
 
 use super::{ALL, CodeList, Codes, Dimension, NOWHERE};
 
-impl Dimension {
-    /// Whether its values are own zones.
-    #[must_use]
-    pub const fn is_zone(self) -> bool {
-        matches!(self, Self::Zone | Self::OriginZone | Self::DestinationZone)
-    }
-}
-
 impl Codes {
     /// The same lists with these zones, in the order of their names; a zone wholly outside the coverage is left out.
     #[must_use]
@@ -21,7 +13,7 @@ impl Codes {
         let is_covered = |sector: &u16| {
             let district = self.district_of(usize::from(*sector)).map(usize::from);
             district
-                .and_then(|it| self.present_in.positions.get(it))
+                .and_then(|it| self.list(Dimension::PresentIn).positions.get(it))
                 .is_some_and(|it| *it != NOWHERE)
         };
         let cut = |it: &OwnZone| OwnZone {
@@ -32,9 +24,11 @@ impl Codes {
             zones.into_iter().map(cut).filter(|it| !it.sectors.is_empty()).collect();
         zones.sort_by(|one, other| one.name.cmp(&other.name));
         let list = CodeList::whole(zones.iter().map(|it| it.name.clone()));
-        self.of_stays
-            .extend(ALL.into_iter().filter(|it| it.is_zone()).map(|it| (it, list.clone())));
-        Self { zones: zones.into(), ..self }
+        for dimension in ALL.into_iter().filter(|it| it.is_zone()) {
+            self.list_mut(dimension).clone_from(&list);
+        }
+        self.zones = zones.into();
+        self
     }
 
     /// The zones on the list of a dimension of zones, each with the number that the list is indexed by.

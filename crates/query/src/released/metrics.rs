@@ -7,11 +7,11 @@ use engine::publish;
 use engine::run::Places;
 use error::Code;
 use ledger::disk::Machine;
-use publication::dimension::{self, Dimension};
+use publication::dimension::Dimension;
 use publication::{Metric, Metrics, Ratio};
 
+use super::Listed;
 use super::cache::Of;
-use super::{FINE, Listed};
 use crate::error::{Error, Result};
 use crate::fixed::Fixed;
 
@@ -66,8 +66,7 @@ pub(super) fn read((listed, places, coarse): &Of) -> Result<(Fixed, usize)> {
 /// Whether a partner may read a metric, by the rules of cells. A composition or an index would reveal a total over all
 /// places, and a share of a place reveals that place's total.
 pub(super) fn is_open(metric: &Metric, places: Option<&Places>, coarse: bool) -> bool {
-    let named = |key: &str| dimension::ALL.into_iter().find(|it| it.name() == key);
-    let keys = || metric.labels.iter().map(|(key, label)| (named(key), label.as_str()));
+    let keys = || metric.labels.iter().map(|(key, label)| (Dimension::named(key), label.as_str()));
     let is_of_all = metric.name == "composition" || metric.name.ends_with("index");
     let decides = |key: Dimension| match metric.name.as_str() {
         "catchment_share" | "cross_visit_share" => {
@@ -79,7 +78,7 @@ pub(super) fn is_open(metric: &Metric, places: Option<&Places>, coarse: bool) ->
     let is_within = |places: &Places| {
         keys().any(|it| it.0.is_some_and(|key| decides(key) && places.hold(key, it.1)))
     };
-    let is_coarse = |key: Option<Dimension>| key.is_some_and(|it| !FINE.contains(&it));
+    let is_coarse = |key: Option<Dimension>| key.is_some_and(|it| !it.is_fine());
     places.is_none_or(|it| !is_of_all && is_within(it))
         && (!coarse || keys().all(|it| is_coarse(it.0)))
 }

@@ -10,6 +10,7 @@ use arrow::array::{RecordBatch, UInt8Array, UInt16Array, UInt32Array};
 use error::Code;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
+use publication::{Measure, View};
 use serde::{Deserialize, Serialize};
 
 use super::table::{Source, column};
@@ -26,10 +27,10 @@ pub const HOUR_STEPS: u16 = 60 / STEP_MINUTES;
 pub const STAY_STEPS_MIN: u16 = 15 / STEP_MINUTES;
 
 /// 12 for each loaded day: the most stays or trips of one person that a sum allows for. Its interval grows with this.
-pub const STAYS_A_DAY_MAX: u64 = 12;
+pub const STAYS_A_DAY_MAX: u64 = View::Stay.most_a_day(Measure::Rows);
 
 /// 400 for each loaded day: the most kilometres of one person that a sum allows for.
-pub const KILOMETRES_A_DAY_MAX: u64 = 400;
+pub const KILOMETRES_A_DAY_MAX: u64 = View::Trip.most_a_day(Measure::Kilometres);
 
 /// 2 hours: the longest gap within a move, and the most daytime in a gap within a stay.
 pub const GAP_STEPS_MAX: u16 = 2 * HOUR_STEPS;

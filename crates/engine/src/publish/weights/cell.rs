@@ -35,16 +35,12 @@ pub(super) enum Role {
 impl Role {
     /// `None` for a dimension that has no places.
     pub fn of(dimension: Dimension) -> Option<Self> {
-        use Dimension as D;
-        Some(match dimension {
-            D::NightHome | D::NightHomeLad => Self::Home,
-            D::Origin | D::OriginLad | D::OriginZone => Self::From,
-            D::Destination | D::DestinationLad | D::DestinationZone | D::AlsoIn | D::AlsoInLad => {
-                Self::To
-            }
-            home if home.is_home() => Self::Home,
-            place if place.is_zone() || place.level().is_some() => Self::At,
-            _ => return None,
+        use publication::dimension::Role as Of;
+        Some(match dimension.role()? {
+            Of::Home | Of::NightHome => Self::Home,
+            Of::Origin => Self::From,
+            Of::Destination | Of::AlsoIn => Self::To,
+            Of::Present | Of::Workplace => Self::At,
         })
     }
 }

@@ -24,10 +24,6 @@ type ByGroup = [f64; GROUPS];
 /// Which groups are meant.
 pub(super) type Groups = [bool; GROUPS];
 
-/// Places of the home, the finest first.
-const PLACES: [Dimension; 5] =
-    [Dimension::Sector, Dimension::District, Dimension::Lad, Dimension::Area, Dimension::Region];
-
 /// Rounds of raking: a further one moves no weight by a thousandth.
 const ROUNDS: usize = 6;
 
@@ -238,8 +234,9 @@ fn tables<'sheet>(codes: &'sheet Codes, sheet: &'sheet Sheet) -> Vec<Table<'shee
     let whole = levels.filter(|it| !it[0].labels.iter().any(|it| *it == OTHER));
     let mut tables: Vec<Table<'_>> = whole.map(table).collect();
     tables.sort_by_key(|table| {
-        let rank = PLACES.iter().position(|it| table.by.iter().any(|own| own.1 == *it));
-        (rank.unwrap_or(PLACES.len()), table.by.len())
+        let places = Dimension::homes();
+        let rank = places.iter().position(|it| table.by.iter().any(|own| own.1 == *it));
+        (rank.unwrap_or(places.len()), table.by.len())
     });
     tables
 }

@@ -6,10 +6,11 @@
 
 use std::cmp::Reverse;
 
+use publication::dimension::{Dimension, Role};
 use reference::Network;
 
 use super::{Day, Ground, Piece};
-use crate::count::derived_row::{DerivedRow, NO_SECTOR};
+use crate::count::derived_row::DerivedRow;
 use vault::stay::{
     DAYTIME, GAP_STEPS_MAX, HOUR_STEPS, NIGHT_GAP_STEPS_MAX, STAY_STEPS_MIN, STEP_MINUTES, Segment,
     SegmentKind,
@@ -78,7 +79,10 @@ pub(super) fn inbound(
     join_over_midnight(&mut pieces, &ground.network);
     let span = |it: &Piece| Span::new(it.day, [it.start, it.end], Some(it.sector), it.is_stay());
     let spans: Vec<Span> = pieces.iter().map(span).collect();
-    rows.extend(journeys(&spans, &INBOUND, tally).map(|(place, nights)| row([place, 0], nights)));
+    rows.extend(
+        journeys(&spans, &INBOUND, tally)
+            .map(|(place, nights)| row(nights).at(Role::Present, place).pack()),
+    );
 }
 
 /// Appends a packed row for each journey of a customer abroad, with its main country.
@@ -92,7 +96,8 @@ pub(super) fn outbound(
     };
     let spans: Vec<Span> = segments.map(span).collect();
     rows.extend(
-        journeys(&spans, &OUTBOUND, tally).map(|(place, nights)| row([NO_SECTOR, place], nights)),
+        journeys(&spans, &OUTBOUND, tally)
+            .map(|(place, nights)| row(nights).with(Dimension::Mcc, place).pack()),
     );
 }
 
@@ -127,14 +132,8 @@ fn journeys(
     })
 }
 
-fn row(sectors: [u16; 2], nights: u16) -> u64 {
-    DerivedRow {
-        sectors,
-        minutes: nights,
-        bands: [(nights > 0).into(), 0, 0],
-        ..DerivedRow::default()
-    }
-    .pack()
+fn row(nights: u16) -> DerivedRow {
+    DerivedRow::default().adding(nights).with(Dimension::Journey, nights > 0)
 }
 
 /// Extends the last piece of a day and the first of the next to midnight, if they are one stay.

@@ -9,6 +9,8 @@
 
 use std::cmp::Reverse;
 
+use publication::dimension::Role;
+
 use super::Ground;
 use super::anchors::Anchors;
 use crate::count::derived_row::{DerivedRow, NO_SECTOR};
@@ -56,7 +58,9 @@ pub(super) fn row(
     let (before, after) = (usual(before)?, usual(after)?);
     let lad = |home: Home| ground.geography.sectors.get(usize::from(home[0])).map(|it| it.lad);
     let has_moved = !are_one_place(&before, &after) && lad(before) != lad(after);
-    has_moved.then(|| DerivedRow { sectors: [before[0], after[0]], ..DerivedRow::default() }.pack())
+    has_moved.then(|| {
+        DerivedRow::default().at(Role::Origin, before[0]).at(Role::Destination, after[0]).pack()
+    })
 }
 
 /// The home of some months, the latest first.

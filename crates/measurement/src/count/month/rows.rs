@@ -1,13 +1,11 @@
 //! The stays, trips and routine of one person, from the pieces of the month. Proof: ../tally.md. Source: products §10.
 
-use publication::dimension::bands::{
-    DAYS_AWAY, DISTANCES, DWELL, RADII, TRIPS_A_DAY, VISIT_FREQUENCIES, ends, night_and_frequency,
-    ring,
-};
+use publication::dimension::bands::{DISTANCES, RINGS, ring};
+use publication::dimension::{Dimension as D, Role};
 use reference::Point;
 
 use super::anchors::Anchors;
-use super::{Ground, Piece};
+use super::{Day, Ground, Piece};
 use crate::count::derived_row::{DerivedRow, NO_SECTOR};
 use vault::stay::{STEP_MINUTES, SegmentKind};
 
@@ -33,15 +31,16 @@ const WORK: u8 = 1;
 
 /// The ring of somebody without a known home, which is on no list.
 const NO_RING: u8 = u8::MAX;
+const _: () = assert!(!RINGS.edges().len().is_power_of_two(), "its bits need a spare value");
 
 /// 128: the most places of one person that are paired, so that a person's rows fit in memory.
 const PAIRED_MAX: usize = 128;
 
 /// What a district is to a person, over the whole month.
 #[derive(Clone, Copy)]
-struct Habit {
+pub(super) struct Habit {
     district: u16,
-    segment: u8,
+    pub(super) segment: u8,
     /// The band of its distance from the home.
     ring: u8,
     /// The days with a stay, as bits.
@@ -80,11 +79,7 @@ impl Life<'_> {
                 && next.start.saturating_sub(visit.end) <= VISIT_GAP_STEPS_MAX
         };
         self.find_habits(districts);
-        let habit = |it: &Piece| {
-            let at =
-                districts.binary_search_by_key(&self.district(it), |it| Habit::of(*it).district);
-            districts.get(at.ok()?).copied().map(Habit::of)
-        };
+        let habit = |it: &Piece| self.habit(districts, it);
         let passes = self.pieces.iter().filter(|it| {
             it.kind == SegmentKind::Move && habit(it).is_none() && self.segment(it) == VISITOR
         });
@@ -94,27 +89,28 @@ impl Life<'_> {
                 while let Some(next) = pieces.next_if(|it| continues(&visit, it)) {
                     visit.end = next.end;
                 }
-                let (habit, minutes) = (habit(&visit), visit.steps().saturating_mul(STEP_MINUTES));
-                let frequency =
-                    habit.and_then(|it| VISIT_FREQUENCIES.of(it.days.count_ones().into()));
-                let bands = [
-                    habit.map_or(PASSER, |it| it.segment),
-                    DWELL.of(minutes.into()).unwrap_or_default(),
-                    night_and_frequency(visit.is_at_night(), frequency.unwrap_or_default()),
-                ];
+                let habit = habit(&visit);
                 let ring = habit.map_or_else(|| self.ring(self.district(&visit)), |it| it.ring);
-                let sectors = [visit.sector, ring.into()];
-                rows.push(
-                    DerivedRow { sectors, minutes, bands, ..row_at(&visit, visit.start) }.pack(),
-                );
+                let row = row_of_time(&visit)
+                    .with(D::Segment, habit.map_or(PASSER, |it| it.segment))
+                    .banded(D::VisitFrequency, habit.map_or(0, |it| it.days.count_ones()))
+                    .with(D::HomeDistance, ring);
+                rows.push(row.pack());
             }
         };
         append(&mut self.all_stays());
         append(&mut passes.into_iter());
     }
 
+    /// The habit of the district of a piece among the packed `districts`; none without a stay there.
+    pub(super) fn habit(&self, districts: &[(u32, u32)], piece: &Piece) -> Option<Habit> {
+        let at =
+            districts.binary_search_by_key(&self.district(piece), |it| Habit::of(*it).district);
+        districts.get(at.ok()?).copied().map(Habit::of)
+    }
+
     /// Replaces `districts` by the packed habit of each district with a stay, ascending.
-    fn find_habits(&self, districts: &mut Vec<(u32, u32)>) {
+    pub(super) fn find_habits(&self, districts: &mut Vec<(u32, u32)>) {
         let of_stay = |it: &Piece| {
             let (district, segment) = (self.district(it), self.segment(it));
             Habit { district, segment, ring: 0, days: 1 << it.day.number }.pack()
@@ -154,8 +150,10 @@ impl Life<'_> {
         places.sort_unstable();
         places.dedup_by_key(|it| it.0);
         let sectors = || places.iter().take(PAIRED_MAX).filter_map(|it| u16::try_from(it.1).ok());
-        let pair = |sectors| DerivedRow { sectors, ..DerivedRow::default() }.pack();
-        rows.extend(sectors().flat_map(|one| sectors().map(move |other| pair([one, other]))));
+        let pair = |one, other| {
+            DerivedRow::default().at(Role::Present, one).at(Role::AlsoIn, other).pack()
+        };
+        rows.extend(sectors().flat_map(|one| sectors().map(move |other| pair(one, other))));
     }
 
     /// Appends a packed row for each local hour of which one stay covers half or more, in order of time. Where a plan
@@ -163,8 +161,8 @@ impl Life<'_> {
     pub fn hours_of_stays(&self, rows: &mut Vec<u64>) {
         let zones = &self.ground.zones;
         for stay in self.all_stays() {
-            let of_day = row_at(stay, stay.start);
-            let hours = of_day.hour..=stay.day.local.hour(stay.end.saturating_sub(1));
+            let hours =
+                stay.day.local.hour(stay.start)..=stay.day.local.hour(stay.end.saturating_sub(1));
             for hour in hours.filter(|it| stay.within(*it..*it + 1) >= HALF_HOUR_STEPS) {
                 let row = |&place: &u16| {
                     let segment = if zones.are_named() {
@@ -172,12 +170,7 @@ impl Life<'_> {
                     } else {
                         self.segment(stay)
                     };
-                    DerivedRow {
-                        hour,
-                        sectors: [place, NO_SECTOR],
-                        bands: [segment, 0, 0],
-                        ..of_day
-                    }
+                    row_of(stay, hour).at(Role::Present, place).with(D::Segment, segment)
                 };
                 rows.extend(zones.at(0, &stay.sector).iter().map(row).map(DerivedRow::pack));
             }
@@ -189,12 +182,12 @@ impl Life<'_> {
         self.ways().filter_map(|(from, to)| self.trip(from, to))
     }
 
-    /// The same rows, packed, with the kilometres between their masts as their length.
+    /// The same rows, packed, which add the kilometres between their masts.
     pub fn trips_in_kilometres(&self) -> impl Iterator<Item = u64> {
         self.ways().filter_map(|(from, to)| {
             let metres = self.ground.network.distance_m(from.mast, to.mast);
             let reached = (0..u16::MAX).take_while(|it| 1e3 * f64::from(*it) - 500.0 <= metres);
-            Some(DerivedRow { minutes: reached.last()?, ..self.trip(from, to)? }.pack())
+            Some(self.trip(from, to)?.adding(reached.last()?).pack())
         })
     }
 
@@ -218,12 +211,14 @@ impl Life<'_> {
             (_, true) => WORK,
             _ => OTHER,
         };
-        Some(DerivedRow {
-            sectors: [from.sector, to.sector],
-            minutes: from.gap_to(to)?.saturating_mul(STEP_MINUTES),
-            bands: [purpose, distance, ends([0, 1].map(activity))],
-            ..row_at(from, from.end)
-        })
+        let row = row_on(from.day, from.day.local.hour(from.end))
+            .at(Role::Origin, from.sector)
+            .at(Role::Destination, to.sector)
+            .with(D::Purpose, purpose)
+            .with(D::DistanceBand, distance)
+            .with(D::OriginActivity, activity(0))
+            .with(D::DestinationActivity, activity(1));
+        Some(row.adding(from.gap_to(to)?.saturating_mul(STEP_MINUTES)))
     }
 
     /// The row of the month's attributes; none for a person without a stay.
@@ -237,14 +232,13 @@ impl Life<'_> {
         let weighted =
             |it: &Piece| Some((self.ground.network.point(it.mast)?, f64::from(it.steps())));
         let radius = Point::gyration_m(self.all_stays().filter_map(weighted));
-        let bands = [DAYS_AWAY.of(away), TRIPS_A_DAY.of(trips.round()), RADII.of(radius)];
-        Some(DerivedRow {
-            sectors: [self.anchors.home, self.anchors.work]
-                .map(|it| it.map_or(NO_SECTOR, |it| it.sector)),
-            bands: bands.map(Option::unwrap_or_default),
-            hour: self.anchors.agreement(self.ground),
-            ..DerivedRow::default()
-        })
+        let row = DerivedRow::default()
+            .at(Role::NightHome, self.anchors.home.map_or(NO_SECTOR, |it| it.sector))
+            .at(Role::Workplace, self.anchors.work.map_or(NO_SECTOR, |it| it.sector))
+            .banded(D::DaysAway, away)
+            .banded(D::TripsADay, trips.round())
+            .banded(D::Radius, radius);
+        Some(row.with(D::HomeAgreement, self.anchors.agreement(self.ground)))
     }
 
     fn district(&self, piece: &Piece) -> u16 {
@@ -270,13 +264,18 @@ impl Life<'_> {
     }
 }
 
-/// A row in the sector of a piece, at a step of its day.
-pub(super) fn row_at(piece: &Piece, step: u16) -> DerivedRow {
-    DerivedRow {
-        sectors: [piece.sector, NO_SECTOR],
-        weekend: piece.day.is_free,
-        day: piece.day.number,
-        hour: piece.day.local.hour(step),
-        ..DerivedRow::default()
-    }
+fn row_on(day: Day, hour: u8) -> DerivedRow {
+    DerivedRow::default().with(D::Day, day.number).with(D::DayType, day.is_free).with(D::Hour, hour)
+}
+
+/// A row in the sector of a piece, at an hour of its day.
+pub(super) fn row_of(piece: &Piece, hour: u8) -> DerivedRow {
+    row_on(piece.day, hour).at(Role::Present, piece.sector)
+}
+
+/// The row of a time in one place, which adds its minutes.
+pub(super) fn row_of_time(time: &Piece) -> DerivedRow {
+    let minutes = time.steps().saturating_mul(STEP_MINUTES);
+    let row = row_of(time, time.day.local.hour(time.start));
+    row.adding(minutes).banded(D::Dwell, minutes).with(D::Night, time.is_at_night())
 }

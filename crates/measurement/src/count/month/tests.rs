@@ -1,11 +1,12 @@
 //! Worked examples of months on a line of masts, 2 km apart: each is near its two neighbours, and has a district of its own.
 
 use jiff::tz::TimeZone;
-use publication::dimension::bands::{ends, night_and_frequency};
+use publication::dimension::Dimension as D;
 use reference::{Mast, SectorShare};
 
 use super::*;
-use crate::count::derived_row::{DerivedRow, NO_SECTOR, time};
+use crate::count::derived_row::{NO_SECTOR, time};
+use crate::count::layout::part;
 use vault::stay::Segment;
 
 /// The sector of a mast.
@@ -34,6 +35,7 @@ fn ground(days: impl Iterator<Item = i8>) -> Arc<Ground> {
     };
     let network = Network::new((0..80).map(mast).collect());
     Arc::new(Ground {
+        has_segments: false,
         network: Arc::new(network),
         geography: Arc::clone(Geography::built_in()),
         days: days.map(day).collect(),
@@ -103,22 +105,43 @@ fn rows(view: View, home: u16, days: &[&str]) -> Vec<u64> {
     rows_from(1, view, home, days)
 }
 
-/// A row by date, hour, minutes, masts and bands.
-fn row((day, hour, minutes): (u8, u8, u16), masts: &[u16], bands: [u8; 3]) -> u64 {
-    let sectors = [0, 1].map(|at| masts.get(at).map_or(NO_SECTOR, |it| sector(*it)));
-    let weekend = matches!(day % 7, 3 | 4);
-    DerivedRow { sectors, weekend, day: day - 1, hour, minutes, bands }.pack()
+/// A row by date, hour and minutes, with other values.
+fn row((day, hour, minutes): (u8, u8, u16), dimensions: &[D], values: &[u16]) -> u64 {
+    let row = DerivedRow::default().with(D::Day, day - 1).with(D::Hour, hour).adding(minutes);
+    let row = row.with(D::DayType, matches!(day % 7, 3 | 4));
+    dimensions.iter().zip(values).fold(row, |row, it| row.with(*it.0, *it.1)).pack()
+}
+
+/// A stay at a mast, with its segment, dwell, night and frequency.
+fn stay(when: (u8, u8, u16), mast: u16, bands: &[u16]) -> u64 {
+    let all = [D::PresentIn, D::Segment, D::Dwell, D::Night, D::VisitFrequency];
+    row(when, &all, &[&[sector(mast)], bands].concat())
+}
+
+/// A trip between two places, with its purpose, distance and the activities at its ends.
+fn trip(when: (u8, u8, u16), ends: [u16; 2], bands: [u16; 4]) -> u64 {
+    let all = [
+        D::Origin,
+        D::Destination,
+        D::Purpose,
+        D::DistanceBand,
+        D::OriginActivity,
+        D::DestinationActivity,
+    ];
+    row(when, &all, &[&ends[..], &bands].concat())
 }
 
 /// The stays of a person, without their rings.
 fn stays_from(first: i8, home: u16, days: &[&str]) -> Vec<u64> {
-    let no_ring = DerivedRow { sectors: [0, NO_SECTOR], ..DerivedRow::default() }.pack();
-    rows_from(first, View::Stay, home, days).into_iter().map(|it| it | no_ring).collect()
+    let ring = DerivedRow::default().with(D::HomeDistance, u8::MAX).pack();
+    rows_from(first, View::Stay, home, days).into_iter().map(|it| it & !ring).collect()
 }
 
 /// The routine of somebody whose night home, if there is one, is in the sector of the address.
-fn routine(masts: &[u16], bands: [u8; 3]) -> [u64; 1] {
-    [row((1, if masts.is_empty() { 0 } else { 2 }, 0), masts, bands)]
+fn routine(masts: &[u16], bands: [u16; 3]) -> [u64; 1] {
+    let [home, work] = [0, 1].map(|at| masts.get(at).map_or(NO_SECTOR, |it| sector(*it)));
+    let all = [D::NightHome, D::Workplace, D::HomeAgreement, D::DaysAway, D::TripsADay, D::Radius];
+    [row((1, 0, 0), &all, &[[home, work, if masts.is_empty() { 0 } else { 2 }], bands].concat())]
 }
 
 /// No gap is longer than its trip takes, so no coin has a choice.
@@ -138,17 +161,17 @@ fn trips(days: &[&str]) -> Vec<[u16; 2]> {
 #[test]
 fn a_commuter_has_a_home_a_workplace_a_visit_and_a_pass() {
     let stays = [
-        row((1, 0, 450), &[0], [0, 4, 1]),
-        row((1, 8, 540), &[6], [1, 5, 0]),
-        row((1, 17, 70), &[9], [2, 2, 0]),
-        row((1, 19, 300), &[0], [0, 4, 1]),
-        row((1, 7, 10), &[3], [3, 0, 1]),
+        stay((1, 0, 450), 0, &[0, 4, 1]),
+        stay((1, 8, 540), 6, &[1, 5, 0]),
+        stay((1, 17, 70), 9, &[2, 2, 0]),
+        stay((1, 19, 300), 0, &[0, 4, 1]),
+        stay((1, 7, 10), 3, &[3, 0, 1]),
     ];
     assert_eq!(stays_from(1, 0, &[COMMUTE]), stays);
     let trips = [
-        row((1, 7, 30), &[0, 6], [0, 2, ends([0, 1])]),
-        row((1, 17, 20), &[6, 9], [2, 1, ends([1, 2])]),
-        row((1, 18, 30), &[9, 0], [1, 2, ends([2, 0])]),
+        trip((1, 7, 30), [0, 6].map(sector), [0, 2, 0, 1]),
+        trip((1, 17, 20), [6, 9].map(sector), [2, 1, 1, 2]),
+        trip((1, 18, 30), [9, 0].map(sector), [1, 2, 2, 0]),
     ];
     assert_eq!(rows(View::Trip, 0, &[COMMUTE]), trips);
     // 750 minutes at 0 km, 540 at 12 and 70 at 18: the centre is at 5.69 km, and the radius is 6.4 km.
@@ -158,14 +181,15 @@ fn a_commuter_has_a_home_a_workplace_a_visit_and_a_pass() {
 #[test]
 fn somebody_who_never_moves_is_a_resident_without_trips_or_work() {
     let month = [AT_HOME; 20];
-    assert_eq!(
-        stays_from(1, 0, &month)[19],
-        row((20, 0, 1_440), &[0], [0, 5, night_and_frequency(false, 2)])
-    );
+    assert_eq!(stays_from(1, 0, &month)[19], stay((20, 0, 1_440), 0, &[0, 5, 0, 2]));
     assert!(rows(View::Trip, 0, &month).is_empty());
     assert_eq!(
         rows(View::Routine, 5, &month),
-        [row((1, 4, 0), &[0], [0; 3])],
+        [row(
+            (1, 0, 0),
+            &[D::NightHome, D::Workplace, D::HomeAgreement],
+            &[sector(0), NO_SECTOR, 4]
+        )],
         "an address in the same authority"
     );
     assert!(rows(View::Routine, 0, &[""]).is_empty());
@@ -197,11 +221,11 @@ fn a_silent_night_is_spent_at_home_unless_the_person_is_seen_on_both_sides_of_it
 #[test]
 fn the_day_on_which_the_clocks_go_back_has_twenty_five_hours() {
     let found = stays_from(25, 0, &["0:00-8:00@0 8:30-24:00@0", "?6:00-6:10@0"]);
-    assert_eq!(found[0], row((25, 0, 1_500), &[0], [0, 5, night_and_frequency(true, 1)]));
+    assert_eq!(found[0], stay((25, 0, 1_500), 0, &[0, 5, 1, 1]));
     let found = rows_from(25, View::Trip, 0, &["0:00-8:00@0 8:20-25:00@4"]);
     assert_eq!(
         found,
-        [row((25, 7, 20), &[0, 4], [1, 1, ends([0, 2])])],
+        [trip((25, 7, 20), [0, 4].map(sector), [1, 1, 0, 2])],
         "8 hours after midnight it is 07:00"
     );
 }
@@ -287,7 +311,7 @@ fn a_workplace_needs_two_days_and_a_firm_home_ten_nights() {
             (1..=30).map(|it| if dates.contains(&it) { day } else { other }).collect();
         let &[own] = &rows(View::Routine, 0, &days)[..] else { panic!("one routine") };
         let work = (own >> 38 & 0xffff != u64::from(NO_SECTOR)).then(|| mast(own, 38));
-        (mast(own, 22), work, time(own).1)
+        (mast(own, 22), work, part(own, D::HomeAgreement))
     };
     let nights = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
     assert_eq!(month("1:00-6:00@0", &nights, ""), (0, None, 2));
@@ -304,7 +328,7 @@ fn a_workplace_needs_two_days_and_a_firm_home_ten_nights() {
 
 #[test]
 fn the_home_counts_in_the_sector_of_the_address_if_its_mast_serves_that() {
-    let at = |mast| [row((1, 0, 1_440), &[mast], [0, 5, 0])];
+    let at = |mast| [stay((1, 0, 1_440), mast, &[0, 5, 0])];
     assert_eq!(stays_from(1, 15, &["1:00-6:00@15 12:00-13:00@15"]), at(15));
     assert_eq!(stays_from(1, 2, &["1:00-6:00@15"]), at(16), "by the coin");
 }
@@ -324,8 +348,7 @@ fn a_person_is_new_in_a_district_with_one_day_and_has_returned_with_two() {
     let twice = "0:00-9:40@0 10:00-11:00@4 12:00-14:40@0 15:00-16:00@4 16:20-24:00@0";
     let last =
         |days: &[&str]| stays_from(3, 0, days).into_iter().rfind(|it| mast(*it, 22) == 4).unwrap();
-    let stay =
-        |day, frequency| row((day, 15, 60), &[4], [2, 2, night_and_frequency(false, frequency)]);
+    let stay = |day, frequency| stay((day, 15, 60), 4, &[2, 2, 0, frequency]);
     assert_eq!(last(&[twice]), stay(3, 0), "two visits of one day");
     assert_eq!(last(&[twice, twice]), stay(4, 1));
     let weekends: Vec<&str> = (0..15).map(|it| if it % 7 < 2 { twice } else { "" }).collect();
@@ -340,10 +363,10 @@ fn a_ring_is_the_distance_from_the_address_to_the_middle_of_the_district() {
         let sector = land.sector_index(home).unwrap_or(NO_SECTOR);
         let day = segments("10:00-11:00@0");
         let person = Person { token: 7, gender: 0, age_band: 0, sector, unseen: 0 };
-        derived(&ground(3..4), View::Stay, person, &[day]).0[0] >> 38 & 0xffff
+        part(derived(&ground(3..4), View::Stay, person, &[day]).0[0], D::HomeDistance)
     };
     // Mast 0 is in AB10, in Aberdeen: Stonehaven is 20 km from there, and Manchester 400.
-    assert_eq!(["AB10 6", "AB39 2", "M1 1", "none"].map(ring), [0, 3, 5, 255]);
+    assert_eq!(["AB10 6", "AB39 2", "M1 1", "none"].map(ring), [0, 3, 5, 7]);
 }
 
 #[test]
@@ -358,16 +381,25 @@ fn kilometres_are_those_between_the_masts() {
 
 #[test]
 fn each_place_with_a_stay_pairs_with_each() {
-    let pairs = [[0, 0], [0, 6], [6, 0], [6, 6]].map(|it| row((1, 0, 0), &it, [0; 3]));
+    let pairs = [[0, 0], [0, 6], [6, 0], [6, 6]]
+        .map(|it| row((1, 0, 0), &[D::PresentIn, D::AlsoIn], &it.map(sector)));
     assert_eq!(rows(View::Pair, 0, &["1:00-7:00@0 >7:30-7:40@3 9:00-12:00@6", AT_HOME]), pairs);
 }
 
 /// The present rows of a day: each run of hours with its mast.
 fn present(day: u8, runs: &[(std::ops::RangeInclusive<u8>, u16)]) -> Vec<u64> {
     let of_run = |(hours, mast): (std::ops::RangeInclusive<u8>, u16)| {
-        hours.map(move |it| row((day, it, 0), &[mast], [0; 3]))
+        hours.map(move |it| stay((day, it, 0), mast, &[]))
     };
     runs.iter().cloned().flat_map(of_run).collect()
+}
+
+#[test]
+fn the_present_population_has_the_segment_of_its_district() {
+    let ground = Ground { has_segments: true, ..Arc::into_inner(ground(1..2)).unwrap() };
+    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0), unseen: 0 };
+    let (found, _) = derived(&Arc::new(ground), View::Present, person, &[segments(COMMUTE)]);
+    assert_eq!([3, 12, 18, 22].map(|hour| part(found[hour], D::Segment)), [0, 1, 2, 0]);
 }
 
 #[test]
@@ -419,22 +451,22 @@ fn a_zone_has_a_row_for_each_time_in_it_and_zones_may_overlap() {
     );
     let day = segments(&COMMUTE.replace("19:00-24:00@0", "18:50-19:25@12 19:50-24:00@0"));
     let rows = |view| derived(&ground, view, person, std::slice::from_ref(&day)).0;
-    let row = |sectors, hour, minutes, bands| {
-        DerivedRow { sectors, hour, minutes, bands, ..DerivedRow::default() }.pack()
+    let time_in = |hour, minutes, values: [u16; 4]| {
+        row((1, hour, minutes), &[D::Zone, D::ZoneSegment, D::Dwell, D::Night], &values)
     };
     let times = [
         // From the pass at 7:40 to the end of work at 17:00, and from work to the end of the errand at 18:30.
-        row([0, NO_SECTOR], 7, 560, [1, 5, 0]),
-        row([1, NO_SECTOR], 8, 630, [1, 5, 0]),
-        row([2, NO_SECTOR], 7, 10, [3, 0, 1]),
-        row([2, NO_SECTOR], 18, 35, [2, 1, 0]),
+        time_in(7, 560, [0, 1, 5, 0]),
+        time_in(8, 630, [1, 1, 5, 0]),
+        time_in(7, 10, [2, 3, 0, 1]),
+        time_in(18, 35, [2, 2, 1, 0]),
     ];
     assert_eq!(rows(View::ZonePresence), times);
     let trips = [
-        row([0, sector(9)], 17, 20, [2, 1, ends([1, 2])]),
-        row([1, sector(9)], 17, 20, [2, 1, ends([1, 2])]),
-        row([1, sector(12)], 18, 20, [2, 1, ends([2, 2])]),
-        row([2, sector(0)], 19, 25, [1, 2, ends([2, 0])]),
+        trip((1, 17, 20), [0, sector(9)], [2, 1, 1, 2]),
+        trip((1, 17, 20), [1, sector(9)], [2, 1, 1, 2]),
+        trip((1, 18, 20), [1, sector(12)], [2, 1, 2, 2]),
+        trip((1, 19, 25), [2, sector(0)], [1, 2, 2, 0]),
     ];
     assert_eq!(rows(View::Trip), trips);
 }
@@ -442,10 +474,13 @@ fn a_zone_has_a_row_for_each_time_in_it_and_zones_may_overlap() {
 /// The main destination and the nights of each journey.
 fn journeys(view: View, days: &[&str]) -> Vec<(u16, u64)> {
     let place = |row: u64| {
-        u16::try_from(row >> if view == View::Inbound { 22 } else { 38 } & 0xffff).unwrap()
+        u16::try_from(part(row, if view == View::Inbound { D::PresentIn } else { D::Mcc })).unwrap()
     };
     let found = rows(view, 0, days);
-    assert!(found.iter().all(|it| it >> 54 == u64::from(it & 0x7ff > 0)), "overnight or not");
+    assert!(
+        found.iter().all(|it| part(*it, D::Journey) == usize::from(it & 0x7ff > 0)),
+        "overnight or not"
+    );
     found.into_iter().map(|it| (place(it), it & 0x7ff)).collect()
 }
 

@@ -6,15 +6,13 @@
 
 use std::collections::BTreeMap;
 
-use publication::dimension::Dimension;
-use publication::dimension::bands::DWELL;
+use publication::dimension::{Dimension, Role};
 use serde::{Deserialize, Serialize};
 
 use super::Piece;
-use super::rows::{Life, PASSER, RESIDENT, VISIT_GAP_STEPS_MAX, VISITOR, WORKER, row_at};
-use crate::count::derived_row::{DerivedRow, NO_SECTOR};
+use super::rows::{Life, PASSER, RESIDENT, VISIT_GAP_STEPS_MAX, VISITOR, WORKER, row_of_time};
+use crate::count::derived_row::DerivedRow;
 use planning::plan::PrivatePlan;
-use vault::stay::STEP_MINUTES;
 
 /// The zones that have each sector.
 type Members = BTreeMap<u16, Vec<u16>>;
@@ -57,9 +55,10 @@ impl Zones {
 
     /// Appends the packed rows of a trip.
     pub fn append_trip(&self, trip: DerivedRow, rows: &mut Vec<u64>) {
-        for &from in self.at(0, &trip.sectors[0]) {
-            let ends = self.at(1, &trip.sectors[1]).iter();
-            rows.extend(ends.map(|&to| DerivedRow { sectors: [from, to], ..trip }.pack()));
+        let ends = [Role::Origin, Role::Destination].map(|it| trip.place(it));
+        for &from in self.at(0, &ends[0]) {
+            let row = |&to| trip.at(Role::Origin, from).at(Role::Destination, to).pack();
+            rows.extend(self.at(1, &ends[1]).iter().map(row));
         }
     }
 }
@@ -86,13 +85,8 @@ impl Life<'_> {
                     time.end = time.end.max(next.end);
                     segment = segment.min(self.segment_in(zone, next));
                 }
-                let minutes = time.steps().saturating_mul(STEP_MINUTES);
-                let dwell = DWELL.of(minutes.into()).unwrap_or_default();
-                let (sectors, bands) =
-                    ([zone, NO_SECTOR], [segment, dwell, time.is_at_night().into()]);
-                rows.push(
-                    DerivedRow { sectors, minutes, bands, ..row_at(&time, time.start) }.pack(),
-                );
+                let row = row_of_time(&time).at(Role::Present, zone);
+                rows.push(row.with(Dimension::ZoneSegment, segment).pack());
             }
         }
     }

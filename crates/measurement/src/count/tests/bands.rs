@@ -1,7 +1,6 @@
 //! Tables by bands of districts in one family: by hand, and for people whose rows contradict each other.
 
 use publication::Measure;
-use publication::dimension::bands::night_and_frequency;
 use reference::Level;
 
 use super::*;
@@ -27,8 +26,8 @@ fn banded(limit: u32) -> PrivatePlan {
 fn counters(spec: &TallySpec, people: &[&[Stay]]) -> Counters {
     let row = |&(district, segment, frequency, ring): &Stay| {
         let sector = Geography::built_in().sectors_of(Level::District, district).next().unwrap().0;
-        let bands = [segment, 0, night_and_frequency(false, frequency)];
-        DerivedRow { sectors: [sector, ring], bands, ..DerivedRow::default() }.pack()
+        let row = DerivedRow::default().with(PresentIn, sector).with(Segment, segment);
+        row.with(VisitFrequency, frequency).with(HomeDistance, ring).pack()
     };
     let mut tally = Tally::new(spec.clone(), BoundingKey::from_bytes(KEY)).unwrap();
     for (token, stays) in (0..).zip(people) {
