@@ -59,7 +59,12 @@ impl Features {
             "gpkg" => simple::geopackage(path, layer),
             _ => Err("its format is not known; unpack a .zip or .kmz first".into()),
         };
-        let wrong = |what: String| Error::input(Code::I90, what).at(path.display());
+        Self::in_degrees(parsed, crs).map_err(|it| it.at(path.display()))
+    }
+
+    /// The polygons that were read, converted from the system `crs`, or else from the one that their file names.
+    fn in_degrees(parsed: Parsed<record::Layer>, crs: Option<&Crs>) -> Result<Self> {
+        let wrong = |what: String| Error::input(Code::I90, what);
         let unread = |it| wrong(format!("the shapes cannot be read: {it}")).allowed(ENDINGS);
         let (mut all, named) = parsed.map_err(unread)?;
         let others = all.extract_if(.., |it| it.polygons.is_empty()).count();
@@ -69,7 +74,7 @@ impl Features {
                 .remedy("for a point, give a circle with --circle; draw a strip around a line"));
         }
         let named = || named.map_or_else(|| Ok(Crs::default()), |it| it.parse::<Crs>());
-        let crs = crs.cloned().map_or_else(named, Ok).map_err(|it| it.at(path.display()))?;
+        let crs = crs.cloned().map_or_else(named, Ok)?;
         for corner in all.iter_mut().flat_map(|it| &mut it.polygons).flatten().flatten() {
             let (x, y) = corner.x_y();
             let outside = || wrong(format!("the corner ({x}, {y}) lies outside of {}", crs.name()));
@@ -85,13 +90,10 @@ impl Features {
     pub fn of_text(text: &str) -> Result<Self> {
         let parsed = match text.trim_start().chars().next() {
             Some('{') => simple::geojson(text.as_bytes()),
-            Some('<') => kml::read(text.as_bytes()),
+            Some('<') => kml::read(text.as_bytes()).map(|it| (it, None)),
             _ => simple::wkt(text.as_bytes()),
         };
-        let unread = |it| Error::input(Code::I90, format!("the shapes cannot be read: {it}"));
-        let mut all = parsed.map_err(unread)?;
-        let others = all.extract_if(.., |it| it.polygons.is_empty()).count();
-        Ok(Self { all, others })
+        Self::in_degrees(parsed, None)
     }
 
     /// Keeps the features that have this value in a field.
