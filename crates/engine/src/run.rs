@@ -28,7 +28,9 @@ mod life;
 mod look_back;
 mod loss;
 mod officers;
+mod outages;
 mod owed;
+mod own_release;
 mod partner;
 mod published;
 mod ready;
@@ -74,6 +76,7 @@ pub use life::{Life, Stage, Taken, lives};
 pub use loss::{give_up, go_on, lost};
 pub use officers::{Nominee, Roster, Seat};
 pub(crate) use owed::{charges_in_span, kept_until};
+pub use own_release::{OWN_PRODUCT, own_releases, releases_of_partners};
 pub use partner::{Months, Partner, Places};
 pub use ready::Seen;
 pub use recipients::{Notice, notices};
@@ -279,6 +282,24 @@ impl<'run> Run<'run> {
         if growth.as_ref().is_none_or(|it| it.series.is_none()) {
             self.check_calendar(history, self.policy.product(product)?, period)?;
         }
+        let public = Partner { name: "public".to_owned(), ..Partner::operator() };
+        self.release_product(
+            (&vault, snapshot),
+            (plan, growth),
+            ledger,
+            (&public, correction.unwrap_or_default()),
+        )
+    }
+
+    /// Releases the plan of a product with its population figures and its page, for a partner and a reason.
+    fn release_product(
+        &self,
+        (vault, snapshot): (&Vault, &Snapshot),
+        (plan, growth): (PrivatePlan, Option<Box<Growth>>),
+        ledger: Ledger,
+        (partner, reason): (&Partner, &str),
+    ) -> Result<Outcome> {
+        let (product, period) = (&plan.subject, plan.period);
         let since = self.residents_since(period);
         let census = vault.population()?.map(|it| (it.census(&snapshot.geography), since));
         let (title, names) = (format!("{product} {}", snapshot.period), vault.names()?);
@@ -301,10 +322,8 @@ impl<'run> Run<'run> {
                 account,
             ))
         };
-        let public = Partner { name: "public".to_owned(), ..Partner::operator() };
-        let reason = correction.unwrap_or_default();
-        let asked = Asked { partner: &public, census, page: Some(&page), reason, growth };
-        self.release((&vault, snapshot), plan, ledger, asked)
+        let asked = Asked { partner, census, page: Some(&page), reason, growth };
+        self.release((vault, snapshot), plan, ledger, asked)
     }
 
     /// Refuses a month with too few days, unless that is accepted.
@@ -557,7 +576,11 @@ impl<'run> Run<'run> {
         asked: Asked<'_>,
     ) -> Result<Outcome> {
         let hash = plan.hash()?;
-        let request = self.request((&plan, snapshot), hash, &asked.partner.name)?;
+        let mut request = self.request((&plan, snapshot), hash, &asked.partner.name)?;
+        // Whatever is measured for a partner comes out of its share, and is kept from everybody else.
+        if matches!(asked.partner.who, Who::Party(_)) {
+            request.subject = ledger::Subject::Question;
+        }
         let secret = BoundingSecret::of(self.instance, snapshot.period)?;
         let key = secret.for_plan(&hash);
         let mut entropy =
@@ -573,13 +596,14 @@ impl<'run> Run<'run> {
                 .map(|it| &it.market_shares),
             disk: Arc::new(Machine),
             ledger,
-            releases: self.instance.published_dir(&plan.subject),
+            releases: self.instance.published_dir(&request.subject),
             reserve: self.policy.reserve,
             allowance: asked.partner.allowance,
             code_hash: self.code_hash,
             census: asked.census,
             missing: snapshot.missing(plan.view),
             places: snapshot.places(plan.view),
+            outages: outages::Lost::of(vault, snapshot, &plan)?,
             synthetic: self.instance.config.synthetic,
             records: snapshot.homes.clone(),
             clock: self.clock,

@@ -21,7 +21,7 @@ pub use days::{Class, Day, DayState};
 use error::Result;
 pub use journal::{Journal, LastRun, Loaded, Refused, RunLock, RunState};
 use planning::policy::{Within, questions};
-pub use releases::{Loads, Release, ReleaseState, acknowledge, releases};
+pub use releases::{Loads, Release, ReleaseState, acknowledge, partners_due, releases};
 use vault::Vault;
 use vault::instance::{Instance, free, size};
 use vault::keys::life::{self, KeyRecord};

@@ -208,7 +208,7 @@ fn zones(
     codes.retain(|it| ![ALL, OTHER, ""].contains(it));
     let zone = |(code, at): (&str, i32)| {
         let number =
-            level.and_then(|it| i32::try_from(u64::from(land.zone_in(it, code)?) + 1).ok());
+            level.and_then(|it| i32::try_from(land.position(it, code)? + 1).ok());
         let name = level.and_then(|it| land.name_of(it, code)).unwrap_or(code);
         Zone { number: number.unwrap_or(at), code: code.to_owned(), name: name.to_owned() }
     };

@@ -143,6 +143,11 @@ fn facts(
     ];
     let caveat = of.caveat();
     notes.splice(0..0, caveat.into_iter().chain(publication::omissions(of)));
+    notes.extend(publication.sheet.has_outages().then(|| {
+        "outage: the share of radio cells' hours that was lost at the place and time of a row. Above 0, a count may be \
+         too low, or hidden, because masts had failed and not because people were absent."
+            .to_owned()
+    }));
     notes.extend(of.weights.as_ref().map(|it| {
         format!(
             "Columns with _weighted are of the adult population: the customers' figure times weight, which is adults of \
@@ -325,6 +330,7 @@ fn measures(sheet: &Sheet) -> Vec<Measure> {
             _ if let Some(measure) = summed => (measure.facts().unit, Shape::Integer),
             name if name.starts_with("index") => ("base = 100", Shape::Decimal(1)),
             BIAS => ("share of the interval", Shape::Decimal(2)),
+            publication::OUTAGE => ("share of radio cells' hours", Shape::Decimal(3)),
             PLACE_ERROR => ("share of people", Shape::Decimal(2)),
             _ => ("share", Shape::Decimal(5)),
         };
@@ -410,6 +416,7 @@ fn cell(sheet: &Sheet, row: &Row) -> Cell {
     if is_missing {
         values.fill(Value::Missing);
     }
+    values.extend(sheet.has_outages().then(|| Value::Number(sheet.outage(row))));
     Cell { values, status }
 }
 

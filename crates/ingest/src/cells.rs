@@ -5,7 +5,7 @@
 //! This module holds no personal data.
 
 use std::cmp::Ordering;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::ops::Range;
 use std::path::Path;
@@ -170,6 +170,27 @@ impl Cells {
             |it: &Deployment| (it.days() >> FIRST_DAY != 0).then(|| sites.add(it.lat, it.lon));
         let masts = self.deployments.iter().map(mast).collect();
         (sites, masts)
+    }
+
+    /// The names of the cells at each mast, by its number.
+    #[must_use]
+    pub fn by_mast(&self) -> BTreeMap<u32, BTreeSet<&str>> {
+        let masts = self.mast_sites().1;
+        let own = self.by_cell.iter().flat_map(|(cell, it)| it.0.clone().map(move |at| (cell, at)));
+        let own = own.filter_map(|(cell, at)| {
+            Some(((*masts.get(usize::try_from(at).ok()?)?)?, str::from_utf8(cell).ok()?))
+        });
+        own.fold(BTreeMap::<_, BTreeSet<_>>::new(), |mut all, (mast, cell)| {
+            all.entry(mast).or_default().insert(cell);
+            all
+        })
+    }
+
+    /// The number of a cell's deployment on a day, or else of its last.
+    #[must_use]
+    pub fn deployment_near(&self, cell: &str, day: Option<u8>) -> Option<usize> {
+        let last = || self.by_cell.get(cell.as_bytes())?.0.clone().next_back();
+        usize::try_from(day.and_then(|it| self.deployment(cell, it).ok()).or_else(last)?).ok()
     }
 
     /// The first deployment of a cell, which most events refer to; it has no days where the cell is unknown.

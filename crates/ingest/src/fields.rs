@@ -193,3 +193,24 @@ pub mod names {
     pub const LATITUDE: RealField = RealField::of(Class::Names, "latitude");
     pub const LONGITUDE: RealField = RealField::of(Class::Names, "longitude");
 }
+
+/// The columns of [`Class::Outages`].
+pub mod outages {
+    use super::{Class, IntegerField, TextField};
+
+    pub const CELL_ID: TextField = TextField::of(Class::Outages, "cell_id");
+    pub const START: IntegerField = IntegerField::of(Class::Outages, "start");
+    pub const END: IntegerField = IntegerField::of(Class::Outages, "end");
+}
+
+/// The columns of [`Class::Coverage`].
+pub mod coverage {
+    use super::{Class, RealField, TextField};
+
+    pub const CELL_ID: TextField = TextField::of(Class::Coverage, "cell_id");
+    pub const ZONE: TextField = TextField::of(Class::Coverage, "zone");
+    pub const GEOMETRY: TextField = TextField::of(Class::Coverage, "geometry");
+    pub const LATITUDE: RealField = RealField::of(Class::Coverage, "latitude");
+    pub const LONGITUDE: RealField = RealField::of(Class::Coverage, "longitude");
+    pub const SHARE: RealField = RealField::of(Class::Coverage, "share");
+}

@@ -45,10 +45,12 @@ use engine::vault::places;
 use engine::vault::table::Table;
 use error::{Error, Result, io_error};
 
+mod coverage;
 mod days;
 mod guests;
 mod homes;
 mod masts;
+mod outages;
 mod persons;
 mod public;
 mod replaced;
@@ -231,7 +233,9 @@ impl<'door> Load<'door> {
         report.areas_left_out = self.codes_of(&shut.districts);
         self.check_ready(files, &cells, &report.sims_excluded)?;
         self.guests(of(Class::Events), &cells, &countries)?;
-        let masts = self.masts(&cells, &shut, built)?;
+        self.outages(of(Class::Outages), &cells)?;
+        let maps = self.coverage_maps(of(Class::Coverage), &cells)?;
+        let masts = self.masts(&cells, &shut, (built, maps))?;
         let intake = self.intake(cells, shut, sites, countries.clone())?;
         self.presence(files, (&intake, masts), report)?;
         self.visit(files, &intake, report)?;

@@ -138,6 +138,8 @@ pub enum Format {
     Zeek,
     /// A list of OpenCelliD, with or without its header.
     Opencellid,
+    /// The polygons of GeoJSON, a GeoPackage, a Shapefile or KML: their fields, and a column `geometry`.
+    Shapes,
 }
 
 #[derive(Deserialize)]

@@ -32,6 +32,10 @@ pub enum Class {
     Population,
     /// Public names of roads and places.
     Names,
+    /// Times in which cells were out of service.
+    Outages,
+    /// Where the people are whom each cell serves.
+    Coverage,
 }
 
 /// What the values of a column are.
@@ -203,9 +207,21 @@ const NAMES: &[Column] = &[
     may("longitude", Kind::Real),
 ];
 
+const OUTAGES: &[Column] =
+    &[must("cell_id", Kind::Text), must("start", Kind::Time), may("end", Kind::Time)];
+
+const COVERAGE: &[Column] = &[
+    must("cell_id", Kind::Text),
+    may("zone", Kind::Text),
+    may("geometry", Kind::Geometry),
+    may("latitude", Kind::Real),
+    may("longitude", Kind::Real),
+    may("share", Kind::Real),
+];
+
 impl Class {
     /// All, in the order in which they are documented.
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 14] = [
         Self::OptOut,
         Self::Customers,
         Self::Cells,
@@ -218,6 +234,8 @@ impl Class {
         Self::Countries,
         Self::Population,
         Self::Names,
+        Self::Outages,
+        Self::Coverage,
     ];
 
     /// The canonical columns, in the order in which every chunk of rows holds them.
@@ -236,6 +254,8 @@ impl Class {
             Self::Countries => COUNTRIES,
             Self::Population => POPULATION,
             Self::Names => NAMES,
+            Self::Outages => OUTAGES,
+            Self::Coverage => COVERAGE,
         }
     }
 
@@ -262,6 +282,7 @@ impl Class {
                 | Self::Countries
                 | Self::Population
                 | Self::Names
+                | Self::Outages
         )
     }
 
@@ -281,6 +302,8 @@ impl Class {
             Self::Countries => "countries",
             Self::Population => "population",
             Self::Names => "names",
+            Self::Outages => "outages",
+            Self::Coverage => "coverage",
         }
     }
 }
@@ -291,7 +314,7 @@ impl Kind {
     pub fn accepts(self) -> String {
         match self {
             Self::Text => "a text of at most 256 bytes".to_owned(),
-            Self::Geometry => "POINT, POLYGON or MULTIPOLYGON as well-known text, WGS 84".to_owned(),
+            Self::Geometry => "POINT, POLYGON or MULTIPOLYGON as well-known text, in degrees or in the system of `crs`".to_owned(),
             Self::Time => "timestamps in the format set by `time`: whole milliseconds since 1970 (`epoch_ms`) by \
                            default, or `epoch_s`, `epoch_us`, `epoch_ns`, `rfc3339` (2026-10-01T08:30:00Z) or a \
                            pattern (`%d/%m/%Y %H:%M:%S`)"

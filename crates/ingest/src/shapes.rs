@@ -10,12 +10,14 @@ mod shapefile;
 mod simple;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ffi::OsStr;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use error::{Code, Error, Result};
-use geo::{Coord, LineString, Polygon};
+use geo::{Coord, LineString, MultiPolygon, Polygon};
 use reference::{Shape, ShapeError};
+use wkt::ToWkt;
 
 pub use crs::Crs;
 pub use record::Feature;
@@ -123,6 +125,24 @@ impl Features {
         Ok(groups)
     }
 
+    /// The features as a table: their fields, and then `geometry` as well-known text.
+    pub(crate) fn to_csv(&self) -> Result<Vec<u8>> {
+        let mut names: BTreeSet<&str> =
+            self.all.iter().flat_map(|it| it.fields.keys().map(String::as_str)).collect();
+        names.remove("geometry");
+        let wrong = |cause: csv::Error| Error::fault_from(Code::F11, cause);
+        let mut out = csv::Writer::from_writer(Vec::new());
+        out.write_record(names.iter().chain(&["geometry"])).map_err(wrong)?;
+        for feature in &self.all {
+            let geometry =
+                MultiPolygon(feature.polygons.iter().filter_map(|it| polygon(it)).collect())
+                    .wkt_string();
+            let fields = names.iter().map(|it| feature.field(it).unwrap_or_default());
+            out.write_record(fields.chain([geometry.as_str()])).map_err(wrong)?;
+        }
+        out.into_inner().map_err(|cause| Error::fault(Code::F11, cause.to_string()))
+    }
+
     /// Refuses a field that no feature has, or whose letters were lost: different names would become one.
     pub(crate) fn check_field(&self, field: &str) -> Result<()> {
         let mut values = self.all.iter().filter_map(|it| it.field(field));
@@ -184,12 +204,24 @@ impl Feature {
 /// # Errors
 /// `I90` when it is not valid.
 pub fn shape<'all>(name: &str, features: impl IntoIterator<Item = &'all Feature>) -> Result<Shape> {
-    let polygon = |rings: &Vec<Vec<Coord>>| {
-        let mut rings = rings.iter().cloned().map(LineString);
-        Some(Polygon::new(rings.next()?, rings.collect()))
-    };
-    let polygons = features.into_iter().flat_map(|it| &it.polygons).filter_map(polygon);
+    let polygons = features.into_iter().flat_map(|it| &it.polygons).filter_map(|it| polygon(it));
     Shape::new(polygons.collect()).map_err(|cause| invalid(name, cause))
+}
+
+fn polygon(rings: &[Vec<Coord>]) -> Option<Polygon> {
+    let mut rings = rings.iter().cloned().map(LineString);
+    Some(Polygon::new(rings.next()?, rings.collect()))
+}
+
+/// Whether a file is one of those that go with a `.shp` among `others`.
+pub(crate) fn is_beside_shapefile(path: &Path, others: &BTreeSet<PathBuf>) -> bool {
+    let is_part = |it: &OsStr| {
+        ["shx", "dbf", "prj", "cpg", "qix", "sbn", "sbx"]
+            .iter()
+            .any(|own| it.eq_ignore_ascii_case(own))
+    };
+    path.extension().is_some_and(is_part)
+        && ["shp", "SHP"].iter().any(|it| others.contains(&path.with_extension(it)))
 }
 
 /// The error for the invalid shape of `name`.

@@ -165,7 +165,10 @@ pub fn discover(
             }
             (files, false)
         };
-        for mut listed in listed {
+        let paths: BTreeSet<PathBuf> = listed.iter().map(|it| it.path.clone()).collect();
+        for mut listed in
+            listed.into_iter().filter(|it| !crate::shapes::is_beside_shapefile(&it.path, &paths))
+        {
             let mut mapping = claim(&listed.path, &listed.label, single, mappings);
             if let Some(logged) = &listed.beside.logged {
                 // The folders inside a table are its writer's choice.

@@ -7,6 +7,7 @@ pub mod calibration;
 pub mod coarse_totals;
 mod family;
 mod mechanism;
+mod priced;
 mod rules;
 mod selection;
 mod series;
@@ -23,7 +24,7 @@ pub use family::{
 pub use mechanism::{Mechanism, Opened};
 pub use rules::{ListPairs, Rules, Subtraction};
 pub use selection::Selected;
-pub use series::snapshot_hours;
+pub use series::{snapshot_hours, snapshot_hours_in};
 pub use shape::{Untied, untied};
 pub use top_up::{DRAWS, Draws, TopUp};
 pub use zones::beside_zone;
@@ -138,7 +139,7 @@ impl PrivatePlan {
             filters: &self.filters,
             selection: self.selection(),
             families: unweighed.as_deref().unwrap_or(&self.families),
-            codes_hash: self.codes.hash() + &self.brands_hash(),
+            codes_hash: self.codes.hash() + &self.brands_hash() + &self.dayparts_hash(),
             zones: (!self.is_question() && self.names(Dimension::Zone))
                 .then(|| self.codes.hash_of(Dimension::Zone)),
             extends: self.extends.as_ref().map(|it| it.manifest.id.as_str()),
@@ -153,6 +154,16 @@ impl PrivatePlan {
         let mut named = rows.chain(self.filters.iter().map(|it| &it.dimension));
         if named.any(|it| *it == Dimension::Brand) {
             self.codes.hash_of(Dimension::Brand)
+        } else {
+            String::new()
+        }
+    }
+
+    /// The digest of the operator's own dayparts, if cells are by them; else nothing. A filter's labels say their hours.
+    fn dayparts_hash(&self) -> String {
+        let is_by_them = self.families.iter().any(|it| it.rows.contains(&Dimension::Daypart));
+        if is_by_them && !self.codes.dayparts().are_usual() {
+            self.codes.hash_of(Dimension::Daypart)
         } else {
             String::new()
         }

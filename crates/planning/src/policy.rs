@@ -28,6 +28,7 @@ use std::sync::Arc;
 
 use error::Code;
 use privacy::{Budget, CellLimit, Floor};
+use publication::dimension::dayparts::Dayparts;
 use publication::dimension::lists::NamedList;
 use publication::dimension::{Codes, Dimension};
 use publication::{Period, Publication};
@@ -76,6 +77,8 @@ pub struct Policy {
     pub weights_every: Every,
     /// Areas covered; all when empty.
     pub coverage: Vec<String>,
+    /// The parts of the day.
+    pub dayparts: Dayparts,
     /// The sites that web records are counted by: those of the vault, or the built-in ones while it has none.
     pub sites: SiteList,
     /// The geography that they belong to.
@@ -204,6 +207,7 @@ impl Policy {
                 list_pairs: main.list_pairs,
             },
             coverage: main.coverage(&path, geography)?,
+            dayparts: main.dayparts.clone(),
             geography: Arc::clone(geography),
             sites: SiteList::built_in().clone(),
             zones: Vec::new(),
@@ -247,7 +251,7 @@ impl Policy {
         let own = self.product(product)?;
         let codes =
             own.codes((&snapshot.geography, &snapshot.sites), &self.coverage, snapshot.period);
-        let codes = own.zoned(codes, &snapshot.zones)?;
+        let codes = own.zoned(codes.with_dayparts(&self.dayparts), &snapshot.zones)?;
         lists::check_known(product, &codes)?;
         let families = own.families_in(snapshot.period, &codes);
         lists::check_apart(product, &families, &codes)?;
@@ -295,6 +299,7 @@ impl Policy {
         let own = self.product(product)?;
         let codes = own
             .codes((&self.geography, &self.sites), &self.coverage, period)
+            .with_dayparts(&self.dayparts)
             .with_zones(for_everybody(&self.zones));
         let plan = PrivatePlan {
             subject: product.into(),

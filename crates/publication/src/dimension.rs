@@ -6,6 +6,7 @@
 pub mod bands;
 mod code_list;
 mod codes;
+pub mod dayparts;
 pub mod lists;
 mod web;
 mod zones;

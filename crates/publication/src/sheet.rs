@@ -10,6 +10,7 @@ use crate::dimension::Dimension;
 use crate::estimate::Estimate;
 use crate::marker::{ALL, HIDDEN};
 use crate::missing::{MISSING, Missing};
+use crate::outages::{OUTAGE, Outages};
 use crate::places::{self, PLACE_ERROR, PlaceErrors};
 use crate::range::{Allowance, RANGE_ENDS};
 use crate::shares::{self, Shares};
@@ -39,6 +40,8 @@ pub struct Sheet {
     pub missing: Missing,
     /// How far people of places may be from those who were there; none where no row is of a place.
     pub places: PlaceErrors,
+    /// Which cells an outage touches.
+    pub outages: Outages,
     /// What the inference of stays may be off; rows have ranges if there is one. It follows from the manifest.
     pub allowance: Option<Allowance>,
 }
@@ -125,6 +128,7 @@ impl Sheet {
             .chain(self.bias.then(|| BIAS.to_owned()))
             .chain(self.has_places().then(|| PLACE_ERROR.to_owned()))
             .chain(self.range_columns())
+            .chain(self.has_outages().then(|| OUTAGE.to_owned()))
             .chain([STATUS.to_owned()])
             .collect()
     }
@@ -177,6 +181,9 @@ impl Sheet {
                     fields.iter().try_for_each(|it| out.write_field(it)).map_err(wrong)?;
                 }
             }
+            if self.has_outages() {
+                out.write_field(self.outage(row).to_string()).map_err(wrong)?;
+            }
             out.write_field(self.status(row)).map_err(wrong)?;
             out.write_record(None::<&[u8]>).map_err(wrong)?;
         }
@@ -198,6 +205,7 @@ impl Sheet {
         let keys: Vec<Dimension> = header.iter().filter_map(Dimension::named).collect();
         let bias = header.iter().position(|it| it == BIAS);
         let place = header.iter().position(|it| it == PLACE_ERROR);
+        let (outage, mut outages) = (header.iter().position(|it| it == OUTAGE), Outages::default());
         let with_shares = header.iter().any(|it| it == shares::COLUMNS[0]);
         let summed = |it: &Measure| header.iter().any(|of| of == it.name());
         let measures: Vec<Measure> = Measure::ALL.into_iter().filter(summed).collect();
@@ -228,6 +236,9 @@ impl Sheet {
             if record.get(record.len() - 1) == Some(MISSING) {
                 missing.note(&keys, &labels);
             }
+            if let Some(at) = outage {
+                outages.note(&labels, field(at)?.parse().map_err(|_| wrong(line))?);
+            }
             let of_place = place.and_then(|at| record.get(at));
             if let Some(text) = of_place.filter(|it| ![HIDDEN, MISSING].contains(it)) {
                 places.note((&keys, &labels), text).ok_or_else(|| wrong(line))?;
@@ -256,7 +267,18 @@ impl Sheet {
             });
         }
         let (quantiles, shares, bias) = (ranked, with_shares, bias.is_some());
-        Ok(Self { keys, measures, quantiles, shares, bias, rows, missing, places, allowance: None })
+        Ok(Self {
+            keys,
+            measures,
+            quantiles,
+            shares,
+            bias,
+            rows,
+            missing,
+            places,
+            outages,
+            allowance: None,
+        })
     }
 
     /// The rows of one table with the labels of `keys`.

@@ -19,7 +19,7 @@ use arrow::array::{ArrayRef, BooleanArray, Float64Array, Int64Array, RecordBatch
 use arrow::compute::cast;
 use arrow::datatypes::{DataType, Field, Schema};
 use engine::instance::Instance;
-use engine::run::{Notice, Partner, Places, lives, notices};
+use engine::run::{Notice, OWN_PRODUCT, Partner, Places, lives, notices, own_releases};
 use engine::{product, publish};
 use error::Code;
 use ledger::disk::Machine;
@@ -154,6 +154,8 @@ pub struct Listed {
     snapshot: String,
     /// Whether a later release of the same month exists; set only in the table of all releases.
     superseded: Option<bool>,
+    /// Whether it is of the partner's own zones: it stands beside the public release of its month.
+    is_own: bool,
 }
 
 #[cfg(test)]
@@ -162,7 +164,7 @@ impl Listed {
     pub fn named(name: &str) -> Self {
         let (folder, period) = (PathBuf::from(name), "2026-10".to_owned());
         let (digest, snapshot) = ("digest".to_owned(), String::new());
-        Self { folder, digest, period, snapshot, superseded: None }
+        Self { folder, digest, period, snapshot, superseded: None, is_own: false }
     }
 }
 
@@ -193,8 +195,21 @@ impl Released {
                     period: charge.period,
                     snapshot: charge.snapshot,
                     superseded: None,
+                    is_own: false,
                 };
                 published.entry(charge.subject.into()).or_default().push(own);
+            }
+        }
+        for (charge, of) in own_releases(history, partner) {
+            let month = charge.period.parse::<Period>();
+            if !coarse
+                && partner.months.is_none_or(|it| month.is_ok_and(|month| it.contains(month)))
+            {
+                let (folder, digest) = (instance.answers_dir().join(of.release), of.manifest_hash);
+                let (period, snapshot) = (charge.period, charge.snapshot);
+                let own =
+                    Listed { folder, digest, period, snapshot, superseded: None, is_own: true };
+                published.entry(OWN_PRODUCT.to_owned()).or_default().push(own);
             }
         }
         let (places, closed) = (partner.places.clone(), BTreeSet::new());
@@ -354,22 +369,27 @@ impl Released {
     }
 
     /// The current releases of a product; `None` if it has none, or may not be read.
-    pub(super) fn current(&self, product: &'static str) -> Result<Option<Current>> {
+    ///
+    /// They are the public ones or, with `is_own` or where there is no public one, those of the partner's own zones.
+    pub(super) fn current(&self, product: &'static str, is_own: bool) -> Result<Option<Current>> {
         let Some(all) = self.published.get(product).filter(|_| self.is_open(product)) else {
             return Ok(None);
         };
-        let releases = current(all);
+        let (mut releases, is_own) = (current(all), is_own || all.iter().all(|it| it.is_own));
+        releases.retain(|it| it.is_own == is_own);
         let read = |it: &Listed| publish::read_manifest(&Machine, &it.folder, &it.digest);
         let mut manifests = releases.iter().map(read).collect::<Result<Vec<_>>>()?;
         manifests.sort_by(|one, other| one.period.cmp(&other.period));
         let of = (releases, self.places.clone(), self.coarse);
-        Ok(Some(Current { product, manifests, of }))
+        Ok((!manifests.is_empty()).then_some(Current { product, manifests, of }))
     }
 }
 
 /// Each release, and whether a later one of its month replaced it.
 fn superseded(all: &[Listed]) -> impl Iterator<Item = (bool, &Listed)> {
-    let later = |at: usize, of: &Listed| all.iter().skip(at + 1).any(|it| it.period == of.period);
+    let later = |at: usize, of: &Listed| {
+        all.iter().skip(at + 1).any(|it| (&it.period, it.is_own) == (&of.period, of.is_own))
+    };
     all.iter().enumerate().map(move |(at, it)| (later(at, it), it))
 }
 
@@ -455,6 +475,9 @@ pub fn summary(column: &str) -> &'static str {
         "base" => "the denominator or unit of the value",
         "bias" => {
             "the part of people_lo to people_hi, 0 to 1, that is not due to noise but allows for people in many cells"
+        }
+        "outage" => {
+            "the share of radio cells' hours that outages took at this place and time, 0 to 1"
         }
         "place_error" => {
             "how far the count may differ from the number of people who were there, as a share: phones are counted \
@@ -567,6 +590,10 @@ fn batch(
         };
         let places = rows().map(place).collect::<Float64Array>();
         columns.push((PLACE_ERROR.to_owned(), Arc::new(places)));
+    }
+    if sheets().any(Sheet::has_outages) {
+        let lost = rows().map(|(of, row)| of.0.sheet.outage(row)).collect::<Float64Array>();
+        columns.push((publication::OUTAGE.to_owned(), Arc::new(lost)));
     }
     columns.push(("status".to_owned(), text(&|of, row| Some(of.sheet.status(row).to_owned()))));
     let ranged = || sheets().filter(|it| it.allowance.is_some());

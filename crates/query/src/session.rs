@@ -252,7 +252,16 @@ impl<'run> QuerySession<'run> {
         self.run.allow(&self.partner, &Use { products: only.as_slice(), ..Use::default() })?;
         let products = engine::product::ALL.iter().map(|it| it.name);
         let wanted = products.filter(|it| only.is_none_or(|only| only == *it));
-        wanted.filter_map(|it| self.planner.released.current(it).transpose()).collect()
+        wanted.filter_map(|it| self.planner.released.current(it, false).transpose()).collect()
+    }
+
+    /// The current releases of the partner's own zones, if it has any.
+    ///
+    /// # Errors
+    /// As [`Self::current`].
+    pub fn own_zones(&self) -> Result<Option<Current>> {
+        self.run.allow(&self.partner, &Use::default())?;
+        self.planner.released.current(engine::run::OWN_PRODUCT, true)
     }
 
     /// The columns of a statement, and the types of its parameters, whose values are not known yet.

@@ -38,10 +38,11 @@ impl QueryContext {
         let snapshots: BTreeMap<Period, Snapshot> =
             snapshots.into_iter().map(|it| (it.period, it)).collect();
         let held = snapshots.keys().copied().collect();
-        let lists = match snapshots.values().next_back() {
+        let mut lists = match snapshots.values().next_back() {
             Some(it) => Lists::new(&it.geography, &it.sites, &policy.coverage, held),
             None => Lists::new(&policy.geography, SiteList::built_in(), &policy.coverage, held),
         };
+        lists.codes = lists.codes.with_dayparts(&policy.dayparts);
         Self { snapshots: snapshots.into(), lists }
     }
 

@@ -4,6 +4,7 @@
 //! by code, and its order is what the vault's numbers mean; `hash` shows whether two geographies agree.
 
 mod atlas;
+mod footprint;
 mod hexagons;
 mod level;
 mod levels;
@@ -25,6 +26,7 @@ use std::sync::{Arc, LazyLock};
 use crate::pack;
 
 pub use atlas::Atlas;
+pub use footprint::{Footprint, Footprints};
 pub use hexagons::{HexagonError, Hexagons};
 pub use level::Level;
 pub use levels::{LevelName, Levels, System};

@@ -340,7 +340,7 @@ pub async fn published_file(
     let missing = || Problem::not_found("there is no such release or file for this login");
     // Only names that are in both the ledger and the folder are ever opened.
     let release = known.iter().find(|it| it.id == id).ok_or_else(missing)?;
-    let folder = service.releases_dir().join(&release.id);
+    let folder = service.run().folder(&release.id);
     let files = service.files(&release.id).await?;
     let name = files.into_iter().find(|it| *it == file).ok_or_else(missing)?;
     // Stream in parts: many clients together should not hold whole files in memory.

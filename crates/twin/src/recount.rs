@@ -135,6 +135,7 @@ fn line(book: &Book, table: usize, row: &Row, people: Option<u64>, shares: &Shar
             "people" | "people_lo" | "people_hi" => people.map(|it| it.to_string()),
             // A count of everybody clips nobody, and its people are where it says.
             "bias" => people.map(|_| "0".to_owned()),
+            "outage" => Some("0".to_owned()),
             "place_error" => people.map(|_| "0.00".to_owned()),
             "status" => Some(row.status.to_string()).filter(|_| people.is_some()),
             name => share(name, shares),

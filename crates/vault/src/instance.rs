@@ -28,14 +28,20 @@ pub use rights::private_folder;
 /// The folder of releases that wait for an officer, next to that of the published ones.
 pub const HELD: &str = "held";
 
+/// The folder of published products.
+pub const RELEASES: &str = "releases";
+
 /// The folder of freezes that the ledger does not have yet. It exists from the start, because a full disk takes no new folder.
 pub const FREEZING: &str = "freezing";
 
 const TEMPLATE: &str = include_str!("../templates/quorate.toml");
-const MAPPINGS: [(&str, &str); 12] = [
+const MAPPINGS: [(&str, &str); 15] = [
     ("opt_out.toml", include_str!("../templates/mapping/opt_out.toml")),
     ("customers.toml", include_str!("../templates/mapping/customers.toml")),
     ("cells.toml", include_str!("../templates/mapping/cells.toml")),
+    ("coverage.toml", include_str!("../templates/mapping/coverage.toml")),
+    ("coverage_polygons.toml", include_str!("../templates/mapping/coverage_polygons.toml")),
+    ("outages.toml", include_str!("../templates/mapping/outages.toml")),
     ("sensitive_places.toml", include_str!("../templates/mapping/sensitive_places.toml")),
     ("events.toml", include_str!("../templates/mapping/events.toml")),
     ("web.toml", include_str!("../templates/mapping/web.toml")),
@@ -163,7 +169,7 @@ impl Instance {
     /// What has been published.
     #[must_use]
     pub fn releases_dir(&self) -> PathBuf {
-        self.root.join("releases")
+        self.root.join(RELEASES)
     }
 
     /// The releases that wait for an officer.

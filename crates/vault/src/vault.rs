@@ -36,6 +36,7 @@ pub mod lock;
 pub mod manifest;
 pub mod masts;
 pub mod names;
+pub mod outages;
 pub mod own_zones;
 pub mod places;
 pub mod population;

@@ -31,6 +31,7 @@ fn column(name: &str) -> Value {
     let told = name.strip_suffix("_lo").or_else(|| name.strip_suffix("_hi")).unwrap_or(name);
     let told = told.strip_suffix("_range").unwrap_or(told);
     let (datatype, marks) = match told {
+        publication::OUTAGE => ("number", &[HIDDEN, MISSING][..]),
         "hour" => ("integer", &[ALL, OTHER][..]),
         "people" | "reach_of" | "composition_of" => ("integer", &[HIDDEN, MISSING][..]),
         "reach" | "composition" | "index" | BIAS | PLACE_ERROR => {

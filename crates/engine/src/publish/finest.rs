@@ -155,6 +155,7 @@ mod tests {
             rows,
             missing: Missing::default(),
             places: publication::PlaceErrors::default(),
+            outages: publication::Outages::default(),
             allowance: None,
         };
         let text = String::from_utf8(csv(&codes, &sheet).unwrap().unwrap()).unwrap();
@@ -180,6 +181,7 @@ mod tests {
             rows: Vec::new(),
             missing: Missing::default(),
             places: publication::PlaceErrors::default(),
+            outages: publication::Outages::default(),
             allowance: None,
         };
         assert_eq!(csv(&codes, &sheet).unwrap(), None);

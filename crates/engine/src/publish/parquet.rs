@@ -153,6 +153,9 @@ fn columns(sheet: &Sheet) -> Vec<Column> {
             true,
         ));
     }
+    if sheet.has_outages() {
+        columns.push((publication::OUTAGE.to_owned(), part(&|row| Some(sheet.outage(row))), true));
+    }
     columns.push((STATUS.to_owned(), text(&|row| sheet.status(row)), false));
     columns
 }

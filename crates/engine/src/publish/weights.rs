@@ -16,7 +16,7 @@ mod ways;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use publication::dimension::bands::DAYPARTS;
+use publication::dimension::dayparts;
 use publication::dimension::{Codes, Dimension};
 use publication::{
     ALL, Manifest, Measure, OTHER, Ratio, Row, Sheet, View, Weighted, WeightedRow, WeightsRecord,
@@ -284,8 +284,8 @@ impl<'plan> Work<'plan> {
     fn read_mornings(&mut self) {
         let (plan, sheet) = (self.plan, self.sheet);
         let Some(part) = sheet.keys.iter().position(|it| *it == Dimension::Daypart) else { return };
-        let morning = DAYPARTS.label(8.0).filter(|_| plan.view == View::Trip);
-        for row in sheet.rows.iter().filter(|it| Some(it.labels[part].as_str()) == morning) {
+        let is_morning = |label: &str| plan.view == View::Trip && dayparts::holds(label, 8);
+        for row in sheet.rows.iter().filter(|it| is_morning(&it.labels[part])) {
             let Some(people) = row.people.filter(|_| told(sheet, row).len() == 3) else { continue };
             let cell = Cell::of(plan, &sheet.keys, row);
             if let [Some(from), Some(to)] = [Role::From, Role::To].map(|it| self.named(&cell, it)) {

@@ -39,6 +39,7 @@ fn release(root: &Path, plan: PrivatePlan, reserve: Budget, seed: u64) -> Result
         census: None,
         missing: publication::Missing::default(),
         places: publication::PlaceErrors::default(),
+        outages: None,
         calibrated: super::calibration::Calibrated::Before(None),
         synthetic: false,
         records: String::new(),

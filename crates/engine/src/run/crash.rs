@@ -137,6 +137,7 @@ impl<'codes> World<'codes> {
             census: None,
             missing: publication::Missing::default(),
             places: publication::PlaceErrors::default(),
+            outages: None,
             calibrated: super::calibration::Calibrated::Before(None),
             synthetic: false,
             records: String::new(),

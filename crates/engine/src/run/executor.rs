@@ -40,7 +40,7 @@ use measurement::release::{
 use planning::plan::{DRAWS, PrivatePlan};
 use planning::policy::{Approval, MarketShares};
 use vault::clock::Clock;
-use vault::instance::HELD;
+use vault::instance::{HELD, RELEASES};
 use vault::population::Census;
 
 /// 100 MB: of a large code list most cells are silent, and are not written.
@@ -63,6 +63,8 @@ pub(super) struct Executor<'executor> {
     pub missing: Missing,
     /// How far people of places may be from those who were there.
     pub places: PlaceErrors,
+    /// Where and when masts were out of service.
+    pub outages: Option<super::outages::Lost<'executor>>,
     /// Where the weights of stays and trips come from.
     pub calibrated: Calibrated,
     /// Whether the people were simulated.
@@ -133,11 +135,15 @@ impl Executor<'_> {
         let look_back = look_back::charges(history, &plan, &request)?;
         yearly.map_or(Ok(()), |it| afford_year(history, (&look_back, &request), it))?;
         look_back.iter().try_for_each(|it| self.afford_product(it))?;
+        let is_private = request.subject.is_question();
         let (census, since) = self.census.take().unzip();
         let since = since.filter(|_| plan.subject != RESIDENTS);
-        let residents = since.map(|it| index.residents(it, plan.period)).transpose()?.flatten();
+        let public = releases.with_file_name(RELEASES);
+        let public =
+            PublishedIndex { releases: if is_private { &public } else { releases }, ..index };
+        let residents = since.map(|it| public.residents(it, plan.period)).transpose()?.flatten();
         let name = format!("{}-{}", plan.subject, plan.period);
-        let held = self.approval == Approval::Officers && !plan.is_question();
+        let held = self.approval == Approval::Officers && !is_private;
         let folder = if held { self.releases.with_file_name(HELD) } else { self.releases.clone() };
         let space = disk_space(&plan) + self.attached.iter().map(|it| it.1.len()).sum::<usize>();
         let draft = Draft::start(&*disk, &folder, &name, space)?;
@@ -166,6 +172,8 @@ impl Executor<'_> {
         if let Some(growth) = growth {
             growth.complete(released.plan.period, &mut sheet, &mut manifest);
         }
+        sheet.outages =
+            self.outages.as_ref().map(|it| it.marks(&released.plan, &sheet)).unwrap_or_default();
         manifest.note_missing(&sheet);
         manifest.synthetic = self.synthetic;
         if let Some(question) = &mut manifest.question {
@@ -198,7 +206,8 @@ impl Executor<'_> {
             (Publication { path, manifest, sheet, metrics: Metrics::default() }, None)
         };
         let digest = draft.seal(&publication.manifest)?;
-        let entry = self.entry(&released.charge, &publication.manifest, digest);
+        let mut entry = self.entry(&released.charge, &publication.manifest, digest);
+        entry.supersedes.take_if(|_| is_private);
         let record = if held { Ledger::hold } else { Ledger::announce };
         record(&mut self.ledger, entry, &now).map_err(|cause| ledger_error(&cause))?;
         draft.publish(&id)?;
@@ -276,7 +285,7 @@ impl Executor<'_> {
     ) -> Result<()> {
         let history = self.ledger.history();
         plan.check()?;
-        if plan.is_question() {
+        if request.subject.is_question() {
             let purse = Purse { history, period: &request.period, strata: request.strata.as_ref() };
             purse.afford(
                 &[(request.cost, purse.strata)],

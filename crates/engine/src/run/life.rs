@@ -10,6 +10,7 @@ use publication::Days;
 use serde::Serialize;
 
 use super::approval::needed;
+use super::{OWN_PRODUCT, Partner, own_releases};
 
 /// How far a release has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -163,7 +164,21 @@ impl Taken {
 /// The releases of products in the order of their charges, and then the proposals that have not been run.
 #[must_use]
 pub fn lives(history: &History) -> Vec<Life> {
-    let mut all = Lives::default();
+    lives_of(history, None)
+}
+
+/// The releases of a partner's own zones.
+pub(super) fn own_lives(history: &History, partner: &Partner) -> Vec<Life> {
+    let own: BTreeSet<ChargeId> =
+        own_releases(history, partner).into_iter().map(|it| it.0.id).collect();
+    let mut all = if own.is_empty() { Vec::new() } else { lives_of(history, Some(own)) };
+    all.retain(Life::is_readable);
+    all.into_iter().map(|it| Life { product: OWN_PRODUCT.to_owned(), ..it }).collect()
+}
+
+/// The lives of `only` some charges, or else of all products.
+fn lives_of(history: &History, only: Option<BTreeSet<ChargeId>>) -> Vec<Life> {
+    let mut all = Lives { only, ..Lives::default() };
     history.entries().iter().for_each(|it| all.enter(it));
     let Lives { mut runs, mut proposals, .. } = all;
     let mut current = BTreeMap::new();
@@ -193,6 +208,7 @@ pub fn lives(history: &History) -> Vec<Life> {
 /// The lives after the entries so far.
 #[derive(Default)]
 struct Lives {
+    only: Option<BTreeSet<ChargeId>>,
     proposals: Vec<Life>,
     runs: Vec<Life>,
     /// The position of each charge in `runs`.
@@ -210,8 +226,11 @@ impl Lives {
                     life.steps.push(Taken::by(entry, what, step));
                 }
             }
-            Record::Charge(charge) if matches!(charge.subject, ledger::Subject::Product(_)) => {
-                self.run(entry, charge);
+            Record::Charge(charge) => {
+                let is_product = matches!(charge.subject, ledger::Subject::Product(_));
+                if self.only.as_ref().map_or(is_product, |it| it.contains(&charge.id)) {
+                    self.run(entry, charge);
+                }
             }
             Record::Hold(own) => self.release(entry, own, Stage::Held),
             Record::Publication(own) => {

@@ -66,6 +66,14 @@ impl Run<'_> {
         publish::read(&Machine, &folder, &digest)
     }
 
+    /// Where a published release lies; a partner's own is among the answers.
+    #[must_use]
+    pub fn folder(&self, release: &str) -> PathBuf {
+        let own = self.instance.answers_dir().join(release);
+        let is_own = release.starts_with(super::OWN_PRODUCT) && own.is_dir();
+        if is_own { own } else { self.instance.releases_dir().join(release) }
+    }
+
     /// The folder of a published release, and the digest of its manifest.
     fn folder_of(&self, release: &str) -> Result<(PathBuf, String)> {
         let history = self.history()?;

@@ -9,6 +9,7 @@ use error::Code;
 use ledger::{BOTH, Download, History, Record};
 use serde::Serialize;
 
+use super::life::own_lives;
 use super::{Life, Partner, Run, Use, ledger_error, lives};
 use error::{Error, Result};
 
@@ -71,7 +72,7 @@ pub fn notices(lives: &[Life]) -> Vec<Notice> {
 }
 
 impl Run<'_> {
-    /// The published releases that a caller may read, the oldest first; for a public authority, those that two officers
+    /// The published releases that a caller may read, the oldest first and those of its own zones last; for a public authority, those that two officers
     /// approved.
     ///
     /// # Errors
@@ -84,7 +85,11 @@ impl Run<'_> {
                 && (partner.authority.is_none() || history.decisions().approvals(&it.plan) >= BOTH)
                 && self.covers(partner, (&it.product, &it.period))
         };
-        Ok(lives(&history).into_iter().filter(is_open).collect())
+        Ok(lives(&history)
+            .into_iter()
+            .chain(own_lives(&history, partner))
+            .filter(is_open)
+            .collect())
     }
 
     /// The notices about releases that a caller's agreement covers, or that it has downloaded.
@@ -196,6 +201,7 @@ impl Run<'_> {
         // It may have been withdrawn during the wait.
         lives(ledger.history())
             .iter()
+            .chain(&own_lives(ledger.history(), partner))
             .find(|it| it.id == release && it.is_readable())
             .ok_or_else(unknown)?;
         if is_recorded(ledger.history()) {

@@ -60,6 +60,7 @@ fn release(
         census: census.map(|it| (it, plan.period)),
         missing: publication::Missing::default(),
         places: publication::PlaceErrors::default(),
+        outages: None,
         calibrated: super::calibration::Calibrated::Before(None),
         synthetic: true,
         records: String::new(),

@@ -19,7 +19,8 @@ use serde::Serialize;
 
 use super::days::Timetable;
 use crate::run::{
-    Acknowledged, Run, Series, Standing, charges_in_span, check_open, kept_until, left_for_products,
+    Acknowledged, OWN_PRODUCT, Partner, Run, Series, Standing, charges_in_span, check_open,
+    kept_until, left_for_products,
 };
 use error::{Error, Kind, Result};
 use planning::policy::ProductPolicy;
@@ -251,6 +252,39 @@ pub fn releases(run: &Run<'_>, loads: &Loads) -> Result<Vec<Release>> {
     Ok(all)
 }
 
+/// The partners whose own zones are due, each with the month: (3) to (5) hold, and it was never charged for one.
+///
+/// # Errors
+/// A fault when the vault or the ledger cannot be read.
+pub fn partners_due(run: &Run<'_>, loads: &Loads) -> Result<Vec<(Partner, Period)>> {
+    let first = run.instance.config.run.release_from.filter(|_| !loads.is_refused);
+    let Some(first) = first.filter(|_| run.policy.zones.iter().any(|it| it.partner.is_some()))
+    else {
+        return Ok(Vec::new());
+    };
+    let _reading = Reading::begin(run.instance)?;
+    let (vault, history) = (Vault::open(run.instance)?, run.history()?);
+    let judge = Judge {
+        run,
+        vault: &vault,
+        history: &history,
+        timetable: Timetable::of(run, &vault),
+        loads,
+    };
+    let mut due = Vec::new();
+    for period in vault.periods()?.into_iter().filter(|it| *it >= first) {
+        for partner in run.partners_with_zones(period) {
+            let policy = run.own_policy()?;
+            let state =
+                judge.of_days(policy.product(OWN_PRODUCT)?, period, &|_| Ok(ReleaseState::Due))?;
+            if state == ReleaseState::Due && !run.has_charged(&partner, period)? {
+                due.push((partner, period));
+            }
+        }
+    }
+    Ok(due)
+}
+
 /// Records that the operator does without a release that `quorate run` owes: it is neither reported nor charged from now
 /// on. A series whose run was interrupted goes on with later days.
 ///
@@ -339,6 +373,16 @@ impl Judge<'_> {
         if let Some(state) = paid(self.history, own, period) {
             return Ok(state);
         }
+        self.of_days(own, period, &|is_coming| self.ready(own, period, is_coming))
+    }
+
+    /// What the days of a month keep a product waiting for; else `ready`, which is told whether some are still coming.
+    fn of_days(
+        &self,
+        own: &ProductPolicy,
+        period: Period,
+        ready: &dyn Fn(bool) -> Result<ReleaseState>,
+    ) -> Result<ReleaseState> {
         let settings = self.timetable.settings;
         let from = settings.release_day(period)?;
         if self.timetable.today < from {
@@ -386,7 +430,7 @@ impl Judge<'_> {
         if !days.is_empty() {
             return Ok(ReleaseState::Undecided { days: spans(days.into_iter()) });
         }
-        self.ready(own, period, !coming.is_empty() || record.batches.is_empty())
+        ready(!coming.is_empty() || record.batches.is_empty())
     }
 
     /// The state of a series, which waits for no day that is missing.

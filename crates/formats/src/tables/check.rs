@@ -153,9 +153,17 @@ fn cell(measures: &[Measure], cell: &Cell) -> std::result::Result<(), &'static s
     }
     let hidden = |it: &Value| *it == Value::Hidden;
     let missing = |it: &Value| *it == Value::Missing;
+    // An outage is known of every cell, and says nothing about people.
+    let of_people = || {
+        cell.values
+            .iter()
+            .zip(measures)
+            .filter(|it| it.1.name != publication::OUTAGE)
+            .map(|it| it.0)
+    };
     match cell.status {
-        Status::Hidden if !cell.values.iter().all(hidden) => Err("is hidden and shows a value"),
-        Status::Missing if !cell.values.iter().all(missing) => Err("is missing and shows a value"),
+        Status::Hidden if !of_people().all(hidden) => Err("is hidden and shows a value"),
+        Status::Missing if !of_people().all(missing) => Err("is missing and shows a value"),
         Status::Normal | Status::NearThreshold | Status::Bounded
             if cell.values.first().is_some_and(|it| hidden(it) || missing(it)) =>
         {

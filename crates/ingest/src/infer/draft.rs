@@ -478,6 +478,7 @@ fn basis(class: Class) -> String {
         Class::Events => ("legitimate_interests", "event-records", true),
         Class::OptOut => ("legal_obligation", "opt-out-feed", false),
         Class::Cells => ("legitimate_interests", "cell-topology", false),
+        Class::Outages | Class::Coverage => ("legitimate_interests", class.name(), false),
         _ => ("public_data", class.name(), false),
     };
     let notice = if notice {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use reference::Network;
 
 use super::Load;
+use super::coverage::{Maps, mapped};
 use crate::cells::Cells;
 use crate::location::Locator;
 use crate::seal::Masts;
@@ -18,7 +19,7 @@ impl Load<'_> {
         self.instance.config.retention.stays > 0
     }
 
-    /// The network from now on; `built` is that of new cells. `None` if no stays are stored.
+    /// The network from now on; `built` has the tiles of new cells, and `maps` are there if some are new. `None` if no stays are stored.
     ///
     /// Guarantee: a mast with a cell at a sensitive place has no sector and no deployment, and no mast has a sector in
     /// a district that is left out.
@@ -26,17 +27,23 @@ impl Load<'_> {
         &mut self,
         cells: &Cells,
         shut: &Shut,
-        built: Option<Network>,
+        (built, maps): (Option<Network>, Option<Maps>),
     ) -> Result<Option<Masts>> {
-        // Stays that are still stored need a network that knows the newest cells and sensitive places.
-        if cells.is_empty() || !self.keeps_stays() && self.record.masts.is_none() {
+        // Stays that are still stored need a network that knows the newest cells and sensitive places; so do outages.
+        let is_needed = self.record.masts.is_some() || self.manifest.reference.outages.is_some();
+        if cells.is_empty() || !self.keeps_stays() && !is_needed {
             return Ok(None);
         }
         let (sites, mut of_deployment) = cells.mast_sites();
         let stored = self.record.masts.as_ref().map(|it| masts::read(&self.vault.whole(it)?));
         let stored = stored.transpose()?;
-        let open = built.or_else(|| stored.clone());
-        let open = open.unwrap_or_else(|| Locator::new(&self.geography).network(&sites));
+        let open = if let Some(same) = stored.as_ref().filter(|_| built.is_none() && maps.is_none())
+        {
+            same.clone()
+        } else {
+            let tiles = built.unwrap_or_else(|| Locator::new(&self.geography).network(&sites));
+            mapped(tiles, cells, &maps.map_or_else(|| self.stored_maps(), Ok)?)
+        };
         let closed = of_deployment.iter().zip(&shut.deployments).filter(|it| *it.1);
         let closed: BTreeSet<u32> = closed.filter_map(|it| *it.0).collect();
         for mast in &mut of_deployment {

@@ -85,7 +85,12 @@ pub fn columns(file: &SourceFile) -> Result<StoredColumns> {
             let (schema, ways) = nested::flat(metadata.schema());
             Ok(StoredColumns { schema: Arc::new(schema), stored: Stored::Parquet(metadata, ways) })
         }
-        Format::Csv | Format::Xlsx | Format::Squid | Format::Zeek | Format::Opencellid => {
+        Format::Csv
+        | Format::Xlsx
+        | Format::Squid
+        | Format::Zeek
+        | Format::Opencellid
+        | Format::Shapes => {
             let csv = &table::options(file);
             let first =
                 delimited::first_row(table::text(file, 0..file.bytes, &Arc::default())?, csv);
@@ -146,7 +151,8 @@ fn bytes_of(way: &Way, metadata: &ArrowReaderMetadata, mapping: &Mapping) -> Byt
 
 /// The longest row, bytes.
 fn row_most(file: &SourceFile) -> usize {
-    if file.mapping.class == Class::Zones { OUTLINE_ROW_MOST } else { delimited::ROW_MOST }
+    let has_outlines = file.mapping.class.column("geometry").is_some();
+    if has_outlines { OUTLINE_ROW_MOST } else { delimited::ROW_MOST }
 }
 
 /// Cuts a file into about `count` parts that can be read in parallel; one where it has no parts.

@@ -15,6 +15,7 @@ use super::text::plain;
 use super::workbook::{BYTES_MOST, Workbook};
 use crate::formats::format_by_name;
 use crate::mapping::{CsvOptions, Format};
+use crate::shapes::{Crs, Features};
 use crate::source::SourceFile;
 use crate::store::Object;
 
@@ -27,7 +28,7 @@ pub fn options(file: &SourceFile) -> CsvOptions {
             CsvOptions { header: own.header, skip: own.skip, footer: own.footer, ..usual }
         }
         Some(Format::Squid | Format::Zeek) => CsvOptions { delimiter: '\t', quote: None, ..usual },
-        Some(Format::Opencellid) => usual,
+        Some(Format::Opencellid | Format::Shapes) => usual,
         _ => own,
     }
 }
@@ -48,6 +49,16 @@ pub fn text(
                 |it: &mut Workbook<'_>| it.text(mapping.sheet.as_deref(), mapping.spelling.decimal);
             if file.sheet.get().is_none() {
                 drop(file.sheet.set(in_workbook(&file.object, &file.path, sheet)?.into()));
+            }
+            return Ok(Box::new(Cursor::new(file.sheet.get().cloned().unwrap_or_default())));
+        }
+        Some(Format::Shapes) => {
+            if file.sheet.get().is_none() {
+                // The system of a mapping is applied to its rows, as in any other format.
+                let as_written = (!mapping.crs.is_degrees()).then(Crs::default);
+                let all =
+                    Features::read_in(&file.path, mapping.sheet.as_deref(), as_written.as_ref())?;
+                drop(file.sheet.set(all.to_csv()?.into()));
             }
             return Ok(Box::new(Cursor::new(file.sheet.get().cloned().unwrap_or_default())));
         }

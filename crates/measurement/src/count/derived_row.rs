@@ -15,7 +15,7 @@ use super::layout::{AMOUNT, DAY, HOUR, PARTS, mask, part, place};
 pub use super::layout::{bits, take};
 use super::terms::Term;
 use error::{Error, Result};
-use planning::plan::{PrivatePlan, snapshot_hours};
+use planning::plan::{PrivatePlan, snapshot_hours_in};
 
 /// A row that is derived from a person's stays. A value too large for its bits becomes the largest that fits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -129,7 +129,8 @@ impl DerivedLookups {
             terms.push(Term::confined(plan, &Filter { dimension: Dimension::Journey, bins })?);
         }
         if plan.view == View::Present {
-            let bins = snapshot_hours(rows).iter().map(u8::to_string).collect();
+            let bins =
+                snapshot_hours_in(rows, &plan.codes.dayparts()).iter().map(u8::to_string).collect();
             terms.push(Term::confined(plan, &Filter { dimension: Dimension::Hour, bins })?);
         }
         let table = |part: Range<u32>| {

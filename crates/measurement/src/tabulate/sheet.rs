@@ -85,6 +85,7 @@ pub fn sheet(released: &Released) -> Sheet {
         rows,
         missing: Missing::default(),
         places: PlaceErrors::default(),
+        outages: publication::Outages::default(),
         allowance: None,
     }
 }

@@ -6,29 +6,42 @@
 use std::collections::BTreeSet;
 
 use privacy::CellLimit;
+use publication::dimension::dayparts::Dayparts;
 use publication::dimension::{Dimension, bands};
 use publication::{Period, View};
 
 use super::{Family, PrivatePlan};
 
 /// The full hours at which present people are counted, for a table with these rows: every one, the middle of each part
-/// of the day, or the middle of the day's main part.
+/// of the day, or 13:00.
 #[must_use]
-pub fn snapshot_hours(rows: &[Dimension]) -> Vec<u8> {
+pub fn snapshot_hours_in(rows: &[Dimension], dayparts: &Dayparts) -> Vec<u8> {
     if rows.contains(&Dimension::Hour) {
         (0..24).collect()
     } else if rows.contains(&Dimension::Daypart) {
-        bands::DAYPART_HOURS.to_vec()
+        dayparts.middles()
     } else {
         vec![bands::DAYPART_HOURS[2]]
     }
 }
 
+/// The same with the default parts of the day.
+#[must_use]
+pub fn snapshot_hours(rows: &[Dimension]) -> Vec<u8> {
+    snapshot_hours_in(rows, &Dayparts::default())
+}
+
 impl Family {
-    /// The most cells that a person can have in a month, if its rows are present people by day.
+    /// [`Self::cells_of_series_in`] the default parts of the day.
     #[must_use]
     pub fn cells_of_series(&self, period: Period) -> Option<CellLimit> {
-        let cells = snapshot_hours(&self.rows).len() * period.days().count();
+        self.cells_of_series_in(period, &Dayparts::default())
+    }
+
+    /// The most cells that a person can have in a month, if its rows are present people by day.
+    #[must_use]
+    pub fn cells_of_series_in(&self, period: Period, dayparts: &Dayparts) -> Option<CellLimit> {
+        let cells = snapshot_hours_in(&self.rows, dayparts).len() * period.days().count();
         let limit = CellLimit::new(u32::try_from(cells).ok()?).ok();
         limit.filter(|_| self.rows.contains(&Dimension::Day))
     }
@@ -40,7 +53,7 @@ impl PrivatePlan {
     pub fn is_series(&self) -> bool {
         let is_dated = |family: &Family| {
             let [table] = family.marginals.as_slice() else { return false };
-            family.cells_of_series(self.period) == Some(family.limit)
+            family.cells_of_series_in(self.period, &self.codes.dayparts()) == Some(family.limit)
                 && family.quality.is_none()
                 && family.remainders.is_empty()
                 && table.rows

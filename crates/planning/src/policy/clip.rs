@@ -202,6 +202,7 @@ mod tests {
             rows,
             missing,
             places: publication::PlaceErrors::default(),
+            outages: publication::Outages::default(),
             allowance: None,
         };
         let manifest = serde_json::json!({

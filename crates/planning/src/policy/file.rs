@@ -57,6 +57,8 @@ pub(super) struct PolicyFile {
     pub weights_every: Every,
     #[serde(default)]
     coverage: Vec<String>,
+    #[serde(default)]
+    pub dayparts: publication::dimension::dayparts::Dayparts,
     pub caps: Amount,
     pub caps_year: Option<Amount>,
     pub reserve: Amount,

@@ -186,7 +186,9 @@ impl ProductPolicy {
             self.product.view == View::Stay && codes.list(Dimension::PresentIn).labels().len() == 1;
         let has_bases = self.places.is_empty() && !is_single;
         let of_period = |it: &Family| {
-            let limit = it.cells_of_series(period).filter(|_| self.product.is_series());
+            let limit = it
+                .cells_of_series_in(period, &codes.dayparts())
+                .filter(|_| self.product.is_series());
             let kept: Vec<bool> = it.marginals.iter().map(|it| it.rows || has_bases).collect();
             Family { limit: limit.unwrap_or(it.limit), ..it.only(&kept) }
         };

@@ -100,7 +100,7 @@ pub async fn archive(Extension(visit): Visiting, Path(id): Path<String>) -> Answ
         .iter()
         .find(|it| it.id == id)
         .ok_or_else(Refusal::not_found)?;
-    let (names, folder) = (service.files(&id).await?, service.releases_dir().join(&id));
+    let (names, folder) = (service.files(&id).await?, service.run().folder(&id));
     service.download(&reader, (&id, "release.zip")).await?;
     let packed = service.reading(&reader, move |_, _| {
         let read = |name: &String| Ok((name.clone(), std::fs::read(folder.join(name))?));

@@ -21,6 +21,7 @@ fn sheet(places: &[&str]) -> Sheet {
         rows,
         missing: Missing::default(),
         places: PlaceErrors::default(),
+        outages: crate::Outages::default(),
         allowance: None,
     }
 }

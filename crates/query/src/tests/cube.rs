@@ -41,6 +41,7 @@ fn answer(of: &Priced, people: &[Option<i64>]) -> (Arc<Manifest>, Publication) {
         rows,
         missing: Missing::default(),
         places: publication::PlaceErrors::default(),
+        outages: publication::Outages::default(),
         allowance: None,
     };
     let filters = serde_json::to_value(&plan.filters).unwrap();

@@ -2,6 +2,8 @@
 //! approved it, doing it, taking it back, and the files
 //! that other programs open.
 
+mod partners;
+
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
@@ -126,12 +128,15 @@ pub struct RunArguments {
     /// The product.
     #[arg(required_unless_present = "all", conflicts_with = "all")]
     product: Option<String>,
-    /// Every product that the policy's calendar has in the period, or that missed its month.
+    /// Every product that the policy's calendar has in the period, or that missed its month; and the zones of each partner.
     #[arg(long)]
     all: bool,
     /// The period, e.g. 2026-10.
     #[arg(long)]
     period: String,
+    /// With `zone_visitors`: release this partner's own zones, from its share of the budget and for it alone.
+    #[arg(long = "for", value_name = "PARTNER", conflicts_with = "all")]
+    partner: Option<String>,
     /// Measure again, as a new charge, even if a release for the same days exists.
     #[arg(long, requires = "reason")]
     correct: bool,
@@ -170,7 +175,15 @@ impl Release {
                 };
                 let how =
                     How { correction: arguments.reason.as_deref(), partial: arguments.partial };
-                let outcomes = run(&instance, &policy, &products, (period, how))?;
+                let partner = arguments.partner.as_deref();
+                let mut outcomes = Vec::new();
+                if partner.is_none() {
+                    outcomes = run(&instance, &policy, &products, (period, how))?;
+                }
+                if arguments.all || partner.is_some() {
+                    let named = partner.zip(arguments.product.as_deref());
+                    outcomes.extend(partners::run(&instance, &policy, named, (period, how))?);
+                }
                 let manifests: Vec<_> = outcomes.iter().map(Told::of).collect();
                 output.result(&manifests, || match &outcomes[..] {
                     [] => format!("the calendar has no product in {period}"),
@@ -254,6 +267,7 @@ fn list(instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
         });
         releases.collect()
     };
+    let of_partners = engine::run::releases_of_partners(&*read_ledger(instance)?);
     let value: Vec<_> = policy
         .products
         .iter()
@@ -282,6 +296,14 @@ fn list(instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
                 let path = instance.releases_dir().join(release);
                 let _ = writeln!(text, "               {}", path.display());
             }
+        }
+        for (charge, it) in &of_partners {
+            let _ = writeln!(
+                text,
+                "for {:<10} {}",
+                charge.partner,
+                instance.answers_dir().join(&it.release).display()
+            );
         }
         text
     })

@@ -2,8 +2,8 @@
 
 use access::{Happened, Trail};
 use engine::Result;
-use engine::run::{Program, Run, of_access};
-use engine::status::{Loads, Release, ReleaseState, releases};
+use engine::run::{Partner, Program, Run, of_access};
+use engine::status::{Loads, Release, ReleaseState, partners_due, releases};
 use error::Code;
 use privacy::Budget;
 use publication::Period;
@@ -45,6 +45,41 @@ impl Night<'_> {
                 Ok(Some(Step { what: format!("{name}: {}", step.what), ..step }))
             });
         }
+        let mut due = Vec::new();
+        self.step("release", |_| partners_due(run, loads).map(|it| due = it).map(|()| None));
+        for (partner, period) in due {
+            self.step("release", |night| {
+                let step = night
+                    .for_partner(run, &partner, period)
+                    .unwrap_or_else(|it| Step::failed("not released", it));
+                Ok(Some(Step {
+                    what: format!("zones of {} {period}: {}", partner.name, step.what),
+                    ..step
+                }))
+            });
+        }
+    }
+
+    fn for_partner(&self, run: &Run<'_>, partner: &Partner, period: Period) -> Result<Step> {
+        if self.mode == Mode::Plan {
+            return Ok(self.did("would charge its share and release"));
+        }
+        let digest = code_hash()?;
+        // Its days were judged when it became due.
+        let (run, _postponed) = (Run { partial: true, ..again(run, &digest)? }, Postponed::begin());
+        let manifest = match run.for_partner(partner, period, None) {
+            // Only a larger share mends that, and no engineer.
+            Err(cause) if [Code::L06, Code::L07].contains(&cause.code()) => {
+                return Ok(Step::waiting(
+                    "questions have left too little of its share or of the reserve",
+                ));
+            }
+            outcome => outcome?.publication.manifest,
+        };
+        Trail::of(&self.instance.root)
+            .note(Happened::Charged, None, None, Some(&manifest.id))
+            .map_err(of_access)?;
+        Ok(self.did(format!("charged rho {} and released as {}", manifest.rho, manifest.id)))
     }
 
     fn advance(&self, run: &Run<'_>, release: &Release) -> Result<Step> {

@@ -1,5 +1,10 @@
 //! Products of place on records that are written by hand, so that every figure is known.
 
+#[path = "place/network.rs"]
+mod network;
+#[path = "place/partners.rs"]
+mod partners;
+
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;

@@ -69,16 +69,7 @@ impl MastSites {
     pub fn network(&self, geography: &Geography, atlas: &Atlas) -> Network {
         let (mut densities, system) = (BTreeMap::new(), geography.levels().system());
         let mut density = |number: u16| {
-            let sector = geography.sectors.get(usize::from(number));
-            *densities.entry(number).or_insert_with(|| match sector {
-                Some(it) if geography.is_built_in() => {
-                    f64::from(it.postcodes.max(1)) / atlas.spacing_km(it).max(0.1).powi(2)
-                }
-                Some(it) if system == System::Census => {
-                    1.0 / atlas.area_km2(usize::from(number), it).max(0.01)
-                }
-                _ => 1.0,
-            })
+            *densities.entry(number).or_insert_with(|| density(geography, atlas, number.into()))
         };
         let masts = self.places.iter().zip(self.neighbours()).map(|(&(lat, lon), mut near)| {
             let east_km = DEGREE_KM * lat.to_radians().cos().max(0.001);
@@ -135,6 +126,19 @@ impl MastSites {
             }
         }
         all
+    }
+}
+
+/// The people of a sector for each unit of its area, up to a factor: by its postcodes, or as a census zone of usual size.
+pub(super) fn density(geography: &Geography, atlas: &Atlas, sector: usize) -> f64 {
+    match geography.sectors.get(sector) {
+        Some(it) if geography.is_built_in() => {
+            f64::from(it.postcodes.max(1)) / atlas.spacing_km(it).max(0.1).powi(2)
+        }
+        Some(it) if geography.levels().system() == System::Census => {
+            1.0 / atlas.area_km2(sector, it).max(0.01)
+        }
+        _ => 1.0,
     }
 }
 
@@ -219,7 +223,7 @@ pub(super) fn area_km2(mast: &Mast, network: &Network) -> f64 {
     clippy::cast_sign_loss,
     reason = "from 0 to WEIGHTS"
 )]
-fn shares(people: &BTreeMap<u16, f64>) -> Vec<SectorShare> {
+pub(super) fn shares(people: &BTreeMap<u16, f64>) -> Vec<SectorShare> {
     let all: f64 = people.values().sum();
     let weight = |own: f64| ((f64::from(WEIGHTS) * own / all).round() as u16).max(1);
     people.iter().map(|(&sector, &own)| SectorShare { sector, weight: weight(own) }).collect()

@@ -54,9 +54,12 @@ fn readable(instance: &Instance) -> Result<(Vec<String>, Vec<String>)> {
     let open =
         partners.filter(|it| !frozen.stops(it)).map(|it| format!("{EVERYTHING}_{}", spelt(&it)));
     let own = (!frozen.stops("operator")).then(|| EVERYTHING.to_owned());
+    let history = read_ledger(instance)?;
     let published =
-        lives(&*read_ledger(instance)?).into_iter().filter(engine::run::Life::is_readable);
-    Ok((open.chain(own).collect(), published.map(|it| it.id).collect()))
+        lives(&history).into_iter().filter(engine::run::Life::is_readable).map(|it| it.id);
+    let of_partners =
+        engine::run::releases_of_partners(&history).into_iter().map(|it| it.1.release);
+    Ok((open.chain(own).collect(), published.chain(of_partners).collect()))
 }
 
 /// Each step is committed by itself, and one that fails does not stop the others.

@@ -68,7 +68,7 @@ impl Service {
     /// The names of the files in a release's manifest, and of the manifest and the proofs; empty if it cannot be read.
     #[must_use]
     pub fn files_of(&self, release: &str) -> Vec<String> {
-        let Ok(text) = std::fs::read(self.releases_dir().join(release).join(MANIFEST)) else {
+        let Ok(text) = std::fs::read(self.run.folder(release).join(MANIFEST)) else {
             return Vec::new();
         };
         let told: serde_json::Value = serde_json::from_slice(&text).unwrap_or_default();
@@ -77,7 +77,7 @@ impl Service {
         let mut proofs: Vec<String> =
             names.iter().map(|it| proof_of(it)).chain([PROOF.to_owned()]).collect();
         // The manifest has no digest of a proof, so a link in its place could deliver any file.
-        let folder = self.releases_dir().join(release);
+        let folder = self.run.folder(release);
         proofs.retain(|it| folder.join(it).symlink_metadata().is_ok_and(|it| it.is_file()));
         names.extend(proofs);
         names.sort();

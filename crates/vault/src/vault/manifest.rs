@@ -69,6 +69,12 @@ pub struct Reference {
     /// Names of roads and places.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub names: Option<Stored>,
+    /// Times in which cells were out of service.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub outages: Option<Stored>,
+    /// The sectors that each cell serves, by the operator's maps.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub coverage: Option<Stored>,
     /// Public holidays, ISO dates.
     pub holidays: BTreeSet<String>,
 }
@@ -83,6 +89,8 @@ impl Reference {
             &self.countries,
             &self.population,
             &self.names,
+            &self.outages,
+            &self.coverage,
         ]
         .into_iter()
         .flatten()

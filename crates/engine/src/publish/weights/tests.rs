@@ -76,6 +76,7 @@ fn sheet(keys: &[Dimension], rows: Vec<Row>) -> Sheet {
         rows,
         missing: Missing::default(),
         places: publication::PlaceErrors::default(),
+        outages: publication::Outages::default(),
         allowance: None,
     }
 }

@@ -25,6 +25,8 @@ impl Draft {
         let is_said = |class: Class| match class {
             Class::Zones => named(class, "level").is_some_and(|it| it.all(is_level)),
             Class::Names => file.contains("names"),
+            Class::Outages => file.contains("outage"),
+            Class::Coverage => file.contains("coverage") && named(class, "share").is_some(),
             Class::Holidays => file.contains("holiday"),
             Class::SensitivePlaces => {
                 file.contains("sensitive") || named(class, "radius_m").is_some() && lacks("cell_id")

@@ -1,0 +1,184 @@
+//! A partner's own release: the tables of `zone_visitors` for its zones, from its share of the reserve.
+//!
+//! It is counted and written as a product, and charged and kept as a question. So the reserve, the share and the caps
+//! limit it, the public register shows only its cost, and it lies among the answers, where only [`own_releases`] finds it.
+
+use access::{Agreements, Name, Use};
+use error::Code;
+use ledger::disk::Machine;
+use ledger::{Charge, History, PlanHash, State};
+use privacy::{Budget, Delta, Rho};
+use publication::{Period, about};
+use reference::OwnZone;
+
+use super::published::PublishedIndex;
+use super::{Outcome, Partner, Party, Run, Who, grounded, loss, of_access};
+use crate::publish;
+use error::{Error, Result};
+use planning::plan::PrivatePlan;
+use planning::policy::{Approval, Policy};
+use vault::Snapshot;
+
+/// The product whose tables a partner's own release has.
+pub const OWN_PRODUCT: &str = "zone_visitors";
+
+/// Whether a release that was charged as a question is a partner's own.
+pub(super) fn is_own(charge: &Charge, release: &str) -> bool {
+    charge.subject.is_question() && release.starts_with(OWN_PRODUCT)
+}
+
+/// The published releases of a partner's own zones, the oldest first; none for anybody who is not of a partner.
+#[must_use]
+pub fn own_releases(history: &History, partner: &Partner) -> Vec<(Charge, ledger::Publication)> {
+    let Who::Party(Party { partner: Some(name), .. }) = &partner.who else { return Vec::new() };
+    let mut all = releases_of_partners(history);
+    all.retain(|it| it.0.partner == name.as_str());
+    all
+}
+
+/// The same of all partners, for the operator.
+#[must_use]
+pub fn releases_of_partners(history: &History) -> Vec<(Charge, ledger::Publication)> {
+    let own = history.charges().into_iter().filter_map(|it| match it.state {
+        State::Published(of) if is_own(&it.charge, &of.release) => Some((it.charge, of)),
+        _ => None,
+    });
+    own.collect()
+}
+
+impl Run<'_> {
+    /// The partners who get a release for a month: each has a zone, a share, and the product in its agreement.
+    #[must_use]
+    pub fn partners_with_zones(&self, period: Period) -> Vec<Partner> {
+        let mut names: Vec<&str> =
+            self.policy.zones.iter().filter_map(|it| it.partner.as_deref()).collect();
+        names.sort_unstable();
+        names.dedup();
+        let partner = |name| {
+            Partner::of(self.instance, self.policy, Party::buyer(Name::new(name).ok()?)).ok()
+        };
+        let all = names.into_iter().filter_map(partner);
+        all.filter(|it| self.own_budget(it, period).is_ok() && self.own_policy().is_ok()).collect()
+    }
+
+    /// Releases a partner's zones for a month; one of the same days is returned unchanged, unless there is a `correction`.
+    ///
+    /// # Errors
+    /// `A07` when the agreement lacks the product, the month or a share; `I53` without a zone or stays; `L06` or `L07`
+    /// when the reserve or the share has too little left; as [`Self::product`].
+    pub fn for_partner(
+        &self,
+        partner: &Partner,
+        period: Period,
+        correction: Option<&str>,
+    ) -> Result<Outcome> {
+        let reason = correction.map(loss::checked).transpose()?;
+        self.own_budget(partner, period)?;
+        let ledger = self.open_for(partner)?;
+        let (_reading, vault) = self.vault()?;
+        let snapshot = vault.snapshot(period)?;
+        let plan = self.own_plan(partner, &snapshot)?;
+        let (answers, history) = (self.instance.answers_dir(), ledger.history());
+        let mut earlier = own_releases(history, partner).into_iter();
+        let same = earlier.rfind(|it| {
+            it.0.period == period.to_string() && about(&it.0.snapshot) == plan.snapshot
+        });
+        if let Some((_, it)) = same.filter(|_| reason.is_none()) {
+            return publish::read(&Machine, &answers.join(it.release), &it.manifest_hash)
+                .map(Outcome::stored);
+        }
+        let policy = self.own_policy()?;
+        let own = policy.product(OWN_PRODUCT)?;
+        grounded::check(self.instance, own, (&plan, &snapshot))?;
+        if !self.partial {
+            grounded::check_days((own, policy.approval), &snapshot, self.today())?;
+        }
+        let plan = PublishedIndex { disk: &Machine, releases: &answers, history }
+            .current(&plan, reason.is_some())?;
+        self.release_product(
+            (&vault, &snapshot),
+            (plan, None),
+            ledger,
+            (partner, reason.unwrap_or_default()),
+        )
+    }
+
+    /// Whether a partner's release of a month was ever charged, even if it was then interrupted, withdrawn or lost.
+    ///
+    /// # Errors
+    /// As [`Self::for_partner`].
+    pub fn has_charged(&self, partner: &Partner, period: Period) -> Result<bool> {
+        let (history, month) = (self.history()?, period.to_string());
+        let mut charges = history.charges();
+        charges.retain(|it| it.charge.partner == partner.name && it.charge.period == month);
+        let was_written = history.entries().iter().any(|it| match &it.record {
+            ledger::Record::Publication(of) => charges
+                .iter()
+                .any(|it| it.charge.id == of.charge && is_own(&it.charge, &of.release)),
+            _ => false,
+        });
+        if was_written || charges.is_empty() {
+            return Ok(was_written);
+        }
+        let (_reading, vault) = self.vault()?;
+        let hash = PlanHash(self.own_plan(partner, &vault.snapshot(period)?)?.hash()?).to_string();
+        Ok(charges.iter().any(|it| it.charge.plan_hash == hash))
+    }
+
+    /// The policy with the product. Where no officer approves policies, it need not list it.
+    pub(crate) fn own_policy(&self) -> Result<Policy> {
+        let policy = self.policy;
+        let all = if policy.approval == Approval::None {
+            policy.with_unlisted()?
+        } else {
+            policy.clone()
+        };
+        all.product(OWN_PRODUCT)?;
+        Ok(all)
+    }
+
+    /// What the release costs: the partner's share, or half of it if the partner also asks questions.
+    fn own_budget(&self, partner: &Partner, period: Period) -> Result<Budget> {
+        self.allow(
+            partner,
+            &Use { products: &[OWN_PRODUCT], periods: &[&period.to_string()], ..Use::default() },
+        )?;
+        let share = partner.allowance.filter(|it| it.rho.nano() > 0 && partner.authority.is_none());
+        let share = share.ok_or_else(|| {
+            Error::policy(
+                Code::A07,
+                format!("{} has no share of the budget for a release of its zones", partner.name),
+            )
+            .allowed("a partner that is no public authority, with `share` in its agreement")
+            .remedy("write it there, as in share = \"0.25\"; nothing was charged")
+        })?;
+        let asks =
+            Agreements::of(&self.instance.root).get(&partner.name).map_err(of_access)?.questions;
+        let parts = if asks { 2 } else { 1 };
+        let (rho, delta) = (
+            Rho::from_nano(share.rho.nano() / parts),
+            Delta::from_atto(share.delta.atto() / parts),
+        );
+        Ok(Budget { rho: rho.unwrap_or_default(), delta: delta.unwrap_or_default() })
+    }
+
+    fn own_plan(&self, partner: &Partner, snapshot: &Snapshot) -> Result<PrivatePlan> {
+        let is_own = |it: &&OwnZone| {
+            it.partner.as_ref() == Some(&partner.name) && partner.sees(it, &snapshot.geography)
+        };
+        // A product counts the zones that belong to nobody.
+        let zones =
+            snapshot.zones.iter().filter(is_own).map(|it| OwnZone { partner: None, ..it.clone() });
+        let own = Snapshot { zones: zones.collect(), ..snapshot.clone() };
+        if own.zones.is_empty() {
+            return Err(Error::input(
+                Code::I53,
+                format!("{} has no zone of its own", partner.name),
+            )
+            .remedy("add one with `quorate zones add --partner`; nothing was charged"));
+        }
+        self.own_policy()?
+            .plan(OWN_PRODUCT, &own, None)?
+            .priced_at(self.own_budget(partner, snapshot.period)?)
+    }
+}

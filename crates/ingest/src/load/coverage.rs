@@ -1,0 +1,129 @@
+//! Coverage maps: shares, rasters or polygons become the sectors that each cell serves, and these replace its tile.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use geo::Geometry;
+use reference::{Footprint, Footprints, Network};
+use serde::{Deserialize, Serialize};
+use wkt::TryFromWkt;
+
+use super::Load;
+use crate::cells::Cells;
+use crate::fields::coverage::{CELL_ID, GEOMETRY, LATITUDE, LONGITUDE, SHARE, ZONE};
+use crate::reason::Reason;
+use crate::rows::{Chunk, text_of, value_of, without_nought};
+use crate::source::SourceFile;
+use engine::vault::facts;
+use error::Result;
+
+/// The footprint of each cell that has a map.
+pub(super) type Maps = BTreeMap<String, Footprint>;
+
+/// A part of a footprint as it is stored.
+#[derive(Serialize, Deserialize)]
+struct Kept {
+    cell: String,
+    sector: usize,
+    weight: f64,
+}
+
+impl Load<'_> {
+    /// Takes new maps, each of which replaces the earlier one of its cell; returns all maps, if there are new ones.
+    pub(super) fn coverage_maps<'file>(
+        &mut self,
+        files: impl Iterator<Item = &'file SourceFile>,
+        cells: &Cells,
+    ) -> Result<Option<Maps>> {
+        let files: Vec<&SourceFile> = files.collect();
+        if files.is_empty() {
+            return Ok(None);
+        }
+        let (mut all, geography) = (self.stored_maps()?, Arc::clone(&self.geography));
+        let (mut places, mut seen) = (Footprints::new(&geography), BTreeSet::new());
+        for file in files {
+            let tally = self.read("coverage", file, |_, chunk, tally| {
+                for (row, number) in chunk.numbered() {
+                    let Some((cell, part)) = tally.add(number, part(chunk, row, &mut places))
+                    else {
+                        continue;
+                    };
+                    let own = all.entry(cell.to_owned()).or_default();
+                    // Rows that come back from quarantine belong to the map that is there.
+                    if file.only.is_none() && seen.insert(cell.to_owned()) {
+                        own.clear();
+                    }
+                    part.into_iter()
+                        .for_each(|(sector, weight)| *own.entry(sector).or_default() += weight);
+                }
+                Ok(())
+            })?;
+            self.book.add(file, tally);
+        }
+        let known: BTreeSet<&str> = cells.by_mast().into_values().flatten().collect();
+        let (lacking, known) =
+            (known.iter().filter(|it| !all.contains_key(**it)).count(), known.len());
+        let note = format!(
+            "coverage: {lacking} of {known} cells have no map, and keep the tile of their mast"
+        );
+        self.book.note((lacking > 0).then_some(note).into_iter().collect());
+        let kept = all.iter().flat_map(|(cell, own)| {
+            own.iter().map(|(&sector, &weight)| Kept { cell: cell.clone(), sector, weight })
+        });
+        self.manifest.reference.coverage = Some(facts::write(self.batch, "coverage", kept)?);
+        Ok(Some(all))
+    }
+
+    /// The maps of earlier batches.
+    pub(super) fn stored_maps(&self) -> Result<Maps> {
+        let (mut all, stored) = (Maps::new(), self.vault.manifest().reference.coverage.as_ref());
+        for it in stored.map_or(Ok(Vec::<Kept>::new()), |it| facts::read(&self.vault.whole(it)?))? {
+            all.entry(it.cell).or_default().insert(it.sector, it.weight);
+        }
+        Ok(all)
+    }
+}
+
+/// A network of tiles with the maps of its cells in their place.
+pub(super) fn mapped(tiles: Network, cells: &Cells, maps: &Maps) -> Network {
+    if maps.is_empty() {
+        return tiles;
+    }
+    let masts = cells.by_mast();
+    tiles.mapped(|mast| masts.get(&mast).into_iter().flatten().map(|it| maps.get(*it)).collect())
+}
+
+/// The cell of a row, and what the row adds to its footprint.
+fn part<'chunk>(
+    chunk: &'chunk Chunk,
+    row: usize,
+    places: &mut Footprints<'_>,
+) -> Result<(&'chunk str, Footprint), Reason> {
+    let cell = text_of(chunk.text(CELL_ID), row).map(without_nought).ok_or(Reason::UnknownCell)?;
+    let share =
+        Some(value_of(chunk.real(SHARE), row).unwrap_or(1.0)).filter(|it| (0.0..1e15).contains(it));
+    let share = share.ok_or(Reason::UnreadableValue)?;
+    let point = value_of(chunk.real(LATITUDE), row).zip(value_of(chunk.real(LONGITUDE), row));
+    let mut own = match (text_of(chunk.text(ZONE), row), text_of(chunk.text(GEOMETRY), row)) {
+        (Some(code), _) => places.of_zone(code).ok_or(Reason::UnknownZone)?,
+        (None, Some(text)) => places.of_polygons(&polygons(text).ok_or(Reason::BadPlace)?),
+        (None, None) => places.of_point(point.ok_or(Reason::BadPlace)?),
+    };
+    if own.is_empty() {
+        return Err(Reason::OutsideGeography);
+    }
+    own.values_mut().for_each(|it| *it *= share);
+    own.retain(|_, it| *it > 0.0);
+    Ok((cell, own))
+}
+
+/// The polygons of well-known text. Their rings may touch themselves, as those of traced rasters do.
+fn polygons(text: &str) -> Option<Vec<geo::Polygon>> {
+    // The depth of collections would become the parser's.
+    let text = Some(text.to_ascii_uppercase()).filter(|it| !it.contains("COLLECTION"))?;
+    match Geometry::try_from_wkt_str(&text).ok()? {
+        Geometry::Polygon(it) => Some(vec![it]),
+        Geometry::MultiPolygon(it) => Some(it.0),
+        _ => None,
+    }
+}

@@ -1,0 +1,96 @@
+//! What an operator says of its day and its network: dayparts, outages and coverage maps.
+
+use super::{BTreeMap, Event, World, check, date, fs, load, published, release, world, write};
+
+const PEOPLE: u32 = 3_000;
+const SERIES: (&str, &str) = ("daily_presence", "2026-10");
+
+/// Everybody is in Manchester until 16:00 local time, and in Leeds from 17:00.
+fn commuters() -> impl Iterator<Item = Event> {
+    let day =
+        |person| (0..22).map(move |hour| (person, hour, usize::from(hour >= 16), "data_start,0,1"));
+    (0..PEOPLE).flat_map(day)
+}
+
+/// The rows of 5 October in a district.
+fn of_day<'all>(
+    rows: &'all [BTreeMap<String, String>],
+    district: &str,
+) -> Vec<&'all BTreeMap<String, String>> {
+    rows.iter().filter(|it| it["present_in"] == district && it["day"] == "2026-10-05").collect()
+}
+
+/// A data folder for Manchester and Leeds whose cells serve what `coverage.csv` or another file says.
+fn loaded(dayparts: &str, files: &[(&str, &str)]) -> World {
+    let world = world("daily_presence");
+    world.edit(
+        "data/policy/policy.toml",
+        "coverage = []",
+        &format!("coverage = [\"M\", \"LS\"]\n{dayparts}"),
+    );
+    let folder = write(&world, date(2026, 10, 5), PEOPLE, commuters());
+    for (name, text) in files {
+        fs::write(folder.join(name), text).unwrap();
+    }
+    world.data(&["ingest", folder.to_str().unwrap()]);
+    world
+}
+
+const SHARES: (&str, &str) =
+    ("coverage.csv", "cell_id,zone,share\nc0,M2,30\nc0,M16 0,70\nc1,LS1,1\n");
+
+#[test]
+fn dayparts_of_the_policy_are_counted_at_their_middles_and_outages_mark_what_they_touch() {
+    // 07:00 to 08:30 in local time, listed twice in part; and one from 23:00 that goes on.
+    let outages = "cell_id,start,end\nc1,2026-10-05T06:00:00Z,2026-10-05T07:30:00Z\n\
+                   c1,2026-10-05T07:00:00Z,2026-10-05T07:15:00Z\nc0,2026-10-05T23:00:00+01:00,\n";
+    let world = loaded("dayparts = [\"07-10\", \"16-19\"]", &[SHARES, ("outages.csv", outages)]);
+    let rows = release(&world, SERIES, "data.csv");
+    let told = |district| {
+        let own = of_day(&rows, district).into_iter();
+        own.map(|it| format!("{} {} {}", it["daypart"], it["people"] != "[c]", it["outage"]))
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(
+        told("LS1"),
+        ["00-07 false 0", "07-10 false 0.5", "10-16 false 0", "16-19 true 0", "19-24 true 0"]
+    );
+    assert_eq!(
+        told("M16"),
+        ["00-07 true 0", "07-10 true 0", "10-16 true 0", "16-19 false 0", "19-24 false 0.2"]
+    );
+    // The maps say that no cell serves these.
+    assert!(["M1", "LS2"].iter().flat_map(|it| of_day(&rows, it)).all(|it| it["outage"] == "0"));
+    check(of_day(&rows, "LS1")[3], "people", PEOPLE.into());
+    let sql = "SELECT outage FROM released.daily_presence WHERE present_in = 'LS1' AND outage > 0";
+    assert!(world.data(&["query", sql]).to_string().contains("0.5"));
+    let asked = "SELECT daypart, COUNT(DISTINCT subscriber_id) FROM trip GROUP BY daypart";
+    assert!(world.data(&["query", asked]).to_string().contains("16-19"));
+}
+
+#[test]
+fn shares_and_projected_polygons_replace_the_tiles_of_masts() {
+    let people = |world: &World, expected: &[(&str, f64)]| {
+        let rows = published(release(world, SERIES, "data.csv"));
+        assert!(!rows[0].contains_key("outage"));
+        let noon: Vec<_> = rows.iter().filter(|it| it["daypart"] == "10-16").collect();
+        let large: Vec<_> =
+            noon.iter().filter(|it| it["people"].parse::<u32>().unwrap() > 1_400).collect();
+        assert_eq!(large.len(), expected.len(), "{noon:?}");
+        for (row, (district, truth)) in large.into_iter().zip(expected) {
+            assert_eq!(row["present_in"], *district);
+            check(row, "people", *truth);
+        }
+    };
+    people(&loaded("", &[SHARES]), &[("M16", 2_100.0)]);
+    // A square of 200 m in Didsbury, 6 km from the mast, on the National Grid; it comes after the events.
+    let square = r#"{"type": "FeatureCollection", "crs": {"type": "name", "properties": {"name": "EPSG:27700"}},
+        "features": [{"type": "Feature", "properties": {"cell_id": "c0"}, "geometry": {"type": "Polygon", "coordinates":
+        [[[384500, 391500], [384700, 391500], [384700, 391700], [384500, 391700], [384500, 391500]]]}}]}"#;
+    let world = world("daily_presence");
+    world.edit("data/policy/policy.toml", "coverage = []", "coverage = [\"M\"]");
+    load(&world, date(2026, 10, 5), PEOPLE, commuters());
+    fs::write(world.path("coverage.geojson"), square).unwrap();
+    world.data(&["ingest", "coverage.geojson", "--period", "2026-10"]);
+    people(&world, &[("M20", 3_000.0)]);
+}

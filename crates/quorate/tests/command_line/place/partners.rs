@@ -1,0 +1,98 @@
+//! The releases of partners' own zones.
+
+use engine::Instance;
+use engine::policy::Policy;
+use engine::run::{Partner, Party, Program, Run};
+
+use super::{BTreeMap, check, date, fs, load, night, release, world};
+
+#[test]
+fn a_partner_pays_for_the_release_of_its_zones_and_nobody_else_sees_it() {
+    let world = world("zone_visitors");
+    world.edit("data/policy/policy.toml", "rho = \"0.0045\"", "rho = \"0.02\"");
+    for (partner, terms) in [
+        ("shop", "questions = false\nshare = \"0.5\""),
+        ("bank", "questions = true\nshare = \"0.25\""),
+        ("town", "questions = false"),
+    ] {
+        world.agree(partner, terms);
+        world.edit(
+            &format!("data/agreements/{partner}.toml"),
+            "products = []",
+            "products = [\"zone_visitors\"]",
+        );
+    }
+    load(
+        &world,
+        date(2026, 10, 5),
+        3_000,
+        (0..3_000).flat_map(|it| night(it, usize::from(it >= 2_000))),
+    );
+    world.data(&[
+        "zones",
+        "add",
+        "arndale",
+        "--circle",
+        "53.4808,-2.2374,5000",
+        "--snap",
+        "--partner",
+        "shop",
+    ]);
+    world.data(&[
+        "zones",
+        "add",
+        "briggate",
+        "--circle",
+        "53.7965,-1.5478,5000",
+        "--snap",
+        "--partner",
+        "bank",
+    ]);
+    world.data(&["zones", "add", "harbour", "--circle", "51.4520,-2.5970,5000", "--snap"]);
+    let run =
+        |partner| ["release", "run", "zone_visitors", "--period", "2026-10", "--for", partner];
+    let refused = |arguments: &[&str], code: &str| {
+        let reply = world.run(&[&["--config", "data/quorate.toml"], arguments].concat());
+        let said = String::from_utf8(reply.stderr).unwrap();
+        assert!(!reply.status.success() && said.contains(code), "{said}");
+    };
+    refused(&run("town"), "A07");
+    let [shop, bank] = ["shop", "bank"].map(|it| world.data(&run(it))[0].clone());
+    // The whole share of one, and half of the other's; prices are rounded down.
+    for (release, price) in [(&shop, 0.01), (&bank, 0.0025)] {
+        let rho: f64 = release["rho"].as_str().unwrap().parse().unwrap();
+        assert!((price - 1e-7..=price).contains(&rho), "{rho}");
+    }
+    let id = shop["id"].as_str().unwrap();
+    assert_eq!(world.data(&run("shop"))[0]["id"], id);
+    refused(&[&run("shop")[..], &["--correct", "--reason", "again"]].concat(), "L07");
+    let file = world.path("data/answers").join(id).join("data.csv");
+    let rows: Vec<BTreeMap<String, String>> =
+        csv::Reader::from_path(file).unwrap().deserialize().map(Result::unwrap).collect();
+    assert!(rows.iter().all(|it| it["zone"] == "arndale"));
+    check(rows.iter().find(|it| it["level"] == "zone").unwrap(), "people", 2_000.0);
+    assert!(
+        release(&world, ("zone_visitors", "2026-10"), "data.csv")
+            .iter()
+            .all(|it| it["zone"] == "harbour")
+    );
+    assert_eq!(fs::read_dir(world.path("data/releases")).unwrap().count(), 1);
+    refused(&["zones", "remove", "arndale"], "P40");
+
+    let instance = Instance::open(&world.path("data")).unwrap();
+    let policy = Policy::read(&instance).unwrap();
+    let run = Run::new(&instance, &policy, Program { name: "test", digest: "" }).unwrap();
+    for (name, zones) in
+        [("shop", "arndale harbour"), ("bank", "briggate harbour"), ("town", "harbour")]
+    {
+        let sql = "SELECT DISTINCT zone FROM released.zone_visitors_all";
+        let told = world.data(&["query", "--as", name, "--released", sql]).to_string();
+        let seen = ["arndale", "briggate", "harbour"].into_iter().filter(|it| told.contains(it));
+        assert_eq!(seen.collect::<Vec<_>>().join(" "), zones);
+        let partner =
+            Partner::of(&instance, &policy, Party::buyer(access::Name::new(name).unwrap()))
+                .unwrap();
+        assert_eq!(run.offered(&partner).unwrap().iter().any(|it| it.id == id), name == "shop");
+        assert_eq!(run.download_file(&partner, id, "data.csv").is_ok(), name == "shop");
+    }
+}

@@ -1,0 +1,133 @@
+//! The sectors that a cell serves by the operator's own maps, which replace the tile of its mast.
+//!
+//! A map says where a cell serves phones, and public places say where the people in that area are. Stays are found at
+//! masts, so a mast has the mean of its cells. Source: products §10.
+
+use std::collections::BTreeMap;
+
+use geo::{Area, BoundingRect, Coord, InteriorPoint, Intersects, Polygon};
+
+use super::atlas::Atlas;
+use super::level::Level;
+use super::model::Geography;
+use super::network::Network;
+use super::tiles::{density, shares};
+
+/// The people of a cell by the number of their sector, up to a factor.
+pub type Footprint = BTreeMap<usize, f64>;
+
+/// About 400 points sample the polygons of a row: a sector's share is then right to about a hundredth.
+const POINTS: f64 = 400.0;
+
+/// The most points along a side of one polygon, which a thin one would exceed.
+const SIDE_MOST: u16 = 64;
+
+/// Turns the rows of maps into footprints.
+pub struct Footprints<'land> {
+    geography: &'land Geography,
+    atlas: Atlas,
+    densities: BTreeMap<usize, f64>,
+    /// The sectors of each zone, by level.
+    members: BTreeMap<Level, Vec<Vec<usize>>>,
+}
+
+impl<'land> Footprints<'land> {
+    /// Ready for places of `geography`.
+    #[must_use]
+    pub fn new(geography: &'land Geography) -> Self {
+        Self {
+            geography,
+            atlas: Atlas::new(geography),
+            densities: BTreeMap::new(),
+            members: BTreeMap::new(),
+        }
+    }
+
+    /// One person in the zone with this code, of any level; its sectors share by their postcodes, or else equally.
+    pub fn of_zone(&mut self, code: &str) -> Option<Footprint> {
+        let land = self.geography;
+        let (level, at) = Level::ALL.into_iter().find_map(|it| Some((it, land.position(it, code)?)))?;
+        let sectors = self.members.entry(level).or_insert_with(|| land.members(level)).get(at)?;
+        let own = sectors.iter().map(|it| (*it, f64::from(land.sectors[*it].postcodes.max(1))));
+        Some(as_shares(&own.collect()).collect())
+    }
+
+    /// The people of a unit of area at a latitude and a longitude; nobody outside the geography.
+    pub fn of_point(&mut self, (lat, lon): (f64, f64)) -> Footprint {
+        self.people(Coord { x: lon, y: lat }).into_iter().collect()
+    }
+
+    /// The people of polygons in degrees.
+    pub fn of_polygons(&mut self, polygons: &[Polygon]) -> Footprint {
+        let (all, mut own) =
+            (polygons.iter().map(Area::unsigned_area).sum::<f64>(), Footprint::new());
+        for polygon in polygons.iter().filter(|it| it.unsigned_area() > 0.0 && all.is_finite()) {
+            let points = points(polygon, POINTS / all);
+            let each = polygon.unsigned_area() / points.iter().map(|_| 1.0).sum::<f64>();
+            for (sector, people) in points.into_iter().filter_map(|it| self.people(it)) {
+                *own.entry(sector).or_default() += each * people;
+            }
+        }
+        own
+    }
+
+    fn people(&mut self, at: Coord) -> Option<(usize, f64)> {
+        let is_on_globe = at.x.abs() <= 180.0 && at.y.abs() <= 90.0;
+        let sector = is_on_globe.then(|| self.atlas.sector(at.y, at.x))??.into();
+        Some((
+            sector,
+            *self
+                .densities
+                .entry(sector)
+                .or_insert_with(|| density(self.geography, &self.atlas, sector)),
+        ))
+    }
+}
+
+/// Points of a grid in a polygon, about so many for each square degree; at least one.
+fn points(polygon: &Polygon, density: f64) -> Vec<Coord> {
+    let Some(frame) = polygon.bounding_rect() else { return Vec::new() };
+    let wanted = (frame.width() * frame.height() * density).sqrt();
+    let side = (1..SIDE_MOST).find(|it| f64::from(*it) >= wanted).unwrap_or(SIDE_MOST);
+    let part = |step: u16| (f64::from(step) + 0.5) / f64::from(side);
+    let at = |it: u16| {
+        frame.min()
+            + Coord { x: frame.width() * part(it % side), y: frame.height() * part(it / side) }
+    };
+    let inside: Vec<Coord> = (0..side * side).map(at).filter(|it| polygon.intersects(it)).collect();
+    if inside.is_empty() {
+        polygon.interior_point().into_iter().map(|it| it.0).collect()
+    } else {
+        inside
+    }
+}
+
+fn as_shares(own: &Footprint) -> impl Iterator<Item = (usize, f64)> {
+    let all: f64 = own.values().sum();
+    own.iter().map(move |(sector, people)| (*sector, people / all))
+}
+
+impl Network {
+    /// The same masts, each with the mean of the footprints of its `cells`; a cell without one has the mast's tile.
+    #[must_use]
+    pub fn mapped<'maps>(&self, cells: impl Fn(u32) -> Vec<Option<&'maps Footprint>>) -> Self {
+        let mut masts = self.masts().to_vec();
+        for (mast, cells) in masts.iter_mut().zip((0..).map(cells)) {
+            let cells: Vec<_> =
+                cells.into_iter().map(|it| it.filter(|it| !it.is_empty())).collect();
+            if cells.iter().all(Option::is_none) {
+                continue;
+            }
+            let tile: Footprint =
+                mast.shares.iter().map(|it| (it.sector.into(), it.weight.into())).collect();
+            let mut people = BTreeMap::<_, f64>::new();
+            for (sector, share) in cells.iter().flat_map(|it| as_shares(it.unwrap_or(&tile))) {
+                if let Ok(sector) = sector.try_into() {
+                    *people.entry(sector).or_default() += share;
+                }
+            }
+            mast.shares = shares(&people);
+        }
+        Self::new(masts)
+    }
+}
