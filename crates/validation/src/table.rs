@@ -133,6 +133,12 @@ impl<'own> Table<'own> {
         self.sums_with(keys, [column; 2])
     }
 
+    /// The labels of a key, published or not, ascending.
+    pub fn labels(&self, key: Dimension) -> std::collections::BTreeSet<&'own str> {
+        let at = self.position(key);
+        self.cells.iter().filter_map(|it| Some(it.0.labels[at?].as_str())).collect()
+    }
+
     pub fn total(&self, column: Column) -> Ratio {
         total(self.sums([], column).into_values())
     }

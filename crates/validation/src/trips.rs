@@ -5,7 +5,7 @@ use publication::dimension::Dimension::{
     self, Daypart, Destination, DestinationActivity, DestinationLad, DistanceBand, District, Lad,
     Origin, OriginActivity, OriginLad, Purpose,
 };
-use publication::dimension::bands::{Bands, DAYPARTS, DISTANCES, PURPOSES};
+use publication::dimension::bands::{DISTANCES, PURPOSES};
 use reference::{Geography, Level};
 
 use crate::places;
@@ -92,7 +92,7 @@ pub(crate) fn lengths(trips: &Release<'_>, land: &Geography) -> Check {
             ["by_length", "Trips by length"],
             table,
             DistanceBand,
-            DISTANCES,
+            DISTANCES.edges().iter().map(|it| it.0),
         ));
         check.notes.push(table.note(Column::Trips));
         check.notes.extend(land.is_built_in().then(|| {
@@ -112,7 +112,7 @@ pub(crate) fn times(trips: &Release<'_>) -> Check {
             ["by_daypart", "Trips by departure"],
             table,
             Daypart,
-            DAYPARTS,
+            table.labels(Daypart).into_iter(),
         ));
         check.notes.push(table.note(Column::Trips));
         Ok(())
@@ -120,11 +120,11 @@ pub(crate) fn times(trips: &Release<'_>) -> Check {
 }
 
 /// The shares of bands in all trips, and in those of each purpose if the table has purposes.
-fn shares(
+fn shares<'own>(
     [name, title]: [&'static str; 2],
-    table: &Table<'_>,
+    table: &Table<'own>,
     key: Dimension,
-    bands: Bands,
+    bands: impl Iterator<Item = &'own str>,
 ) -> Bars {
     let mut series = vec![("All trips", table.sums([key], Column::Trips))];
     let by_purpose = table.sums([Purpose, key], Column::Trips);
@@ -133,12 +133,12 @@ fn shares(
         series.push((words, own.map(|(labels, sum)| ([labels[1]], *sum)).collect()));
     }
     series.retain(|it| !it.1.is_empty());
-    let bar = |&(label, _): &(&'static str, u32)| {
+    let bar = |label: &'own str| {
         let share =
             |of: &Sums<'_, 1>| Some(of.get(&[label])?.value / total(of.values().copied()).value);
         Bar { label: label.to_owned(), shares: series.iter().map(|it| share(&it.1)).collect() }
     };
-    let bands = bands.edges().iter().map(bar).collect();
+    let bands = bands.map(bar).collect();
     Bars { name, title, series: series.iter().map(|it| it.0.to_owned()).collect(), bands }
 }
 
