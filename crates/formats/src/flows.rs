@@ -7,8 +7,8 @@ mod square;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use publication::dimension::Dimension;
-use publication::{ALL, HIDDEN, MISSING, Measure, OTHER, Publication, Row, Sheet, Weighted};
+use publication::dimension::{self, Dimension};
+use publication::{ALL, HIDDEN, MISSING, Manifest, Measure, OTHER, Publication, Row, Sheet, Weighted};
 use reference::Geography;
 
 use crate::error::Result;
@@ -97,6 +97,14 @@ pub(crate) fn files(
         ));
     }
     Ok(files)
+}
+
+/// Whether a release has two keys with the same kind of place, as a table of pairs needs.
+#[must_use]
+pub fn has_matrices(manifest: &Manifest) -> bool {
+    let used = dimension::ALL.into_iter().filter(|it| manifest.codes_hash.contains_key(it.name()));
+    let mut kinds = BTreeSet::new();
+    used.filter(|it| is_place(*it)).any(|it| !kinds.insert(it.level()))
 }
 
 /// What a modeller must know.

@@ -29,6 +29,7 @@ pub use self::error::{Result, Wrong};
 pub use bundle::every_file;
 pub use dcat::catalogue_entry;
 pub use file::{File, Kind};
+pub use flows::has_matrices;
 pub use frictionless::data_package;
 pub use geopackage::geopackage;
 pub use geoparquet::geoparquet;

@@ -12,7 +12,7 @@ use axum::response::Response;
 use engine::Error;
 use error::{Code, io_error};
 use formats::{About, File, Licence, Tables};
-use publication::{Measure, Weighted};
+use publication::{Manifest, Measure, Weighted};
 use query::Table;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
@@ -33,6 +33,14 @@ pub const EXPORTS: [(&str, Format); 3] = [
     ("data.gpkg", |it| Ok(vec![formats::geopackage(it)?])),
     ("sdmx.zip", |it| Ok([vec![formats::sdmx_structure(it)?], formats::sdmx_csv(it)?].concat())),
 ];
+
+/// The export of a release with pairs of places: its matrices.
+const FLOWS: &str = "flows.zip";
+
+/// The names of the exports of a release.
+pub fn exports(of: &Manifest) -> Vec<&'static str> {
+    EXPORTS.iter().map(|it| it.0).chain(formats::has_matrices(of).then_some(FLOWS)).collect()
+}
 
 /// The rows of a table that have the values which the request gives, with all columns of `released.<product>`.
 pub async fn rows(Extension(visit): Visiting, Path(name): Path<String>) -> Answer<Response> {
@@ -116,9 +124,9 @@ pub async fn export(
 ) -> Answer<Response> {
     let (reader, service) = (visit.reader()?, visit.portal.service);
     let offered = service.releases(&reader).await?.into_iter().find(|it| it.id == id);
-    let format = EXPORTS.iter().find(|it| it.0 == name);
-    let ((release, &(_, write)), licence) =
-        offered.zip(format).zip(licence(&visit)).ok_or_else(Refusal::not_found)?;
+    let write = EXPORTS.iter().find(|it| it.0 == name).map(|it| it.1);
+    let offered = offered.filter(|_| write.is_some() || name == FLOWS);
+    let (release, licence) = offered.zip(licence(&visit)).ok_or_else(Refusal::not_found)?;
     service.download(&reader, (&id, &name)).await?;
     let exporting = &visit.portal.exporting;
     let made = service.reading(&reader, move |_, _| {
@@ -129,7 +137,11 @@ pub async fn export(
         let summary = engine::product::named(&release.product)?.summary;
         let about = About { publisher: &run.instance.config.name, summary };
         let geography = Arc::clone(&run.policy.geography);
-        packed(formats::written(&run.published(&release.id)?, about, (licence, geography), write)?)
+        let (publication, with) = (run.published(&release.id)?, (licence, geography));
+        packed(match write {
+            Some(write) => formats::written(&publication, about, with, write)?,
+            None => formats::matrices(&publication, about, with)?,
+        })
     });
     let (kind, file) = made.await?;
     Ok(attachment(&format!("{id}-{name}"), kind, service.delivered(&reader, file)?))

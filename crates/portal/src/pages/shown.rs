@@ -122,7 +122,7 @@ pub fn release(visit: &Visit, partner: &Partner, of: &Manifest) -> Value {
         "delta": of.epsilon_delta, "coverage": of.coverage,
         "cells": is_whole.then(|| [of.cells_released, of.cells_measured()]),
         "files": is_whole.then(|| service.files_of(&of.id)),
-        "exports": super::downloads::licence(visit).map(|_| super::downloads::EXPORTS.map(|it| it.0)),
+        "exports": super::downloads::licence(visit).map(|_| super::downloads::exports(of)),
         "agreement": agreement.map(|it| json!({ "purposes": it.purposes, "expires": it.expires, "licence": it.terms.licence })),
         "has_twin": visit.portal.options.twin.is_some(),
     })
