@@ -1,6 +1,7 @@
 //! `quorate.toml`, checked: every key known, every value in range.
 
 mod cluster;
+mod memory;
 mod nightly;
 mod schema;
 
@@ -31,7 +32,7 @@ pub struct Config {
     pub timezone: TimeZone,
     /// Where secret keys are, absolute and outside the instance.
     pub keys_dir: PathBuf,
-    /// What one ingest may hold in memory, in bytes.
+    /// What one ingest may hold in memory, in bytes; the counters of products that share a pass get a quarter.
     pub memory: u64,
     /// Threads, at least one.
     pub threads: usize,
@@ -139,10 +140,9 @@ struct Written {
     /// The folder of secret keys, outside the data folder.
     #[schema(value_type = Option<String>)]
     keys_dir: Option<PathBuf>,
-    /// The memory limit of one load, at least 256 MB.
-    #[serde(default = "two_gigabytes")]
-    #[schema(default = "2 GB", pattern = "^ *[0-9]+ *[KMGT]?B *$")]
-    memory: String,
+    /// The memory limit of one load, at least 256 MB; by default, half of what the machine or the control group has.
+    #[schema(pattern = "^ *[0-9]+ *[KMGT]?B *$")]
+    memory: Option<String>,
     /// Threads for loads and releases; by default, all cores.
     #[schema(minimum = 1, maximum = 1_024)]
     threads: Option<usize>,
@@ -174,8 +174,9 @@ fn london() -> String {
     "Europe/London".to_owned()
 }
 
-fn two_gigabytes() -> String {
-    "2 GB".to_owned()
+/// Half of what this process may have, so that a server and the system's cache have room too; 2 GB if that is not known.
+fn default_memory() -> u64 {
+    memory::available(Path::new("/")).map_or(2_000_000_000, |it| it / 2).max(MEMORY_MIN)
 }
 
 impl Config {
@@ -229,7 +230,7 @@ impl Config {
             wrong(format!("timezone = \"{}\" is not known", written.timezone))
                 .allowed("a name from the IANA database, such as Europe/London")
         })?;
-        let memory = Self::memory(&written.memory)?;
+        let memory = written.memory.map_or_else(|| Ok(default_memory()), |it| Self::memory(&it))?;
         let threads = written.threads.unwrap_or_else(|| {
             std::thread::available_parallelism().map_or(1, std::num::NonZeroUsize::get)
         });
@@ -384,14 +385,14 @@ mod tests {
     #[test]
     fn every_key_is_known_and_in_range() {
         let base = "name = \"n\"\nkeys_dir = \"/keys\"\n";
-        check(base, Ok((2_000_000_000, "/keys")));
+        check(base, Ok((default_memory(), "/keys")));
         check(&format!("{base}memory = \"256 MB\""), Ok((256_000_000, "/keys")));
         check(&format!("{base}memory = \"255 MB\""), Err("at least 256 MB"));
         check(&format!("{base}memory = \"much\""), Err("amount of memory"));
         check(&format!("{base}timezone = \"Europe/Nowhere\""), Err("IANA"));
         check(&format!("{base}threads = 0"), Err("1 to 1024"));
         check(&format!("{base}colour = 1"), Err("unknown field"));
-        check(&format!("{base}[numbers]\ncountry = \"ES\""), Ok((2_000_000_000, "/keys")));
+        check(&format!("{base}[numbers]\ncountry = \"ES\""), Ok((default_memory(), "/keys")));
         check(&format!("{base}[numbers]\ncountry = \"UK\""), Err("ISO 3166"));
         check(&format!("{base}[objections]\nmax_unknown_share = 2.0"), Err("0.0 to 1.0"));
         check(&format!("{base}\ncolour = 1"), Err("in line 4"));
@@ -401,6 +402,6 @@ mod tests {
         check(&format!("{base}[run]\nmirror = \"postgres://a:b@c/d\""), Err("PGPASSWORD"));
         check("name = \"a/b\"", Err("letters"));
         check("name = \"n\"\nkeys_dir = \"keys\"", Err("inside the instance"));
-        check("name = \"n\"\nkeys_dir = \"../keys\"", Ok((2_000_000_000, "/data/keys")));
+        check("name = \"n\"\nkeys_dir = \"../keys\"", Ok((default_memory(), "/data/keys")));
     }
 }
