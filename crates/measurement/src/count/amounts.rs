@@ -1,4 +1,4 @@
-//! One person's totals in each kept cell.
+//! One person's distinct cells, and their totals in each.
 //! Proof: tally.md.
 
 use publication::Measure;
@@ -11,38 +11,19 @@ pub struct Amounts {
     rows: u64,
     /// The sum of the one measure that the rows carry.
     carried: u64,
-    /// The rows that weighting adds.
-    unseen: u32,
+    /// The rows that weighting adds, and their lengths; in its own units until they are rounded.
+    pub unseen: [u64; 2],
     /// A bit for each day with a row, where rows are read in detail.
     days: u32,
 }
 
 impl Amounts {
-    /// Replaces `out` by the amounts of the `kept` cells (ascending), one each.
-    ///
-    /// Guarantee: each is at least one unit, since a cell is kept for a row in it.
-    pub fn of(map: &RowMap, rows: impl Iterator<Item = u64>, kept: &[u64], out: &mut Vec<Self>) {
-        out.clear();
-        out.resize(kept.len(), Self::default());
-        for row in rows {
-            let at = map.cell(row).and_then(|it| kept.binary_search(&it).ok());
-            if let Some(own) = at.and_then(|it| out.get_mut(it)) {
-                own.add(map, row);
-            }
-        }
-    }
-
     /// Adds a row: at least one unit of each measure.
-    fn add(&mut self, map: &RowMap, row: u64) {
+    #[inline]
+    pub fn add(&mut self, map: &RowMap, row: u64) {
         self.rows += 1;
         self.days |= map.day(row);
         self.carried += amount(row, Measure::Minutes);
-    }
-
-    /// Adds rows that were not seen, and their lengths.
-    pub fn add_unseen(&mut self, [rows, carried]: [u64; 2]) {
-        self.unseen = rows.try_into().unwrap_or(u32::MAX);
-        self.carried += carried;
     }
 
     /// The amount of one measure.
@@ -54,67 +35,59 @@ impl Amounts {
             }
             // A person has one row a day, place and hour.
             Measure::AverageDay | Measure::Observed => self.rows,
-            Measure::Rows => self.rows + u64::from(self.unseen),
-            _ => self.carried,
+            Measure::Rows => self.rows + self.unseen[0],
+            _ => self.carried + self.unseen[1],
         }
     }
 }
 
-/// 64: the most row cells that a family can have and still use the fast path for few cells.
-pub const FEW: u64 = 64;
-
-/// A person's rows in a family with few cells: the cells and their totals, found in one pass.
-pub struct Few {
-    amounts: Box<[Amounts]>,
-    /// The cells that have rows, as a bit set.
-    set: u64,
+/// A hash table of one person's cells; it is only room, and is emptied for each.
+#[derive(Default)]
+pub struct Gathered {
+    /// One more than the position of a cell, or zero; at least half of them are zero.
+    slots: Vec<usize>,
+    cells: Vec<(u64, Amounts)>,
 }
 
-impl Few {
-    /// No rows.
-    #[must_use]
-    pub fn new() -> Self {
-        let amounts = (0..FEW).map(|_| Amounts::default()).collect();
-        Self { amounts, set: 0 }
-    }
-
-    /// Appends to `kept` the cells of `rows`, each once and ascending, and adds up their amounts if `measured`.
+impl Gathered {
+    /// Appends to `kept` the cells of `rows`, each once, and lets `add` add each row to the amounts of its cell.
+    #[inline]
     pub fn gather(
         &mut self,
-        map: &RowMap,
-        rows: impl Iterator<Item = u64>,
-        measured: bool,
+        (map, rows): (&RowMap, impl ExactSizeIterator<Item = u64>),
         kept: &mut Vec<u64>,
+        add: impl Fn(&mut Amounts, u64),
     ) {
-        let mut set = 0;
+        self.cells.clear();
+        self.slots.clear();
+        self.slots.resize((2 * rows.len()).next_power_of_two().max(16), 0);
         for row in rows {
-            let Some(cell) = map.cell(row).filter(|it| *it < FEW) else { continue };
-            set |= 1 << cell;
-            if measured && let Some(own) = self.at(cell) {
-                own.add(map, row);
+            let Some(cell) = map.cell(row) else { continue };
+            let slot = self.slot(cell);
+            if self.slots[slot] == 0 {
+                self.cells.push((cell, Amounts::default()));
+                self.slots[slot] = self.cells.len();
             }
+            add(&mut self.cells[self.slots[slot] - 1].1, row);
         }
-        self.set = set;
-        kept.extend(cells(set));
+        kept.extend(self.cells.iter().map(|it| it.0));
     }
 
-    /// Replaces `out` by the gathered amounts of the `kept` cells, and resets the state.
-    pub fn take(&mut self, kept: &[u64], out: &mut Vec<Amounts>) {
-        out.clear();
-        out.extend(kept.iter().map(|&it| self.at(it).copied().unwrap_or_default()));
-        for cell in cells(std::mem::take(&mut self.set)) {
-            self.at(cell).into_iter().for_each(|it| *it = Amounts::default());
+    /// The amounts of a cell; zero unless it was gathered.
+    #[inline]
+    pub fn of(&self, cell: u64) -> Amounts {
+        let at = self.slots[self.slot(cell)].checked_sub(1);
+        at.map_or_else(Amounts::default, |it| self.cells[it].1)
+    }
+
+    /// The slot that has a cell, or the free one that will.
+    #[inline]
+    fn slot(&self, cell: u64) -> usize {
+        let (hash, mask) = (cell.wrapping_mul(0x9E37_79B9_7F4A_7C15), self.slots.len() - 1);
+        let mut slot = usize::try_from(hash >> (64 - mask.count_ones())).unwrap_or_default();
+        while self.slots[slot].checked_sub(1).is_some_and(|it| self.cells[it].0 != cell) {
+            slot = (slot + 1) & mask;
         }
+        slot
     }
-
-    fn at(&mut self, cell: u64) -> Option<&mut Amounts> {
-        usize::try_from(cell).ok().and_then(|it| self.amounts.get_mut(it))
-    }
-}
-
-/// The bits that are set, ascending.
-fn cells(set: u64) -> impl Iterator<Item = u64> {
-    let rest = |it: &u64| Some(it & (it - 1)).filter(|it| *it != 0);
-    let left = std::iter::successors(Some(set).filter(|it| *it != 0), rest);
-    left.map(|it| it.trailing_zeros().into())
 }

@@ -18,6 +18,7 @@ mod spells;
 mod tests;
 mod timeline;
 mod visits;
+mod ways;
 mod zones;
 
 use std::ops::Range;

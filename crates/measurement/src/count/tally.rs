@@ -16,7 +16,7 @@ use publication::dimension::Dimension;
 use publication::{Measure, View};
 use serde::{Deserialize, Serialize};
 
-use super::amounts::{Amounts, FEW, Few};
+use super::amounts::{Amounts, Gathered};
 use super::counters::{Counters, Counts, QualityCounts};
 use super::person::Person;
 use super::row_map::RowMap;
@@ -214,8 +214,8 @@ pub struct Tally {
     /// Whether any family's quality is measured.
     measures_quality: bool,
     kept: Vec<u64>,
-    /// The person's totals in each cell before bounding, where there are few.
-    few: Few,
+    /// The person's totals in each cell before bounding.
+    gathered: Gathered,
     /// The person's totals in each kept cell.
     amounts: Vec<Amounts>,
     /// The person's cell among the partitioning dimensions of each marginal.
@@ -243,7 +243,7 @@ impl Tally {
             counters,
             measures_quality,
             kept: Vec::new(),
-            few: Few::new(),
+            gathered: Gathered::default(),
             amounts: Vec::new(),
             places: Vec::new(),
             projected: Default::default(),
@@ -274,12 +274,15 @@ impl Tally {
             let (at, further) = places.split_at(own);
             (tables, places) = (more, further);
             let measured = family.marginals.iter().any(MarginalSpec::has_amounts);
-            let few = family.row_cells <= FEW;
+            let (map, weighting) = (&family.rows, self.spec.weighting.as_ref());
             self.kept.clear();
-            if few {
-                self.few.gather(&family.rows, rows.clone(), measured, &mut self.kept);
+            if measured {
+                self.gathered.gather((map, rows.clone()), &mut self.kept, |own, row| {
+                    own.add(map, row);
+                    weighting.inspect(|it| it.add(person, row, &mut own.unseen));
+                });
             } else {
-                self.kept.extend(rows.clone().filter_map(|row| family.rows.cell(row)));
+                family.cells(rows.clone(), &mut self.gathered, &mut self.kept);
             }
             keep(&mut self.kept, limit, &self.key, person.token);
             if family.bands > 1 {
@@ -287,14 +290,12 @@ impl Tally {
                 self.kept.dedup_by_key(|it| *it / family.bands);
             }
             let class = family.class(at, &self.kept);
-            if measured && few {
-                self.few.take(&self.kept, &mut self.amounts);
-            } else if measured {
-                Amounts::of(&family.rows, rows.clone(), &self.kept, &mut self.amounts);
-            }
-            if let Some(weighting) = self.spec.weighting.as_ref().filter(|_| measured) {
-                weighting.add((person, &family.rows), rows.clone(), &self.kept, &mut self.amounts);
-            }
+            self.amounts.clear();
+            self.amounts.extend(self.kept.iter().take_while(|_| measured).map(|&cell| {
+                let mut own = self.gathered.of(cell);
+                weighting.inspect(|_| Weighting::round(person, cell, &mut own.unseen));
+                own
+            }));
             for ((marginal, counts), place) in family.marginals.iter().zip(counts).zip(at) {
                 let first = if marginal.by_class { class.1 * marginal.cells } else { 0 };
                 let (kept, amounts, width) = if family.bands > 1 {
@@ -337,7 +338,33 @@ impl Tally {
     }
 }
 
+/// 20 rows are sorted as fast as they are hashed.
+const SORTED_MAX: usize = 20;
+
 impl FamilySpec {
+    /// Appends the cells of some rows to `kept`, in the quickest way that leaves few to be sorted.
+    #[inline]
+    fn cells(
+        &self,
+        rows: impl ExactSizeIterator<Item = u64>,
+        room: &mut Gathered,
+        kept: &mut Vec<u64>,
+    ) {
+        if self.row_cells <= u64::BITS.into() {
+            let cells =
+                rows.filter_map(|it| self.rows.cell(it)).filter(|it| *it < u64::BITS.into());
+            let mut set = cells.fold(0_u64, |set, it| set | 1 << it);
+            while set != 0 {
+                kept.push(set.trailing_zeros().into());
+                set &= set - 1;
+            }
+        } else if rows.len() <= SORTED_MAX {
+            kept.extend(rows.filter_map(|it| self.rows.cell(it)));
+        } else {
+            room.gather((&self.rows, rows), kept, |_, _| ());
+        }
+    }
+
     /// Whether a kept cell is a passer's; coverage leaves it out, since two families would otherwise differ by hidden passers.
     fn is_of_passers(&self, kept: u64) -> bool {
         self.segments.is_some_and(|(stride, values)| kept / stride % values + 1 == values)

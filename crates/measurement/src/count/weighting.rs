@@ -10,11 +10,10 @@ use publication::{Calibration, Measure, View};
 use reference::coin;
 use serde::{Deserialize, Serialize};
 
-use super::amounts::Amounts;
 use super::derived_row::{bits, take};
 use super::month::PASSER;
 use super::person::Person;
-use super::row_map::{RowMap, amount};
+use super::row_map::amount;
 use vault::stay::SPELLS_MAX;
 
 /// The groups of trips: by daypart those under 10 km, and then the longer ones.
@@ -106,28 +105,23 @@ impl Weighting {
         view.is_weighted().then_some(Self { constants, of_trips: view == View::Trip })
     }
 
-    /// Adds what went unseen to a person's amounts in the `kept` cells, rounded by the person's coin. Trips get their
-    /// lengths too; the stays that were found fill the day already.
-    pub fn add(
-        &self,
-        (person, map): (Person, &RowMap),
-        rows: impl Iterator<Item = u64>,
-        kept: &[u64],
-        amounts: &mut [Amounts],
-    ) {
+    /// Adds what a row stands for beside itself, and its length, in units of u times c. Trips get their lengths too; the
+    /// stays that were found fill the day already.
+    #[inline]
+    pub fn add(&self, person: Person, row: u64, unseen: &mut [u64; 2]) {
+        let Some(group) = group(row, self.of_trips) else { return };
+        let own = u64::from(self.constants.0[group]) * u64::from(person.unseen);
+        unseen[0] += own;
+        unseen[1] += if self.of_trips { own * amount(row, Measure::Minutes) } else { 0 };
+    }
+
+    /// Rounds what was added in a cell to whole rows and lengths, by the person's coin.
+    #[inline]
+    pub fn round(person: Person, cell: u64, unseen: &mut [u64; 2]) {
         let one = u64::from(UNSEEN_UNITS) * u64::from(CONSTANT_UNITS);
-        let mut added = vec![[0_u64; 2]; kept.len()];
-        for row in rows {
-            let at = map.cell(row).and_then(|it| kept.binary_search(&it).ok());
-            let Some((at, group)) = at.zip(group(row, self.of_trips)) else { continue };
-            let own = u64::from(self.constants.0[group]) * u64::from(person.unseen);
-            added[at][0] += own;
-            added[at][1] += if self.of_trips { own * amount(row, Measure::Minutes) } else { 0 };
-        }
-        for ((amounts, added), cell) in amounts.iter_mut().zip(added).zip(kept) {
-            // The bit keeps these coins apart from those of sectors and departures.
-            let of = u32::try_from(cell % (1 << 29)).unwrap_or_default() | 1 << 29;
-            amounts.add_unseen(added.map(|it| (it + coin(person.token, of) % one) / one));
-        }
+        // The bit keeps these coins apart from those of sectors and departures.
+        let of = u32::try_from(cell % (1 << 29)).unwrap_or_default() | 1 << 29;
+        let coin = coin(person.token, of) % one;
+        *unseen = unseen.map(|it| (it + coin) / one);
     }
 }

@@ -120,6 +120,7 @@ impl SegmentKind {
         }
     }
 
+    #[inline]
     const fn of(code: u8) -> Self {
         match code {
             0 => Self::Stay,
@@ -148,6 +149,7 @@ pub struct Segment {
 impl Segment {
     /// The step after its last.
     #[must_use]
+    #[inline]
     pub const fn end(&self) -> u16 {
         self.start.saturating_add(self.steps)
     }
@@ -245,18 +247,24 @@ impl LocalDay {
 
     /// Its length in steps.
     #[must_use]
+    #[inline]
     pub const fn steps(&self) -> u16 {
         self.starts[24]
     }
 
     /// The local hour of a step; 23 from the last hour on.
     #[must_use]
+    #[inline]
     pub fn hour(&self, step: u16) -> u8 {
+        if self.steps() == 24 * HOUR_STEPS {
+            return u8::try_from(step / HOUR_STEPS).map_or(23, |it| it.min(23));
+        }
         u8::try_from(self.starts[1..24].partition_point(|it| *it <= step)).unwrap_or_default()
     }
 
     /// The steps of some local hours.
     #[must_use]
+    #[inline]
     pub fn span(&self, hours: Range<u8>) -> Range<u16> {
         let start = |hour: u8| self.starts[usize::from(hour.min(24))];
         start(hours.start)..start(hours.end)
@@ -264,6 +272,7 @@ impl LocalDay {
 
     /// How many of `steps` lie in some local hours.
     #[must_use]
+    #[inline]
     pub fn within(&self, steps: Range<u16>, hours: Range<u8>) -> u16 {
         let span = self.span(hours);
         steps.end.min(span.end).saturating_sub(steps.start.max(span.start))

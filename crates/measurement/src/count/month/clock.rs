@@ -26,6 +26,8 @@ const DEPARTURES: [[u32; 24]; 4] = [
 pub struct Clock {
     /// The first step of each loaded day, and the step after the last.
     firsts: Vec<usize>,
+    /// The position of the day of each step.
+    days: Vec<u8>,
     /// The local hour of each step.
     hours: Vec<u8>,
     /// For each errand, the weight of all steps before each one.
@@ -35,9 +37,11 @@ pub struct Clock {
 impl Clock {
     pub(super) fn new(days: &[Day]) -> Self {
         let (mut firsts, mut hours) = (vec![0], Vec::new());
-        for day in days {
+        let mut positions = Vec::new();
+        for (at, day) in (0..).zip(days) {
             hours.extend((0..day.local.steps()).map(|it| day.local.hour(it)));
             firsts.push(hours.len());
+            positions.resize(hours.len(), at);
         }
         // The night after the last day.
         hours.extend((0..5).flat_map(|it| std::iter::repeat_n(it, HOUR_STEPS.into())));
@@ -48,7 +52,7 @@ impl Clock {
             });
             std::iter::once(0).chain(sums).collect()
         });
-        Self { firsts, hours, departures }
+        Self { firsts, days: positions, hours, departures }
     }
 
     /// The first step of the loaded day at a position.
@@ -58,9 +62,10 @@ impl Clock {
 
     /// The positions of the days that some steps touch.
     pub fn days(&self, steps: &Range<usize>) -> Range<usize> {
-        let after = |step: usize| self.firsts.partition_point(|it| *it <= step);
-        let first = after(steps.start) - 1;
-        first..if steps.is_empty() { first } else { after(steps.end - 1) }
+        let day =
+            |step: usize| self.days.get(step).map_or(self.firsts.len() - 1, |it| (*it).into());
+        let first = day(steps.start);
+        first..if steps.is_empty() { first } else { day(steps.end - 1) + 1 }
     }
 
     /// The local hour of a step.

@@ -26,6 +26,10 @@ struct Site {
     rank: usize,
 }
 
+fn index(number: u32) -> usize {
+    usize::try_from(number).unwrap_or(usize::MAX)
+}
+
 /// Finds places; a place is known by the position of its leading mast among the person's masts.
 #[derive(Default)]
 pub struct Places {
@@ -33,12 +37,14 @@ pub struct Places {
     sites: Vec<Site>,
     /// Their positions by descending score.
     order: Vec<usize>,
+    /// By the number of a mast, one more than its position among the sites; zero for all other masts.
+    positions: Vec<u32>,
 }
 
 impl Places {
     /// Gives each sighting that is not abroad its place.
     pub(super) fn find(&mut self, sightings: &mut [Sighting], network: &Network) {
-        self.gather(sightings);
+        self.gather(sightings, network);
         self.absorb(network);
         self.join_echoes(network);
         for sighting in sightings {
@@ -68,29 +74,26 @@ impl Places {
     }
 
     fn position(&self, mast: u32) -> Option<usize> {
-        self.sites.binary_search_by_key(&mast, |it| it.mast).ok()
+        usize::try_from(self.positions.get(index(mast))?.checked_sub(1)?).ok()
     }
 
-    fn gather(&mut self, sightings: &[Sighting]) {
-        let site = |it: &Sighting| Site {
-            mast: it.mast,
-            score: it.end - it.start + usize::from(HOUR_STEPS / 2),
-            segments: 1,
-            stays: (it.kind == SegmentKind::Stay).into(),
-            ..Site::default()
-        };
-        self.sites.clear();
-        self.sites.extend(sightings.iter().filter(|it| it.kind != SegmentKind::Abroad).map(site));
-        self.sites.sort_unstable_by_key(|it| it.mast);
-        self.sites.dedup_by(|next, kept| {
-            let is_same = next.mast == kept.mast;
-            if is_same {
-                kept.score += next.score;
-                kept.segments += 1;
-                kept.stays += next.stays;
+    fn gather(&mut self, sightings: &[Sighting], network: &Network) {
+        let Self { sites, positions, .. } = self;
+        positions.resize(network.masts().len(), 0);
+        sites.drain(..).for_each(|it| positions[index(it.mast)] = 0);
+        for it in sightings.iter().filter(|it| it.kind != SegmentKind::Abroad) {
+            let Some(position) = positions.get_mut(index(it.mast)) else { continue };
+            if *position == 0 {
+                sites.push(Site { mast: it.mast, ..Site::default() });
+                *position = u32::try_from(sites.len()).unwrap_or(u32::MAX);
             }
-            is_same
-        });
+            let site = &mut sites[index(*position - 1)];
+            site.score += it.end - it.start + usize::from(HOUR_STEPS / 2);
+            site.segments += 1;
+            site.stays += usize::from(it.kind == SegmentKind::Stay);
+        }
+        sites.sort_unstable_by_key(|it| it.mast);
+        (1..).zip(&*sites).for_each(|(position, it)| positions[index(it.mast)] = position);
         self.order.clear();
         self.order.extend(0..self.sites.len());
         self.order.sort_unstable_by_key(|it| (Reverse(self.sites[*it].score), *it));

@@ -9,10 +9,11 @@ use super::anchors::{Anchors, Hours};
 use super::clock::Clock;
 use super::places::Places;
 use super::visits::{Inference, Visit};
+use super::ways::Ways;
 use super::{Days, Ground, Piece, spells};
 use crate::count::derived_row::NO_SECTOR;
 use crate::count::person::Person;
-use vault::stay::{ABROAD, SegmentKind};
+use vault::stay::{ABROAD, SegmentKind, StayRow};
 
 const SILENT_DAYS_MAX: u8 = 3;
 
@@ -47,6 +48,7 @@ pub struct Timeline {
     places: Places,
     hours: Vec<Hours>,
     visits: Vec<Visit>,
+    ways: Ways,
     /// Those of the last person, ascending by their start.
     pub(super) pieces: Vec<Piece>,
 }
@@ -59,6 +61,7 @@ impl Timeline {
             places: Places::default(),
             hours: Vec::new(),
             visits: Vec::new(),
+            ways: Ways::default(),
             pieces: Vec::new(),
         }
     }
@@ -72,9 +75,10 @@ impl Timeline {
     ) -> (Anchors, Seen) {
         let mut seen = self.read(days, ground);
         self.places.find(&mut self.sightings, &ground.network);
-        let Self { clock, sightings, places, hours, visits, pieces } = self;
+        let Self { clock, sightings, places, hours, visits, ways, pieces } = self;
         let anchors = Anchors::of(person, (sightings, places), (ground, clock), hours);
-        let inference = Inference { ground, clock, places, anchors: &anchors, token: person.token };
+        let inference =
+            Inference { ground, clock, places, anchors: &anchors, ways, token: person.token };
         pieces.clear();
         for days in filled(sightings, ground) {
             let [from, to] =
@@ -96,11 +100,11 @@ impl Timeline {
         for (at, (day, rows)) in ground.days.iter().zip(days).enumerate() {
             let rows = rows.iter().filter(|it| it.is_thinned == is_thinned);
             seen.spells += spells::of_day(day, rows.clone());
-            seen.lacks_spells |= rows.clone().any(|it| it.spells.is_none());
             // At a mast that a later list of sensitive places shut, the phone was silent.
             let is_open = |mast| ground.network.mast(mast).is_some_and(|it| !it.shares.is_empty());
             let mut free = 0;
-            for segment in rows.map(|it| it.segment) {
+            for &StayRow { segment, spells, .. } in rows {
+                seen.lacks_spells |= spells.is_none();
                 let (start, end) = (segment.start.max(free), segment.end().min(day.local.steps()));
                 if start < end && (segment.kind == SegmentKind::Abroad || is_open(segment.mast)) {
                     free = end;
@@ -137,8 +141,10 @@ fn append_passes(
     of: &Inference<'_>,
     pieces: &mut Vec<Piece>,
 ) {
+    let mut later = visits;
     let is_pass = |it: &&Sighting| {
-        let visit = visits.get(visits.partition_point(|visit| visit.end <= it.start));
+        later = &later[later.iter().take_while(|visit| visit.end <= it.start).count()..];
+        let visit = later.first();
         visit.is_none_or(|visit| visit.place != it.place || visit.start > it.start)
     };
     pieces.extend(sightings.iter().filter(is_pass).map(|it| {

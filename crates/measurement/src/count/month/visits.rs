@@ -13,6 +13,7 @@ use reference::coin;
 use super::anchors::Anchors;
 use super::clock::{Clock, Errand};
 use super::places::Places;
+use super::ways::{Way, Ways};
 use super::{Ground, Sighting};
 use vault::stay::{HOUR_STEPS, STAY_STEPS_MIN, STEP_MINUTES, SegmentKind};
 
@@ -47,6 +48,7 @@ pub struct Inference<'month> {
     pub clock: &'month Clock,
     pub places: &'month Places,
     pub anchors: &'month Anchors,
+    pub ways: &'month Ways,
     pub token: u32,
 }
 
@@ -147,15 +149,17 @@ impl Inference<'_> {
         self.anchors.work.map(|it| it.place)
     }
 
-    fn metres(&self, from: Option<usize>, to: Option<usize>) -> f64 {
+    fn way(&self, from: Option<usize>, to: Option<usize>) -> Way {
         let masts = from.zip(to).map(|it| (self.places.mast(it.0), self.places.mast(it.1)));
-        masts.map_or(0.0, |it| self.ground.network.distance_m(it.0, it.1))
+        masts.map_or_else(|| Way::of(0.0), |it| self.ways.between(it.0, it.1, &self.ground.network))
     }
 
-    /// The minutes of a trip: 13 for 2 km, 26 for 10 km and 65 for 50 km.
+    fn metres(&self, from: Option<usize>, to: Option<usize>) -> f64 {
+        self.way(from, to).metres
+    }
+
     fn travel(&self, from: Option<usize>, to: Option<usize>) -> f64 {
-        let kilometres = self.metres(from, to) / 1e3;
-        5.0 + 5.0 * kilometres.sqrt() + kilometres / 2.0
+        self.way(from, to).minutes
     }
 }
 
