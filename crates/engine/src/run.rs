@@ -12,6 +12,7 @@ mod calendar;
 mod calibration;
 mod clock;
 mod compare;
+mod counting;
 mod earlier;
 mod evidence;
 mod executor;
@@ -62,7 +63,8 @@ pub use answers::Answers;
 pub use approval::{Approved, Proposal};
 pub use calendar::{DueProducts, due_products};
 pub use clock::check_not_behind;
-pub use compare::{Comparison, compare};
+pub use compare::{Comparison, compare, compare_all};
+pub use counting::Batch;
 pub use earlier::Earlier;
 use error::Code;
 pub use executor::Cost;
@@ -92,16 +94,17 @@ use std::time::Instant;
 use jiff::civil::Date;
 use ledger::disk::{Machine, Patience};
 use ledger::{ChargeRequest, History, Ledger, LedgerError, PlanHash, Reader, Verified};
-use privacy::{BoundingKey, Budget, Strata, SystemEntropy};
+use privacy::{Budget, Strata, SystemEntropy};
 use publication::dimension::Dimension;
 use publication::{Days, Manifest, Period, Publication, Weighted};
 
+use self::counting::Counter;
 use self::executor::{Executor, Page, Purse};
 use self::instalments::{Growth, Next};
 use self::published::{Folder, PublishedIndex};
 use crate::publish::{Account, overview_weighted, recover};
 use error::{Error, Result};
-use measurement::count::{Counting, count_here, count_on};
+use measurement::count::Counting;
 use pages::report;
 use planning::plan::PrivatePlan;
 use planning::policy::{Approval, Expected, Policy, prior};
@@ -110,7 +113,6 @@ use vault::instance::Instance;
 use vault::keys::{BoundingSecret, checkpoint_signer};
 use vault::lock::Reading;
 use vault::population::Census;
-use vault::workers::Workers;
 use vault::{Snapshot, Vault};
 
 /// The program that runs a release.
@@ -159,6 +161,8 @@ struct Asked<'asked> {
     reason: &'asked str,
     /// The days that are drawn, if the plan is a series.
     growth: Option<Box<Growth>>,
+    /// The products that follow it.
+    batch: &'asked Batch<'asked>,
 }
 
 /// A release that can be read.
@@ -220,7 +224,16 @@ impl<'run> Run<'run> {
     /// `I05` a period that the vault does not hold, a fault when the machine fails. A fault after
     /// the charge leaves it in the ledger as abandoned; running again is a new charge.
     pub fn product(&self, product: &str, period: Period) -> Result<Outcome> {
-        self.measure(product, period, None).and_then(|it| self.proven(it))
+        self.product_in(&Batch::default(), product, period)
+    }
+
+    /// The same for one of several products, which share their passes over the vault.
+    ///
+    /// # Errors
+    /// As [`Self::product`].
+    pub fn product_in(&self, batch: &Batch<'_>, product: &str, period: Period) -> Result<Outcome> {
+        batch.begin(product, period);
+        self.measure((product, period), None, batch).and_then(|it| self.proven(it))
     }
 
     /// Measures `product` again for `period`, as a new charge; the release supersedes the current one, for this reason.
@@ -228,7 +241,8 @@ impl<'run> Run<'run> {
     /// # Errors
     /// `I80` for an invalid reason; as [`Self::product`].
     pub fn correct(&self, product: &str, period: Period, reason: &str) -> Result<Outcome> {
-        self.measure(product, period, Some(loss::checked(reason)?)).and_then(|it| self.proven(it))
+        self.measure((product, period), Some(loss::checked(reason)?), &Batch::default())
+            .and_then(|it| self.proven(it))
     }
 
     /// Passes on the result of a publication once its folder has its proof.
@@ -236,7 +250,12 @@ impl<'run> Run<'run> {
         write_proofs(self.instance).map(|_| published)
     }
 
-    fn measure(&self, product: &str, period: Period, correction: Option<&str>) -> Result<Outcome> {
+    fn measure(
+        &self,
+        (product, period): (&str, Period),
+        correction: Option<&str>,
+        batch: &Batch<'_>,
+    ) -> Result<Outcome> {
         let (ledger, fresh) = (self.open_ledger()?, correction.is_some());
         check_open(self.instance, ledger.history(), "operator")?;
         // People who objected during the wait are not counted.
@@ -247,15 +266,10 @@ impl<'run> Run<'run> {
         let own = self.policy.product(product)?.product;
         let sealed = if own.is_series() { self.drawable(&vault, snapshot)? } else { Vec::new() };
         // A release stands even if the policy has changed: a second measurement must be requested explicitly.
-        let standing = if fresh {
-            None
-        } else if own.is_series() {
-            instalments::standing(&index, (product, period), &sealed)?
-        } else {
-            let (days, state) = (snapshot.about(own.view, None), vault.record(period).named_state);
-            index.of_days((product, period, own.view), &days, state.as_ref())?
-        };
-        if let Some(publication) = standing {
+        if !fresh
+            && let Some(publication) =
+                self.standing_release(history, (&vault, snapshot), product)?
+        {
             return Ok(Outcome::stored(publication));
         }
         let plan = self.planned(history, snapshot, (product, fresh))?;
@@ -287,7 +301,7 @@ impl<'run> Run<'run> {
             (&vault, snapshot),
             (plan, growth),
             ledger,
-            (&public, correction.unwrap_or_default()),
+            (&public, correction.unwrap_or_default(), batch),
         )
     }
 
@@ -297,7 +311,7 @@ impl<'run> Run<'run> {
         (vault, snapshot): (&Vault, &Snapshot),
         (plan, growth): (PrivatePlan, Option<Box<Growth>>),
         ledger: Ledger,
-        (partner, reason): (&Partner, &str),
+        (partner, reason, batch): (&Partner, &str, &Batch<'_>),
     ) -> Result<Outcome> {
         let (product, period) = (&plan.subject, plan.period);
         let since = self.residents_since(period);
@@ -322,8 +336,29 @@ impl<'run> Run<'run> {
                 account,
             ))
         };
-        let asked = Asked { partner, census, page: Some(&page), reason, growth };
+        let asked = Asked { partner, census, page: Some(&page), reason, growth, batch };
         self.release((vault, snapshot), plan, ledger, asked)
+    }
+
+    /// The release of a product that covers the loaded days already.
+    fn standing_release(
+        &self,
+        history: &History,
+        (vault, snapshot): (&Vault, &Snapshot),
+        product: &str,
+    ) -> Result<Option<Publication>> {
+        let (releases, period) = (self.instance.releases_dir(), snapshot.period);
+        let index = PublishedIndex { disk: &Machine, releases: &releases, history };
+        let own = self.policy.product(product)?.product;
+        if own.is_series() {
+            return instalments::standing(
+                &index,
+                (product, period),
+                &self.drawable(vault, snapshot)?,
+            );
+        }
+        let (days, state) = (snapshot.about(own.view, None), vault.record(period).named_state);
+        index.of_days((product, period, own.view), &days, state.as_ref())
     }
 
     /// Refuses a month with too few days, unless that is accepted.
@@ -420,7 +455,8 @@ impl<'run> Run<'run> {
                 }
             }
         };
-        let asked = Asked { partner, census: None, page: None, reason: "", growth: None };
+        let batch = &Batch::default();
+        let asked = Asked { partner, census: None, page: None, reason: "", growth: None, batch };
         self.release((&vault, &snapshot), plan, ledger, asked)
     }
 
@@ -615,39 +651,10 @@ impl<'run> Run<'run> {
                 rules::due(self, history)
             },
         };
-        let count = |plan: &PrivatePlan, counting: Counting| {
-            let workers = Workers::of(self.instance)?;
-            // Workers authenticate what they read, and it was verified when it was written for them.
-            if workers.is_none() {
-                plan.passes()
-                    .iter()
-                    .try_for_each(|it| vault.check_whole(snapshot.period, it.view))?;
-            }
-            let count = |limit| match &workers {
-                Some(workers) => count_on(
-                    workers,
-                    (self.instance, vault, snapshot),
-                    (plan, counting),
-                    (key, limit),
-                ),
-                None => count_here(
-                    (plan, counting),
-                    snapshot,
-                    BoundingKey::from_bytes(key),
-                    (self.instance.config.threads, limit),
-                ),
-            };
-            let begun = Instant::now();
-            let counted = if plan.is_question() {
-                incident::patient(self, plan, || count(Some(self.policy.questions.time_limit())))
-            } else {
-                count(None).map(Some)
-            };
-            drop(workers);
-            // Its duration depends on the data, and the charge that follows is observable (privacy model §12).
-            (self.pace)(begun);
-            counted
-        };
+        let calibrates =
+            plan.calibration_rho().filter(|_| executor.calibrated.first() == Counting::Thinning);
+        let counter = Counter { run: self, batch: asked.batch, vault, snapshot, key, calibrates };
+        let count = |plan: &PrivatePlan, counting| counter.count(plan, counting);
         // The page is made last, so that a release is published on a tick too, however long its noise took.
         let begun = Instant::now();
         let page = |release: (&Publication, Option<Weighted>), history: &History| {

@@ -14,6 +14,7 @@ mod door;
 mod questions {
     mod again;
     mod audiences;
+    mod batch;
     mod budget;
     mod canary;
     mod database;

@@ -1,13 +1,14 @@
 //! A bar on a terminal, nothing elsewhere.
 
-use std::time::Duration;
+use std::sync::{Mutex, PoisonError};
+use std::time::{Duration, Instant};
 
-use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+use indicatif::{HumanDuration, ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use crate::command::thousands;
 
 /// The progress of one long step.
-pub struct Bar(ProgressBar);
+pub struct Bar(ProgressBar, Mutex<Option<Instant>>);
 
 impl Bar {
     /// A bar for `what`; it stays hidden unless a terminal is attached to standard error.
@@ -19,13 +20,23 @@ impl Bar {
         }
         bar.set_message(what);
         bar.enable_steady_tick(Duration::from_millis(200));
-        Self(bar)
+        Self(bar, Mutex::default())
     }
 
     /// `done` of `total`.
     pub fn at(&self, done: u64, total: u64) {
         self.0.set_length(total);
         self.0.set_position(done);
+    }
+
+    /// `done` of `total` in a step within it, with the time that the step has left.
+    pub fn step(&self, what: &str, done: u64, total: u64) {
+        let mut begun = self.1.lock().unwrap_or_else(PoisonError::into_inner);
+        let spent = begun.get_or_insert_with(Instant::now).elapsed();
+        if done >= total {
+            *begun = None;
+        }
+        self.0.set_prefix(step_text(what, (done, total), spent));
     }
 
     /// How many rows a stage has read, and how many it reads a second.
@@ -38,6 +49,15 @@ impl Bar {
     }
 }
 
+/// Nothing for a step that is over, or has run for under a second.
+fn step_text(what: &str, (done, total): (u64, u64), spent: Duration) -> String {
+    if done == 0 || done >= total || spent.as_secs() == 0 {
+        return String::new();
+    }
+    let left = HumanDuration(spent.mul_f64(float(total - done) / float(done)));
+    format!("{what}: {}%, {left} left", 100 * done / total)
+}
+
 #[expect(clippy::cast_precision_loss, clippy::as_conversions, reason = "a rate, not a count")]
 const fn float(count: u64) -> f64 {
     count as f64
@@ -46,5 +66,17 @@ const fn float(count: u64) -> f64 {
 impl Drop for Bar {
     fn drop(&mut self) {
         self.0.finish_and_clear();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_step_tells_its_share_and_its_time_left() {
+        let text = |done, seconds| step_text("counting", (done, 200), Duration::from_secs(seconds));
+        assert_eq!(text(50, 60), "counting: 25%, 3 minutes left");
+        assert_eq!([text(0, 5), text(50, 0), text(200, 5)], ["", "", ""]);
     }
 }

@@ -413,19 +413,15 @@ impl Vault {
         Ok(())
     }
 
-    /// Refuses to count damaged data: verifies the files that a scan of `view` reads, and their keys.
+    /// Refuses to count damaged data: verifies the people of a period, the tables at these `paths`, and their keys.
     ///
     /// # Errors
     /// `F10` or `F19` naming the first of them.
-    pub fn check_whole(&self, period: Period, view: View) -> Result<()> {
+    pub fn check_whole(&self, period: Period, paths: &[&Path]) -> Result<()> {
         let record = self.record(period);
-        let tables = [
-            (view.is_of_web(), &record.visit),
-            (view.is_of_presence(), &record.presence),
-            (view.is_of_stays(), &record.stay),
-            (view.earlier_months() > 0, &record.earlier_homes),
-        ];
-        let days = tables.into_iter().filter(|it| it.0).flat_map(|it| it.1.days.values());
+        let tables = [&record.visit, &record.presence, &record.stay, &record.earlier_homes];
+        let days = tables.into_iter().flat_map(|it| it.days.values());
+        let days = days.filter(|own| paths.iter().any(|it| it.ends_with(&own.file)));
         record.people.iter().chain(days).try_for_each(|it| self.whole_table(it).map(drop))
     }
 

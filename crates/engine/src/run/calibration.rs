@@ -41,6 +41,11 @@ impl Calibrated {
     }
 }
 
+/// Whether a calibration of this price is precise enough for a plan that would pay `price` for its own.
+pub(super) fn pays(paid: Rho, price: Rho) -> bool {
+    2 * paid.nano() >= price.nano()
+}
+
 impl Run<'_> {
     /// A plan measures its calibration if it can, unless one of its month has half of its days and half of its price.
     /// A plan about some people takes any that has the days.
@@ -57,8 +62,7 @@ impl Run<'_> {
         let serves = |known: &Calibration, price: Rho| {
             known.period == plan.period.to_string()
                 && 2 * known.days >= days
-                && (is_of_some
-                    || known.rho.parse::<Rho>().is_ok_and(|it| 2 * it.nano() >= price.nano()))
+                && (is_of_some || known.rho.parse::<Rho>().is_ok_and(|it| pays(it, price)))
         };
         Ok(match plan.calibration_rho() {
             Some(price) if known.as_ref().is_none_or(|it| !serves(it, price)) => {

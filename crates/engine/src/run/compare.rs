@@ -8,8 +8,8 @@ use privacy::BoundingKey;
 use publication::Period;
 use serde::Serialize;
 
-use error::Result;
-use measurement::count::{Constants, Counting, bound_and_count, count_on};
+use error::{Code, Error, Result};
+use measurement::count::{Constants, Counting, Effort, bound_and_count, count_all_on};
 use planning::policy::Policy;
 use vault::Vault;
 use vault::instance::Instance;
@@ -26,7 +26,7 @@ pub struct Comparison {
     pub equal: bool,
     /// How long this machine took.
     pub seconds_here: f64,
-    /// How long the workers took.
+    /// How long the workers took for the pass in which they counted it.
     pub seconds_on_workers: f64,
 }
 
@@ -39,26 +39,42 @@ pub fn compare(
     workers: &Workers<'_>,
     (product, period): (&str, Period),
 ) -> Result<Comparison> {
+    let found = compare_all((instance, policy), workers, (&[product], period))?.pop();
+    found.ok_or_else(|| Error::fault(Code::F03, "nothing was compared"))
+}
+
+/// The same of several products: the workers count them together, and this machine counts each alone.
+///
+/// # Errors
+/// As [`compare`].
+pub fn compare_all(
+    (instance, policy): (&Instance, &Policy),
+    workers: &Workers<'_>,
+    (products, period): (&[&str], Period),
+) -> Result<Vec<Comparison>> {
     let _reading = Reading::begin(instance)?;
     let vault = Vault::open(instance)?;
-    let snapshot = vault.snapshot(period)?;
-    let plan = policy.plan(product, &snapshot, None)?;
-    let key = BoundingSecret::of(instance, period)?.for_plan(&plan.hash()?);
-    let began = Instant::now();
-    let cells = (&plan, Counting::Cells(Constants::PRIOR));
-    let there = count_on(workers, (instance, &vault, &snapshot), cells, (key, None))?;
-    let (seconds_on_workers, began) = (began.elapsed().as_secs_f64(), Instant::now());
-    let here = bound_and_count(
-        &plan,
-        &snapshot,
-        BoundingKey::from_bytes(key),
-        (instance.config.threads, None),
-    )?;
-    let seconds_here = began.elapsed().as_secs_f64();
-    Ok(Comparison {
-        product: product.to_owned(),
-        equal: here.equals(&there),
-        seconds_here,
-        seconds_on_workers,
-    })
+    let (snapshot, secret) = (vault.snapshot(period)?, BoundingSecret::of(instance, period)?);
+    let plans = products.iter().map(|it| policy.plan(it, &snapshot, None));
+    let plans = plans.collect::<Result<Vec<_>>>()?;
+    let cells = Counting::Cells(Constants::PRIOR);
+    let jobs = plans.iter().map(|it| Ok((it, cells, secret.for_plan(&it.hash()?))));
+    let (jobs, mut found) = (jobs.collect::<Result<Vec<_>>>()?, Vec::new());
+    let effort = Effort { memory: super::counting::memory(instance), ..Effort::of(1, None) };
+    while found.len() < jobs.len() {
+        let (left, began) = (&jobs[found.len()..], Instant::now());
+        let there = count_all_on(workers, (instance, &vault, &snapshot), left, &effort)?;
+        let seconds_on_workers = began.elapsed().as_secs_f64();
+        for ((plan, _, key), there) in left.iter().zip(there) {
+            let (key, began) = (BoundingKey::from_bytes(*key), Instant::now());
+            let here = bound_and_count(plan, &snapshot, key, (instance.config.threads, None))?;
+            found.push(Comparison {
+                product: plan.subject.name().to_owned(),
+                seconds_here: began.elapsed().as_secs_f64(),
+                equal: here.equals(&there),
+                seconds_on_workers,
+            });
+        }
+    }
+    Ok(found)
 }

@@ -16,7 +16,7 @@ use query::view::{self, Meaning};
 use query::{Database, QuerySession, SnapshotCache};
 use tempfile::TempDir;
 
-const PRODUCTS: &str = "residents presence web_audience web_usage web_reach web_overlap place_web profiles \
+pub const PRODUCTS: &str = "residents presence web_audience web_usage web_reach web_overlap place_web profiles \
     visitors catchment trips commuting mobility cross_visit present_population daily_presence inbound outbound \
     home_agreement activity zone_visitors";
 
@@ -65,13 +65,20 @@ fn lines(folder: &Path, known: &str) -> Vec<String> {
     lines
 }
 
-#[test]
-fn plans_and_seeded_releases_of_a_stored_folder_are_frozen() {
+/// The stored folder and its keys.
+pub fn unpacked() -> TempDir {
     let here = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/questions");
     let folder = TempDir::new().unwrap();
     let mut tar = Command::new("tar");
     tar.arg("-xzf").arg(here.join("frozen.tar.gz")).arg("-C").arg(folder.path());
     assert!(tar.status().unwrap().success());
+    folder
+}
+
+#[test]
+fn plans_and_seeded_releases_of_a_stored_folder_are_frozen() {
+    let here = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/questions");
+    let folder = unpacked();
     let known = std::fs::read_to_string(here.join("frozen.txt")).unwrap();
     let now = lines(folder.path(), &known);
     if known.is_empty() {

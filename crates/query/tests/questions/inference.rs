@@ -15,7 +15,7 @@ const DAYS: i64 = 5;
 
 /// From Monday to Friday, every other person works, and everybody makes an errand on three days in five. A phone has 4 to
 /// 24 events a day, nearly all of them by day. Returns the operator and the true number of trips.
-static SILENT: LazyLock<(Operator, i64)> = LazyLock::new(|| {
+pub static SILENT: LazyLock<(Operator, i64)> = LazyLock::new(|| {
     let (world, mut rng) = (World::new(), fastrand::Rng::with_seed(63));
     let (mut customers, mut events, mut trips) = (Vec::new(), Vec::new(), 0);
     for person in 0..PEOPLE {

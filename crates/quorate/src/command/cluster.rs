@@ -238,9 +238,8 @@ fn compare(
     output: &Output,
 ) -> Result<()> {
     let policy = Policy::read(instance)?;
-    let each =
-        products.iter().map(|it| engine::run::compare((instance, &policy), workers, (it, period)));
-    let all = each.collect::<Result<Vec<_>>>()?;
+    let products: Vec<&str> = products.iter().map(String::as_str).collect();
+    let all = engine::run::compare_all((instance, &policy), workers, (&products, period))?;
     output.result(&all, || {
         let line = |it: &engine::run::Comparison| {
             let found = if it.equal { "equal" } else { "NOT EQUAL" };

@@ -11,7 +11,9 @@ use access::{Happened, Name, Trail};
 use clap::{Args, Subcommand};
 use engine::policy::{Approval, Policy};
 use engine::report::bound;
-use engine::run::{Outcome, Partner, Party, Program, Run, check_open, of_access, read_ledger};
+use engine::run::{
+    Batch, Outcome, Partner, Party, Program, Run, check_open, of_access, read_ledger,
+};
 use engine::status::acknowledge;
 use engine::vault::{Vault, spans};
 use engine::{Error, Instance, Result, product};
@@ -356,6 +358,8 @@ pub fn run(
         ..Run::new(instance, policy, Program { name: PROGRAM, digest: &code_hash })?
     };
     let total = u64::try_from(products.len()).unwrap_or(u64::MAX);
+    let progress = |done, total| bar.step("counting", done, total);
+    let batch = Batch::of(products.iter().map(|it| (*it, period)), &progress);
     let mut outcomes = Vec::new();
     for (done, product) in (0..).zip(products) {
         bar.at(done, total);
@@ -363,7 +367,7 @@ pub fn run(
         let shortfall = run.shortfall(product, period).ok().flatten();
         let outcome = match how.correction {
             Some(reason) => run.correct(product, period, reason),
-            None => run.product(product, period),
+            None => run.product_in(&batch, product, period),
         };
         if let Some(cause) = outcome.as_ref().err().filter(|it| it.code() == Code::P16 && done > 0)
         {

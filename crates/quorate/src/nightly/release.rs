@@ -2,7 +2,7 @@
 
 use access::{Happened, Trail};
 use engine::Result;
-use engine::run::{Partner, Program, Run, of_access};
+use engine::run::{Batch, Partner, Program, Run, of_access};
 use engine::status::{Loads, Release, ReleaseState, partners_due, releases};
 use error::Code;
 use privacy::Budget;
@@ -29,8 +29,11 @@ impl Night<'_> {
                 later.map(|it| format!("{} {}: {}", it.product, it.period, it.state)).collect();
             Ok(is_changed.then(|| Step { notes, ..night.did("recorded the changed calendar") }))
         });
-        for release in all {
-            let Release { product, period, state, .. } = &release;
+        let due = all.iter().filter(|it| it.state == ReleaseState::Due);
+        let batch =
+            Batch::of(due.filter_map(|it| Some((it.product, it.period.parse().ok()?))), &|_, _| ());
+        for release in &all {
+            let Release { product, period, state, .. } = release;
             if state.is_settled() || matches!(state, ReleaseState::NotYet { .. }) {
                 continue;
             }
@@ -40,7 +43,7 @@ impl Night<'_> {
                     .record("period", period.as_str());
                 let name = format!("{product} {period}");
                 let step = night
-                    .advance(run, &release)
+                    .advance((run, &batch), release)
                     .unwrap_or_else(|it| Step::failed("not released", it));
                 Ok(Some(Step { what: format!("{name}: {}", step.what), ..step }))
             });
@@ -82,7 +85,7 @@ impl Night<'_> {
         Ok(self.did(format!("charged rho {} and released as {}", manifest.rho, manifest.id)))
     }
 
-    fn advance(&self, run: &Run<'_>, release: &Release) -> Result<Step> {
+    fn advance(&self, (run, batch): (&Run<'_>, &Batch<'_>), release: &Release) -> Result<Step> {
         let (product, rho) = (release.product, &release.rho);
         let period: Period = release.period.parse()?;
         match (&release.state, self.mode) {
@@ -90,7 +93,7 @@ impl Night<'_> {
                 Ok(self.did(format!("would charge at most rho {rho} and release")))
             }
             (ReleaseState::Propose, Mode::Plan) => Ok(self.did("would propose it to the officers")),
-            (ReleaseState::Due, Mode::Act) => self.measure(run, release, period),
+            (ReleaseState::Due, Mode::Act) => self.measure((run, batch), release, period),
             (ReleaseState::Propose, Mode::Act) => {
                 // Its days were judged when it became due.
                 let proposed = Run { partial: true, ..again(run, run.code_hash)? }
@@ -102,13 +105,18 @@ impl Night<'_> {
         }
     }
 
-    fn measure(&self, run: &Run<'_>, release: &Release, period: Period) -> Result<Step> {
+    fn measure(
+        &self,
+        (run, batch): (&Run<'_>, &Batch<'_>),
+        release: &Release,
+        period: Period,
+    ) -> Result<Step> {
         // The digest takes a while, and only a charge needs it.
         let digest = code_hash()?;
         let run = again(run, &digest)?;
         // A stop between the charge and the publication would waste the charge.
         let _postponed = Postponed::begin();
-        let outcome = match run.product(release.product, period) {
+        let outcome = match run.product_in(batch, release.product, period) {
             Err(cause) if cause.code() == Code::P16 => {
                 return Ok(Step::waiting("waits for the decision on a held release"));
             }

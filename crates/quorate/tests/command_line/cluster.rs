@@ -147,17 +147,18 @@ fn a_cluster_loads_and_counts_what_one_machine_does_and_only_cells_come_back() {
         "web_usage",
     ];
     let saved = fs::read_to_string(policy.join("policy.toml")).unwrap();
-    for product in all.into_iter().chain(more) {
-        let (head, tail) = saved.split_once("[products]\n").unwrap();
-        let rest = tail.find("\n[").map_or("", |at| &tail[at..]);
-        fs::write(
-            policy.join("policy.toml"),
-            format!("{head}[products]\n{product} = \"{product}.toml\"\n{rest}"),
-        )
-        .unwrap();
-        let (compared, tasks) =
-            cluster.run(&[&["cluster", "compare", product][..], &PERIOD].concat());
-        assert!(compared[0]["equal"] == true && !tasks.is_empty(), "{product}");
+    let products = [&all[..], &more].concat();
+    let (head, tail) = saved.split_once("[products]\n").unwrap();
+    let head = head.replace("rho = \"0.05\"", "rho = \"0.2\"").replace("1e-10", "1e-9");
+    let lines: Vec<String> = products.iter().map(|it| format!("{it} = \"{it}.toml\"\n")).collect();
+    let (lines, rest) = (lines.concat(), tail.find("\n[").map_or("", |at| &tail[at..]));
+    fs::write(policy.join("policy.toml"), format!("{head}[products]\n{lines}{rest}")).unwrap();
+    let (compared, tasks) =
+        cluster.run(&[&["cluster", "compare"][..], &products, &PERIOD].concat());
+    for (at, product) in products.iter().enumerate() {
+        let (own, first) = (&compared[at], &compared[0]);
+        assert!(own["product"] == *product && own["equal"] == true, "{product}");
+        assert!(own["seconds_on_workers"] == first["seconds_on_workers"] && !tasks.is_empty());
     }
     fs::write(policy.join("policy.toml"), saved).unwrap();
 

@@ -1,0 +1,279 @@
+//! Counts for the executor; products that are released one after another share their passes over the vault.
+//!
+//! Whenever a count is needed, those of later products that can be foreseen are made with it, and wait in memory. A count
+//! that depends on a calibration or on coarse totals is foreseen only once these are drawn.
+//! Guarantee: a count that waited is used once, and only for the same plan, key, constants and state of the vault. So each
+//! product is admitted, charged and drawn as if it were alone. What is foreseen follows from policy, ledger and declared days.
+
+use std::cell::RefCell;
+use std::time::{Duration, Instant};
+
+use error::Result;
+use ledger::History;
+use measurement::count::{Constants, Counting, Effort, Sealed, count_all, count_all_on, tables_of};
+use planning::plan::PrivatePlan;
+use planning::policy::Approval;
+use privacy::{BoundingKey, Rho};
+use publication::{Period, View};
+use vault::instance::Instance;
+use vault::keys::BoundingSecret;
+use vault::manifest::Manifest;
+use vault::workers::Workers;
+use vault::{Snapshot, Vault};
+
+use super::{Run, incident};
+
+/// Hears how many people a pass has read, and how many there are.
+pub type Progress<'own> = &'own (dyn Fn(u64, u64) + Sync);
+
+/// Products that are about to be released in this order, with [`Run::product_in`].
+pub struct Batch<'own> {
+    state: RefCell<State>,
+    progress: Progress<'own>,
+}
+
+#[derive(Default)]
+struct State {
+    /// The products that have not begun.
+    later: Vec<(String, Period)>,
+    /// The vault in which the waiting counts were made.
+    vault: Option<Manifest>,
+    waiting: Vec<(Name, Sealed)>,
+    passes: usize,
+}
+
+/// Everything that decides a count, beside the vault.
+#[derive(Clone, PartialEq)]
+struct Name {
+    product: (String, Period),
+    /// The digest of the plan that is counted.
+    plan: [u8; 32],
+    /// The bounding key, which follows from the plan that is paid.
+    key: [u8; 16],
+    counting: Counting,
+}
+
+impl Name {
+    fn of(plan: &PrivatePlan, key: [u8; 16], counting: Counting) -> Result<Self> {
+        let counting = match counting {
+            Counting::Cells(_) if !Counting::needs_constants(plan) => UNWEIGHTED,
+            own => own,
+        };
+        let product = (plan.subject.name().to_owned(), plan.period);
+        Ok(Self { product, plan: plan.hash()?, key, counting })
+    }
+}
+
+/// The count of a plan that no constant changes.
+const UNWEIGHTED: Counting = Counting::Cells(Constants::PRIOR);
+
+impl Default for Batch<'_> {
+    fn default() -> Self {
+        Self::of([], &|_, _| ())
+    }
+}
+
+impl<'own> Batch<'own> {
+    /// These products, each for a period.
+    pub fn of<'name>(
+        products: impl IntoIterator<Item = (&'name str, Period)>,
+        progress: Progress<'own>,
+    ) -> Self {
+        let later = products.into_iter().map(|it| (it.0.to_owned(), it.1)).collect();
+        Self { state: RefCell::new(State { later, ..State::default() }), progress }
+    }
+
+    /// How often the vault was read for them so far.
+    #[must_use]
+    pub fn passes(&self) -> usize {
+        self.state.borrow().passes
+    }
+
+    /// Forgets the products before this one, and what waits for them.
+    pub(super) fn begin(&self, product: &str, period: Period) {
+        let (State { later, waiting, .. }, own) =
+            (&mut *self.state.borrow_mut(), (product.to_owned(), period));
+        later.drain(..later.iter().position(|it| *it == own).map_or(0, |it| it + 1));
+        waiting.retain(|it| it.0.product == own || later.contains(&it.0.product));
+    }
+}
+
+/// The counts of one release.
+pub(super) struct Counter<'own> {
+    pub run: &'own Run<'own>,
+    pub batch: &'own Batch<'own>,
+    pub vault: &'own Vault,
+    pub snapshot: &'own Snapshot,
+    /// The bounding key of its plan.
+    pub key: [u8; 16],
+    /// The price of its calibration, if it measures one.
+    pub calibrates: Option<Rho>,
+}
+
+/// A plan to count.
+type Job = (PrivatePlan, Name);
+
+/// Which constants the plans that come next will be counted with.
+#[derive(Clone, Copy)]
+enum Outlook {
+    Published,
+    /// Those that this release has just drawn.
+    Drawn(Counting),
+    Unknown,
+}
+
+impl Counter<'_> {
+    /// The exact aggregates of a plan; `None` for a question whose count stopped twice.
+    pub fn count(&self, plan: &PrivatePlan, counting: Counting) -> Result<Option<Sealed>> {
+        let (run, own) = (self.run, [(plan.clone(), Name::of(plan, self.key, counting)?)]);
+        if let Some(sealed) = self.waiting(&own[0].1) {
+            return Ok(Some(sealed));
+        }
+        let workers = Workers::of(run.instance)?;
+        let alone = |limit| Ok(self.pass(workers.as_ref(), &own, limit)?.swap_remove(0));
+        let begun = Instant::now();
+        let counted = if plan.is_question() {
+            incident::patient(run, plan, || alone(Some(run.policy.questions.time_limit())))
+        } else {
+            // What is wrong with a later product is told when its turn comes.
+            let shared = self.with_later(workers.as_ref(), (&own[0], counting));
+            shared.map_or_else(|| alone(None), Ok).map(Some)
+        };
+        drop(workers);
+        // Its duration depends on the data, and the charge that follows is observable (privacy model §12).
+        (run.pace)(begun);
+        counted
+    }
+
+    /// Takes the count of this name, if it waits and the vault is still the same.
+    fn waiting(&self, name: &Name) -> Option<Sealed> {
+        let State { vault, waiting, .. } = &mut *self.batch.state.borrow_mut();
+        // Where one plan has changed, the others may have too.
+        let is_outdated =
+            |it: &(Name, Sealed)| it.0.product == name.product && it.0.key != name.key;
+        if vault.as_ref() != Some(self.vault.manifest()) || waiting.iter().any(is_outdated) {
+            waiting.clear();
+        }
+        Some(waiting.swap_remove(waiting.iter().position(|it| it.0 == *name)?).1)
+    }
+
+    /// Counts a plan together with later ones; `None` if there are none, or that fails.
+    fn with_later(
+        &self,
+        workers: Option<&Workers<'_>>,
+        (own, counting): (&Job, Counting),
+    ) -> Option<Sealed> {
+        let mut jobs = vec![own.clone()];
+        if counting == Counting::Thinning && !Counting::needs_constants(&own.0) {
+            jobs.push((own.0.clone(), Name { counting: UNWEIGHTED, ..own.1.clone() }));
+        }
+        jobs.extend(self.foreseen(&own.0, counting).unwrap_or_default());
+        let counted = (jobs.len() > 1).then(|| self.pass(workers, &jobs, None))?;
+        let mut state = self.batch.state.borrow_mut();
+        let mut counted = counted.inspect_err(|_| state.later.clear()).ok()?.into_iter();
+        let first = counted.next();
+        state.vault = Some(self.vault.manifest().clone());
+        state.waiting.extend(jobs.into_iter().skip(1).map(|it| it.1).zip(counted));
+        first
+    }
+
+    /// The counts that later products will ask for, as far as they are known and read the same tables as `own`.
+    fn foreseen(&self, own: &PrivatePlan, counting: Counting) -> Result<Vec<Job>> {
+        let (run, state, period) = (self.run, self.batch.state.borrow(), own.period);
+        let shares = |it: &&(String, Period)| {
+            let view = run.policy.product(&it.0).map(|it| it.product.view);
+            it.1 == period && view.is_ok_and(|it| share_tables(it, own.view))
+        };
+        let later: Vec<_> = state.later.iter().filter(shares).collect();
+        if later.is_empty() {
+            return Ok(Vec::new());
+        }
+        let (history, secret) = (run.history()?, BoundingSecret::of(run.instance, period)?);
+        // A release that is held calibrates no other.
+        let drawn = self.calibrates.filter(|_| run.policy.approval == Approval::None);
+        let mut outlook = match (drawn, counting) {
+            (None, _) => Outlook::Published,
+            (_, Counting::Thinning) => Outlook::Unknown,
+            (_, own) => Outlook::Drawn(own),
+        };
+        let mut jobs = Vec::new();
+        for (product, _) in later {
+            let Some(paid) = self.plan_of(&history, product) else { continue };
+            let (key, first) = (secret.for_plan(&paid.hash()?), self.first(&history, &paid)?);
+            let is_served = drawn
+                .zip(paid.calibration_rho())
+                .is_some_and(|it| super::calibration::pays(it.0, it.1));
+            if first == Counting::Thinning && !is_served && run.policy.approval == Approval::None {
+                outlook = Outlook::Unknown;
+            }
+            let plan = paid.coarse_totals().unwrap_or(paid);
+            let cells = match (outlook, first) {
+                _ if !Counting::needs_constants(&plan) => Some(UNWEIGHTED),
+                (Outlook::Drawn(own), _) | (Outlook::Published, own @ Counting::Cells(_)) => {
+                    Some(own)
+                }
+                _ => None,
+            };
+            let thinning = Some(first).filter(|it| *it == Counting::Thinning && !is_served);
+            for counting in thinning.into_iter().chain(cells) {
+                let name = Name::of(&plan, key, counting)?;
+                if state.waiting.iter().all(|it| it.0 != name) {
+                    jobs.push((plan.clone(), name));
+                }
+            }
+        }
+        Ok(jobs)
+    }
+
+    fn first(&self, history: &History, plan: &PrivatePlan) -> Result<Counting> {
+        Ok(self.run.calibrated(history, (plan, self.snapshot))?.first())
+    }
+
+    /// The plan by which a product would be measured now, unless it stands, waits or is refused.
+    fn plan_of(&self, history: &History, product: &str) -> Option<PrivatePlan> {
+        let (run, data) = (self.run, (self.vault, self.snapshot));
+        run.standing_release(history, data, product).ok()?.is_none().then_some(())?;
+        let plan = run.planned(history, self.snapshot, (product, false)).ok()?;
+        let may = if run.policy.approval == Approval::None {
+            run.check_days(product, self.snapshot).is_ok()
+        } else {
+            let hash = ledger::PlanHash(plan.hash().ok()?).to_string();
+            history.decisions().approvals(&hash) >= super::approval::needed(history, product)
+        };
+        (may && run.waiting_for(history, self.vault, &plan).ok()?.is_none()).then_some(plan)
+    }
+
+    /// One pass, here or on the workers; returns the aggregates of the first job, and of the next ones that fit.
+    fn pass(
+        &self,
+        workers: Option<&Workers<'_>>,
+        jobs: &[Job],
+        limit: Option<Duration>,
+    ) -> Result<Vec<Sealed>> {
+        let (instance, snapshot) = (self.run.instance, self.snapshot);
+        let (threads, progress) = (instance.config.threads, self.batch.progress);
+        let effort = Effort { threads, limit, memory: memory(instance), progress };
+        self.batch.state.borrow_mut().passes += 1;
+        let plans = jobs.iter().map(|(plan, name)| (plan, name.counting, name.key));
+        // Workers authenticate what they read, and it was verified when it was written for them.
+        if let Some(workers) = workers {
+            let data = (instance, self.vault, snapshot);
+            return count_all_on(workers, data, &plans.collect::<Vec<_>>(), &effort);
+        }
+        let tables = jobs.iter().map(|it| tables_of(&it.0, snapshot));
+        self.vault.check_whole(snapshot.period, &tables.collect::<Result<Vec<_>>>()?.concat())?;
+        let plans: Vec<_> = plans.map(|it| (it.0, it.1, BoundingKey::from_bytes(it.2))).collect();
+        count_all(&plans, snapshot, &effort)
+    }
+}
+
+/// The memory for the counters of one pass: a quarter, since those of earlier passes may still wait, and a release needs room.
+pub(super) fn memory(instance: &Instance) -> usize {
+    usize::try_from(instance.config.memory / 4).unwrap_or(usize::MAX)
+}
+
+/// Whether two views gain by one pass: both read presence, or both read stays or visits, which crossed views join.
+fn share_tables(one: View, other: View) -> bool {
+    let joined = |it: View| it.is_of_stays() || it.is_of_web();
+    ![one, other].contains(&View::Subscriber) && joined(one) == joined(other)
+}
