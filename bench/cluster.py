@@ -1,7 +1,7 @@
 """W8: one, two and three workers of one core each, and a simulation of a hundred nodes from their unit costs (docs/cluster.md).
 
     python cluster.py measure QUORATE SCRATCH > w8.json    # about five minutes and 3 GB; QUORATE is the optimised program
-    python cluster.py tables w8.json                       # the tables of docs/cluster.md
+    python cluster.py tables w8.json                       # its tables
 
 The storage is a folder, so no network is measured. Scheduler and coordinator share the machine's cores with the workers.
 """
