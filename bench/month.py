@@ -33,13 +33,15 @@ QUESTIONS = {
 
 # Groups of about the right size stand for districts, areas and categories, whose lists are not in the vault.
 VIEWS = """
-CREATE VIEW people AS SELECT person, gender, age_band AS age, sector, sector // 4 AS district, sector // 80 AS area FROM 'people*.parquet';
+CREATE VIEW people AS SELECT person, gender, age_band AS age, sector, sector // 4 AS district, sector // 80 AS area
+    FROM 'people*.parquet';
 CREATE VIEW presence AS SELECT *, parse_filename(filename, true)::DATE AS day FROM 'presence/*.parquet';
-CREATE VIEW visit AS SELECT *, site % 24 AS category, parse_filename(filename, true)::DATE AS day FROM 'visit/*.parquet' WHERE hour < 24;
+CREATE VIEW visit AS SELECT *, site % 24 AS category, parse_filename(filename, true)::DATE AS day
+    FROM 'visit/*.parquet' WHERE hour < 24;
 """
 TABLES = [
-    "SELECT count(*) FROM people GROUP BY GROUPING SETS ((sector, age), sector, (district, gender, age), (district, age), district,"
-    " (area, gender, age), (area, age), area)",
+    "SELECT count(*) FROM people GROUP BY GROUPING SETS ((sector, age), sector, (district, gender, age),"
+    " (district, age), district, (area, gender, age), (area, age), area)",
     "SELECT count(DISTINCT person), count(*) FROM presence GROUP BY district, hour, isodow(day) > 5",
     *(
         f"SELECT count(DISTINCT person) FROM visit JOIN people USING (person) GROUP BY GROUPING SETS"
@@ -120,8 +122,10 @@ def main() -> None:
     world = ["--dir", str(raw.parent), "--subscribers", sims, "--days", days, "--first-day", f"{PERIOD}-01", "--varied"]
     if not raw.exists():
         timed(str(earlier), scratch / "policy", "simulate", *world)
-    found = {name: measure(str(it), policy, raw, scratch / name) for name, it in [("quorate", program), ("earlier", earlier)]}
-    print(json.dumps({"sims": int(sims), "days": int(days), **found, "duckdb": peer(scratch / "quorate.loaded", scratch / "peer")}, indent=1))
+    programs = {"quorate": program, "earlier": earlier}
+    found = {name: measure(str(it), policy, raw, scratch / name) for name, it in programs.items()}
+    found["duckdb"] = peer(scratch / "quorate.loaded", scratch / "peer")
+    print(json.dumps({"sims": int(sims), "days": int(days), **found}, indent=1))
 
 
 if __name__ == "__main__":

@@ -19,6 +19,7 @@ mod month;
 mod paged;
 mod person;
 mod ranges;
+mod recall;
 mod row_map;
 mod scan;
 mod settings;
@@ -29,7 +30,7 @@ pub(crate) mod thinning;
 pub(crate) mod weighting;
 
 use std::ops::Range;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::atomic::Ordering::Relaxed;
 use std::sync::atomic::{AtomicU64, AtomicUsize};
 use std::thread::ScopedJoinHandle;
@@ -39,12 +40,15 @@ use error::{Code, Error, Result};
 use planning::plan::PrivatePlan;
 use privacy::BoundingKey;
 use vault::Snapshot;
+use vault::shelf::Shelf;
 
 use bound_and_count::{Whom, fitting};
 pub(crate) use bounded::Bounded;
 pub(crate) use counters::{Counters, Counts, QualityCounts};
 pub use homes::homes_for_next_month;
 pub use ranges::{count_all_on, count_on, count_range};
+use month::Derivation;
+use recall::Use;
 pub use settings::Counting;
 use settings::Settings;
 pub use weighting::Constants;
@@ -173,12 +177,55 @@ pub fn count_all(
     effort: &Effort<'_>,
 ) -> Result<Vec<Sealed>> {
     let settings = Settings::of(plans.iter().map(|it| (it.0, it.1)), snapshot)?;
+    let keys: Vec<_> = plans.iter().map(|it| it.2).collect();
+    pass((&settings, &keys), snapshot, (effort, Instant::now()), None)
+}
+
+/// Counts as [`count_here`] does. Stays and trips are taken from the `shelf`, or else derived and put there.
+///
+/// `check` is given the files of rows before they are read.
+///
+/// # Errors
+/// As [`bound_and_count`]; any error of `check`.
+pub fn count_with(
+    shelf: &Shelf,
+    (plan, counting, key): (&PrivatePlan, Counting, BoundingKey),
+    (snapshot, effort): (&Snapshot, &Effort<'_>),
+    check: &dyn Fn(&[&Path]) -> Result<()>,
+) -> Result<Sealed> {
+    let begun = Instant::now();
+    let count = |settings: &Settings, shelf: Option<Use<'_>>| {
+        check(&settings.sources.paths.iter().map(PathBuf::as_path).collect::<Vec<_>>())?;
+        only(pass((settings, &[key]), snapshot, (effort, begun), shelf)?)
+    };
+    let recalling = Derivation::of(plan).is_kept().then(|| Settings::recalling((plan, counting), snapshot));
+    let recalling = recalling.transpose()?.filter(|it| it.derived.len() == 1 && counting != Counting::Thinning);
+    if let Some(recalling) = &recalling {
+        // A cohort has days of its own.
+        let of_cohort = recalling.counts.iter().flat_map(|it| &it.cohorts).any(|it| it.0.derived.is_some());
+        let asked = if of_cohort { Vec::new() } else { inputs::days_asked(plan)? };
+        if let Ok(sealed) = count(recalling, Some(Use::Read(shelf, &asked))) {
+            return Ok(sealed);
+        }
+    }
+    let days = u64::try_from(snapshot.stays.days.len()).unwrap_or_default();
+    let bytes = recall::BYTES_MAX * days * u64::from(snapshot.persons);
+    let has_room = recalling.is_some() && shelf.make_room(bytes).unwrap_or(false);
+    count(&Settings::of([(plan, counting)], snapshot)?, has_room.then_some(Use::Write(shelf)))
+}
+
+/// Counts each range of people on a thread of its own, and adds them up.
+fn pass(
+    (settings, keys): (&Settings, &[BoundingKey]),
+    snapshot: &Snapshot,
+    (effort, begun): (&Effort<'_>, Instant),
+    shelf: Option<Use<'_>>,
+) -> Result<Vec<Sealed>> {
     if snapshot.persons == 0 {
         return settings.counters().map(sealed);
     }
-    let (files, begun) = (settings.sources.open(snapshot)?, Instant::now());
-    let keys: Vec<_> = plans.iter().map(|it| it.2).collect();
-    let (read, wanted) = (AtomicU64::new(0), AtomicUsize::new(plans.len()));
+    let files = settings.sources.open(snapshot)?;
+    let (read, wanted) = (AtomicU64::new(0), AtomicUsize::new(keys.len()));
     let go_on = |people: usize, fit: usize| {
         let people = u64::try_from(people).unwrap_or_default();
         (effort.progress)(read.fetch_add(people, Relaxed) + people, snapshot.persons.into());
@@ -186,8 +233,10 @@ pub fn count_all(
     };
     let ranges = ranges(snapshot.persons, effort.threads);
     let count = |range: &Range<u32>| {
-        let (whom, memory) = (Whom::of(&settings, snapshot, range), effort.memory / ranges.len());
-        bound_and_count::count((&settings, &keys), (&files, range, &whom), memory, go_on)
+        let (whom, memory) = (Whom::of(settings, snapshot, range), effort.memory / ranges.len());
+        let kept = shelf.map(|it| it.open(settings, range)).transpose()?.unwrap_or_default();
+        let recall = shelf.map(|it| it.begin((settings, range), &kept)).transpose()?;
+        bound_and_count::count((settings, keys), (&files, range, &whom), (memory, recall), go_on)
     };
     let counted: Vec<_> = std::thread::scope(|scope| {
         let start = |it| std::thread::Builder::new().spawn_scoped(scope, move || count(it));

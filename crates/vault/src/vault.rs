@@ -42,6 +42,7 @@ pub mod places;
 pub mod population;
 pub mod ranges;
 pub mod scratch;
+pub mod shelf;
 pub mod stay;
 pub mod storage;
 pub mod table;

@@ -6,11 +6,12 @@
 //! product is admitted, charged and drawn as if it were alone. What is foreseen follows from policy, ledger and declared days.
 
 use std::cell::RefCell;
+use std::path::Path;
 use std::time::{Duration, Instant};
 
 use error::Result;
 use ledger::History;
-use measurement::count::{Constants, Counting, Effort, Sealed, count_all, count_all_on, tables_of};
+use measurement::count::{Constants, Counting, Effort, Sealed, count_all, count_all_on, count_with, tables_of};
 use planning::plan::PrivatePlan;
 use planning::policy::Approval;
 use privacy::{BoundingKey, Rho};
@@ -18,6 +19,7 @@ use publication::{Period, View};
 use vault::instance::Instance;
 use vault::keys::BoundingSecret;
 use vault::manifest::Manifest;
+use vault::shelf::Shelf;
 use vault::workers::Workers;
 use vault::{Snapshot, Vault};
 
@@ -260,9 +262,17 @@ impl Counter<'_> {
             let data = (instance, self.vault, snapshot);
             return count_all_on(workers, data, &plans.collect::<Vec<_>>(), &effort);
         }
-        let tables = jobs.iter().map(|it| tables_of(&it.0, snapshot));
-        self.vault.check_whole(snapshot.period, &tables.collect::<Result<Vec<_>>>()?.concat())?;
         let plans: Vec<_> = plans.map(|it| (it.0, it.1, BoundingKey::from_bytes(it.2))).collect();
+        let check = |tables: &[&Path]| self.vault.check_whole(snapshot.period, tables);
+        if let [own] = plans[..]
+            && own.0.is_question()
+            && own.0.view.is_of_stays()
+            && let Some(shelf) = Shelf::of(self.vault, snapshot.period, self.run.code_hash)?
+        {
+            return Ok(vec![count_with(&shelf, own, (snapshot, &effort), &check)?]);
+        }
+        let tables = jobs.iter().map(|it| tables_of(&it.0, snapshot));
+        check(&tables.collect::<Result<Vec<_>>>()?.concat())?;
         count_all(&plans, snapshot, &effort)
     }
 }

@@ -99,7 +99,7 @@ impl Run<'_> {
             (&vault, &snapshot),
             (plan, None),
             ledger,
-            (partner, reason.unwrap_or_default()),
+            (partner, reason.unwrap_or_default(), &super::Batch::default()),
         )
     }
 

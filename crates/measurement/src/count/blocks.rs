@@ -17,7 +17,7 @@ use vault::Snapshot;
 use vault::stay::StayRow;
 
 /// 8,192 days of people in a block, so that its rows stay in the cache; and as many rows in a batch.
-const BATCH: usize = 8_192;
+pub const BATCH: usize = 8_192;
 
 /// 128 people at least, so that turning from one table to the next costs little.
 const PEOPLE_MIN: usize = 128;
@@ -67,16 +67,20 @@ impl Rows {
         self.ends.push(self.all.len());
     }
 
-    /// Replaces them by the `rows` of so many people, which have their person's position above [`ROW_BITS`].
-    fn group(&mut self, rows: &[u64], people: usize, is_sorted: bool) {
-        let person = |row: u64| usize::try_from(row >> ROW_BITS).unwrap_or_default();
-        let cell = |row: u64| row & ((1 << ROW_BITS) - 1);
+    /// Replaces them by the `rows` of so many people, each with the position of its person.
+    #[inline]
+    pub fn group(
+        &mut self,
+        rows: impl ExactSizeIterator<Item = (usize, u64)> + Clone,
+        people: usize,
+        is_sorted: bool,
+    ) {
         self.clear();
         self.ends.resize(people, 0);
         let (ends, mut before) = (&mut self.ends[..], 0);
         if is_sorted {
-            self.all.extend(rows.iter().map(|it| cell(*it)));
-            (1..).zip(rows).for_each(|(end, row)| ends[person(*row)] = end);
+            self.all.extend(rows.clone().map(|it| it.1));
+            (1..).zip(rows).for_each(|(end, row)| ends[row.0] = end);
             for end in ends {
                 before = before.max(*end);
                 *end = before;
@@ -84,16 +88,16 @@ impl Rows {
             return;
         }
         // A counting sort: each end begins as its person's start.
-        for row in rows {
-            ends[person(*row)] += 1;
+        for row in rows.clone() {
+            ends[row.0] += 1;
         }
         for end in &mut *ends {
             before += std::mem::replace(end, before);
         }
         self.all.resize(rows.len(), 0);
-        for &row in rows {
-            let end = &mut ends[person(row)];
-            self.all[*end] = cell(row);
+        for (person, row) in rows {
+            let end = &mut ends[person];
+            self.all[*end] = row;
             *end += 1;
         }
     }
@@ -175,7 +179,7 @@ impl Sources {
             columns.dedup();
             tables.push((RowCursor::new(file.scan(&columns, range, BATCH)?), day, lists));
         }
-        let mut packed = vec![Vec::new(); self.lists.len()];
+        let mut packed = vec![Vec::<u64>::new(); self.lists.len()];
         let mut block = Block::default();
         block.lists.resize(self.lists.len(), Rows::default());
         block.days.resize(self.days.len(), Vec::new());
@@ -197,6 +201,8 @@ impl Sources {
                 })?;
             }
             for ((rows, packed), tables) in block.lists.iter_mut().zip(&packed).zip(&self.lists) {
+                let person = |row: u64| usize::try_from(row >> ROW_BITS).unwrap_or_default();
+                let packed = packed.iter().map(|&it| (person(it), it & ((1 << ROW_BITS) - 1)));
                 rows.group(packed, block.people.len(), tables.len() < 2);
             }
             each(&block)?;

@@ -20,6 +20,7 @@ use super::derived_row::DerivedRow;
 use super::list_cells::ListCells;
 use super::month::{Deriver, Month};
 use super::person::Person;
+use super::recall::Recall;
 use super::settings::{Count, Counting, Feed, Settings};
 use super::tally::Tally;
 use super::{thinning, weighting};
@@ -202,7 +203,7 @@ pub fn fitting(sizes: impl Iterator<Item = usize>, memory: usize) -> usize {
 pub fn count(
     (settings, keys): (&Settings, &[BoundingKey]),
     (files, range, whom): (&Files, &Range<u32>, &Whom),
-    memory: usize,
+    (memory, mut recall): (usize, Option<Recall<'_>>),
     go_on: impl Fn(usize, usize) -> Result<usize>,
 ) -> Result<Vec<Counters>> {
     let counters = settings.counts.iter().zip(keys).map(|it| Counter::new(it.0, *it.1));
@@ -215,8 +216,13 @@ pub fn count(
     derived.lists.resize(settings.derived.len(), Rows::default());
     settings.sources.read(files, range, |block| {
         whom.roles(block, &mut derived.roles);
-        if let Some((month, derivers)) = &mut stays {
+        if let Some(Recall::Reading(kept)) = &mut recall {
+            kept.read(block, &mut derived.lists[0], &mut derived.unseen)?;
+        } else if let Some((month, derivers)) = &mut stays {
             derive((block, month), derivers, &mut derived, &mut counters);
+        }
+        if let Some(Recall::Writing(kept)) = &mut recall {
+            kept.write(block, &derived.lists[0], &derived.unseen);
         }
         for counter in &mut counters {
             counter.add(block, &derived);
@@ -225,6 +231,9 @@ pub fn count(
         counters.truncate(go_on(block.people.len(), fit)?);
         Ok(())
     })?;
+    if let Some(Recall::Writing(kept)) = recall {
+        kept.finish();
+    }
     Ok(counters.into_iter().map(Counter::into_counters).collect())
 }
 

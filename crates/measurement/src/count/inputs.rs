@@ -52,7 +52,10 @@ pub fn of<'own>(plan: &PrivatePlan, snapshot: &'own Snapshot) -> Result<Vec<Inpu
 }
 
 /// The filters on days, if the stored rows of other days change no counter.
-fn days_asked(plan: &PrivatePlan) -> Result<Vec<Term>> {
+///
+/// # Errors
+/// As [`of`].
+pub fn days_asked(plan: &PrivatePlan) -> Result<Vec<Term>> {
     // The sites of a stay, named lists and the share of readable records are of all days.
     let reads_all = plan.view == View::StaySite
         || !plan.codes.named().all().is_empty()

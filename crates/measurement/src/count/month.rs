@@ -90,6 +90,11 @@ impl Ground {
         })
     }
 
+    /// The position of each loaded day in the period, whether it is free, and its hours.
+    pub fn days(&self) -> impl Iterator<Item = (usize, bool, LocalDay)> {
+        self.days.iter().map(|it| (it.number.into(), it.is_free, it.local))
+    }
+
     fn district(&self, sector: u16) -> Option<u16> {
         self.geography.sectors.get(usize::from(sector)).map(|it| it.district)
     }
@@ -170,6 +175,12 @@ impl Derivation {
         let has_segments = view == View::Present
             && (plan.names(Dimension::Segment) || plan.families.iter().any(is_segment));
         Self { view, in_kilometres: plan.sums(Measure::Kilometres), has_segments, zones }
+    }
+
+    /// Whether its rows are worth keeping: they are few, each has a day, and they are the same for everybody who asks.
+    #[must_use]
+    pub fn is_kept(&self) -> bool {
+        matches!(self.view, View::Stay | View::Trip) && self.zones == Zones::default()
     }
 
     /// Ready to derive rows on some ground.

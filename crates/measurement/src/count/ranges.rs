@@ -95,7 +95,7 @@ pub fn count_range(task: &Task<'_>) -> Result<Vec<u8>> {
         let memory = usize::try_from(task.memory).map_or(*memory, |it| it.min(*memory));
         let begun = Instant::now();
         let go_on = |_, fit| in_time(begun, *limit).map(|()| fit);
-        let count = || count((settings, &keys), (&files, &range, &whom), memory, go_on);
+        let count = || count((settings, &keys), (&files, &range, &whom), (memory, None), go_on);
         let counted = std::thread::scope(|it| it.spawn(count).join());
         // A changed object is the storage's fault and not the data's, so it must not cost a question its charge.
         counted.unwrap_or_else(|_| Err(stopped(&"a thread panicked"))).map_err(|stopped| {

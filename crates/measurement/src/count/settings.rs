@@ -12,6 +12,7 @@ use super::inputs;
 use super::joint::Joint;
 use super::list_cells::ListCells;
 use super::month::{Derivation, Ground};
+use super::sorted_rows::RowKind;
 use super::tally::TallySpec;
 use super::weighting::Constants;
 use error::Result;
@@ -44,6 +45,7 @@ pub struct Settings {
     /// Each list of rows that is derived from stays, and the list of the sources with the earlier homes that it needs.
     pub derived: Vec<(Derivation, Option<usize>)>,
     pub counts: Vec<Count>,
+    is_recalled: bool,
 }
 
 /// The count of one plan.
@@ -84,19 +86,34 @@ impl Settings {
         plans: impl IntoIterator<Item = (&'plan PrivatePlan, Counting)>,
         snapshot: &Snapshot,
     ) -> Result<Self> {
-        let mut all = Self::default();
+        Self::default().with(plans, snapshot)
+    }
+
+    /// The same of one plan whose derived rows are recalled, so that it reads no stays.
+    ///
+    /// # Errors
+    /// As [`Self::of`].
+    pub fn recalling(plan: (&PrivatePlan, Counting), snapshot: &Snapshot) -> Result<Self> {
+        Self { is_recalled: true, ..Self::default() }.with([plan], snapshot)
+    }
+
+    fn with<'plan>(
+        mut self,
+        plans: impl IntoIterator<Item = (&'plan PrivatePlan, Counting)>,
+        snapshot: &Snapshot,
+    ) -> Result<Self> {
         for (plan, counting) in plans {
             let mut cohorts = Vec::new();
             // A calibration is of all rows of the people who pay.
             if counting != Counting::Thinning {
                 for (own, it) in plan.passes().iter().zip(&plan.selection().cohorts) {
-                    cohorts.push((all.feed(own, snapshot, counting)?, it.negated));
+                    cohorts.push((self.feed(own, snapshot, counting)?, it.negated));
                 }
             }
-            let own = all.feed(plan, snapshot, counting)?;
-            all.counts.push(Count { cohorts, own, counting });
+            let own = self.feed(plan, snapshot, counting)?;
+            self.counts.push(Count { cohorts, own, counting });
         }
-        Ok(all)
+        Ok(self)
     }
 
     /// The counters of each count, at zero.
@@ -114,7 +131,9 @@ impl Settings {
     fn feed(&mut self, plan: &PrivatePlan, snapshot: &Snapshot, how: Counting) -> Result<Feed> {
         let (view, days) = (plan.view, snapshot.days(plan.view));
         let (mut spec, mut derived) = (TallySpec::of(plan)?, None);
-        let stored = self.sources.add(&inputs::of(plan, snapshot)?);
+        let mut inputs = inputs::of(plan, snapshot)?;
+        inputs.retain(|it| !self.is_recalled || it.kind != RowKind::Stay);
+        let stored = self.sources.add(&inputs);
         if view.is_of_stays() && self.ground.is_none() {
             self.ground = Some(Arc::new(Ground::of(snapshot)?));
         }

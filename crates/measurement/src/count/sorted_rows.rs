@@ -216,7 +216,11 @@ impl<'file> RowCursor<'file> {
     }
 }
 
-fn column<'batch, T: ArrowPrimitiveType>(
+/// The values of a column.
+///
+/// # Errors
+/// `F04` when it is missing, or of another type.
+pub fn column<'batch, T: ArrowPrimitiveType>(
     batch: &'batch RecordBatch,
     name: &str,
 ) -> Result<&'batch [T::Native]> {

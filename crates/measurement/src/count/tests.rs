@@ -440,14 +440,17 @@ fn a_count_that_takes_too_long_stops() {
 
 #[test]
 fn plans_in_one_pass_count_what_each_does_alone_and_the_last_give_way_to_memory() {
-    let (folder, plans) = (TempDir::new().unwrap(), plans());
+    let (folder, mut plans) = (TempDir::new().unwrap(), plans());
+    // Two small ones, and then the one with most cells in use.
+    plans.swap(1, 4);
+    plans.swap(0, 2);
     let snapshot = snapshot(folder.path(), &crowd(17_000));
     let cells = Counting::Cells(Constants::PRIOR);
     let all = (0..).zip(&plans).map(|(at, it)| (it, cells, BoundingKey::from_bytes([at; 16])));
     let all: Vec<_> = all.collect();
     let alone = all.iter().map(|it| count_here((it.0, it.1), &snapshot, it.2, (1, None)).unwrap());
     let alone: Vec<Sealed> = alone.collect();
-    let first_two = alone[..2].iter().map(|it| it.counters.bytes()).sum();
+    let first_two = 2 * alone[..2].iter().map(|it| it.counters.bytes()).sum::<usize>();
     for (threads, memory, counted) in [(2, usize::MAX, 5), (1, first_two, 2), (2, 0, 1)] {
         let read = AtomicU64::new(0);
         let progress = |done, total| assert!(read.fetch_max(done, Relaxed) < total);

@@ -1,11 +1,14 @@
-//! Products that share their passes over the vault: each is counted, charged and released as if it were alone.
+//! Work that counts share: the passes of products, and the derived stays of questions. Each is counted as if it were alone.
 
+use std::cell::Cell;
 use std::fs;
+use std::path::{Path, PathBuf};
 
-use engine::count::{Constants, Counting, Effort, count_all, count_here};
+use engine::count::{Constants, Counting, Effort, count_all, count_here, count_with};
 use engine::policy::Policy;
 use engine::run::{Batch, read_ledger};
 use engine::vault::Vault;
+use engine::vault::shelf::Shelf;
 use engine::{Instance, SystemClock, product};
 use ingest::rights::{Request, leave_out};
 use privacy::BoundingKey;
@@ -104,4 +107,67 @@ fn who_objects_between_two_products_is_not_in_the_count_that_waited() {
         let found = most(&run.product_in(&batch, products[1], october()).unwrap().publication);
         assert!(batch.passes() == passes && people.contains(&found.unwrap()), "{found:?}");
     }
+}
+
+fn shelved(operator: &Operator) -> Vec<PathBuf> {
+    let files = fs::read_dir(operator.instance.vault_dir().join("2026-10/derived/stay"));
+    files.into_iter().flatten().map(|it| it.unwrap().path()).collect()
+}
+
+#[test]
+fn derived_stays_count_as_the_month_does_and_damaged_ones_are_derived_again() {
+    let operator = Operator::copy(&super::inference::SILENT.0.instance);
+    let vault = Vault::open(&operator.instance).unwrap();
+    let snapshot = vault.snapshot(october()).unwrap();
+    let shelf = Shelf::of(&vault, october(), "test").unwrap().unwrap();
+    let days_read = |sql: &str| {
+        let plan = operator.in_session(|it| it.decide(sql).unwrap().plans().next().unwrap().clone());
+        let (cells, key) = (Counting::Cells(Constants::PRIOR), BoundingKey::from_bytes([1; 16]));
+        let (read, effort) = (Cell::new(0), Effort::of(1, None));
+        let check = |files: &[&Path]| {
+            read.set(files.len());
+            Ok(())
+        };
+        let kept = count_with(&shelf, (&plan, cells, key), (&snapshot, &effort), &check).unwrap();
+        assert!(kept.equals(&count_here((&plan, cells), &snapshot, key, (1, None)).unwrap()), "{sql}");
+        read.get()
+    };
+    let people = "SELECT COUNT(DISTINCT subscriber_id) FROM";
+    let questions = [
+        "SELECT COUNT(*) FROM stay WHERE day = '2026-10-06' GROUP BY hour".to_owned(),
+        "SELECT SUM(minutes) FROM stay WHERE day = '2026-10-09'".to_owned(),
+        "SELECT COUNT(*) FROM stay GROUP BY day".to_owned(),
+        format!("{people} stay WHERE day = '2026-10-06' AND subscriber_id IN (SELECT subscriber_id FROM stay WHERE day = '2026-10-07' AND hour = 12)"),
+        "SELECT COUNT(*) FROM trip WHERE day = '2026-10-07'".to_owned(),
+        "SELECT SUM(minutes) FROM trip WHERE day IN ('2026-10-05', '2026-10-08')".to_owned(),
+        format!("{people} routine"),
+    ];
+    assert_eq!(questions.each_ref().map(|it| days_read(it)), [5, 0, 0, 0, 5, 0, 5]);
+    for file in shelved(&operator) {
+        let mut bytes = fs::read(&file).unwrap();
+        bytes[40] ^= 1;
+        fs::write(file, bytes).unwrap();
+    }
+    assert_eq!([0, 1].map(|it| days_read(&questions[it])), [5, 0]);
+}
+
+#[test]
+fn derived_stays_are_encrypted_follow_objections_and_go_with_an_erasure() {
+    let mut operator = Operator::copy(&super::inference::SILENT.0.instance);
+    operator.policy.questions.rho = "0.04".parse().unwrap();
+    let people = |day: &str| -> i64 {
+        let sql = format!("SELECT COUNT(DISTINCT subscriber_id) FROM stay WHERE day = '2026-10-{day}'");
+        let answer = operator.in_session(|it| it.answer(&it.decide(&sql).unwrap()).unwrap());
+        super::wire::rows(&answer.rows[0])[0][0].parse().unwrap()
+    };
+    assert!((1_450..1_550).contains(&people("06")));
+    let before = shelved(&operator);
+    assert!(before.len() == 5 && before.iter().all(|it| fs::read(it).unwrap().starts_with(b"QENC1")));
+    assert!(before.iter().all(|it| engine::keys::Kept::of(it) == engine::keys::Kept::Stays));
+    let ids: Vec<String> = (0..500).map(|it| format!("silent-{it:06}")).collect();
+    leave_out(&operator.instance, &ids.join("\n"), Request::Object, &SystemClock).unwrap();
+    assert!((950..1_050).contains(&people("07")));
+    assert!(shelved(&operator).len() == 5 && before.iter().all(|it| !it.exists()));
+    leave_out(&operator.instance, "silent-000777", Request::Erase, &SystemClock).unwrap();
+    assert_eq!(shelved(&operator), Vec::<PathBuf>::new());
 }

@@ -97,14 +97,17 @@ pub fn sweep(instance: &Instance, manifest: &Manifest, when: WhileRead) -> Resul
     }
     let own = std::iter::once(vault.join("manifest.json"));
     let named: BTreeSet<PathBuf> = manifest.files().map(|it| vault.join(it)).chain(own).collect();
-    let mut left = files_below(vault).map_err(|cause| io_error("list", vault, &cause))?;
-    left.retain(|it| !named.contains(it));
-    if left.is_empty() {
+    let left = || -> Result<Vec<PathBuf>> {
+        let all = files_below(vault).map_err(|cause| io_error("list", vault, &cause))?;
+        Ok(all.into_iter().filter(|it| !named.contains(it)).collect())
+    };
+    if left()?.is_empty() {
         return Ok(());
     }
+    // Listed again, since a count that was waited for may have put tables on its shelf.
     unread(instance, when, || {
-        let mut left = left.iter();
-        left.try_for_each(|it| fs::remove_file(it).map_err(|cause| io_error("remove", it, &cause)))
+        let remove = |it: &PathBuf| fs::remove_file(it).map_err(|cause| io_error("remove", it, &cause));
+        left()?.iter().try_for_each(remove)
     })
 }
 

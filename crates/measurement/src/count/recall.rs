@@ -1,0 +1,146 @@
+//! The stays and trips of a month, kept by day for the next question, which then reads its days and infers nothing.
+//!
+//! Each range of people has a table for each loaded day. Guarantee: a table that opens holds all rows that the month gives
+//! for its derivation, day and range; any other is derived again. Proof: tally.md.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use arrow::array::{ArrayRef, UInt16Array, UInt32Array, UInt64Array};
+use arrow::datatypes::{DataType, UInt16Type, UInt32Type, UInt64Type};
+use error::Result;
+use vault::shelf::Shelf;
+use vault::table::{Table, TableWriter};
+
+use super::blocks::{BATCH, Block, Rows};
+use super::derived_row::time;
+use super::scan::VaultFile;
+use super::settings::Settings;
+use super::sorted_rows::{RowCursor, column};
+use super::terms::Term;
+
+const COLUMNS: [(&str, DataType); 3] =
+    [("person", DataType::UInt32), ("row", DataType::UInt64), ("unseen", DataType::UInt16)];
+
+/// 64 bytes for a person and day: several times what a table takes.
+pub const BYTES_MAX: u64 = 64;
+
+/// What a pass does with the shelf.
+#[derive(Clone, Copy)]
+pub enum Use<'own> {
+    /// It reads the days that these filters admit.
+    Read(&'own Shelf, &'own [Term]),
+    Write(&'own Shelf),
+}
+
+/// The table of each loaded day for a range, with the day's position in the period.
+fn tables(shelf: &Shelf, settings: &Settings, range: &Range<u32>) -> Result<Vec<(usize, Table)>> {
+    let days = settings.ground.iter().flat_map(|it| it.days());
+    let derivation = settings.derived.first().map(|it| &it.0);
+    days.map(|it| Ok((it.0, shelf.table(&(derivation, it, range))?))).collect()
+}
+
+impl Use<'_> {
+    /// The files that a range reads.
+    ///
+    /// # Errors
+    /// A fault when one is missing, or was not finished.
+    pub fn open(self, settings: &Settings, range: &Range<u32>) -> Result<Vec<VaultFile>> {
+        let Self::Read(shelf, asked) = self else { return Ok(Vec::new()) };
+        let mut days = tables(shelf, settings, range)?;
+        days.retain(|it| Term::cell(asked, |_| it.0).is_some());
+        days.iter().map(|it| VaultFile::open((&it.1).into())).collect()
+    }
+
+    /// Begins to read these files or to write, for a range.
+    ///
+    /// # Errors
+    /// A fault when a file lacks a column.
+    pub fn begin<'file>(
+        self,
+        (settings, range): (&Settings, &Range<u32>),
+        files: &'file [VaultFile],
+    ) -> Result<Recall<'file>> {
+        let Self::Write(shelf) = self else {
+            let scans = files.iter().map(|it| it.scan(&COLUMNS.map(|it| it.0), range, BATCH));
+            let days = scans.map(|it| it.map(RowCursor::new)).collect::<Result<_>>()?;
+            return Ok(Recall::Reading(Reader { days, rows: Vec::new() }));
+        };
+        let begin = |(day, table): (usize, Table)| Some((day, shelf.write(&table, &COLUMNS).ok()?));
+        let days = tables(shelf, settings, range)?.into_iter().filter_map(begin).collect();
+        Ok(Recall::Writing(Writer(days)))
+    }
+}
+
+/// The tables of one range.
+pub enum Recall<'file> {
+    Reading(Reader<'file>),
+    Writing(Writer),
+}
+
+pub struct Reader<'file> {
+    days: Vec<RowCursor<'file>>,
+    /// Room for the rows of a block, each with the position of its person.
+    rows: Vec<(usize, u64)>,
+}
+
+impl Reader<'_> {
+    /// Replaces `list` by the rows of a block, and `unseen` by that of each person with a row.
+    ///
+    /// # Errors
+    /// `F04` when a table is damaged.
+    pub fn read(&mut self, block: &Block, list: &mut Rows, unseen: &mut Vec<u16>) -> Result<()> {
+        let (people, all) = (block.people.len(), &mut self.rows);
+        let end = block.first.saturating_add(people.try_into().unwrap_or(u32::MAX));
+        all.clear();
+        unseen.clear();
+        unseen.resize(people, 0);
+        for day in &mut self.days {
+            day.take(&(block.first..end), |batch, own| {
+                let persons = column::<UInt32Type>(batch, "person")?;
+                let rows = column::<UInt64Type>(batch, "row")?;
+                let lost = column::<UInt16Type>(batch, "unseen")?;
+                for row in own {
+                    let at = usize::try_from(persons[row] - block.first).unwrap_or_default();
+                    all.push((at, rows[row]));
+                    unseen[at] = lost[row];
+                }
+                Ok(())
+            })?;
+        }
+        list.group(all.iter().copied(), people, self.days.len() < 2);
+        Ok(())
+    }
+}
+
+/// The table of each day. One that cannot be written is left unfinished, and the count goes on.
+pub struct Writer(Vec<(usize, TableWriter)>);
+
+impl Writer {
+    /// Appends the rows of a block.
+    pub fn write(&mut self, block: &Block, list: &Rows, unseen: &[u16]) {
+        let mut days: [(Vec<u32>, Vec<u64>, Vec<u16>); 32] = Default::default();
+        for (at, (person, &unseen)) in (block.first..).zip(unseen).enumerate() {
+            for &row in list.of(at) {
+                let day = &mut days[time(row).0];
+                day.0.push(person);
+                day.1.push(row);
+                day.2.push(unseen);
+            }
+        }
+        self.0.retain_mut(|(day, table)| {
+            let (persons, rows, unseen) = std::mem::take(&mut days[*day]);
+            let columns: Vec<ArrayRef> = vec![
+                Arc::new(UInt32Array::from(persons)),
+                Arc::new(UInt64Array::from(rows)),
+                Arc::new(UInt16Array::from(unseen)),
+            ];
+            table.write(columns).is_ok()
+        });
+    }
+
+    /// Completes the tables, after the last block of the range.
+    pub fn finish(self) {
+        self.0.into_iter().for_each(|it| drop(it.1.finish()));
+    }
+}
