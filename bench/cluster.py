@@ -54,7 +54,7 @@ def measure(program, scratch):
         return run, result
 
     quorate("simulate", "--dir", "operator", "--subscribers", SIMS, "--days", DAYS, "--events", EVENTS, "--pages", 0, "--spread", "gb", cwd=scratch)
-    quorate("init", "data", cwd=scratch)
+    quorate("init", "data", "--fixed-prices", cwd=scratch)
     edit("quorate.toml", "rows = 92, stays = 40, people = 92", "rows = 36500, stays = 36500, people = 36500")
     edit("policy/policy.toml", f"# {PRODUCT} = ", f"{PRODUCT} = ")
     raw = scratch / "operator/raw"

@@ -8,7 +8,7 @@ export XDG_STATE_HOME="$PWD/now/state"
 run() { "$quorate" --config now/data/quorate.toml "$@" >/dev/null 2>>log || { cat log; exit 1; }; }
 
 mkdir now
-run init now/data
+run init now/data --fixed-prices
 run simulate --dir operator --origin "$2" --subscribers "$3" --days 4 --pages 1
 run ingest operator/raw
 mv now loaded

@@ -45,7 +45,7 @@ def make(folder, sites):
         from range({people}), home""").write_csv(str(raw / "customers.csv"))
     records = "select subscriber_id, time, duration_s, (['www.', 'm.', ''])[1 + time % 3] || domain as host from web join site using (number)"
     duckdb.sql(records).write_parquet(str(raw / "web/2026-10-02..2026-10-03.parquet"))
-    run(folder, "init", "data")
+    run(folder, "init", "data", "--fixed-prices")
     duckdb.sql("select domain, brand, iab from site order by number").write_csv(str(folder / "data/mapping/sites.csv"))
     with open(folder / "data/mapping/web.toml", "a") as mapping:
         mapping.write(LIST)

@@ -91,7 +91,7 @@ def cells(program: Path, diaries: Any, score: Any, options: Any) -> pd.DataFrame
             done = subprocess.run(command, env=environment, capture_output=True, text=True)
             return sys.exit(done.stderr) if done.returncode else done.stdout
 
-        quorate("init", data)
+        quorate("init", data, "--fixed-prices")
         (data / "quorate.toml").write_text(re.sub(r"(?m)^numbers = .*", "", (data / "quorate.toml").read_text()))
         (data / "policy/present_population.toml").write_text(score.PRESENT)
         (data / "policy/policy.toml").write_text(score.POLICY.replace('rho = "0.02"', 'rho = "0.018"'))

@@ -62,7 +62,7 @@ class Operator:
         self.scratch = tempfile.TemporaryDirectory()
         self.live, self.loaded = (Path(self.scratch.name) / it for it in ["live", "loaded"])
         self.live.mkdir()
-        self.run("init", "data")
+        self.run("init", "data", "--fixed-prices")
         mapping = self.live / "data/mapping"
         (mapping / "msweb.toml").write_text(MAPPING)
         (mapping / "msweb_vroots.csv").write_text("vroot,label\n" + "".join(f"{it},\n" for it in sites))

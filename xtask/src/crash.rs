@@ -84,7 +84,12 @@ impl Bench {
             fs::rename(raw.join(name), to)?;
         }
         fs::write(at("second").join("_SUCCESS"), "")?;
-        said(Command::new(&self.program).arg("init").arg(at("good/data")).output()?)?;
+        said(
+            Command::new(&self.program)
+                .args(["init", "--fixed-prices"])
+                .arg(at("good/data"))
+                .output()?,
+        )?;
         // One thread makes the same calls in the same order.
         let config = at("good/data/quorate.toml");
         let text = fs::read_to_string(&config)? + "\nkeys_dir = \"../keys\"\nthreads = 1\n";

@@ -6,6 +6,7 @@
 
 mod acknowledged;
 mod agreements;
+mod allocation;
 mod answers;
 mod approval;
 mod calendar;
@@ -59,6 +60,7 @@ mod weights_tests;
 pub use access::Use;
 pub use acknowledged::Acknowledged;
 pub use agreements::{Checked, Recipient, agreements};
+pub use allocation::{absence, priced};
 pub use answers::Answers;
 pub use approval::{Approved, Proposal};
 pub use calendar::{DueProducts, due_products};
@@ -382,8 +384,13 @@ impl<'run> Run<'run> {
         snapshot: &Snapshot,
         (product, fresh): (&str, bool),
     ) -> Result<PrivatePlan> {
+        let policy = priced(
+            (self.instance, self.policy, history),
+            snapshot.period,
+            fresh.then_some(product),
+        )?;
         if planning::product::named(product)?.is_series() {
-            let plan = self.policy.plan(product, snapshot, None)?;
+            let plan = policy.plan(product, snapshot, None)?;
             if fresh || Series::of(history, product, plan.period).is_none() {
                 grounded::check(self.instance, self.policy.product(product)?, (&plan, snapshot))?;
             }
@@ -392,7 +399,7 @@ impl<'run> Run<'run> {
         let earlier = Earlier::of(self.instance, history, product);
         let about = snapshot.about(planning::product::named(product)?.view, None);
         let earlier = earlier.weighing(snapshot.period, &about, self.policy.weights_every)?;
-        let plan = self.policy.plan(product, snapshot, earlier.as_ref())?;
+        let plan = policy.plan(product, snapshot, earlier.as_ref())?;
         let releases = self.instance.releases_dir();
         let index = PublishedIndex { disk: &Machine, releases: &releases, history };
         if fresh || index.newest(&plan)?.is_none() {

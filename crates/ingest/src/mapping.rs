@@ -228,8 +228,11 @@ impl Mapping {
     /// The columns of a customer record that it fills; none for a mapping of another class.
     pub fn attributes(&self) -> BTreeSet<String> {
         let filled = self.columns.keys().chain(self.constants.keys());
-        let is_of_activity = |it: &str| self.class == Class::Events && ACTIVITY.contains(&it);
-        filled.filter(|it| self.class == Class::Customers || is_of_activity(it)).cloned().collect()
+        let is_needed = |it: &str| {
+            self.class == Class::Events
+                && (ACTIVITY.contains(&it) || ["cell_id", "mcc"].contains(&it))
+        };
+        filled.filter(|it| self.class == Class::Customers || is_needed(it)).cloned().collect()
     }
 
     /// Whether its events say what they are, or how many bytes they took.

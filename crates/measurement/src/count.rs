@@ -99,6 +99,25 @@ impl Sealed {
         self.counters.into_people()
     }
 
+    /// The cells that have people in each table of a plan that clips nobody, with their people and sums; for benchmarks.
+    #[cfg(feature = "made-up-counts")]
+    #[must_use]
+    pub fn exact(self, plan: &PrivatePlan) -> Vec<Vec<(u64, u64, Vec<u64>)>> {
+        let tables = plan.marginals().zip(self.counters.tables).map(|((_, table), counts)| {
+            let counts = counts.whole();
+            let cells = (0_u64..).zip(0..counts.len()).filter(|it| counts.at(it.1).people() > 0);
+            let cells = cells.map(|(cell, at)| {
+                let sums = table.sums.iter().enumerate().map(|(which, sum)| match sum.cap {
+                    Some(_) => counts.sum(which, at),
+                    None => counts.by_class(which, at).sum::<u64>(),
+                });
+                (cell, counts.at(at).people(), sums.collect::<Vec<u64>>())
+            });
+            cells.collect::<Vec<_>>()
+        });
+        tables.collect()
+    }
+
     /// Whether two counts gave the same aggregates.
     #[must_use]
     pub fn equals(&self, other: &Self) -> bool {

@@ -255,7 +255,14 @@ impl PrivatePlan {
     /// # Errors
     /// [`Error`] `P05` when its price allows no mechanism.
     pub fn clipped_sum(&self, marginal: &Marginal, sum: &Sum) -> Result<ClippedSum> {
-        ClippedSum::new(sum.rho, sum.most.unwrap_or(u64::MAX))
+        let most = sum.most.unwrap_or(u64::MAX);
+        let family = self.marginals().find(|it| it.1.name == marginal.name);
+        family
+            .and_then(|it| it.0.bias_spent())
+            .map_or_else(
+                || ClippedSum::new(sum.rho, most),
+                |it| ClippedSum::tight(sum.rho, most, it),
+            )
             .map_err(|cause| self.no_mechanism(&marginal.name, &cause.into()))
     }
 

@@ -3,9 +3,11 @@
 //! `policy/policy.toml` holds the floor, the caps and the reserve; each product has its own file in the same folder. A
 //! policy is read whole and checked whole before anything is planned: nothing is skipped.
 
+mod allocation;
 mod allot;
 mod calendar;
 mod changes;
+mod choice;
 pub mod clip;
 mod explain;
 mod file;
@@ -17,6 +19,7 @@ mod margins;
 mod place;
 pub mod prior;
 mod questions;
+mod relative;
 mod safeguards;
 mod within;
 
@@ -36,10 +39,12 @@ use reference::{Geography, OwnZone, SiteList};
 
 use crate::plan::{BiasAtMost, Family, Marginal, PrivatePlan};
 use crate::product::{self, Product};
+pub use allocation::{Claim, Facts, Importance, Known, Shown, Size};
 pub use calendar::{Calendar, calendar_of};
 pub use calendar::{Every, MONTHS, Schedule, month_name};
 pub use changes::{Approval, EvidenceRule, PolicyText};
 pub use changes::{differences, keep, kept};
+pub use choice::Draft;
 use error::{Error, Result, io_error};
 pub use explain::{at, explain, times};
 pub use fit::Fitted;
@@ -126,6 +131,8 @@ pub struct ProductPolicy {
     pub families: Vec<Family>,
     /// How the cells of each family are weighed, if they are.
     pub weighings: Vec<Option<clip::Weighing>>,
+    /// What it asks of the budget, if its file has no prices: tables and prices are then those of an allocation.
+    pub claim: Option<Claim>,
 }
 
 /// Whether the policy of a data folder carries homes from each month to the next; not if there is no policy yet.
@@ -176,9 +183,21 @@ impl Policy {
     /// # Errors
     /// As [`Policy::read`].
     pub fn read_folder(folder: &Path, geography: &Arc<Geography>) -> Result<Self> {
+        Self::read_with(folder, geography, &[])
+    }
+
+    /// The same as if the folder had the files `changed`.
+    fn read_with(
+        folder: &Path,
+        geography: &Arc<Geography>,
+        changed: &[PolicyText],
+    ) -> Result<Self> {
         let mut files = Vec::new();
         let mut text = |path: &PathBuf| {
-            let text = fs::read_to_string(path).map_err(|cause| io_error("read", path, &cause))?;
+            let text = match changed.iter().find(|it| folder.join(&it.name) == *path) {
+                Some(file) => file.text.clone(),
+                None => fs::read_to_string(path).map_err(|cause| io_error("read", path, &cause))?,
+            };
             let name = path.strip_prefix(folder).unwrap_or(path).to_string_lossy();
             files.push(PolicyText { name: name.into_owned(), text: text.clone() });
             Ok::<_, Error>(text)
@@ -198,8 +217,13 @@ impl Policy {
         for quality in families.filter_map(|it| it.quality.as_mut()) {
             quality.bias_at_most = main.bias_at_most;
         }
+        for (name, importance) in &main.importance {
+            product::named(name).map_err(|it| it.at(format!("{}: importance", path.display())))?;
+            let own = products.iter_mut().filter(|it| it.product.name == name);
+            own.filter_map(|it| it.claim.as_mut()).for_each(|it| it.importance = *importance);
+        }
         products.sort_by_key(|it| product::ALL.iter().position(|of| of.name == it.product.name));
-        let policy = Self {
+        let mut policy = Self {
             links_months: main.links_months(),
             floor: main.floor(&path)?,
             rules: crate::plan::Rules {
@@ -228,6 +252,7 @@ impl Policy {
         };
         policy.check_ceilings(&path)?;
         policy.questions.check(policy.floor, policy.reserve, &path)?;
+        policy.allocate_evenly(&path)?;
         policy.check_mechanisms(folder)?;
         policy.check_fit(&path)?;
         policy.check_genders(&path)?;
@@ -283,7 +308,7 @@ impl Policy {
             selected: None,
             codes,
         };
-        Ok(weighed(plan.overlapping(), &weighings, earlier))
+        Ok(weighed(plan.overlapping(), (own, &weighings), earlier))
     }
 
     /// A plan of `product` for estimates only: no snapshot is read, and none can be released by it.
@@ -317,7 +342,7 @@ impl Policy {
             selected: None,
             codes,
         };
-        Ok(weighed(plan, &own.weighings, earlier))
+        Ok(weighed(plan, (own, &own.weighings), earlier))
     }
 
     /// [`Self::outline`], unless [`Self::plan`] would refuse the product whatever days are loaded.
@@ -358,7 +383,9 @@ impl Policy {
             let names: Vec<&str> = self.products.iter().map(|it| it.product.name).collect();
             Error::policy(Code::P03, format!("the policy does not allow the product `{name}`"))
                 .allowed(names.join(", "))
-                .remedy("the data protection officer can add it under [products] in policy.toml")
+                .remedy(format!(
+                    "the data protection officer can add it: `quorate policy add {name}`"
+                ))
         })
     }
 
@@ -377,7 +404,7 @@ impl Policy {
 
     /// Every table must have a mechanism: ρ and δ above zero, noise of a sensible width.
     fn check_mechanisms(&self, folder: &Path) -> Result<()> {
-        for own in &self.products {
+        for own in self.products.iter().filter(|it| !it.is_allocated()) {
             for family in &own.families {
                 let tables = family.marginals.iter();
                 let tables =
@@ -446,10 +473,10 @@ impl Policy {
 /// The plan with people clipped, by the numbers of an earlier release if there is one.
 fn weighed(
     plan: PrivatePlan,
-    weighings: &[Option<clip::Weighing>],
+    (own, weighings): (&ProductPolicy, &[Option<clip::Weighing>]),
     earlier: Option<&Publication>,
 ) -> PrivatePlan {
-    PrivatePlan { families: clip::clipped(&plan, weighings, earlier), ..plan }
+    PrivatePlan { families: clip::clipped(&plan, (own.claim.as_ref(), weighings), earlier), ..plan }
 }
 
 /// The tables of a family, except those by a level that the geography lacks, such as authorities.
@@ -465,7 +492,7 @@ fn of_days(family: Family, days: [u32; 2]) -> Family {
     let table = |mut it: Marginal| {
         for sum in it.sums.iter_mut().filter(|it| it.days.is_some()) {
             let most = days.into_iter().max().unwrap_or(1).max(1);
-            (sum.days, sum.cap) = (Some(days), Some(most.into()));
+            (sum.days, sum.cap) = (Some(days), sum.cap.and(Some(most.into())));
         }
         for most in it.sums.iter_mut().filter_map(|it| it.most.as_mut()) {
             *most = *most / file::DAYS_MAX * u64::from(loaded.max(1));

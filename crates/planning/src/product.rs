@@ -34,8 +34,10 @@ pub struct Product {
     pub view: View,
     /// The row groupings that its view can be bounded over.
     pub rows: &'static [&'static [Dimension]],
-    /// The default specification, written into a new folder's `policy/`.
+    /// Its default specification in a policy with fixed prices.
     pub template: &'static str,
+    /// Its default specification in a new folder's `policy/`, where the program allocates the budget.
+    pub catalogue: &'static str,
 }
 
 impl Product {
@@ -101,7 +103,7 @@ pub fn named(name: &str) -> Result<&'static Product> {
     })
 }
 
-/// Writes the default policy, to be edited, into `folder`.
+/// Writes a policy with fixed prices into `folder`: it lists three products, and has the files of all.
 ///
 /// # Errors
 /// A fault when a file cannot be written.
@@ -117,8 +119,30 @@ pub const WIDE: NonZeroU64 = NonZeroU64::MIN.saturating_add(3);
 /// # Errors
 /// A fault when a file cannot be written.
 pub fn write_preset(folder: &Path, times: NonZeroU64) -> Result<()> {
-    for (name, text) in templates() {
-        let path = folder.join(name);
+    write(folder, include_str!("../templates/policy/policy.toml"), |it| it.template, times)
+}
+
+/// Writes the policy of a new folder, with `times` the default caps: it lists every product that needs no link between
+/// months, and none of them has prices.
+///
+/// # Errors
+/// A fault when a file cannot be written.
+pub fn write_catalogue(folder: &Path, times: NonZeroU64) -> Result<()> {
+    let mut main = include_str!("../templates/catalogue/policy.toml").to_owned();
+    for Product { name, .. } in ALL.into_iter().filter(|it| it.view.earlier_months() == 0) {
+        main += &format!("{name} = \"{name}.toml\"\n");
+    }
+    write(folder, &main, |it| it.catalogue, times)
+}
+
+fn write(
+    folder: &Path,
+    main: &str,
+    of: fn(&Product) -> &'static str,
+    times: NonZeroU64,
+) -> Result<()> {
+    for (name, text) in ALL.into_iter().map(|it| (it.name, of(it))).chain([("policy", main)]) {
+        let path = folder.join(format!("{name}.toml"));
         let text = repriced(text, &|it| {
             let rho = Rho::from_nano(it.rho.nano().saturating_mul(times.get())).ok();
             rho.filter(|rho| it.section != "questions" && *rho != it.rho)
@@ -126,32 +150,4 @@ pub fn write_preset(folder: &Path, times: NonZeroU64) -> Result<()> {
         fs::write(&path, text).map_err(|cause| io_error("write", &path, &cause))?;
     }
     Ok(())
-}
-
-const fn templates() -> [(&'static str, &'static str); 23] {
-    [
-        ("policy.toml", include_str!("../templates/policy/policy.toml")),
-        ("residents.toml", residents::RESIDENTS.template),
-        ("presence.toml", presence::PRESENCE.template),
-        ("web_audience.toml", web_audience::WEB_AUDIENCE.template),
-        ("web_usage.toml", audience::WEB_USAGE.template),
-        ("web_reach.toml", audience::WEB_REACH.template),
-        ("web_overlap.toml", audience::WEB_OVERLAP.template),
-        ("place_web.toml", audience::PLACE_WEB.template),
-        ("profiles.toml", audience::PROFILES.template),
-        ("visitors.toml", place::VISITORS.template),
-        ("catchment.toml", place::CATCHMENT.template),
-        ("trips.toml", place::TRIPS.template),
-        ("commuting.toml", place::COMMUTING.template),
-        ("mobility.toml", place::MOBILITY.template),
-        ("cross_visit.toml", place::CROSS_VISIT.template),
-        ("present_population.toml", place::PRESENT_POPULATION.template),
-        ("inbound.toml", place::INBOUND.template),
-        ("outbound.toml", place::OUTBOUND.template),
-        ("home_agreement.toml", place::HOME_AGREEMENT.template),
-        ("migration.toml", place::MIGRATION.template),
-        ("activity.toml", place::ACTIVITY.template),
-        ("daily_presence.toml", place::DAILY_PRESENCE.template),
-        ("zone_visitors.toml", zone_visitors::ZONE_VISITORS.template),
-    ]
 }

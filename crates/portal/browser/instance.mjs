@@ -33,7 +33,7 @@ export class Instance {
   create(coverage) {
     fs.rmSync(this.folder, { recursive: true, force: true });
     fs.mkdirSync(this.folder, { recursive: true });
-    execFileSync(this.program, ["init", this.data], { stdio: "pipe" });
+    execFileSync(this.program, ["init", this.data, "--fixed-prices"], { stdio: "pipe" });
     const keys = JSON.stringify(path.join(this.folder, "keys"));
     this.edit("quorate.toml", [/^name = .*/m, 'name = "north-mobile"'], ["Europe/London", "UTC"], [/^numbers = .*/m, `synthetic = true\nkeys_dir = ${keys}`]);
     this.edit("policy/policy.toml", ["coverage = []", `coverage = ${JSON.stringify(coverage)}`], ['rho = "0.05"', 'rho = "0.49"']);

@@ -35,6 +35,7 @@ pub mod release;
 pub mod restore;
 pub mod run;
 pub mod serve;
+pub mod shares;
 pub mod simulate;
 pub mod status;
 pub mod subject;

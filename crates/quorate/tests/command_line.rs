@@ -2,6 +2,8 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
+#[path = "command_line/catalogue.rs"]
+mod catalogue;
 #[cfg(feature = "cluster")]
 #[path = "command_line/cluster.rs"]
 mod cluster;
@@ -87,7 +89,7 @@ impl World {
         let world = Self::new();
         let size = ["--subscribers", "3000", "--days", "2", "--seed", "7"];
         world.json(&[&["simulate", "--dir", "operator"][..], &size].concat());
-        world.json(&["init", "data"]);
+        world.json(&["init", "data", "--fixed-prices"]);
         world
     }
 
@@ -329,7 +331,7 @@ fn a_person_receives_all_data_and_then_objects() {
     let world = World::new();
     let size = ["--subscribers", "1000", "--days", "1", "--seed", "7", "--format", "csv"];
     world.json(&[&["simulate", "--dir", "operator"][..], &size].concat());
-    world.json(&["init", "data"]);
+    world.json(&["init", "data", "--fixed-prices"]);
     world.keep_everything();
     world.data(&["ingest", "operator/raw"]);
     let ask = |id: &str, what: &str| -> Value {
@@ -555,7 +557,7 @@ fn a_policy_that_does_not_hold_is_refused_with_its_rule() {
 #[test]
 fn agreements_are_checked_and_each_says_what_is_wrong_with_it() {
     let world = World::new();
-    world.json(&["init", "data"]);
+    world.json(&["init", "data", "--fixed-prices"]);
     let check = ["agreement", "check"];
     assert!(world.data(&check).as_array().unwrap().is_empty());
     let folder = world.path("data/agreements");
@@ -813,7 +815,7 @@ fn a_folder_made_again_where_keys_were_left_is_reported() {
     let world = World::loaded();
     world.data(&["release", "run", "residents", "--period", "2026-10"]);
     fs::remove_dir_all(world.path("data")).unwrap();
-    let error = world.refused(&["init", "data"], 1, "I11");
+    let error = world.refused(&["init", "data", "--fixed-prices"], 1, "I11");
     assert!(error.contains("state/quorate/data-"), "{error}");
     assert!(!world.path("data/quorate.toml").exists());
 }
@@ -1015,7 +1017,10 @@ fn yearly_caps_limit_epsilon_and_the_ledger_says_what_they_and_the_reserve_leave
 #[test]
 fn the_wide_preset_has_four_times_the_budget() {
     let world = World::new();
-    let reply = String::from_utf8(world.run(&["init", "data", "--preset", "wide"]).stdout).unwrap();
+    let reply = String::from_utf8(
+        world.run(&["init", "data", "--fixed-prices", "--preset", "wide"]).stdout,
+    )
+    .unwrap();
     assert!(reply.contains("at most rho 0.2 ") && reply.contains("2,342 of ± 500"), "{reply}");
     assert_eq!(world.data(&["policy", "check"])["month"]["rho"], "0.182");
 }
@@ -1023,7 +1028,7 @@ fn the_wide_preset_has_four_times_the_budget() {
 #[test]
 fn wishes_become_prices_or_the_nearest_plan_that_fits() {
     let world = World::new();
-    world.json(&["init", "data"]);
+    world.json(&["init", "data", "--fixed-prices"]);
     let wish = |tables: &[(&str, u32)]| {
         let one = |it: &(&str, u32)| {
             format!("[[want]]\ntable = \"residents.{}\"\nwithin = {}\n", it.0, it.1)

@@ -68,7 +68,7 @@ impl World {
             "--seed",
             "7",
         ]);
-        world.data(&["init", "data"]);
+        world.data(&["init", "data", "--fixed-prices"]);
         let policy = world.path("data/policy/policy.toml");
         let text = fs::read_to_string(&policy).unwrap();
         fs::write(policy, text.replace("coverage = []", "coverage = [\"BL\"]")).unwrap();
@@ -193,7 +193,7 @@ fn a_restored_backup_is_gone_on_from_and_gives_no_budget_back() {
 #[test]
 fn the_doctor_reports_versions_and_warns_about_too_few_open_files() {
     let world = World { root: TempDir::new().unwrap() };
-    world.data(&["init", "data"]);
+    world.data(&["init", "data", "--fixed-prices"]);
     let machine = &world.data(&["doctor"])["machine"];
     assert_eq!(machine["program"], concat!("quorate ", env!("CARGO_PKG_VERSION")));
     assert!(machine["vault_format"].is_u64() && machine["free_bytes"].is_u64(), "{machine}");
@@ -277,7 +277,7 @@ fn an_answer_that_is_lost_is_reported_to_whoever_asks_for_it_and_holds_up_no_oth
 #[test]
 fn nothing_is_destroyed_on_the_word_of_a_clock_that_jumped() {
     let world = World { root: TempDir::new().unwrap() };
-    world.data(&["init", "data"]);
+    world.data(&["init", "data", "--fixed-prices"]);
     world.data(&["keys", "rotate"]);
     // The newest month that is known is one of long ago.
     for entry in fs::read_dir(world.keys()).unwrap() {

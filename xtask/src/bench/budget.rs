@@ -115,7 +115,7 @@ impl Operator {
             "gb",
         ];
         self.quorate(&[&size[..], &ACTIVITY].concat())?;
-        self.quorate(&["init", text(&self.folder.join("instance/data"))?])?;
+        self.quorate(&["init", text(&self.folder.join("instance/data"))?, "--fixed-prices"])?;
         self.quorate(&["ingest", text(&world.join("raw"))?, "--memory", MEMORY])?;
         fs::remove_dir_all(world)?;
         Ok(fs::rename(self.folder.join("instance"), self.folder.join("loaded"))?)

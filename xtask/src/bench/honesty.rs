@@ -204,7 +204,7 @@ impl World<'_> {
         maker.arg(people.to_string()).arg(pack(self.root)).args(real);
         said(maker.output()?)?;
         let data = self.instance().join("data");
-        self.quorate(&["init", text(&data)?])?;
+        self.quorate(&["init", text(&data)?, "--fixed-prices"])?;
         for file in fs::read_dir(data.join("policy"))? {
             let file = file?.path();
             fs::write(&file, with_more_rho(&fs::read_to_string(&file)?)?)?;

@@ -107,7 +107,7 @@ fn load(
         said(program.args(command).env("XDG_STATE_HOME", folder.join("keys")).output()?)
     };
     let (data_text, subscribers) = (text(&data)?, subscribers.to_string());
-    quorate(&["init", data_text])?;
+    quorate(&["init", data_text, "--fixed-prices"])?;
     let world = ["--subscribers", &subscribers, "--days", DAYS, "--seed", SEED];
     quorate(&[&["simulate", "--dir", data_text], world.as_slice()].concat())?;
     let (config, raw) = (data.join("quorate.toml"), data.join("raw"));

@@ -112,7 +112,7 @@ impl Run<'_> {
 }
 
 fn cost(own: &ProductPolicy) -> Budget {
-    own.cost().unwrap_or(Budget::MAX)
+    own.fixed_cost()
 }
 
 /// The products that `left` pays for in their order, and `rest` does not.

@@ -43,6 +43,16 @@ impl<'run> Earlier<'run> {
         self.releases.iter().filter(|it| it.1 <= period).max_by_key(|it| it.1).map(|it| &it.2)
     }
 
+    /// The releases of periods up to `period`, the newest first.
+    pub(super) fn newest_first(
+        &self,
+        period: Period,
+    ) -> impl Iterator<Item = &ledger::Publication> {
+        let mut all: Vec<_> = self.releases.iter().filter(|it| it.1 <= period).collect();
+        all.sort_by_key(|it| it.1);
+        all.into_iter().rev().map(|it| &it.2)
+    }
+
     /// The release whose numbers weight the cells of a snapshot of `period`; without one, people are not clipped.
     ///
     /// (1) The release that weighted a release of the same snapshot, so that asking again is the same question. (2) The

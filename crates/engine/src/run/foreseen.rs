@@ -20,6 +20,12 @@ impl Run<'_> {
     pub fn refusals(&self) -> Result<Vec<Error>> {
         let (history, (_reading, vault)) = (self.history()?, self.vault()?);
         let each = self.policy.products.iter().map(|own| {
+            if let Some(period) = vault.periods()?.pop()
+                && super::absence((self.instance, self.policy, &history), own.product.name, period)?
+                    .is_some()
+            {
+                return Ok(());
+            }
             self.check_next(&history, &vault, own)
                 .and_then(|()| self.check_loaded(&history, &vault, own))
         });
@@ -41,6 +47,9 @@ impl Run<'_> {
         let settings_file = self.instance.root.join("quorate.toml");
         let wrong = |what: String| Error::input(Code::I53, what).at(settings_file.display());
         if view.is_of_stays() && self.instance.config.retention.stays == 0 {
+            if own.is_allocated() {
+                return Ok(());
+            }
             return Err(wrong(format!("{product} needs stays, and none are kept"))
                 .remedy("set `stays` under [retention], or remove the product from the policy"));
         }
@@ -70,7 +79,11 @@ impl Run<'_> {
         if !own.lists.is_empty() && vault.manifest().sites.is_none() {
             return Ok(());
         }
-        let plan = self.policy.checked_outline(product, period)?;
+        let plan = match self.policy.checked_outline(product, period) {
+            // It is left out until its zones or sites are there.
+            Err(_) if own.is_allocated() => return Ok(()),
+            plan => plan?,
+        };
         check_series(self.instance, history, &plan)
     }
 

@@ -97,7 +97,7 @@ impl Run<'_> {
             day >= release_day && settled.contains(&true)
         };
         // A series that left the list in the middle of the month has spent its part.
-        let costs = self.unpaid(history, period).map(|it| it.cost().unwrap_or(Budget::MAX));
+        let costs = self.unpaid(history, period).map(ProductPolicy::fixed_cost);
         let needed = costs.fold(Budget::ZERO, Budget::saturating_add);
         let fits = left_for_products(history, period, self.policy).checked_sub(needed).is_some();
         Ok(!is_finished && (fits || charges.count() == 0))

@@ -7,6 +7,7 @@
 //! are there and the budget allows it. A series needs neither (3) nor (4), and its own charge does not count in (2): it is
 //! due whenever a day is loaded, not doubtful and not drawn.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
@@ -20,7 +21,7 @@ use serde::Serialize;
 use super::days::Timetable;
 use crate::run::{
     Acknowledged, OWN_PRODUCT, Partner, Run, Series, Standing, charges_in_span, check_open,
-    kept_until, left_for_products,
+    kept_until, left_for_products, absence, priced,
 };
 use error::{Error, Kind, Result};
 use planning::policy::ProductPolicy;
@@ -125,6 +126,11 @@ pub enum ReleaseState {
     Acknowledged,
     /// Its product came onto the calendar when the month was no longer open.
     Unscheduled,
+    /// The month has no data or no budget for a product whose prices are allocated.
+    LeftOut {
+        /// What is missing.
+        why: String,
+    },
 }
 
 impl ReleaseState {
@@ -133,7 +139,11 @@ impl ReleaseState {
     pub const fn is_settled(&self) -> bool {
         matches!(
             self,
-            Self::Published { .. } | Self::Withdrawn | Self::Acknowledged | Self::Unscheduled
+            Self::Published { .. }
+                | Self::Withdrawn
+                | Self::Acknowledged
+                | Self::Unscheduled
+                | Self::LeftOut { .. }
         )
     }
 }
@@ -199,6 +209,7 @@ impl fmt::Display for ReleaseState {
                 write!(out, "can no longer be measured: its data expired after {kept_until}")
             }
             Self::Acknowledged => write!(out, "acknowledged, and left as it is"),
+            Self::LeftOut { why } => write!(out, "left out: {why}"),
             Self::Unscheduled => write!(out, "left out: the product starts with a later month"),
         }
     }
@@ -230,11 +241,24 @@ pub fn releases(run: &Run<'_>, loads: &Loads) -> Result<Vec<Release>> {
     let mut all = Vec::new();
     for &period in periods.range(first..) {
         let mut left = left_for_products(&history, period, run.policy);
-        for own in run.policy.due(period.month()) {
+        let states = run.policy.due(period.month()).map(|it| judge.state(it, period));
+        let states = states.collect::<Result<Vec<_>>>()?;
+        // An allocation reads earlier releases, and a month that is settled needs none.
+        let policy = if states.iter().all(ReleaseState::is_settled) {
+            Cow::Borrowed(run.policy)
+        } else {
+            priced((run.instance, run.policy, &history), period, None)?
+        };
+        for (own, mut state) in policy.due(period.month()).zip(states) {
             let is_paid =
                 Series::of(&history, own.product.name, period).is_some_and(|it| it.is_open);
-            let cost = if is_paid { Budget::ZERO } else { own.cost().unwrap_or(Budget::MAX) };
-            let mut state = judge.state(own, period)?;
+            let cost = if is_paid {
+                Budget::ZERO
+            } else if own.is_allocated() && state.is_settled() {
+                charges_in_span(&history, own, period).last().and_then(|it| it.charge.cost()).unwrap_or_default()
+            } else {
+                own.cost().unwrap_or(Budget::MAX)
+            };
             if matches!(state, ReleaseState::Due | ReleaseState::Propose) {
                 match left.checked_sub(cost) {
                     Some(rest) => left = rest,
@@ -354,6 +378,15 @@ impl Judge<'_> {
         let is_series = own.product.is_series();
         let state =
             if is_series { self.of_series(own, period)? } else { self.of_month(own, period)? };
+        let is_coming = self.loads.coming.values().flatten().any(|it| period.contains(*it));
+        if !state.is_settled()
+            && !is_coming
+            && !matches!(state, ReleaseState::NotYet { .. })
+            && let Some(why) =
+                absence((run.instance, run.policy, history), own.product.name, period)?
+        {
+            return Ok(ReleaseState::LeftOut { why });
+        }
         let is_paid = Series::of(history, own.product.name, period).is_some_and(|it| it.is_open);
         let is_ended = match state {
             ReleaseState::Held { .. } => false,
@@ -529,8 +562,7 @@ fn paid(history: &History, own: &ProductPolicy, period: Period) -> Option<Releas
         }
     });
     // Lost entries that cost less than the product, such as a question, did not pay for it.
-    let covers =
-        |lost: &Paid| lost.cost().zip(own.cost()).is_none_or(|(lost, own)| lost.rho >= own.rho);
+    let covers = |lost: &Paid| lost.cost().is_none_or(|it| it.rho >= own.fixed_cost().rho);
     let is_unknown = history.entries().iter().any(|it| match &it.record {
         Record::Restoration(it) => {
             it.lost.iter().any(|(month, lost)| is_in_span(month) && covers(lost))

@@ -33,7 +33,7 @@ impl Instance {
     /// A new instance without records.
     pub fn new(program: &Path) -> Result<Self, LabError> {
         let own = Self::empty(program)?;
-        own.run(&["init", "data"], "")?;
+        own.run(&["init", "data", "--fixed-prices"], "")?;
         own.keep_keys()?;
         Ok(own)
     }

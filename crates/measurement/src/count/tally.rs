@@ -69,6 +69,8 @@ struct MarginalSpec {
     cells: u64,
     /// α² of each cell where people are clipped by it; none where all cells are full.
     clip: Option<Vec<u32>>,
+    /// Whether people are clipped by the same weights in its sums.
+    weighs_sums: bool,
     /// Whether people are counted by their class.
     by_class: bool,
     /// What is summed, and one person's cap in a cell of each kind of day. There are no caps if people are clipped by
@@ -191,6 +193,7 @@ impl MarginalSpec {
             of_bands,
             cells,
             clip,
+            weighs_sums: family.weights_of_sums(marginal).is_some(),
             by_class,
             sums,
             kind_stride,
@@ -474,8 +477,12 @@ impl MarginalSpec {
         (which, most): (usize, u64),
         amounts: impl Iterator<Item = (u64, u64)> + Clone,
     ) {
-        let (class, most) =
-            AmountClass::of(amounts.clone().map(|it| it.1), AmountClass::holding(most));
+        let squares = self.clip.as_ref().filter(|_| self.weighs_sums);
+        let weighed = amounts.clone().map(|(cell, amount)| {
+            let square = squares.and_then(|it| it.get(usize::try_from(cell).ok()?));
+            (amount, square.map_or(RelativeWeight::FULL.square(), |it| u64::from(*it)))
+        });
+        let (class, most) = AmountClass::weighted(weighed, AmountClass::holding(most));
         let first = u64::try_from(class.index()).unwrap_or_default() * (self.cells + 1);
         let mut is_anywhere = false;
         for (cell, amount) in amounts {

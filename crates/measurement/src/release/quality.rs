@@ -64,11 +64,12 @@ pub(super) fn figures(
                 let cells = plan.cells_of_people(family, rho)?;
                 let cells =
                     cells.release(total, &counts.classes, entropy).map_err(no_randomness)?;
-                let limit = cells.limit(
-                    own.bias_at_most.share(),
-                    noise_of_one(family),
-                    row_cells(plan, family),
-                );
+                let bias = own.bias_at_most.share();
+                let limit = if own.bias_at_most.is_spent() {
+                    cells.least_limit(bias)
+                } else {
+                    cells.limit(bias, noise_of_one(family), row_cells(plan, family))
+                };
                 let tables = family.marginals.iter().filter(|it| rescale::is_measured(family, it));
                 Some(Bounding {
                     limit,

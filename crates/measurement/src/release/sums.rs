@@ -10,7 +10,8 @@ use std::collections::BTreeMap;
 use error::Code;
 use privacy::derived::{least_of_many, sum_is_of_many};
 use privacy::{
-    AmountBound, ClippedSum, Entropy, NoisySum, SUM_BITS, WeightedSum, WeightedSumError,
+    AmountBound, ClippedSum, Entropy, NoisySum, RelativeWeight, SUM_BITS, WeightedSum,
+    WeightedSumError,
 };
 use publication::Measure;
 use publication::dimension::Dimension;
@@ -156,10 +157,10 @@ impl Of<'_> {
             self.table.cells.iter().filter(|it| self.has_sum(it.0)).map(|(cell, people)| {
                 let gate = self.gate(*cell)?.gate();
                 let at = usize::try_from(*cell).unwrap_or(usize::MAX);
-                Ok((
-                    mechanism.release(gate, bound, by_class(at), entropy).map_err(not_drawn)?,
-                    *people,
-                ))
+                let weights = self.family.weights_of_sums(self.marginal);
+                let weight = weights.map_or(RelativeWeight::FULL, |it| it.relative(*cell));
+                let sum = mechanism.release_weighted(gate, (bound, weight), by_class(at), entropy);
+                Ok((sum.map_err(not_drawn)?, *people))
             });
         let drawn = drawn.collect::<Result<Vec<(NoisySum, u64)>>>()?;
         let mut figures = mechanism.figures(bound, &drawn).into_iter();

@@ -64,14 +64,38 @@ pub struct Quality {
 }
 
 /// The most that clipping may take of people's cells, as a share: 0.005 unless the policy says another.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "f64", into = "f64")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(try_from = "f64")]
 pub struct BiasAtMost {
     /// In ten-thousandths, so that a plan holds no floating-point number.
     parts: u16,
+    /// Whether bounds are the smallest that it allows, and not those with the least error in a large cell.
+    is_spent: bool,
+}
+
+impl Serialize for BiasAtMost {
+    fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
+        if self.is_spent {
+            ("spent", self.parts).serialize(out)
+        } else {
+            self.share().serialize(out)
+        }
+    }
 }
 
 impl BiasAtMost {
+    /// The same share, all of which is used to make bounds small.
+    #[must_use]
+    pub const fn spent(self) -> Self {
+        Self { is_spent: true, ..self }
+    }
+
+    /// Whether bounds are the smallest that it allows.
+    #[must_use]
+    pub const fn is_spent(self) -> bool {
+        self.is_spent
+    }
+
     /// The share, 0 to 1.
     #[must_use]
     pub fn share(self) -> f64 {
@@ -88,7 +112,7 @@ impl BiasAtMost {
 impl Default for BiasAtMost {
     /// Half a percent (privacy model §14).
     fn default() -> Self {
-        Self { parts: 50 }
+        Self { parts: 50, is_spent: false }
     }
 }
 
@@ -99,7 +123,7 @@ impl TryFrom<f64> for BiasAtMost {
         let is_it = |parts: &u16| (f64::from(*parts) / 1e4 - share).abs() < 1e-9;
         let parts = (1..=1_000).find(is_it);
         parts
-            .map(|parts| Self { parts })
+            .map(|parts| Self { parts, is_spent: false })
             .ok_or("bias_at_most is a share of 0.0001 to 0.1, e.g. 0.005")
     }
 }
@@ -261,6 +285,23 @@ impl Family {
             }
         };
         Self { marginals: self.marginals.iter().map(table).collect(), ..self.clone() }
+    }
+
+    /// The share that clipping is to take, if its bounds are the smallest that allow it.
+    #[must_use]
+    pub fn bias_spent(&self) -> Option<f64> {
+        self.quality
+            .as_ref()
+            .map(|it| it.bias_at_most)
+            .filter(|it| it.is_spent())
+            .map(BiasAtMost::share)
+    }
+
+    /// The weights by which people's amounts are clipped in a table; `None` where all cells count alike.
+    #[must_use]
+    pub fn weights_of_sums<'own>(&self, table: &'own Marginal) -> Option<&'own Weights> {
+        self.bias_spent()?;
+        table.weights.as_ref().filter(|it| self.is_on_rows(table) && !it.cells.is_empty())
     }
 
     /// The family with a full weight for every cell.

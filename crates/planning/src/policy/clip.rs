@@ -12,11 +12,13 @@ use std::collections::BTreeMap;
 use privacy::{Budget, CellLimit, Delta, RelativeWeight, Rho};
 use publication::{Publication, View};
 
+use super::Claim;
 use super::margins::Margins;
+use super::relative;
 use crate::plan::{Family, Marginal, PrivatePlan, Quality, Weights};
 
 /// 32: a person may be in every cell of rows that have no more, so that nobody is clipped (privacy model §2).
-const WHOLE: u64 = 32;
+pub(super) const WHOLE: u64 = 32;
 
 /// K: who has more cells than these loses some.
 const KEPT: u32 = 1_024;
@@ -46,17 +48,25 @@ pub fn kept(view: View, cells: u64) -> (CellLimit, bool) {
 /// The families of `plan`, clipped at the assumed L, with the weights that `earlier` gives.
 pub(super) fn clipped(
     plan: &PrivatePlan,
-    weighings: &[Option<Weighing>],
+    (claim, weighings): (Option<&Claim>, &[Option<Weighing>]),
     earlier: Option<&Publication>,
 ) -> Vec<Family> {
     let families = plan.families.iter().zip(weighings);
-    families.map(|(family, weighing)| family_of(plan, family, *weighing, earlier)).collect()
+    families
+        .map(|(family, weighing)| family_of(plan, family, (claim, *weighing), earlier))
+        .collect()
+}
+
+/// Whether a table can have weights: people may be clipped in it, and it shares them with no other.
+pub(super) fn can_weigh(family: &Family, table: &Marginal) -> bool {
+    let on_rows = family.marginals.iter().filter(|it| family.is_on_rows(it)).count();
+    family.quality.is_some() && family.is_on_rows(table) && on_rows == 1
 }
 
 fn family_of(
     plan: &PrivatePlan,
     family: &Family,
-    weighing: Option<Weighing>,
+    (claim, weighing): (Option<&Claim>, Option<Weighing>),
     earlier: Option<&Publication>,
 ) -> Family {
     if let Some(limit) = super::lists::limit(plan, family) {
@@ -83,7 +93,17 @@ fn family_of(
         if family.is_on_rows(marginal) && weighing.is_some() && earlier.is_none() {
             marginals.push(after_coarse_totals(marginal, supposed));
         } else if family.is_on_rows(marginal) {
-            let cells = earlier.map(|it| weights(plan, family, marginal, it)).unwrap_or_default();
+            let expected = claim.and_then(|it| it.expected_limit(&marginal.name));
+            let supposed = expected.unwrap_or(supposed).min(if claim.is_some() {
+                kept
+            } else {
+                CellLimit::MAX
+            });
+            let cells = earlier.map(|it| match claim {
+                Some(_) => relative::weights(plan, (family, marginal), supposed, it),
+                None => weights(plan, family, marginal, it),
+            });
+            let cells = cells.unwrap_or_default();
             let weights = Weights { cells: cells.into(), ..Weights::full(supposed) };
             marginals.push(Marginal { weights: Some(weights), ..marginal.clone() });
         } else {

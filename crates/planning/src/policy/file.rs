@@ -1,5 +1,7 @@
 //! The policy files as they are written, and what each may say.
 
+mod unpriced;
+
 use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 use std::path::Path;
@@ -18,11 +20,12 @@ use super::allot::allot;
 use super::calendar::{Every, MONTHS, Schedule};
 use super::changes::{Approval, EvidenceRule};
 use super::clip::Weighing;
-use super::{MarketShares, ProductPolicy};
+use super::{Importance, MarketShares, ProductPolicy};
 use crate::plan::{BiasAtMost, Family, Marginal, Quality, Remainder, Sum, coarse_totals, untied};
 use crate::product::{self, Product};
 use error::choices;
 use error::{Error, Result};
+pub(super) use unpriced::weighing;
 
 /// 128: the web records of a person that the visibility looks at.
 const VISITS: u32 = 128;
@@ -64,6 +67,8 @@ pub(super) struct PolicyFile {
     pub reserve: Amount,
     #[serde(default)]
     pub questions: QuestionPolicy,
+    #[serde(default)]
+    pub importance: BTreeMap<String, Importance>,
     pub products: BTreeMap<String, String>,
 }
 
@@ -110,6 +115,9 @@ pub(super) struct ProductFile {
     /// The same by mobile country code.
     #[serde(default)]
     market_share_by_country: BTreeMap<String, f64>,
+    /// Whether tables that would be nearly empty are measured all the same.
+    #[serde(default)]
+    keep_tables: bool,
     family: Vec<FamilyPart>,
 }
 
@@ -127,8 +135,12 @@ struct FamilyPart {
     /// For the quality figures: the bounding loss, and whom the tables cover.
     #[serde(default, deserialize_with = "exact_if_any")]
     quality_rho: Option<Rho>,
-    #[serde(deserialize_with = "exact")]
-    delta: Delta,
+    /// Whether a family without prices has quality figures; it has if absent.
+    quality: Option<bool>,
+    /// The table that it replaces where that would be nearly empty.
+    instead_of: Option<String>,
+    #[serde(default, deserialize_with = "exact_if_any")]
+    delta: Option<Delta>,
     tables: Vec<TablePart>,
 }
 
@@ -172,6 +184,16 @@ struct TablePart {
     /// For what is left of each coarser table's cell, measured once more.
     #[serde(default, deserialize_with = "exact_if_any")]
     other_rho: Option<Rho>,
+    /// What a table without prices sums beside its people.
+    #[serde(default)]
+    measures: Vec<Measure>,
+    /// Whether it has what `other_rho` pays for.
+    #[serde(default)]
+    other: bool,
+    /// The highest threshold that the allocation gives it.
+    shown_from: Option<u32>,
+    /// The lowest standard deviation that the allocation gives its noise.
+    noise_at_least: Option<u32>,
 }
 
 const fn yes() -> bool {
@@ -195,7 +217,11 @@ where
     String::deserialize(from)?.parse().map_err(serde::de::Error::custom)
 }
 
-fn exact_if_any<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Rho>, D::Error> {
+fn exact_if_any<'de, D, T>(from: D) -> Result<Option<T>, D::Error>
+where
+    D: Deserializer<'de>,
+    T: std::str::FromStr<Err = privacy::OutOfRange>,
+{
     exact(from).map(Some)
 }
 
@@ -281,7 +307,7 @@ impl ProductFile {
     }
 
     /// Checks the file against what the code knows of the product.
-    pub fn check(mut self, path: &Path, listed: &str) -> Result<ProductPolicy> {
+    pub fn check(self, path: &Path, listed: &str) -> Result<ProductPolicy> {
         let product = product::named(listed)?;
         if self.product != listed {
             return Err(Error::policy(Code::P06, format!("the file specifies `{}`", self.product))
@@ -293,6 +319,15 @@ impl ProductFile {
         names
             .into_iter()
             .try_for_each(|it| check_text(path, "name", it, "a name for each table"))?;
+        if self.is_unpriced() {
+            return self.check_unpriced(path, product);
+        }
+        self.check_priced(path)?;
+        self.check_tables(path, product)
+    }
+
+    /// The same for a file in which everything has a price.
+    fn check_tables(mut self, path: &Path, product: &'static Product) -> Result<ProductPolicy> {
         let schedule = Schedule { every: self.every, starts: self.starts.unwrap_or(1) };
         if !MONTHS.contains(&schedule.starts) {
             return Err(Error::policy(Code::P06, format!("there is no month {}", schedule.starts))
@@ -340,6 +375,7 @@ impl ProductFile {
             },
             families,
             weighings,
+            claim: None,
         };
         own.check_place(path).map(|()| own)
     }
@@ -373,6 +409,28 @@ impl ProductFile {
             Ok((table.weight.unwrap_or(1), limit.unwrap_or(CellLimit::ONE)))
         });
         Ok(allot(whole, &weighted.collect::<Result<Vec<_>>>()?))
+    }
+}
+
+/// Divides the price of a family's quality figures: a tenth each for the gate, coverage, the frame and visibility, and the
+/// rest for how many cells people have. Without rows the gate has a sixth, and the frame the rest.
+pub(super) fn quality(price: Rho, delta: Delta, (has_rows, is_visible): (bool, bool)) -> Quality {
+    let nano = price.nano();
+    let rho = |nano: u64| Rho::from_nano(nano).unwrap_or_default();
+    let with_rows = |part: u64| has_rows.then(|| rho(part));
+    // Most is for how many cells people have: a few who have far more are to be seen beside the noise.
+    let part = nano / if has_rows { 10 } else { 6 };
+    let of_visits = if is_visible { part } else { 0 };
+    Quality {
+        cap: CellLimit::new(VISITS).unwrap_or(CellLimit::ONE),
+        gate_rho: rho(part),
+        delta,
+        cells_rho: with_rows(nano - 3 * part - of_visits),
+        coverage_rho: with_rows(part),
+        frame_rho: Some(rho(if has_rows { part } else { nano - part })),
+        visibility_rho: Some(rho(of_visits)).filter(|_| of_visits > 0),
+        weighed_by: None,
+        bias_at_most: BiasAtMost::default(),
     }
 }
 
@@ -412,29 +470,9 @@ impl FamilyPart {
         }
     }
 
-    /// A sixth for the gate; then half for how many cells people have, a sixth for coverage, the rest for the frame.
-    /// Where rows are by site the first half leaves a sixth of the whole to visibility; where a person has one cell by
-    /// nature the frame has it all.
     fn quality(&self, product: &Product) -> Option<Quality> {
-        let nano = self.quality_rho?.nano();
-        let rho = |nano: u64| Rho::from_nano(nano).unwrap_or_default();
-        let with_rows = |part: u64| (!self.rows.is_empty()).then(|| rho(part));
-        // Most is for how many cells people have: a few who have far more are to be seen beside the noise.
-        let part = nano / if self.rows.is_empty() { 6 } else { 10 };
         let is_visible = self.rows == [Dimension::Site] && !product.sums_visits();
-        let of_visits = if is_visible { part } else { 0 };
-        let of_cells = if self.rows.is_empty() { 0 } else { nano - 3 * part - of_visits };
-        Some(Quality {
-            cap: CellLimit::new(VISITS).unwrap_or(CellLimit::ONE),
-            gate_rho: rho(part),
-            delta: self.delta,
-            cells_rho: with_rows(of_cells),
-            coverage_rho: with_rows(part),
-            frame_rho: Some(rho(if self.rows.is_empty() { nano - part } else { part })),
-            visibility_rho: Some(rho(of_visits)).filter(|_| of_visits > 0),
-            weighed_by: None,
-            bias_at_most: BiasAtMost::default(),
-        })
+        Some(quality(self.quality_rho?, self.delta?, (!self.rows.is_empty(), is_visible)))
     }
 
     fn check(self, path: &Path, product: &Product) -> Result<Family> {
@@ -451,7 +489,10 @@ impl FamilyPart {
                 .allowed("contribution_bound = 1 where rows = []"));
         }
         // A series keeps every cell of a person, and has no figure of the whole month to pay for.
-        let (delta, quality) = (self.delta, self.quality(product).filter(|_| !product.is_series()));
+        let (delta, quality) = (
+            self.delta.unwrap_or_default(),
+            self.quality(product).filter(|_| !product.is_series()),
+        );
         let others: Vec<Option<Rho>> = self.tables.iter().map(|it| it.other_rho).collect();
         let has_average_day = product.view == View::Presence
             && self.rows.contains(&Dimension::DayType)

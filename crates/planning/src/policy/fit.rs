@@ -165,11 +165,7 @@ impl Policy {
             });
             files.push((folder.join(name), text));
         }
-        files.iter().try_for_each(|(path, text)| {
-            let draft = path.with_extension("new");
-            let written = fs::write(&draft, text).and_then(|()| fs::rename(&draft, path));
-            written.map_err(|cause| io_error("write", path, &cause))
-        })
+        files.iter().try_for_each(|(path, text)| super::choice::replace(path, text))
     }
 
     fn wishes(&self, path: &Path) -> Result<Vec<Wish>> {
@@ -191,6 +187,12 @@ impl Policy {
                 )
                 .at(place)
                 .allowed(choices(&wish.table, names.iter().map(String::as_str))));
+            }
+            if self.product(wish.names().0)?.is_allocated() {
+                let what = format!("{} has no price to fit: the program allocates it", wish.table);
+                return Err(Error::policy(Code::P06, what).at(place).remedy(
+                    "use `quorate policy add PRODUCT --importance N`, or `shown_from` in the product's file",
+                ));
             }
             let what = match wish.share {
                 _ if wishes[..at].iter().any(|it| it.table == wish.table) => "has two targets",

@@ -15,6 +15,9 @@ use error::{Error, Result, choices};
 /// 50: the most districts that are paired with each other, since their cells grow by the square.
 const PAIRED_MAX: usize = 50;
 
+/// ρ 0.0056, in billionths: noise has a standard deviation of 50 where a person has one cell on each of 28 days.
+const SERIES_NANO_MAX: u64 = 5_600_000;
+
 /// The shares of foreign SIMs that use this operator's network, from public sources; each is above 0 and at most 1.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct MarketShares {
@@ -43,6 +46,12 @@ impl ProductPolicy {
                 names.join(", ")
             )
         })
+    }
+
+    /// The most that a table may cost, in billionths, in a series whose segments add up to another table: it suppresses nothing.
+    pub(super) fn series_rho_max(&self) -> Option<u64> {
+        let has_segments = self.families.iter().any(|it| it.rows.contains(&Dimension::Segment));
+        (self.product.is_series() && has_segments && self.families.len() > 1).then_some(SERIES_NANO_MAX)
     }
 
     /// Refuses tables that a list of districts, a pair of places or a series cannot have.
@@ -77,6 +86,13 @@ impl ProductPolicy {
             return wrong(
                 "a series has districts and authorities, whose difference could be a small group",
                 "present_in in every family, or present_lad in every family",
+            );
+        }
+        let is_sharp = |most: u64| self.families.iter().flat_map(|it| &it.marginals).any(|it| it.rho.nano() > most);
+        if self.series_rho_max().is_some_and(is_sharp) {
+            return wrong(
+                "a hidden segment of a series could be computed from its total with noise of under 50 people",
+                "beside a family by segment, rho of at most 0.0056 for each table",
             );
         }
         let mut tables = self.families.iter().flat_map(|it| &it.marginals);
@@ -172,6 +188,12 @@ impl ProductPolicy {
     /// A note that names those of its tables which are not `planned`, if there are any.
     #[must_use]
     pub fn unplanned(&self, planned: &[&str]) -> Option<String> {
+        if let Some(claim) = &self.claim {
+            let names = claim.given_way(planned).collect::<Vec<_>>().join(", ");
+            let why = "Too few of their groups are expected to be large enough, or their lists are too short";
+            return (!names.is_empty())
+                .then(|| format!("not measured and not charged: {names}. {why}"));
+        }
         let tables = self.families.iter().flat_map(|it| &it.marginals).map(|it| it.name.as_str());
         let names: Vec<&str> = tables.filter(|it| !planned.contains(it)).collect();
         let why = "A table is left out if its list of places or sites has fewer than two values, and a base if the product has only some districts";

@@ -1,6 +1,5 @@
 //! Products of audiences beyond `web_audience`: use, reach over time, overlap, place by web, and profiles of places.
 //!
-//! A new policy has their files but does not list them, so none is released or paid for until an officer adds it.
 //! Source: products §12, §13.
 
 use publication::View;
@@ -25,6 +24,7 @@ pub const WEB_USAGE: Product = Product {
         &[Category, Daypart],
     ],
     template: include_str!("../../templates/policy/web_usage.toml"),
+    catalogue: include_str!("../../templates/catalogue/web_usage.toml"),
 };
 
 /// The audiences of named lists by day, month to date and number of visits.
@@ -34,6 +34,7 @@ pub const WEB_REACH: Product = Product {
     view: View::Visit,
     rows: &[&[List], &[List, VisitsAtLeast], &[List, Span, Day]],
     template: include_str!("../../templates/policy/web_reach.toml"),
+    catalogue: include_str!("../../templates/catalogue/web_reach.toml"),
 };
 
 /// People by the members of a named list that they visited.
@@ -43,6 +44,7 @@ pub const WEB_OVERLAP: Product = Product {
     view: View::Visit,
     rows: &[&[Combination]],
     template: include_str!("../../templates/policy/web_overlap.toml"),
+    catalogue: include_str!("../../templates/catalogue/web_overlap.toml"),
 };
 
 /// People by a place of their stays and a site of their visits.
@@ -59,6 +61,7 @@ pub const PLACE_WEB: Product = Product {
         &[PresentLad, Site],
     ],
     template: include_str!("../../templates/policy/place_web.toml"),
+    catalogue: include_str!("../../templates/catalogue/place_web.toml"),
 };
 
 /// People who stayed in a place, by who they are, beside everybody with a stay.
@@ -68,4 +71,5 @@ pub const PROFILES: Product = Product {
     view: View::Stay,
     rows: &[&[PresentIn], &[PresentLad]],
     template: include_str!("../../templates/policy/profiles.toml"),
+    catalogue: include_str!("../../templates/catalogue/profiles.toml"),
 };

@@ -1,6 +1,5 @@
 //! Products of place beyond the hourly profile: visitors, catchment, trips, commuting, mobility and present population.
 //!
-//! A new policy has their files but does not list them, so none is released or paid for until an officer adds it.
 //! Source: products §11.
 
 use publication::View;
@@ -31,6 +30,7 @@ pub const VISITORS: Product = Product {
         &[PresentLad, Segment, Night],
     ],
     template: include_str!("../../templates/policy/visitors.toml"),
+    catalogue: include_str!("../../templates/catalogue/visitors.toml"),
 };
 
 /// People who stayed in a place, by where they live.
@@ -40,16 +40,20 @@ pub const CATCHMENT: Product = Product {
     view: View::Stay,
     rows: &[&[PresentIn], &[PresentLad], &[PresentIn, HomeDistance]],
     template: include_str!("../../templates/policy/catchment.toml"),
+    catalogue: include_str!("../../templates/catalogue/catchment.toml"),
 };
 
 /// Trips and the people who made them.
 pub const TRIPS: Product = Product {
     name: "trips",
-    summary: "trips between local authorities by part of the day, with outflow, inflow, purpose, ends and kilometres",
+    summary: "trips between districts and local authorities by kind and part of the day, with outflow, inflow, purpose, ends and kilometres",
     view: View::Trip,
     rows: &[
         &[OriginLad, DestinationLad],
         &[OriginLad, DestinationLad, Daypart],
+        &[OriginLad, DestinationLad, DayType],
+        &[Origin, Destination],
+        &[Origin, Destination, DayType],
         &[OriginLad, DestinationLad, DistanceBand],
         &[OriginLad, Daypart],
         &[DestinationLad, Daypart],
@@ -62,6 +66,7 @@ pub const TRIPS: Product = Product {
         &[Daypart, DayType, Purpose],
     ],
     template: include_str!("../../templates/policy/trips.toml"),
+    catalogue: include_str!("../../templates/catalogue/trips.toml"),
 };
 
 /// People by night home and workplace.
@@ -71,6 +76,7 @@ pub const COMMUTING: Product = Product {
     view: View::Routine,
     rows: &[&[NightHomeLad, WorkplaceLad], &[NightHome, WorkplaceLad], &[NightHomeLad, Workplace]],
     template: include_str!("../../templates/policy/commuting.toml"),
+    catalogue: include_str!("../../templates/catalogue/commuting.toml"),
 };
 
 /// People by how much they move.
@@ -80,6 +86,7 @@ pub const MOBILITY: Product = Product {
     view: View::Routine,
     rows: &[&[TripsADay, Radius], &[Radius], &[TripsADay], &[DaysAway]],
     template: include_str!("../../templates/policy/mobility.toml"),
+    catalogue: include_str!("../../templates/catalogue/mobility.toml"),
 };
 
 /// People who stayed in both of two places.
@@ -89,6 +96,7 @@ pub const CROSS_VISIT: Product = Product {
     view: View::Pair,
     rows: &[&[PresentLad, AlsoInLad], &[PresentIn, AlsoIn]],
     template: include_str!("../../templates/policy/cross_visit.toml"),
+    catalogue: include_str!("../../templates/catalogue/cross_visit.toml"),
 };
 
 /// People who are in a place at a full hour.
@@ -105,6 +113,7 @@ pub const PRESENT_POPULATION: Product = Product {
         &[PresentLad, Daypart, DayType],
     ],
     template: include_str!("../../templates/policy/present_population.toml"),
+    catalogue: include_str!("../../templates/catalogue/present_population.toml"),
 };
 
 /// People who are in a place at a full hour of each date.
@@ -116,10 +125,12 @@ pub const DAILY_PRESENCE: Product = Product {
         &[PresentIn, Day, Daypart],
         &[PresentIn, Day, Hour],
         &[PresentIn, Day],
+        &[PresentIn, Day, Segment],
         &[PresentLad, Day, Daypart],
         &[PresentLad, Day, Hour],
     ],
     template: include_str!("../../templates/policy/daily_presence.toml"),
+    catalogue: include_str!("../../templates/catalogue/daily_presence.toml"),
 };
 
 /// SIMs from abroad, with their journeys and nights.
@@ -136,6 +147,7 @@ pub const INBOUND: Product = Product {
         &[PresentIn],
     ],
     template: include_str!("../../templates/policy/inbound.toml"),
+    catalogue: include_str!("../../templates/catalogue/inbound.toml"),
 };
 
 /// Customers abroad, with their journeys and nights.
@@ -145,6 +157,7 @@ pub const OUTBOUND: Product = Product {
     view: View::Outbound,
     rows: &[&[Mcc, Journey], &[Mcc]],
     template: include_str!("../../templates/policy/outbound.toml"),
+    catalogue: include_str!("../../templates/catalogue/outbound.toml"),
 };
 
 /// People by how far their night home agrees with their customer record.
@@ -154,6 +167,7 @@ pub const HOME_AGREEMENT: Product = Product {
     view: View::Routine,
     rows: &[&[HomeAgreement]],
     template: include_str!("../../templates/policy/home_agreement.toml"),
+    catalogue: include_str!("../../templates/catalogue/home_agreement.toml"),
 };
 
 /// People who moved house between two half-years.
@@ -163,6 +177,7 @@ pub const MIGRATION: Product = Product {
     view: View::Migration,
     rows: &[&[OriginLad, DestinationLad]],
     template: include_str!("../../templates/policy/migration.toml"),
+    catalogue: include_str!("../../templates/policy/migration.toml"),
 };
 
 /// Calls, texts and data, with the people who used each.
@@ -179,4 +194,5 @@ pub const ACTIVITY: Product = Product {
         &[Hour, DayType],
     ],
     template: include_str!("../../templates/policy/activity.toml"),
+    catalogue: include_str!("../../templates/catalogue/activity.toml"),
 };

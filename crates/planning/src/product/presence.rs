@@ -16,4 +16,5 @@ pub const PRESENCE: Product = Product {
     view: View::Presence,
     rows: &[&[Dimension::PresentIn, Dimension::Hour, Dimension::DayType]],
     template: include_str!("../../templates/policy/presence.toml"),
+    catalogue: include_str!("../../templates/catalogue/presence.toml"),
 };

@@ -15,4 +15,5 @@ pub const RESIDENTS: Product = Product {
     view: View::Subscriber,
     rows: &[&[]],
     template: include_str!("../../templates/policy/residents.toml"),
+    catalogue: include_str!("../../templates/catalogue/residents.toml"),
 };

@@ -16,4 +16,5 @@ pub const WEB_AUDIENCE: Product = Product {
     view: View::Visit,
     rows: &[&[Dimension::Site], &[Dimension::Brand], &[Dimension::Category]],
     template: include_str!("../../templates/policy/web_audience.toml"),
+    catalogue: include_str!("../../templates/catalogue/web_audience.toml"),
 };

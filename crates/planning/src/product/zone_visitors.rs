@@ -19,4 +19,5 @@ pub const ZONE_VISITORS: Product = Product {
         &[Zone, Day],
     ],
     template: include_str!("../../templates/policy/zone_visitors.toml"),
+    catalogue: include_str!("../../templates/catalogue/zone_visitors.toml"),
 };

@@ -133,6 +133,13 @@ impl Spread {
         least.map_or(CellLimit::ONE, |it| it.0)
     }
 
+    /// The smallest L among the edges of classes at which clipping takes at most the share `most` of people's cells.
+    #[must_use]
+    pub fn least_limit(&self, most: f64) -> CellLimit {
+        let mut edges = self.classes().map(|it| it.0.edge());
+        edges.find(|it| self.clipping(*it).value <= most).unwrap_or(self.kept)
+    }
+
     /// What clipping takes of people's cells where L = `limit`; a person of a class is taken to have its edge.
     #[must_use]
     pub fn clipping(&self, limit: CellLimit) -> Clipping {

@@ -13,6 +13,7 @@ use super::cells_per_person::{Z95, share_of_a_cell};
 use super::clipping::display;
 use super::open_gate::OpenGate;
 use super::weighted_quorum::WeightedSumError;
+use crate::clip::RelativeWeight;
 use crate::consistency::of_sum;
 use crate::derived::least_of_many;
 use crate::noise::{DiscreteGaussian, Entropy, EntropyFailed, Variance};
@@ -55,9 +56,20 @@ impl AmountClass {
     /// amounts are cut, as little as brings the norm down to it.
     #[must_use]
     pub fn of(amounts: impl Iterator<Item = u64> + Clone, last: Self) -> (Self, u64) {
-        let square = |it: u64| u128::from(it) * u128::from(it);
+        Self::weighted(amounts.map(|it| (it, RelativeWeight::FULL.square())), last)
+    }
+
+    /// The same where each amount comes with α², the square of its cell's public weight, and counts with α/2^12 in the norm.
+    #[must_use]
+    pub fn weighted(amounts: impl Iterator<Item = (u64, u64)> + Clone, last: Self) -> (Self, u64) {
+        let weighed = |amount: u64, square: u64| {
+            (u128::from(amount) * u128::from(amount)).saturating_mul(square.into())
+        };
+        let square = |it: u64| weighed(it, RelativeWeight::FULL.square());
         let norm = move |most: u64| {
-            amounts.clone().fold(0_u128, |all, it| all.saturating_add(square(it.min(most))))
+            amounts
+                .clone()
+                .fold(0_u128, |all, it| all.saturating_add(weighed(it.0.min(most), it.1)))
         };
         let whole = norm(u64::MAX);
         let own = EDGES.partition_point(|it| square(*it) < whole);
@@ -97,6 +109,8 @@ pub struct ClippedSum {
     rho: Rho,
     /// The class of whoever has as much as the table allows for.
     last: AmountClass,
+    /// The share of all amounts that clipping is to take, where the bound is the smallest that allows it.
+    loss: Option<f64>,
 }
 
 /// The loss by clipping concentrates in the few cells where heavy contributors are: up to four times the overall share.
@@ -113,6 +127,12 @@ const CUT: f64 = 2.0;
 
 /// Half of ρ measures how much people contribute: that minimises the error among some ten thousand people with a few heavy ones.
 const MEASURED: u64 = 2;
+
+/// An eighth is enough for the smallest bound, which depends on many people and not on the few heaviest.
+const MEASURED_TIGHT: u64 = 8;
+
+/// Amounts have a longer tail than cells, so the smallest bound may take twice the share of them.
+const OF_AMOUNTS: f64 = 2.0;
 
 /// The norm that people are clipped to, and what that takes.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -133,6 +153,8 @@ pub struct AmountBound {
 pub struct NoisySum {
     /// In units of the measure.
     value: f64,
+    /// How many times the noise of a full cell it has.
+    wider: f64,
     is_of_many: bool,
 }
 
@@ -151,10 +173,26 @@ impl ClippedSum {
     /// # Errors
     /// [`OutOfRange`] when ρ is below two billionths, which leaves nothing to measure with.
     pub fn new(rho: Rho, most: u64) -> Result<Self, OutOfRange> {
-        let measured = Rho::from_nano(rho.nano() / MEASURED)?;
+        Self::measuring((rho, MEASURED), most, None)
+    }
+
+    /// The same with the smallest bound that takes little; `bias` is the share that clipping may take of people's cells.
+    ///
+    /// # Errors
+    /// [`OutOfRange`] when ρ is below eight billionths.
+    pub fn tight(rho: Rho, most: u64, bias: f64) -> Result<Self, OutOfRange> {
+        Self::measuring((rho, MEASURED_TIGHT), most, Some(OF_AMOUNTS * bias))
+    }
+
+    fn measuring(
+        (rho, parts): (Rho, u64),
+        most: u64,
+        loss: Option<f64>,
+    ) -> Result<Self, OutOfRange> {
+        let measured = Rho::from_nano(rho.nano() / parts)?;
         let classes = DiscreteGaussian::new(Variance::of_people(CellLimit::ONE, measured)?);
         let rho = Rho::from_nano(rho.nano() - measured.nano())?;
-        let own = Self { classes, rho, last: AmountClass::holding(most) };
+        let own = Self { classes, rho, last: AmountClass::holding(most), loss };
         own.variance(AmountClass(EDGES.len() - 1)).map(|_| own)
     }
 
@@ -223,10 +261,12 @@ impl ClippedSum {
             let likely = taken.powi(3) / (taken * taken + unsure * unsure).max(1.0);
             let error = noise * whole(class.edge()) + part.sqrt() * (taken + unsure);
             let is_hidden = self.least(class).map_or(true, |it| whole(it) > published);
-            (
-                (is_hidden, error),
-                AmountBound { class, likely: likely / kept, most: most / kept, kept },
-            )
+            let rank = match self.loss {
+                // What may be noise does not raise the bound.
+                Some(loss) => (likely > loss * kept, whole(class.edge())),
+                None => (is_hidden, error),
+            };
+            (rank, AmountBound { class, likely: likely / kept, most: most / kept, kept })
         });
         let order = |one: &(bool, f64), other: &(bool, f64)| {
             one.0.cmp(&other.0).then(one.1.total_cmp(&other.1))
@@ -241,20 +281,37 @@ impl ClippedSum {
     /// [`WeightedSumError`] when there is no randomness; nothing is released then.
     pub fn release(
         &self,
-        _gate: &dyn OpenGate,
+        gate: &dyn OpenGate,
         bound: AmountBound,
         sums: impl Iterator<Item = u64>,
         entropy: &mut dyn Entropy,
     ) -> Result<NoisySum, WeightedSumError> {
+        self.release_weighted(gate, (bound, RelativeWeight::FULL), sums, entropy)
+    }
+
+    /// The same for a cell of `weight`, where people were put into classes by [`AmountClass::weighted`].
+    ///
+    /// # Errors
+    /// As [`Self::release`].
+    pub fn release_weighted(
+        &self,
+        _gate: &dyn OpenGate,
+        (bound, weight): (AmountBound, RelativeWeight),
+        sums: impl Iterator<Item = u64>,
+        entropy: &mut dyn Entropy,
+    ) -> Result<NoisySum, WeightedSumError> {
         let variance = self.variance(bound.class)?;
+        let (alpha, full) = (u64::from(weight.alpha()), u64::from(RelativeWeight::FULL.alpha()));
         let clipped = AmountClass::all().zip(sums).map(|(class, sum)| {
-            i128::from(sum) * i128::from(class.min(self.last).scale(bound.class))
+            i128::from(sum) * i128::from(class.min(self.last).scale(bound.class) * alpha / full)
         });
+        let wider = whole(full) / whole(alpha);
         let clipped: i128 = clipped.sum();
         let noise = DiscreteGaussian::new(variance).sample_for(clipped, entropy)?;
         let noisy = clipped.saturating_add(i128::from(noise)).max(0).unsigned_abs();
         Ok(NoisySum {
-            value: float(noisy) / whole(1 << AMOUNT_BITS),
+            value: wider * float(noisy) / whole(1 << AMOUNT_BITS),
+            wider,
             is_of_many: BigUint::from(noisy) >= least_of_many(units(bound.class), variance),
         })
     }
@@ -273,6 +330,7 @@ impl ClippedSum {
             let gathered = (amount_each(own) / usual).powi(2).max(GATHERED);
             let value = sum.value * (1.0 + bound.likely);
             let lost = (gathered * bound.most * sum.value).min(bound.most * all);
+            let (sigma, least) = (sum.wider * sigma, rounded(sum.wider * whole(least)));
             let around = of_sum(rounded(sum.value), sigma, least, lost.max(value - sum.value));
             let edges = (around.low, around.high.max(rounded(value)));
             SumFigure { value: rounded(value), edges: sum.is_of_many.then_some(edges) }
@@ -393,6 +451,26 @@ mod tests {
             prop_assert!(scale > 0, "whoever is counted adds something");
             let norm: u128 = amounts.iter().map(|it| u128::from(*it.min(&most) * scale).pow(2)).sum();
             prop_assert!(norm <= u128::from(bound.edge() << AMOUNT_BITS).pow(2));
+        }
+
+        #[test]
+        fn one_person_moves_weighted_sums_by_no_more_than_the_bound(
+            cells in prop::collection::vec((1_u64..200_000, 64_u16..=4_096), 1..20), bound in 0..EDGES.len(),
+        ) {
+            let (own, gate) = (sums("0.001"), gate());
+            let cells: Vec<_> = cells.iter().map(|it| (it.0, RelativeWeight::new(it.1).unwrap())).collect();
+            let (class, most) = AmountClass::weighted(cells.iter().map(|it| (it.0, it.1.square())), own.last);
+            let bound = AmountBound { class: AmountClass(bound), likely: 0.0, most: 0.0, kept: 1.0 };
+            let moved = cells.iter().map(|(amount, weight)| {
+                // Others have so much that no noisy sum is cut at zero.
+                let drawn = |amount: u64| {
+                    let sums = AmountClass::all().map(|it| (1 << 30) * u64::from(it.0 == 0) + amount * u64::from(it == class));
+                    let sum = own.release_weighted(&gate, (bound, *weight), sums, &mut SeededEntropy::new(1)).unwrap();
+                    sum.value / sum.wider
+                };
+                (drawn(*amount.min(&most)) - drawn(0)).powi(2)
+            });
+            prop_assert!(moved.sum::<f64>().sqrt() <= whole(bound.class.edge()) + 1e-4);
         }
     }
 

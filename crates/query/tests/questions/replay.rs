@@ -213,6 +213,26 @@ fn no_person_pays_more_for_a_product_than_is_charged() {
     }
 }
 
+/// Allocated products clip their sums by the weights of cells, and average days by their own norm.
+#[test]
+fn no_person_pays_more_for_an_allocated_product_than_is_charged() {
+    for name in ["presence", "web_usage", "trips", "daily_presence"] {
+        let policy = policy_of(name, |_| product::named(name).unwrap().catalogue.to_owned());
+        assert!(policy.product(name).unwrap().is_allocated());
+        let (mut first, _) = check(name, &policy.plan(name, &WORLDS.whole, None).unwrap());
+        // Cells of many sizes, so that they get many weights.
+        for (people, times) in first.sheet.rows.iter_mut().flat_map(|it| &mut it.people).zip([1, 9, 300].into_iter().cycle()) {
+            people.value *= times;
+        }
+        let next = policy.plan(name, &WORLDS.whole, Some(&first)).unwrap();
+        let is_weighed = next.marginals().any(|it| it.0.weights_of_sums(it.1).is_some());
+        assert!(is_weighed || name != "web_usage", "nothing was tested");
+        if is_weighed {
+            check(&format!("{name}, weighed"), &next);
+        }
+    }
+}
+
 #[test]
 fn the_lines_of_every_plan_add_up_to_its_charge() {
     for name in product::ALL.map(|it| it.name) {

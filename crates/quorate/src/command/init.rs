@@ -20,6 +20,9 @@ pub struct Init {
     /// The monthly privacy budget of each person.
     #[arg(long, value_enum, default_value_t = Preset::Strict)]
     preset: Preset,
+    /// Begin with three products whose prices stand in their files, instead of all products with allocated prices.
+    #[arg(long)]
+    fixed_prices: bool,
     /// The folder for secret keys, outside the data folder; by default in the user's state folder.
     #[arg(long, value_name = "FOLDER")]
     keys: Option<PathBuf>,
@@ -60,7 +63,9 @@ fn buys(policy: &Policy) -> String {
 impl Init {
     pub fn run(self, output: &Output) -> Result<()> {
         let instance = Instance::init_with_keys(&self.dir, self.keys.as_deref())?;
-        product::write_preset(&instance.policy_dir(), self.preset.times())?;
+        let write =
+            if self.fixed_prices { product::write_preset } else { product::write_catalogue };
+        write(&instance.policy_dir(), self.preset.times())?;
         let policy = Policy::read(&instance)?;
         output.result(&json!({ "dir": instance.root, "keys": instance.config.keys_dir }), || {
             format!(

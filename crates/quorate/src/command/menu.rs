@@ -5,12 +5,12 @@ use std::fmt::Write;
 use engine::plan::{Family, Marginal, PrivatePlan};
 use engine::policy::{self, Line, Policy};
 use engine::publish::derived_from;
-use engine::run::left_for_products;
+use engine::run::{left_for_products, priced};
 use engine::{Instance, Result};
 use privacy::Rho;
 use serde_json::{Value, json};
 
-use crate::command::plan::{PlanArguments, Scope, outline};
+use crate::command::plan::{PlanArguments, Scope, outline, present};
 use crate::output::Output;
 
 /// So many times the ρ of the policy, in quarters.
@@ -21,7 +21,14 @@ impl PlanArguments {
     pub fn menu(self, instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
         let all = policy.with_unlisted()?;
         let Scope { period, products, vault, expected, history } = self.scope(instance, &all)?;
+        let all = priced((instance, policy, &history), period, None)?.with_unlisted()?;
         let mut menus = Vec::new();
+        let is_named = self.product.is_some();
+        let products = if is_named {
+            products
+        } else {
+            present((instance, &all, &history), &products, period)?
+        };
         for product in products {
             let (plan, earlier, _) =
                 outline(instance, &all, (&vault, &history), (product, period))?;

@@ -7,8 +7,8 @@ use clap::Args;
 use engine::plan::PrivatePlan;
 use engine::policy::{self, Expected, Forecast, ForecastBasis, Line, Policy, ProductPolicy};
 use engine::run::{
-    DueProducts, Earlier, check_grounded, check_series, due_products, left_for_products,
-    read_ledger, stands,
+    DueProducts, Earlier, absence, check_grounded, check_series, due_products, left_for_products,
+    priced, read_ledger, stands,
 };
 use engine::vault::Vault;
 use engine::{Instance, Kind, Result};
@@ -77,8 +77,13 @@ impl PlanArguments {
         let Scope { period, mut products, vault, expected, history } =
             self.scope(instance, policy)?;
         if self.product.is_none() {
-            products = on_calendar(&history, policy, period);
+            products = present(
+                (instance, policy, &history),
+                &on_calendar(&history, policy, period),
+                period,
+            )?;
         }
+        let policy = &*priced((instance, policy, &history), period, None)?;
         let parts = products.into_iter().map(|product| {
             let (plan, earlier, recut) =
                 outline(instance, policy, (&vault, &history), (product, period))?;
@@ -154,6 +159,22 @@ pub fn on_calendar(history: &History, policy: &Policy, period: Period) -> Vec<&'
         Output::note(why);
     }
     due
+}
+
+/// Those of `products` that a period has the data and the budget for; says in one line why each other is left out.
+pub fn present<'name>(
+    books: (&Instance, &Policy, &History),
+    products: &[&'name str],
+    period: Period,
+) -> Result<Vec<&'name str>> {
+    let mut present = Vec::new();
+    for product in products {
+        match absence(books, product, period)? {
+            Some(why) => Output::note(&format!("{product} is left out and costs nothing: {why}")),
+            None => present.push(*product),
+        }
+    }
+    Ok(present)
 }
 
 /// What a product would measure in a period, the earlier release that predicts how much will be published, and why it

@@ -1,4 +1,4 @@
-//! `quorate policy check | explain | diff | approve | calendar | menu | fit`: does it hold together, what does it mean, what changed,
+//! `quorate policy check | explain | diff | approve | calendar | menu | fit | shares | add | remove`: does it hold together, what does it mean, what changed,
 //! what does a year cost, and what would other prices buy.
 
 use std::path::Path;
@@ -12,7 +12,7 @@ use serde_json::json;
 use crate::command::decide::{Deciding, with_run};
 use crate::command::fit::Fit;
 use crate::command::plan::PlanArguments;
-use crate::command::{calendar, current_period};
+use crate::command::{calendar, current_period, shares};
 use crate::output::Output;
 
 /// What to do with the policy.
@@ -32,6 +32,12 @@ pub enum Policy {
     Calendar,
     /// Find the prices that give tables the accuracy, or the share of published cells, that you want.
     Fit(Fit),
+    /// Show how the products share the next month's budget, and how accurate each is expected to be.
+    Shares,
+    /// Add a product or change its importance, and show the effect on the others.
+    Add(shares::Add),
+    /// Remove a product, and show the effect on the others.
+    Remove(shares::Named),
 }
 
 impl Policy {
@@ -52,6 +58,9 @@ impl Policy {
         });
         match self {
             Self::Menu(of) => of.menu(&instance, &policy, output),
+            Self::Shares => shares::show(&instance, &policy, output),
+            Self::Add(of) => of.run(&instance, &policy, output),
+            Self::Remove(of) => of.remove(&instance, &policy, output),
             Self::Calendar => calendar::show(&policy, output),
             Self::Fit(of) => of.run(&instance, &policy, output),
             Self::Check => output.result(&value, || {

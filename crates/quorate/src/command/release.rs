@@ -357,6 +357,10 @@ pub fn run(
         partial: how.partial,
         ..Run::new(instance, policy, Program { name: PROGRAM, digest: &code_hash })?
     };
+    let products = &match products {
+        [one] => vec![*one],
+        all => super::plan::present((instance, policy, &*run.history()?), all, period)?,
+    };
     let total = u64::try_from(products.len()).unwrap_or(u64::MAX);
     let progress = |done, total| bar.step("counting", done, total);
     let batch = Batch::of(products.iter().map(|it| (*it, period)), &progress);

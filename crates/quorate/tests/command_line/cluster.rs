@@ -245,8 +245,8 @@ fn check_keys_of_ranges(world: &World) {
 #[test]
 fn nobody_gets_in_without_a_certificate_of_the_instance() {
     let world = World::new();
-    world.json(&["init", "data"]);
-    world.json(&["init", "other"]);
+    world.json(&["init", "data", "--fixed-prices"]);
+    world.json(&["init", "other", "--fixed-prices"]);
     let mut cluster = Cluster::start(world, 1);
     assert!(cluster.refused(&["cluster", "check"], "C01").contains("has no [cluster]"));
     cluster.join();

@@ -157,7 +157,7 @@ fn a_nightly_run_reads_a_busy_bucket_and_takes_its_objections_to_earlier_months(
         bucket.written.insert(format!("{PREFIX}/{name}"), now - 1.hour());
     }
     let (bucket, address) = bucket.serve();
-    world.json(&["init", "data"]);
+    world.json(&["init", "data", "--fixed-prices"]);
     edit(&world, "quorate.toml", |it| format!("{it}\n[run]\nsources = [\"s3://b/{PREFIX}\"]\n"));
     edit(&world, "mapping/opt_out.toml", |it| it.replace("opt_out.parquet", "opt_out/*.parquet"));
     let night = || {
@@ -202,7 +202,7 @@ fn days_follow_the_time_zone_rules_of_the_system_where_it_has_them() {
         fs::create_dir_all(world.path("raw/events")).unwrap();
         fs::write(world.path("raw").join(name), text).unwrap();
     }
-    world.json(&["init", "data"]);
+    world.json(&["init", "data", "--fixed-prices"]);
     // A TZif file of version 1 (RFC 8536) with one offset: London has moved 13 hours ahead.
     let counts = [0_u32, 0, 0, 0, 1, 4, 13 * 3_600].map(u32::to_be_bytes).concat();
     for (zone, sealed) in [("Madrid", "2026-12-01"), ("London", "2026-12-02")] {

@@ -143,7 +143,7 @@ fn another_validator_judges_settings_by_the_schema_as_the_program_does() {
                          print(json.dumps([V(schema).is_valid(tomllib.loads(it)) for it in sys.argv[2:]]))";
     let Some(python) = testkit::python() else { return };
     let world = World::new();
-    world.json(&["init", "data"]);
+    world.json(&["init", "data", "--fixed-prices"]);
     let path = world.path("data/quorate.toml");
     let first = fs::read_to_string(&path).unwrap();
     let right = ["", "late_days = 31", "[run]\ndelivers = \"daily\"\nrelease_from = \"2026-10\""];

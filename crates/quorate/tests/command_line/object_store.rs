@@ -72,7 +72,7 @@ fn a_bucket_is_loaded_like_a_folder() {
     for (data, source) in
         [("near", bucket.join("raw").to_str().unwrap()), ("far", "s3://operator/raw")]
     {
-        json(&["init", data]);
+        json(&["init", data, "--fixed-prices"]);
         let config = format!("{data}/quorate.toml");
         let report = json(&["--config", &config, "ingest", source]);
         assert!(report["people"]["new"].as_u64().unwrap() > 1_000);

@@ -14,7 +14,7 @@ fn typed(world: &World, words: &str, lines: &str) -> (Option<i32>, String) {
 /// A data folder whose officers `ada` and `dan` have the passwords "password of NAME".
 fn founded() -> World {
     let world = World::new();
-    world.json(&["init", "data"]);
+    world.json(&["init", "data", "--fixed-prices"]);
     found(&world);
     world
 }

@@ -23,7 +23,7 @@ const TOWNS: [(&str, &str); 3] =
 /// A data folder that keeps everything and lists one product.
 fn world(product: &str) -> World {
     let world = World::new();
-    world.json(&["init", "data"]);
+    world.json(&["init", "data", "--fixed-prices"]);
     world.keep_everything();
     let listed = "residents = \"residents.toml\"\npresence = \"presence.toml\"\nweb_audience = \"web_audience.toml\"\n";
     world.edit("data/policy/policy.toml", listed, &format!("{product} = \"{product}.toml\"\n"));

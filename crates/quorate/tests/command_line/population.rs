@@ -61,7 +61,7 @@ fn weights_add_at_most_five_per_cent_of_error_to_present_people_and_to_flows() {
     let world = World::new();
     let size = "--subscribers 60000 --days 2 --seed 1 --origin SG --pages 0 --events 4";
     world.json(&[vec!["simulate", "--dir", "operator"], size.split(' ').collect()].concat());
-    world.json(&["init", "data"]);
+    world.json(&["init", "data", "--fixed-prices"]);
     world.keep_everything();
     let policy = "data/policy/policy.toml";
     world.edit(policy, "coverage = []", "coverage = [\"SG\"]");

@@ -88,7 +88,7 @@ fn sign_in(
     behaviours: &[&str],
 ) -> (Vec<u16>, String) {
     let (world, issuer) = (World::new(), mock::serve(provider(method)));
-    world.json(&["init", "data"]);
+    world.json(&["init", "data", "--fixed-prices"]);
     world.data(&["user", "add", "bea", "--role", "engineer"]);
     let settings = format!(
         "name = \"ID\"\nissuer = \"http://{issuer}\"\nportal = \"http://127.0.0.1\"\nclient_id = \"q\"\n\

@@ -30,7 +30,7 @@ before() {
     docs/policy.md)
         cd "$home"
         rm password-*
-        quorate init new
+        quorate init new --fixed-prices
         cd new
         quorate ingest ../operator/raw/customers.csv --period 2026-10
         sed -i 's/^# people = .*/people = 300_000/' policy/policy.toml

@@ -50,7 +50,7 @@ impl Reply {
 /// The data folder with which every case starts, as [`super::model::Model::default`] describes it.
 pub fn first() -> World {
     let world = World::new();
-    world.json(&["init", "data"]);
+    world.json(&["init", "data", "--fixed-prices"]);
     world.edit("data/quorate.toml", "numbers = { country = \"GB\" }", "keys_dir = \"../keys\"");
     world.edit("data/policy/policy.toml", "coverage = []", "coverage = [\"HS\"]");
     world.edit("data/policy/policy.toml", "approval = \"none\"", "approval = \"officers\"");

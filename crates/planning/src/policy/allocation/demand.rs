@@ -1,0 +1,193 @@
+//! How large the cells of a table are likely to be, and so what a price buys there.
+//!
+//! From the table's last release, continued below its threshold; without one, from the operator's size and the public
+//! lists. A wrong guess costs accuracy and never privacy. Source: privacy model §13.
+
+use publication::dimension::{Codes, Dimension};
+use publication::{Measure, View};
+use reference::Level;
+
+use super::known::{STEPS_AN_OCTAVE, Shown, Size, float};
+use crate::plan::{Family, Marginal, PrivatePlan};
+use crate::policy::clip;
+
+/// A cell is published within ±10 % about half of the time if it has the floor and nine standard deviations.
+const NEEDED_SIGMAS: f64 = 9.0;
+
+/// A sum is published from 50 times its bound (privacy model §4, dominance).
+const DOMINANCE: f64 = 50.0;
+
+/// Cells count for a quarter beside people, so that tables keep their small cells.
+const OF_CELLS: f64 = 0.25;
+
+/// Accuracy beyond ±10 % counts for a fifth.
+const OF_PRECISION: f64 = 0.2;
+
+/// A release is continued for four octaves below its threshold.
+const STEPS_BELOW: i32 = 8;
+
+/// Cells of one size.
+#[derive(Clone, Copy)]
+struct Bin {
+    people: f64,
+    /// Their share of all people of the table.
+    share: f64,
+}
+
+/// The cells of a table, by size.
+#[derive(Clone)]
+pub(super) struct Demand {
+    bins: Vec<Bin>,
+    /// The L that is expected.
+    pub(super) limit: f64,
+    /// How many cells its code lists have.
+    pub(super) cells: f64,
+}
+
+/// What is public of an operator before anything is measured.
+pub(super) struct Setting<'own> {
+    pub size: &'own Size,
+    pub codes: &'own Codes,
+}
+
+impl Demand {
+    /// Of a table of `view`; `shown` is its last release.
+    pub(super) fn of(
+        (view, family, table): (View, &Family, &Marginal),
+        setting: &Setting<'_>,
+        shown: Option<&Shown>,
+    ) -> Self {
+        let (mut groups, mut spread, mut cells, mut has_place) = (1.0, 0.1, 1.0, false);
+        let dimensions = PrivatePlan::dimensions(family, table);
+        for dimension in dimensions.iter().copied() {
+            let (values, unlike) = setting.values(dimension, has_place);
+            has_place |= dimension.level().is_some();
+            (groups, spread) = (groups * values, spread + unlike * unlike);
+            cells *= setting.listed(dimension);
+        }
+        let rows: f64 = family.rows.iter().map(|it| setting.listed(*it)).product();
+        let bound = if family.is_on_rows(table) { f64::from(family.limit.cells()) } else { 1.0 };
+        let is_measured = family.quality.is_some() && family.is_on_rows(table) && bound > 1.0;
+        let limit = if is_measured && rows <= float(clip::WHOLE) { rows } else { bound };
+        let each =
+            if view == View::Present && family.rows.contains(&Dimension::Day) { 0.8 } else { 0.4 };
+        let all = setting.size.people * reach(view) * (each * bound.min(rows)).max(1.0);
+        let (typical, spread) = (all / groups, f64::sqrt(spread));
+        match shown {
+            None => Self { bins: lognormal(typical, spread), limit, cells },
+            Some(shown) if shown.cells.is_empty() => {
+                let most = shown.threshold * libm::exp(-2.0 * spread);
+                Self { bins: lognormal(typical.min(most), spread), limit: shown.limit, cells }
+            }
+            Some(shown) => Self { bins: continued(shown, all), limit: shown.limit, cells },
+        }
+    }
+
+    /// The people that a cell needs for its number, at this price.
+    pub(super) fn needed(&self, floor: f64, rho: f64) -> f64 {
+        floor + NEEDED_SIGMAS * (self.limit / (2.0 * rho)).sqrt()
+    }
+
+    /// The people that a cell needs for a sum, at this price.
+    pub(super) fn needed_by(&self, measure: Measure, shown: Option<&Shown>, rho: f64) -> f64 {
+        let bound = shown.and_then(|it| it.bounds.get(&measure).copied());
+        bound.unwrap_or_else(|| 2.0 * self.limit.sqrt())
+            * (DOMINANCE + NEEDED_SIGMAS / (2.0 * rho).sqrt())
+    }
+
+    /// The share of people in cells of at least about `needed`.
+    pub(super) fn accurate(&self, needed: f64) -> f64 {
+        self.bins.iter().map(|it| it.share * passes(it.people / needed)).sum()
+    }
+
+    /// The worth of the table, 0 to 1, if cells are accurate from `needed` people.
+    pub(super) fn worth(&self, needed: f64) -> f64 {
+        let cells: f64 = self.bins.iter().map(|it| it.share / it.people).sum();
+        let each = self.bins.iter().map(|it| {
+            let times = it.people / needed;
+            let counts = it.share * (1.0 - OF_CELLS + OF_CELLS / (it.people * cells));
+            counts * passes(times) * (1.0 - OF_PRECISION + OF_PRECISION * times / (times + 4.0))
+        });
+        each.sum()
+    }
+}
+
+/// The chance that a cell is accurate which has so many times what it needs.
+fn passes(times: f64) -> f64 {
+    let fourth = times * times * times * times;
+    fourth / (1.0 + fourth)
+}
+
+/// The share of customers, or their equal in foreign SIMs, who have a row in a view.
+fn reach(view: View) -> f64 {
+    if view.is_of_journeys() { 0.05 } else { 0.9 }
+}
+
+/// The cell of a typical person has `typical` people, and the logarithms of all are normal.
+fn lognormal(typical: f64, spread: f64) -> Vec<Bin> {
+    let bin = |step: i32| {
+        let sigmas = f64::from(step) / 2.0;
+        // The density of the normal distribution, times the width of a step.
+        let share = 0.2 * libm::exp(-sigmas * sigmas / 2.0);
+        Bin { people: (typical * libm::exp(sigmas * spread)).max(1.0), share }
+    };
+    (-5..=5).map(bin).collect()
+}
+
+/// The published cells, and as many below the threshold as their trend suggests; `all` is the supposed sum of all cells.
+fn continued(shown: &Shown, all: f64) -> Vec<Bin> {
+    let size = |step: i32| shown.threshold * libm::exp2((f64::from(step) + 0.5) / STEPS_AN_OCTAVE);
+    let mut bins: Vec<Bin> = (0..)
+        .zip(&shown.cells)
+        .map(|(at, it)| Bin { people: size(at), share: it * size(at) })
+        .collect();
+    let octave = |first: usize| bins.iter().skip(first).take(2).map(|it| it.share).sum::<f64>();
+    let trend = (octave(0) / octave(2).max(1.0)).clamp(0.3, 1.3).sqrt();
+    let (mut share, mut hidden) = (octave(0) / 2.0, shown.hidden);
+    for step in 1..=STEPS_BELOW {
+        share = (share * trend).min(hidden * size(-step));
+        hidden -= share / size(-step);
+        bins.push(Bin { people: size(-step), share });
+    }
+    let seen: f64 = bins.iter().map(|it| it.share).sum();
+    // A few published cells may be the tip of a large table.
+    let whole = seen.max((all / 4.0).min(seen + hidden * size(-STEPS_BELOW)));
+    bins.retain(|it| it.share > 0.0);
+    bins.iter().map(|it| Bin { share: it.share / whole, ..*it }).collect()
+}
+
+impl Setting<'_> {
+    /// The values on the code list of a dimension; lists that a month or a product brings have a usual length.
+    fn listed(&self, dimension: Dimension) -> f64 {
+        match dimension {
+            Dimension::Day => 30.0,
+            Dimension::Zone => 50.0,
+            Dimension::Combination => 12.0,
+            _ if dimension.is_of_lists() => 4.0,
+            _ => float(self.codes.list(dimension).labels().len()).max(1.0),
+        }
+    }
+
+    /// Over how many equal values a dimension spreads people, and the standard deviation of the logarithms of its
+    /// true sizes. A second place lies near the first.
+    fn values(&self, dimension: Dimension, is_second_place: bool) -> (f64, f64) {
+        let listed = self.listed(dimension);
+        let Some(level) = dimension.level() else {
+            return match dimension {
+                Dimension::Site | Dimension::Brand => (listed.min(80.0), 1.2),
+                Dimension::Mcc => (listed.min(8.0), 1.2),
+                Dimension::Day => (listed, 0.1),
+                _ => ((0.7 * listed).max(1.0), 0.5),
+            };
+        };
+        let places =
+            self.size.places.get(&level).copied().unwrap_or(0.6 * listed).clamp(1.0, listed);
+        let near = match level {
+            Level::Sector => 100.0,
+            Level::District => 25.0,
+            Level::Lad => 6.0,
+            _ => 3.0,
+        };
+        if is_second_place { (places.min(near), 1.4) } else { (places, 0.6) }
+    }
+}

@@ -1,0 +1,112 @@
+//! Adds a product to a policy or removes one, and keeps every other line and comment.
+
+use std::fs;
+use std::path::Path;
+
+use error::{Code, Error, Result, io_error};
+use toml_edit::{DocumentMut, value};
+
+use super::{Importance, Policy, PolicyText};
+use crate::product;
+
+const MAIN: &str = "policy.toml";
+
+/// A policy that is checked and not yet written.
+#[derive(Debug)]
+pub struct Draft {
+    /// The policy as it would be.
+    pub policy: Policy,
+    /// The files that change; `policy.toml` is the last.
+    files: Vec<PolicyText>,
+}
+
+impl Draft {
+    /// Writes the changed files into the policy's folder.
+    ///
+    /// # Errors
+    /// A fault when one cannot be written; the policy is then as before.
+    pub fn write(&self, folder: &Path) -> Result<()> {
+        self.files.iter().try_for_each(|it| replace(&folder.join(&it.name), &it.text))
+    }
+}
+
+/// Replaces a file at once.
+pub(super) fn replace(path: &Path, text: &str) -> Result<()> {
+    let draft = path.with_extension("new");
+    let written = fs::write(&draft, text).and_then(|()| fs::rename(&draft, path));
+    written.map_err(|cause| io_error("write", path, &cause))
+}
+
+impl Policy {
+    /// The policy of `folder` with a product, or with another importance of it.
+    ///
+    /// The product's file stays as it is. Where there is none, or the default prices do not fit, the product gets the
+    /// default file without prices.
+    ///
+    /// # Errors
+    /// `P03` for an unknown product, one that is listed already, or the importance of one with prices; as [`Self::read`].
+    pub fn with(&self, folder: &Path, name: &str, importance: Option<Importance>) -> Result<Draft> {
+        let (product, is_listed) = (product::named(name)?, self.product(name).is_ok());
+        if is_listed && importance.is_none() {
+            return Err(Error::policy(Code::P03, format!("the policy has `{name}` already"))
+                .remedy("to give it more or less of the budget, add --importance"));
+        }
+        let (mut main, file) = (self.document(folder)?, format!("{name}.toml"));
+        if !is_listed {
+            main["products"][name] = value(&file);
+        }
+        if let Some(importance) = importance {
+            main.entry("importance").or_insert_with(toml_edit::table)[name] =
+                value(importance.get());
+        }
+        let main = PolicyText { name: MAIN.to_owned(), text: main.to_string() };
+        let path = folder.join(&file);
+        let is_default =
+            !is_listed && fs::read_to_string(&path).is_ok_and(|it| it == product.template);
+        let unpriced = PolicyText { name: file, text: product.catalogue.to_owned() };
+        let drafted = if !is_listed && !path.exists() || is_default && importance.is_some() {
+            self.draft(folder, vec![unpriced, main])
+        } else {
+            match self.draft(folder, vec![main.clone()]) {
+                Err(cause) if is_default && cause.code() == Code::P02 => {
+                    self.draft(folder, vec![unpriced, main])
+                }
+                drafted => drafted,
+            }
+        }?;
+        if importance.is_some() && !drafted.policy.product(name)?.is_allocated() {
+            return Err(Error::policy(
+                Code::P03,
+                format!("{name} has prices of its own, so importance does not apply"),
+            )
+            .remedy("change its prices with `quorate policy fit`; nothing was written"));
+        }
+        Ok(drafted)
+    }
+
+    /// The policy of `folder` without a product, whose file stays.
+    ///
+    /// # Errors
+    /// `P03` for a product that it does not list; as [`Self::read`].
+    pub fn without(&self, folder: &Path, name: &str) -> Result<Draft> {
+        self.product(name)?;
+        let mut main = self.document(folder)?;
+        main["products"].as_table_like_mut().map(|it| it.remove(name));
+        self.draft(folder, vec![PolicyText { name: MAIN.to_owned(), text: main.to_string() }])
+    }
+
+    fn document(&self, folder: &Path) -> Result<DocumentMut> {
+        let text = self.files.first().map_or("", |it| it.text.as_str());
+        text.parse().map_err(|cause: toml_edit::TomlError| {
+            Error::policy(Code::P06, cause.message()).at(folder.join(MAIN).display())
+        })
+    }
+
+    fn draft(&self, folder: &Path, files: Vec<PolicyText>) -> Result<Draft> {
+        let policy = Self::read_with(folder, &self.geography, &files)?;
+        Ok(Draft {
+            policy: Self { sites: self.sites.clone(), zones: self.zones.clone(), ..policy },
+            files,
+        })
+    }
+}

@@ -1,0 +1,165 @@
+//! Product files without prices: they name tables and measures, and the program allocates the budget.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use error::{Code, Error, Result};
+use privacy::{Delta, Rho};
+use publication::Measure;
+
+use super::{DAYS_MAX, FamilyPart, ProductFile, TablePart};
+use crate::plan::{Family, untied};
+use crate::policy::ProductPolicy;
+use crate::policy::allocation::{Claim, Limits};
+use crate::policy::clip::Weighing;
+use crate::product::Product;
+
+/// 64: an average day allows for a person who is in as many cells on every day.
+const CELLS_A_DAY: u64 = 64;
+
+/// Stands for a price until the budget is allocated.
+const UNALLOCATED_NANO: u64 = 10_000;
+
+impl ProductFile {
+    /// Whether it names no price for the people of any table.
+    pub(super) fn is_unpriced(&self) -> bool {
+        let mut tables = self.family.iter().flat_map(|it| &it.tables).peekable();
+        self.rho.is_none() && tables.peek().is_some() && tables.all(|it| it.rho.is_none())
+    }
+
+    /// Refuses what only a file without prices may say.
+    pub(super) fn check_priced(&self, path: &Path) -> Result<()> {
+        let of_table = |it: &TablePart| {
+            !it.measures.is_empty() || it.other || it.shown_from.or(it.noise_at_least).is_some()
+        };
+        let of_family = |it: &FamilyPart| {
+            it.quality.is_some() || it.instead_of.is_some() || it.tables.iter().any(of_table)
+        };
+        if self.keep_tables || self.family.iter().any(of_family) {
+            return Err(mixed(path));
+        }
+        if self.family.iter().all(|it| it.delta.is_some()) {
+            return Ok(());
+        }
+        Err(Error::policy(Code::P06, "missing field `delta`")
+            .at(path.display())
+            .allowed("delta in each family of a file with prices, e.g. delta = \"1e-12\""))
+    }
+
+    /// Checks a file without prices; its families are those that a large operator measures.
+    pub(super) fn check_unpriced(
+        mut self,
+        path: &Path,
+        product: &'static Product,
+    ) -> Result<ProductPolicy> {
+        if product.view.earlier_months() > 0 {
+            let what = format!("{} is charged to earlier months, and needs prices", product.name);
+            return Err(Error::policy(Code::P06, what)
+                .at(path.display())
+                .allowed("rho for each table, and delta for each family"));
+        }
+        let tables = self.family.iter().flat_map(|it| &it.tables);
+        let limits = tables.map(|it| {
+            (
+                it.name.clone(),
+                Limits { shown_from: it.shown_from, noise_at_least: it.noise_at_least },
+            )
+        });
+        let limits: BTreeMap<String, Limits> = limits.collect();
+        if limits.len() < self.family.iter().map(|it| it.tables.len()).sum() {
+            let what = "two tables have the same name";
+            return Err(Error::policy(Code::P06, what)
+                .at(path.display())
+                .allowed("each name once"));
+        }
+        self.family.iter_mut().try_for_each(|it| it.unallocated(path))?;
+        let (usual, coarser): (Vec<_>, Vec<_>) =
+            std::mem::take(&mut self.family).into_iter().partition(|it| it.instead_of.is_none());
+        let keeps_tables = self.keep_tables;
+        let mut own = Self { family: usual, ..self }.check_tables(path, product)?;
+        own.families.iter_mut().for_each(clip_average_days);
+        own.weighings = own.families.iter().map(weighing).collect();
+        let substitute = |part: FamilyPart| {
+            let finer = part.instead_of.clone().unwrap_or_default();
+            if !own.families.iter().flat_map(|it| &it.marginals).any(|it| it.name == finer) {
+                return Err(Error::policy(Code::P06, format!("there is no table `{finer}`"))
+                    .at(format!("{}: instead_of", path.display()))
+                    .allowed("a table of a family without instead_of"));
+            }
+            let mut family = part.check(path, product)?;
+            clip_average_days(&mut family);
+            match untied(std::slice::from_ref(&family)) {
+                Some(it) => {
+                    Err(Error::policy(Code::P03, it.what).at(path.display()).allowed(it.allowed))
+                }
+                None => Ok((finer, family)),
+            }
+        };
+        let coarser = coarser.into_iter().map(substitute).collect::<Result<_>>()?;
+        own.claim = Some(Claim::new(own.families.clone(), coarser, limits, keeps_tables));
+        Ok(own)
+    }
+}
+
+impl FamilyPart {
+    /// Gives a price to all that it names, so that it is checked like any other family.
+    fn unallocated(&mut self, path: &Path) -> Result<()> {
+        let price = Rho::from_nano(UNALLOCATED_NANO).ok();
+        let is_priced = self.delta.is_some() || self.quality_rho.is_some();
+        if is_priced || self.coarse_totals || self.clip_cells.is_some() {
+            return Err(mixed(path));
+        }
+        self.delta = Delta::from_atto(1).ok();
+        self.quality_rho = price.filter(|_| self.quality != Some(false));
+        for table in &mut self.tables {
+            let is_priced = Measure::ALL.into_iter().any(|it| table.price_of(it).is_some());
+            if is_priced || table.other_rho.is_some() || table.weight.is_some() {
+                return Err(mixed(path));
+            }
+            (table.rho, table.other_rho) = (price, price.filter(|_| table.other));
+            for measure in table.measures.clone() {
+                *table.price_of(measure) = price;
+            }
+        }
+        Ok(())
+    }
+}
+
+impl TablePart {
+    const fn price_of(&mut self, measure: Measure) -> &mut Option<Rho> {
+        match measure {
+            Measure::Rows => &mut self.rows_rho,
+            Measure::Minutes => &mut self.minutes_rho,
+            Measure::AverageDay => &mut self.average_day_rho,
+            Measure::Kilometres => &mut self.kilometres_rho,
+            Measure::Nights => &mut self.nights_rho,
+            Measure::Calls => &mut self.calls_rho,
+            Measure::Texts => &mut self.texts_rho,
+            Measure::Megabytes => &mut self.megabytes_rho,
+            Measure::Observed => &mut self.observed_rho,
+        }
+    }
+}
+
+/// Few people are in all their cells on every day, so the days of a person are clipped by their own norm.
+fn clip_average_days(family: &mut Family) {
+    let sums = family.marginals.iter_mut().flat_map(|it| &mut it.sums);
+    for sum in sums.filter(|it| it.days.is_some()) {
+        (sum.cap, sum.most) = (None, Some(DAYS_MAX * CELLS_A_DAY));
+    }
+}
+
+/// The last release weighs the cells of every family that can have weights.
+pub(in crate::policy) fn weighing(family: &Family) -> Option<Weighing> {
+    family.quality.as_ref().map(|_| Weighing { limit: family.limit, coarse_totals: false })
+}
+
+fn mixed(path: &Path) -> Error {
+    Error::policy(Code::P06, "the file has prices for some things and none for others")
+        .at(path.display())
+        .allowed(
+            "rho for each table and delta for each family; or no rho, delta, weight, clip_cells and coarse_totals at \
+             all, and then measures, other, quality, shown_from, noise_at_least, instead_of and keep_tables",
+        )
+        .remedy("to give a product more of the budget, use `quorate policy add PRODUCT --importance N`")
+}

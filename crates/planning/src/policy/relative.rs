@@ -1,0 +1,51 @@
+//! Weights that make the noise of a large cell a fixed share of its last released value, so that small cells need less.
+//!
+//! A function of the policy, public lists and published figures. Source: privacy model §14.
+
+use std::collections::BTreeMap;
+
+use privacy::{CellLimit, RelativeWeight};
+use publication::Publication;
+
+use super::allocation::float;
+use super::margins::whole;
+use crate::plan::{Family, Marginal, PrivatePlan};
+
+/// σ of a large cell is 1.5 % of its people: ±3 %, and somewhat more for its sums.
+const NOISE_SHARE: f64 = 0.015;
+
+/// Weights are a fourth root of two apart, since each has a gate of its own; the least is 1/64.
+const STEPS: u8 = 24;
+
+/// The weight of each cell of a table whose L is expected to be `limit`; none if all are full. A hidden cell has a full one.
+pub(super) fn weights(
+    plan: &PrivatePlan,
+    (family, table): (&Family, &Marginal),
+    limit: CellLimit,
+    earlier: &Publication,
+) -> Vec<RelativeWeight> {
+    let sigma = (1e9 * f64::from(limit.cells()) / (2.0 * float(table.rho.nano()))).sqrt();
+    let dimensions = PrivatePlan::dimensions(family, table);
+    let lists: Vec<BTreeMap<&str, usize>> = dimensions
+        .iter()
+        .map(|it| plan.codes.list(*it).labels().iter().map(String::as_str).zip(0..).collect())
+        .collect();
+    let of_step = |step: u8| {
+        let alpha = f64::from(RelativeWeight::FULL.alpha()) * libm::exp2(-f64::from(step) / 4.0);
+        RelativeWeight::new(u16::try_from(whole(alpha)).ok()?).ok()
+    };
+    let lighter = earlier.sheet.level(&table.name, &dimensions).filter_map(|(labels, row)| {
+        let steps = 4.0 * libm::log2(NOISE_SHARE * float(row.people?.value) / sigma);
+        let weight = of_step((1..=STEPS).take_while(|it| f64::from(*it) <= steps).last()?)?;
+        let mut places = lists.iter().zip(labels);
+        let cell =
+            places.try_fold(0, |cell, (list, label)| Some(cell * list.len() + list.get(label)?))?;
+        Some((cell, weight))
+    });
+    let mut all = Vec::new();
+    for (cell, weight) in lighter {
+        all.resize(lists.iter().map(BTreeMap::len).product(), RelativeWeight::FULL);
+        all[cell] = weight;
+    }
+    all
+}

@@ -1,0 +1,166 @@
+//! `quorate policy shares | add | remove`: how the products share a month, and what one more or less changes.
+
+use std::fmt::Write;
+
+use clap::Args;
+use engine::policy::{Approval, Draft, Importance, Policy, ProductPolicy};
+use engine::run::{priced, read_ledger};
+use engine::{Instance, Result};
+use ledger::{History, Subject};
+use publication::Period;
+use serde_json::{Value, json};
+
+use crate::command::current_period;
+use crate::output::Output;
+
+/// Which product is added.
+#[derive(Args)]
+pub struct Add {
+    #[command(flatten)]
+    named: Named,
+    /// How much it matters beside the others, from 0.1 to 100; also for a product that the policy has.
+    #[arg(long, value_parser = importance)]
+    importance: Option<Importance>,
+}
+
+/// Which product changes.
+#[derive(Args)]
+pub struct Named {
+    /// The product.
+    product: String,
+    /// Show the effect, and change nothing.
+    #[arg(long)]
+    dry_run: bool,
+}
+
+fn importance(text: &str) -> std::result::Result<Importance, &'static str> {
+    text.parse().unwrap_or(f64::NAN).try_into()
+}
+
+impl Add {
+    pub fn run(self, instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
+        let draft = policy.with(&instance.policy_dir(), &self.named.product, self.importance)?;
+        let what = if policy.product(&self.named.product).is_ok() { "reweighed" } else { "added" };
+        self.named.apply((instance, policy), (&draft, what), output)
+    }
+}
+
+impl Named {
+    pub fn remove(self, instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
+        let draft = policy.without(&instance.policy_dir(), &self.product)?;
+        self.apply((instance, policy), (&draft, "removed"), output)
+    }
+
+    fn apply(
+        &self,
+        (instance, policy): (&Instance, &Policy),
+        (draft, what): (&Draft, &str),
+        output: &Output,
+    ) -> Result<()> {
+        let (history, product) = (read_ledger(instance)?, &self.product);
+        let open = first_open(&history)?;
+        let mut period = open.unwrap_or_else(|| current_period(instance));
+        while draft.policy.product(product).is_ok_and(|it| !it.schedule.is_due(period.month())) {
+            period = Period::of(period.days_after(1)?);
+        }
+        let before = priced((instance, policy, &history), period, None)?;
+        let after = priced((instance, &draft.policy, &history), period, None)?;
+        if !self.dry_run {
+            draft.write(&instance.policy_dir())?;
+        }
+        let value = json!({
+            "product": product,
+            "written": !self.dry_run,
+            "from": period.to_string(),
+            "before": before.products.iter().map(value).collect::<Vec<_>>(),
+            "after": after.products.iter().map(value).collect::<Vec<_>>(),
+        });
+        output.result(&value, || {
+            let mut text = format!("{:<20} {:>23} {:>17} {:>10}\n", "product", "rho", "within ±10 %", "tables");
+            for name in engine::product::ALL.map(|it| it.name) {
+                let both = [&before, &after].map(|it| it.product(name).ok());
+                let [one, other] = both.map(|it| it.map_or_else(|| ["-"; 3].map(str::to_owned), figures));
+                if both.iter().any(Option::is_some) {
+                    let _ = writeln!(
+                        text,
+                        "{name:<20} {:>10} → {:<10} {:>7} → {:<7} {:>4} → {}",
+                        one[0], other[0], one[1], other[1], one[2], other[2]
+                    );
+                }
+            }
+            let verb = if self.dry_run { "would be" } else { "is" };
+            let _ = match open {
+                Some(_) => write!(text, "{FORECAST}\n{product} {verb} {what} from {period}; the releases of earlier months stand"),
+                None => write!(text, "{FORECAST}\n{product} {verb} {what} from the first month that you release; the figures are for {period}"),
+            };
+            if draft.policy.approval == Approval::Officers {
+                text.push_str("\n`quorate policy diff` says whether officers have to approve it");
+            }
+            text
+        })
+    }
+}
+
+const FORECAST: &str = "\"within ±10 %\" forecasts the share of people in such cells, as the mean of a product's tables.";
+
+/// Shows how the products share the next month.
+pub fn show(instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
+    let history = read_ledger(instance)?;
+    let period = first_open(&history)?.unwrap_or_else(|| current_period(instance));
+    let policy = priced((instance, policy, &history), period, None)?;
+    let products: Vec<Value> = policy.products.iter().map(value).collect();
+    output.result(&json!({ "period": period.to_string(), "products": products }), || {
+        let mut text = format!(
+            "{period:<20} {:>10} {:>10} {:>12} {:>6}\n",
+            "importance",
+            "rho",
+            "within ±10 %",
+            "tables",
+            period = period.to_string()
+        );
+        for own in &policy.products {
+            let importance =
+                own.claim.as_ref().map_or("fixed".to_owned(), |it| it.importance.get().to_string());
+            let [rho, within, tables] = figures(own);
+            let _ = writeln!(
+                text,
+                "{:<20} {importance:>10} {rho:>10} {within:>12} {tables:>6}",
+                own.product.name
+            );
+        }
+        text + FORECAST + "\n`quorate release plan` shows each table."
+    })
+}
+
+/// The month after the last one for which a product was released whole; `None` before the first.
+fn first_open(history: &History) -> Result<Option<Period>> {
+    let charges = history.charges().into_iter().map(|it| it.charge);
+    let whole =
+        charges.filter(|it| matches!(it.subject, Subject::Product(_)) && it.instalment.is_none());
+    let last = whole.filter_map(|it| it.period.parse::<Period>().ok()).max();
+    last.map(|it| it.days_after(1).map(Period::of)).transpose()
+}
+
+/// The share of people that a product's tables are expected to publish within ±10 %, on average.
+fn within(own: &ProductPolicy) -> Option<f64> {
+    let each = || own.claim.iter().flat_map(|it| it.outlook.values());
+    own.claim.as_ref().map(|_| each().sum::<f64>() / each().map(|_| 1.0).sum::<f64>())
+}
+
+fn figures(own: &ProductPolicy) -> [String; 3] {
+    [
+        own.cost().unwrap_or_default().rho.to_string(),
+        within(own).map_or("-".to_owned(), |it| format!("{:.0} %", 100.0 * it)),
+        own.families.iter().map(|it| it.marginals.len()).sum::<usize>().to_string(),
+    ]
+}
+
+fn value(own: &ProductPolicy) -> Value {
+    json!({
+        "product": own.product.name,
+        "importance": own.claim.as_ref().map(|it| it.importance.get()),
+        "rho": own.cost().map(|it| it.rho.to_string()),
+        "within_10_percent": within(own),
+        "tables": own.claim.as_ref().map(|it| &it.outlook),
+    })
+}

@@ -1,0 +1,50 @@
+//! A new folder as it is: every product that its data allows, in two months, and the commands that choose among them.
+
+use super::World;
+
+#[test]
+fn a_new_folder_releases_what_its_data_allows_each_month_and_says_what_it_leaves_out() {
+    let world = World::new();
+    world.json(&["init", "data"]);
+    world.keep_everything();
+    // Short lists of places keep the test quick.
+    world.edit("data/policy/policy.toml", "coverage = []", "coverage = [\"BL\"]");
+    let mut spent = Vec::new();
+    for (month, day) in [("2026-10", "2026-10-05"), ("2026-11", "2026-11-02")] {
+        let size = ["--subscribers", "4000", "--days", "1", "--seed", "7", "--first-day", day];
+        world.json(&[&["simulate", "--dir", month][..], &size].concat());
+        world.data(&["ingest", &format!("{month}/raw")]);
+        let all = ["--config", "data/quorate.toml", "release", "run", "--all", "--period", month, "--json"];
+        let output = world.run(&all);
+        let notes = String::from_utf8(output.stderr).unwrap();
+        assert_eq!(output.status.code(), Some(0), "{notes}");
+        let manifests: Vec<serde_json::Value> = serde_json::from_slice(&output.stdout).unwrap();
+        let released: Vec<&str> = manifests.iter().map(|it| it["product"].as_str().unwrap()).collect();
+        let absent = ["inbound", "migration", "activity", "zone_visitors"];
+        let expected = engine::product::ALL.map(|it| it.name).into_iter().filter(|it| !absent.contains(it));
+        assert_eq!(released, expected.collect::<Vec<_>>(), "{notes}");
+        for name in ["inbound", "activity", "zone_visitors"] {
+            assert_eq!(notes.lines().filter(|it| it.contains(name)).count(), 1, "{name}: {notes}");
+        }
+        let rho = manifests.iter().map(|it| it["rho"].as_str().unwrap().parse::<f64>().unwrap());
+        spent.push(rho.sum::<f64>());
+        let charges = || world.data(&["ledger", "list"]);
+        let before = charges();
+        assert_eq!(world.run(&all).status.code(), Some(0));
+        assert_eq!(charges(), before, "a second run charges nothing");
+    }
+    assert!(spent[0] <= 0.0455 && (0.042..=0.0455).contains(&spent[1]), "{spent:?}");
+    world.data(&["release", "run", "trips", "--period", "2026-11", "--correct", "--reason", "a late file"]);
+
+    let removed = world.data(&["policy", "remove", "trips"]);
+    assert_eq!(removed["from"], "2026-12");
+    let count = |key: &str| removed[key].as_array().unwrap().len();
+    assert_eq!(count("after") + 1, count("before"));
+    world.refused(&["release", "run", "trips", "--period", "2026-11"], 3, "P03");
+    world.data(&["policy", "add", "trips", "--dry-run"]);
+    world.refused(&["policy", "remove", "trips"], 3, "P03");
+    world.data(&["policy", "add", "trips", "--importance", "5"]);
+    let shares = world.data(&["policy", "shares"]);
+    let trips = shares["products"].as_array().unwrap().iter().find(|it| it["product"] == "trips").unwrap();
+    assert_eq!(trips["importance"], 5.0);
+}
