@@ -43,8 +43,9 @@ pub(crate) fn run(root: &Path) -> Outcome {
         .status()?;
     let products = node("products.mjs").arg(scratch.join("products")).status()?;
     let answers = node("answers.mjs").arg(scratch.join("products")).status()?;
+    let demo = node("demo.mjs").arg(scratch.join("demo")).status()?;
     let national = node("national.mjs").arg(scratch.join("national")).status()?;
-    if [walks, products, answers, national].iter().all(ExitStatus::success) {
+    if [walks, products, answers, demo, national].iter().all(ExitStatus::success) {
         Ok(())
     } else {
         Err("a step failed".into())

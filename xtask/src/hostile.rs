@@ -41,7 +41,12 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     }
     let (instance, state) = (scratch.join("instance"), scratch.join("state"));
     let mut demo = Command::new(&quorate);
-    demo.arg("demo").arg("--dir").arg(&instance).args(["--subscribers", "20000", "--no-serve"]);
+    demo.arg("demo").arg("--dir").arg(&instance).args([
+        "--subscribers",
+        "20000",
+        "--months", "1", "--fixed-prices",
+        "--no-serve",
+    ]);
     if !demo.env("XDG_STATE_HOME", &state).stdout(Stdio::null()).status()?.success() {
         return Err("the instance cannot be made".into());
     }

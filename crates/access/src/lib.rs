@@ -33,7 +33,7 @@ mod trail;
 mod users;
 
 pub use agreement::{
-    Accreditation, Agreement, Agreements, Licence, Organisation, Periods, Share, Terms, Use,
+    Accreditation, Agreement, Agreements, Draft, Licence, Organisation, Periods, Share, Terms, Use,
 };
 pub use error::{AccessError, Kind, Result};
 pub use login::Scram;

@@ -3,6 +3,7 @@
 //! The newest evidence about a policy and a program decides, so a failed run ends the validity of an earlier one.
 //! Evidence that cannot be verified hides everything before it. Source: governance §6.
 
+mod board;
 mod page;
 
 use std::fs::{self, File};

@@ -82,7 +82,11 @@ impl Report {
             program: facts.program.to_owned(),
             seed: self.seed,
             quick: self.quick,
-            summary: summary(&results, &self.scope(engine), Guarantee::of(facts.month.0.rho)),
+            summary: summary(
+                &results,
+                &self.scope(engine),
+                [facts.month, facts.year].map(|it| Guarantee::of(it.0.rho)),
+            ),
             sections: sections::all(facts, (&losses, &coverage), &results),
             not_shown: self.left_out.iter().cloned().chain(general).collect(),
             losses,
@@ -198,7 +202,7 @@ fn strongest<'all>(
     Some((best, bound, same.find(|it| matches!(it.wanted, Wanted::AtLeast(_)))))
 }
 
-fn summary(results: &[Outcome], scope: &str, month: Guarantee) -> String {
+fn summary(results: &[Outcome], scope: &str, [month, year]: [Guarantee; 2]) -> String {
     let wrong = results.iter().filter(|it| !it.passed).count();
     let mut text = match wrong {
         0 => format!("All {} results are as they must be. {scope}", results.len()),
@@ -229,8 +233,9 @@ fn summary(results: &[Outcome], scope: &str, month: Guarantee) -> String {
         );
     }
     text + &format!(
-        " Theory limits any attack on everything of one month together to {}, for one person.",
-        percent(month.auc())
+        " Theory limits any attack on everything of one month together to {}, for one person; of twelve months, to {}.",
+        percent(month.auc()),
+        percent(year.auc())
     )
 }
 
@@ -258,12 +263,13 @@ mod tests {
             result("two-worlds", Measure::Estimated, 0.55, 0.56),
             result("pooled", Measure::ToldApart, 0.54, 0.588),
         ];
-        let text = summary(&results, "", Guarantee::of(Budget::USUAL.rho));
+        let text =
+            summary(&results, "", [Guarantee::of(Budget::USUAL.rho), Guarantee::of_price(0.6)]);
         for part in [
             "1 of 3 results are NOT",
             "right 54.0 % of the time (99.9 % limits: 53.0 % to 55.0 %; pooled",
             "a single published number gives at most 56.0 %",
-            "together to 58.8 %",
+            "together to 58.8 %, for one person; of twelve months, to 78.1 %",
         ] {
             assert!(text.contains(part), "{part}: {text}");
         }

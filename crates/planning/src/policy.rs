@@ -42,7 +42,7 @@ use crate::product::{self, Product};
 pub use allocation::{Claim, Facts, Importance, Known, Shown, Size};
 pub use calendar::{Calendar, calendar_of};
 pub use calendar::{Every, MONTHS, Schedule, month_name};
-pub use changes::{Approval, EvidenceRule, PolicyText};
+pub use changes::{Approval, ChangedValue, EvidenceRule, PolicyText};
 pub use changes::{differences, keep, kept};
 pub use choice::Draft;
 use error::{Error, Result, io_error};

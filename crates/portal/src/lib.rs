@@ -9,6 +9,7 @@ mod assets;
 mod brief;
 mod cells;
 mod change;
+mod door;
 mod find;
 mod gazetteer;
 mod map;
@@ -20,6 +21,7 @@ mod sign_in;
 mod source;
 mod texts;
 mod time;
+mod twin;
 mod visit;
 
 use std::path::PathBuf;
@@ -30,6 +32,7 @@ use engine::run::RegisterReader;
 use engine::{Instance, Result};
 use server::Service;
 
+pub use door::{Demo, Simulated};
 use gazetteer::Gazetteer;
 pub use pages::area::{Drawing, Fitted, Wish, Zoning};
 use secret::Key;
@@ -53,6 +56,9 @@ pub struct Options {
 struct Portal {
     service: &'static Service,
     options: Options,
+    /// Present only in the portal of `quorate demo`.
+    demo: Option<Demo>,
+    twin: twin::Kept,
     provider: Option<Provider>,
     languages: Languages,
     gazetteer: Gazetteer,
@@ -69,11 +75,27 @@ struct Portal {
 /// # Errors
 /// `I10` when the provider's file or the twin's folder is invalid; a fault when there are no random bytes.
 pub fn routes(service: &'static Service, options: Options) -> Result<Router> {
-    options.twin.as_deref().map(pages::check_twin).transpose()?;
+    assembled(service, options, None)
+}
+
+/// The same with the demo's door, through which anybody on this machine enters without a password.
+///
+/// # Errors
+/// `I62` unless the data folder is the demo's simulated one; as [`routes`].
+pub fn routes_of_demo(service: &'static Service, options: Options, demo: Demo) -> Result<Router> {
+    demo.simulated.check(service.run().instance)?;
+    assembled(service, options, Some(demo))
+}
+
+fn assembled(service: &'static Service, options: Options, demo: Option<Demo>) -> Result<Router> {
+    options.twin.as_deref().map(twin::Twin::read).transpose()?;
+    let door = demo.as_ref().map(|it| door::routes(it, service.run().instance));
     let portal: &'static Portal = Box::leak(Box::new(Portal {
         service,
         provider: options.oidc.as_deref().map(Provider::new).transpose()?,
         options,
+        demo,
+        twin: twin::Kept::default(),
         languages: Languages::read()?,
         gazetteer: Gazetteer::new(
             service.run().policy,
@@ -84,7 +106,7 @@ pub fn routes(service: &'static Service, options: Options) -> Result<Router> {
         key: Key::new()?,
         exporting: std::sync::Mutex::default(),
     }));
-    let visited = pages::routes().merge(sign_in::routes());
+    let visited = pages::routes().merge(sign_in::routes()).merge(door.unwrap_or_default());
     let visited = visited.layer(from_fn_with_state(portal, visit::around));
     Ok(visited.merge(assets::routes()).layer(map_response(page::secured)))
 }

@@ -17,8 +17,8 @@ use serde_json::{Value, json};
 use server::Refused;
 use server::http::Problem;
 
-use crate::assets;
 use crate::visit::{SESSION, Visit, address};
+use crate::{assets, door, twin};
 
 /// Pages use this server's own files and nothing else: no inline script or style, no other host, no frame.
 const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; connect-src 'self'; \
@@ -168,18 +168,21 @@ fn render(visit: &Visit, page: &Page, mut response: Response) -> engine::Result<
 
 /// The values that the frame of every page shows. The menu hides what the service would refuse.
 fn frame(visit: &Visit, token: &str) -> Value {
-    let config = &visit.portal.service.run().instance.config;
+    let (run, demo) = (visit.portal.service.run(), door::near(visit));
+    let (config, waits) = (&run.instance.config, twin::is_waiting(visit, run));
     let user = visit.login.as_ref().map(|it| {
         let may = |act| it.user.role.may(act);
         json!({
             "name": it.user.name.as_str(), "role": it.user.role.word(),
             "partner": it.user.partner.as_ref().map(access::Name::as_str),
-            "reads": may(Act::Released), "asks": may(Act::Questions),
+            "reads": may(Act::Released), "asks": may(Act::Questions) && !waits,
+            "waits": waits, "tries": waits && twin::is_offered(visit, run),
             "approves": may(Act::Approve), "operates": may(Act::Health),
         })
     });
     json!({
         "operator": config.name, "synthetic": config.synthetic, "user": user, "token": token,
+        "is_demo": demo.is_some(),
         "here": visit.address, "languages": visit.portal.languages.names(), "assets": assets::version(),
         "floor": visit.portal.service.run().policy.floor.people(),
     })

@@ -25,7 +25,6 @@ use axum::routing::get;
 use axum::{Extension, Router};
 use serde_json::json;
 
-pub use self::twin::check as check_twin;
 use crate::page::{Page, Refusal};
 use crate::visit::Visiting;
 
@@ -79,8 +78,17 @@ pub fn routes() -> Router {
 /// The public's start page; a user goes on to the page of the role.
 async fn door(Extension(visit): Visiting) -> Response {
     let Some(role) = visit.login.as_ref().map(|it| it.user.role) else {
+        if crate::door::is_open(&visit).await {
+            return crate::door::page(&visit).into_response();
+        }
         return Page::new("door.html", json!({})).into_response();
     };
+    let waits = visit.acting(Act::Released, |visit, run| {
+        Ok(crate::twin::is_waiting(visit, run).then(|| crate::twin::is_offered(visit, run)))
+    });
+    if let Ok(Some(has_twin)) = waits.await {
+        return Redirect::to(if has_twin { "/places" } else { "/twin" }).into_response();
+    }
     let own =
         [(Act::Approve, "/inbox"), (Act::Health, "/operations"), (Act::Questions, "/console")];
     Redirect::to(own.iter().find(|it| role.may(it.0)).map_or("/places", |it| it.1)).into_response()

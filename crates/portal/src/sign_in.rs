@@ -60,7 +60,7 @@ async fn by_password(Extension(visit): Visiting) -> Answer<Response> {
 }
 
 /// Begins a session under a new cookie, and goes on to the page that was wanted.
-fn begin(visit: &Visit, login: Login, next: &str) -> Answer<Response> {
+pub fn begin(visit: &Visit, login: Login, next: &str) -> Answer<Response> {
     let cookie = secret::random()?;
     visit.portal.sessions.end(&visit.browser);
     visit.portal.sessions.begin(&cookie, login, visit.now());

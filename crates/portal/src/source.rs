@@ -2,11 +2,13 @@
 
 use std::sync::Arc;
 
+use access::Act;
 use engine::Result;
 use engine::run::{Notice, Partner};
 use query::Current;
 
 use crate::page::Answer;
+use crate::twin;
 use crate::visit::Visit;
 
 /// What a reader may see.
@@ -19,7 +21,7 @@ pub struct Source {
     pub is_recorded: bool,
 }
 
-/// Does work on the tables of the visitor.
+/// Does work on the tables of the visitor: those of releases, or those of the twin before a first agreement.
 ///
 /// # Errors
 /// The refusal of the service, or any error of `work`.
@@ -27,7 +29,16 @@ pub async fn reading<T: Send + 'static>(
     visit: &Arc<Visit>,
     work: impl FnOnce(&Visit, &Source) -> Result<T> + Send + 'static,
 ) -> Answer<T> {
-    let (reader, service, visit) = (visit.reader()?, visit.portal.service, Arc::clone(visit));
+    let (reader, service, own) = (visit.reader()?, visit.portal.service, Arc::clone(visit));
+    let reads = (visit.login()?, Act::Released);
+    if visit.portal.options.twin.is_some()
+        && let Some((products, partner)) = service.acting(reads, move |run| twin::on_trial(&own, run)).await?
+    {
+        let source = Source { products, partner, notices: Vec::new(), is_recorded: false };
+        let visit = Arc::clone(visit);
+        return Ok(service.acting(reads, move |_| work(&visit, &source)).await?);
+    }
+    let visit = Arc::clone(visit);
     let done = service.reading(&reader, move |session, partner| {
         let (products, notices) = (session.current(None)?, service.run().notices(partner)?);
         work(&visit, &Source { products, partner: partner.clone(), notices, is_recorded: true })

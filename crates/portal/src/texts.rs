@@ -21,10 +21,10 @@ macro_rules! templates {
 }
 
 const TEMPLATES: &[(&str, &str)] = templates![
-    "frame" "parts" "figures" "refusal" "sign_in" "door"
+    "frame" "parts" "figures" "refusal" "sign_in" "door" "demo"
     "brief_parts" "brief" "places" "flows" "area" "areas"
     "products" "product" "metrics" "twin" "catalogue" "console" "api"
-    "inbox" "review" "decision" "budget" "requests" "policy" "freeze" "operations" "load"
+    "officer" "inbox" "review" "decision" "budget" "requests" "policy" "freeze" "operations" "load"
     "transparency" "register" "object" "receipt"
 ];
 

@@ -75,7 +75,9 @@ pub use interval::NO_INTERVALS;
 pub use numbers::{as_postgresql, times_as_text};
 pub use parameters::parameter_types;
 pub use planner::{Decision, Planner};
-pub use released::{Current, Released, Table, Wanted, product_of};
+pub use released::{
+    Current, Outlook, Prospect, Released, Table, TwinTable, Wanted, outlook, product_of,
+};
 pub use session::{Answer, Cost, Paid, Paying, Price, QuerySession, Quote, Remaining};
 pub use show::for_sheets;
 pub use size::{check_length, check_text};

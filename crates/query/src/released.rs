@@ -8,7 +8,9 @@
 mod cache;
 mod levels;
 mod metrics;
+mod outlook;
 mod table;
+mod twin;
 mod weighted;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -19,7 +21,7 @@ use arrow::array::{ArrayRef, BooleanArray, Float64Array, Int64Array, RecordBatch
 use arrow::compute::cast;
 use arrow::datatypes::{DataType, Field, Schema};
 use engine::instance::Instance;
-use engine::run::{Notice, OWN_PRODUCT, Partner, Places, lives, notices, own_releases};
+use engine::run::{Notice, OWN_PRODUCT, Partner, Places, Run, lives, notices, own_releases};
 use engine::{product, publish};
 use error::Code;
 use ledger::disk::Machine;
@@ -32,7 +34,9 @@ use publication::{
 
 use self::cache::Of;
 pub use self::cache::Tables;
+pub use self::outlook::{Outlook, Prospect, outlook};
 pub use self::table::{Table, Wanted};
+pub use self::twin::TwinTable;
 use super::catalog::Described;
 use super::fixed::Fixed;
 use super::places::Placed;
@@ -82,6 +86,8 @@ pub struct Current {
     /// The facts of each release, the oldest month first.
     pub manifests: Vec<Manifest>,
     of: Of,
+    /// The rows that a twin has in the place of the release's, as Parquet.
+    twin: Option<Arc<[u8]>>,
 }
 
 impl Current {
@@ -105,7 +111,10 @@ impl Current {
 
     fn tables_in(&self, month: &str, name: &str) -> Result<Vec<Table>> {
         let Some((folder, manifest)) = self.release(month) else { return Ok(Vec::new()) };
-        let file = manifest.file(&|it| std::fs::read(it), folder, name)?;
+        let file = match &self.twin {
+            Some(file) => file.to_vec(),
+            None => manifest.file(&|it| std::fs::read(it), folder, name)?,
+        };
         let (_, places, coarse) = &self.of;
         Table::all(file, (places.as_ref(), *coarse))
     }
@@ -223,6 +232,11 @@ impl Released {
             tables: Arc::clone(tables),
             names: Arc::clone(names),
         }
+    }
+
+    /// The same outside a session, without a cache.
+    fn of_run(run: &Run<'_>, partner: &Partner) -> Result<Self> {
+        Ok(Self::of(run.instance, &*run.history()?, partner, (&Arc::default(), &Arc::default())))
     }
 
     /// Restricts the releases to the products that `is_open` accepts.
@@ -381,7 +395,7 @@ impl Released {
         let mut manifests = releases.iter().map(read).collect::<Result<Vec<_>>>()?;
         manifests.sort_by(|one, other| one.period.cmp(&other.period));
         let of = (releases, self.places.clone(), self.coarse);
-        Ok((!manifests.is_empty()).then_some(Current { product, manifests, of }))
+        Ok((!manifests.is_empty()).then_some(Current { product, manifests, of, twin: None }))
     }
 }
 

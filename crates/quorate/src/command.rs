@@ -25,6 +25,7 @@ pub mod mapping;
 pub mod menu;
 pub mod mirror;
 pub mod officer;
+pub mod partner;
 pub mod plan;
 pub mod policy;
 pub mod purge;

@@ -43,7 +43,7 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Simulate an operator, load it, release three products and show them.
+    /// Simulate an operator, load it, release its products, and open the portal.
     Demo(command::demo::Demo),
     /// Write the raw files of a simulated operator, together with the true values.
     Simulate(command::simulate::Simulate),
@@ -114,6 +114,9 @@ enum Command {
     /// Manage tokens, which programs use to log in instead of a password.
     #[command(subcommand)]
     Token(command::token::Token),
+    /// Set up a partner: its agreement, its first user and how it connects.
+    #[command(subcommand)]
+    Partner(command::partner::Partner),
     /// List, check and approve agreements with partners.
     #[command(subcommand)]
     Agreement(command::agreement::Agreement),
@@ -254,6 +257,7 @@ fn main() -> ExitCode {
         Command::User(user) => user.run(&folder, &output),
         Command::Officer(officer) => officer.run(&folder, &output),
         Command::Token(token) => token.run(&folder, &output),
+        Command::Partner(partner) => partner.run(&folder, &output),
         Command::Agreement(agreement) => agreement.run(&folder, &output),
         Command::Ledger(ledger) => ledger.run(&folder, &output),
         Command::Register(register) => register.run(&folder, &output),

@@ -830,48 +830,6 @@ fn a_ledger_that_was_touched_is_found_and_stops_every_release() {
     world.refused(&["release", "run", "presence", "--period", "2026-10"], 5, "L12");
 }
 
-#[test]
-fn the_demo_goes_on_where_it_stopped() {
-    let world = World::new();
-    let demo = ["demo", "--subscribers", "4000", "--days", "2", "--no-serve"];
-    let first = world.json(&demo);
-    assert_eq!(first["releases"].as_array().unwrap().len(), 3);
-    let page = fs::read_to_string(world.path("quorate-demo/data/reports/demo.html")).unwrap();
-    assert!(page.contains("Simulated people") && !page.contains("src=\"http"));
-    let second = world.json(&demo);
-    assert_eq!(first["releases"], second["releases"]);
-    assert_eq!(first["loaded"], second["loaded"]);
-    let other = world.run(&["demo", "--subscribers", "5000", "--days", "2", "--no-serve"]);
-    assert_eq!(other.status.code(), Some(1));
-    assert!(String::from_utf8(other.stderr).unwrap().contains("[I62]"));
-}
-
-#[test]
-fn a_page_is_served_on_loopback_until_it_is_stopped() {
-    use std::io::{BufRead, BufReader, Read, Write};
-    let world = World::new();
-    let demo = ["demo", "--subscribers", "4000", "--days", "2"];
-    let mut command = world.command(&demo);
-    command.stdout(std::process::Stdio::null()).stderr(std::process::Stdio::piped());
-    let mut child = command.spawn().unwrap();
-    let lines = BufReader::new(child.stderr.take().unwrap()).lines();
-    let line = lines.map(Result::unwrap).find(|it| it.contains("http://127.0.0.1:")).unwrap();
-    let address = line.split("http://").nth(1).unwrap().split('/').next().unwrap().to_owned();
-    let get = |path: &str| {
-        let mut stream = std::net::TcpStream::connect(&address).unwrap();
-        write!(stream, "GET {path} HTTP/1.1\r\nHost: {address}\r\nConnection: close\r\n\r\n")
-            .unwrap();
-        let mut answer = String::new();
-        stream.read_to_string(&mut answer).unwrap();
-        answer
-    };
-    assert!(get("/").contains("Simulated people"));
-    assert!(get("/../quorate.toml").starts_with("HTTP/1.1 404"));
-    assert!(get("/releases/../vault/manifest.json").starts_with("HTTP/1.1 404"));
-    child.kill().unwrap();
-    child.wait().unwrap();
-}
-
 /// The processes that another has started.
 fn children(of: u32) -> Vec<u32> {
     let all = fs::read_dir("/proc").unwrap().filter_map(|it| {

@@ -57,7 +57,7 @@ fn take_the_noise_away(folder: &Path) {
 #[test]
 fn a_release_without_noise_is_distinguished_from_one_with_it() {
     let folder = TempDir::new().unwrap();
-    let size = ["--subscribers", "20000", "--days", "1"];
+    let size = ["--subscribers", "20000", "--days", "1", "--months", "1", "--fixed-prices"];
     let demo = run(folder.path(), &[&["demo", "--no-serve", "--dir", "demo"], &size[..]].concat());
     assert!(demo.status.success(), "{}", String::from_utf8_lossy(&demo.stderr));
     let attack = ["lab", "run", "--against", "demo", "--json"];

@@ -6,6 +6,8 @@
 
 #[path = "portal/answers.rs"]
 mod answers;
+#[path = "portal/demo.rs"]
+mod demo;
 #[path = "portal/served.rs"]
 mod served;
 

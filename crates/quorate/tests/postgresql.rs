@@ -50,7 +50,17 @@ fn quorate(folder: &Path, arguments: &[&str]) -> Output {
 fn operator() -> TempDir {
     static PUBLISHED: LazyLock<PathBuf> = LazyLock::new(|| {
         let folder = TempDir::new_in(env!("CARGO_TARGET_TMPDIR")).unwrap().keep();
-        let demo = ["demo", "--subscribers", "20000", "--days", "1", "--no-serve", "--dir", "demo"];
+        let demo = [
+            "demo",
+            "--subscribers",
+            "20000",
+            "--days",
+            "1",
+            "--months", "1", "--fixed-prices",
+            "--no-serve",
+            "--dir",
+            "demo",
+        ];
         assert!(quorate(&folder, &demo).status.success());
         folder.canonicalize().unwrap()
     });

@@ -23,11 +23,15 @@ impl Pages {
     /// An I/O error when the port is in use.
     pub async fn bind(home: &Path, releases: &Path, port: u16) -> io::Result<Self> {
         let listener = tokio::net::TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await?;
+        Ok(Self { listener, routes: Self::files(("/", home), releases) })
+    }
+
+    /// The routes of a page at a path, and of the folders `releases`.
+    pub fn files((path, home): (&str, &Path), releases: &Path) -> Router {
         let routes = Router::new()
-            .route_service("/", ServeFile::new(home))
+            .route_service(path, ServeFile::new(home))
             .nest_service("/releases", ServeDir::new(releases));
-        let routes = headers::with(routes, headers::PAGE, "no-cache");
-        Ok(Self { listener, routes })
+        headers::with(routes, headers::PAGE, "no-cache")
     }
 
     /// The address that it listens on.

@@ -24,4 +24,4 @@ pub use error::SimulateError;
 pub use rates::{RATES, Rate, Rates};
 pub use settings::{Format, Spread, World};
 pub use truth::Truth;
-pub use world::{Progress, Summary, simulate};
+pub use world::{Progress, Summary, simulate, stadium};

@@ -89,8 +89,11 @@ impl Plan {
         let way_s = |to: u32| (land.distance_m(home, to) + PLACE_M) / METRES_PER_SECOND;
         let near = |to: u32| way_s(to) < WAY_MAX_S;
         let goes = |share: f64, to: u32, rng: &mut fastrand::Rng| rng.f64() < share && near(to);
+        let has_cup_match = day.weekday == WEDNESDAY && rates.cup_match > 0.0;
         if day.weekday == SATURDAY && goes(rates.shopping, land.centre, &mut rng) {
             plan.outing = (land.centre, 10 + rng.u8(0..4), 15 + rng.u8(0..3));
+        } else if has_cup_match && goes(rates.cup_match, land.stadium, &mut rng) {
+            plan.outing = (land.stadium, 17, 23);
         } else if day.weekday == WEDNESDAY && goes(rates.stadium, land.stadium, &mut rng) {
             plan.outing = (land.stadium, 19, 22);
         } else if rng.f64() < if day.weekend { 0.35 } else { 0.15 } {

@@ -56,6 +56,7 @@ rates! {
     home_worker = 0.35: "of customers who do not travel to work";
     night_shift = 0.05: "of commuters who work at night";
     stadium = 0.02: "of nearby customers who go to the stadium on Wednesday evening";
+    cup_match = 0.0: "of nearby customers who are at the stadium on Wednesday from 17:00 to 23:00";
     shopping = 0.06: "of nearby customers who go to the shopping centre on Saturday";
     visitor = 0.02: "visitors from abroad for each customer";
     third_party = 1.0: "background hosts that come with a page, on average; any number";

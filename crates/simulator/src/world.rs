@@ -19,7 +19,7 @@ use std::path::Path;
 use jiff::ToSpan;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
-use reference::{Geography, SiteList};
+use reference::{Geography, Sector, SiteList};
 use serde::{Deserialize, Serialize};
 
 use crate::blocks::{BLOCK_ROWS, blocks};
@@ -66,6 +66,18 @@ pub fn simulate(
 ) -> Result<Summary, SimulateError> {
     let workers = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
     simulate_with(world, dir, &Pace { workers, block_rows: BLOCK_ROWS }, progress)
+}
+
+/// The sector to which a world's people go for Wednesday's match.
+///
+/// # Errors
+/// As [`simulate`], for a world that cannot be made.
+pub fn stadium(world: &World) -> Result<&'static Sector, SimulateError> {
+    let geography = Geography::built_in();
+    let land = Land::new(world, geography)?;
+    let home = usize::try_from(land.stadium).ok().and_then(|at| land.homes.get(at));
+    let sector = home.and_then(|it| geography.sectors.get(usize::from(it.0)));
+    sector.ok_or(SimulateError::TooFew(world.subscribers))
 }
 
 /// How a world is made; changes nothing about who does what.

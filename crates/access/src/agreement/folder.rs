@@ -1,7 +1,7 @@
 //! The folder `DIR/agreements`: finds and reads the agreement of a partner.
 
 use std::fs;
-use std::io;
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use error::Code;
@@ -65,6 +65,26 @@ impl Agreements {
     /// when it cannot be read.
     pub fn get(&self, partner: &str) -> Result<Agreement> {
         self.read(&Name::new(partner)?)
+    }
+
+    /// Writes the agreement of a new partner; returns its file.
+    ///
+    /// # Errors
+    /// `A06` when the partner has one already; `F01` when it cannot be written.
+    pub fn add(&self, new: &Agreement) -> Result<PathBuf> {
+        let path = self.folder.join(format!("{}.toml", new.partner));
+        let file = fs::create_dir_all(&self.folder).and_then(|()| fs::File::create_new(&path));
+        match file.and_then(|mut it| it.write_all(new.text.as_bytes()).and_then(|()| it.sync_all()))
+        {
+            Ok(()) => Ok(path),
+            Err(cause) if cause.kind() == io::ErrorKind::AlreadyExists => Err(AccessError::input(
+                Code::A06,
+                format!("{} has an agreement already", new.partner),
+            )
+            .at(path.display())
+            .remedy("edit that file; `quorate user add` gives the partner a further user")),
+            Err(cause) => Err(AccessError::disk("write an agreement", &path, &cause)),
+        }
     }
 
     /// Refuses what somebody may not do: by the role, and for whoever belongs to a partner by its agreement, which

@@ -4,6 +4,7 @@ use ledger::evidence::{
     Coverage, Evidence, Outcome, PrivacyLoss, ProductLoss, Section, Topic, Wanted,
 };
 
+use super::board;
 use pages::report::html::Html;
 
 const HEAD: &str = "<!doctype html><html lang=en><meta charset=utf-8>\
@@ -15,6 +16,7 @@ const HEAD: &str = "<!doctype html><html lang=en><meta charset=utf-8>\
     tbody th{font-weight:400;width:32%}td{overflow-wrap:anywhere}.n{text-align:right;font-variant-numeric:tabular-nums}\
     .verdict{padding:.75rem 1rem;border-left:.4rem solid #00703c;background:#f3f2f1;max-width:none}\
     .verdict.failed{border-color:#b10e1e}tr.failed,b.failed{color:#b10e1e;font-weight:700}small{color:#505a5f}\
+    .board{break-after:page}\
     </style><main><h1>Evidence of attacks</h1>";
 
 const READING: &str = "<h2>All results</h2><p><b>Told apart</b> is how often an attacker who sees a release with a person \
@@ -29,11 +31,6 @@ const READING: &str = "<h2>All results</h2><p><b>Told apart</b> is how often an 
 
 /// The page.
 pub(super) fn of(evidence: &Evidence) -> String {
-    let verdict = if evidence.passed() {
-        "<p class=verdict><b>Passed.</b> "
-    } else {
-        "<p class=\"verdict failed\"><b>Failed: this evidence permits no release.</b> "
-    };
     let facts = [
         ("Instance", evidence.instance.clone()),
         (
@@ -52,8 +49,8 @@ pub(super) fn of(evidence: &Evidence) -> String {
     ];
     let attacks: Vec<&[Outcome]> =
         evidence.results.chunk_by(|one, other| one.attack == other.attack).collect();
-    let page = Html::of(HEAD)
-        .raw(verdict)
+    let page = board::page(Html::of(HEAD), evidence)
+        .raw("<h2>The run</h2><p>")
         .text(&evidence.summary)
         .raw("<table>")
         .each(&facts, |page, (name, value)| page.raw("<tr>").head(name).cell(value))
@@ -78,12 +75,8 @@ fn losses(page: Html, losses: &[PrivacyLoss]) -> Html {
          <th class=n>Told apart at most<tbody>",
     )
     .each(losses, |page, it| {
-        let who = match it.people {
-            1 => "one person".to_owned(),
-            people => format!("a household of {people}"),
-        };
         page.raw("<tr>")
-            .head(&who)
+            .head(&board::who(it.people))
             .figure(&it.months.to_string())
             .figure(&format!("{:.2}", it.epsilon))
             .figure(&format!("{:.2e}", it.delta))

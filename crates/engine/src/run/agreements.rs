@@ -122,6 +122,30 @@ impl Run<'_> {
         Ok(described.collect())
     }
 
+    /// How many officers are still to approve an agreement.
+    ///
+    /// # Errors
+    /// As [`Self::history`].
+    pub fn approvals_missing(&self, agreement: &Agreement) -> Result<usize> {
+        Ok(self.unrecorded(&*self.history()?, agreement).map_or(0, |it| it.1))
+    }
+
+    /// Whether no agreement of a partner has ever held: it has none, or its first one waits for officers.
+    ///
+    /// # Errors
+    /// As [`Self::history`].
+    pub fn awaits_agreement(&self, partner: &str) -> Result<bool> {
+        if self.history()?.decisions().agreement(partner).is_some() {
+            return Ok(false);
+        }
+        let agreements = Agreements::of(&self.instance.root);
+        match agreements.get(partner) {
+            Ok(it) => Ok(self.approvals_missing(&it)? > 0),
+            Err(_) => Ok(access::Name::new(partner)
+                .is_ok_and(|it| agreements.check_there(&it).is_err_and(|it| it.code == Code::A07))),
+        }
+    }
+
     /// Refuses an agreement that officers are still to approve, or whose seller's is; records one that needs nothing more,
     /// unless another command writes to the ledger.
     pub(super) fn check_in_force(&self, agreement: &Agreement) -> Result<()> {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use access::Agreements;
+use access::{Agreement, Agreements};
 use error::Code;
 use privacy::{Budget, Delta, OutOfRange, Rho};
 use publication::Period;
@@ -58,6 +58,14 @@ impl Partner {
         };
         let agreements = Agreements::of(&instance.root);
         let agreement = agreements.get(partner.as_str()).map_err(of_access)?;
+        Ok(Self { who: Who::Party(party), ..Self::under(policy, &agreement)? })
+    }
+
+    /// A buyer under an agreement, which need not hold yet.
+    ///
+    /// # Errors
+    /// `A06` when it names an unknown place.
+    pub fn under(policy: &Policy, agreement: &Agreement) -> Result<Self> {
         let authority = agreement.authority.then(|| agreement.digest());
         let places = match agreement.areas.as_slice() {
             [] => None,
@@ -73,8 +81,9 @@ impl Partner {
             to: agreement.periods.to().map(str::parse).transpose()?,
         };
         let (allowance, months) = (Some(allowance), Some(months));
-        let name = partner.to_string();
-        Ok(Self { name, allowance, months, places, authority, who: Who::Party(party) })
+        let (name, who) =
+            (agreement.partner.to_string(), Who::Party(Party::buyer(agreement.partner.clone())));
+        Ok(Self { name, allowance, months, places, authority, who })
     }
 
     /// Whether it may know of a zone and ask about it: one of its own or for everybody, inside its places.

@@ -98,7 +98,7 @@ pub struct Reported {
     pub stage: Stage,
     /// Its published cells; none when its folder is gone.
     pub cells_published: Option<u64>,
-    /// The other cells of its code lists, whether or not anybody is in them.
+    /// Its hidden cells, whether or not anybody is in them; cells of days that were not loaded are not among them.
     pub cells_not_published: Option<u64>,
 }
 
@@ -247,7 +247,7 @@ fn reported(instance: &Instance, life: &Life) -> Result<Reported> {
         stage: life.stage,
         cells_published: manifest.as_ref().map(|it| it.cells_released),
         cells_not_published: manifest
-            .map(|it| it.cells_in_code_list.saturating_sub(it.cells_released)),
+            .map(|it| it.cells_measured().saturating_sub(it.cells_released)),
     })
 }
 

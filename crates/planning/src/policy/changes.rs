@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use error::Code;
 use ledger::Limits;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use super::Policy;
 use error::{Error, Result};
@@ -43,6 +43,17 @@ pub struct PolicyText {
     pub text: String,
 }
 
+/// A value that differs between two policies. It is for officers to read, and never recorded: texts may name people.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct ChangedValue {
+    /// Its file and key.
+    pub key: String,
+    /// What it was; none if it is new.
+    pub before: Option<String>,
+    /// What it is; none if it was removed.
+    pub now: Option<String>,
+}
+
 /// The digest of a policy's files, in hexadecimal.
 pub(super) fn digest(files: &[PolicyText]) -> String {
     let mut hasher = blake3::Hasher::new();
@@ -75,6 +86,15 @@ impl Policy {
     /// A fault when they cannot be written.
     pub fn keep(&self, instance: &Instance) -> Result<()> {
         keep(instance, &self.hash, &self.files)
+    }
+
+    /// The values that differ from the policy with the digest `before`, those of `policy.toml` first; none if that was not kept.
+    #[must_use]
+    pub fn changed_values(&self, instance: &Instance, before: &str) -> Vec<ChangedValue> {
+        let kept = kept(instance, before).filter(|it| digest(it) == before);
+        let mut all = kept.map_or_else(Vec::new, |it| changed(&it, &self.files));
+        all.sort_by_key(|it| !it.key.starts_with("policy.toml "));
+        all
     }
 
     /// What differs from the policy with the digest `before`, in words; says so when that was not kept.
@@ -121,21 +141,28 @@ fn short(hash: &str) -> &str {
 /// What differs between two versions of some files, key by key.
 #[must_use]
 pub fn differences(before: &[PolicyText], now: &[PolicyText]) -> Vec<String> {
+    let told = |it: &ChangedValue| {
+        let (key, before, now) = (&it.key, it.before.as_deref(), it.now.as_deref());
+        match (before.map(number), now.map(number)) {
+            (Some(Some(before)), Some(Some(now))) => format!("{key} is {now}, was {before}"),
+            (Some(_), Some(_)) => format!("{key} has changed"),
+            (None, Some(Some(now))) => format!("{key} is new: {now}"),
+            (None, Some(None)) => format!("{key} is new"),
+            (_, None) => format!("{key} was removed"),
+        }
+    };
+    changed(before, now).iter().map(told).collect()
+}
+
+fn changed(before: &[PolicyText], now: &[PolicyText]) -> Vec<ChangedValue> {
     let (before, now) = (values(before), values(now));
     let keys: BTreeSet<&String> = before.keys().chain(now.keys()).collect();
-    let told = keys.into_iter().filter_map(|key| match (before.get(key), now.get(key)) {
-        (before, now) if before == now => None,
-        (Some(before), Some(now)) => Some(match number(before).zip(number(now)) {
-            Some((before, now)) => format!("{key} is {now}, was {before}"),
-            None => format!("{key} has changed"),
-        }),
-        (None, Some(now)) => Some(match number(now) {
-            Some(now) => format!("{key} is new: {now}"),
-            None => format!("{key} is new"),
-        }),
-        _ => Some(format!("{key} was removed")),
+    let all = keys.into_iter().map(|key| ChangedValue {
+        key: key.clone(),
+        before: before.get(key).cloned(),
+        now: now.get(key).cloned(),
     });
-    told.collect()
+    all.filter(|it| it.before != it.now).collect()
 }
 
 /// A number; texts may name people, and are not repeated where they could never be erased.

@@ -12,10 +12,11 @@ use axum::response::{IntoResponse, Redirect, Response};
 use engine::Result;
 use engine::run::{Proposal, Run, freeze, of_access, record_freezes};
 use serde::Serialize;
-use serde_json::json;
+use serde_json::{Value, json};
 use server::mirror::recall;
 
 use super::policy::with_written;
+use crate::door::{self, Demo};
 use crate::page::{Answer, Page, Refusal};
 use crate::visit::{Visit, Visiting};
 
@@ -45,13 +46,20 @@ pub async fn show(Extension(visit): Visiting) -> Answer {
 async fn form(visit: &Arc<Visit>) -> Answer {
     let values = visit.acting(Act::Approve, |visit, run| {
         let Some(step) = Step::named(visit.field("step")) else { return Ok(None) };
-        let (seen, text) = under(run, step, |run| {
+        let (seen, mut values) = under(run, step, |run| {
             let subject = Subject::read(run, step, visit.field("id"))?;
-            Ok((subject.digest(run), subject.text(run, (step, visit.field("id")))?))
+            Ok((subject.digest(run), subject.shown(run, (step, visit.field("id")))?))
         })?;
-        Ok(Some(json!({
-            "step": step, "id": visit.field("id"), "reason": visit.field("reason"), "seen": seen, "text": text,
-        })))
+        values["step"] = json!(step);
+        values["seen"] = json!(seen);
+        for field in ["id", "reason"] {
+            values[field] = visit.field(field).into();
+        }
+        let is_guest =
+            visit.login.as_ref().is_some_and(|it| Demo::USERS.contains(&it.user.name.as_str()));
+        values["demo_password"] =
+            json!(door::near(visit).filter(|_| is_guest).map(|it| &it.password));
+        Ok(Some(values))
     });
     Ok(Page::new("decision.html", values.await?.ok_or_else(Refusal::not_found)?))
 }
@@ -88,13 +96,13 @@ impl Subject {
     }
 
     /// What the officer reads before deciding.
-    fn text(self, run: &Run<'_>, (step, id): (Step, &str)) -> Result<Option<String>> {
+    fn shown(self, run: &Run<'_>, (step, id): (Step, &str)) -> Result<Value> {
         Ok(match self {
-            Self::Policy => Some(run.policy_difference()?.changes.join("\n")),
-            Self::Agreement(it) => Some(it.text),
-            Self::Freeze(it) => Some(it.reason),
-            Self::Named if step == Step::Approve => run.explain_proposal(id)?,
-            Self::Named => None,
+            Self::Policy => json!({ "effect": run.policy_effect()? }),
+            Self::Agreement(it) => json!({ "outlook": query::outlook(run, &it)?, "text": it.text }),
+            Self::Freeze(it) => json!({ "text": it.reason }),
+            Self::Named if step == Step::Approve => json!({ "text": run.explain_proposal(id)? }),
+            Self::Named => json!({}),
         })
     }
 }

@@ -3,12 +3,12 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use access::Act;
+use access::{Act, Agreements};
 use axum::Extension;
 use axum::extract::Path;
 use axum::response::Response;
 use engine::Result;
-use engine::run::{Compared, Life, Review, Run, lives, of_access};
+use engine::run::{Compared, Life, Recipient, Review, Run, lives, of_access};
 use publication::{ALL, Manifest};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -32,12 +32,17 @@ pub async fn show(Extension(visit): Visiting) -> Answer {
         let lives = lives(&*run.history()?);
         let published: Vec<&Life> = lives.iter().rev().filter(|it| it.is_readable()).collect();
         // Proposals are priced under the policy files as they are now, as the next run will do.
-        let (inbox, evidence, cap) = super::policy::with_written(run, |run| {
-            Ok((run.inbox()?, evidence(run)?, run.policy.caps.rho.to_string()))
+        let (inbox, evidence, cap, effect) = super::policy::with_written(run, |run| {
+            Ok((run.inbox()?, evidence(run)?, run.policy.caps.rho.to_string(), run.policy_effect()?))
         })?;
+        let outlook = |it: &Recipient| {
+            query::outlook(run, &Agreements::of(&run.instance.root).get(&it.partner).map_err(of_access)?)
+        };
+        let outlooks = inbox.agreements.iter().map(outlook).collect::<Result<Vec<_>>>()?;
         Ok(json!({
             "areas": super::area::approval::count(run.instance)?,
-            "inbox": inbox, "evidence": evidence, "cap": cap, "published": paged(visit, &published),
+            "inbox": inbox, "evidence": evidence, "cap": cap, "effect": effect, "outlooks": outlooks,
+            "published": paged(visit, &published),
             "done": super::decision::Step::named(visit.field("done")),
         }))
     });

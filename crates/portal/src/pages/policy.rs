@@ -31,7 +31,8 @@ pub async fn show(Extension(visit): Visiting) -> Answer {
         with_written(served, |run| {
             let month = Period::of(run.instance.zone().to_datetime(visit.now()).date());
             Ok(json!({
-                "difference": run.policy_difference()?, "explained": explain(run.policy, month)?,
+                "difference": run.policy_difference()?, "effect": run.policy_effect()?,
+                "explained": explain(run.policy, month)?,
                 "safes": run.policy.safeguards.five_safes(), "is_served": run.policy.hash == served.policy.hash,
             }))
         })

@@ -3,6 +3,7 @@
 use axum::Extension;
 use axum::extract::Path;
 use engine::Result;
+use engine::run::Use;
 use publication::dimension::Dimension;
 use publication::{Manifest, Metrics};
 use query::{Current, Table};
@@ -15,6 +16,7 @@ use crate::gazetteer::Gazetteer;
 use crate::map::Map;
 use crate::page::{Answer, Page, Refusal};
 use crate::time::Time;
+use crate::source;
 use crate::visit::{Visit, Visiting, address};
 
 /// A key with more values than this is typed instead of chosen from a list.
@@ -31,32 +33,34 @@ pub fn listed(products: &[Current]) -> Vec<Value> {
 }
 
 pub async fn list(Extension(visit): Visiting) -> Answer {
-    let (reader, service) = (visit.reader()?, visit.portal.service);
-    let products =
-        service.reading(&reader, |session, _| Ok(listed(&session.current(None)?))).await?;
-    let notices = service.notices(&reader).await?;
-    Ok(Page::new("products.html", json!({ "products": products, "notices": notices })))
+    let values = source::reading(&visit, |_, source| {
+        Ok(json!({ "products": listed(&source.products), "notices": source.notices }))
+    });
+    Ok(Page::new("products.html", values.await?))
 }
 
 pub async fn show(Extension(visit): Visiting, Path(name): Path<String>) -> Answer {
-    let reader = visit.reader()?;
-    let page = visit.portal.service.reading(&reader, move |session, partner| {
-        let Some(product) = session.current(Some(&name))?.pop() else { return Ok(None) };
-        let Some(release) = release_of(&visit, &product) else { return Ok(None) };
-        let mut notices = visit.portal.service.run().notices(partner)?;
+    let page = source::reading(&visit, move |visit, source| {
+        let (partner, mut notices) = (&source.partner, source.notices.clone());
+        if source.is_recorded {
+            // A product outside the agreement is refused, with the reason.
+            visit.portal.service.run().allow(partner, &Use { products: &[&name], ..Use::default() })?;
+        }
+        let Some(product) = source.products.iter().find(|it| it.product == name) else { return Ok(None) };
+        let Some(release) = release_of(visit, product) else { return Ok(None) };
         notices.retain(|it| it.product == name && it.period >= release.period);
         let mut values = json!({
             "notices": notices, "is_authority": partner.authority.is_some(),
-            "product": listed(std::slice::from_ref(&product)).pop(),
-            "release": shown::release(&visit, partner, release),
+            "product": listed(std::slice::from_ref(product)).pop(),
+            "release": shown::release(visit, partner, release),
             "has_metrics": release.files.contains_key(Metrics::FILE),
         });
         if !visit.field("metric").is_empty() {
-            values["metrics"] = super::metrics::shown(&visit, &product, release)?;
+            values["metrics"] = super::metrics::shown(visit, product, release)?;
             return Ok(Some(Page::new("metrics.html", values)));
         }
         let mut tables = Vec::new();
-        for table in shown::tables(&product, release)? {
+        for table in shown::tables(product, release)? {
             // An agreement may leave out all rows of a table.
             if table.has("status")? {
                 tables.push(table);
@@ -66,7 +70,7 @@ pub async fn show(Extension(visit): Visiting, Path(name): Path<String>) -> Answe
         let table = named.or_else(|| tables.iter().min_by_key(|it| order(it)));
         let described = |it: &Table| json!({ "name": it.name, "keys": it.keys, "is_remainder": shown::is_remainder(it) });
         values["tables"] = tables.iter().map(described).collect();
-        values["cut"] = table.map(|it| cut(&visit, release, it)).transpose()?.into();
+        values["cut"] = table.map(|it| cut(visit, release, it)).transpose()?.into();
         Ok(Some(Page::new("product.html", values)))
     });
     page.await?.ok_or_else(Refusal::not_found)

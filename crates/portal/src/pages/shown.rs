@@ -112,12 +112,13 @@ pub fn chosen<'value>(values: &'value [impl AsRef<str>], wanted: &str, usual: &s
 pub fn release(visit: &Visit, partner: &Partner, of: &Manifest) -> Value {
     let service = visit.portal.service;
     // Files, and the number of hidden cells, are about all places and all tables.
-    let is_whole = service.run().allow_files(partner).is_ok();
+    let is_twin = of.files.is_empty();
+    let is_whole = !is_twin && service.run().allow_files(partner).is_ok();
     let agreement = visit.login.as_ref().and_then(|it| service.agreement(&it.user));
     json!({
         "id": of.id, "product": of.product, "period": of.period, "created": of.measured_on(),
         "days": of.days().map(|it| json!({ "loaded": it.loaded, "of": it.of, "which": it.which })),
-        "caveat": of.caveat(),
+        "caveat": of.caveat(), "is_twin": is_twin,
         "synthetic": of.synthetic, "floor": of.floor, "rho": of.cost()[0], "epsilon": of.epsilon,
         "delta": of.epsilon_delta, "coverage": of.coverage,
         "cells": is_whole.then(|| [of.cells_released, of.cells_measured()]),

@@ -9,6 +9,7 @@ use engine::policy::Policy;
 use engine::run::{Checked, Proposal, agreements, of_access};
 use engine::{Clock, Error, Instance, Result, SystemClock};
 use error::Code;
+use query::Outlook;
 use serde_json::{Value, json};
 
 use crate::command::decide::{Deciding, with_run};
@@ -24,7 +25,7 @@ pub enum Agreement {
         #[command(flatten)]
         deciding: Deciding,
     },
-    /// Check that each file in `agreements/` is readable, has not expired, and names places and products that exist.
+    /// Check that each file in `agreements/` is readable, has not expired, and names places and products that exist; say what each shows.
     Check,
     /// List the recipients: class, licence, means of identification, resale, downloads, and what has changed.
     List,
@@ -46,6 +47,11 @@ impl Agreement {
         let wrong = all.iter().filter_map(|it| it.wrong(today));
         let wrong: Vec<String> = wrong.map(|it| it.to_string()).collect();
         if wrong.is_empty() {
+            let outlooks = with_run(&instance, &policy, |run| {
+                let valid = all.iter().filter_map(|it| it.agreement.as_ref().ok());
+                valid.map(|it| query::outlook(&run, it)).collect::<Result<Vec<_>>>()
+            })?;
+            let all: Vec<_> = all.into_iter().zip(outlooks).collect();
             let value: Vec<Value> = all.iter().map(described).collect();
             return output.result(&value, || text(&all));
         }
@@ -99,19 +105,19 @@ fn list(instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
     })
 }
 
-fn described(of: &Checked) -> Value {
+fn described((of, outlook): &(Checked, Outlook)) -> Value {
     let expires = of.agreement.as_ref().ok().map(|it| it.expires.to_string());
-    json!({ "file": of.file.display().to_string(), "expires": expires })
+    json!({ "file": of.file.display().to_string(), "expires": expires, "outlook": outlook })
 }
 
-fn text(all: &[Checked]) -> String {
+fn text(all: &[(Checked, Outlook)]) -> String {
     if all.is_empty() {
-        return "no agreements yet: agreements/PARTNER.toml, see docs/serving.md".to_owned();
+        return "no agreements yet: `quorate partner add` writes one".to_owned();
     }
     let mut text = String::new();
-    for it in all {
+    for (it, outlook) in all {
         let expires = it.agreement.as_ref().map_or(String::new(), |it| it.expires.to_string());
-        let _ = writeln!(text, "{}: valid until {expires}", it.file.display());
+        let _ = writeln!(text, "{}: valid until {expires}; {outlook}", it.file.display());
     }
     text
 }

@@ -12,6 +12,7 @@ use serde_json::json;
 use server::mirror::recall;
 
 use crate::command::life::owed;
+use crate::command::policy::{difference, told};
 use crate::command::user::{accounts, officer};
 use crate::command::{PROGRAM, code_hash, waiting};
 use crate::output::Output;
@@ -132,13 +133,15 @@ impl Deciding {
         // What is shown before the password is what is signed, whatever happens to the files meanwhile.
         match subject {
             Proposal::Policy => {
-                let found = with_run(instance, policy, |run| run.policy_difference())?;
+                let (found, effect) = difference(instance, policy)?;
                 let caps = format!("caps of rho {} a month", policy.caps.rho);
-                let changes = if found.before.is_some() { found.changes.join("\n") } else { caps };
+                let changes = if found.before.is_some() { told(&found, &effect) } else { caps };
                 Output::note(&format!("you approve this policy:\n{changes}"));
             }
             Proposal::Agreement(it) => {
-                Output::note(&format!("you approve this agreement:\n{}", it.text.trim_end()));
+                let outlook = with_run(instance, policy, |run| query::outlook(&run, it))?;
+                let text = it.text.trim_end();
+                Output::note(&format!("you approve this agreement:\n{text}\n\n{outlook}"));
             }
             Proposal::Thaw(it) => Output::note(&format!("you end this freeze: {}", it.reason)),
             Proposal::Release(id) => {

@@ -1,8 +1,8 @@
-//! `quorate demo`: simulate, load, release, show.
+//! `quorate demo`: simulate, load, release, and open the portal.
 
 use std::path::PathBuf;
 
-use clap::Args;
+use clap::{Args, value_parser};
 use engine::Result;
 
 use crate::demo;
@@ -11,19 +11,25 @@ use crate::output::Output;
 /// What to show.
 #[derive(Args)]
 pub struct Demo {
-    /// The output folder; a second run resumes where the first stopped.
+    /// The output folder; a second run resumes where the first stopped, with the same operator.
     #[arg(long, default_value = "quorate-demo", value_name = "DIR")]
     pub dir: PathBuf,
-    /// Number of SIMs of the simulated operator.
-    #[arg(long, default_value_t = 400_000, value_name = "N")]
-    pub subscribers: u32,
-    /// Number of days, starting on 1 October 2026.
-    #[arg(long, default_value_t = 7, value_name = "D")]
-    pub days: u16,
-    /// The same seed gives the same operator; the noise is new every time.
-    #[arg(long, default_value_t = 1, value_name = "S")]
-    pub seed: u64,
-    /// Port of the page on loopback; by default, any free port.
+    /// Number of SIMs of the simulated operator [default: 100000].
+    #[arg(long, value_name = "N")]
+    pub subscribers: Option<u32>,
+    /// Number of days of each month, from the first; the match is on 7 October [default: 7].
+    #[arg(long, value_name = "D", value_parser = value_parser!(u16).range(1..=31))]
+    pub days: Option<u16>,
+    /// 2 for September and October 2026, 1 for October alone [default: 2].
+    #[arg(long, value_name = "M", value_parser = value_parser!(u8).range(1..=2))]
+    pub months: Option<u8>,
+    /// The same seed gives the same operator; the noise is new every time [default: 1].
+    #[arg(long, value_name = "S")]
+    pub seed: Option<u64>,
+    /// Release the three products of `init --fixed-prices`, instead of all.
+    #[arg(long)]
+    pub fixed_prices: bool,
+    /// Port of the portal on loopback; by default, any free port.
     #[arg(long, default_value_t = 0, value_name = "PORT")]
     pub port: u16,
     /// Exit after printing the summary.
@@ -33,9 +39,9 @@ pub struct Demo {
 
 impl Demo {
     pub fn run(self, output: &Output) -> Result<()> {
-        let Self { dir, subscribers, days, seed, port, no_serve } = self;
-        let shown = demo::prepare(&demo::Settings { dir, subscribers, days, seed })?;
+        let Self { dir, subscribers, days, months, seed, fixed_prices, port, no_serve } = self;
+        let shown = demo::prepare(&demo::Settings { dir, subscribers, days, months, seed, fixed_prices })?;
         output.result(&shown.summary, || shown.summary.to_text(&shown.page))?;
-        if no_serve { Ok(()) } else { demo::serve(&shown, port) }
+        if no_serve { Ok(()) } else { demo::serve(shown, port, output) }
     }
 }

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use clap::Subcommand;
 use engine::policy::{self, MONTHS};
-use engine::run::Proposal;
+use engine::run::{PolicyDifference, PolicyEffect, Proposal};
 use engine::{Instance, Result};
 use serde_json::json;
 
@@ -87,11 +87,27 @@ impl Policy {
     }
 }
 
+/// How a policy differs from the one in the ledger, and what that means for people.
+pub fn difference(
+    instance: &Instance,
+    policy: &policy::Policy,
+) -> Result<(PolicyDifference, PolicyEffect)> {
+    with_run(instance, policy, |run| Ok((run.policy_difference()?, run.policy_effect()?)))
+}
+
+/// The same in words. Without values, the difference says why there are none.
+pub fn told(found: &PolicyDifference, effect: &PolicyEffect) -> String {
+    let rest = found.changes.iter().filter(|_| effect.values.is_empty());
+    rest.fold(effect.to_string(), |text, it| format!("{text}\n{it}"))
+}
+
 /// What a policy changes.
 fn diff(instance: &Instance, policy: &policy::Policy, output: &Output) -> Result<()> {
-    let found = with_run(instance, policy, |run| run.policy_difference())?;
+    let (found, effect) = difference(instance, policy)?;
+    let mut value = json!(found);
+    value["effect"] = json!(effect);
     let (changes, missing) = (&found.changes, found.approvals_missing);
-    output.result(&found, || match (&found.before, changes.is_empty()) {
+    output.result(&value, || match (&found.before, changes.is_empty()) {
         (None, _) if missing > 0 => {
             format!("the first policy has caps above every preset; approvals missing: {missing}")
         }
@@ -103,7 +119,7 @@ fn diff(instance: &Instance, policy: &policy::Policy, output: &Output) -> Result
                 1 => "it allows more than before: an officer has to approve it",
                 _ => "it allows more than before: two officers have to approve it",
             };
-            format!("{}\n{approvals}", changes.join("\n"))
+            format!("{}\n\n{approvals}", told(&found, &effect))
         }
     })
 }

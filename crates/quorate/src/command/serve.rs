@@ -1,7 +1,7 @@
 //! `quorate serve`: statements of partners over the PostgreSQL protocol, Arrow Flight SQL and HTTP.
 
 use std::fs;
-use std::net::SocketAddr;
+use std::net::{Ipv4Addr, SocketAddr};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -50,6 +50,9 @@ pub struct Serve {
     /// Log the outcome of each statement, and each start and stop, as JSON lines on standard error.
     #[arg(long)]
     log: bool,
+    /// The door of `quorate demo`; no flag opens it.
+    #[arg(skip)]
+    demo: Option<portal::Demo>,
 }
 
 /// An address, or none.
@@ -67,6 +70,23 @@ fn place(text: &str) -> std::result::Result<Place, String> {
 }
 
 impl Serve {
+    /// The demo's server: the portal with its door, and PostgreSQL's protocol at a free port, both on loopback.
+    pub fn of_demo(demo: portal::Demo, port: u16, twin: Option<PathBuf>) -> Self {
+        let on_loopback = |port| Place(Some(SocketAddr::from((Ipv4Addr::LOCALHOST, port))));
+        Self {
+            postgres: on_loopback(0),
+            flight: Place(None),
+            http: on_loopback(port),
+            postgres_programs: None,
+            tls_cert: None,
+            tls_key: None,
+            oidc: None,
+            twin,
+            log: false,
+            demo: Some(demo),
+        }
+    }
+
     pub fn run(self, folder: &Path, _output: &Output) -> Result<()> {
         stops::watch();
         let _telemetry = Telemetry::start(Logs::when(self.log))?;
@@ -158,12 +178,15 @@ impl Serve {
             let at = port.address().map_err(|cause| failed(&cause, at, flag))?;
             Ok((port, at))
         };
+        let mut demo = self.demo.clone();
         if let Some(at) = self.postgres.0 {
             let (port, at) = taken(at, "--postgres")?;
             let (host, number) = (at.ip(), at.port());
-            Output::note(&format!(
-                "PostgreSQL  psql \"host={host} port={number} dbname=quorate user=NAME\""
-            ));
+            let line = match &mut demo {
+                Some(demo) => demo.psql.insert(crate::demo::psql(at, &demo.password)).clone(),
+                None => format!("psql \"host={host} port={number} dbname=quorate user=NAME\""),
+            };
+            Output::note(&format!("PostgreSQL  {line}"));
             let answering = postgres::run(port, until(stopping.clone()));
             wires.spawn(async move { answering.await.map_err(|it| (it, at, "--postgres")) });
         }
@@ -175,14 +198,20 @@ impl Serve {
             wires.spawn(async move { answering.await.map_err(|it| (it, at, "--flight")) });
         }
         if let Some(at) = self.http.0 {
-            let pages = portal::routes(service, self.portal(tls.is_some()))?;
+            let options = self.portal(tls.is_some());
+            let (pages, flag) = match demo {
+                Some(demo) => (portal::routes_of_demo(service, options, demo)?, "--port"),
+                None => (portal::routes(service, options)?, "--http"),
+            };
             let pages = portal::with_zones(pages, portal::Zoning(super::zones::of_portal));
-            let (port, at) = taken(at, "--http")?;
+            let (port, at) = taken(at, flag)?;
             let scheme = if tls.is_some() { "https" } else { "http" };
-            Output::note(&format!("HTTP        {scheme}://{at}/docs"));
+            if self.demo.is_none() {
+                Output::note(&format!("HTTP        {scheme}://{at}/docs"));
+            }
             Output::note(&format!("Portal      {scheme}://{at}/"));
             let answering = http::run_with(port, pages, until(stopping.clone()));
-            wires.spawn(async move { answering.await.map_err(|it| (it, at, "--http")) });
+            wires.spawn(async move { answering.await.map_err(|it| (it, at, flag)) });
         }
         Output::note("answering (Ctrl-C ends)");
         tracing::info!("started");
@@ -221,7 +250,11 @@ fn workers() -> Result<Launch> {
 }
 
 fn failed(cause: &std::io::Error, at: SocketAddr, flag: &str) -> Error {
-    Error::fault(Code::F09, format!("{at} cannot be served: {cause}")).remedy(format!(
+    let failed = Error::fault(Code::F09, format!("{at} cannot be served: {cause}"));
+    if flag == "--port" {
+        return failed.remedy("choose another --port");
+    }
+    failed.remedy(format!(
         "choose another address with {flag}, or `off`; for other machines use --tls-cert and --tls-key"
     ))
 }

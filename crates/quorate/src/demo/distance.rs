@@ -12,6 +12,11 @@ use simulator::truth::Counts;
 /// True people with the label of every dimension that they have.
 type Labelled = Vec<(BTreeMap<Dimension, String>, u64)>;
 
+/// Whether the truth of a product is read.
+pub fn is_known(product: &str) -> bool {
+    ["residents", "presence", "web_audience"].contains(&product)
+}
+
 /// One row for each published table whose truth is read.
 pub fn of(publications: &[Publication], truth: &Truth) -> Vec<TruthRow> {
     let mut rows = Vec::new();

@@ -19,6 +19,8 @@ pub struct Summary {
     /// What was simulated.
     simulated: simulator::Summary,
     days: u16,
+    /// The months that were loaded and released; the other keys are about the last.
+    months: Vec<String>,
     seed: u64,
     /// What the door did.
     loaded: Value,
@@ -43,6 +45,7 @@ struct Cost {
 /// What a summary is made of.
 pub struct Parts<'demo> {
     pub world: &'demo World,
+    pub months: Vec<String>,
     pub simulated: &'demo simulator::Summary,
     pub loaded: &'demo Value,
     pub publications: &'demo [Publication],
@@ -70,6 +73,7 @@ impl Summary {
         Self {
             simulated: parts.simulated.clone(),
             days: parts.world.days,
+            months: parts.months.clone(),
             seed: parts.world.seed,
             loaded: parts.loaded.clone(),
             releases: parts.publications.iter().map(|it| it.manifest.clone()).collect(),
@@ -87,7 +91,12 @@ impl Summary {
         self.door(&mut text);
         self.published(&mut text);
         self.cost(&mut text);
-        let _ = writeln!(text, "\nThe page: {}   ({} s in all)", page.display(), self.seconds);
+        let _ = writeln!(
+            text,
+            "\nEach table against the truth: {}   ({} s in all)",
+            page.display(),
+            self.seconds
+        );
         text
     }
 
@@ -95,11 +104,12 @@ impl Summary {
         let own = &self.simulated;
         let _ = writeln!(
             text,
-            "\nA simulated operator: {} SIMs in {}, {} days from 1 October 2026 (seed {})\n  \
-             {} events and {} web records",
+            "\nA simulated operator: {} SIMs in {}, the first {} days of {} (seed {})\n  \
+             {} events and {} web records in October, which the rest of this summary is about",
             thousands(own.customers),
             own.areas.join(" "),
             self.days,
+            self.months.join(" and "),
             self.seed,
             thousands(own.events),
             thousands(own.web_records)
@@ -133,45 +143,15 @@ impl Summary {
     }
 
     fn published(&self, text: &mut String) {
-        let _ = writeln!(
-            text,
-            "\nPublished: cells of 50 people or more, with noise; off by = median distance from the truth"
-        );
-        let _ = writeln!(
-            text,
-            "  {:<24} {:>17} {:>8} {:>8} {:>16}",
-            "table", "cells published", "+-95%", "off by", "in interval"
-        );
-        for manifest in &self.releases {
-            let aside = if manifest.product == "presence" { " (active phones)" } else { "" };
-            let _ = writeln!(text, "  {}{aside}", manifest.product);
-            // Clipped counts of people are the other side of shares, and appear in no file.
-            for table in manifest.marginals.iter().filter(|it| it.cells_in_code_list > 0) {
-                let cells = format!(
-                    "{} of {}",
-                    thousands(table.cells_released),
-                    thousands(table.cells_in_code_list)
-                );
-                let distance = self.distance.iter().find(|it| it.marginal == table.name);
-                // Its hourly table has the name of that of `presence`.
-                let distance = distance.filter(|_| manifest.product != "present_population");
-                let (error, covered) = distance.map_or(("-".into(), "-".into()), |it| {
-                    let percent = |share: f64| format!("{:.1} %", share * 100.0);
-                    let covered = format!("{} of {}", thousands(it.covered), thousands(it.cells));
-                    (percent(it.median_relative_error), covered)
-                });
-                let _ = writeln!(
-                    text,
-                    "    {:<22} {cells:>17} {:>8.0} {error:>8} {covered:>16}",
-                    table.name,
-                    1.96 * table.sigma
-                );
-            }
+        let _ = writeln!(text, "\nPublished: cells of 50 people or more, with noise");
+        for it in &self.releases {
+            let (shown, all) = (thousands(it.cells_released), thousands(it.cells_measured()));
+            let _ = writeln!(text, "  {:<20} {shown:>8} of {all}", it.product);
         }
         let [all, covered] = TruthRow::intervals(&self.distance);
         let _ = writeln!(
             text,
-            "  Of all {} intervals {} contain the true value. The target is 95 in 100; in a table with few cells,\n  one miss more or less is due to chance.",
+            "  Of {} intervals whose true value the simulation knows, {} contain it. The target is 95 in 100.",
             thousands(all),
             thousands(covered)
         );

@@ -17,6 +17,8 @@ pub const MARKUP: &str = "<img src=x onerror=alert(1)>";
 /// The two districts where people are, each with a postcode and the position of its mast.
 const PLACES: [(&str, &str); 2] = [("HS1 2AA", "58.2120,-6.3830"), ("HS9 5AA", "56.9700,-7.4700")];
 
+pub const SERVE: &str = "serve --postgres off --flight off --http 127.0.0.1:0";
+
 const CENSUS: &str = "zone,people\nHS1,3000\nHS9,1500\n";
 
 pub struct Served {
@@ -24,6 +26,8 @@ pub struct Served {
     pub data: PathBuf,
     server: Child,
     pub address: String,
+    /// What it printed while it started.
+    pub said: String,
 }
 
 impl Served {
@@ -99,13 +103,14 @@ impl Served {
         ] {
             run(&data, &format!("user add {user} --password-stdin"), PASSWORD);
         }
-        let mut server =
-            program(&data, "serve --postgres off --flight off --http 127.0.0.1:0").spawn().unwrap();
-        let mut said = BufReader::new(server.stderr.take().unwrap()).lines().map_while(Result::ok);
-        let line = said.find(|it| it.starts_with("Portal")).unwrap();
-        std::thread::spawn(move || said.count());
-        let address = line.split('/').nth(2).unwrap().to_owned();
-        Self { _folder: folder, data, server, address }
+        Self::serving(folder, data, SERVE)
+    }
+
+    /// Runs a command that serves, in the data folder's parent if it is the demo.
+    pub fn serving(folder: TempDir, data: PathBuf, command: &str) -> Self {
+        let (server, address, said) =
+            start(if command.starts_with("demo") { folder.path() } else { &data }, command);
+        Self { _folder: folder, data, server, address, said }
     }
 
     pub fn run(&self, arguments: &str, input: &str) -> String {
@@ -130,6 +135,20 @@ impl Drop for Served {
     fn drop(&mut self) {
         self.server.kill().and_then(|()| self.server.wait()).unwrap();
     }
+}
+
+/// The server, its address, and what it printed before that.
+fn start(folder: &Path, command: &str) -> (Child, String, String) {
+    let mut server = program(folder, command).stdout(Stdio::null()).spawn().unwrap();
+    let mut lines = BufReader::new(server.stderr.take().unwrap()).lines().map_while(Result::ok);
+    let mut said = String::new();
+    let line = lines
+        .by_ref()
+        .inspect(|it| writeln!(said, "{it}").unwrap())
+        .find(|it| it.starts_with("Portal"));
+    assert!(line.is_some(), "{said}");
+    std::thread::spawn(move || lines.count());
+    (server, line.unwrap().split('/').nth(2).unwrap().to_owned(), said)
 }
 
 fn write_raw(folder: &Path, (day, instant): (&str, u64), present: usize) {
@@ -167,7 +186,7 @@ fn edit(file: &Path, old: &str, new: &str) {
     fs::write(file, text.replace(old, new)).unwrap();
 }
 
-fn program(folder: &Path, arguments: &str) -> Command {
+pub fn program(folder: &Path, arguments: &str) -> Command {
     let mut program = Command::new(env!("CARGO_BIN_EXE_quorate"));
     program
         .current_dir(folder)
@@ -177,7 +196,7 @@ fn program(folder: &Path, arguments: &str) -> Command {
     program
 }
 
-fn run(folder: &Path, arguments: &str, input: &str) -> String {
+pub fn run(folder: &Path, arguments: &str, input: &str) -> String {
     let mut child = program(folder, arguments).spawn().unwrap();
     child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
     let output = child.wait_with_output().unwrap();

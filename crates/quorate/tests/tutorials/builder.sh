@@ -12,7 +12,7 @@ trap 'rm -rf quorate-demo' EXIT
 exec 3< <(demo 2>&1)
 server=$!
 while read -r line <&3 && ! [[ $line =~ (http://127[0-9.:]+) ]]; do echo "$line"; done
-curl --fail --silent --show-error --location --noproxy '*' "${BASH_REMATCH[1]}" | grep -c '<table'
+curl --fail --silent --show-error --location --noproxy '*' "${BASH_REMATCH[1]}" | grep -c 'action="/demo/enter"'
 kill "$server"
 cat <&3
 

@@ -1,0 +1,155 @@
+//! The demo's door: a first page that lets anybody in as a buyer, an analyst, an officer or an authority.
+//!
+//! Guarantee: it opens only (1) in a portal that was started with a [`Demo`], which no setting or flag of `serve` gives;
+//! (2) while the data folder is marked as simulated, and holds no file but those of the simulation; (3) for a browser on
+//! this machine that calls the server by a loopback name, so that neither a proxy nor a rebound name reaches it.
+
+use std::collections::BTreeSet;
+use std::net::IpAddr;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use axum::extract::Request;
+use axum::http::uri::Authority;
+use axum::middleware::{Next, from_fn};
+use axum::response::{IntoResponse, Redirect, Response};
+use axum::routing::{get, post};
+use axum::{Extension, Router};
+use engine::vault::Vault;
+use engine::{Error, Instance, Result};
+use error::Code;
+use jiff::civil::Date;
+use serde_json::json;
+
+use crate::page::{Answer, Page, Refusal};
+use crate::sign_in;
+use crate::visit::{Visit, Visiting};
+
+/// What the demo's first page shows, and what opens its door.
+#[derive(Clone)]
+pub struct Demo {
+    /// The files that the data folder may hold.
+    pub simulated: Simulated,
+    /// The password of [`Self::USERS`].
+    pub password: String,
+    /// A command that reads a released table.
+    pub psql: Option<String>,
+    /// The page that compares releases with the truth.
+    pub page: PathBuf,
+    /// The code of the stadium's district.
+    pub stadium: String,
+    /// The day of the match.
+    pub match_day: Option<Date>,
+    /// The zone that was drawn.
+    pub zone: Option<String>,
+}
+
+impl Demo {
+    /// The only accounts that the door lets in.
+    pub const USERS: [&str; 5] = ["buyer", "analyst", "authority", "officer", "second-officer"];
+}
+
+/// The digests of a simulation's raw files.
+#[derive(Clone)]
+pub struct Simulated(BTreeSet<String>);
+
+impl Simulated {
+    /// From BLAKE3 digests in hexadecimal.
+    pub fn new(digests: impl IntoIterator<Item = String>) -> Self {
+        Self(digests.into_iter().collect())
+    }
+
+    /// Refuses a data folder that may hold anything else.
+    ///
+    /// # Errors
+    /// `I62` in that case; a fault when the vault cannot be read.
+    pub fn check(&self, instance: &Instance) -> Result<()> {
+        let vault = Vault::open(instance)?;
+        let mut loaded = vault.manifest().periods.values().flat_map(|it| &it.loaded);
+        if instance.config.synthetic && loaded.all(|it| self.0.contains(&it.hash)) {
+            return Ok(());
+        }
+        Err(Error::input(Code::I62, "the data folder holds files that the demo did not simulate")
+            .at(instance.root.display())
+            .remedy("use `quorate serve`, which asks for passwords, or choose another --dir"))
+    }
+}
+
+/// The routes of a portal with a demo.
+pub fn routes(demo: &Demo, instance: &Instance) -> Router {
+    server::Pages::files(("/demo/truth", &demo.page), &instance.releases_dir())
+        .route("/demo", get(|Extension(visit): Visiting| async move { page(&visit) }))
+        .route("/demo/enter", post(enter))
+        .route_layer(from_fn(
+            |Extension(visit): Visiting, request: Request, next: Next| async move {
+                if is_open(&visit).await {
+                    next.run(request).await
+                } else {
+                    Refusal::not_found().into_response()
+                }
+            },
+        ))
+}
+
+/// The demo, if there is one and the visitor is on this machine.
+pub fn near(visit: &Visit) -> Option<&'static Demo> {
+    let is_forwarded = ["forwarded", "x-forwarded-for", "x-forwarded-host", "x-real-ip", "via"]
+        .iter()
+        .any(|it| visit.headers.contains_key(*it));
+    let is_near = is_loopback(visit.from.address(), visit.header("host")) && !is_forwarded;
+    visit.portal.demo.as_ref().filter(|_| is_near)
+}
+
+fn is_loopback(from: IpAddr, host: &str) -> bool {
+    let is_own = |host: Authority| {
+        let name = host.host().trim_matches(['[', ']']);
+        name == "localhost" || name.parse::<IpAddr>().is_ok_and(|it| it.is_loopback())
+    };
+    from.is_loopback() && host.parse().is_ok_and(is_own)
+}
+
+/// Whether the door opens for a visit; files may be loaded while the demo is served.
+pub async fn is_open(visit: &Arc<Visit>) -> bool {
+    let Some(demo) = near(visit) else { return false };
+    visit.publicly(|_, run| demo.simulated.check(run.instance)).await.is_ok()
+}
+
+/// The first page.
+pub fn page(visit: &Visit) -> Answer {
+    let Demo { psql, stadium, match_day, zone, .. } = near(visit).ok_or_else(Refusal::not_found)?;
+    let day = match_day.map(|it| it.to_string());
+    Ok(Page::new(
+        "demo.html",
+        json!({ "psql": psql, "stadium": stadium, "day": day, "zone": zone }),
+    ))
+}
+
+/// Signs in as one of the demo's users; a customer has no account, and is signed out.
+async fn enter(Extension(visit): Visiting) -> Answer<Response> {
+    if visit.field("as") == "customer" {
+        visit.portal.sessions.end(&visit.browser);
+        return Ok(Redirect::to("/transparency").into_response());
+    }
+    let name = Demo::USERS.into_iter().find(|it| *it == visit.field("as"));
+    let login =
+        visit.portal.service.by_provider(&visit.from, name.ok_or_else(Refusal::not_found)?)?;
+    sign_in::begin(&visit, login, visit.field("next"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_door_is_for_this_machine_under_its_own_name() {
+        let (own, other) = (IpAddr::from([127, 0, 0, 1]), IpAddr::from([192, 0, 2, 1]));
+        for host in ["127.0.0.1:8080", "localhost:1", "[::1]:80", "localhost"] {
+            assert!(is_loopback(own, host) && !is_loopback(other, host), "{host}");
+        }
+        for host in
+            ["", "example.org", "localhost.example.org", "127.0.0.1.example.org:80", "192.0.2.1"]
+        {
+            assert!(!is_loopback(own, host), "{host}");
+        }
+    }
+}

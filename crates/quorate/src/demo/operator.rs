@@ -1,0 +1,110 @@
+//! The demo's operator: the same customers in a quiet September, and in an October with a match.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use engine::{Error, Result};
+use error::{Code, io_error};
+use jiff::civil::{Date, Weekday};
+use publication::Period;
+use reference::{Geography, Sector};
+use simulator::{Rates, World};
+
+use super::folder::Size;
+use crate::command::simulate::simulate;
+use crate::output::Output;
+
+/// The postcode area from which the operator grows: sectors of ordinary size, two regions.
+const ORIGIN: &str = "SG";
+
+/// 8 % of the customers nearby go to the match.
+const CROWD: f64 = 0.08;
+
+/// One month of raw files, with its truth.
+pub struct Month {
+    pub world: World,
+    pub folder: PathBuf,
+    pub simulated: simulator::Summary,
+    /// The file that keeps the report of its load.
+    pub report: &'static str,
+}
+
+impl Month {
+    pub fn september(dir: &Path, size: Size) -> Result<Self> {
+        let world = world(Size { days: size.days.min(30), ..size }, 9, 0.0);
+        Self::of(world, dir.join("operator-september"), "demo-load-september.json")
+    }
+
+    pub fn october(dir: &Path, size: Size) -> Result<Self> {
+        Self::of(world(size, 10, CROWD), dir.join("operator"), "demo-load.json")
+    }
+
+    /// Writes the files once; a simulation that was killed is begun again.
+    fn of(world: World, folder: PathBuf, report: &'static str) -> Result<Self> {
+        let noted = folder.join("summary.json");
+        if let Ok(Ok(simulated)) = fs::read(&noted).map(|it| serde_json::from_slice(&it)) {
+            return Ok(Self { world, folder, simulated, report });
+        }
+        if folder.exists() {
+            fs::remove_dir_all(&folder).map_err(|cause| io_error("clear", &folder, &cause))?;
+        }
+        Output::note(&format!("{}: simulating an operator", Period::of(world.first_day)));
+        let simulated = simulate(&world, &folder)?;
+        let text = serde_json::to_vec_pretty(&simulated)
+            .map_err(|cause| Error::fault_from(Code::F20, cause))?;
+        fs::write(&noted, text).map_err(|cause| io_error("write", &noted, &cause))?;
+        Ok(Self { world, folder, simulated, report })
+    }
+
+    pub fn period(&self) -> Period {
+        Period::of(self.world.first_day)
+    }
+
+    pub fn raw(&self) -> PathBuf {
+        self.folder.join("raw")
+    }
+
+    /// The sector of the stadium.
+    pub fn stadium(&self) -> Result<&'static Sector> {
+        simulator::stadium(&self.world).map_err(|cause| Error::input(Code::I60, cause.to_string()))
+    }
+
+    /// The code of its district.
+    pub fn stadium_district(&self) -> Result<String> {
+        let district = Geography::built_in().districts.get(usize::from(self.stadium()?.district));
+        Ok(district.map(|it| it.code.clone()).unwrap_or_default())
+    }
+
+    /// The first Wednesday, if it is one of the days.
+    pub fn match_day(&self) -> Option<Date> {
+        self.period()
+            .days()
+            .take(self.world.days.into())
+            .find(|it| it.weekday() == Weekday::Wednesday)
+    }
+
+    /// The digests of the raw files, as a vault notes them.
+    pub fn digests(&self) -> Result<Vec<String>> {
+        let (mut waiting, mut digests) = (vec![self.raw()], Vec::new());
+        while let Some(path) = waiting.pop() {
+            let unread = |cause| io_error("read", &path, &cause);
+            if path.is_dir() {
+                for entry in fs::read_dir(&path).map_err(unread)? {
+                    waiting.push(entry.map_err(unread)?.path());
+                }
+            } else {
+                let mut hasher = blake3::Hasher::new();
+                hasher.update_reader(fs::File::open(&path).map_err(unread)?).map_err(unread)?;
+                digests.push(hasher.finalize().to_hex().to_string());
+            }
+        }
+        Ok(digests)
+    }
+}
+
+/// A month of 2026, with the share of customers who go to a match.
+fn world(Size { subscribers, days, seed, .. }: Size, month: i8, crowd: f64) -> World {
+    let (first_day, origin) = (Date::constant(2026, month, 1), ORIGIN.to_owned());
+    let rates = Rates { stadium: 0.0, cup_match: crowd, ..Rates::default() };
+    World { subscribers, days, first_day, seed, origin, rates, ..World::default() }
+}
