@@ -97,11 +97,11 @@ pub fn outlook(run: &Run<'_>, agreement: &Agreement) -> Result<Outlook> {
         (Released::of_run(run, &Partner::operator())?, Released::of_run(run, &partner)?);
     let prospect = |name: &String| {
         let product = product::named(name)?.name;
-        let Some(mut all) = all.current(product)? else {
+        let Some(mut all) = all.current(product, false)? else {
             let is_planned = run.policy.product(product).is_ok();
             return Ok(if is_planned { Prospect::NotPublished } else { Prospect::NotPlanned });
         };
-        if own.current(product)?.map(|it| has_numbers(&it)).transpose()? == Some(true) {
+        if own.current(product, false)?.map(|it| has_numbers(&it)).transpose()? == Some(true) {
             return Ok(Prospect::Shown);
         }
         all.manifests.retain(|it| agreement.periods.contains(&it.period));

@@ -42,7 +42,7 @@ impl Current {
     pub fn of_twin(run: &Run<'_>, twin: TwinTable<'_>) -> Result<Option<Self>> {
         let Ok(product) = product::named(twin.product) else { return Ok(None) };
         let all = Released::of_run(run, &Partner::operator())?;
-        let Some(real) = all.current(product.name)? else { return Ok(None) };
+        let Some(real) = all.current(product.name, false)? else { return Ok(None) };
         let Some(manifest) = real.manifests.iter().find(|it| it.id == twin.release) else {
             return Ok(None);
         };
