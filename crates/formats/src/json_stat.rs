@@ -1,7 +1,7 @@
 //! `json-stat/<table>.json`: a table for charts (JSON-stat 2.0, class dataset).
 //!
 //! Dimensions are the keys, then the measure, then the period. A hidden value is null and its
-//! status is `[c]`; a status is given for every value that is not simply published.
+//! status is `[c]`; a table that lists only published cells has its values as an object, by position; a status is given for every value that is not simply published.
 
 use serde_json::{Map, Value as Json, json};
 
@@ -88,23 +88,33 @@ fn measures(measures: &[Measure]) -> Json {
 }
 
 /// The values in order, and the status of those that are not simply published.
-fn values(table: &Table) -> (Vec<Json>, Map<String, Json>) {
+fn values(table: &Table) -> (Json, Map<String, Json>) {
     let (mut values, mut statuses) = (Vec::new(), Map::new());
-    for cell in &table.cells {
+    for (row, cell) in table.cells.iter().enumerate() {
         for (at, value) in cell.values.iter().enumerate() {
+            let position = table.number(row) * table.measures.len() + at;
             let status = match value {
                 Value::Hidden => Some(publication::HIDDEN),
                 Value::Missing => Some(publication::MISSING),
                 _ if at == 0 && cell.status != Status::Normal => Some(cell.status.code()),
                 _ => None,
             };
-            statuses.extend(status.map(|it| (values.len().to_string(), json!(it))));
-            values.push(match value {
-                Value::Integer(it) => json!(it),
-                Value::Number(it) => json!(it),
-                Value::Hidden | Value::Missing => Json::Null,
-            });
+            statuses.extend(status.map(|it| (position.to_string(), json!(it))));
+            values.push((
+                position,
+                match value {
+                    Value::Integer(it) => json!(it),
+                    Value::Number(it) => json!(it),
+                    Value::Hidden | Value::Missing => Json::Null,
+                },
+            ));
         }
     }
+    let values = values.into_iter();
+    let values = if table.listed.is_some() {
+        values.map(|(position, it)| (position.to_string(), it)).collect()
+    } else {
+        values.map(|it| it.1).collect()
+    };
     (values, statuses)
 }

@@ -141,6 +141,14 @@ fn facts(
         format!("Plan {}, policy {}, program {}.", of.plan_hash, of.policy_hash, of.code_hash),
         format!("Paid for by entry {} of the ledger.", of.series.as_ref().map_or(&of.ledger_entry, |it| &it.charge)),
     ];
+    let sparse: Vec<&str> =
+        of.marginals.iter().filter(|it| it.absent.is_some()).map(|it| it.name.as_str()).collect();
+    notes.extend((!sparse.is_empty()).then(|| {
+        format!(
+            "These tables list only their published cells: {}. A cell without a row is hidden, or missing if none of its days was loaded; it is not zero.",
+            sparse.join(", ")
+        )
+    }));
     let caveat = of.caveat();
     notes.splice(0..0, caveat.into_iter().chain(publication::omissions(of)));
     notes.extend(publication.sheet.has_outages().then(|| {
@@ -236,27 +244,38 @@ fn tables(publication: &Publication, weighted: Option<&Weighted>, land: &Geograp
             None => levels.push((&row.level, vec![row])),
         }
     }
+    let sparse = publication
+        .manifest
+        .marginals
+        .iter()
+        .filter_map(|it| Some((it.name.as_str(), it.absent.as_ref()?)));
+    let sparse: BTreeMap<&str, &[Dimension]> =
+        sparse.map(|it| (it.0, it.1.by.as_slice())).collect();
+    let empty = sparse.keys().filter(|name| levels.iter().all(|it| it.0 != **name));
+    levels.extend(empty.map(|it| (*it, Vec::new())).collect::<Vec<_>>());
     let mut next = 0;
     let tables = levels.into_iter().map(|(name, rows)| {
         let first = next;
         next += rows.len();
-        table(sheet, name, &rows, land, weighted.map(|it| (it, first)))
+        table(sheet, (name, sparse.get(name).copied()), &rows, land, weighted.map(|it| (it, first)))
     });
     tables.map(|it| Table { title: format!("{}{days}", it.title), ..it }).collect()
 }
 
-/// `weighted` comes with the position of the first row in the sheet.
+/// `sparse` are the dimensions of a table that lists only published cells. `weighted` comes with the position of the first row in the sheet.
 fn table(
     sheet: &Sheet,
-    name: &str,
+    (name, sparse): (&str, Option<&[Dimension]>),
     rows: &[&Row],
     land: &Geography,
     weighted: Option<(&Weighted, usize)>,
 ) -> Table {
     // For each dimension of the table: its position in a row.
     let own = sheet.keys.iter().enumerate();
-    let own = own
-        .filter(|(at, _)| rows.iter().any(|row| row.labels.get(*at).is_some_and(|it| *it != ALL)));
+    let own = own.filter(|(at, key)| {
+        sparse.is_some_and(|it| it.contains(key))
+            || rows.iter().any(|row| row.labels.get(*at).is_some_and(|it| *it != ALL))
+    });
     let own: Vec<(usize, Dimension)> = own.map(|(at, key)| (at, *key)).collect();
     let keys = own.iter().map(|(at, dimension)| key(*at, *dimension, rows, land));
     let keys: Vec<Key> = keys.collect();
@@ -280,7 +299,14 @@ fn table(
     if let Some((weighted, _)) = weighted {
         measures.extend(of_population(&measures, weighted));
     }
+    let number = |place: &Vec<Option<usize>>| {
+        place
+            .iter()
+            .zip(&keys)
+            .fold(0, |all, (at, key)| all * key.codes.len() + at.unwrap_or_default())
+    };
     Table {
+        listed: sparse.map(|_| cells.keys().map(number).collect()),
         name: name.to_owned(),
         title: by(&keys),
         keys,

@@ -1,7 +1,7 @@
 //! What a release says, free of any format: facts, and tables over public code lists.
 //!
 //! A table has one cell for every combination of its keys' codes, in code-list order, the last key
-//! fastest. So a cell's place is its key, and which cells are hidden never shows in which rows exist.
+//! fastest. So a cell's place is its key. A table of pairs may list only its published cells, each with its place.
 
 mod check;
 mod model;

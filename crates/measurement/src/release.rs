@@ -5,13 +5,17 @@
 //! (ARCHITECTURE.md, invariant 2). The histogram of cells per person is drawn first, and L is chosen from it.
 //! Proof: release.md. Source: privacy model §3, §6, §8.
 
+mod audit;
 mod bands;
 mod bases;
 mod calibration;
 mod cell_index;
 mod coarse_totals;
-mod draws;
+mod containment;
+mod declared;
 mod figures;
+mod guard;
+mod left_alone;
 mod near_duplicate;
 mod non_nested;
 mod overlapping;
@@ -26,7 +30,6 @@ mod structural_zeros;
 mod sums;
 mod suppress;
 mod top_up;
-mod within_any;
 
 use std::collections::BTreeSet;
 
@@ -60,6 +63,8 @@ pub struct Released {
     pub quality: Vec<Option<Quality>>,
     /// How many cells passed their gate and were suppressed, remainders included.
     pub suppressed: usize,
+    /// The least standard error of a difference that suppression left alone for its noise.
+    pub left_alone: Option<f64>,
     /// The draws of all measurements, where the plan tops up an answer.
     pub draws: Option<Draws>,
     /// The charge that paid.
@@ -167,7 +172,8 @@ fn drawn_on(
     for (((family, it), mechanism), counts) in plan.marginals().zip(mechanisms(&plan)?).zip(&counts)
     {
         let is_due = plan.on_days(&PrivatePlan::dimensions(family, it), days);
-        tables.push(draw_some(mechanism, counts, is_due, entropy)?.0);
+        let due = (0..).take(counts.len()).filter(|it| is_due(*it));
+        tables.push(draw_some(mechanism, counts, due, entropy)?.0);
     }
     figures::add(&plan, &mut tables, &mut [])?;
     let (others, quality) = (Vec::new(), plan.families.iter().map(|_| None).collect());
@@ -177,6 +183,7 @@ fn drawn_on(
         others,
         quality,
         suppressed: 0,
+        left_alone: None,
         draws: None,
         charge,
         unanswered: false,
@@ -198,20 +205,24 @@ fn drawn(
     let counts = bounded(&plan, counters.tables);
     let (mut tables, mut gates) = (Vec::new(), Vec::new());
     let marginals = plan.marginals().zip(mechanisms(&plan)?);
-    for (((_, marginal), mechanism), counts) in marginals.zip(&counts) {
+    for (((family, marginal), mechanism), counts) in marginals.zip(&counts) {
         let (table, opened) = match &plan.extends {
             Some(earlier) => published(mechanism, earlier, &marginal.name),
+            // Millions of pairs have nobody; their noise would be discarded, and no partner sees how long a product takes.
+            None if plan.lists_only_published(family, marginal) => {
+                draw_some(mechanism, counts, counts.occupied(), entropy)?
+            }
             None => draw(mechanism, counts, entropy)?,
         };
         tables.push(table);
         gates.push(if marginal.has_amounts() { opened } else { Gates::new() });
     }
-    let (mut others, mut suppressed) = (Vec::new(), 0);
+    let mut outcome = suppress::Outcome::default();
     if plan.extends.is_none() {
-        (others, suppressed) = suppress::tables(&plan, &mut tables, &counts, entropy)?;
+        outcome = suppress::tables(&plan, &mut tables, &counts, entropy)?;
         rescale::draw(&plan, &mut tables, &counts, &quality, entropy)?;
-        rescale::remainders(&plan, &tables, &mut others, &quality);
-        figures::add(&plan, &mut tables, &mut others)?;
+        rescale::remainders(&plan, &tables, &mut outcome.others, &quality);
+        figures::add(&plan, &mut tables, &mut outcome.others)?;
     }
     sums::draw(&plan, &mut tables, &gates, &counts, entropy)?;
     quantiles::draw(&plan, &mut tables, &gates, &counts, entropy)?;
@@ -219,9 +230,10 @@ fn drawn(
     Ok(Released {
         plan,
         tables,
-        others,
+        others: outcome.others,
         quality,
-        suppressed,
+        suppressed: outcome.suppressed,
+        left_alone: outcome.left_alone,
         draws,
         charge,
         unanswered: false,
@@ -247,6 +259,7 @@ fn not_counted(plan: PrivatePlan, charge: ChargeId) -> Result<Released> {
         others,
         quality,
         suppressed: 0,
+        left_alone: None,
         draws: None,
         charge,
         unanswered: true,
@@ -279,19 +292,20 @@ fn draw(
     counts: &Bounded,
     entropy: &mut dyn Entropy,
 ) -> Result<(Table, Gates)> {
-    draw_some(mechanism, counts, |_| true, entropy)
+    draw_some(mechanism, counts, (0..).take(counts.len()), entropy)
 }
 
-/// The same for the cells that are due.
+/// The same for some cells.
 fn draw_some(
     mechanism: Mechanism,
     counts: &Bounded,
-    is_due: impl Fn(u64) -> bool,
+    cells: impl Iterator<Item = u64>,
     entropy: &mut dyn Entropy,
 ) -> Result<(Table, Gates)> {
     let mut gates = Gates::new();
-    for (cell, at) in (0_u64..).zip(0..counts.len()).filter(|it| is_due(it.0)) {
-        let opened = mechanism.release(cell, counts.at(at), entropy).map_err(no_randomness)?;
+    for cell in cells {
+        let count = counts.at(cell_index::narrow(cell));
+        let opened = mechanism.release(cell, count, entropy).map_err(no_randomness)?;
         gates.extend(opened.map(|opened| (cell, opened)));
     }
     Ok((Table::of_gates(mechanism, &gates), gates))

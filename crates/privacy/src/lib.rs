@@ -2,7 +2,7 @@
 //!
 //! Read in this order: `unit` (what things cost), `noise` (exact draws and their tails), `bounding` (what one person
 //! can change), `mechanism` (what may be released), `accountant`, `strata`, `conversion` and `accounting` (what it
-//! added up to), `residual` (what subtraction gives), `consistency` (how released numbers are made to add up, and how
+//! added up to), `residual` and `subtraction` (what subtraction gives), `consistency` (how released numbers are made to add up, and how
 //! sure they are). Each claim has its proof in the `.md` next to the code.
 
 pub mod accountant;
@@ -16,6 +16,7 @@ pub mod mechanism;
 pub mod noise;
 pub mod residual;
 pub mod strata;
+pub mod subtraction;
 pub mod unit;
 
 pub use accountant::{Accountant, Overspent};

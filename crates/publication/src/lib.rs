@@ -30,8 +30,8 @@ pub use estimate::{Estimate, Ratio};
 pub use folder::Publication;
 pub use inference::{Calibration, Density, Inference};
 pub use manifest::{
-    Manifest, MarginalRecord, QuantilesRecord, QuestionRecord, Read, SeriesRecord, SumRecord,
-    WeightsRecord,
+    Absent, LeastError, Manifest, MarginalRecord, QuantilesRecord, QuestionRecord, Read,
+    SeriesRecord, SumRecord, WeightsRecord,
 };
 pub use marker::{ALL, ANY, HIDDEN, OTHER};
 pub use method::{COMPARABLE, INFERRED, caveat, omissions};

@@ -1,6 +1,6 @@
 //! `manifest.json`: what a release is, what it cost, and how to check it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::num::NonZeroU32;
 use std::path::Path;
@@ -9,6 +9,7 @@ use error::Code;
 use error::{Error, Result, io_error};
 use serde::{Deserialize, Serialize};
 
+use crate::dimension::{DAY_TYPES, Dimension};
 use crate::inference::Inference;
 use crate::missing::Days;
 use crate::quality::QualityRecord;
@@ -82,6 +83,9 @@ pub struct Manifest {
     /// Cells that passed their gate and were suppressed to protect others: in all, never by table.
     #[serde(default)]
     pub cells_withdrawn: u64,
+    /// The noise that any subtraction carries; none in older releases.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub least_standard_error: Option<LeastError>,
     /// Cells of the public code lists.
     pub cells_in_code_list: u64,
     /// Cells of the code lists that nothing was loaded of: missing, and not hidden.
@@ -130,6 +134,39 @@ pub struct Manifest {
 struct Versioned {
     #[serde(default = "first")]
     schema: NonZeroU32,
+}
+
+/// The least standard errors of what can be worked out from one release, in people and rounded down.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct LeastError {
+    /// Of any unbiased estimate of any group: it follows from ρ and δ.
+    pub any_group: f64,
+    /// Of the differences that suppression left alone for their noise: the floor or more. None if it left none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub left_alone: Option<f64>,
+}
+
+/// How to read a table that has rows only for its published cells.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Absent {
+    /// The dimensions of the table.
+    pub by: Vec<Dimension>,
+    /// What a cell without a row is, in words.
+    pub means: String,
+    /// The labels that nothing was loaded of, by dimension.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub missing: BTreeMap<Dimension, BTreeSet<String>>,
+}
+
+impl Absent {
+    /// Of a table by these dimensions.
+    #[must_use]
+    pub fn of(by: Vec<Dimension>) -> Self {
+        let means = "A cell without a row is hidden, [c], and not zero; with a label under `missing` it was not loaded, [x].";
+        Self { by, means: means.to_owned(), missing: BTreeMap::new() }
+    }
 }
 
 /// What a release of a growing series shares with the others.
@@ -200,6 +237,9 @@ pub struct MarginalRecord {
     /// Whether the table is hidden whole: fewer than half of its cells had enough people, and sums of other tables cross in it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub left_out: bool,
+    /// How a cell without a row is read; none where every cell has a row.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub absent: Option<Absent>,
     /// The measures that are summed in addition to people.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub sums: Vec<SumRecord>,
@@ -357,12 +397,33 @@ impl Manifest {
         self.cells_in_code_list.saturating_sub(self.cells_missing)
     }
 
+    /// The cells of a table that were measured, if only its published ones have a row.
+    #[must_use]
+    pub fn measured_of_sparse(&self, table: &str) -> Option<usize> {
+        let own = self.marginals.iter().find(|it| it.name == table && it.absent.is_some())?;
+        usize::try_from(own.cells_in_code_list.saturating_sub(own.cells_missing)).ok()
+    }
+
     /// Counts the cells of a sheet that are missing rather than hidden.
     pub fn note_missing(&mut self, sheet: &Sheet) {
         for row in sheet.rows.iter().filter(|it| sheet.is_missing(it)) {
             if let Some(own) = self.marginals.iter_mut().find(|it| row.level == *it.name) {
                 own.cells_missing += 1;
             }
+        }
+        let days = self.days().map_or(0, |it| it.of);
+        for table in &mut self.marginals {
+            let Some(absent) = &mut table.absent else { continue };
+            absent.missing = sheet.missing.0.clone();
+            absent.missing.retain(|key, labels| absent.by.contains(key) && !labels.is_empty());
+            let loaded =
+                absent.missing.iter().fold(table.cells_in_code_list, |cells, (key, labels)| {
+                    let all = if *key == Dimension::DayType { DAY_TYPES.len() } else { days };
+                    let [all, missing] =
+                        [all, labels.len()].map(|it| u64::try_from(it).unwrap_or(u64::MAX));
+                    cells / all.max(1) * all.saturating_sub(missing)
+                });
+            table.cells_missing = table.cells_in_code_list - loaded;
         }
         self.cells_missing = self.marginals.iter().map(|it| it.cells_missing).sum();
     }

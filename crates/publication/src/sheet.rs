@@ -1,5 +1,6 @@
 //! A release as one table: a row for every cell of the public code lists, hidden ones included.
 //!
+//! A table whose manifest says [`crate::Absent`] has rows only for its published cells.
 //! A hidden cell shows `[c]` in every measure; the number of hidden cells that contain anybody is never published.
 
 use error::Code;

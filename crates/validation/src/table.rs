@@ -38,6 +38,8 @@ pub(crate) struct Table<'own> {
     keys: Vec<(usize, Dimension)>,
     /// Each cell that something was loaded of, with its figures by [`Column`].
     cells: Vec<(&'own Row, [Option<Ratio>; 5])>,
+    /// How many cells were measured, if hidden ones have no row.
+    measured: Option<usize>,
 }
 
 /// The sums of the published cells by their labels.
@@ -66,6 +68,7 @@ impl<'own> Release<'own> {
             let keys = sheet.keys.iter().copied().enumerate();
             release.tables.push(Table {
                 name: rows[0].level.as_str(),
+                measured: publication.manifest.measured_of_sparse(&rows[0].level),
                 keys: keys.filter(|it| rows[0].labels[it.0] != *ALL).collect(),
                 cells: rows.iter().map(cell).filter(|it| !sheet.is_missing(it.0)).collect(),
             });
@@ -145,8 +148,9 @@ impl<'own> Table<'own> {
 
     /// Says that a check read it, and how much of it is hidden.
     pub fn note(&self, column: Column) -> String {
-        let hidden = self.cells.iter().filter(|it| column.of(&it.1).is_none()).count();
-        let (name, all) = (self.name, self.cells.len());
+        let (name, all) = (self.name, self.measured.unwrap_or(self.cells.len()));
+        let hidden =
+            all.saturating_sub(self.cells.iter().filter_map(|it| column.of(&it.1)).count());
         format!("Table {name}: {hidden} of its {all} cells are hidden or empty, and add nothing.")
     }
 }

@@ -62,7 +62,10 @@ pub(super) fn tables(publication: &Publication, geography: &Geography) -> Vec<Mo
             }),
             quality: publication.manifest.quality_line(),
             cells: rows.iter().filter_map(cell).collect(),
-            measured: rows.iter().filter(|it| !sheet.is_missing(it)).count(),
+            measured: publication
+                .manifest
+                .measured_of_sparse(&rows[0].level)
+                .unwrap_or_else(|| rows.iter().filter(|it| !sheet.is_missing(it)).count()),
         }
     };
     levels(publication).map(table).collect()

@@ -103,7 +103,11 @@ fn table(table: &Table) -> Result<()> {
         return Err(Wrong::new("measures", "are missing", "give at least one"));
     }
     let combinations = table.keys.iter().map(|it| it.codes.len()).try_fold(1, usize::checked_mul);
-    if combinations != Some(table.cells.len()) {
+    let expected = table.listed.as_ref().map_or(combinations, |listed| {
+        let are_cells = listed.is_sorted_by(|a, b| a < b) && listed.last().copied() < combinations;
+        are_cells.then_some(listed.len())
+    });
+    if expected != Some(table.cells.len()) {
         let what = format!("are {}, not one for each combination of codes", table.cells.len());
         return Err(Wrong::new(
             "cells",

@@ -63,8 +63,10 @@ pub struct Table {
     pub keys: Vec<Key>,
     /// What is measured of each cell; the first is the one that the status is about.
     pub measures: Vec<Measure>,
-    /// One for every combination of codes, the last key fastest.
+    /// One for every combination of codes, the last key fastest; or one for each of `listed`.
     pub cells: Vec<Cell>,
+    /// The number of each cell among all combinations, ascending, where the hidden ones are left out.
+    pub listed: Option<Vec<usize>>,
 }
 
 /// A column that identifies cells.
@@ -170,6 +172,11 @@ impl Table {
         self.cells.iter().enumerate().map(|(at, cell)| (self.codes(at), cell))
     }
 
+    /// The number of the cell at `cell` among all combinations.
+    pub(crate) fn number(&self, cell: usize) -> usize {
+        self.listed.as_ref().and_then(|it| it.get(cell).copied()).unwrap_or(cell)
+    }
+
     /// The codes of the cell at `cell`.
     fn codes(&self, cell: usize) -> Vec<&Code> {
         let positions = self.positions(cell);
@@ -177,7 +184,8 @@ impl Table {
     }
 
     /// For each key, the position in its codes of the cell at `cell`.
-    pub(crate) fn positions(&self, mut cell: usize) -> Vec<usize> {
+    pub(crate) fn positions(&self, cell: usize) -> Vec<usize> {
+        let mut cell = self.number(cell);
         let mut positions = Vec::with_capacity(self.keys.len());
         for key in self.keys.iter().rev() {
             let codes = key.codes.len().max(1);

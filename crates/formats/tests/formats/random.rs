@@ -43,6 +43,7 @@ fn table() -> impl Strategy<Value = Table> {
         let cells = place.codes.len() * group.codes.len();
         let keys = vec![place, group];
         proptest::collection::vec(cell(), cells).prop_map(move |cells| Table {
+            listed: None,
             name: "random".to_owned(),
             title: title.clone(),
             keys: keys.clone(),

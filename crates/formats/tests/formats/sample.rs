@@ -65,6 +65,7 @@ fn districts() -> Table {
         cell(&[(99, 83), (115, 0), (0, 0)], None),
     ];
     Table {
+        listed: None,
         name: "district_gender".to_owned(),
         title: "People by district and gender".to_owned(),
         keys: vec![
@@ -82,6 +83,7 @@ fn districts() -> Table {
 
 fn sectors() -> Table {
     Table {
+        listed: None,
         name: "sector".to_owned(),
         title: "People by sector".to_owned(),
         keys: vec![key("sector", Some(Level::Sector), &[("AB10 1", "AB10 1"), ("M1 1", "M1 1")])],
@@ -98,6 +100,7 @@ fn sites() -> Table {
     let sites = [("=1+1", FORMULA), ("example.co.uk", AWKWARD), ("example-co-uk", &long)];
     let people = |it| Cell { values: vec![Value::Integer(it)], status: Status::Normal };
     Table {
+        listed: None,
         name: "region_site".to_owned(),
         title: "People by region and site, \"all\" sites".to_owned(),
         keys: vec![
@@ -116,12 +119,13 @@ fn sites() -> Table {
 fn nothing() -> Table {
     let keys = vec![key("category", None, &[])];
     let (name, title) = ("nothing".to_owned(), "No categories".to_owned());
-    Table { name, title, keys, measures: counts(), cells: Vec::new() }
+    Table { listed: None, name, title, keys, measures: counts(), cells: Vec::new() }
 }
 
 fn total() -> Table {
     let values = vec![Value::Integer(1_000_000)];
     Table {
+        listed: None,
         name: "everybody".to_owned(),
         title: "All people".to_owned(),
         keys: Vec::new(),

@@ -3,18 +3,16 @@
 //! Tables of one family are in the lattice; this guard is for bands that are the rows of several.
 //! Segments, frequencies and rings each give a person one band in a place. If one such table is published whole, the hidden
 //! bands of another are the difference. So these must be two or more, and hold a quorum: one of them passed its gate, or the
-//! difference passes the guard. Until then the smallest published band is hidden. The decision uses only numbers that passed their gates.
+//! difference passes the guard. Until then the smallest published band is hidden.
 //! Proof: ../release.md. Source: privacy model §6.
 
 use std::collections::BTreeMap;
 
+use error::Result;
 use privacy::residual::CellId;
-use privacy::{Floor, derived};
 use publication::dimension::Dimension;
 
-use super::Table;
-use super::cell_index::CellIndex;
-use super::draws::{self, Draw};
+use super::guard::{self, Draw, Drawn, Guard, Judge, Stays};
 use planning::plan::PrivatePlan;
 
 /// The cells of one table that add up to the people of one place.
@@ -26,13 +24,20 @@ struct Division {
 }
 
 /// The divisions of each place that has bands in a plan of several families.
-pub(super) struct Bands {
+pub(super) struct Bands<'all> {
     places: Vec<Vec<Division>>,
-    floor: Floor,
+    judge: Judge<'all>,
 }
 
-impl Bands {
-    pub(super) fn new(plan: &PrivatePlan, cell_index: &CellIndex<'_>, drawn: &[Table]) -> Self {
+impl Guard for Bands<'_> {
+    fn further(&self, stays: Stays<'_>) -> Result<Vec<CellId>> {
+        Ok(self.places.iter().filter_map(|it| further(it, self.judge, stays)).collect())
+    }
+}
+
+impl<'all> Bands<'all> {
+    pub(super) fn new(drawn: &Drawn<'all>) -> Self {
+        let plan = drawn.index.plan;
         let is_band = |it: &Dimension| it.is_band_of_place();
         let mut places = BTreeMap::<(Vec<Dimension>, u64), Vec<Division>>::new();
         let families = plan.families.iter().enumerate();
@@ -52,31 +57,20 @@ impl Bands {
                 let position = |of| plan.position(&dimensions, of, cell).unwrap_or_default();
                 let number =
                     place.iter().fold(0, |all, &it| all * plan.cells_of(&[it]) + position(it));
-                of_table.entry(number).or_default().push(Draw::of(cell_index, drawn, table, cell));
+                of_table.entry(number).or_default().push(drawn.draw(table, cell));
             }
             for (number, cells) in of_table {
                 let division = Division { family, is_in_lattice: !marginal.by.is_empty(), cells };
                 places.entry((place.clone(), number)).or_default().push(division);
             }
         }
-        Self { places: places.into_values().collect(), floor: plan.floor }
-    }
-
-    /// The cells that must go next, given those that stay.
-    pub(super) fn further(&self, stays: impl Fn(&CellId) -> bool) -> impl Iterator<Item = CellId> {
-        self.places.iter().filter_map(move |it| further(it, self.floor, &stays))
+        Self { places: places.into_values().collect(), judge: drawn.judge }
     }
 }
 
-/// The same in one place.
-fn further(
-    divisions: &[Division],
-    floor: Floor,
-    stays: impl Fn(&CellId) -> bool,
-) -> Option<CellId> {
-    let smallest = |of: &Division| {
-        of.cells.iter().filter(|it| stays(&it.id)).min_by_key(|it| it.people).map(|it| it.id)
-    };
+/// The cell that must go next in one place.
+fn further(divisions: &[Division], judge: Judge<'_>, stays: Stays<'_>) -> Option<CellId> {
+    let smallest = |of: &Division| guard::smallest(&of.cells, stays);
     divisions.iter().filter(|it| !it.is_in_lattice).find_map(|own| {
         let (shown, hidden): (Vec<&Draw>, Vec<&Draw>) =
             own.cells.iter().partition(|it| stays(&it.id));
@@ -85,22 +79,22 @@ fn further(
         let is_all = shown.is_empty();
         match hidden.len() {
             0 => None,
+            _ if judge.is_noisy(guard::ids(&whole.cells), shown.iter().map(|it| it.id)) => None,
             // A hidden total must stay unknown, since the lattice relies on it.
             1 if is_all => smallest(whole),
             2.. if is_all || hidden.iter().any(|it| it.people.is_some()) => None,
-            2.. if leaves_a_quorum(whole, &shown, floor) => None,
+            2.. if leaves_a_quorum(whole, &shown, judge) => None,
             _ => smallest(own),
         }
     })
 }
 
 /// Whether the people of a whole table exceed some parts by a quorum and the margin of all their draws.
-fn leaves_a_quorum(whole: &Division, parts: &[&Draw], floor: Floor) -> bool {
+fn leaves_a_quorum(whole: &Division, parts: &[&Draw], judge: Judge<'_>) -> bool {
     let all = whole.cells.iter().filter_map(|it| it.people).sum();
     // Two families clip the same people differently: a quarter more does not distinguish them.
     let taken = parts.iter().filter_map(|it| it.people).map(|it| it + it.div_ceil(4)).sum();
-    let margin = draws::margin(whole.cells.iter().chain(parts.iter().copied()));
-    derived::share_allowed(all, taken, floor, margin)
+    judge.leaves(all, taken, guard::margin(whole.cells.iter().chain(parts.iter().copied())))
 }
 
 #[cfg(test)]
@@ -123,7 +117,7 @@ mod tests {
             };
             let place = [0, 1, 2].map(|at| division((at, tables[at].clone())));
             let mut shown = passed;
-            while let Some(cell) = further(&place, Floor::QUORUM, |it| shown >> it.0 & 1 == 1) {
+            while let Some(cell) = further(&place, Judge::BY_RANGE, &|it| shown >> it.0 & 1 == 1) {
                 shown &= !(1 << cell.0);
             }
             let masks = [0b1, 0b1110, 0b111_0000];
@@ -145,7 +139,7 @@ mod tests {
             let cell = |(at, people)| Draw { id: CellId(at), people, margin: 100 };
             let of = |family, cells| Division { family, is_in_lattice: false, cells };
             let bands = [(1, Some(800)), (2, None), (3, None)].map(cell).into();
-            further(&[of(0, vec![cell((0, Some(all)))]), of(1, bands)], Floor::QUORUM, |it| {
+            further(&[of(0, vec![cell((0, Some(all)))]), of(1, bands)], Judge::BY_RANGE, &|it| {
                 it.0 < 2
             })
         };

@@ -4,15 +4,13 @@
 //! reconciled across families, except the sets of named lists, in which everybody counts whole.
 //! Proof: ../release.md, privacy consistency.md. Source: privacy model §6 (consistency).
 
-use std::collections::BTreeMap;
-
-use error::Code;
 use privacy::consistency::{Figure, Measured, Stretch, reconcile_stretched};
-use privacy::residual::{CellId, Lattice, Relation};
+use privacy::residual::Lattice;
 
 use super::cell_index::CellIndex;
+use super::declared::no_sums;
 use super::{Table, overlapping};
-use error::{Error, Result};
+use error::Result;
 use planning::plan::PrivatePlan;
 
 /// Gives every cell of `tables` and `others` its printed figure.
@@ -21,35 +19,36 @@ use planning::plan::PrivatePlan;
 /// A fault when the numbers are not a release of the plan's tables.
 pub(super) fn add(plan: &PrivatePlan, tables: &mut [Table], others: &mut [Table]) -> Result<()> {
     let cell_index = CellIndex::new(plan);
-    let sums = cell_index.sums_in_families().0;
-    let relations: Vec<Relation> = sums.into_iter().map(|it| it.relation).collect();
-    let (mut measured, mut factors) = (vec![None; cell_index.cells()], BTreeMap::new());
+    let sums = cell_index.sums(&cell_index.refinements(), tables);
+    let shown = |at: usize, cell: &(u64, u64)| sums.at(cell_index.cell(at, cell.0));
+    let (mut measured, mut factors) =
+        (vec![None; sums.cells.len()], vec![Stretch::NONE; sums.cells.len()]);
     for (at, table) in tables.iter().enumerate() {
-        let cells = || table.cells.iter().map(|it| cell_index.cell(at, it.0).0);
-        for (cell, number) in cells().zip(numbers(table)) {
-            if let Some(slot) = measured.get_mut(cell) {
-                *slot = Some(number);
-            }
+        for (position, (cell, number)) in table.cells.iter().zip(numbers(table)).enumerate() {
+            let cell = shown(at, cell);
+            (measured[cell], factors[cell]) = (Some(number), table.factor(position));
         }
-        factors.extend(cells().zip(&table.factors));
     }
-    let mut figures =
-        solve(&relations, &measured, |it| factors.get(&it).map_or(Stretch::NONE, |it| **it))?;
+    let lattice = sums.lattice(&Vec::from_iter(0..sums.all.len()))?;
+    let mut figures = solve(&lattice, &measured, |it| factors[it])?;
     let is_banded: Vec<bool> = plan.marginals().map(|it| !it.0.bands().is_empty()).collect();
-    for sum in relations.iter().filter(|it| is_banded[cell_index.table(it.parent)]) {
-        add_up(sum, plan.floor.people().into(), &mut figures);
+    for sum in
+        sums.all.iter().map(|it| &it.relation).filter(|it| is_banded[cell_index.place(it.parent).0])
+    {
+        let parts = sum.children.iter().map(|it| sums.at(*it));
+        add_up((sums.at(sum.parent), parts), plan.floor.people().into(), &mut figures);
     }
     for (at, table) in tables.iter_mut().enumerate() {
-        let of = |cell: &(u64, u64)| figures.get(cell_index.cell(at, cell.0).0).copied().flatten();
-        table.figures = table.cells.iter().filter_map(of).collect();
+        table.figures = table.cells.iter().filter_map(|it| figures[shown(at, it)]).collect();
     }
     cut_at_bases(plan, &cell_index, tables);
     overlapping::reconcile(plan, tables);
     // A remainder is measured and printed separately.
     for table in others {
         let measured: Vec<_> = numbers(table).map(Some).collect();
+        let lattice = Lattice::new(measured.len(), &[]).map_err(no_sums)?;
         table.figures =
-            solve(&[], &measured, |it| table.factor(it))?.into_iter().flatten().collect();
+            solve(&lattice, &measured, |it| table.factor(it))?.into_iter().flatten().collect();
     }
     Ok(())
 }
@@ -57,11 +56,15 @@ pub(super) fn add(plan: &PrivatePlan, tables: &mut [Table], others: &mut [Table]
 /// Moves the parts of a sum equally until they add up to its whole, if all are published; none goes below `floor`.
 ///
 /// Least squares uses one sum of each whole (consistency.md), and a district has one for each kind of band.
-fn add_up(sum: &Relation, floor: u64, figures: &mut [Option<Figure>]) -> Option<()> {
-    let of = |it: &CellId| Some(figures.get(it.0)?.as_ref()?.people);
-    let mut left = of(&sum.parent)?;
+fn add_up(
+    (whole, parts): (usize, impl Iterator<Item = usize>),
+    floor: u64,
+    figures: &mut [Option<Figure>],
+) -> Option<()> {
+    let of = |at: usize| Some(figures.get(at)?.as_ref()?.people);
+    let mut left = of(whole)?;
     let mut parts: Vec<(u64, usize)> =
-        sum.children.iter().map(|it| Some((of(it)?, it.0))).collect::<Option<_>>()?;
+        parts.map(|it| Some((of(it)?, it))).collect::<Option<_>>()?;
     parts.sort_unstable();
     let (count, mut measured) =
         (u64::try_from(parts.len()).ok()?, parts.iter().map(|it| it.0).sum::<u64>());
@@ -96,11 +99,9 @@ fn cut_at_bases(plan: &PrivatePlan, cell_index: &CellIndex<'_>, tables: &mut [Ta
                 && it.by == own.by
         });
         let Some(base) = base else { continue };
-        let lies_in = cell_index.lies_in(base, at);
-        let most = |cell: u64, tables: &[Table]| {
-            let group = usize::try_from(cell).ok().and_then(|it| lies_in.get(it))?;
-            tables.get(base)?.figure(*group).copied()
-        };
+        let nesting = cell_index.nesting(base, at);
+        let most =
+            |cell: u64, tables: &[Table]| tables[base].figure(nesting.whole_of(cell)?).copied();
         let bounds: Vec<Option<Figure>> =
             tables[at].cells.iter().map(|it| most(it.0, tables)).collect();
         for (figure, bound) in tables[at].figures.iter_mut().zip(bounds) {
@@ -114,14 +115,9 @@ fn cut_at_bases(plan: &PrivatePlan, cell_index: &CellIndex<'_>, tables: &mut [Ta
 }
 
 fn solve(
-    relations: &[Relation],
+    lattice: &Lattice,
     measured: &[Option<Measured>],
     stretch: impl Fn(usize) -> Stretch,
 ) -> Result<Vec<Option<Figure>>> {
-    let fault =
-        |cause: String| Error::fault(Code::F03, format!("the tables do not add up: {cause}"));
-    let lattice =
-        Lattice::new(measured.len(), relations).map_err(|cause| fault(cause.to_string()))?;
-    let solved = reconcile_stretched(&lattice, measured, stretch);
-    Ok(solved.map_err(|cause| fault(cause.to_string()))?.cells)
+    Ok(reconcile_stretched(lattice, measured, stretch).map_err(no_sums)?.cells)
 }

@@ -2,111 +2,82 @@
 //!
 //! Suppression treats each family separately. If a site is nearly its whole category or brand, a brand nearly its
 //! whole category, or a district nearly its authority, the two count the same people, and each would reveal the other's
-//! suppressed cells. The decision uses only numbers that passed their gates.
+//! suppressed cells.
 //! Proof: ../release.md.
 
 use std::collections::BTreeSet;
 
-use privacy::derived;
 use privacy::residual::CellId;
-use publication::dimension::{Dimension, NOWHERE};
+use publication::dimension::Dimension::{self, Brand, Category, PresentIn, PresentLad, Site};
+use publication::dimension::NOWHERE;
 
-use super::Table;
-use super::cell_index::CellIndex;
-use planning::plan::{Family, Marginal, PrivatePlan};
+use super::guard::{Drawn, Guard};
+use planning::plan::PrivatePlan;
 
-/// The shown cells of such brands, categories and authorities, in every table that has them.
-pub(super) fn cells(
-    plan: &PrivatePlan,
-    cell_index: &CellIndex<'_>,
-    shown: &[Table],
-) -> Vec<CellId> {
-    use Dimension::{Brand, Category, PresentIn, PresentLad, Site};
-    let levels = [(Site, Brand), (Site, Category), (Brand, Category), (PresentIn, PresentLad)];
-    let mut cells: Vec<CellId> =
-        levels.into_iter().flat_map(|it| of_level(plan, cell_index, shown, it)).collect();
-    cells.sort_unstable();
-    cells.dedup();
-    cells
+pub(super) struct NearDuplicates<'all>(pub(super) &'all Drawn<'all>);
+
+impl Guard for NearDuplicates<'_> {
+    /// The shown cells of such brands, categories and authorities, in every table that has them.
+    fn at_once(&self) -> Vec<CellId> {
+        let levels = [(Site, Brand), (Site, Category), (Brand, Category), (PresentIn, PresentLad)];
+        let cells = levels.into_iter().flat_map(|it| self.of_level(it).unwrap_or_default());
+        cells.filter(|it| !self.0.judge.is_noisy([*it], [])).collect()
+    }
 }
 
 /// A table whose first rows are the values of one dimension.
-struct ByValue<'all> {
+struct ByValue {
     at: usize,
-    shown: &'all Table,
     /// The cells of one value.
     groups: u64,
     /// Whether the last of these has all people of the value.
     has_totals: bool,
 }
 
-impl<'all> ByValue<'all> {
-    fn all(plan: &PrivatePlan, shown: &'all [Table], rows: Dimension) -> Vec<Self> {
-        let of = |(at, ((family, it), shown)): (usize, ((&Family, &Marginal), &'all Table))| {
+impl NearDuplicates<'_> {
+    fn tables(&self, rows: Dimension) -> Vec<ByValue> {
+        let plan = self.0.index.plan;
+        let tables = plan.marginals().enumerate().filter_map(|(at, (family, it))| {
             let (first, others) = family.rows.split_first()?;
             let ends_with_any = others.iter().all(|it| plan.codes.any(*it).is_some());
-            (*first == rows && family.is_on_rows(it)).then(|| Self {
+            (*first == rows && family.is_on_rows(it)).then(|| ByValue {
                 at,
-                shown,
                 groups: (plan.cells_of(others) * plan.cells_of(&it.by)).max(1),
                 has_totals: ends_with_any && it.by.is_empty(),
             })
-        };
-        plan.marginals().zip(shown).enumerate().filter_map(of).collect()
+        });
+        tables.collect()
     }
 
-    /// The last cell of a value.
-    fn total(&self, value: u32) -> u64 {
-        (u64::from(value) + 1) * self.groups - 1
+    /// The value of each shown cell of some tables, and the cell.
+    fn cells(&self, tables: &[ByValue]) -> Vec<(u64, CellId)> {
+        let shown = tables.iter().flat_map(|it| self.0.shown(it.at).map(|id| (it.groups, id)));
+        shown.map(|(groups, id)| (self.0.index.place(id).1 / groups, id)).collect()
     }
 
-    /// Whether the total of a value passes the guard beside that of another table; one that failed its gate counts as its threshold.
-    fn exceeds(&self, value: u32, other: &Self, theirs: u32) -> bool {
-        let (own, theirs) = (self.total(value), other.total(theirs));
-        let gates = [self.shown.mechanism.gate(own), other.shown.mechanism.gate(theirs)];
-        let margin = derived::margin(gates[0].variance, gates[1].variance);
-        let less = other.shown.people(theirs).unwrap_or(gates[1].threshold);
+    fn of_level(&self, (part, whole): (Dimension, Dimension)) -> Option<Vec<CellId>> {
+        let (drawn, [parts, wholes]) = (self.0, [part, whole].map(|it| self.tables(it)));
+        let [of_parts, of_wholes] = [&parts, &wholes].map(|it| it.iter().find(|it| it.has_totals));
+        let (of_parts, of_wholes) = (of_parts?, of_wholes?);
+        let total =
+            |of: &ByValue, at: u32| drawn.index.cell(of.at, (u64::from(at) + 1) * of.groups - 1);
         // Two families clip the same people differently: a quarter more does not distinguish them.
-        let less = less + other.shown.mechanism.cut() * less.div_ceil(4);
-        self.shown
-            .people(own)
-            .is_some_and(|it| derived::share_allowed(it, less, gates[0].floor, margin))
+        let exceeds = |one, other| drawn.exceeds(one, other, |it| it.div_ceil(4));
+        let shown: BTreeSet<u64> = self.cells(&parts).into_iter().map(|it| it.0).collect();
+        // A brand can reach beyond a category, and a district beyond an authority.
+        let doubled = overlaps(drawn.index.plan, part, whole).into_iter().filter(|it| {
+            let (part, whole) = (total(of_parts, it.0), total(of_wholes, it.1));
+            shown.contains(&it.0.into()) && !exceeds(whole, part) && !exceeds(part, whole)
+        });
+        let doubled: BTreeSet<u64> = doubled.map(|it| it.1.into()).collect();
+        Some(
+            self.cells(&wholes)
+                .into_iter()
+                .filter(|it| doubled.contains(&it.0))
+                .map(|it| it.1)
+                .collect(),
+        )
     }
-
-    /// The value of each shown cell, and the cell.
-    fn cells(&self) -> impl Iterator<Item = (u64, u64)> {
-        self.shown.cells.iter().map(|it| (it.0 / self.groups, it.0))
-    }
-}
-
-/// The same for one pair of dimensions.
-fn of_level(
-    plan: &PrivatePlan,
-    cell_index: &CellIndex<'_>,
-    shown: &[Table],
-    (part, whole): (Dimension, Dimension),
-) -> Vec<CellId> {
-    let [parts, wholes] = [part, whole].map(|it| ByValue::all(plan, shown, it));
-    let [Some(of_parts), Some(of_wholes)] =
-        [&parts, &wholes].map(|tables| tables.iter().find(|it| it.has_totals))
-    else {
-        return Vec::new();
-    };
-    let shown_parts: BTreeSet<u64> = parts.iter().flat_map(ByValue::cells).map(|it| it.0).collect();
-    // A brand can reach beyond a category, and a district beyond an authority.
-    let are_apart = |part: u32, whole: u32| {
-        of_wholes.exceeds(whole, of_parts, part) || of_parts.exceeds(part, of_wholes, whole)
-    };
-    let doubled: BTreeSet<u64> = overlaps(plan, part, whole)
-        .into_iter()
-        .filter(|&(part, whole)| shown_parts.contains(&part.into()) && !are_apart(part, whole))
-        .map(|it| it.1.into())
-        .collect();
-    let cells = wholes.iter().flat_map(|table| {
-        let own = table.cells().filter(|it| doubled.contains(&it.0));
-        own.map(|it| cell_index.cell(table.at, it.1))
-    });
-    cells.collect()
 }
 
 /// The pairs of values that have a site or a sector in common.
@@ -127,7 +98,13 @@ mod tests {
     use reference::{Geography, Site, SiteList};
 
     use super::*;
-    use planning::plan::Mechanism;
+    use crate::release::Table;
+    use crate::release::cell_index::CellIndex;
+    use planning::plan::{Family, Marginal, Mechanism};
+
+    fn cells(index: &CellIndex<'_>, shown: &[Table]) -> Vec<CellId> {
+        NearDuplicates(&Drawn::new(index, shown, None)).at_once()
+    }
 
     fn plan() -> PrivatePlan {
         let table = |name: &str, by: &[Dimension]| Marginal {
@@ -184,18 +161,10 @@ mod tests {
         let plan = plan();
         let cost = Budget { rho: "0.005".parse().unwrap(), delta: "1e-12".parse().unwrap() };
         let mechanism = Mechanism::new(Floor::QUORUM, CellLimit::ONE, cost, None).unwrap();
-        let table = |cells: &[(u64, u64)]| Table {
-            factors: Vec::new(),
-            mechanism: mechanism.clone(),
-            cells: cells.to_vec(),
-            figures: Vec::new(),
-            sums: Vec::new(),
-            quantiles: None,
-            is_left_out: false,
-        };
+        let table = |cells: &[(u64, u64)]| Table::drawn(mechanism.clone(), cells.to_vec());
         let cell_index = CellIndex::new(&plan);
         let expected: Vec<CellId> = expected.iter().map(|it| cell_index.cell(it.0, it.1)).collect();
-        assert_eq!(cells(&plan, &cell_index, &shown.map(table)), expected);
+        assert_eq!(cells(&cell_index, &shown.map(table)), expected);
     }
 
     #[test]
@@ -216,7 +185,6 @@ mod tests {
 
     #[test]
     fn an_authority_that_is_nearly_one_district_goes_with_all_its_groups() {
-        use Dimension::{Category, PresentIn, PresentLad};
         let mut plan = plan();
         let sites = SiteList::built_in();
         plan.codes = Codes::new(Geography::built_in(), sites, &["ZE".to_owned()]).and_any(Category);
@@ -236,7 +204,7 @@ mod tests {
                     vec![(groups - 1, authority)],
                     vec![(0, 900)],
                 ];
-                cells(&plan, &cell_index, &shown.map(|it| Table::drawn(mechanism.clone(), it)))
+                cells(&cell_index, &shown.map(|it| Table::drawn(mechanism.clone(), it)))
             };
             assert_eq!(
                 hidden(4_507, 4_516),

@@ -3,106 +3,99 @@
 //! The people of a ring, and those from one authority, live in known sectors. So do those of the hidden parts of a place, whose
 //! sum is its total less its published parts. Such cells have nobody in common if their sectors lie apart, so the base of the home
 //! around them, less their sum, is a group of people. A linear program finds the largest sum, and cells are hidden until it
-//! leaves a quorum. The decision uses only numbers that passed their gates, and the map.
+//! leaves a quorum.
 //! Proof: ../release.md. Source: privacy model §4, §6; Schrijver 1986, chapter 7 (duality; here, of fractional set packing).
 
 mod places;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use error::Code;
 use microlp::{ComparisonOp, LinearExpr, OptimizationDirection, Problem, SolveOutcome};
 use privacy::residual::CellId;
-use privacy::{Floor, derived};
 use publication::dimension::Dimension::PresentIn;
 
-use self::places::{Homes, Place};
-use super::Table;
-use super::cell_index::CellIndex;
-use super::draws::{self, Draw};
+use self::places::{Known, Place};
+use super::guard::{self, Draw, Drawn, Guard, Judge, Stays};
 use error::{Error, Result};
-use planning::plan::PrivatePlan;
 
 /// Known cells, by the sectors in which their people live. Their people are rounded up to what the base counts.
 type BySectors = BTreeMap<Vec<usize>, Vec<Draw>>;
 
-/// One table of bases by home, and the places whose parts lie in these homes.
-pub(super) struct Packing {
-    bases: Vec<Draw>,
-    places: Vec<Place>,
-    floor: Floor,
+/// Each table of bases by home, and the places whose parts lie in these homes.
+pub(super) struct Packing<'all> {
+    tables: Vec<(Vec<Draw>, Vec<Place>)>,
+    judge: Judge<'all>,
 }
 
-impl Packing {
-    /// One guard for each table of bases by home.
-    pub(super) fn all(
-        plan: &PrivatePlan,
-        cell_index: &CellIndex<'_>,
-        drawn: &[Table],
-    ) -> Vec<Self> {
-        let guards = plan.marginals().enumerate().filter_map(|(table, (family, base))| {
+impl Guard for Packing<'_> {
+    fn further(&self, stays: Stays<'_>) -> Result<Vec<CellId>> {
+        let each = self.tables.iter().map(|it| self.beside(&it.0, &it.1, stays));
+        Ok(each.collect::<Result<Vec<_>>>()?.concat())
+    }
+}
+
+impl<'all> Packing<'all> {
+    pub(super) fn all(drawn: &Drawn<'all>) -> Self {
+        let plan = drawn.index.plan;
+        let tables = plan.marginals().enumerate().filter_map(|(table, (family, base))| {
             let [home] = base.by[..] else { return None };
             let mut parts = family.marginals.iter().filter(|it| family.is_on_rows(it));
             let is_clipped_alike = parts.any(|it| it.weights.is_some() == base.weights.is_some());
             let is_base =
                 family.rows == [PresentIn] && !family.is_on_rows(base) && is_clipped_alike;
-            (is_base && home.is_home()).then(|| Self {
-                bases: (0..plan.cells_of(&[home]))
-                    .map(|it| Draw::of(cell_index, drawn, table, it))
-                    .collect(),
-                places: places::all(plan, cell_index, drawn, home),
-                floor: plan.floor,
-            })
+            let bases = (0..plan.cells_of(&[home])).map(|it| drawn.draw(table, it));
+            (is_base && home.is_home()).then(|| (bases.collect(), places::all(drawn, home)))
         });
-        guards.collect()
+        Self { tables: tables.collect(), judge: drawn.judge }
     }
 
-    /// The cells that must go next, given those that stay.
-    ///
-    /// # Errors
-    /// A fault when a linear program has no optimum.
-    pub(super) fn further(&self, stays: impl Fn(&CellId) -> bool) -> Result<Vec<CellId>> {
+    /// The cells that must go next beside one table of bases.
+    fn beside(&self, bases: &[Draw], places: &[Place], stays: Stays<'_>) -> Result<Vec<CellId>> {
         let (mut hidden, mut by_home) = (Vec::new(), BTreeMap::<usize, BySectors>::new());
-        for place in &self.places {
-            let known = place.known(&stays);
-            for (homes, cell) in &known {
-                if let Some((home, sectors)) = homes.only() {
-                    let within = by_home.entry(home).or_default();
-                    within.entry(sectors.to_vec()).or_default().push(*cell);
-                } else {
-                    let from = |home| place.from(home).filter(|it| stays(&it.id));
-                    hidden.extend(self.exhausting_several(homes.all(), &known, from));
+        for place in places {
+            let known = place.known(stays);
+            for Known { homes, draw, cells: [added, taken] } in &known {
+                // Where the people of the place from a home are published, they bound these cells more closely than its base.
+                let from = |home: &usize| {
+                    place.from(*home).filter(|it| homes.only().is_none() && stays(&it.id))
+                };
+                let mut bounds: Vec<Draw> =
+                    homes.all.iter().map(|it| from(it).unwrap_or(bases[*it])).collect();
+                // A difference without a base is for the guard of structural zeros, which knows when it is nobody.
+                if homes.all.iter().all(|it| from(it).is_some())
+                    || self
+                        .judge
+                        .is_noisy([&guard::ids(&bounds)[..], taken].concat(), added.clone())
+                {
+                    continue;
                 }
+                if let Some(home) = homes.only() {
+                    let within = by_home.entry(home).or_default();
+                    within.entry(homes.sectors.clone()).or_default().push(*draw);
+                    continue;
+                }
+                bounds.retain(|it| it.people.is_some());
+                let within =
+                    known.iter().filter(|it| it.homes.all.is_subset(&homes.all)).map(|it| &it.draw);
+                let taken: Vec<_> =
+                    within.clone().filter_map(|it| Some((it.people?, it.id))).collect();
+                let (all, margin) = (
+                    bounds.iter().filter_map(|it| it.people),
+                    guard::margin(bounds.iter().chain(within)),
+                );
+                hidden.extend(to_hide(all.sum(), &taken, self.judge, margin));
             }
         }
         for (home, within) in by_home {
-            hidden.extend(exhausting(self.bases[home], within, self.floor)?);
+            hidden.extend(exhausting(bases[home], within, self.judge)?);
         }
         Ok(hidden)
-    }
-
-    /// The cell that must go, if the cells of one place within several homes may leave less than a quorum of their bases.
-    ///
-    /// Where the people of the place `from` a home are published, they bound these cells more closely than its base.
-    fn exhausting_several(
-        &self,
-        homes: &BTreeSet<usize>,
-        known: &[(Homes, Draw)],
-        from: impl Fn(usize) -> Option<Draw>,
-    ) -> Option<CellId> {
-        // A difference without a base is for the guard of structural zeros, which knows when it is nobody.
-        homes.iter().find(|it| from(**it).is_none())?;
-        let bounds = homes.iter().map(|it| from(*it).unwrap_or(self.bases[*it]));
-        let bounds: Vec<Draw> = bounds.filter(|it| it.people.is_some()).collect();
-        let within = || known.iter().filter(|it| it.0.all().is_subset(homes)).map(|it| &it.1);
-        let taken: Vec<_> = within().filter_map(|it| Some((it.people?, it.id))).collect();
-        let margin = draws::margin(bounds.iter().chain(within()));
-        to_hide(bounds.iter().filter_map(|it| it.people).sum(), &taken, self.floor, margin)
     }
 }
 
 /// The cells within one home that must go.
-fn exhausting(base: Draw, mut within: BySectors, floor: Floor) -> Result<Vec<CellId>> {
+fn exhausting(base: Draw, mut within: BySectors, judge: Judge<'_>) -> Result<Vec<CellId>> {
     let Some(all) = base.people else {
         return Ok(within.values().flatten().map(|it| it.id).collect());
     };
@@ -114,8 +107,8 @@ fn exhausting(base: Draw, mut within: BySectors, floor: Floor) -> Result<Vec<Cel
             Some((&sectors[..], Draw { margin, ..*cells.iter().max_by_key(|it| it.people)? }))
         });
         let largest: Vec<(&[usize], Draw)> = largest.collect();
-        let margin = draws::margin(largest.iter().map(|it| &it.1).chain([&base]));
-        let Some(cell) = to_hide(all, &heaviest_packing(&largest)?, floor, margin) else {
+        let margin = guard::margin(largest.iter().map(|it| &it.1).chain([&base]));
+        let Some(cell) = to_hide(all, &heaviest_packing(&largest)?, judge, margin) else {
             return Ok(hidden);
         };
         for cells in within.values_mut() {
@@ -126,12 +119,12 @@ fn exhausting(base: Draw, mut within: BySectors, floor: Floor) -> Result<Vec<Cel
 }
 
 /// If `taken` may leave less than a quorum of `all`: the smallest cell that makes up the shortfall, or else the largest.
-fn to_hide(all: u64, taken: &[(u64, CellId)], floor: Floor, margin: u64) -> Option<CellId> {
+fn to_hide(all: u64, taken: &[(u64, CellId)], judge: Judge<'_>, margin: u64) -> Option<CellId> {
     let less: u64 = taken.iter().map(|it| it.0).sum();
-    let shortfall = (less + u64::from(floor.people()) + margin).saturating_sub(all);
+    let shortfall = (less + u64::from(judge.floor.people()) + margin).saturating_sub(all);
     let enough = taken.iter().filter(|it| it.0 >= shortfall).min();
     let cell = enough.or_else(|| taken.iter().max())?.1;
-    (!derived::share_allowed(all, less, floor, margin)).then_some(cell)
+    (!judge.leaves(all, less, margin)).then_some(cell)
 }
 
 /// The shares of cells with the most people that use each sector at most once: the people of each share, rounded up, and its cell.

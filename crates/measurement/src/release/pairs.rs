@@ -1,83 +1,68 @@
 //! The guard of cross-visits: the people of two places are published only if each place keeps a quorum without them.
 //!
 //! A place that is paired with itself has all of its people. Its people less those of two of its pairs, plus those of the pair of the
-//! other two places, are a group too, and must hold a quorum. The decision uses only numbers that passed their gates.
+//! other two places, are a group too, and must hold a quorum.
 //! Proof: ../release.md. Source: privacy model §4 (derived-count guard); Padberg 1989, The Boolean quadric polytope (triangle inequalities).
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use privacy::derived;
 use privacy::residual::CellId;
 use publication::View;
 
-use super::Table;
-use super::cell_index::CellIndex;
-use super::draws::{self, Draw};
-use planning::plan::PrivatePlan;
+use super::guard::{self, Drawn, Guard};
 
-/// The shown pairs of different places that fail the guard against either place, or in a triangle.
-pub(super) fn cells(
-    plan: &PrivatePlan,
-    cell_index: &CellIndex<'_>,
-    shown: &[Table],
-) -> Vec<CellId> {
-    let tables = plan.marginals().zip(shown).enumerate().filter(|_| plan.view == View::Pair);
-    let unguarded = tables.flat_map(|(at, ((family, _), table))| {
-        let places = plan.cells_of(&family.rows).isqrt().max(1);
-        let hidden = unguarded(table, places).collect();
-        let hidden =
-            with_triangles(table, places, hidden, |it| Draw::of(cell_index, shown, at, it));
-        hidden.into_iter().map(move |cell| cell_index.cell(at, cell))
-    });
-    unguarded.collect()
-}
+pub(super) struct Pairs<'all>(pub(super) &'all Drawn<'all>);
 
-/// The same in one table of `places` times `places` cells.
-fn unguarded(table: &Table, places: u64) -> impl Iterator<Item = u64> {
-    let fails = move |&&(cell, both): &&(u64, u64)| {
-        let leaves_quorum = |place: u64| {
-            let whole = place * places + place;
-            let gates = [whole, cell].map(|it| table.mechanism.gate(it));
-            let margin = derived::margin(gates[0].variance, gates[1].variance);
-            let both = both + table.mechanism.cut();
-            table
-                .people(whole)
-                .is_some_and(|all| derived::share_allowed(all, both, gates[0].floor, margin))
-        };
-        let (one, other) = (cell / places, cell % places);
-        one != other && !(leaves_quorum(one) && leaves_quorum(other))
-    };
-    table.cells.iter().filter(fails).map(|it| it.0)
+impl Guard for Pairs<'_> {
+    /// The shown pairs of different places that fail the guard against either place, or in a triangle.
+    fn at_once(&self) -> Vec<CellId> {
+        let (drawn, index) = (self.0, self.0.index);
+        let tables = index.tables.iter().enumerate().filter(|_| index.plan.view == View::Pair);
+        let hidden = tables.flat_map(|(at, (family, _))| {
+            let places = index.plan.cells_of(&family.rows).isqrt().max(1);
+            let pair = |one: u64, other: u64| index.cell(at, one * places + other);
+            let unguarded = drawn.shown(at).filter(|id| {
+                let cell = index.place(*id).1;
+                let ends = [cell / places, cell % places];
+                ends[0] != ends[1] && !ends.iter().all(|it| drawn.are_apart(pair(*it, *it), *id))
+            });
+            with_triangles(drawn, places, &pair, unguarded.collect())
+        });
+        hidden.collect()
+    }
 }
 
 /// Adds to `hidden` the smallest pair of each triangle that may leave less than a quorum, in both of its orders.
 fn with_triangles(
-    table: &Table,
+    drawn: &Drawn<'_>,
     places: u64,
-    mut hidden: BTreeSet<u64>,
-    draw: impl Fn(u64) -> Draw,
-) -> BTreeSet<u64> {
-    let drawn: BTreeMap<u64, Draw> = table.cells.iter().map(|it| (it.0, draw(it.0))).collect();
-    let orders = |one: u64, other: u64| [one * places + other, other * places + one];
-    for apex in 0..places {
-        let Some(all) = drawn.get(&(apex * places + apex)) else { continue };
-        let floor = table.mechanism.gate(apex * places + apex).floor;
-        let is_paired = |it: &u64| orders(apex, *it).iter().any(|it| drawn.contains_key(it));
-        let others: Vec<u64> = (0..places).filter(|it| *it != apex).filter(is_paired).collect();
+    pair: &dyn Fn(u64, u64) -> CellId,
+    mut hidden: BTreeSet<CellId>,
+) -> BTreeSet<CellId> {
+    let orders = |one: u64, other: u64| [pair(one, other), pair(other, one)];
+    let has_passed = |it: &CellId| drawn.people(*it).is_some();
+    for apex in (0..places).filter(|it| has_passed(&pair(*it, *it))) {
+        let all = drawn.of(pair(apex, apex));
+        let is_paired = |it: &u64| *it != apex && orders(apex, *it).iter().any(has_passed);
+        let others: Vec<u64> = (0..places).filter(is_paired).collect();
         for (at, &one) in others.iter().enumerate() {
             for &other in &others[..at] {
                 let sides = [orders(apex, one), orders(apex, other), orders(one, other)];
-                let shown = |side: [u64; 2]| {
-                    side.iter().filter(|it| !hidden.contains(it)).find_map(|it| drawn.get(it))
-                };
-                let [Some(first), Some(second), Some(third)] = sides.map(shown) else { continue };
+                let shown = sides.map(|side| {
+                    side.into_iter()
+                        .find(|it| !hidden.contains(it) && has_passed(it))
+                        .map(|it| drawn.of(it))
+                });
+                let [Some(first), Some(second), Some(third)] = shown else { continue };
                 let people = [first, second, third].map(|it| it.people.unwrap_or_default());
                 let added = all.people.unwrap_or_default() + people[2];
-                let taken = people[0] + people[1] + 2 * table.mechanism.cut();
-                let margin = draws::margin([all, first, second, third].into_iter());
-                if !derived::share_allowed(added, taken, floor, margin) {
+                let taken = people[0] + people[1] + 2 * drawn.cut(all.id);
+                let margin = guard::margin([all, first, second, third].iter());
+                if !drawn.judge.leaves(added, taken, margin)
+                    && !drawn.judge.is_noisy([all.id, third.id], [first.id, second.id])
+                {
                     let smallest = people.into_iter().zip(sides).min().into_iter();
-                    hidden.extend(smallest.flat_map(|it| it.1).filter(|it| drawn.contains_key(it)));
+                    hidden.extend(smallest.flat_map(|it| it.1).filter(has_passed));
                 }
             }
         }
@@ -87,42 +72,46 @@ fn with_triangles(
 
 #[cfg(test)]
 mod tests {
-    use privacy::{Budget, CellLimit, Floor};
+    use publication::dimension::Dimension::PresentLad;
 
     use super::*;
+    use crate::release::Table;
+    use crate::release::cell_index::CellIndex;
+    use crate::release::suppress::tests::products::plans;
     use planning::plan::Mechanism;
 
-    /// σ = 10, so the margin of two draws is 92.
-    fn table(cells: &[(u64, u64)]) -> Table {
-        let cost = Budget { rho: "0.005".parse().unwrap(), delta: "1e-12".parse().unwrap() };
-        let mechanism = Mechanism::new(Floor::QUORUM, CellLimit::ONE, cost, None).unwrap();
-        Table::drawn(mechanism, cells.to_vec())
+    /// The cells that go of a table of three places; σ = 10, so the margin of two draws is 92.
+    fn hidden(people: [u64; 9]) -> Vec<u64> {
+        let plan = plans(&["BL", "OL"]).into_iter().find(|it| it.view == View::Pair).unwrap();
+        let cost =
+            privacy::Budget { rho: "0.005".parse().unwrap(), delta: "1e-12".parse().unwrap() };
+        let mechanism = Mechanism::new(plan.floor, privacy::CellLimit::ONE, cost, None).unwrap();
+        let places = plan.cells_of(&[PresentLad]);
+        let cells = (0..).zip(people).map(|(at, it)| (at / 3 * places + at % 3, it));
+        let tables = [Table::drawn(mechanism, cells.filter(|it| it.1 > 0).collect())];
+        let index = CellIndex::new(&plan);
+        let hidden = Pairs(&Drawn::new(&index, &tables, None)).at_once().into_iter();
+        hidden.map(|it| index.place(it).1).map(|it| it / places * 3 + it % places).collect()
     }
 
     #[test]
     fn two_pairs_that_cover_a_place_hide_the_smallest_side_of_their_triangle() {
         // 6,500 people of the first place stay in the second, 6,500 in the third, and 2,500 of these in both.
-        let hidden = |first: u64, before: &[u64]| {
-            let people = [first, 6_500, 6_500, 6_500, 10_500, 2_500, 6_500, 2_500, 10_500];
-            let table = table(&(0..).zip(people).collect::<Vec<_>>());
-            let draw = |it| Draw { id: CellId(0), people: table.people(it), margin: 92 };
-            Vec::from_iter(with_triangles(&table, 3, before.iter().copied().collect(), draw))
+        let of = |first, one, other| {
+            hidden([first, one, 6_500, other, 10_500, 2_500, 6_500, 2_500, 10_500])
         };
-        assert_eq!(hidden(10_520, &[]), [5, 7]);
-        assert_eq!(hidden(10_520, &[1]), [1, 5, 7], "the other order tells the same");
-        assert_eq!(hidden(10_520, &[1, 3]), [1, 3]);
+        assert_eq!(of(10_520, 6_500, 6_500), [5, 7]);
+        assert_eq!(of(10_520, 10_490, 6_500), [1, 5, 7], "the other order tells the same");
+        assert_eq!(of(10_520, 10_490, 10_490), [1, 3]);
         // Four draws have a margin of 131.
-        assert_eq!(hidden(10_680, &[]), [5, 7]);
-        assert!(hidden(10_681, &[]).is_empty());
+        assert_eq!(of(10_680, 6_500, 6_500), [5, 7]);
+        assert!(of(10_681, 6_500, 6_500).is_empty());
     }
 
     #[test]
     fn a_pair_that_is_nearly_all_of_either_place_is_suppressed() {
-        let check = |cells: &[(u64, u64)], expected: &[u64]| {
-            assert_eq!(unguarded(&table(cells), 2).collect::<Vec<_>>(), expected);
-        };
-        check(&[(0, 9_000), (1, 858), (2, 850), (3, 1_000)], &[]);
-        check(&[(0, 9_000), (1, 859), (2, 850), (3, 1_000)], &[1]);
-        check(&[(0, 9_000), (1, 300), (2, 300)], &[1, 2]);
+        assert!(hidden([9_000, 858, 0, 850, 1_000, 0, 0, 0, 0]).is_empty());
+        assert_eq!(hidden([9_000, 859, 0, 850, 1_000, 0, 0, 0, 0]), [1]);
+        assert_eq!(hidden([9_000, 300, 0, 300, 0, 0, 0, 0, 0]), [1, 3]);
     }
 }

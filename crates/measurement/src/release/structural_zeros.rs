@@ -2,18 +2,16 @@
 //!
 //! A home lies in one ring, and a worker or resident stays on 2 days or more, most workers on 5. So some bands, less the cells that lie wholly in them, are a
 //! group of people. Each such group must be empty by public facts, or hold a quorum. Until then the smallest cell of its
-//! difference is hidden. A ring within one home area is hidden if the people from there are nearly its base. The decision uses only numbers that passed their gates, and the map.
+//! difference is hidden. A ring within one home area is hidden if the people from there are nearly its base.
 //! Proof: ../release.md. Source: privacy model §4, §6; Gale 1957 (supply and demand in a network).
 
+use error::Result;
 use privacy::residual::CellId;
-use privacy::{Floor, derived};
 use publication::dimension::Dimension::{self, HomeDistance, PresentIn, Segment, VisitFrequency};
 use publication::dimension::{NOWHERE, bands};
 
-use super::Table;
 use super::bases::Bases;
-use super::cell_index::CellIndex;
-use super::draws::{self, Draw};
+use super::guard::{self, Draw, Drawn, Guard, Judge, Stays};
 use planning::plan::{Family, Marginal, PrivatePlan};
 
 /// A set of the bands of one table, as bits.
@@ -39,20 +37,23 @@ struct Difference {
 }
 
 /// Each district that has a published band, with each pair of its tables that have structural zeros.
-pub(super) struct StructuralZeros {
+pub(super) struct StructuralZeros<'all> {
     crossings: Vec<Crossing>,
     /// Rings of which no place of homes is known to keep a quorum of its base outside the district.
     near_bases: Vec<CellId>,
-    floor: Floor,
+    judge: Judge<'all>,
 }
 
-impl StructuralZeros {
-    pub(super) fn new(
-        plan: &PrivatePlan,
-        cell_index: &CellIndex<'_>,
-        drawn: &[Table],
-        bases: &Bases<'_>,
-    ) -> Self {
+impl Guard for StructuralZeros<'_> {
+    fn further(&self, stays: Stays<'_>) -> Result<Vec<CellId>> {
+        let crossed = self.crossings.iter().filter_map(|it| it.further(self.judge, stays));
+        Ok(crossed.chain(self.near_bases.iter().copied().filter(stays)).collect())
+    }
+}
+
+impl<'all> StructuralZeros<'all> {
+    pub(super) fn new(drawn: &Drawn<'all>, bases: &Bases<'_>) -> Self {
+        let plan = drawn.index.plan;
         let of_districts = |(_, (family, it)): &(usize, (&Family, &Marginal))| {
             family.rows == [PresentIn] && family.is_on_rows(it) && !family.is_non_nested(it)
         };
@@ -75,18 +76,17 @@ impl StructuralZeros {
             let (count, groups) = (plan.cells_of(&[band]), plan.cells_of(by));
             let districts = plan.codes.list(PresentIn).positions().iter().enumerate();
             for (district, &place) in districts.filter(|it| *it.1 != NOWHERE) {
-                let (place, draw) =
-                    (u64::from(place), |at, it| Draw::of(cell_index, drawn, at, it));
+                let place = u64::from(place);
                 let cells = place * count..(place + 1) * count;
-                if cells.clone().all(|it| drawn[banded].people(it).is_none()) {
+                if cells.clone().all(|it| drawn.tables[banded].people(it).is_none()) {
                     continue;
                 }
                 let mut own = Crossing {
-                    total: draw(totals, place),
-                    bands: cells.map(|it| draw(banded, it)).collect(),
+                    total: drawn.draw(totals, place),
+                    bands: cells.map(|it| drawn.draw(banded, it)).collect(),
                     parts: Vec::new(),
                     of_failed: 0,
-                    cut: drawn[table].mechanism.cut(),
+                    cut: drawn.tables[table].mechanism.cut(),
                 };
                 let possible =
                     home.map_or_else(|| of_segments.to_vec(), |it| of_homes(plan, it, district));
@@ -100,13 +100,13 @@ impl StructuralZeros {
                     let cell = place * groups + group;
                     // The guard is slow, and one part that passes it is enough for a band.
                     if bits & !apart != 0 {
-                        match bases.leaves_a_quorum(cell_index.cell(table, cell)) {
+                        match bases.leaves_a_quorum(drawn.index.cell(table, cell)) {
                             Some(false) => near |= bits,
                             _ => apart |= bits,
                         }
                     }
-                    match drawn[table].people(cell) {
-                        Some(_) => own.parts.push((draw(table, cell), bits)),
+                    match drawn.tables[table].people(cell) {
+                        Some(_) => own.parts.push((drawn.draw(table, cell), bits)),
                         None => own.of_failed |= bits,
                     }
                 }
@@ -116,13 +116,7 @@ impl StructuralZeros {
                 crossings.push(own);
             }
         }
-        Self { crossings, near_bases, floor: plan.floor }
-    }
-
-    /// The cells that must go next, given those that stay.
-    pub(super) fn further(&self, stays: impl Fn(&CellId) -> bool) -> impl Iterator<Item = CellId> {
-        let near_bases: Vec<CellId> = self.near_bases.iter().copied().filter(&stays).collect();
-        self.crossings.iter().filter_map(move |it| it.further(self.floor, &stays)).chain(near_bases)
+        Self { crossings, near_bases, judge: drawn.judge }
     }
 }
 
@@ -145,31 +139,23 @@ fn of_homes(plan: &PrivatePlan, home: Dimension, district: usize) -> Vec<Bits> {
 
 impl Crossing {
     /// The smallest cell of the shortest difference that may be a small group.
-    fn further(&self, floor: Floor, stays: impl Fn(&CellId) -> bool) -> Option<CellId> {
-        let smallest = |of: &mut dyn Iterator<Item = &Draw>| {
-            let parts = of.filter(|it| it.id != self.total.id && stays(&it.id));
-            parts.min_by_key(|it| it.people).map(|it| it.id)
-        };
+    fn further(&self, judge: Judge<'_>, stays: Stays<'_>) -> Option<CellId> {
         // The argument needs the people of the hidden cells of each table together.
         if !stays(&self.total.id) {
-            return smallest(&mut self.bands.iter());
+            return guard::smallest(&self.bands, stays);
         }
         let hidden = self.numbered().filter(|it| !stays(&it.1.id)).fold(0, |all, it| all | it.0);
         let known = (1..1 << self.bands.len()).filter(|it| [0, hidden].contains(&(it & hidden)));
-        let unsure = known.filter_map(|it| self.difference(it, hidden, &stays));
-        let failing = unsure.filter(|it| !it.passes(floor, self.cut));
-        smallest(&mut failing.min_by_key(|it| it.draws().count())?.draws())
+        let unsure = known.filter_map(|it| self.difference(it, hidden, stays));
+        let failing = unsure.filter(|it| !it.passes(judge, self.cut));
+        let shortest = failing.min_by_key(|it| it.draws().count())?;
+        guard::smallest(shortest.draws().filter(|it| it.id != self.total.id), stays)
     }
 
     /// The people of some bands less the cells that lie wholly in them; `None` if they are nobody, or hold a quorum whatever the noise was.
     ///
     /// `within` has all of the `hidden` bands or none of them.
-    fn difference(
-        &self,
-        within: Bits,
-        hidden: Bits,
-        stays: impl Fn(&CellId) -> bool,
-    ) -> Option<Difference> {
+    fn difference(&self, within: Bits, hidden: Bits, stays: Stays<'_>) -> Option<Difference> {
         let is_within = |bits: Bits| bits & !within == 0;
         let union = |of: &[(Draw, Bits)]| of.iter().fold(0, |all, it| all | it.1);
         let (shown, withdrawn): (Vec<(Draw, Bits)>, Vec<_>) =
@@ -215,12 +201,13 @@ impl Difference {
 
     /// Whether its sides differ by a quorum and the margin of all draws. Not every worker has 5 days,
     /// so either side may be the larger one.
-    fn passes(&self, floor: Floor, cut: u64) -> bool {
+    fn passes(&self, judge: Judge<'_>, cut: u64) -> bool {
         let sum = |of: &[Draw], cut| of.iter().filter_map(|it| it.people).map(|it| it + cut).sum();
-        let margin = draws::margin(self.draws());
-        let exceeds =
-            |one, other| derived::share_allowed(sum(one, 0), sum(other, cut), floor, margin);
-        exceeds(&self.added, &self.taken) || exceeds(&self.taken, &self.added)
+        let margin = guard::margin(self.draws());
+        let exceeds = |one, other| judge.leaves(sum(one, 0), sum(other, cut), margin);
+        exceeds(&self.added, &self.taken)
+            || exceeds(&self.taken, &self.added)
+            || judge.is_noisy(guard::ids(&self.added), guard::ids(&self.taken))
     }
 }
 

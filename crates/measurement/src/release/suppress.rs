@@ -1,35 +1,78 @@
 //! Complementary suppression: measures remainders and hides the cells that subtraction could exploit, before anything
 //! is published.
 //!
-//! (1) Mostly hidden tables in which sums cross are dropped. (2) The others become one lattice: each cell of a coarser
-//! table is the sum of cells of a finer one. (3) A part that nearly equals its total is suppressed, as is a category
-//! that is nearly one site, or an authority that is nearly one district. (4) OTHER is measured where the policy pays
-//! for it. (5) The kernel suppresses cells until no group smaller than a quorum can be derived from the rest, the bases,
-//! the bands of another family, structural zeros or a map. (6) Non-nested places are published if they reveal nothing
-//! new. Only step 4 sees more than released numbers; it uses the thresholded discrete Gaussian.
-//! Proof: ../release.md, privacy residual.md.
+//! (1) Mostly hidden tables in which sums cross are dropped. (2) The declared partitions of the others become one lattice.
+//! (3) OTHER is measured where the policy pays for it. (4) The kernel and the guards suppress cells in turn, until neither
+//! finds another. If the plan leaves noisy sums alone, the kernel sees only the others, and an audit reviews its result.
+//! (5) Places that cut across the others are withdrawn where they would tell too much. Only step 3 sees more than
+//! released numbers; it uses the thresholded discrete Gaussian. Proof: ../release.md, privacy residual.md.
 
-use error::Code;
-use privacy::residual::{
-    CellId, Lattice, LatticeError, Other, Relation, RelationId, Suppression, parts_to_suppress,
-    remainders, suppress,
-};
+use std::collections::{BTreeMap, BTreeSet};
+
+use error::{Code, Error, Result};
+use privacy::residual::{CellId, Other, RelationId, Remainder, remainders, suppress};
 use privacy::{ClippedCount, Entropy};
 
+use super::audit::Audit;
 use super::bands::Bands;
 use super::bases::Bases;
-use super::cell_index::{CellIndex, Sum};
+use super::cell_index::{CellIndex, narrow};
+use super::containment::Containment;
+use super::declared::{Kind, Partition, Sums, no_sums};
+use super::guard::{Drawn, Guard};
+use super::left_alone::LeftAlone;
+use super::near_duplicate::NearDuplicates;
 use super::packing::Packing;
+use super::pairs::Pairs;
 use super::structural_zeros::StructuralZeros;
-use super::{Table, no_randomness, sparse_table};
-use super::{near_duplicate, non_nested, pairs, within_any};
+use super::{Table, no_randomness, non_nested, sparse_table};
 use crate::count::Bounded;
-use error::{Error, Result};
-use planning::plan::{PrivatePlan, Untied, untied};
+use planning::plan::{PrivatePlan, Subtraction, Untied, untied};
+
+/// What suppression leaves beside the tables.
+#[derive(Default)]
+pub(super) struct Outcome {
+    /// One table per remainder, in plan order.
+    pub(super) others: Vec<Table>,
+    /// How many cells were suppressed.
+    pub(super) suppressed: usize,
+    /// The least standard error of a difference that was left alone for its noise.
+    pub(super) left_alone: Option<f64>,
+}
+
+/// A remainder that passed its gate; its relation is a position among the sums.
+struct Measured {
+    other: Other,
+    /// Its table among the remainders of the plan, and its cell.
+    place: (usize, u64),
+}
+
+/// The sums of a release, and what passed its gates.
+struct Passed<'all> {
+    sums: &'all Sums,
+    /// The noisy people of each cell of the sums.
+    answers: Vec<Option<u64>>,
+    measured: Vec<Measured>,
+}
+
+/// The cells that go, and the sums whose measured remainders do.
+type Withdrawn = (BTreeSet<CellId>, Vec<usize>);
+
+/// Every guard.
+fn guards<'all>(drawn: &'all Drawn<'all>, sums: &'all Sums) -> Vec<Box<dyn Guard + 'all>> {
+    let bases = Bases::new(drawn, &sums.all);
+    vec![
+        Box::new(Containment(drawn)),
+        Box::new(NearDuplicates(drawn)),
+        Box::new(Pairs(drawn)),
+        Box::new(Bands::new(drawn)),
+        Box::new(StructuralZeros::new(drawn, &bases)),
+        Box::new(bases),
+        Box::new(Packing::all(drawn)),
+    ]
+}
 
 /// Suppresses the unsafe cells of `tables`, and measures the remainders; `counts` are the exact ones.
-///
-/// Returns one table per remainder, in plan order, and how many cells were suppressed.
 ///
 /// # Errors
 /// A fault when the system's generator fails.
@@ -38,144 +81,172 @@ pub(super) fn tables(
     tables: &mut [Table],
     counts: &[Bounded],
     entropy: &mut dyn Entropy,
-) -> Result<(Vec<Table>, usize)> {
+) -> Result<Outcome> {
     if let Some(Untied { what, .. }) = untied(&plan.families) {
         return Err(Error::fault(Code::F03, format!("a plan that no policy allows: {what}")));
     }
-    let kept = sparse_table::kept(plan, tables);
-    let places = kept.places();
-    let mut staying: Vec<Table> = places.iter().map(|&it| tables[it].clone()).collect();
-    let exact: Vec<Bounded> = places.iter().map(|&it| counts[it].clone()).collect();
-    let (measured, mut suppressed) =
-        lattice(&kept.plan, &kept.sums, &mut staying, &exact, entropy)?;
-    for (place, table) in places.into_iter().zip(staying) {
-        tables[place] = table;
-    }
-    let across = plan.marginals().map(|(family, it)| family.is_non_nested(it));
-    for ((table, kept), across) in tables.iter_mut().zip(&kept.stays).zip(across) {
-        if !kept && !across {
-            suppressed += table.cells.len();
+    let cells = |tables: &[Table]| tables.iter().map(|it| it.cells.len()).sum::<usize>();
+    let (before, index) = (cells(tables), CellIndex::new(plan));
+    let kept = sparse_table::kept(&index, tables);
+    for ((table, kept), (family, it)) in tables.iter_mut().zip(&kept).zip(&index.tables) {
+        if !kept && !family.is_non_nested(it) {
             table.cells.clear();
             table.is_left_out = true;
         }
     }
-    suppressed += non_nested::withdraw(plan, tables);
-    let others = plan.remainders().map(|(family, it)| {
-        let mut own = kept.plan.remainders().zip(&measured);
-        let found = own.find(|((_, own), _)| own.name == it.name);
-        let nothing = || {
-            let mechanism = plan.remainder_mechanism(family, it)?;
-            Ok(Table::drawn(mechanism, Vec::new()))
-        };
-        found.map_or_else(nothing, |it| Ok(it.1.clone()))
+    let nested = plan.only(&kept);
+    let nested = index.only(&nested, &kept);
+    let is_audited = plan.rules.subtraction == Subtraction::RangeOrNoise;
+    let mut partitions = nested.partitions();
+    partitions.extend(is_audited.then(|| beside(&index, &kept)).into_iter().flatten());
+    let sums = index.sums(&partitions, tables);
+    let others = plan.remainders().map(|(family, it)| plan.remainder_mechanism(family, it));
+    let others = others.map(|it| Ok(Table::drawn(it?, Vec::new())));
+    let mut others = others.collect::<Result<Vec<Table>>>()?;
+
+    let all = Drawn::new(&index, tables, None);
+    let answers = sums.cells.iter().map(|it| all.people(*it)).collect();
+    let mut passed = Passed { sums: &sums, answers, measured: Vec::new() };
+    passed.measure((&index, &kept), &others, counts, entropy)?;
+    let noise = passed.measured.iter().map(|it| {
+        (
+            it.other.remainder.relation.0,
+            others[it.place.0].mechanism.gate(it.place.1).variance.to_f64(),
+        )
     });
-    Ok((others.collect::<Result<_>>()?, suppressed))
-}
+    let noise: BTreeMap<usize, f64> = noise.collect();
+    let variances = |gone: &BTreeSet<CellId>| -> Vec<Option<f64>> {
+        let shown = sums.cells.iter().zip(&passed.answers);
+        let shown = shown.map(|(id, it)| it.filter(|_| !gone.contains(id)).and(Some(id)));
+        shown.map(|id| Some(all.gate(*id?).variance.to_f64())).collect()
+    };
+    let first = variances(&BTreeSet::new());
+    let audit = is_audited.then(|| Audit::new(&sums, (&first, &noise), plan.floor)).transpose()?;
+    let staying: Vec<Table> =
+        tables.iter().zip(&kept).filter(|it| *it.1).map(|it| it.0.clone()).collect();
+    let drawn = Drawn::new(&nested, &staying, audit.as_ref());
+    let guards = guards(&drawn, &sums);
+    let mut must_go: BTreeSet<CellId> = guards.iter().flat_map(|it| it.at_once()).collect();
+    let telling = |gone: &BTreeSet<CellId>| non_nested::telling(&all, gone);
 
-/// The same for tables that are all kept; `sums` are those of `plan`.
-fn lattice(
-    plan: &PrivatePlan,
-    sums: &[Sum],
-    tables: &mut [Table],
-    counts: &[Bounded],
-    entropy: &mut dyn Entropy,
-) -> Result<(Vec<Table>, usize)> {
-    let cell_index = CellIndex::new(plan);
-    let relations: Vec<Relation> = sums.iter().map(|it| it.relation.clone()).collect();
-    let lattice = Lattice::new(cell_index.cells(), &relations).map_err(|cause| wrong(&cause))?;
-    let answers = cell_index.answers(tables);
-    let mut must_go = parts_to_suppress(cell_index.pairs(tables), plan.floor);
-    must_go.extend(near_duplicate::cells(plan, &cell_index, tables));
-    must_go.extend(pairs::cells(plan, &cell_index, tables));
-    must_go.extend(within_any::cells(plan, &cell_index, tables));
-    let unguarded = cell_index.without_twin();
-    must_go.extend(unguarded.into_iter().filter(|it| answers[it.0].is_some()));
-    must_go.sort_unstable();
-    must_go.dedup();
-    let mut others = plan
-        .remainders()
-        .map(|(family, it)| {
-            let mechanism = plan.remainder_mechanism(family, it)?;
-            Ok(Table::drawn(mechanism, Vec::new()))
-        })
-        .collect::<Result<Vec<Table>>>()?;
-    let mut measured = Vec::new();
-    for remainder in remainders(&lattice, &answers).map_err(|cause| wrong(&cause))? {
-        let Some((other, whole)) = paid(sums, remainder.relation) else { continue };
-        let Some(table) = others.get(other) else { continue };
-        let mut count = ClippedCount::default();
-        remainder.hidden.iter().for_each(|it| count.merge(cell_index.count(*it, counts)));
-        let opened = table.mechanism.release(whole, count, entropy).map_err(no_randomness)?;
-        let noisy = opened.map(|it| it.people());
-        measured.push(Other { noisy, remainder });
-    }
-    let (twins, bases) = (cell_index.twins(), Bases::new(plan, &cell_index, tables));
-    let bands = Bands::new(plan, &cell_index, tables);
-    let zeros = StructuralZeros::new(plan, &cell_index, tables, &bases);
-    let packings = Packing::all(plan, &cell_index, tables);
-    let suppression = settled(&lattice, (&answers, &measured), must_go, |stays| {
-        // Without its clipped count a group cannot be guarded against its parts, so it is not printed with them.
-        let apart = twins.iter().filter(|(whole, clipped)| stays(whole) != stays(clipped));
-        let apart = apart.map(|(whole, clipped)| if stays(whole) { *whole } else { *clipped });
-        let pinned = relations.iter().filter_map(|it| bases.further(it, stays));
-        let bounding = relations.iter().filter_map(|it| bases.bounding(it, stays));
-        let mut further: Vec<CellId> = apart.chain(pinned).chain(bounding).collect();
-        further.extend(bands.further(stays));
-        further.extend(zeros.further(stays));
-        for packing in &packings {
-            further.extend(packing.further(stays)?);
+    let ((mut gone, others_gone), least) = if let Some(audit) = &audit {
+        let is_claimed = |it: &CellId| kept[index.place(*it).0];
+        let mut alone = LeftAlone::new(&sums, (&first, noise.keys().copied()), is_claimed, audit);
+        loop {
+            let withdrawn = passed.settled(&alone.guarded(), &guards, must_go.clone())?;
+            let shown = variances(&withdrawn.0);
+            let audit = Audit::new(&sums, (&shown, &noise), plan.floor)?;
+            match alone.review(&audit, &shown, &telling(&withdrawn.0)) {
+                Some(across) => must_go.extend(across),
+                None => break (withdrawn, alone.least),
+            }
         }
-        Ok(further)
-    })?;
+    } else {
+        let mut withdrawn = passed.settled(&passed.nested(), &guards, must_go)?;
+        withdrawn.0.extend(telling(&withdrawn.0));
+        (withdrawn, f64::INFINITY)
+    };
+    gone.extend(non_nested::nearly_another(&Drawn::new(&index, tables, audit.as_ref()), &gone));
+    let least = audit.as_ref().map_or(least, |it| it.least.get().min(least));
+
     for (at, table) in tables.iter_mut().enumerate() {
-        let stays =
-            |cell| suppression.suppressed.binary_search(&cell_index.cell(at, cell)).is_err();
-        table.cells.retain(|it| stays(it.0));
+        table.cells.retain(|it| !gone.contains(&index.cell(at, it.0)));
     }
-    for Other { remainder, noisy } in measured {
-        let stays = suppression.others_suppressed.binary_search(&remainder.relation).is_err();
-        if let (Some((other, whole)), Some(people), true) =
-            (paid(sums, remainder.relation), noisy, stays)
-        {
-            others.get_mut(other).into_iter().for_each(|it| it.cells.push((whole, people)));
+    for Measured { other, place } in &passed.measured {
+        let people = other.noisy.filter(|_| !others_gone.contains(&other.remainder.relation.0));
+        others[place.0].cells.extend(people.map(|it| (place.1, it)));
+    }
+    let suppressed = before - cells(tables) + others_gone.len();
+    Ok(Outcome { others, suppressed, left_alone: least.is_finite().then(|| least.sqrt()) })
+}
+
+/// The partitions that a reader knows beside those of the `kept` tables.
+fn beside(index: &CellIndex<'_>, kept: &[bool]) -> Vec<Partition> {
+    let dropped = index.refinements().into_iter().map(|it| it.tables);
+    let known = dropped.filter(|it| !(kept[it[0]] && kept[it[1]])).chain(index.twins());
+    let known = known.map(|it| index.partition(it, Kind::Known));
+    let across = non_nested::tables(index).filter_map(|it| Some([it.0, *it.1.first()?]));
+    known.chain(across.map(|it| index.partition(it, Kind::Across))).collect()
+}
+
+impl Passed<'_> {
+    /// The positions of the nested sums; they come first.
+    fn nested(&self) -> Vec<usize> {
+        (0..self.sums.all.partition_point(|it| it.kind == Kind::Nested)).collect()
+    }
+
+    /// Draws each remainder that the plan pays for; `others` are their tables.
+    fn measure(
+        &mut self,
+        (index, kept): (&CellIndex<'_>, &[bool]),
+        others: &[Table],
+        counts: &[Bounded],
+        entropy: &mut dyn Entropy,
+    ) -> Result<()> {
+        let mut kept = kept.iter().copied();
+        let is_paid = index.plan.families.iter().flat_map(|family| {
+            let own: Vec<bool> = kept.by_ref().take(family.marginals.len()).collect();
+            family
+                .remainders
+                .iter()
+                .map(move |it| own[it.refinement.whole] && own[it.refinement.parts])
+        });
+        let paid: Vec<usize> = is_paid.enumerate().filter(|it| it.1).map(|it| it.0).collect();
+        if paid.is_empty() {
+            return Ok(());
+        }
+        let lattice = self.sums.lattice(&self.nested())?;
+        for remainder in remainders(&lattice, &self.answers).map_err(no_sums)? {
+            let sum = &self.sums.all[remainder.relation.0];
+            let Some(table) = sum.remainder.map(|it| paid[it]) else { continue };
+            let mut count = ClippedCount::default();
+            for (table, cell) in
+                remainder.hidden.iter().map(|it| index.place(self.sums.cells[it.0]))
+            {
+                count.merge(counts[table].at(narrow(cell)));
+            }
+            let opened = others[table].mechanism.release(sum.whole, count, entropy);
+            if let Some(opened) = opened.map_err(no_randomness)? {
+                let other = Other { noisy: Some(opened.people()), remainder };
+                self.measured.push(Measured { other, place: (table, sum.whole) });
+            }
+        }
+        Ok(())
+    }
+
+    /// Repeats suppression over the `guarded` sums until no guard finds another cell that must go.
+    fn settled(
+        &self,
+        guarded: &[usize],
+        guards: &[Box<dyn Guard + '_>],
+        mut must_go: BTreeSet<CellId>,
+    ) -> Result<Withdrawn> {
+        let (sums, lattice) = (self.sums, self.sums.lattice(guarded)?);
+        let others = self.measured.iter().map(|Measured { other, .. }| {
+            let relation = guarded.partition_point(|it| *it < other.remainder.relation.0);
+            let hidden = other.remainder.hidden.clone();
+            Other { remainder: Remainder { relation: RelationId(relation), hidden }, ..*other }
+        });
+        let others: Vec<Other> = others.collect();
+        loop {
+            let first: Vec<CellId> = must_go.iter().map(|it| CellId(sums.at(*it))).collect();
+            let found = suppress(&lattice, &self.answers, &others, &first).map_err(no_sums)?;
+            let stays = |id: &CellId| {
+                sums.cells.binary_search(id).is_ok_and(|at| {
+                    self.answers[at].is_some()
+                        && found.suppressed.binary_search(&CellId(at)).is_err()
+                })
+            };
+            for guard in guards {
+                must_go.extend(guard.further(&stays)?);
+            }
+            if must_go.len() == first.len() {
+                let others = found.others_suppressed.iter().map(|it| guarded[it.0]).collect();
+                return Ok((found.suppressed.iter().map(|it| sums.cells[it.0]).collect(), others));
+            }
         }
     }
-    Ok((others, suppression.suppressed.len() + suppression.others_suppressed.len()))
-}
-
-/// Repeats suppression until `further`, which is told the cells that stay, finds no more that must go.
-fn settled(
-    lattice: &Lattice,
-    (answers, measured): (&[Option<u64>], &[Other]),
-    mut must_go: Vec<CellId>,
-    further: impl Fn(&dyn Fn(&CellId) -> bool) -> Result<Vec<CellId>>,
-) -> Result<Suppression> {
-    loop {
-        let suppression =
-            suppress(lattice, answers, measured, &must_go).map_err(|cause| wrong(&cause))?;
-        let stays = |it: &CellId| {
-            answers.get(it.0).is_some_and(Option::is_some)
-                && suppression.suppressed.binary_search(it).is_err()
-        };
-        let before = must_go.len();
-        must_go.extend(further(&stays)?);
-        must_go.sort_unstable();
-        must_go.dedup();
-        if must_go.len() == before {
-            return Ok(suppression);
-        }
-    }
-}
-
-/// The remainder that the plan pays for in a relation, and the position of the relation's total.
-fn paid(sums: &[Sum], relation: RelationId) -> Option<(usize, u64)> {
-    let sum = sums.get(relation.0)?;
-    Some((sum.remainder?, sum.whole))
-}
-
-fn wrong(cause: &LatticeError) -> Error {
-    Error::fault(Code::F03, format!("the tables do not add up: {cause}"))
 }
 
 #[cfg(test)]
-mod tests;
+pub(super) mod tests;

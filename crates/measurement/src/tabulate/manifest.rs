@@ -4,21 +4,22 @@ use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 
 use error::Code;
-use privacy::{Budget, CellLimit, Variance, conversion};
+use privacy::{Budget, CellLimit, Variance, conversion, subtraction};
 use publication::{
-    Days, Inference, Manifest, MarginalRecord, QuantilesRecord, QuestionRecord, SumRecord, View,
+    Absent, Days, Inference, LeastError, Manifest, MarginalRecord, QuantilesRecord, QuestionRecord,
+    SumRecord, View,
 };
 
 use super::quality;
 use crate::release::{Released, Summed, Table};
 use error::{Error, Result};
-use planning::plan::{Marginal, Sum, TopUp, UNIT};
+use planning::plan::{Family, Marginal, PrivatePlan, Sum, TopUp, UNIT};
 use planning::policy;
 
 /// The facts of `released`; files are added when they are written.
 ///
 /// # Errors
-/// As [`planning::plan::PrivatePlan::cost`].
+/// As [`PrivatePlan::cost`].
 pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -> Result<Manifest> {
     let plan = &released.plan;
     let cost = plan.cost()?;
@@ -38,6 +39,7 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
             cells_in_code_list: in_list,
             cells_missing: 0,
             left_out: table.is_left_out,
+            absent: None,
             sums: Vec::new(),
             quantiles: None,
         };
@@ -66,7 +68,10 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
         let printed = !family.is_twin(it);
         let cells = if printed { (table.cells.len(), plan.cells(family, it)) } else { (0, 0) };
         let record = record(&it.name, it.gate_cost(), cells.0, cells.1, table);
-        MarginalRecord { sums: sums(it, table), quantiles: quantiles(table), ..record }
+        let absent = plan
+            .lists_only_published(family, it)
+            .then(|| Absent::of(PrivatePlan::dimensions(family, it)));
+        MarginalRecord { absent, sums: sums(it, table), quantiles: quantiles(table), ..record }
     });
     let others = plan.remainders().zip(&released.others);
     let others = others.map(|((family, it), table)| {
@@ -100,6 +105,7 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
         epsilon_delta,
         cells_released: marginals.iter().map(|it| it.cells_released).sum(),
         cells_withdrawn: count(released.suppressed),
+        least_standard_error: Some(least_error(released)),
         cells_in_code_list: marginals.iter().map(|it| it.cells_in_code_list).sum(),
         marginals,
         quality: quality::records(released),
@@ -121,7 +127,22 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
     })
 }
 
-fn question(plan: &planning::plan::PrivatePlan) -> QuestionRecord {
+/// An answer that extends or tops up another has the figures of that one too.
+fn least_error(released: &Released) -> LeastError {
+    let plan = &released.plan;
+    let earlier = plan.extends.iter().flat_map(|it| &it.manifest.marginals);
+    let earlier = earlier
+        .filter_map(|it| Some(Budget { rho: it.rho.parse().ok()?, delta: it.delta.parse().ok()? }));
+    let own = plan.families.iter().flat_map(Family::parts);
+    let spent = own.chain(earlier).chain(plan.tops_up.as_ref().map(|it| it.paid));
+    let spent = spent.fold(Budget::ZERO, Budget::saturating_add);
+    LeastError {
+        any_group: (subtraction::least_standard_error(spent) * 10.0).floor() / 10.0,
+        left_alone: released.left_alone.map(f64::floor),
+    }
+}
+
+fn question(plan: &PrivatePlan) -> QuestionRecord {
     let (filters, selection) = (plan.filters.clone(), plan.selection().clone());
     QuestionRecord { view: plan.view, filters, selection, records: String::new() }
 }

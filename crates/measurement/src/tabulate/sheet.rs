@@ -1,4 +1,5 @@
 //! Lays out what was released as one table: a row for every cell of the public code lists, hidden ones included.
+//! A policy may leave out the hidden cells of tables of pairs.
 
 use std::collections::BTreeMap;
 
@@ -51,11 +52,16 @@ pub fn sheet(released: &Released) -> Sheet {
         let labels = Labels::new(plan, &keys, &dimensions, &mut words);
         let shares = shares::of(released, family, marginal);
         let mut shown = table.cells.iter().map(|it| it.0).peekable();
-        for (cell, labels) in (0..plan.cells(family, marginal)).zip(labels) {
+        let listed: Vec<u64> = if plan.lists_only_published(family, marginal) {
+            shown.clone().collect()
+        } else {
+            (0..plan.cells(family, marginal)).collect()
+        };
+        for cell in listed {
             let shown = shown.next_if_eq(&cell);
             rows.push(Row {
                 level: level.clone(),
-                labels,
+                labels: labels.of(cell),
                 people: shown.and_then(|it| estimate(table, it)),
                 sums: measures
                     .iter()
@@ -90,11 +96,10 @@ pub fn sheet(released: &Released) -> Sheet {
     }
 }
 
-/// The labels of a table's cells one after the other, in the sheet's columns.
+/// The labels of a table's cells, in the sheet's columns.
 struct Labels {
     /// The labels of each column, and its stride in cells.
     columns: Vec<(Vec<Word>, usize)>,
-    cell: usize,
 }
 
 impl Labels {
@@ -112,21 +117,15 @@ impl Labels {
                 (own, dimensions[at + 1..].iter().map(length).product())
             }
         };
-        Self { columns: keys.iter().map(column).collect(), cell: 0 }
+        Self { columns: keys.iter().map(column).collect() }
     }
-}
 
-impl Iterator for Labels {
-    type Item = Box<[Word]>;
-
-    /// Never ends: the table knows how many cells it has.
-    fn next(&mut self) -> Option<Self::Item> {
-        let at = self.cell;
-        self.cell += 1;
+    fn of(&self, cell: u64) -> Box<[Word]> {
+        let at = usize::try_from(cell).unwrap_or(usize::MAX);
         let label = |(words, every): &(Vec<Word>, usize)| {
             words.get(at / every.max(&1) % words.len().max(1)).cloned()
         };
-        self.columns.iter().map(label).collect()
+        self.columns.iter().filter_map(label).collect()
     }
 }
 

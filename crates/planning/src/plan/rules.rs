@@ -39,7 +39,9 @@ impl PrivatePlan {
     /// Whether only the published cells of a table have a row.
     #[must_use]
     pub fn lists_only_published(&self, family: &Family, marginal: &Marginal) -> bool {
-        let places = Self::dimensions(family, marginal).into_iter().filter_map(|it| it.level());
-        self.rules.list_pairs == ListPairs::Published && places.count() > 1
+        let dimensions = Self::dimensions(family, marginal);
+        let places = dimensions.iter().filter(|it| it.level().is_some() || it.is_zone());
+        // Each release of a series repeats the rows of the one before.
+        self.rules.list_pairs == ListPairs::Published && places.count() > 1 && !self.is_series()
     }
 }

@@ -133,9 +133,14 @@ fn share(is_in: bool) -> f64 {
 #[must_use]
 pub fn by_release(name: &str, mechanism: &Mechanism, earlier: &Publication) -> Option<Forecast> {
     let rows = earlier.sheet.rows.iter().filter(|it| it.level == name);
-    let shown = (0..).zip(rows).map(|(cell, row)| {
-        row.people.map_or(0.0, |it| chance(&mechanism.gate(cell), float(it.value)))
-    });
+    // Where hidden cells have no row, a row's position is not its cell; the weights of cells near the threshold are ordinary.
+    let sparse = earlier.manifest.measured_of_sparse(name);
+    let gate = |cell| if sparse.is_some() { mechanism.ordinary() } else { mechanism.gate(cell) };
+    let absent = sparse.map_or(0, |it| it.saturating_sub(rows.clone().count()));
+    let shown = (0..)
+        .zip(rows)
+        .map(|(cell, row)| row.people.map_or(0.0, |it| chance(&gate(cell), float(it.value))));
+    let shown = shown.chain(std::iter::repeat_n(0.0, absent));
     Some(Forecast {
         shown: mean(shown)?,
         basis: ForecastBasis::Release(earlier.manifest.id.clone()),

@@ -9,35 +9,36 @@ use privacy::residual::CellId;
 use publication::dimension::Dimension::{self, HomeDistance, PresentIn, PresentLad, Sector};
 use publication::dimension::NOWHERE;
 
-use crate::release::Table;
-use crate::release::cell_index::CellIndex;
-use crate::release::draws::{self, Draw};
+use crate::release::guard::{self, Draw, Drawn, Stays};
 use planning::plan::PrivatePlan;
 
 /// The homes in which some people can live.
 #[derive(Clone, Default)]
 pub(super) struct Homes {
     /// Positions in the table of bases.
-    all: BTreeSet<usize>,
+    pub(super) all: BTreeSet<usize>,
     /// The sectors in order; empty if there are several homes.
-    sectors: Vec<usize>,
+    pub(super) sectors: Vec<usize>,
+}
+
+/// People whose number is known, rounded up to what a base counts.
+pub(super) struct Known {
+    pub(super) homes: Homes,
+    pub(super) draw: Draw,
+    /// The cells that are added to know it, and those that are taken away.
+    pub(super) cells: [Vec<CellId>; 2],
 }
 
 impl Homes {
-    pub(super) const fn all(&self) -> &BTreeSet<usize> {
-        &self.all
-    }
-
-    /// The home and its sectors, if there is only one.
-    pub(super) fn only(&self) -> Option<(usize, &[usize])> {
-        self.all.first().filter(|_| self.all.len() == 1).map(|it| (*it, &self.sectors[..]))
+    /// The home, if there is only one.
+    pub(super) fn only(&self) -> Option<usize> {
+        self.all.first().filter(|_| self.all.len() == 1).copied()
     }
 
     fn add(&mut self, homes: impl IntoIterator<Item = usize>, sectors: &[usize]) {
         self.all.extend(homes);
         if self.all.len() == 1 {
             self.sectors.extend(sectors);
-            self.sectors.sort_unstable();
         } else {
             self.sectors = Vec::new();
         }
@@ -60,13 +61,8 @@ pub(super) struct Place {
 }
 
 /// The places of a plan of which something passed its gate; `home` is the level of the bases.
-pub(super) fn all(
-    plan: &PrivatePlan,
-    cell_index: &CellIndex<'_>,
-    drawn: &[Table],
-    home: Dimension,
-) -> Vec<Place> {
-    let mut all = Vec::new();
+pub(super) fn all(drawn: &Drawn<'_>, home: Dimension) -> Vec<Place> {
+    let (plan, mut all) = (drawn.index.plan, Vec::new());
     for (table, (family, it)) in plan.marginals().enumerate() {
         let (&[rows], &[by], true) = (&family.rows[..], &it.by[..], family.is_on_rows(it)) else {
             continue;
@@ -90,11 +86,13 @@ pub(super) fn all(
             let passed = |table: usize, by| -> BTreeMap<u64, Draw> {
                 let groups = plan.cells_of(&[by]);
                 let cells = (0..groups).map(|it| (it, place * groups + it));
-                let cells = cells.filter(|it| drawn[table].people(it.1).is_some());
-                cells.map(|it| (it.0, Draw::of(cell_index, drawn, table, it.1))).collect()
+                let cells = cells.filter(|it| drawn.tables[table].people(it.1).is_some());
+                cells.map(|it| (it.0, drawn.draw(table, it.1))).collect()
             };
             let parts = passed(table, by);
+            let total = totals.map(|it| drawn.draw(it, place));
             let homes = match &of_authorities {
+                _ if parts.is_empty() && total.is_none_or(|it| it.people.is_none()) => continue,
                 Some(homes) => Rc::clone(homes),
                 None if parts.is_empty() => continue,
                 None => {
@@ -104,11 +102,11 @@ pub(super) fn all(
                 }
             };
             all.push(Place {
-                total: totals.map(|it| Draw::of(cell_index, drawn, it, place)),
+                total,
                 parts,
                 from_homes: by_home.map(|it| passed(it, home)).unwrap_or_default(),
                 homes,
-                cut: drawn[table].mechanism.cut(),
+                cut: drawn.tables[table].mechanism.cut(),
                 is_with_bases: rows == PresentIn,
             });
         }
@@ -133,26 +131,40 @@ fn by_group(
 }
 
 impl Place {
-    /// The parts that stay, and the sum of the others if the total stays; people are rounded up to what a base counts.
+    /// The parts that stay, and the sum of the others if the total stays.
     ///
     /// The sum has the id of the cell that changes it: the smallest part that stays, or else the total.
-    pub(super) fn known(&self, stays: impl Fn(&CellId) -> bool) -> Vec<(Homes, Draw)> {
+    pub(super) fn known(&self, stays: Stays<'_>) -> Vec<Known> {
         let (mut known, mut hidden) = (Vec::new(), Homes::default());
         for (group, homes) in self.homes.iter() {
             match self.parts.get(group).filter(|it| stays(&it.id)) {
-                Some(part) => known.push((homes.clone(), *part)),
+                Some(&draw) => {
+                    known.push(Known {
+                        homes: homes.clone(),
+                        draw,
+                        cells: [vec![draw.id], Vec::new()],
+                    });
+                }
                 None => hidden.add(homes.all.iter().copied(), &homes.sectors),
             }
         }
+        hidden.sectors.sort_unstable();
         // A total alone is tried beside the bases of its own family like any other part of them.
         let is_new = !(hidden.all.is_empty() || known.is_empty() && self.is_with_bases);
         if let Some(total) = self.total.filter(|it| is_new && stays(&it.id)) {
-            let shown: Vec<Draw> = known.iter().map(|it| it.1).collect();
-            let id = shown.iter().min_by_key(|it| it.people).unwrap_or(&total).id;
-            known.push((hidden, Draw { id, ..draws::rest(total, &shown) }));
+            let shown = || known.iter().map(|it| &it.draw);
+            let taken: u64 = shown().filter_map(|it| it.people).sum();
+            let draw = Draw {
+                id: guard::smallest(shown(), stays).unwrap_or(total.id),
+                people: total.people.map(|it| it.saturating_sub(taken)),
+                margin: guard::squares(shown().chain([&total])).isqrt() + 1,
+            };
+            known.push(Known { homes: hidden, draw, cells: [vec![total.id], guard::ids(shown())] });
         }
-        for (_, it) in &mut known {
-            it.people = it.people.map(|it| self.at_most(it));
+        for Known { draw, .. } in &mut known {
+            // Two families clip the same people differently: a quarter more does not distinguish them.
+            let more = |people: u64| if self.is_with_bases { 1 } else { people.div_ceil(4) };
+            draw.people = draw.people.map(|it| it + self.cut * more(it));
         }
         known
     }
@@ -160,10 +172,5 @@ impl Place {
     /// Its people from one home of the bases, if they passed their gate.
     pub(super) fn from(&self, home: usize) -> Option<Draw> {
         self.from_homes.get(&u64::try_from(home).ok()?).copied()
-    }
-
-    fn at_most(&self, people: u64) -> u64 {
-        // Two families clip the same people differently: a quarter more does not distinguish them.
-        people + self.cut * if self.is_with_bases { 1 } else { people.div_ceil(4) }
     }
 }

@@ -1,13 +1,17 @@
 //! Rings and authorities of a real map, and an attacker's linear program over the people of each sector.
 
-use privacy::{Budget, CellLimit};
+use std::collections::BTreeSet;
+
+use privacy::{Budget, CellLimit, Floor};
 use publication::View;
 use publication::dimension::Codes;
 use publication::dimension::Dimension::{self, Area, HomeDistance, Lad, PresentLad};
 use reference::{Geography, SiteList};
 
 use super::*;
-use planning::plan::{Family, Marginal, Mechanism};
+use crate::release::Table;
+use crate::release::cell_index::CellIndex;
+use planning::plan::{Family, Marginal, Mechanism, PrivatePlan};
 
 const BASES: usize = 0;
 const DISTRICTS: usize = 1;
@@ -104,7 +108,7 @@ fn hidden(
         let (table, cell) = cell_index.place(*it);
         drawn[table].people(cell).is_some() && !gone.contains(&(table, cell))
     };
-    let further = Packing::all(plan, &cell_index, &drawn)[0].further(stays).unwrap();
+    let further = Packing::all(&Drawn::new(&cell_index, &drawn, None)).further(&stays).unwrap();
     further.into_iter().map(|it| cell_index.place(it)).collect()
 }
 
@@ -224,7 +228,7 @@ fn no_lower_bound_from_sectors_is_within_a_quorum_of_the_base() {
         }
         let all: u32 = people.iter().sum();
         let base = Draw { id: CellId(0), people: Some(all.into()), margin: 20 };
-        let hidden = exhausting(base, within.clone(), Floor::QUORUM).unwrap();
+        let hidden = exhausting(base, within.clone(), Judge::BY_RANGE).unwrap();
         let left = |hidden| f64::from(all) - fewest(&within, hidden);
         assert!(left(&hidden) >= 50.0, "{people:?} hides {hidden:?}");
         broken += usize::from(left(&[]) < 50.0);

@@ -61,7 +61,7 @@ impl District {
                 let is_safe = hidden.is_empty() || hidden.len() > 1 && rest >= 50;
                 own.into_iter().filter(|_| !is_safe).min_by_key(|it| self.people(*it))
             });
-            let further = || crossing.further(Floor::QUORUM, |it| shown.contains(&it.0));
+            let further = || crossing.further(Judge::BY_RANGE, &|it| shown.contains(&it.0));
             match complement.or_else(|| further().filter(|_| is_guarded).map(|it| it.0)) {
                 Some(cell) => shown.remove(&cell),
                 None => return shown,

@@ -2,11 +2,12 @@
 
 mod attacker;
 mod bands;
-mod products;
+mod noise;
+pub(in crate::release) mod products;
 
 use std::collections::BTreeSet;
 
-use privacy::residual::remainders;
+use privacy::residual::{Part, parts_to_suppress};
 use privacy::{BoundingKey, CellLimit, Floor, SeededEntropy};
 use publication::View;
 use publication::dimension::{Codes, Dimension};
@@ -14,6 +15,7 @@ use reference::{Geography, Site, SiteList};
 
 use super::*;
 use crate::count::{Counts, Person, Tally, TallySpec};
+use crate::release::declared::Sum;
 use crate::release::draw;
 use Dimension::{AgeBand, Area, Category, District, GenderPlus, Lad, Region, Sector};
 use planning::plan::{Family, Marginal, Remainder, Weights};
@@ -151,6 +153,27 @@ fn drawn(plan: &PrivatePlan, counts: &[Vec<u32>], seed: u64) -> Vec<Table> {
     tables.collect()
 }
 
+/// For each cell of `parts`: the cell of `whole` that it lies in, or a number that is none.
+fn lies_in(index: &CellIndex<'_>, whole: usize, parts: usize) -> Vec<u64> {
+    let nesting = index.nesting(whole, parts);
+    (0..).take(index.ids[parts].len()).map(|it| nesting.whole_of(it).unwrap_or(u64::MAX)).collect()
+}
+
+/// Every sum of a plan, each of which is checked against the true `counts`.
+fn true_sums(plan: &PrivatePlan, counts: &[Vec<u32>]) -> Vec<Sum> {
+    let (index, mut shown) = (CellIndex::new(plan), drawn(plan, counts, 0));
+    for (table, counts) in shown.iter_mut().zip(counts) {
+        table.cells = (0..).zip(counts.iter().copied().map(u64::from)).collect();
+    }
+    let (sums, all) =
+        (index.sums(&index.partitions(), &shown).all, Drawn::new(&index, &shown, None));
+    for Sum { relation, .. } in &sums {
+        let parts: Option<u64> = relation.children.iter().map(|it| all.people(*it)).sum();
+        assert_eq!(parts, all.people(relation.parent), "{}", plan.subject);
+    }
+    sums
+}
+
 /// A world with its tables as they were drawn, and as they are published with their OTHERs.
 struct Suppression {
     plan: PrivatePlan,
@@ -167,12 +190,11 @@ impl Suppression {
         let drawn = drawn(plan, &counts, seed);
         let mut tables = drawn.clone();
         let mut entropy = SeededEntropy::new(seed + 1_000);
-        let (others, suppressed) =
+        let Outcome { others, suppressed, .. } =
             super::tables(plan, &mut tables, &whole_of(&counts), &mut entropy).unwrap();
         // A dropped table is not part of the release: nothing is claimed about it.
         let across = plan.marginals().map(|(family, it)| family.is_non_nested(it));
-        let kept: Vec<bool> = sparse_table::kept(plan, &drawn)
-            .stays
+        let kept: Vec<bool> = sparse_table::kept(&CellIndex::new(plan), &drawn)
             .into_iter()
             .zip(across)
             .map(|it| it.0 || it.1)
@@ -190,24 +212,17 @@ impl Suppression {
     /// The tables and parts that each published OTHER takes together.
     fn others(&self) -> Vec<(usize, Vec<usize>)> {
         let cell_index = CellIndex::new(&self.plan);
-        let sums = cell_index.sums();
-        let relations: Vec<Relation> = sums.iter().map(|it| it.relation.clone()).collect();
-        let lattice = Lattice::new(cell_index.cells(), &relations).unwrap();
-        let all = remainders(&lattice, &cell_index.answers(&self.drawn)).unwrap();
-        let stays = all.into_iter().filter(|it| {
-            let paid = paid(&sums, it.relation);
-            paid.is_some_and(|(other, whole)| self.others[other].people(whole).is_some())
+        let sums = cell_index.sums(&cell_index.partitions(), &self.drawn);
+        let drawn = Drawn::new(&cell_index, &self.drawn, None);
+        let answers: Vec<_> = sums.cells.iter().map(|it| drawn.people(*it)).collect();
+        let lattice = sums.lattice(&Vec::from_iter(0..sums.all.len())).unwrap();
+        let stays = remainders(&lattice, &answers).unwrap().into_iter().filter(|it| {
+            let sum = &sums.all[it.relation.0];
+            sum.remainder.is_some_and(|other| self.others[other].people(sum.whole).is_some())
         });
-        let place = |table: usize, cells: &[privacy::residual::CellId]| {
-            let start = cell_index.cell(table, 0).0;
-            cells.iter().map(|it| it.0 - start).collect()
-        };
-        stays
-            .map(|it| {
-                let table = cell_index.table(it.hidden[0]);
-                (table, place(table, &it.hidden))
-            })
-            .collect()
+        let place = |it: &CellId| cell_index.place(sums.cells[it.0]);
+        let cells = |of: &[CellId]| of.iter().map(|it| narrow(place(it).1)).collect();
+        stays.map(|it| (place(&it.hidden[0]).0, cells(&it.hidden))).collect()
     }
 
     /// What the attacker bounds too well in all groups of tables.
@@ -287,9 +302,13 @@ fn a_base_whose_clipped_people_are_not_shown_is_not_shown_whole() {
     assert!(suppression(&|tables| tables[twin].cells.clear()).iter().all(Vec::is_empty));
     // A clipped table that a sparse release went without: its unclipped twin is not there either.
     let kept: Vec<bool> = (0..plan.marginals().count()).map(|at| at != twin).collect();
-    let grid_plan = plan.only(&kept);
-    let cells = CellIndex::new(&grid_plan).without_twin();
-    assert_eq!((cells.len(), CellIndex::new(&plan).without_twin().len()), (7, 0));
+    let (without, mut own, mut counts) =
+        (plan.only(&kept), drawn(&plan, &counts, 0), counts.clone());
+    own.remove(twin);
+    counts.remove(twin);
+    assert_eq!(own[whole].cells.len(), 7);
+    tables(&without, &mut own, &whole_of(&counts), &mut SeededEntropy::new(1)).unwrap();
+    assert_eq!(own[whole].cells, []);
 }
 
 #[test]
@@ -324,7 +343,7 @@ fn places_that_cut_the_others_are_published_where_they_say_nothing_new() {
     let cells = plan.marginals().map(|(family, it)| plan.cells(family, it));
     let mut counts: Vec<Vec<u32>> = cells.map(|it| vec![0; usize::try_from(it).unwrap()]).collect();
     let cell_index = CellIndex::new(&plan);
-    let [districts, lads] = [1, 2].map(|it| cell_index.lies_in(it, 0));
+    let [districts, lads] = [1, 2].map(|it| lies_in(&cell_index, it, 0));
     for (at, (district, lad)) in (0_u32..).zip(districts.iter().zip(&lads)) {
         let own = 2_000 + 10 * at;
         let mut add =
@@ -345,7 +364,14 @@ fn places_that_cut_the_others_are_published_where_they_say_nothing_new() {
     let mut tables = drawn(&plan, &counts, 1);
     tables[0].cells.retain(|it| !hidden.contains(&it.0));
     let before = tables.clone();
-    assert!(non_nested::withdraw(&plan, &mut tables) > 0);
+    let withdraw = |tables: &mut [Table]| {
+        let all = Drawn::new(&cell_index, tables, None);
+        let mut gone = non_nested::telling(&all, &BTreeSet::new());
+        gone.extend(non_nested::nearly_another(&all, &gone));
+        tables[2].cells.retain(|it| !gone.contains(&cell_index.cell(2, it.0)));
+        gone.len()
+    };
+    assert!(withdraw(&mut tables) > 0);
     let stays = |lad: u64| tables[2].people(lad).is_some();
     for (at, _) in counts[2].iter().enumerate() {
         let at = u64::try_from(at).unwrap();
@@ -358,7 +384,7 @@ fn places_that_cut_the_others_are_published_where_they_say_nothing_new() {
     let people = nearly[0].people(u64::try_from(sector).unwrap()).unwrap();
     let own = nearly[2].cells.iter_mut().find(|it| it.0 == lads[sector]).unwrap();
     own.1 = people + 30;
-    non_nested::withdraw(&plan, &mut nearly);
+    withdraw(&mut nearly);
     assert_eq!(nearly[2].people(lads[sector]), None);
     assert!(stays(lads[whole.0]) || [cut.0, cut.1].iter().any(|it| lads[*it] == lads[whole.0]));
     let world = |tables: &[Table]| Suppression {
@@ -395,8 +421,16 @@ fn no_part_is_printed_beside_a_whole_that_it_nearly_is() {
     for seed in 0..6 {
         let world = Suppression::new(&plan("residents", &["HS", "ZE"], "0.004", false), seed);
         let cell_index = CellIndex::new(&world.plan);
-        let failing =
-            |tables: &[Table]| parts_to_suppress(cell_index.pairs(tables), world.plan.floor).len();
+        let failing = |tables: &[Table]| {
+            let all = Drawn::new(&cell_index, tables, None);
+            let part = |cell| Part {
+                cell,
+                noisy: all.people(cell).unwrap(),
+                variance: all.gate(cell).variance,
+            };
+            let pairs = cell_index.containments(tables).into_iter();
+            parts_to_suppress(pairs.map(|it| (part(it.0), part(it.1))), world.plan.floor).len()
+        };
         before += failing(&world.drawn);
         assert_eq!(failing(&world.tables), 0);
     }
@@ -463,13 +497,7 @@ fn what_is_withdrawn_depends_on_released_numbers_alone() {
 fn each_whole_is_the_sum_of_its_parts_in_every_world() {
     for (product, coverage) in [("residents", &["BL"][..]), ("web_audience", &["BL", "HS"])] {
         let plan = plan(product, coverage, "0.004", false);
-        let (cell_index, counts) = (CellIndex::new(&plan), whole_of(&counts(&plan, 3)));
-        let sums = cell_index.sums();
-        for Sum { relation, .. } in &sums {
-            let parts: u64 =
-                relation.children.iter().map(|it| cell_index.count(*it, &counts).people()).sum();
-            assert_eq!(parts, cell_index.count(relation.parent, &counts).people(), "{product}");
-        }
+        let sums = true_sums(&plan, &counts(&plan, 3));
         let repeated = sums.iter().filter(|it| it.relation.children.len() == 1).count();
         assert!(product == "residents" || repeated > 0, "two families count the same people");
     }

@@ -56,7 +56,7 @@ impl<'all> Attacker<'all> {
         let groups = tables.iter().map(|&table| {
             let cells = plan.cells(&plan.families[0], &plan.families[0].marginals[table]);
             let mut groups = vec![Vec::new(); usize::try_from(cells).unwrap()];
-            for (group, cell) in cell_index.lies_in(table, last).into_iter().enumerate() {
+            for (group, cell) in super::lies_in(&cell_index, table, last).into_iter().enumerate() {
                 // Passers are in no cell of other tables.
                 groups
                     .get_mut(usize::try_from(cell).unwrap())

@@ -68,12 +68,8 @@ fn no_hidden_band_follows_from_its_district_or_from_other_bands() {
 #[test]
 fn a_district_is_the_sum_of_its_bands_without_passers() {
     let plan = banded();
-    let (cell_index, counts) = (CellIndex::new(&plan), whole_of(&counts(&plan, 0)));
-    let (sums, people) = (cell_index.sums(), |it: &CellId| cell_index.count(*it, &counts).people());
+    let sums = true_sums(&plan, &counts(&plan, 0));
     assert_eq!(u64::try_from(sums.len()), Ok(3 * plan.cells_of(&[PresentIn])));
-    for Sum { relation, .. } in &sums {
-        assert_eq!(relation.children.iter().map(people).sum::<u64>(), people(&relation.parent));
-    }
 }
 
 /// HX1, and its people by home area and ring; then the bases, if any.

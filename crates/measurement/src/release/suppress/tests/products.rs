@@ -9,7 +9,7 @@ use super::*;
 use crate::release::figures;
 
 /// The plans of all products at fixed prices, in some postcode areas.
-pub(super) fn plans(coverage: &[&str]) -> Vec<PrivatePlan> {
+pub(in crate::release) fn plans(coverage: &[&str]) -> Vec<PrivatePlan> {
     let folder = tempfile::tempdir().unwrap();
     product::write_templates(folder.path()).unwrap();
     let policy = Policy::read_folder(folder.path(), Geography::built_in()).unwrap();
@@ -56,7 +56,7 @@ fn existing_policies_publish_the_cells_and_figures_that_they_always_did() {
             let cells = plan.marginals().map(|it| usize::try_from(plan.cells(it.0, it.1)).unwrap());
             let counts = whole_of(&cells.map(|it| vec![900; it]).collect::<Vec<_>>());
             let mut others =
-                tables(plan, &mut own, &counts, &mut SeededEntropy::new(seed)).unwrap().0;
+                tables(plan, &mut own, &counts, &mut SeededEntropy::new(seed)).unwrap().others;
             figures::add(plan, &mut own, &mut others).unwrap();
             for table in own.iter().chain(&others) {
                 stay += table.cells.len();
@@ -69,5 +69,16 @@ fn existing_policies_publish_the_cells_and_figures_that_they_always_did() {
         }
         (stay, digest.finish() >> 40)
     });
-    assert_eq!(found, [(0, 0); 9]);
+    let expected = [
+        (3_421, 12_210_639),
+        (5_354, 15_064_235),
+        (463, 13_494_984),
+        (30, 3_521_486),
+        (633, 12_578_809),
+        (1_000, 8_414_035),
+        (1_177, 2_555_855),
+        (885, 7_799_158),
+        (72, 11_023_944),
+    ];
+    assert_eq!(found, expected);
 }
