@@ -7,6 +7,7 @@ mod canaries;
 mod definition;
 mod differences_of_places;
 mod differencing;
+mod every_product;
 mod everybody_else;
 mod floating_point;
 mod footprint;
@@ -56,6 +57,7 @@ pub const OF_NOISE: &[Attack] = &[
 pub const OF_ENGINE: &[Attack] = &[
     canaries::ATTACK,
     two_worlds::ATTACK,
+    every_product::ATTACK,
     differences_of_places::ATTACK,
     pooled::ATTACK,
     stopwatch::ATTACK,

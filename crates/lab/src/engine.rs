@@ -22,7 +22,7 @@ pub use policy::PolicyFiles;
 pub(crate) use sheet::Sheet;
 pub(crate) use wire::{Observed, PARTNERS, Protocol, Server, Timed};
 
-use crate::noise::LabError;
+use crate::error::LabError;
 use crate::world::planted::Town;
 
 /// The products whose true counts the town knows.
@@ -108,16 +108,19 @@ impl Engine {
     /// Releases every source `times` times; returns whether each published enough.
     fn release_all(&mut self, times: usize) -> Result<bool, LabError> {
         let mut is_large_enough = true;
-        let products: Vec<Source> = self.policy.products().map(Source::Product).collect();
-        for source in products.into_iter().chain([Source::Question]) {
+        let (products, others): (Vec<String>, Vec<String>) =
+            self.policy.products().partition(|it| PRODUCTS.contains(&it.as_str()));
+        self.left_out.extend((!others.is_empty()).then(|| {
+            format!(
+                "Not attacked under this policy: {} (the simulated town has no true counts for them; `every-product` attacks the default products at a stated price).",
+                others.join(", ")
+            )
+        }));
+        for source in products.into_iter().map(Source::Product).chain([Source::Question]) {
             let mut leave = |why: &str| {
                 self.left_out
                     .push(format!("Not attacked in the program: {} ({why}).", source.name()));
             };
-            if matches!(&source, Source::Product(it) if !PRODUCTS.contains(&it.as_str())) {
-                leave("the simulated town has no true counts for it");
-                continue;
-            }
             let release = |_| release(&self.loaded, (&self.policy, &self.town), &source);
             let sheets = match (0..times).map(release).collect::<Result<Vec<_>, _>>() {
                 Err(LabError::Refused(why)) => {

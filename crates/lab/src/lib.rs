@@ -13,6 +13,7 @@ mod against;
 mod attack;
 mod curve;
 mod engine;
+mod error;
 mod evidence;
 mod game;
 mod guarantee;

@@ -1,5 +1,6 @@
 //! Generated people, as much of them as an attack needs.
 
+pub(crate) mod busy;
 pub(crate) mod census;
 pub(crate) mod chance;
 pub(crate) mod planted;

@@ -10,7 +10,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 
 use super::sheet::Sheet;
-use crate::noise::LabError;
+use crate::error::LabError;
 use crate::world::planted::{PERIOD, Town};
 
 /// The exit codes of a refusal by the policy, and by the budget.
@@ -36,6 +36,25 @@ impl Instance {
         own.run(&["init", "data", "--fixed-prices"], "")?;
         own.keep_keys()?;
         Ok(own)
+    }
+
+    /// A new instance with the policy that an operator starts from.
+    pub fn with_defaults(program: &Path) -> Result<Self, LabError> {
+        let own = Self::empty(program)?;
+        own.run(&["init", "data"], "").and_then(|_| own.keep_keys())?;
+        Ok(own)
+    }
+
+    /// Changes a file of TOML, and returns what it then says.
+    pub fn edit(
+        &self,
+        name: &str,
+        change: impl FnOnce(&mut toml::Table),
+    ) -> Result<toml::Table, LabError> {
+        let mut table = super::policy::parse(&self.read(name)?)?;
+        change(&mut table);
+        self.write(name, &table.to_string())?;
+        Ok(table)
     }
 
     /// Loads the raw files of a month.

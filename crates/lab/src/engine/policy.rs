@@ -6,7 +6,7 @@
 use privacy::Rho;
 use toml::{Table, Value};
 
-use crate::noise::LabError;
+use crate::error::LabError;
 
 const MAIN: &str = "policy.toml";
 
@@ -68,6 +68,9 @@ impl Policy {
             product.retain(|key, _| on_calendar || !["every", "starts"].contains(&key));
             listed.insert(name.clone(), file.as_str().into());
             files.push((file, product.to_string()));
+        }
+        if let Some(importance) = main.get_mut("importance").and_then(Value::as_table_mut) {
+            importance.retain(|name, _| listed.contains_key(name));
         }
         // One month is played, and a product that is measured every month may not fit into a year.
         main.remove("caps_year");

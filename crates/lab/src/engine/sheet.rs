@@ -6,8 +6,8 @@ use std::ops::RangeInclusive;
 use privacy::Budget;
 use serde_json::Value;
 
+use crate::error::LabError;
 use crate::guarantee::Guarantee;
-use crate::noise::LabError;
 use crate::world::planted::Town;
 
 /// A published count of people.

@@ -54,6 +54,7 @@ pub(crate) struct Answers {
 
 /// A row of a release.
 pub(crate) struct Cell {
+    pub table: String,
     /// Each dimension that is not `all`, with its label.
     pub labels: BTreeMap<String, String>,
     /// Each published measure.
@@ -256,6 +257,7 @@ pub(crate) fn rows(data: &str) -> Result<Vec<Cell>, csv::Error> {
         let labels = names.iter().zip(&row).take(people).skip(1).filter(|it| it.1 != "all");
         let numbers = names.iter().zip(&row).skip(people);
         Cell {
+            table: row.get(0).unwrap_or_default().to_owned(),
             labels: labels.map(|it| (it.0.to_owned(), it.1.to_owned())).collect(),
             numbers: numbers.filter_map(|it| Some((it.0.to_owned(), it.1.parse().ok()?))).collect(),
         }

@@ -129,7 +129,7 @@ fn intruders(facts: Facts<'_>) -> Section {
             (
                 "Partners who collude",
                 "Put together everything that each of them received. The budget is shared, so the bound stays the same.",
-                "pooled across-products over-months",
+                "pooled across-products every-product over-months",
             ),
             (
                 "Somebody who knows everybody else",

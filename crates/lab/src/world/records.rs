@@ -101,7 +101,7 @@ impl Map {
         for (at, alike) in people.iter().enumerate() {
             let record = format!("F,{},{}AA", BORN[alike.home % AGES], sector(alike.home));
             for person in 0..alike.count {
-                let id = format!("00101{at:06}{person:04}");
+                let id = id(at, person);
                 customers += &format!("{id},A{id},{record},2020-01-01,,true,false,true,phone\n");
                 for (minute, mast) in &alike.events {
                     events += &format!("{id},{},mast{mast},1\n", time(*minute));
@@ -156,6 +156,11 @@ impl Map {
         }
         (zones, census)
     }
+}
+
+/// The subscriber id of one of the people at a position of the list.
+pub(super) fn id(at: usize, person: u32) -> String {
+    format!("00101{at:06}{person:04}")
 }
 
 /// The district of a home; there are 99.

@@ -111,11 +111,6 @@ impl Bounded {
         self.bins.iter().map(|it| it.get(cell)).collect()
     }
 
-    /// The cells that have anybody, ascending.
-    pub(crate) fn occupied(&self) -> impl Iterator<Item = u64> {
-        (0..).zip(&self.people).filter(|it| *it.1 > 0).map(|it| it.0)
-    }
-
     /// How many cells there are.
     pub(crate) const fn len(&self) -> usize {
         self.people.len()

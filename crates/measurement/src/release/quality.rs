@@ -8,10 +8,10 @@
 use privacy::{CellLimit, Clipping, Entropy, HistogramBin, NoisyParts, PartSums, Rescaling, Rho};
 use publication::dimension::Dimension;
 
-use super::{no_randomness, rescale};
+use super::no_randomness;
 use crate::count::QualityCounts;
 use error::Result;
-use planning::plan::{Family, PrivatePlan};
+use planning::plan::{Family, Marginal, PrivatePlan};
 
 /// The measured figures of a family.
 #[derive(Clone, Debug)]
@@ -70,7 +70,7 @@ pub(super) fn figures(
                 } else {
                     cells.limit(bias, noise_of_one(family), row_cells(plan, family))
                 };
-                let tables = family.marginals.iter().filter(|it| rescale::is_measured(family, it));
+                let tables = family.marginals.iter().filter(|it| is_measured(family, it));
                 Some(Bounding {
                     limit,
                     taken: cells.clipping(limit),
@@ -119,4 +119,9 @@ fn noise_of_one(family: &Family) -> f64 {
 /// How many row cells the family's code lists have.
 fn row_cells(plan: &PrivatePlan, family: &Family) -> f64 {
     u32::try_from(plan.cells_of(&family.rows)).map_or(f64::INFINITY, f64::from)
+}
+
+/// Whether the losses of a table are measured: it groups by row cells, and its people are clipped.
+pub(super) fn is_measured(family: &Family, marginal: &Marginal) -> bool {
+    marginal.weights.is_some() && family.is_on_rows(marginal)
 }

@@ -7,10 +7,11 @@
 use privacy::consistency::Stretch;
 use privacy::{Entropy, RescaledCell};
 
+use super::quality::is_measured;
 use super::{Quality, Table, no_randomness};
 use crate::count::Bounded;
 use error::Result;
-use planning::plan::{Family, Marginal, PrivatePlan};
+use planning::plan::PrivatePlan;
 
 /// 128 groups, as many as there are postcode areas: the losses of more groups are mostly noise.
 const GROUPS_MAX: u64 = 128;
@@ -70,9 +71,4 @@ pub(super) fn remainders(
         }
         first += family.marginals.len();
     }
-}
-
-/// Whether the losses of a table are measured: it groups by row cells, and its people are clipped.
-pub(super) fn is_measured(family: &Family, marginal: &Marginal) -> bool {
-    marginal.weights.is_some() && family.is_on_rows(marginal)
 }

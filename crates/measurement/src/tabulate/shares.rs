@@ -3,10 +3,10 @@
 //! A share is printed only if both counts were released, belong to one clip family, and the rest of the total passes
 //! the guard of privacy model §4. Definitions: products §4.
 
+use privacy::consistency::Reliability;
 use privacy::derived;
-use publication::{Ratio, Shares};
+use publication::{Estimate, Ratio, Shares};
 
-use super::sheet::estimate;
 use crate::release::{Released, Table};
 use planning::plan::{Family, Marginal};
 
@@ -55,6 +55,18 @@ pub(super) fn of<'release>(
         let index = index.map(|it| it.times(100.0));
         Shares { reach, composition, index }.printed()
     }
+}
+
+/// A released cell with its 95 % interval.
+pub(super) fn estimate(table: &Table, cell: u64) -> Option<Estimate> {
+    let figure = table.figure(cell)?;
+    let whole = |people: u64| i64::try_from(people).ok();
+    Some(Estimate {
+        value: whole(figure.people)?,
+        lo: whole(figure.interval.low)?,
+        hi: whole(figure.interval.high)?,
+        near_threshold: figure.reliability == Reliability::NearThreshold,
+    })
 }
 
 fn find(released: &Released, wanted: impl Fn(&Family, &Marginal) -> bool) -> Option<&Table> {

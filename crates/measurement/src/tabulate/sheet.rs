@@ -4,14 +4,14 @@
 use std::collections::BTreeMap;
 
 use privacy::Percent;
-use privacy::consistency::{Figure, Reliability};
+use privacy::consistency::Figure;
 use publication::dimension::{self, Dimension};
 use publication::{
     ALL, Estimate, Measure, Missing, OTHER, PERCENTS, PlaceErrors, Row, Shares, Sheet, View, Word,
     Words,
 };
 
-use super::shares;
+use super::shares::{self, estimate};
 use crate::release::{Released, Table};
 use planning::plan::{Family, Marginal, PrivatePlan, Remainder};
 
@@ -168,18 +168,6 @@ fn rest<'plan>(
 /// In hundredths.
 fn bias(figure: &Figure) -> u8 {
     (0..=100).take_while(|it| f64::from(*it) <= (100.0 * figure.bias).round()).last().unwrap_or(0)
-}
-
-/// A released cell with its 95 % interval.
-pub(super) fn estimate(table: &Table, cell: u64) -> Option<Estimate> {
-    let figure = table.figure(cell)?;
-    let whole = |people: u64| i64::try_from(people).ok();
-    Some(Estimate {
-        value: whole(figure.people)?,
-        lo: whole(figure.interval.low)?,
-        hi: whole(figure.interval.high)?,
-        near_threshold: figure.reliability == Reliability::NearThreshold,
-    })
 }
 
 /// A released sum of a cell with its 95 % interval, clamped at zero; none if one person may hold a fiftieth of it
