@@ -20,8 +20,8 @@ const SITES: [[&str; 2]; 4] = [
 const DAY: [(usize, &str, bool); 8] = [
     (1, "data_start", false),
     (4, "data_start", false),
-    (7, "sms_out", false),
-    (9, "call_out", true),
+    (7, "text", false),
+    (9, "call", true),
     (12, "data_start", true),
     (16, "data_start", true),
     (19, "data_start", false),

@@ -362,6 +362,47 @@ fn a_catchment_of_some_districts_has_no_base_and_says_whom_it_leaves_out() {
 }
 
 #[test]
+fn a_table_of_pairs_lists_only_its_figures_and_every_reader_copes() {
+    let world = world("trips");
+    let rules = "floor = 50\nsubtraction = \"range_or_noise\"\nlist_pairs = \"published\"\n";
+    world.edit("data/policy/policy.toml", "floor = 50\n", rules);
+    // 3,000 go from Manchester to Leeds and stay there; 9 go to Bristol.
+    let day = |person: u32| {
+        let town = if person < 9 { 2 } else { 1 };
+        [(0, 0), (5, 0), (7, 0), (11, town), (15, town), (23, town)]
+            .map(|it| (person, it.0, it.1, "data_start,0,1"))
+    };
+    load(&world, date(2026, 3, 2), 3_009, (0..3_009).flat_map(day));
+    let mut rows = release(&world, ("trips", "2026-03"), "data.csv");
+    assert!(rows.iter().any(|it| it["level"] == "outflow" && it["status"] == "[c]"));
+    rows.retain(|it| it["level"].starts_with("flow"));
+    assert_eq!(published(rows.clone()), rows);
+    let flow = rows
+        .iter()
+        .find(|it| it["origin_lad"] == "E08000003" && it["destination_lad"] == "E08000035");
+    check(flow.unwrap(), "people", 3e3);
+    let manifest = &world.data(&["release", "run", "trips", "--period", "2026-03"])[0];
+    let table = &manifest["marginals"][0];
+    assert_eq!(table["absent"]["by"], json!(["origin_lad", "destination_lad"]));
+    assert!(table["cells_in_code_list"].as_u64() > Some(100_000));
+    assert!(manifest["least_standard_error"]["any_group"].as_f64() > Some(3.0), "{manifest}");
+    let asked = world.data(&["query", "SELECT COUNT(*) AS n FROM released.trips__flow"]);
+    assert_eq!(asked["rows"][0]["n"], table["cells_released"]);
+    let id = manifest["id"].as_str().unwrap();
+    let licence = ["--licence", "CC0", "--licence-url", "https://example.org/licence"];
+    world.data(&[&["release", "export", id, "--to", "out"][..], &licence].concat());
+    let cube: serde_json::Value =
+        serde_json::from_slice(&fs::read(world.path("out/json-stat/flow.json")).unwrap()).unwrap();
+    let place = |key: &str| {
+        let mut codes = cube["dimension"][key]["category"]["index"].as_array().unwrap().iter();
+        u64::try_from(codes.position(|it| *it == *flow.unwrap()[key]).unwrap()).unwrap()
+    };
+    let size = |at: usize| cube["size"][at].as_u64().unwrap();
+    let at = (place("origin_lad") * size(1) + place("destination_lad")) * size(2);
+    assert_eq!(cube["value"][at.to_string()].to_string(), flow.unwrap()["people"]);
+}
+
+#[test]
 fn home_agreement_counts_who_sleeps_at_the_address() {
     let world = world("home_agreement");
     load(

@@ -21,6 +21,16 @@ pub(in crate::release) fn plans(coverage: &[&str]) -> Vec<PrivatePlan> {
     policy.products.iter().map(plan).collect()
 }
 
+#[test]
+fn only_a_new_rule_of_subtraction_changes_the_digest_of_a_plan() {
+    let mut plan = plans(&["HS"]).remove(0);
+    let before = plan.canonical().unwrap();
+    plan.rules.list_pairs = planning::plan::ListPairs::Published;
+    assert!(plan.canonical().unwrap() == before && !before.contains("subtraction"));
+    plan.rules.subtraction = Subtraction::RangeOrNoise;
+    assert!(plan.canonical().unwrap().contains(r#""subtraction":"range_or_noise""#));
+}
+
 /// Tables in which most cells passed, with numbers that need not add up: many differences are small.
 fn invented(plan: &PrivatePlan, rng: &mut fastrand::Rng) -> Vec<Table> {
     let table = |(family, it): (&Family, &Marginal)| {
