@@ -83,7 +83,6 @@ impl Bounded {
     }
 
     /// The cells with people, ascending.
-    #[allow(dead_code, reason = "for tables that are released sparsely")]
     pub(crate) fn occupied(&self) -> impl Iterator<Item = u64> + '_ {
         self.people.some().filter_map(|it| it.0.try_into().ok())
     }

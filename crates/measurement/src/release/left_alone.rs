@@ -4,12 +4,34 @@
 //! Where a hidden cell that may be small can still be estimated better than that, the nearest such sum is guarded too.
 //! Sums only ever become guarded, so this ends. Proof: audit.md. Source: privacy model §6.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use error::Result;
 use privacy::residual::CellId;
 
 use super::audit::Audit;
-use super::declared::{Kind, Sums};
+use super::cell_index::CellIndex;
+use super::declared::{Kind, Partition, Sums};
+use super::guard::Drawn;
+use super::non_nested;
+
+/// The cells that go, and the sums whose measured remainders do.
+pub(super) type Withdrawn = (BTreeSet<CellId>, Vec<usize>);
+
+/// The partitions that a reader knows beside those of the `kept` tables.
+pub(super) fn beside(index: &CellIndex<'_>, kept: &[bool]) -> Vec<Partition> {
+    let dropped = index.refinements().into_iter().map(|it| it.tables);
+    let known = dropped.filter(|it| !(kept[it[0]] && kept[it[1]])).chain(index.twins());
+    let known = known.map(|it| index.partition(it, Kind::Known));
+    let across = non_nested::tables(index).filter_map(|it| Some([it.0, *it.1.first()?]));
+    known.chain(across.map(|it| index.partition(it, Kind::Across))).collect()
+}
+
+/// The variance of each cell of the sums that passed its gate and is not `gone`.
+pub(super) fn variances(all: &Drawn<'_>, sums: &Sums, gone: &BTreeSet<CellId>) -> Vec<Option<f64>> {
+    let stays = |id: &CellId| all.people(*id).is_some() && !gone.contains(id);
+    sums.cells.iter().map(|id| stays(id).then(|| all.gate(*id).variance.to_f64())).collect()
+}
 
 /// What was decided about each sum; cells are positions among those of the sums.
 pub(super) struct LeftAlone<'all> {
@@ -22,15 +44,17 @@ pub(super) struct LeftAlone<'all> {
     is_harmless: Vec<bool>,
     is_guarded: Vec<bool>,
     /// The least variance of what the last review left alone.
-    pub(super) least: f64,
+    least: f64,
+    /// The variances of the remainders that passed their gates, by sum.
+    measured: &'all BTreeMap<usize, f64>,
 }
 
 impl<'all> LeftAlone<'all> {
     /// Begins with the sums that are guarded in any case: `passed` are the variances of the cells that passed their gates,
-    /// and `measured` the sums whose remainders did.
+    /// and `measured` those of the remainders that did.
     pub(super) fn new(
         sums: &'all Sums,
-        (passed, measured): (&[Option<f64>], impl Iterator<Item = usize>),
+        (passed, measured): (&[Option<f64>], &'all BTreeMap<usize, f64>),
         is_claimed: impl Fn(&CellId) -> bool,
         audit: &Audit<'_>,
     ) -> Self {
@@ -53,7 +77,8 @@ impl<'all> LeftAlone<'all> {
         is_harmless.iter_mut().zip(&sums.cells).for_each(|(it, id)| *it |= !is_claimed(id));
         let is_nested = |at: usize| sums.all[at].kind == Kind::Nested;
         // The kernel must see a measured remainder among all the sums from which it was chosen.
-        let (mut is_guarded, mut next) = (vec![false; members.len()], Vec::from_iter(measured));
+        let mut is_guarded = vec![false; members.len()];
+        let mut next: Vec<usize> = measured.keys().copied().collect();
         while let Some(at) = next.pop() {
             if is_nested(at) && !std::mem::replace(&mut is_guarded[at], true) {
                 next.extend(members[at].iter().flat_map(|it| &around[*it]));
@@ -63,14 +88,31 @@ impl<'all> LeftAlone<'all> {
             let noise: f64 = own.iter().filter_map(|it| passed[*it]).sum();
             is_guarded[at] |= own.len() == 2 || noise < audit.enough;
         }
-        let mut own = Self { sums, members, around, is_harmless, is_guarded, least: f64::INFINITY };
+        let mut own = Self { sums, members, around, is_harmless, is_guarded, least: f64::INFINITY, measured };
         own.guard_precise(passed, &audit.variances().1, audit.enough);
         own
     }
 
-    /// The positions of the sums that the kernel guards.
-    pub(super) fn guarded(&self) -> Vec<usize> {
-        (0..self.members.len()).filter(|it| self.is_guarded[*it]).collect()
+    /// Lets `settled` suppress over the guarded sums until a review accepts its result; `first` notes what is left alone.
+    pub(super) fn settle(
+        mut self,
+        (all, first): (&Drawn<'_>, &Audit<'_>),
+        mut must_go: BTreeSet<CellId>,
+        settled: impl Fn(&[usize], BTreeSet<CellId>) -> Result<Withdrawn>,
+    ) -> Result<Withdrawn> {
+        loop {
+            let guarded: Vec<usize> =
+                (0..self.members.len()).filter(|it| self.is_guarded[*it]).collect();
+            let withdrawn = settled(&guarded, must_go.clone())?;
+            let shown = variances(all, self.sums, &withdrawn.0);
+            let audit = Audit::new(self.sums, (&shown, self.measured), all.judge.floor)?;
+            let found = self.review(&audit, &shown, &non_nested::telling(all, &withdrawn.0));
+            if found.is_none() {
+                first.least.set(first.least.get().min(self.least));
+                return Ok(withdrawn);
+            }
+            must_go.extend(found.into_iter().flatten());
+        }
     }
 
     /// Guards each nested sum whose total is hidden or whose remainder is precise; says whether there was one.
@@ -88,7 +130,7 @@ impl<'all> LeftAlone<'all> {
     /// Reviews what the kernel and the guards left `shown`; `telling` are the totals across that follow from no other cells.
     ///
     /// Returns `None` if all is safe; else more sums are guarded now, or the returned totals across must go.
-    pub(super) fn review(
+    fn review(
         &mut self,
         audit: &Audit<'_>,
         shown: &[Option<f64>],

@@ -18,9 +18,9 @@ use super::bands::Bands;
 use super::bases::Bases;
 use super::cell_index::{CellIndex, narrow};
 use super::containment::Containment;
-use super::declared::{Kind, Partition, Sums, no_sums};
+use super::declared::{Kind, Sum, Sums, no_sums};
 use super::guard::{Drawn, Guard};
-use super::left_alone::LeftAlone;
+use super::left_alone::{self, LeftAlone, Withdrawn, beside};
 use super::near_duplicate::NearDuplicates;
 use super::packing::Packing;
 use super::pairs::Pairs;
@@ -40,11 +40,13 @@ pub(super) struct Outcome {
     pub(super) left_alone: Option<f64>,
 }
 
-/// A remainder that passed its gate; its relation is a position among the sums.
+/// A remainder that passed its gate, with the positions of its sum, its table among the remainders, and its parts.
 struct Measured {
-    other: Other,
-    /// Its table among the remainders of the plan, and its cell.
-    place: (usize, u64),
+    sum: usize,
+    table: usize,
+    hidden: Vec<CellId>,
+    people: u64,
+    variance: f64,
 }
 
 /// The sums of a release, and what passed its gates.
@@ -54,9 +56,6 @@ struct Passed<'all> {
     answers: Vec<Option<u64>>,
     measured: Vec<Measured>,
 }
-
-/// The cells that go, and the sums whose measured remainders do.
-type Withdrawn = (BTreeSet<CellId>, Vec<usize>);
 
 /// Every guard.
 fn guards<'all>(drawn: &'all Drawn<'all>, sums: &'all Sums) -> Vec<Box<dyn Guard + 'all>> {
@@ -108,65 +107,35 @@ pub(super) fn tables(
     let answers = sums.cells.iter().map(|it| all.people(*it)).collect();
     let mut passed = Passed { sums: &sums, answers, measured: Vec::new() };
     passed.measure((&index, &kept), &others, counts, entropy)?;
-    let noise = passed.measured.iter().map(|it| {
-        (
-            it.other.remainder.relation.0,
-            others[it.place.0].mechanism.gate(it.place.1).variance.to_f64(),
-        )
-    });
-    let noise: BTreeMap<usize, f64> = noise.collect();
-    let variances = |gone: &BTreeSet<CellId>| -> Vec<Option<f64>> {
-        let shown = sums.cells.iter().zip(&passed.answers);
-        let shown = shown.map(|(id, it)| it.filter(|_| !gone.contains(id)).and(Some(id)));
-        shown.map(|id| Some(all.gate(*id?).variance.to_f64())).collect()
-    };
-    let first = variances(&BTreeSet::new());
+    let noise: BTreeMap<usize, f64> = passed.measured.iter().map(|it| (it.sum, it.variance)).collect();
+    let first = left_alone::variances(&all, &sums, &BTreeSet::new());
     let audit = is_audited.then(|| Audit::new(&sums, (&first, &noise), plan.floor)).transpose()?;
     let staying: Vec<Table> =
         tables.iter().zip(&kept).filter(|it| *it.1).map(|it| it.0.clone()).collect();
     let drawn = Drawn::new(&nested, &staying, audit.as_ref());
     let guards = guards(&drawn, &sums);
-    let mut must_go: BTreeSet<CellId> = guards.iter().flat_map(|it| it.at_once()).collect();
-    let telling = |gone: &BTreeSet<CellId>| non_nested::telling(&all, gone);
-
-    let ((mut gone, others_gone), least) = if let Some(audit) = &audit {
+    let must_go: BTreeSet<CellId> = guards.iter().flat_map(|it| it.at_once()).collect();
+    let settled = |sums: &[usize], must_go| passed.settled(sums, &guards, must_go);
+    let (mut gone, others_gone) = if let Some(audit) = &audit {
         let is_claimed = |it: &CellId| kept[index.place(*it).0];
-        let mut alone = LeftAlone::new(&sums, (&first, noise.keys().copied()), is_claimed, audit);
-        loop {
-            let withdrawn = passed.settled(&alone.guarded(), &guards, must_go.clone())?;
-            let shown = variances(&withdrawn.0);
-            let audit = Audit::new(&sums, (&shown, &noise), plan.floor)?;
-            match alone.review(&audit, &shown, &telling(&withdrawn.0)) {
-                Some(across) => must_go.extend(across),
-                None => break (withdrawn, alone.least),
-            }
-        }
+        let alone = LeftAlone::new(&sums, (&first, &noise), is_claimed, audit);
+        alone.settle((&all, audit), must_go, settled)?
     } else {
-        let mut withdrawn = passed.settled(&passed.nested(), &guards, must_go)?;
-        withdrawn.0.extend(telling(&withdrawn.0));
-        (withdrawn, f64::INFINITY)
+        let mut withdrawn = settled(&passed.nested(), must_go)?;
+        withdrawn.0.extend(non_nested::telling(&all, &withdrawn.0));
+        withdrawn
     };
     gone.extend(non_nested::nearly_another(&Drawn::new(&index, tables, audit.as_ref()), &gone));
-    let least = audit.as_ref().map_or(least, |it| it.least.get().min(least));
+    let left_alone = audit.as_ref().map(|it| it.least.get().sqrt()).filter(|it| it.is_finite());
 
     for (at, table) in tables.iter_mut().enumerate() {
         table.cells.retain(|it| !gone.contains(&index.cell(at, it.0)));
     }
-    for Measured { other, place } in &passed.measured {
-        let people = other.noisy.filter(|_| !others_gone.contains(&other.remainder.relation.0));
-        others[place.0].cells.extend(people.map(|it| (place.1, it)));
+    for it in passed.measured.iter().filter(|it| !others_gone.contains(&it.sum)) {
+        others[it.table].cells.push((sums.all[it.sum].whole, it.people));
     }
     let suppressed = before - cells(tables) + others_gone.len();
-    Ok(Outcome { others, suppressed, left_alone: least.is_finite().then(|| least.sqrt()) })
-}
-
-/// The partitions that a reader knows beside those of the `kept` tables.
-fn beside(index: &CellIndex<'_>, kept: &[bool]) -> Vec<Partition> {
-    let dropped = index.refinements().into_iter().map(|it| it.tables);
-    let known = dropped.filter(|it| !(kept[it[0]] && kept[it[1]])).chain(index.twins());
-    let known = known.map(|it| index.partition(it, Kind::Known));
-    let across = non_nested::tables(index).filter_map(|it| Some([it.0, *it.1.first()?]));
-    known.chain(across.map(|it| index.partition(it, Kind::Across))).collect()
+    Ok(Outcome { others, suppressed, left_alone })
 }
 
 impl Passed<'_> {
@@ -196,19 +165,17 @@ impl Passed<'_> {
             return Ok(());
         }
         let lattice = self.sums.lattice(&self.nested())?;
-        for remainder in remainders(&lattice, &self.answers).map_err(no_sums)? {
-            let sum = &self.sums.all[remainder.relation.0];
-            let Some(table) = sum.remainder.map(|it| paid[it]) else { continue };
+        let found = remainders(&lattice, &self.answers).map_err(no_sums)?;
+        for Remainder { relation: RelationId(sum), hidden } in found {
+            let Sum { whole, remainder, .. } = self.sums.all[sum];
+            let Some(table) = remainder.map(|it| paid[it]) else { continue };
             let mut count = ClippedCount::default();
-            for (table, cell) in
-                remainder.hidden.iter().map(|it| index.place(self.sums.cells[it.0]))
-            {
-                count.merge(counts[table].at(narrow(cell)));
-            }
-            let opened = others[table].mechanism.release(sum.whole, count, entropy);
-            if let Some(opened) = opened.map_err(no_randomness)? {
-                let other = Other { noisy: Some(opened.people()), remainder };
-                self.measured.push(Measured { other, place: (table, sum.whole) });
+            let parts = hidden.iter().map(|it| index.place(self.sums.cells[it.0]));
+            parts.for_each(|it| count.merge(counts[it.0].at(narrow(it.1))));
+            let mechanism = &others[table].mechanism;
+            if let Some(it) = mechanism.release(whole, count, entropy).map_err(no_randomness)? {
+                let (people, variance) = (it.people(), mechanism.gate(whole).variance.to_f64());
+                self.measured.push(Measured { sum, table, hidden, people, variance });
             }
         }
         Ok(())
@@ -222,10 +189,10 @@ impl Passed<'_> {
         mut must_go: BTreeSet<CellId>,
     ) -> Result<Withdrawn> {
         let (sums, lattice) = (self.sums, self.sums.lattice(guarded)?);
-        let others = self.measured.iter().map(|Measured { other, .. }| {
-            let relation = guarded.partition_point(|it| *it < other.remainder.relation.0);
-            let hidden = other.remainder.hidden.clone();
-            Other { remainder: Remainder { relation: RelationId(relation), hidden }, ..*other }
+        let others = self.measured.iter().map(|it| {
+            let relation = RelationId(guarded.partition_point(|at| *at < it.sum));
+            let remainder = Remainder { relation, hidden: it.hidden.clone() };
+            Other { remainder, noisy: Some(it.people) }
         });
         let others: Vec<Other> = others.collect();
         loop {

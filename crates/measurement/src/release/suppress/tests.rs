@@ -15,7 +15,6 @@ use reference::{Geography, Site, SiteList};
 
 use super::*;
 use crate::count::{Counts, Person, Tally, TallySpec};
-use crate::release::declared::Sum;
 use crate::release::draw;
 use Dimension::{AgeBand, Area, Category, District, GenderPlus, Lad, Region, Sector};
 use planning::plan::{Family, Marginal, Remainder, Weights};

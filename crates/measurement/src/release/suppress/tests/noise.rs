@@ -1,6 +1,5 @@
 //! The rule that leaves noisy sums alone, against least squares over the finest groups of people.
 
-use planning::plan::Subtraction;
 use privacy::Rho;
 
 use super::products::plans;
@@ -21,6 +20,11 @@ impl World {
         let mut plan = plans(coverage).into_iter().find(|it| it.view == View::Subscriber).unwrap();
         for table in &mut plan.families[0].marginals {
             table.rho = Rho::from_nano(table.rho.nano() / cheaper).unwrap();
+        }
+        let sigmas = std::env::var("SIGMAS").unwrap_or_default();
+        let sigmas = sigmas.split(',').filter_map(|it| it.parse::<u64>().ok());
+        for (table, sigma) in plan.families[0].marginals.iter_mut().zip(sigmas) {
+            table.rho = Rho::from_nano(500_000_000 / sigma.pow(2)).unwrap();
         }
         let (mut wider, mut rng) = (plan.clone(), fastrand::Rng::with_seed(seed));
         let tables = &mut wider.families[0].marginals;
@@ -208,7 +212,7 @@ fn check_large_groups(coverage: &[&str], cheaper: u64) {
         .map(|it| hidden(it.0, it.1));
     let losses = world.losses(&shown);
     let told = format!("{cheaper}: {found:?} are hidden; withdrawn: {losses:.3?}");
-    eprintln!("{told}");
+    eprintln!("{told} {:?}", world.drawn.iter().zip(&shown).zip(&world.counts).map(|((one, other), counts)| [one, other].map(|it| 1_000 * it.cells.iter().map(|it| u64::from(counts[narrow(it.0)])).sum::<u64>() / counts.iter().map(|it| u64::from(*it)).sum::<u64>())).collect::<Vec<_>>());
     assert!(found[..3].iter().all(|it| it.0 == 0) && 100 * found[3].0 <= found[3].1, "{told}");
     assert!(losses.iter().all(|it| it.1 <= 0.03), "{told}");
 }
