@@ -10,14 +10,15 @@
 //! Memory: one of 64 [`SpillPartitions`] at a time. Source: privacy model §1.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
 use publication::Period;
+use publication::dimension::Dimension;
 use reference::{AgeBand, Gender};
 use roaring::RoaringTreemap;
 
-use crate::attributes::Attributes;
 use crate::calendar::{Calendar, FIRST_PHONES};
-use crate::fields::{FlagField, customers};
+use crate::fields::{FlagField, TextField, customers};
 use crate::holders::{Holders, Mark};
 use crate::key::FIRST_DAY;
 use crate::mapping::Mapping;
@@ -28,9 +29,11 @@ use crate::pseudonym::{Pseudonymiser, mark_of_account, mark_of_user};
 use crate::reason::Reason;
 use crate::register::{ALWAYS, Register, Status, Tenure};
 use crate::rows::{Chunk, flag_of, text_of, value_of};
+use crate::schema::Class;
 use crate::spill::SpillPartitions;
 use crate::subscriber_id::{IdReader, SubscriberId};
 use crate::tally::Tally;
+use engine::vault::people::Attributes;
 use error::Result;
 
 mod contracts;
@@ -42,6 +45,21 @@ use sim::{Doubt, Role};
 
 /// 10,000 numbers of a file are enough to determine their country.
 const NUMBERS_LOOKED_AT: u64 = 10_000;
+
+/// The attributes that a row states: those that have a column of codes under their own name.
+fn stated(chunk: &Chunk, row: usize) -> Attributes {
+    static COLUMNS: LazyLock<Vec<(Dimension, TextField, Vec<&str>)>> = LazyLock::new(|| {
+        let column = |it: Dimension| {
+            Some((it, TextField::of_codes(Class::Customers, it.name())?, it.words()))
+        };
+        Dimension::attributes().filter_map(column).collect()
+    });
+    COLUMNS.iter().fold(Attributes::UNKNOWN, |all, (attribute, field, words)| {
+        let code = text_of(chunk.text(*field), row).unwrap_or_default().trim();
+        let bin = (0..u8::MAX).zip(words).find(|it| it.1.eq_ignore_ascii_case(code));
+        bin.map_or(all, |it| all.with(*attribute, it.0))
+    })
+}
 
 /// SIMs that are not loaded, by reason.
 pub type Exclusions = BTreeMap<&'static str, u64>;
@@ -127,7 +145,7 @@ impl Customers<'_> {
                     *tally.postcode_lengths.entry(digits).or_default() += 1;
                 }
                 if let Some(postcode) = postcode
-                    && sim.sector == u16::MAX
+                    && sim.attributes.sector == u16::MAX
                 {
                     tally.homes_unknown += 1;
                     tally.postcode_digits =
@@ -193,9 +211,8 @@ impl Customers<'_> {
                 None => self.postcodes.sector(it),
             }
         });
-        let gender = text_of(chunk.text(customers::GENDER), row)
-            .and_then(Gender::parse)
-            .unwrap_or(Gender::X);
+        let attributes = Attributes { sector: sector.unwrap_or(u16::MAX), ..stated(chunk, row) };
+        let gender = attributes.get(Dimension::Gender);
         let dates = (
             value_of(chunk.day(customers::START_DATE), row),
             value_of(chunk.day(customers::END_DATE), row),
@@ -212,15 +229,14 @@ impl Customers<'_> {
             let start = dates
                 .0
                 .filter(|it| *it >= FIRST_PHONES && mapping.columns.contains_key("start_date"));
-            mark_of_user((&id, account.as_ref()), (year.unwrap_or_default(), gender.index()), start)
+            mark_of_user((&id, account.as_ref()), (year.unwrap_or_default(), gender), start)
         };
         Ok(Sim {
             account: account.map_or(subscriber, |it| self.pseudonymiser.account(&it)),
             subscriber,
             row: 0,
             birth_year: year.unwrap_or_default(),
-            sector: sector.unwrap_or(u16::MAX),
-            gender: gender.index(),
+            attributes,
             role,
             tenure,
             // A missing value counts against loading: it may hide one more person, or an objection.
@@ -301,7 +317,8 @@ impl Folding<'_> {
         }
         let mut births = holder.iter().map(|it| it.birth_year).filter(|it| *it > 0);
         let nobody = Gender::X.index();
-        let mut genders = holder.iter().map(|it| it.gender).filter(|it| *it != nobody);
+        let mut genders =
+            holder.iter().map(|it| it.attributes.get(Dimension::Gender)).filter(|it| *it != nobody);
         if births.next().is_some_and(|first| births.any(|it| it != first))
             || genders.next().is_some_and(|first| genders.any(|it| it != first))
         {
@@ -404,7 +421,7 @@ impl Folding<'_> {
         let changes = &mut self.people.changes;
         let position = changes.fresh.len();
         changes.excluded.extend(ordinals.iter().skip(1));
-        let attributes = Attributes { gender: phone.gender, age_band, sector: phone.sector };
+        let attributes = phone.attributes.with(Dimension::AgeBand, age_band);
         match before {
             Some(ordinal) => changes.told.push((ordinal, attributes, is_moved)),
             None => changes.fresh.push((*name, attributes)),

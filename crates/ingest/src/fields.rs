@@ -49,6 +49,14 @@ field_type! {
     DayField: Kind::Day
 }
 
+impl TextField {
+    /// The column of codes that has this name, if a class has one.
+    pub fn of_codes(class: Class, name: &str) -> Option<Self> {
+        let mut columns = class.columns().iter();
+        columns.position(|it| it.name == name && matches!(it.kind, Kind::Code(_))).map(Self)
+    }
+}
+
 /// The position of the column `name` in a class. Only constants call this, so a failure is a compile error.
 const fn position(class: Class, name: &str) -> usize {
     let columns = class.columns();
@@ -78,7 +86,6 @@ pub mod customers {
     pub const SIM_ROLE: TextField = TextField::of(Class::Customers, "sim_role");
     pub const BIRTH_YEAR: IntegerField = IntegerField::of(Class::Customers, "birth_year");
     pub const OPT_OUT: FlagField = FlagField::of(Class::Customers, "opt_out");
-    pub const GENDER: TextField = TextField::of(Class::Customers, "gender");
     pub const POSTCODE: TextField = TextField::of(Class::Customers, "postcode");
     pub const CONSENT_VAS: FlagField = FlagField::of(Class::Customers, "consent_vas");
     pub const START_DATE: DayField = DayField::of(Class::Customers, "start_date");

@@ -5,7 +5,6 @@
 //! (5) Pseudonymise, reduce and sort events and web records, and seal them by day. (6) Commit. A batch that fails
 //! leaves nothing behind. Mappings: docs/mapping.md.
 
-mod attributes;
 mod book;
 mod calendar;
 mod cells;

@@ -5,12 +5,11 @@
 
 use std::sync::Arc;
 
-use arrow::array::{UInt8Array, UInt16Array, UInt32Array};
+use arrow::array::{ArrayRef, UInt32Array};
 use arrow::datatypes::DataType;
 use error::Code;
 use publication::Period;
 
-use crate::attributes::Attributes;
 use crate::calendar::DaySet;
 use crate::key::PERSONS_MAX;
 use crate::moved::Moved;
@@ -21,6 +20,7 @@ use crate::told::{Told, Word};
 use engine::keys::TableKeys;
 use engine::vault::batch::Batch;
 use engine::vault::manifest::PeriodRecord;
+use engine::vault::people::{self, Attributes};
 use engine::vault::table::{self, Table, TableWriter};
 use error::{Error, Result};
 
@@ -195,9 +195,12 @@ impl Arrivals<'_> {
         if !fresh.is_empty() {
             let writer = match &mut self.writer {
                 Some(open) => open,
-                none => {
-                    none.insert(TableWriter::stage(self.batch, &self.stem, &COLUMNS, &self.keys)?)
-                }
+                none => none.insert(TableWriter::stage(
+                    self.batch,
+                    &self.stem,
+                    &people::columns(),
+                    &self.keys,
+                )?),
             };
             write(writer, fresh, self.next)?;
             self.next += u32::try_from(ordinals.len()).unwrap_or_default();
@@ -277,26 +280,17 @@ pub fn tokens(people: &[Table]) -> Result<Vec<u32>> {
     Ok(tokens)
 }
 
-const COLUMNS: [(&str, DataType); 5] = [
-    ("person", DataType::UInt32),
-    ("token", DataType::UInt32),
-    ("gender", DataType::UInt8),
-    ("age_band", DataType::UInt8),
-    ("sector", DataType::UInt16),
-];
-
 fn write(writer: &mut TableWriter, mut fresh: Vec<(u128, Attributes)>, first: u32) -> Result<()> {
     fresh.sort_unstable_by_key(|it| it.0);
     let mut next = first;
     for part in fresh.chunks(1 << 16) {
         let end = next + u32::try_from(part.len()).unwrap_or_default();
-        writer.write(vec![
+        let keys: Vec<ArrayRef> = vec![
             Arc::new(UInt32Array::from_iter_values(next..end)),
             Arc::new(UInt32Array::from_iter_values(part.iter().map(|it| token(it.0)))),
-            Arc::new(UInt8Array::from_iter_values(part.iter().map(|it| it.1.gender))),
-            Arc::new(UInt8Array::from_iter_values(part.iter().map(|it| it.1.age_band))),
-            Arc::new(UInt16Array::from_iter_values(part.iter().map(|it| it.1.sector))),
-        ])?;
+        ];
+        let attributes: Vec<Attributes> = part.iter().map(|it| it.1).collect();
+        writer.write([keys, Attributes::arrays(&attributes)].concat())?;
         next = end;
     }
     Ok(())

@@ -3,18 +3,17 @@
 //! A person whose gender, age or home differs from the stored one is rewritten, with effect from the next snapshot.
 //! Earlier releases do not change. Memory: one of 64 spill partitions, and 8 bytes for each person who changed.
 
-use std::sync::Arc;
-
-use arrow::array::{ArrayRef, RecordBatch, UInt8Array, UInt16Array, UInt32Array};
+use arrow::array::UInt32Array;
 use bytes::{Buf, BufMut};
+use publication::dimension::{ATTRIBUTES, Dimension};
 
-use crate::attributes::Attributes;
 use crate::key::PERSONS_MAX;
 use crate::spill::{Row, SpillPartitions};
 use engine::vault::Vault;
 use engine::vault::batch::Batch;
 use engine::vault::compact::rewrite_table;
 use engine::vault::manifest::Stored;
+use engine::vault::people::{Attributes, columns};
 use engine::vault::table::{self, column};
 use error::Result;
 
@@ -67,12 +66,14 @@ impl Told {
             let mut changed: Vec<(u32, Attributes)> = Vec::new();
             table::read(&path, |batch| {
                 let persons: &UInt32Array = column(batch, 0, &path)?;
-                for (person, before) in persons.values().iter().zip(attributes(batch, &path)?) {
+                for (person, before) in persons.values().iter().zip(Attributes::of(batch, &path)?) {
                     let Some((_, now, is_moved)) = self.of(*person)?.filter(|it| it.1 != before)
                     else {
                         continue;
                     };
-                    let same = (now.gender, now.age_band) == (before.gender, before.age_band);
+                    let same = [Dimension::Gender, Dimension::AgeBand]
+                        .iter()
+                        .all(|it| now.get(*it) == before.get(*it));
                     if is_moved && !same {
                         all.replaced.push(*person);
                     } else {
@@ -87,20 +88,17 @@ impl Told {
             all.people += changed.len();
             *stored = rewrite_table(batch, stored, &path, name, |batch| {
                 let persons: &UInt32Array = column(batch, 0, &path)?;
-                let now =
-                    persons.values().iter().zip(attributes(batch, &path)?).map(|(it, before)| {
+                let now = persons.values().iter().zip(Attributes::of(batch, &path)?).map(
+                    |(it, before)| {
                         let at = changed.binary_search_by_key(it, |it| it.0).ok();
                         at.and_then(|it| changed.get(it)).map_or(before, |it| it.1)
-                    });
+                    },
+                );
                 let now: Vec<Attributes> = now.collect();
-                let tokens: ArrayRef = Arc::clone(batch.column(1));
-                Ok(vec![
-                    Arc::new(persons.clone()),
-                    tokens,
-                    Arc::new(UInt8Array::from_iter_values(now.iter().map(|it| it.gender))),
-                    Arc::new(UInt8Array::from_iter_values(now.iter().map(|it| it.age_band))),
-                    Arc::new(UInt16Array::from_iter_values(now.iter().map(|it| it.sector))),
-                ])
+                let all = batch.columns()[..2].iter().cloned().chain(Attributes::arrays(&now));
+                // The table keeps the columns that it was written with.
+                let own = all.zip(columns()).filter(|it| batch.column_by_name(it.1.0).is_some());
+                Ok(own.map(|it| it.0).collect())
             })?;
         }
         Ok(all)
@@ -125,35 +123,20 @@ fn place(person: u32) -> u128 {
     u128::from(person) << (u128::BITS - PERSONS_MAX.ilog2())
 }
 
-/// The attributes of each person in a table of people.
-fn attributes(batch: &RecordBatch, path: &std::path::Path) -> Result<Vec<Attributes>> {
-    let (genders, bands): (&UInt8Array, &UInt8Array) =
-        (column(batch, 2, path)?, column(batch, 3, path)?);
-    let sectors: &UInt16Array = column(batch, 4, path)?;
-    let all = genders.values().iter().zip(bands.values()).zip(sectors.values());
-    Ok(all
-        .map(|((gender, age_band), sector)| Attributes {
-            gender: *gender,
-            age_band: *age_band,
-            sector: *sector,
-        })
-        .collect())
-}
-
 impl Row for Word {
-    const BYTES: usize = 9;
+    const BYTES: usize = 7 + ATTRIBUTES;
 
     fn write(&self, out: &mut Vec<u8>) {
         out.put_u32(self.0);
-        out.put_slice(&[self.1.gender, self.1.age_band]);
+        out.put_slice(&self.1.bins);
         out.put_u16(self.1.sector);
         out.put_u8(u8::from(self.2));
     }
 
     fn read(mut bytes: &[u8]) -> Self {
         let person = bytes.get_u32();
-        let (gender, age_band) = (bytes.get_u8(), bytes.get_u8());
-        let now = Attributes { gender, age_band, sector: bytes.get_u16() };
+        let now =
+            Attributes { bins: std::array::from_fn(|_| bytes.get_u8()), sector: bytes.get_u16() };
         (person, now, bytes.get_u8() == 1)
     }
 }

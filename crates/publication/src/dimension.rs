@@ -43,6 +43,16 @@ impl Dimension {
         ALL.into_iter().filter(|it| matches!(it.facts().field, Field::Attribute(_)))
     }
 
+    /// The labels of an attribute, by the value that is stored.
+    #[must_use]
+    pub fn words(self) -> Vec<&'static str> {
+        match self.facts().values {
+            Values::Words(words) => words.to_vec(),
+            Values::Listed(words) => words(),
+            _ => Vec::new(),
+        }
+    }
+
     /// The places of the home, from small to large.
     #[must_use]
     pub fn homes() -> Vec<Self> {
@@ -171,5 +181,30 @@ impl Dimension {
 impl fmt::Display for Dimension {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str(self.name())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn names(is_in: fn(Dimension) -> bool) -> String {
+        ALL.into_iter().filter(|it| is_in(*it)).map(Dimension::name).collect::<Vec<_>>().join(" ")
+    }
+
+    #[test]
+    fn what_guards_and_readers_rely_on_follows_from_the_table() {
+        assert_eq!(
+            names(Dimension::is_fine),
+            "list combination sector district zone origin_zone destination_zone present_in also_in origin destination \
+             night_home workplace day hour daypart site brand"
+        );
+        assert_eq!(names(Dimension::divides_districts), "segment visit_frequency home_distance");
+        assert_eq!(names(|it| Dimension::District.is_within(it)), "district area");
+        assert_eq!(names(|it| Dimension::Lad.cuts(it)), "district area region");
+        assert_eq!(names(|it| Dimension::PresentIn.is_within(it)), "present_in");
+        assert!(
+            View::Subscriber.dimensions().eq(ALL.into_iter().filter(|it| it.partitions_people()))
+        );
     }
 }

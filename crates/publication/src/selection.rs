@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::dimension::Dimension;
+use crate::model::Dimension;
 use crate::view::{Filter, View};
 
 /// The part of a question's identity that its filters and tables do not state.

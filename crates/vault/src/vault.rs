@@ -38,6 +38,7 @@ pub mod masts;
 pub mod names;
 pub mod outages;
 pub mod own_zones;
+pub mod people;
 pub mod places;
 pub mod population;
 pub mod ranges;

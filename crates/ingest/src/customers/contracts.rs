@@ -162,7 +162,7 @@ fn one(
         ..user
     });
     for other in rows.iter().filter(|it| it.row != user.row) {
-        let says = |it: &Sim| (it.birth_year, it.gender, it.sector);
+        let says = |it: &Sim| (it.birth_year, it.attributes);
         if other.account != user.account {
             folded.two_accounts += 1;
         } else if says(other) == says(&user) {
@@ -200,8 +200,7 @@ mod tests {
             subscriber,
             row,
             birth_year: 1980,
-            sector: 0,
-            gender: 0,
+            attributes: engine::vault::people::Attributes::UNKNOWN,
             role: Role::Phone,
             tenure: ALWAYS,
             holder: true,

@@ -1,6 +1,8 @@
 //! One SIM of the customer record, without its id.
 
 use bytes::{Buf, BufMut};
+use engine::vault::people::Attributes;
+use publication::dimension::ATTRIBUTES;
 
 use crate::holders::Mark;
 use crate::register::Tenure;
@@ -53,10 +55,8 @@ pub struct Sim {
     pub row: u32,
     /// Birth year of the user; 0 when not known.
     pub birth_year: u16,
-    /// Home sector; 65,535 when not known.
-    pub sector: u16,
-    /// Position of the gender.
-    pub gender: u8,
+    /// What its row states of the user; the age band follows later from the birth year.
+    pub attributes: Attributes,
     /// What it is for.
     pub role: Role,
     /// The days of its contract.
@@ -109,28 +109,29 @@ impl Sim {
 }
 
 impl Row for Sim {
-    const BYTES: usize = 50;
+    const BYTES: usize = 49 + ATTRIBUTES;
 
     fn write(&self, out: &mut Vec<u8>) {
         out.put_u128(self.account);
         out.put_u128(self.subscriber);
         out.put_u32(self.row);
         out.put_u16(self.birth_year);
-        out.put_u16(self.sector);
+        out.put_u16(self.attributes.sector);
+        out.put_slice(&self.attributes.bins);
         let role = Role::ALL.iter().position(|it| *it == self.role).unwrap_or(Role::ALL.len());
         let flags = [self.holder, self.opt_out, self.consent];
         let flags = flags.iter().fold(0, |all, flag| all << 1 | u8::from(*flag));
         let role = u8::try_from(role).unwrap_or(u8::MAX);
         let doubt = Doubt::ALL.iter().position(|it| *it == self.doubt).unwrap_or_default();
         let doubt = u8::try_from(doubt).unwrap_or_default();
-        out.put_slice(&[self.gender, role, self.tenure.0, self.tenure.1, flags, doubt]);
+        out.put_slice(&[role, self.tenure.0, self.tenure.1, flags, doubt]);
         out.put_u32(self.mark.0);
     }
 
     fn read(mut bytes: &[u8]) -> Self {
         let (account, subscriber) = (bytes.get_u128(), bytes.get_u128());
         let (row, birth_year, sector) = (bytes.get_u32(), bytes.get_u16(), bytes.get_u16());
-        let (gender, role) = (bytes.get_u8(), bytes.get_u8());
+        let (bins, role) = (std::array::from_fn(|_| bytes.get_u8()), bytes.get_u8());
         let tenure = (bytes.get_u8(), bytes.get_u8());
         let (flags, doubt) = (bytes.get_u8(), bytes.get_u8());
         let doubt = Doubt::ALL.get(usize::from(doubt)).copied().unwrap_or(Doubt::None);
@@ -141,8 +142,7 @@ impl Row for Sim {
             subscriber,
             row,
             birth_year,
-            sector,
-            gender,
+            attributes: Attributes { bins, sector },
             role,
             tenure,
             holder,
@@ -166,8 +166,7 @@ mod tests {
                 subscriber: 1 << 100,
                 row: 77_777,
                 birth_year: 1980 + at,
-                sector: 9_999,
-                gender: 2,
+                attributes: Attributes { sector: 9_999, ..Attributes::UNKNOWN },
                 role,
                 tenure: (32, 62),
                 holder: at % 2 == 0,

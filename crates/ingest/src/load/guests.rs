@@ -5,7 +5,6 @@
 use std::collections::BTreeMap;
 
 use super::Load;
-use crate::attributes::Attributes;
 use crate::cells::Cells;
 use crate::countries::Countries;
 use crate::fields::events;
@@ -15,6 +14,7 @@ use crate::register::ALWAYS;
 use crate::rows::{Chunk, text_of, value_of, without_nought};
 use crate::source::SourceFile;
 use engine::vault::guests;
+use engine::vault::people::Attributes;
 use error::Result;
 
 impl Load<'_> {

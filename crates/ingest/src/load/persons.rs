@@ -7,7 +7,6 @@ use jiff::civil::Date;
 use roaring::RoaringTreemap;
 
 use super::Load;
-use crate::attributes::Attributes;
 use crate::calendar::DaySet;
 use crate::customers::{
     Customers, Exclusions, Folded, Joined, Limits, Refused, Sim, fold_contracts,
@@ -26,6 +25,7 @@ use crate::schema::Class;
 use crate::source::SourceFile;
 use crate::spill::{PARTITIONS, SpillPartitions};
 use crate::tally::Tally;
+use engine::vault::people::Attributes;
 use engine::vault::table;
 use error::Result;
 

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use error::Result;
 use serde::{Deserialize, Serialize};
 
-use super::inputs::{Input, PEOPLE};
+use super::inputs::Input;
 use super::person::Person;
 use super::row_map::ROW_BITS;
 use super::scan::VaultFile;
@@ -184,7 +184,7 @@ impl Sources {
         block.lists.resize(self.lists.len(), Rows::default());
         block.days.resize(self.days.len(), Vec::new());
         let (size, mut next) = ((BATCH / tables.len().max(1)).max(PEOPLE_MIN), None);
-        let scans = files.people.iter().map(|it| it.scan(&PEOPLE, range, size));
+        let scans = files.people.iter().map(|it| it.scan(&it.columns_of_people(), range, size));
         for batch in scans.collect::<Result<Vec<_>>>()?.into_iter().flatten() {
             let Some(own) = people_of(&batch?, (range, next), &mut block.people)? else { continue };
             (block.first, next) = (own.start, Some(own.end));

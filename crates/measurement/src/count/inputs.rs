@@ -13,9 +13,6 @@ use error::Result;
 use planning::plan::PrivatePlan;
 use vault::Snapshot;
 
-/// The columns of people.
-pub const PEOPLE: [&str; 5] = ["person", "token", "gender", "age_band", "sector"];
-
 /// A table of rows.
 pub struct Input<'snapshot> {
     /// Where it is in the vault.

@@ -2,6 +2,7 @@
 
 use publication::dimension::Dimension;
 use reference::Gender;
+use vault::people::Attributes;
 
 /// A person's attributes, as the vault stores them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,6 +20,11 @@ pub struct Person {
 }
 
 impl Person {
+    pub(super) const fn new(token: u32, known: Attributes) -> Self {
+        let (gender, age_band) = (known.get(Dimension::Gender), known.get(Dimension::AgeBand));
+        Self { token, gender, age_band, sector: known.sector, unseen: 0 }
+    }
+
     /// The person's position in the code list of `gender_plus`; gender X is assigned by the token's last bit.
     pub(super) fn gender_plus(self) -> usize {
         let coin = if self.gender == Gender::X.index() { self.token & 1 } else { 0 };

@@ -49,6 +49,12 @@ impl VaultFile {
         Ok(Self { footer: footer.map_err(|it| broken(path, &it))?, path: path.to_owned(), file })
     }
 
+    /// The columns of people that it has: an attribute may have been declared after it was written.
+    pub fn columns_of_people(&self) -> Vec<&'static str> {
+        let all = vault::people::columns().into_iter().map(|it| it.0);
+        all.filter(|it| self.footer.schema().column_with_name(it).is_some()).collect()
+    }
+
     /// The `columns` of the row groups that can hold people of `range`, in batches of so many `rows`.
     ///
     /// # Errors

@@ -3,6 +3,7 @@
 //! A table that is not sorted is a fault, never a wrong count.
 
 use std::ops::Range;
+use std::path::Path;
 
 use arrow::array::{ArrowPrimitiveType, AsArray, RecordBatch};
 use arrow::datatypes::{UInt8Type, UInt16Type, UInt32Type};
@@ -14,6 +15,7 @@ use super::row_map::{Columns, Detail, ROW_BITS, presence_cell};
 use super::scan::Batches;
 use super::stopped;
 use vault::homes::{self, EarlierHome};
+use vault::people::Attributes;
 
 /// How a row of a table names its cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -153,17 +155,9 @@ pub fn people_of(
         return Err(unsorted("people"));
     }
     let token = column::<UInt32Type>(batch, "token")?;
-    let gender = column::<UInt8Type>(batch, "gender")?;
-    let age_band = column::<UInt8Type>(batch, "age_band")?;
-    let sector = column::<UInt16Type>(batch, "sector")?;
+    let known = Attributes::of(&batch.slice(from, to - from), Path::new("people"))?;
     people.clear();
-    people.extend((from..to).map(|row| Person {
-        token: token[row],
-        gender: gender[row],
-        age_band: age_band[row],
-        sector: sector[row],
-        unseen: 0,
-    }));
+    people.extend(token[from..to].iter().zip(known).map(|(token, it)| Person::new(*token, it)));
     Ok(Some(first..last.saturating_add(1)))
 }
 

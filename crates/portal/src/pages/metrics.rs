@@ -23,7 +23,7 @@ pub fn shown(visit: &Visit, product: &Current, release: &Manifest) -> Result<Val
     }
     let (metric, q) = (chosen(&names, visit.field("metric"), ""), visit.field("q").trim());
     let name = |key: &str, code: &str| {
-        let key = dimension::ALL.into_iter().find(|it| it.name() == key)?;
+        let key = dimension::Dimension::named(key)?;
         visit.portal.gazetteer.name(key, code)
     };
     let is_wanted = |of: &&Metric| {

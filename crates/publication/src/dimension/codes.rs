@@ -7,7 +7,7 @@ use reference::{Geography, Level, OwnZone, Point, SiteList};
 
 use super::code_list::CodeList;
 use super::lists::{Lists, NamedList};
-use super::{ALL, bands, web};
+use super::{bands, web};
 use crate::marker::ANY;
 use crate::model::{Dimension, Field, Role, Values};
 use crate::period::Period;
@@ -43,8 +43,7 @@ fn declared(dimension: Dimension) -> CodeList {
             CodeList::grouped(parts, &own.labels())
         }
         Values::Bands(own) => CodeList::whole(own.labels()),
-        Values::Words(words) => CodeList::whole(owned(words)),
-        Values::Listed(words) => CodeList::whole(owned(&words())),
+        Values::Words(_) | Values::Listed(_) => CodeList::whole(owned(&dimension.words())),
         Values::Groups(words, of) => CodeList::grouped(of.iter().copied().map(Some), &owned(words)),
         Values::Numbers(from, to) => {
             CodeList::filtered((0..to).map(|it| (it >= from).then(|| it.to_string())))
@@ -74,8 +73,8 @@ impl Codes {
             geography.districts.iter().map(|it| inside(it.area).then(|| it.code.clone())),
         );
         let (mut levels, mut cut) = (BTreeMap::new(), Vec::new());
-        let mut lists = vec![CodeList::default(); ALL.len()];
-        for dimension in ALL {
+        let mut lists = vec![CodeList::default(); Dimension::ALL.len()];
+        for dimension in Dimension::ALL {
             lists[dimension.number()] = match dimension.level() {
                 Some(_) if dimension.is_by_district() => districts.clone(),
                 Some(level) => levels.entry(level).or_insert_with(|| places(level, true)).clone(),
@@ -152,7 +151,7 @@ impl Codes {
     #[must_use]
     pub fn for_questions(mut self, period: Period) -> Self {
         let mut made: Vec<(CodeList, CodeList)> = Vec::new();
-        for dimension in ALL {
+        for dimension in Dimension::ALL {
             // As many values as the vault's columns can hold.
             let values = match dimension.field() {
                 Field::Attribute(_) if dimension.stored() != Dimension::Gender => 1 << 8,
@@ -235,7 +234,9 @@ impl Codes {
         let mut hasher = blake3::Hasher::new();
         let is_listed = |it: &Dimension| *it != Dimension::Day || !self.list(*it).labels.is_empty();
         self.named.hash(&mut hasher);
-        for dimension in ALL.into_iter().filter(|it| it.facts().is_hashed).filter(is_listed) {
+        for dimension in
+            Dimension::ALL.into_iter().filter(|it| it.facts().is_hashed).filter(is_listed)
+        {
             hasher.update(dimension.name().as_bytes());
             for label in self.list(dimension).labels() {
                 hasher.update(b"\0");
@@ -338,7 +339,7 @@ mod tests {
     fn a_value_that_is_said_to_lie_inside_another_does_for_every_sector_and_coverage() {
         for coverage in [&[][..], &["BL".to_owned(), "ZE".to_owned()]] {
             let codes = Codes::new(Geography::built_in(), SiteList::built_in(), coverage);
-            let homes = || ALL.into_iter().filter(|it| it.is_home());
+            let homes = || Dimension::ALL.into_iter().filter(|it| it.is_home());
             for own in homes() {
                 for of in homes().filter(|of| own.is_within(*of)) {
                     let (from, to) = (codes.list(own).positions(), codes.list(of).positions());

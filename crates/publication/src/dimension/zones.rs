@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use reference::OwnZone;
 
-use super::{ALL, CodeList, Codes, Dimension, NOWHERE};
+use super::code_list::{CodeList, NOWHERE};
+use super::codes::Codes;
+use crate::model::Dimension;
 
 impl Codes {
     /// The same lists with these zones, in the order of their names; a zone wholly outside the coverage is left out.
@@ -24,7 +26,7 @@ impl Codes {
             zones.into_iter().map(cut).filter(|it| !it.sectors.is_empty()).collect();
         zones.sort_by(|one, other| one.name.cmp(&other.name));
         let list = CodeList::whole(zones.iter().map(|it| it.name.clone()));
-        for dimension in ALL.into_iter().filter(|it| it.is_zone()) {
+        for dimension in Dimension::ALL.into_iter().filter(|it| it.is_zone()) {
             self.list_mut(dimension).clone_from(&list);
         }
         self.zones = zones.into();

@@ -36,7 +36,7 @@ pub(super) fn table(
         places.iter().map(|it| (it.code.as_str(), it.name.as_str())).collect();
     let mut columns: Vec<(String, ArrayRef, bool)> = Vec::new();
     for (at, field) in whole.schema_ref().fields().iter().enumerate() {
-        let key = dimension::ALL.into_iter().find(|it| it.name() == field.name());
+        let key = dimension::Dimension::named(field.name());
         let (all, own) = (whole.column(at), rows.column(at));
         let is_total = |row: usize| {
             all.is_null(row) || all.as_string_opt::<i32>().is_some_and(|it| it.value(row) == ALL)

@@ -5,13 +5,14 @@ use std::sync::Arc;
 
 use arrow::array::{UInt8Array, UInt16Array, UInt32Array};
 use publication::Period;
-use reference::{AgeBand, Gender};
+use publication::dimension::Dimension;
+use reference::AgeBand;
 use serde::Serialize;
 
 use super::stay::{LocalDay, STEP_MINUTES, Segment, SegmentKind, Stays};
 use super::table::{self, column};
 use super::visit::Records;
-use super::{Vault, homes, masts};
+use super::{Vault, homes, masts, people};
 use crate::keys::Kept;
 use error::Result;
 
@@ -54,11 +55,12 @@ impl PersonCopy {
     #[must_use]
     pub fn may_become(&self, later: &Self, is_later_year: bool) -> bool {
         let band = |it: &Attributes| {
-            AgeBand::ALL.iter().position(|band| Some(band.label()) == it.age_band)
+            AgeBand::ALL.iter().position(|band| Some(band.label()) == it.bins[&Dimension::AgeBand])
         };
         let agree = |(own, next): (&Attributes, &Attributes)| {
             let has_aged = is_later_year && band(own).map(|it| it + 1) == band(next);
-            (own.gender, &own.sector) == (next.gender, &next.sector)
+            own.bins[&Dimension::Gender] == next.bins[&Dimension::Gender]
+                && own.sector == next.sector
                 && (band(own) == band(next) || has_aged)
         };
         (self.visitor_from, self.people.len()) == (later.visitor_from, later.people.len())
@@ -84,8 +86,8 @@ pub struct Stay {
 /// Attributes of the customer record.
 #[derive(Clone, Debug, Serialize)]
 pub struct Attributes {
-    gender: Option<&'static str>,
-    age_band: Option<&'static str>,
+    #[serde(flatten)]
+    bins: BTreeMap<Dimension, Option<&'static str>>,
     sector: Option<String>,
 }
 
@@ -128,16 +130,14 @@ impl Vault {
         }
         for path in &snapshot.people {
             table::read(snapshot.table(path), |batch| {
-                let (person, gender): (&UInt32Array, &UInt8Array) =
-                    (column(batch, 0, path)?, column(batch, 2, path)?);
-                let (band, sector): (&UInt8Array, &UInt16Array) =
-                    (column(batch, 3, path)?, column(batch, 4, path)?);
-                let own = (0..person.len()).filter(|row| ordinals.contains(&person.value(*row)));
-                copy.people.extend(own.map(|row| Attributes {
-                    gender: Gender::ALL.get(usize::from(gender.value(row))).map(|it| it.code()),
-                    age_band: AgeBand::ALL.get(usize::from(band.value(row))).map(|it| it.label()),
-                    sector:
-                        land.sectors.get(usize::from(sector.value(row))).map(|it| it.code.clone()),
+                let person: &UInt32Array = column(batch, 0, path)?;
+                let all = person.values().iter().zip(people::Attributes::of(batch, path)?);
+                copy.people.extend(all.filter(|it| ordinals.contains(it.0)).map(|(_, own)| {
+                    let label =
+                        |it: Dimension| (it, it.words().get(usize::from(own.get(it))).copied());
+                    let sector =
+                        land.sectors.get(usize::from(own.sector)).map(|it| it.code.clone());
+                    Attributes { bins: Dimension::attributes().map(label).collect(), sector }
                 }));
                 Ok(())
             })?;
