@@ -111,7 +111,7 @@ mod tests {
     #[test]
     fn each_example_changes_exactly_the_files_of_its_recipe() {
         let examples = examples(&crate::root()).unwrap();
-        assert!(examples.len() >= 3);
+        assert!(examples.len() >= 6);
         for example in examples {
             let listed = listed(&example.recipe);
             let as_listed = |edit: &Edit| {
@@ -120,6 +120,12 @@ mod tests {
             };
             let changed: BTreeSet<String> = example.edit.iter().map(as_listed).collect();
             assert_eq!(changed, listed, "{}", example.recipe);
+            let most = match example.recipe.as_str() {
+                "A band" | "A level of places" | "A product" => 2,
+                _ => 5,
+            };
+            let sources = changed.iter().filter(|it| it.contains("/src/"));
+            assert!(sources.count() <= most, "{}", example.recipe);
         }
     }
 
