@@ -4,7 +4,6 @@
 
 use std::path::Path;
 
-use datafusion::logical_expr::Documentation;
 use query::allowed::{self, OF_CATALOG, TABLE};
 
 const INTRODUCTION: &str = "\
@@ -12,56 +11,33 @@ const INTRODUCTION: &str = "\
 
 <!-- Made by QUORATE_BLESS=1 cargo test -p quorate-query --test questions; do not edit. -->
 
-What a statement may call over released tables, answers and the catalog, on the command line, and over every wire of a server without a
-PostgreSQL. Any other function is refused by name, with `Q02`. Where one is installed each user has a PostgreSQL of his own with all functions of
-PostgreSQL ([serving.md](serving.md)); this list holds for whom none is left. Over people only the aggregates of
-[questions.md](questions.md) are asked.
+Any function that is not listed here is refused with `Q02`. The list holds for released tables, answers and the catalog, on the command line and
+on every protocol. A user who has a PostgreSQL of their own ([serving.md](serving.md)) has all its functions instead. Views of people have
+only the aggregates of [questions.md](questions.md).
 
-A statement is computed in a process of its own, which may take a gigabyte and a minute: a function that is asked for more
-ends its statement with `F15`, and nobody else's.
+The functions are those of [Apache DataFusion](https://datafusion.apache.org/user-guide/sql/), which describes them; a slash separates the names of one function.
+A statement runs in its own process, with a gigabyte and a minute; one that needs more ends with `F15`, and no other does.
 ";
 
-/// The first sentence of what a function is.
-fn said(documentation: Option<&Documentation>) -> String {
-    let text = documentation.map_or("", |it| it.description.as_str());
-    let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    line.split(". ").next().unwrap_or_default().trim_end_matches('.').replace('|', "\\|")
-}
-
-fn table(title: &str, rows: impl Iterator<Item = (String, Vec<String>, String)>) -> String {
-    let mut rows: Vec<_> = rows.collect();
-    rows.sort();
-    let names = |name: &str, others: &[String]| {
-        let all = std::iter::once(name).chain(others.iter().map(String::as_str));
-        all.map(|it| format!("`{it}`")).collect::<Vec<_>>().join(", ")
-    };
-    let rows =
-        rows.iter().map(|(name, others, what)| format!("| {} | {what} |\n", names(name, others)));
-    format!("\n## {title}\n\n| function | what it is |\n|---|---|\n{}", rows.collect::<String>())
+/// A section that names functions, each with its aliases.
+fn section<'all>(title: &str, all: impl Iterator<Item = (&'all str, &'all [String])>) -> String {
+    let mut all: Vec<_> = all.collect();
+    all.sort_unstable();
+    let names = all.iter().map(|it| [&[it.0.to_owned()][..], it.1].concat().join("`/`"));
+    let names: Vec<String> = names.collect();
+    format!("\n## {title}\n\n{}.\n", listed(&names.iter().map(String::as_str).collect::<Vec<_>>()))
 }
 
 #[test]
 fn the_page_of_functions_lists_what_may_be_called() {
-    let scalar = allowed::scalar().into_iter();
-    let aggregate = allowed::aggregate().into_iter();
-    let window = allowed::window().into_iter();
     let page = [
         INTRODUCTION.to_owned(),
-        table(
-            "Of the values of a row",
-            scalar.map(|it| (it.name().to_owned(), it.aliases().to_vec(), said(it.documentation()))),
-        ),
-        table(
-            "Of many rows",
-            aggregate.map(|it| (it.name().to_owned(), it.aliases().to_vec(), said(it.documentation()))),
-        ),
-        table(
-            "Of a row and those around it, with OVER",
-            window.map(|it| (it.name().to_owned(), it.aliases().to_vec(), said(it.documentation()))),
-        ),
-        format!("\n## In the place of a table\n\n{}.\n", listed(TABLE)),
+        section("Scalar functions", allowed::scalar().iter().map(|it| (it.name(), it.aliases()))),
+        section("Aggregates", allowed::aggregate().iter().map(|it| (it.name(), it.aliases()))),
+        section("Window functions", allowed::window().iter().map(|it| (it.name(), it.aliases()))),
+        format!("\n## Table functions\n\n{}.\n", listed(TABLE)),
         format!(
-            "\n## Of the catalog\n\nStatements that read `pg_catalog` and `information_schema` alone, or no table, may \
+            "\n## Catalog functions\n\nStatements that read `pg_catalog` and `information_schema` alone, or no table, may \
              call what clients ask of a PostgreSQL:\n{}.\n",
             listed(OF_CATALOG)
         ),
