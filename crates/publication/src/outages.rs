@@ -5,7 +5,6 @@
 
 use std::collections::BTreeMap;
 
-use crate::sheet::{Row, Sheet};
 use crate::word::Word;
 
 /// The column of [`Outages`].
@@ -28,19 +27,5 @@ impl Outages {
         if share > 0.0 {
             self.0.insert(labels.into(), thousandths);
         }
-    }
-}
-
-impl Sheet {
-    /// Whether an outage touches any of its cells; only then it has the column.
-    #[must_use]
-    pub fn has_outages(&self) -> bool {
-        !self.outages.0.is_empty()
-    }
-
-    /// The share of radio cells' hours that was lost at the place and time of a row, 0 to 1.
-    #[must_use]
-    pub fn outage(&self, row: &Row) -> f64 {
-        self.outages.0.get(&row.labels).map_or(0.0, |it| f64::from(*it) / 1_000.0)
     }
 }

@@ -67,6 +67,18 @@ pub struct Row {
 }
 
 impl Sheet {
+    /// Whether an outage touches any of its cells; only then it has the column.
+    #[must_use]
+    pub fn has_outages(&self) -> bool {
+        !self.outages.0.is_empty()
+    }
+
+    /// The share of radio cells' hours that was lost at the place and time of a row, 0 to 1.
+    #[must_use]
+    pub fn outage(&self, row: &Row) -> f64 {
+        self.outages.0.get(&row.labels).map_or(0.0, |it| f64::from(*it) / 1_000.0)
+    }
+
     /// Whether nothing was loaded of a row that has no people.
     #[must_use]
     pub fn is_missing(&self, row: &Row) -> bool {

@@ -76,11 +76,13 @@ pub fn time(row: u64) -> (usize, usize) {
 
 /// Refuses `rows` and filters that the view of a plan does not have, and a dimension that is named twice.
 pub fn check_dimensions(plan: &PrivatePlan, rows: &[Dimension]) -> Result<()> {
-    let filters = plan.filters.iter().map(|it| it.dimension).filter(|it| !it.partitions_people());
-    let twice = (1..rows.len()).find(|at| rows[..*at].contains(&rows[*at])).map(|at| rows[at]);
-    let lacking = || rows.iter().copied().chain(filters).find(|it| !plan.view.has(Holds::Bin(*it)));
-    let Some(wrong) = twice.or_else(lacking) else { return Ok(()) };
-    Err(no_such(plan.view, &format!("grouped or filtered by {wrong}")))
+    let lacks = |it: &Dimension| !plan.view.has(Holds::Bin(*it));
+    if rows.iter().any(lacks) || (1..rows.len()).any(|at| rows[..at].contains(&rows[at])) {
+        return Err(no_such(plan.view, &format!("grouped by {rows:?}")));
+    }
+    let mut filters = plan.filters.iter().map(|it| it.dimension);
+    let wrong = filters.find(|it| !it.partitions_people() && lacks(it));
+    wrong.map_or(Ok(()), |it| Err(no_such(plan.view, &format!("filtered by {it}"))))
 }
 
 /// The refusal of something that the rows of a view cannot be.

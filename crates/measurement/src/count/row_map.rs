@@ -224,7 +224,7 @@ impl RowMap {
         }
         check_dimensions(plan, rows)?;
         if rows.iter().filter(|it| it.is_of_sites()).count() > 1 {
-            return Err(no_such(plan.view, "grouped by more than one of site, brand and category"));
+            return Err(no_such(plan.view, &format!("grouped by {rows:?} together")));
         }
         let listed = if plan.view.is_of_web() { Dimension::Site } else { Dimension::PresentIn };
         let (mut terms, _) = Term::by(plan, rows)?;
@@ -277,7 +277,8 @@ fn check_measures(plan: &PrivatePlan) -> Result<()> {
     for (before, measure) in carried.enumerate() {
         let is_second = before > 0 && plan.view != View::Activity;
         if is_second || !has_amounts || !plan.view.has(Holds::Amount(measure)) {
-            return Err(no_such(plan.view, &format!("summed in {}", measure.name())));
+            let how = if plan.sums(measure) { "summed in" } else { "ranked by" };
+            return Err(no_such(plan.view, &format!("{how} {}", measure.name())));
         }
     }
     if plan.view == View::Activity && plan.families.iter().any(|it| it.service().is_none()) {
