@@ -9,7 +9,7 @@ use arrow::datatypes::{DataType, Float64Type};
 use engine::{Error, Result};
 use error::Code;
 use publication::dimension::Dimension;
-use publication::{ALL, HIDDEN, MISSING, Measure, PLACE_ERROR, RANGE_ENDS};
+use publication::{ALL, HIDDEN, MISSING, Measure, OUTAGE, PLACE_ERROR, RANGE_ENDS};
 use query::Table;
 use serde::Serialize;
 
@@ -17,7 +17,7 @@ use serde::Serialize;
 const PEOPLE: &str = "people";
 
 const STATUS: &str = "status";
-const OUTAGE: &str = "outage";
+
 
 /// Shares from 0 to 1, which pages show as percentages.
 const PERCENTAGES: [&str; 2] = ["reach", "composition"];

@@ -1,7 +1,7 @@
 //! The portal: pages for buyers, analysts, officers, engineers and the public, rendered on the server.
 //!
 //! A request passes `visit` (language, session, protection against forged forms), then one function of `pages`, which
-//! asks the service and returns a template with its values; `page` renders it. The portal decides no permission: the
+//! asks the service and returns a template with its values; `frame` renders it. The portal decides no permission: the
 //! service and the engine's gate do, as for every protocol. Every page works without script and loads nothing from
 //! another host. Source: governance §1; docs/design/server.md.
 
@@ -11,6 +11,7 @@ mod cells;
 mod change;
 mod door;
 mod find;
+mod frame;
 mod gazetteer;
 mod map;
 mod page;
@@ -107,7 +108,7 @@ fn assembled(service: &'static Service, options: Options, demo: Option<Demo>) ->
         exporting: std::sync::Mutex::default(),
     }));
     let visited = pages::routes().merge(sign_in::routes()).merge(door.unwrap_or_default());
-    let visited = visited.layer(from_fn_with_state(portal, visit::around));
+    let visited = visited.layer(from_fn_with_state(portal, frame::around));
     Ok(visited.merge(assets::routes()).layer(map_response(page::secured)))
 }
 

@@ -3,22 +3,17 @@
 //! Source: Content Security Policy Level 3; OWASP Secure Headers.
 
 use std::io::Write;
-use std::sync::Arc;
 
-use access::Act;
 use axum::Extension;
 use axum::body::Body;
 use axum::http::{HeaderName, HeaderValue, StatusCode, header};
-use axum::response::{IntoResponse, Redirect, Response};
+use axum::response::{IntoResponse, Response};
 use engine::{Error, Kind};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use serde_json::{Value, json};
 use server::Refused;
 use server::http::Problem;
-
-use crate::visit::{SESSION, Visit, address};
-use crate::{assets, door, twin};
 
 /// Pages use this server's own files and nothing else: no inline script or style, no other host, no frame.
 const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; connect-src 'self'; \
@@ -36,8 +31,8 @@ pub type Answer<T = Page> = Result<T, Refusal>;
 /// A template and its values.
 #[derive(Clone)]
 pub struct Page {
-    template: &'static str,
-    values: Value,
+    pub template: &'static str,
+    pub values: Value,
     status: StatusCode,
 }
 
@@ -137,55 +132,6 @@ pub fn saved(name: &str, mut response: Response) -> Response {
         response.headers_mut().insert(header::CONTENT_DISPOSITION, value);
     }
     response
-}
-
-/// Turns a page or a refusal into HTML in the visitor's language; any other response stays as it is.
-pub async fn rendered(visit: Arc<Visit>, mut response: Response) -> Response {
-    if response.extensions().get::<Refusal>().is_some() {
-        return Redirect::to(&address("/sign-in", [("next", visit.address.as_str())]))
-            .into_response();
-    }
-    let Some(page) = response.extensions_mut().remove::<Page>() else { return response };
-    let done = tokio::task::spawn_blocking(move || render(&visit, &page, response));
-    match done.await {
-        Ok(Ok(response)) => return response,
-        Ok(Err(cause)) => tracing::error!(code = cause.code().as_str(), what = %cause, "portal"),
-        Err(_) => tracing::error!(code = "F03", "portal"),
-    }
-    (StatusCode::INTERNAL_SERVER_ERROR, "The page cannot be shown.\n").into_response()
-}
-
-fn render(visit: &Visit, page: &Page, mut response: Response) -> engine::Result<Response> {
-    let token = visit.token()?;
-    let html = visit.language.render(page.template, &frame(visit, &token), &page.values)?;
-    // A reader of public pages gets no cookie; a form needs one.
-    if visit.cookie(SESSION).is_none() && html.contains(&token) {
-        visit.set_cookie(&mut response, SESSION, &visit.browser);
-    }
-    response.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(HTML));
-    Ok(compressed(visit.header(header::ACCEPT_ENCODING.as_str()), response, html.into_bytes()))
-}
-
-/// The values that the frame of every page shows. The menu hides what the service would refuse.
-fn frame(visit: &Visit, token: &str) -> Value {
-    let (run, demo) = (visit.portal.service.run(), door::near(visit));
-    let (config, waits) = (&run.instance.config, twin::is_waiting(visit, run));
-    let user = visit.login.as_ref().map(|it| {
-        let may = |act| it.user.role.may(act);
-        json!({
-            "name": it.user.name.as_str(), "role": it.user.role.word(),
-            "partner": it.user.partner.as_ref().map(access::Name::as_str),
-            "reads": may(Act::Released), "asks": may(Act::Questions) && !waits,
-            "waits": waits, "tries": waits && twin::is_offered(visit, run),
-            "approves": may(Act::Approve), "operates": may(Act::Health),
-        })
-    });
-    json!({
-        "operator": config.name, "synthetic": config.synthetic, "user": user, "token": token,
-        "is_demo": demo.is_some(),
-        "here": visit.address, "languages": visit.portal.languages.names(), "assets": assets::version(),
-        "floor": visit.portal.service.run().policy.floor.people(),
-    })
 }
 
 /// Whether a value of `Accept-Encoding` names gzip.

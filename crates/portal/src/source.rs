@@ -13,6 +13,7 @@ use crate::visit::Visit;
 
 /// What a reader may see.
 pub struct Source {
+    /// `zone_visitors` can be there twice: with the zones of everybody, and with the partner's own.
     pub products: Vec<Current>,
     pub partner: Partner,
     /// Corrections and withdrawals.
@@ -40,7 +41,11 @@ pub async fn reading<T: Send + 'static>(
     }
     let visit = Arc::clone(visit);
     let done = service.reading(&reader, move |session, partner| {
-        let (products, notices) = (session.current(None)?, service.run().notices(partner)?);
+        let (mut products, notices) = (session.current(None)?, service.run().notices(partner)?);
+        // A partner without public zones has its own among the products already.
+        let is_new = |own: &Current| products.iter().all(|it| it.manifests != own.manifests);
+        let own = session.own_zones()?.filter(is_new);
+        products.extend(own);
         work(&visit, &Source { products, partner: partner.clone(), notices, is_recorded: true })
     });
     Ok(done.await?)

@@ -1,6 +1,9 @@
-//! The hour and the kind of day that a page shows. The parts of the day are those of each table, such as `16-20`.
+//! The month, the hour and the kind of day that a page shows. The parts of the day are those of each table, such as `16-20`.
 
+use publication::Manifest;
+use publication::dimension::dayparts::holds;
 use publication::dimension::{DAY_TYPES, Dimension};
+use query::Current;
 
 use crate::visit::Visit;
 
@@ -21,24 +24,20 @@ impl Time {
 
     /// Its value of a key of time that is finer than the date; `dayparts` are those of the table.
     pub fn value(&self, key: Dimension, dayparts: &[String]) -> Option<String> {
-        let holds = |it: &&String| hours(it).is_some_and(|it| (self.hour + 24 - it.0) % 24 < it.1);
         match key {
             Dimension::Hour => Some(self.hour.to_string()),
             Dimension::DayType => Some(self.day_type.to_owned()),
-            Dimension::Daypart => dayparts.iter().find(holds).cloned(),
+            Dimension::Daypart => dayparts.iter().find(|it| holds(it, self.hour)).cloned(),
             _ => None,
         }
     }
 }
 
-/// The first hour of a part of the day, and its length.
-fn hours(daypart: &str) -> Option<(u8, u8)> {
-    let (from, to) = daypart.split_once('-')?;
-    let (from, to) = (from.parse::<u8>().ok()? % 24, to.parse::<u8>().ok()? % 24);
-    Some((from, (to + 23 - from) % 24 + 1))
-}
-
-/// The hour in the middle of a part of the day.
-pub fn middle(daypart: &str) -> Option<u8> {
-    hours(daypart).map(|(from, length)| (from + length / 2) % 24)
+/// The release of the month that a request names, or the newest if it names none.
+pub fn release_of<'product>(
+    visit: &Visit,
+    product: &'product Current,
+) -> Option<&'product Manifest> {
+    let month = visit.field("month");
+    product.manifests.iter().rfind(|it| month.is_empty() || it.period == month)
 }

@@ -11,17 +11,15 @@ use std::time::Duration;
 use access::Act;
 use axum::Extension;
 use axum::body::Body;
-use axum::extract::{Request, State};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
-use axum::middleware::Next;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use engine::run::Run;
 use jiff::Timestamp;
 use query::Database;
 use server::{Asker, Login, Refused, Visitor};
 
-use crate::page::{self, Refusal};
+use crate::page::Refusal;
 use crate::texts::Language;
 use crate::{Portal, secret};
 
@@ -57,31 +55,9 @@ pub struct Visit {
     fields: BTreeMap<String, String>,
 }
 
-/// Prepares the visit, lets the page answer, and renders the answer.
-pub async fn around(
-    State(portal): State<&'static Portal>,
-    request: Request,
-    next: Next,
-) -> Response {
-    let (mut parts, body) = request.into_parts();
-    let (Some(from), Ok(browser)) = (parts.extensions.get().cloned(), secret::random()) else {
-        return StatusCode::INTERNAL_SERVER_ERROR.into_response();
-    };
-    let mut visit = Visit::new(portal, &parts, from, browser);
-    let admitted = visit.admit(&parts, body).await;
-    let visit = Arc::new(visit);
-    let response = match admitted {
-        Ok(()) => {
-            parts.extensions.insert(Arc::clone(&visit));
-            next.run(Request::from_parts(parts, Body::empty())).await
-        }
-        Err(refusal) => refusal.into_response(),
-    };
-    page::rendered(visit, response).await
-}
-
 impl Visit {
-    fn new(portal: &'static Portal, parts: &Parts, from: Visitor, browser: String) -> Self {
+    /// What the head of a request says; nobody is signed in until it is admitted.
+    pub fn new(portal: &'static Portal, parts: &Parts, from: Visitor, browser: String) -> Self {
         let address = parts.uri.path_and_query();
         let mut visit = Self {
             portal,
@@ -103,7 +79,10 @@ impl Visit {
     }
 
     /// Finds the session, and reads and checks the form.
-    async fn admit(&mut self, parts: &Parts, body: Body) -> Result<(), Refusal> {
+    ///
+    /// # Errors
+    /// A refusal of the login, or of a forged form.
+    pub async fn admit(&mut self, parts: &Parts, body: Body) -> Result<(), Refusal> {
         let Portal { service, sessions, key, .. } = self.portal;
         if let Some(login) = sessions.login(&self.browser, self.now()) {
             match service.resume(&self.from, &login) {

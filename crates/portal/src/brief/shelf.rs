@@ -5,17 +5,17 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use engine::Result;
-use publication::dimension::Dimension;
+use publication::dimension::{Dimension, dayparts};
 
 use publication::{ANY, MISSING, Manifest, OTHER, Period};
-use query::Table;
+use query::{Current, Table};
 use reference::Level;
 
 use super::panel::{Form, Label, Origin, Panel, Series};
 use crate::cells::{self, Cell, wanted};
 use crate::pages::shown;
 use crate::source::Source;
-use crate::time::{self, Time};
+use crate::time::Time;
 use crate::visit::{Visit, address};
 
 /// What a page asks about each of its subjects.
@@ -117,11 +117,22 @@ impl<'page> Shelf<'page> {
         Self { visit, source, month, time: Time::of(visit), opened: RefCell::default() }
     }
 
-    /// The releases of a product up to the month of the request, the newest first.
-    pub fn releases(&self, product: &str) -> Vec<&'page Manifest> {
+    /// The newest releases of a product up to the month of the request.
+    pub fn newest(&self, product: &str) -> Vec<&'page Manifest> {
         let own = self.source.products.iter().filter(|it| it.product == product);
         let is_due = |it: &&Manifest| self.month.as_ref().is_none_or(|own| it.period <= *own);
-        own.flat_map(|it| &it.manifests).rev().filter(is_due).collect()
+        own.filter_map(|it| it.manifests.iter().rfind(is_due)).collect()
+    }
+
+    /// A release and those before it, the newest first.
+    pub fn history(&self, release: &Manifest) -> Vec<&'page Manifest> {
+        let all = self.holder(release).into_iter().flat_map(|it| &it.manifests);
+        all.rev().filter(|it| it.period <= release.period).collect()
+    }
+
+    fn holder(&self, release: &Manifest) -> Option<&'page Current> {
+        let is_it = |it: &Manifest| it.id == release.id && it.product == release.product;
+        self.source.products.iter().find(|it| it.manifests.iter().any(is_it))
     }
 
     /// The tables of a release, without those of remainders.
@@ -129,7 +140,7 @@ impl<'page> Shelf<'page> {
         if let Some(tables) = self.opened.borrow().get(&release.id) {
             return Ok(tables.clone());
         }
-        let product = self.source.products.iter().find(|it| it.product == release.product);
+        let product = self.holder(release);
         let mut tables = product.map_or(Ok(Vec::new()), |it| shown::tables(it, release))?;
         tables.retain(|it| !shown::is_remainder(it));
         self.opened.borrow_mut().insert(release.id.clone(), tables.clone());
@@ -167,7 +178,7 @@ impl<'page> Shelf<'page> {
         if matches!(own[..], [one, other] if one == other) {
             return Ok(None);
         }
-        let newest = question.products.iter().filter_map(|it| self.releases(it).first().copied());
+        let newest = question.products.iter().flat_map(|it| self.newest(it));
         let mut releases: Vec<&Manifest> = newest.collect();
         releases.sort_by_key(|it| Reverse(&it.period));
         for release in releases {
@@ -194,8 +205,8 @@ impl<'page> Shelf<'page> {
 
     /// The value of a key that is not a question's own: the time of the request, or else the visitors.
     fn value(&self, table: &Table, key: Dimension) -> Result<String> {
-        let dayparts = if key == Dimension::Daypart { table.values(key)? } else { Vec::new() };
-        Ok(self.time.value(key, &dayparts).unwrap_or_else(|| "visitor".to_owned()))
+        let parts = if key == Dimension::Daypart { table.values(key)? } else { Vec::new() };
+        Ok(self.time.value(key, &parts).unwrap_or_else(|| "visitor".to_owned()))
     }
 
     /// The cuts of those subjects that have one, each with its position. All have the same key and measure.
@@ -276,7 +287,7 @@ impl<'page> Shelf<'page> {
     pub fn series(&self, subject: usize, cut: &Cut<'_>) -> Series {
         // The present population of a part of the day is that of the hour in its middle.
         let told = |(key, code): (Dimension, &str)| {
-            let middle = time::middle(code).filter(|_| key == Dimension::Daypart);
+            let middle = dayparts::middle(code).filter(|_| key == Dimension::Daypart);
             match middle.filter(|_| shown::is_instant(&cut.release.product)) {
                 Some(hour) => self.label(Dimension::Hour, &hour.to_string()),
                 None => self.label(key, code),

@@ -41,7 +41,7 @@ impl Shelf<'_> {
 
     /// How a figure differs from that of the release before, or why that cannot be said; null without such a release.
     pub fn change(&self, cut: &Cut<'_>) -> Result<Value> {
-        let Some(before) = self.releases(&cut.release.product).get(1).copied() else {
+        let Some(before) = self.history(cut.release).get(1).copied() else {
             return Ok(Value::Null);
         };
         if let Some(why) = obstacle(cut.release, before) {
@@ -56,7 +56,7 @@ impl Shelf<'_> {
         let Some((_, first)) = cuts.first() else { return Ok(None) };
         let mut panel = Panel { by: "month", ..self.panel(("trend", Form::Columns), first) };
         for (subject, cut) in cuts {
-            let mut releases = self.releases(&cut.release.product);
+            let mut releases = self.history(cut.release);
             releases.truncate(MONTHS);
             releases.retain(|it| obstacle(cut.release, it).is_none());
             let cells = releases.iter().map(|it| self.then(cut, it)).collect::<Result<_>>()?;

@@ -11,7 +11,7 @@ use access::Use;
 use axum::Extension;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Redirect, Response};
-use engine::run::Partner;
+use engine::run::{OWN_PRODUCT, Partner};
 use engine::{Error, Instance, Result};
 use error::Code;
 use reference::{Level, OwnZone, Ring};
@@ -25,8 +25,7 @@ use crate::map::Map;
 use crate::page::{Answer, Page, Refusal};
 use crate::visit::{Visit, Visiting, address};
 
-/// The product that counts the zones which are for everybody.
-const PRODUCT: &str = "zone_visitors";
+
 
 /// The most requests of a partner that wait at once.
 const WAITING: usize = 20;
@@ -129,11 +128,11 @@ fn form(visit: &Visit, partner: &Partner) -> Result<Value> {
     let (run, zones) = (service.run(), find::zones(visit, partner)?);
     let agreement = visit.login.as_ref().and_then(|it| service.agreement(&it.user));
     let agreement = agreement.filter(|it| !it.authority);
-    let is_released = run.policy.product(PRODUCT).is_ok()
-        && run.allow(partner, &Use { products: &[PRODUCT], ..Use::default() }).is_ok();
+    let is_released = run.policy.product(OWN_PRODUCT).is_ok()
+        && run.allow(partner, &Use { products: &[OWN_PRODUCT], ..Use::default() }).is_ok();
     // Only uses that would give this partner a number are offered.
     let uses =
-        [("shared", is_released), ("private", agreement.as_ref().is_some_and(|it| it.questions))];
+        [("shared", is_released), ("private", partner.allowance.is_some_and(|it| it.rho.nano() > 0))];
     let uses: Vec<&str> =
         uses.iter().filter(|it| it.1 && agreement.is_some()).map(|it| it.0).collect();
     let link = |it: &OwnZone| address("/place", [("zone", it.name.as_str())]);
@@ -145,15 +144,13 @@ fn form(visit: &Visit, partner: &Partner) -> Result<Value> {
     requests.retain(|it| it.partner == partner.name && it.state != State::Approved);
     let request = |it: &Request| json!({ "name": it.zone.name, "state": it.state, "reason": it.reason, "sent": it.sent });
     let zone = |it: &OwnZone| json!({ "name": it.name, "link": link(it), "is_private": it.partner.is_some() });
-    let price =
-        Some(run.policy.questions.rho.nano()).filter(|_| run.policy.questions.within.is_none());
     let typed = ["name", "shape", "near", "metres", "use"]
         .map(|it| (it.to_owned(), json!(visit.field(it))));
     Ok(json!({
         "uses": uses, "typed": Value::Object(typed.into_iter().collect()), "is_sent": !visit.field("sent").is_empty(),
         "map": map.shown(gazetteer), "level": gazetteer.level(Level::Sector),
         "zones": zones.iter().rev().map(zone).collect::<Vec<_>>(), "requests": requests.iter().map(request).collect::<Vec<_>>(),
-        "questions": partner.allowance.zip(price).and_then(|it| it.0.rho.nano().checked_div(it.1)),
+        "asks": agreement.is_some_and(|it| it.questions),
     }))
 }
 

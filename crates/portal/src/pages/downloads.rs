@@ -18,8 +18,8 @@ use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
 use crate::cells::wanted;
-pub use crate::page::CSV;
-use crate::page::{Answer, Refusal, attachment, saved};
+use crate::page::{Answer, CSV, Refusal, attachment, saved};
+use crate::time::release_of;
 use crate::visit::{Visit, Visiting};
 
 const ZIP: &str = "application/zip";
@@ -47,7 +47,7 @@ pub async fn rows(Extension(visit): Visiting, Path(name): Path<String>) -> Answe
     let (reader, service) = (visit.reader()?, visit.portal.service);
     let file = service.reading(&reader, move |session, partner| {
         let Some(product) = session.current(Some(&name))?.pop() else { return Ok(None) };
-        let Some(release) = super::product::release_of(&visit, &product) else { return Ok(None) };
+        let Some(release) = release_of(&visit, &product) else { return Ok(None) };
         let tables = product.tables(&release.period)?;
         let Some(table) = tables.iter().find(|it| it.name == visit.field("table")) else {
             return Ok(None);

@@ -55,7 +55,7 @@ pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
 fn offers<'page>(shelf: &Shelf<'page>) -> Result<Vec<Offer<'page>>> {
     let mut offers = Vec::new();
     for (product, from, to) in KINDS {
-        let Some((release, level)) = shelf.releases(product).first().copied().zip(from.level())
+        let Some((release, level)) = shelf.newest(product).first().copied().zip(from.level())
         else {
             continue;
         };

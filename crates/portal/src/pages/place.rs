@@ -30,9 +30,17 @@ const PRESENT: Question<'_> = Question {
     ..Question::PEOPLE
 };
 
+/// The same of a table that is by part of the day.
+const PRESENT_IN_PART: Question<'_> = Question {
+    needs: Some(Dimension::Daypart),
+    at: &[Dimension::Daypart, Dimension::DayType],
+    ..PRESENT
+};
+
 /// The numbers at the top. The first that all subjects have is the answer.
-pub const FIGURES: [Question<'_>; 3] = [
+pub const FIGURES: [Question<'_>; 4] = [
     PRESENT,
+    PRESENT_IN_PART,
     Question { id: "monthly", products: STAYS, ..Question::PEOPLE },
     Question { id: "residents", products: &["residents"], ..Question::PEOPLE },
 ];
@@ -45,16 +53,17 @@ const HOURS: Question<'_> = Question {
     ..PRESENT
 };
 
-const ARRIVALS: Question<'_> = Question {
-    id: "arrivals",
+const PARTS: Question<'_> = Question {
     form: Form::Columns,
-    products: &["zone_visitors"],
     by: &[Dimension::Daypart],
     needs: None,
+    may_widen: true,
     ..HOURS
 };
 
-const BARS: Question<'_> = Question { form: Form::Bars, products: STAYS, ..Question::PEOPLE };
+const ARRIVALS: Question<'_> = Question { id: "arrivals", products: &["zone_visitors"], ..PARTS };
+
+const BARS: Question<'_> = Question { form: Form::Bars, products: STAYS, may_widen: true, ..Question::PEOPLE };
 const PROFILE: Question<'_> = Question { measures: &["composition", "people"], ..BARS };
 
 const HOMES: Question<'_> = Question {
@@ -64,7 +73,6 @@ const HOMES: Question<'_> = Question {
     by: &[Dimension::District, Dimension::NightHome, Dimension::Lad, Dimension::Area],
     measures: DAILY,
     at: &[Dimension::Daypart],
-    may_widen: true,
     ..BARS
 };
 
@@ -78,7 +86,7 @@ const DAYS: Question<'_> = Question {
 };
 
 const WEB: Question<'_> =
-    Question { form: Form::Ranked, products: &["place_web"], may_widen: true, ..BARS };
+    Question { form: Form::Ranked, products: &["place_web"], ..BARS };
 
 /// The panels between the map and the trend.
 const PANELS: [Question<'_>; 11] = [
@@ -139,6 +147,7 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
 
     let (figures, cuts) = figures(shelf, &FIGURES, &subjects)?;
     let hours = shelf.ask(&HOURS, &subjects)?;
+    let hours = if hours.is_some() { hours } else { shelf.ask(&PARTS, &subjects)? };
     let mut panels: Vec<Panel> =
         hours.into_iter().chain(shelf.ask(&ARRIVALS, &subjects)?).collect();
     panels.extend(match zones.iter().find(|it| key.is_zone() && it.name == code) {

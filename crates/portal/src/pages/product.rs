@@ -15,7 +15,7 @@ use crate::cells::{self, Fixed, wanted};
 use crate::gazetteer::Gazetteer;
 use crate::map::Map;
 use crate::page::{Answer, Page, Refusal};
-use crate::time::Time;
+use crate::time::{Time, release_of};
 use crate::source;
 use crate::visit::{Visit, Visiting, address};
 
@@ -74,15 +74,6 @@ pub async fn show(Extension(visit): Visiting, Path(name): Path<String>) -> Answe
         Ok(Some(Page::new("product.html", values)))
     });
     page.await?.ok_or_else(Refusal::not_found)
-}
-
-/// The release of the month that a request names, or the newest if it names none.
-pub fn release_of<'product>(
-    visit: &Visit,
-    product: &'product Current,
-) -> Option<&'product Manifest> {
-    let month = visit.field("month");
-    product.manifests.iter().rfind(|it| month.is_empty() || it.period == month)
 }
 
 /// The table that is shown first has a map or lists things, and has few keys.

@@ -5,8 +5,7 @@ use axum::response::Response;
 use engine::Result;
 use serde_json::json;
 
-use super::downloads::CSV;
-use crate::page::{Answer, Page, Refusal, attachment};
+use crate::page::{Answer, CSV, Page, Refusal, attachment};
 use crate::twin;
 use crate::visit::Visiting;
 

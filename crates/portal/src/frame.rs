@@ -1,0 +1,87 @@
+//! What happens around every page: the visit is prepared before it, and its answer is rendered in the frame after it.
+
+use std::sync::Arc;
+
+use access::Act;
+use axum::body::Body;
+use axum::extract::{Request, State};
+use axum::http::{HeaderValue, StatusCode, header};
+use axum::middleware::Next;
+use axum::response::{IntoResponse, Redirect, Response};
+use serde_json::{Value, json};
+
+use crate::page::{HTML, Page, Refusal, compressed};
+use crate::visit::{SESSION, Visit, address};
+use crate::{Portal, assets, door, secret, twin};
+
+/// Prepares the visit, lets the page answer, and renders the answer.
+pub async fn around(
+    State(portal): State<&'static Portal>,
+    request: Request,
+    next: Next,
+) -> Response {
+    let (mut parts, body) = request.into_parts();
+    let (Some(from), Ok(browser)) = (parts.extensions.get().cloned(), secret::random()) else {
+        return StatusCode::INTERNAL_SERVER_ERROR.into_response();
+    };
+    let mut visit = Visit::new(portal, &parts, from, browser);
+    let admitted = visit.admit(&parts, body).await;
+    let visit = Arc::new(visit);
+    let response = match admitted {
+        Ok(()) => {
+            parts.extensions.insert(Arc::clone(&visit));
+            next.run(Request::from_parts(parts, Body::empty())).await
+        }
+        Err(refusal) => refusal.into_response(),
+    };
+    rendered(visit, response).await
+}
+
+/// Turns a page or a refusal into HTML in the visitor's language; any other response stays as it is.
+async fn rendered(visit: Arc<Visit>, mut response: Response) -> Response {
+    if response.extensions().get::<Refusal>().is_some() {
+        return Redirect::to(&address("/sign-in", [("next", visit.address.as_str())]))
+            .into_response();
+    }
+    let Some(page) = response.extensions_mut().remove::<Page>() else { return response };
+    let done = tokio::task::spawn_blocking(move || render(&visit, &page, response));
+    match done.await {
+        Ok(Ok(response)) => return response,
+        Ok(Err(cause)) => tracing::error!(code = cause.code().as_str(), what = %cause, "portal"),
+        Err(_) => tracing::error!(code = "F03", "portal"),
+    }
+    (StatusCode::INTERNAL_SERVER_ERROR, "The page cannot be shown.\n").into_response()
+}
+
+fn render(visit: &Visit, page: &Page, mut response: Response) -> engine::Result<Response> {
+    let token = visit.token()?;
+    let html = visit.language.render(page.template, &frame(visit, &token), &page.values)?;
+    // A reader of public pages gets no cookie; a form needs one.
+    if visit.cookie(SESSION).is_none() && html.contains(&token) {
+        visit.set_cookie(&mut response, SESSION, &visit.browser);
+    }
+    response.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(HTML));
+    Ok(compressed(visit.header(header::ACCEPT_ENCODING.as_str()), response, html.into_bytes()))
+}
+
+/// The values that the frame of every page shows. The menu hides what the service would refuse.
+fn frame(visit: &Visit, token: &str) -> Value {
+    let (run, demo) = (visit.portal.service.run(), door::near(visit));
+    let (config, waits) = (&run.instance.config, twin::is_waiting(visit, run));
+    let user = visit.login.as_ref().map(|it| {
+        let may = |act| it.user.role.may(act);
+        json!({
+            "name": it.user.name.as_str(), "role": it.user.role.word(),
+            "partner": it.user.partner.as_ref().map(access::Name::as_str),
+            "reads": may(Act::Released), "asks": may(Act::Questions) && !waits,
+            "waits": waits, "tries": waits && twin::is_offered(visit, run),
+            "approves": may(Act::Approve), "operates": may(Act::Health),
+        })
+    });
+    json!({
+        "operator": config.name, "synthetic": config.synthetic, "user": user, "token": token,
+        "is_demo": demo.is_some(),
+        "here": visit.address, "languages": visit.portal.languages.names(), "assets": assets::version(),
+        "floor": visit.portal.service.run().policy.floor.people(),
+    })
+}
