@@ -448,6 +448,7 @@ impl<'run> Run<'run> {
                 .remedy("ask it again; nothing was charged"));
             }
             zones::check_current(&pass, &snapshot)?;
+            pass.check_venues(&vault.venues()?)?;
         }
         let releases = self.instance.answers_dir();
         let index =

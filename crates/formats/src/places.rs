@@ -49,8 +49,8 @@ pub(crate) fn wkb(geography: &Geography, level: Level, code: &str) -> Option<Vec
     let mut bytes = Vec::new();
     match level {
         Level::Sector => {
-            let at = geography.sector_index(code)?;
-            let sector = geography.sectors.get(usize::from(at))?;
+            let sector =
+                geography.sectors.get(geography.position(reference::Level::Sector, code)?)?;
             write_point(&mut bytes, &Point::new(sector.lon, sector.lat), &options).ok()?;
         }
         Level::District => {
@@ -71,7 +71,7 @@ pub(crate) fn bounds<'code>(
     let points = |code: &'code str| -> Vec<(f64, f64)> {
         match level {
             Level::Sector => {
-                let at = geography.sector_index(code).map(usize::from);
+                let at = geography.position(reference::Level::Sector, code);
                 let sector = at.and_then(|at| geography.sectors.get(at));
                 sector.map(|it| (it.lon, it.lat)).into_iter().collect()
             }

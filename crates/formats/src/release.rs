@@ -165,7 +165,7 @@ fn facts(
         )
     }));
     notes.extend(of.covers_in(|code| {
-        let name = geography.zone(code).and_then(|it| geography.name_of(it.0, code));
+        let name = geography.find(code).and_then(|it| geography.name_of(it.0, code));
         name.map_or_else(|| code.to_owned(), |name| format!("{name} ({code})"))
     }));
     Facts {
@@ -335,7 +335,17 @@ fn key(at: usize, dimension: Dimension, rows: &[&Row], land: &Geography) -> Key 
         Some(reference::Level::Lad) => Some(Level::Lad),
         Some(reference::Level::Country) | None => None,
     };
-    Key { name: dimension.name().to_owned(), title: called(dimension), codes, level }
+    let (levels, mut title) = (land.levels(), called(dimension));
+    if let Some(own) = dimension.level().filter(|_| levels.system() != reference::System::Postcodes)
+    {
+        let (role, label) = (reference::Levels::default().label(own).to_owned(), levels.label(own));
+        let whole = [role.clone(), self::title(&role), "authority".to_owned()]
+            .into_iter()
+            .find(|it| title.contains(it));
+        title =
+            self::title(&whole.map_or_else(|| title.clone(), |it| title.replacen(&it, label, 1)));
+    }
+    Key { name: levels.own(dimension.name()).into_owned(), title, codes, level }
 }
 
 /// People with their interval, then shares with theirs where the product has them.

@@ -15,6 +15,7 @@ use error::{Code, Error, Result};
 use reference::{Gender, Geography, Level};
 
 use self::ages::Ages;
+pub use self::level::kind_of;
 use crate::fields::population;
 use crate::letters::as_name;
 use crate::mapping::{Mapping, Piece};
@@ -92,7 +93,7 @@ impl Census {
         for (row, number) in chunk.numbered() {
             let text = |field| text_of(chunk.text(field), row);
             if let Some(name) = text(population::LEVEL) {
-                self.level = Some(level::named(name)?);
+                self.level = Some(level::named(name, land)?);
             }
             let codes = [population::ZONE, population::PART].map(|it| text(it).unwrap_or_default());
             let [zone, part] = self.place(codes, land);
@@ -211,7 +212,7 @@ impl Census {
     }
 }
 
-/// Whether a census is read by its own header: its mapping renames no column, and does not describe the file.
+/// Whether a census or a list of postcodes is read by its own header: its mapping renames no column, and does not describe the file.
 ///
 /// # Errors
 /// `I24` when the file is damaged.
@@ -219,7 +220,7 @@ pub fn is_by_header(file: &SourceFile) -> Result<bool> {
     let Mapping { class, columns, constants, .. } = &*file.mapping;
     let is_plain =
         |(name, own): (&String, &Vec<Piece>)| matches!(&own[..], [Piece::Column(it)] if it == name);
-    if *class != Class::Population
+    if ![Class::Population, Class::Postcodes].contains(class)
         || !columns.iter().all(is_plain)
         || constants.keys().any(|it| it != "level")
     {

@@ -145,7 +145,7 @@ impl Customers<'_> {
                     *tally.postcode_lengths.entry(digits).or_default() += 1;
                 }
                 if let Some(postcode) = postcode
-                    && sim.attributes.sector == u16::MAX
+                    && sim.attributes.sector == Attributes::UNKNOWN.sector
                 {
                     tally.homes_unknown += 1;
                     tally.postcode_digits =
@@ -211,7 +211,8 @@ impl Customers<'_> {
                 None => self.postcodes.sector(it),
             }
         });
-        let attributes = Attributes { sector: sector.unwrap_or(u16::MAX), ..stated(chunk, row) };
+        let sector = sector.and_then(|it| it.try_into().ok()).unwrap_or(Attributes::UNKNOWN.sector);
+        let attributes = Attributes { sector, ..stated(chunk, row) };
         let gender = attributes.get(Dimension::Gender);
         let dates = (
             value_of(chunk.day(customers::START_DATE), row),

@@ -52,11 +52,7 @@ pub fn infer(paths: &[PathBuf], home: &TimeZone) -> Result<Vec<Proposal>> {
     let stores = Stores::new()?;
     let mut drafts = Vec::<Draft>::new();
     for path in paths {
-        let object = stores.open(path)?.file()?.ok_or_else(|| {
-            Error::input(Code::I20, "the path is not a file")
-                .at(path.display())
-                .allowed("individual files: FOLDER/*.csv")
-        })?;
+        let object = object(&stores, path)?;
         let mut written = Written::of(&object, path)?;
         let columns = read(path, &object, &mut written, home)?;
         if let Some(known) = drafts.iter_mut().find(|it| it.is_like(path, &written, &columns)) {
@@ -71,19 +67,35 @@ pub fn infer(paths: &[PathBuf], home: &TimeZone) -> Result<Vec<Proposal>> {
     Ok(drafts.iter().map(|it| it.propose(&common, home)).collect())
 }
 
-/// The first rows of a file, column by column.
-fn read(
+/// A table that has no mapping, in whichever way it is written.
+///
+/// # Errors
+/// As [`infer`].
+pub fn open(path: &Path) -> Result<SourceFile> {
+    let object = object(&Stores::new()?, path)?;
+    as_texts(path, &object, &Written::of(&object, path)?, &TimeZone::UTC)
+}
+
+fn object(stores: &Stores, path: &Path) -> Result<Object> {
+    stores.open(path)?.file()?.ok_or_else(|| {
+        Error::input(Code::I20, "the path is not a file")
+            .at(path.display())
+            .allowed("individual files: FOLDER/*.csv")
+    })
+}
+
+fn as_texts(
     path: &Path,
     object: &Object,
-    written: &mut Written,
+    written: &Written,
     home: &TimeZone,
-) -> Result<Vec<Profile>> {
+) -> Result<SourceFile> {
     // Which class it is does not matter yet: all columns are read as texts.
     let text = format!(
         "class = \"opt_out\"\nfiles = [\"*\"]\nlawful_basis = \"public_data\"\ndocument = \"-\"\n{}columns = {{ subscriber_id = \"-\" }}",
         written.keys()
     );
-    let file = SourceFile {
+    Ok(SourceFile {
         path: path.to_owned(),
         label: path.file_name().unwrap_or_default().to_string_lossy().into_owned(),
         mapping: Arc::new(Mapping::parse(&text, path, home)?),
@@ -107,7 +119,17 @@ fn read(
         sheet: Arc::default(),
         part: None,
         object: object.clone(),
-    };
+    })
+}
+
+/// The first rows of a file, column by column.
+fn read(
+    path: &Path,
+    object: &Object,
+    written: &mut Written,
+    home: &TimeZone,
+) -> Result<Vec<Profile>> {
+    let file = as_texts(path, object, written, home)?;
     let columns = sample(&file, ROWS)?;
     let rows = columns.first().map_or(0, |it| it.1.len());
     let footer = if written.is_csv && rows < ROWS { footer(&columns, rows) } else { 0 };

@@ -20,6 +20,7 @@ mod delta;
 mod disk_space;
 mod fields;
 mod formats;
+pub mod geography;
 mod held;
 mod holders;
 mod infer;

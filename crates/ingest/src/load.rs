@@ -146,6 +146,7 @@ impl<'door> Load<'door> {
             setting;
         let period = declaration.period;
         let geography = vault.geography()?;
+        let sectors = engine::vault::sectors::data_type(&geography);
         let mut manifest = vault.manifest().clone();
         manifest.contracts = contracts;
         let ids = IdReader::of(instance, &manifest)?;
@@ -182,7 +183,7 @@ impl<'door> Load<'door> {
             keys: keys.clone(),
             objectors: Objectors::read(vault, instance)?,
             listed: Listed::default(),
-            people: People::new(batch, (period, keys), (register, excluded), loaded),
+            people: People::new(batch, (period, keys, sectors), (register, excluded), loaded),
             record,
             manifest,
             book: Book::default(),

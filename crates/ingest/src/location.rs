@@ -25,8 +25,8 @@ impl<'land> Locator<'land> {
     /// What is wrong with it.
     pub fn district(&self, place: Option<(f64, f64)>) -> Result<u16, Reason> {
         let sector =
-            place.filter(|it| *it != (0.0, 0.0)).and_then(|it| self.atlas.sector(it.0, it.1));
-        match sector.and_then(|it| self.geography.sectors.get(usize::from(it))) {
+            place.filter(|it| *it != (0.0, 0.0)).and_then(|it| self.atlas.position(it.0, it.1));
+        match sector.and_then(|it| self.geography.sectors.get(it)) {
             Some(sector) => Ok(sector.district),
             None => self.check(place).and(Err(Reason::OutsideGeography)),
         }
@@ -54,7 +54,7 @@ impl<'land> Locator<'land> {
     /// What is wrong with it.
     pub fn near(&self, place: Option<(f64, f64)>) -> Result<(f64, f64), Reason> {
         let (lat, lon) = self.check(place)?;
-        let is_in = |lat, lon| self.atlas.sector(lat, lon).is_some();
+        let is_in = |lat, lon| self.atlas.position(lat, lon).is_some();
         let has_lost_sign = !is_in(lat, lon) && (is_in(lat, -lon) || is_in(-lat, lon));
         if has_lost_sign { Err(Reason::OutsideGeography) } else { Ok((lat, lon)) }
     }
@@ -68,7 +68,7 @@ impl<'land> Locator<'land> {
         if lat == 0.0 && lon == 0.0 {
             return Err(Reason::ZeroPlace);
         }
-        if self.atlas.sector(lat, lon).is_none() && self.atlas.sector(lon, lat).is_some() {
+        if self.atlas.position(lat, lon).is_none() && self.atlas.position(lon, lat).is_some() {
             return Err(Reason::SwappedPlace);
         }
         let on_globe = lat.abs() <= 90.0 && lon.abs() <= 180.0;

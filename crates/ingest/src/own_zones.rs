@@ -1,24 +1,27 @@
 //! Adds, lists and removes own zones: shapes that become sets of sectors.
 //!
 //! (1) A shape gets its sectors. (2) The guard refuses it, or moves its border, if it would set few residents apart
-//! from a district, an authority or an earlier zone. (3) It is refused if sensitive places make up too much of it.
+//! from a district, an authority or an earlier zone; a small place may be a venue instead. (3) It is refused if
+//! sensitive places make up too much of it.
 //! Every decision reads public figures and the operator's lists, never people's rows. Manual: docs/zones.md.
 
 mod geography;
+mod residents;
 mod sensitive;
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use engine::instance::Instance;
 use engine::keys::random_name;
 use engine::policy::Policy;
 use engine::run::{Partner, hold_ledger, measurement_of, read_ledger};
-use engine::vault::Vault;
 use engine::vault::batch::{Batch, sweep};
 use engine::vault::lock::{VaultLock, WhileRead};
-use engine::vault::own_zones::{AddedZone, write};
+use engine::vault::own_zones::{AddedZone, write_with_venues};
+use engine::vault::{Vault, masts};
 use error::{Code, Error, Result};
-use reference::{Atlas, Atoms, Geography, OwnZone, Shape, Sliver};
+use reference::{Atlas, Atoms, Geography, Level, OwnZone, Resolution, Shape, Sliver, System};
 use serde::Serialize;
 use unicode_normalization::UnicodeNormalization;
 
@@ -28,9 +31,6 @@ pub use geography::{Field, Levels, set_geography};
 
 /// 10 times the smallest group: an operator is supposed to serve at least one resident in ten.
 const RESIDENTS_PER_CUSTOMER: u32 = 10;
-
-/// 35: the residents of an average live postcode of Great Britain, rounded down.
-const RESIDENTS_PER_POSTCODE: f64 = 35.0;
 
 /// 10,000: the most own zones of an instance.
 const ZONES_MAX: usize = 10_000;
@@ -60,16 +60,35 @@ pub struct Described {
     /// The share of the shape's area that lies in these sectors; known only when it is added.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub covered: Option<f64>,
+    /// Whether it is a venue, which is never counted together with another zone.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_venue: bool,
+    /// How well the masts of the newest month resolve the shape; known only when it is added.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub resolved: Option<Resolved>,
     /// How it differs from what was drawn.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<String>,
+}
+
+/// A [`Resolution`] as the operator is shown it.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub struct Resolved {
+    /// How many masts serve the shape.
+    pub masts: usize,
+    /// The share that is counted of a crowd that fills the shape, with nobody around it.
+    pub of_crowd: f64,
+    /// The count over the people in the shape, where people are spread evenly in and around it.
+    pub of_even: f64,
 }
 
 /// The zones of an instance, and what a new one is checked against.
 struct Known {
     geography: Arc<Geography>,
     zones: Vec<AddedZone>,
-    atoms: Atoms,
+    /// The names of those that are venues.
+    venues: BTreeSet<String>,
+    atoms: Atoms<usize>,
     /// The fewest residents that a zone may set apart.
     least: u32,
 }
@@ -86,6 +105,27 @@ pub fn add(
     shapes: &[(String, Shape)],
     how: Adding<'_>,
 ) -> Result<Vec<Described>> {
+    add_all(instance, shapes, how, false)
+}
+
+/// The same, but a place with too few residents becomes a venue where the guard allows one.
+///
+/// # Errors
+/// As [`add`].
+pub fn add_venues(
+    instance: &Instance,
+    shapes: &[(String, Shape)],
+    how: Adding<'_>,
+) -> Result<Vec<Described>> {
+    add_all(instance, shapes, how, true)
+}
+
+fn add_all(
+    instance: &Instance,
+    shapes: &[(String, Shape)],
+    how: Adding<'_>,
+    wants_venues: bool,
+) -> Result<Vec<Described>> {
     // A partner's trial must not keep a load from starting.
     let _lock = (!how.is_dry_run).then(|| VaultLock::take(instance)).transpose()?;
     let (vault, policy) = (Vault::open(instance)?, Policy::read(instance)?);
@@ -95,24 +135,54 @@ pub fn add(
     }
     let geography = Arc::clone(&known.geography);
     let (atlas, charges_before) = (Atlas::new(&geography), read_ledger(instance)?.charges().len());
+    let newest = vault.manifest().periods.values().rev().find_map(|it| it.masts.as_ref());
+    let network = newest.map(|it| masts::read(&vault.whole(it)?)).transpose()?;
     let mut added = Vec::new();
     for (name, shape) in shapes {
         let name = &as_written(name);
         known.check_name(name)?;
-        let (fit, mut notes) = (shape.fit(&geography, &atlas), Vec::new());
+        let (fit, mut notes) = (shape.fit_as::<usize>(&geography, &atlas), Vec::new());
         if fit.is_smaller {
             let sector = known.codes(&fit.sectors).concat();
-            notes.push(format!("the shape holds the centre of no sector, so its figures are those of all of {sector}"));
+            notes.push(format!(
+                "the shape holds the centre of no {}, so its figures are those of all of {sector}",
+                geography.levels().label(Level::Sector)
+            ));
         }
         let drawn = known.in_coverage(name, &fit.sectors, &policy.coverage, &mut notes)?;
-        let sectors = known.guarded(name, drawn, how.snaps, &mut notes)?;
-        let zone =
-            OwnZone { name: name.clone(), partner: how.partner.map(|it| it.name.clone()), sectors };
+        let is_venue = known.is_venue(&drawn, wants_venues, how.snaps);
+        let sectors =
+            if is_venue { drawn } else { known.guarded(name, drawn, how.snaps, &mut notes)? };
+        let zone = OwnZone::of(
+            name.clone(),
+            how.partner.map(|it| it.name.clone()),
+            sectors.iter().copied(),
+        );
         known.check_use(&zone, how.partner)?;
         sensitive::check(&zone, (shape, &fit), (&geography, &known.atoms), places.all())?;
-        let covered = Some((100.0 * fit.covered_by(&zone.sectors)).round() / 100.0);
-        added.push(Described { covered, notes, ..known.describe(&zone) });
-        known.atoms.add(&zone.sectors);
+        let resolution = network.as_ref().and_then(|it| Resolution::of(&fit, &sectors, it));
+        if is_venue || geography.levels().system() != System::Postcodes {
+            sensitive::check_small(
+                &zone,
+                (shape, &fit),
+                (&geography, resolution.as_ref()),
+                places.all(),
+            )?;
+        }
+        let rounded = |share: f64| (100.0 * share).round() / 100.0;
+        let resolved = resolution.map(|it| Resolved {
+            masts: it.masts,
+            of_crowd: rounded(it.of_crowd),
+            of_even: rounded(it.of_even),
+        });
+        known.venues.extend(is_venue.then(|| name.clone()));
+        let covered = Some(rounded(fit.covered_by(&sectors)));
+        added.push(Described { covered, resolved, notes, ..known.describe(&zone) });
+        if is_venue {
+            known.atoms.add_venue(&sectors)
+        } else {
+            known.atoms.add(&sectors)
+        }
         known.zones.push(AddedZone { zone, charges_before });
     }
     if let Some(last) = added.last_mut().filter(|_| places.all().is_empty()) {
@@ -178,21 +248,27 @@ fn is_of_name(letter: char) -> bool {
 impl Known {
     fn of(vault: &Vault, policy: &Policy) -> Result<Self> {
         let (geography, zones) = (vault.geography()?, vault.own_zones()?);
-        let each = if geography.is_built_in() { RESIDENTS_PER_POSTCODE } else { 0.0 };
-        let mut residents: Vec<f64> =
-            geography.sectors.iter().map(|it| each * f64::from(it.postcodes)).collect();
-        // A census of larger zones does not say in which sector its people live.
-        for zone in vault.population()?.into_iter().flat_map(|it| it.census(&geography).zones) {
-            if let [(sector, _)] = zone.sectors[..] {
-                residents[usize::from(sector)] = zone.groups.iter().map(|it| it.2).sum();
+        let (residents, venues) = (residents::of(vault, &geography)?, vault.venues()?);
+        let least = policy.floor.people().saturating_mul(RESIDENTS_PER_CUSTOMER);
+        let mut atoms = Atoms::of(&geography, residents, least.into());
+        for AddedZone { zone, .. } in &zones {
+            let sectors: Vec<usize> = zone.members().collect();
+            if venues.contains(&zone.name) {
+                atoms.add_venue(&sectors)
+            } else {
+                atoms.add(&sectors)
             }
         }
-        let least = policy.floor.people().saturating_mul(RESIDENTS_PER_CUSTOMER);
-        let mut atoms = Atoms::new(&geography, residents, least.into());
-        for it in &zones {
-            atoms.add(&it.zone.sectors);
-        }
-        Ok(Self { geography, zones, atoms, least })
+        Ok(Self { geography, zones, venues, atoms, least })
+    }
+
+    /// Whether sectors that may not be a zone become a venue. Unasked, they do where a fine geography gives them
+    /// enough residents in all, as it does a town centre on the border of two districts.
+    fn is_venue(&self, drawn: &[usize], is_wanted: bool, snaps: bool) -> bool {
+        let is_fine = self.geography.levels().system() != System::Postcodes;
+        (is_wanted || !snaps && is_fine && self.atoms.residents(drawn) >= self.least.into())
+            && !self.atoms.slivers(drawn).is_empty()
+            && self.atoms.allows_venue(drawn)
     }
 
     /// Stores the zones; their numbers of sectors freeze the geography.
@@ -201,23 +277,26 @@ impl Known {
         let mut manifest = vault.manifest().clone();
         manifest.check_geography(self.geography.hash())?;
         manifest.geography = Some(self.geography.hash().to_owned());
-        manifest.reference.own_zones = write(&batch, &self.zones)?;
+        manifest.reference.own_zones = write_with_venues(&batch, &self.zones, &self.venues)?;
         batch.commit(&manifest)?;
         sweep(instance, &manifest, WhileRead::Leave)
     }
 
-    fn codes(&self, sectors: &[u16]) -> Vec<String> {
-        let sectors = sectors.iter().filter_map(|it| self.geography.sectors.get(usize::from(*it)));
+    fn codes(&self, sectors: &[usize]) -> Vec<String> {
+        let sectors = sectors.iter().filter_map(|it| self.geography.sectors.get(*it));
         sectors.map(|it| it.code.clone()).collect()
     }
 
     fn describe(&self, zone: &OwnZone) -> Described {
+        let sectors: Vec<usize> = zone.members().collect();
         Described {
             name: zone.name.clone(),
             partner: zone.partner.clone(),
-            sectors: self.codes(&zone.sectors),
-            residents: self.atoms.residents(&zone.sectors).round(),
+            sectors: self.codes(&sectors),
+            residents: self.atoms.residents(&sectors).round(),
             covered: None,
+            is_venue: self.venues.contains(&zone.name),
+            resolved: None,
             notes: Vec::new(),
         }
     }
@@ -249,13 +328,13 @@ impl Known {
     fn in_coverage(
         &self,
         name: &str,
-        sectors: &[u16],
+        sectors: &[usize],
         coverage: &[String],
         notes: &mut Vec<String>,
-    ) -> Result<Vec<u16>> {
+    ) -> Result<Vec<usize>> {
         let land = &self.geography;
-        let (own, others): (Vec<u16>, Vec<u16>) = sectors.iter().partition(|it| {
-            let area = &land.areas[usize::from(land.sectors[usize::from(**it)].area)];
+        let (own, others): (Vec<usize>, Vec<usize>) = sectors.iter().partition(|it| {
+            let area = &land.areas[usize::from(land.sectors[**it].area)];
             coverage.is_empty() || coverage.contains(&area.code)
         });
         if own.is_empty() {
@@ -277,16 +356,16 @@ impl Known {
     fn guarded(
         &self,
         name: &str,
-        drawn: Vec<u16>,
+        drawn: Vec<usize>,
         snaps: bool,
         notes: &mut Vec<String>,
-    ) -> Result<Vec<u16>> {
+    ) -> Result<Vec<usize>> {
         let slivers = self.atoms.slivers(&drawn);
         let Some(first) = slivers.first() else { return Ok(drawn) };
         let snapped = self.atoms.snapped(&drawn);
         let moved = [("adds", &snapped, &drawn), ("leaves out", &drawn, &snapped)].map(
             |(verb, own, other)| {
-                let only: Vec<u16> =
+                let only: Vec<usize> =
                     own.iter().copied().filter(|it| other.binary_search(it).is_err()).collect();
                 (!only.is_empty()).then(|| format!("{verb} {}", self.some(&only)))
             },
@@ -307,10 +386,17 @@ impl Known {
             self.some(sectors),
             self.some(others)
         );
-        let census = if self.geography.is_built_in() || *residents > 0.0 {
-            ""
+        let is_known = self.geography.is_built_in() || self.atoms.residents(others) > 0.0;
+        let census = if is_known {
+            String::new()
         } else {
-            "; only a census by sector (docs/mapping.md) says where people live"
+            let label = self.geography.levels().label(Level::Sector);
+            format!("; only a census by {label} (docs/population.md) says where people live")
+        };
+        let venue = if self.atoms.allows_venue(&drawn) {
+            "repeat with --venue if it is a place that people visit, "
+        } else {
+            ""
         };
         Err(Error::policy(Code::P40, what)
             .allowed(format!(
@@ -318,7 +404,7 @@ impl Known {
                  together",
                 self.least
             ))
-            .remedy(format!("draw it differently, or repeat with --snap, which {moved}{census}")))
+            .remedy(format!("{venue}draw it differently, or repeat with --snap, which {moved}{census}")))
     }
 
     /// Refuses a zone that its users have already, or that its partner could not ask about.
@@ -343,7 +429,7 @@ impl Known {
     }
 
     /// The codes of some sectors, for a sentence.
-    fn some(&self, sectors: &[u16]) -> String {
+    fn some(&self, sectors: &[usize]) -> String {
         let (first, more) = sectors.split_at(sectors.len().min(8));
         let first = self.codes(first).join(", ");
         if more.is_empty() { first } else { format!("{first} and {} more", more.len()) }

@@ -65,6 +65,8 @@ pub struct People<'batch> {
     pub register: Register,
     excluded: Vec<u32>,
     excluded_before: usize,
+    /// The type of the column of sectors.
+    pub sectors: DataType,
     /// Changes of ownership on days that are already loaded.
     pub moved: Moved,
 }
@@ -74,12 +76,12 @@ impl<'batch> People<'batch> {
     #[must_use]
     pub fn new(
         batch: &'batch Batch,
-        (period, keys): (Period, TableKeys),
+        (period, keys, sectors): (Period, TableKeys, DataType),
         (register, out): (Register, Vec<u32>),
         loaded: DaySet,
     ) -> Self {
         let (excluded_before, moved) = (out.len(), Moved::new(loaded));
-        Self { batch, period, keys, register, excluded: out, excluded_before, moved }
+        Self { batch, period, keys, register, excluded: out, excluded_before, sectors, moved }
     }
 
     /// Applies changes that memory holds.
@@ -99,6 +101,7 @@ impl<'batch> People<'batch> {
             batch: self.batch,
             stem: format!("{}/people-{}", self.period, record.people.len()),
             keys: self.keys.clone(),
+            sectors: self.sectors.clone(),
             writer: None,
             next: record.persons,
             entries: SpillPartitions::new(&self.batch.spill_dir(), "entries", memory),
@@ -175,6 +178,7 @@ pub struct Arrivals<'batch> {
     batch: &'batch Batch,
     stem: String,
     keys: TableKeys,
+    sectors: DataType,
     writer: Option<TableWriter>,
     next: u32,
     entries: SpillPartitions<Entry>,
@@ -198,11 +202,11 @@ impl Arrivals<'_> {
                 none => none.insert(TableWriter::stage(
                     self.batch,
                     &self.stem,
-                    &people::columns(),
+                    &people::columns_with(self.sectors.clone()),
                     &self.keys,
                 )?),
             };
-            write(writer, fresh, self.next)?;
+            write(writer, fresh, self.next, &self.sectors)?;
             self.next += u32::try_from(ordinals.len()).unwrap_or_default();
         }
         for (pseudonym, tenure, target) in targets {
@@ -280,7 +284,7 @@ pub fn tokens(people: &[Table]) -> Result<Vec<u32>> {
     Ok(tokens)
 }
 
-fn write(writer: &mut TableWriter, mut fresh: Vec<(u128, Attributes)>, first: u32) -> Result<()> {
+fn write(writer: &mut TableWriter, mut fresh: Vec<(u128, Attributes)>, first: u32, kind: &DataType) -> Result<()> {
     fresh.sort_unstable_by_key(|it| it.0);
     let mut next = first;
     for part in fresh.chunks(1 << 16) {
@@ -290,7 +294,7 @@ fn write(writer: &mut TableWriter, mut fresh: Vec<(u128, Attributes)>, first: u3
             Arc::new(UInt32Array::from_iter_values(part.iter().map(|it| token(it.0)))),
         ];
         let attributes: Vec<Attributes> = part.iter().map(|it| it.1).collect();
-        writer.write([keys, Attributes::arrays(&attributes)].concat())?;
+        writer.write([keys, Attributes::arrays(&attributes, kind)].concat())?;
         next = end;
     }
     Ok(())

@@ -1,10 +1,12 @@
 //! The sector of a postcode: by the rule of the built-in geography, or by the operator's list.
 
+mod directory;
+
 use std::collections::HashMap;
 use std::path::Path;
 use std::sync::Arc;
 
-use reference::Geography;
+use reference::{Geography, Level};
 use serde::{Deserialize, Serialize};
 
 use crate::fields::postcodes;
@@ -27,9 +29,9 @@ struct Kept {
 /// Finds the sector of a postcode.
 pub struct Postcodes {
     geography: Arc<Geography>,
-    list: Option<HashMap<Box<str>, u16>>,
+    list: Option<HashMap<Box<str>, usize>>,
     /// The sectors of an operator's own zones by their codes without blanks; none where two would be the same.
-    bare: HashMap<String, Option<u16>>,
+    bare: HashMap<String, Option<usize>>,
     /// How many digits all of those codes have, if they are numbers of one length: longer postcodes begin with one.
     digits: Option<usize>,
     /// The prefixes that a postcode may have for the operator's own country, as in `HR-10000`.
@@ -70,7 +72,7 @@ impl Postcodes {
     pub fn by_rule(geography: Arc<Geography>) -> Self {
         let mut bare = HashMap::new();
         if !geography.is_built_in() {
-            for (at, sector) in (0_u16..).zip(&geography.sectors) {
+            for (at, sector) in geography.sectors.iter().enumerate() {
                 bare.entry(compact(&sector.code)).and_modify(|it| *it = None).or_insert(Some(at));
             }
         }
@@ -102,34 +104,49 @@ impl Postcodes {
     pub fn read(geography: Arc<Geography>, path: &Path) -> Result<Self> {
         let mut list = HashMap::new();
         for Kept { postcode, sector } in facts::read(path)? {
-            if let Some(sector) = geography.sector_index(&sector) {
+            if let Some(sector) = geography.position(Level::Sector, &sector) {
                 list.insert(postcode.into(), sector);
             }
         }
         Ok(Self { list: Some(list), ..Self::listed(geography) })
     }
 
-    /// Takes the rows of a list; a postcode in two sectors is in neither, since nothing says which is right.
+    /// Takes the rows of a list.
     pub fn take(&mut self, chunk: &Chunk, tally: &mut Tally) {
         for (row, number) in chunk.numbered() {
-            let found = text_of(chunk.text(postcodes::POSTCODE), row)
-                .map(compact)
-                .filter(|it| !it.is_empty());
             let sector = text_of(chunk.text(postcodes::SECTOR), row).map(as_name);
-            let sector = sector.and_then(|it| self.geography.sector_index(&it));
-            let known = found.zip(sector).ok_or(Reason::UnknownZone);
-            let list = self.list.get_or_insert_default();
-            let known = known.and_then(|(postcode, sector)| match list.get(postcode.as_str()) {
-                Some(other) if *other != sector => {
-                    list.insert(postcode.into(), u16::MAX);
-                    Err(Reason::TwoZones)
-                }
-                _ => Ok((postcode, sector)),
-            });
-            if let Some((postcode, sector)) = tally.add(number, known) {
-                list.insert(postcode.into(), sector);
-            }
+            let sector = sector.and_then(|it| self.geography.position(Level::Sector, &it));
+            self.add(number, text_of(chunk.text(postcodes::POSTCODE), row), sector, tally);
         }
+    }
+
+    /// Takes a row; a postcode in two sectors is in neither, since nothing says which is right.
+    fn add(
+        &mut self,
+        number: u64,
+        postcode: Option<&str>,
+        sector: Option<usize>,
+        tally: &mut Tally,
+    ) {
+        let found = postcode.map(compact).filter(|it| !it.is_empty());
+        let known = found.zip(sector).ok_or(Reason::UnknownZone);
+        let list = self.list.get_or_insert_default();
+        let known = known.and_then(|(postcode, sector)| match list.get(postcode.as_str()) {
+            Some(other) if *other != sector => {
+                list.insert(postcode.into(), usize::MAX);
+                Err(Reason::TwoZones)
+            }
+            _ => Ok((postcode, sector)),
+        });
+        if let Some((postcode, sector)) = tally.add(number, known) {
+            list.insert(postcode.into(), sector);
+        }
+    }
+
+    /// Each postcode of the list with the position of its sector, in no order.
+    pub fn listed_ones(&self) -> impl Iterator<Item = (&str, usize)> {
+        let known = self.list.iter().flatten().filter(|it| *it.1 != usize::MAX);
+        known.map(|it| (&**it.0, *it.1))
     }
 
     /// Writes the list into a batch.
@@ -140,7 +157,7 @@ impl Postcodes {
         let mut sorted: Vec<_> = self.list.iter().flatten().collect();
         sorted.sort_unstable();
         let kept = sorted.into_iter().filter_map(|(postcode, sector)| {
-            let sector = self.geography.sectors.get(usize::from(*sector))?;
+            let sector = self.geography.sectors.get(*sector)?;
             Some(Kept { postcode: postcode.to_string(), sector: sector.code.clone() })
         });
         facts::write(batch, "postcodes", kept)
@@ -148,16 +165,16 @@ impl Postcodes {
 
     /// The number of the sector of a postcode in any spacing and case.
     #[must_use]
-    pub fn sector(&self, postcode: &str) -> Option<u16> {
+    pub fn sector(&self, postcode: &str) -> Option<usize> {
         match &self.list {
             None => {
                 let postcode = self.whole(postcode);
-                let own = || self.geography.sector_index(postcode);
+                let own = || self.geography.position(Level::Sector, postcode);
                 let bare = |text: &str| self.bare.get(&compact(text)).copied().flatten();
                 // The name of a town or the number of a street may follow it.
                 let first = || bare(postcode.split([' ', '-']).next()?);
                 self.geography
-                    .sector_of_postcode(postcode)
+                    .position_of_postcode(postcode)
                     .or_else(own)
                     .or_else(|| bare(postcode))
                     .or_else(first)
@@ -165,13 +182,13 @@ impl Postcodes {
             }
             Some(list) => {
                 let postcode = compact(self.whole(postcode));
-                list.get(postcode.as_str()).copied().filter(|it| *it != u16::MAX)
+                list.get(postcode.as_str()).copied().filter(|it| *it != usize::MAX)
             }
         }
     }
 
     /// The sector whose number a longer one begins with.
-    fn begun(&self, postcode: &str) -> Option<u16> {
+    fn begun(&self, postcode: &str) -> Option<usize> {
         let is_number = postcode.bytes().all(|it| it.is_ascii_digit());
         let start = postcode.get(..self.digits?).filter(|_| is_number)?;
         self.bare.get(start).copied().flatten()
@@ -180,7 +197,7 @@ impl Postcodes {
     /// The sector of a postcode with the given number of digits, which may have lost leading zeros; a longer number is
     /// foreign and has no sector.
     #[must_use]
-    pub fn sector_of_digits(&self, postcode: &str, digits: usize) -> Option<u16> {
+    pub fn sector_of_digits(&self, postcode: &str, digits: usize) -> Option<usize> {
         let postcode = self.whole(postcode);
         let is_longer = postcode.len() > digits && postcode.bytes().all(|it| it.is_ascii_digit());
         if is_longer { None } else { self.sector(&format!("{postcode:0>digits$}")) }
@@ -229,7 +246,7 @@ mod tests {
     use super::*;
 
     fn zones(codes: [&str; 3]) -> Postcodes {
-        let bare = (0_u16..).zip(codes).map(|(at, code)| (compact(code), Some(at))).collect();
+        let bare = (0..).zip(codes).map(|(at, code)| (compact(code), Some(at))).collect();
         let mut own = Postcodes::by_rule(Arc::clone(Geography::built_in()));
         own.digits = Some(4);
         own.bare = bare;

@@ -109,7 +109,8 @@ pub fn leave_out(
         let Month { mut record, register, excluded, .. } = month;
         let before = record.excluded.clone();
         let keys = vault.keys_to_write(instance, period, &[Kept::People])?;
-        let mut people = People::new(&batch, (period, keys), (register, excluded), 0);
+        let sectors = engine::vault::sectors::data_type(&*vault.geography()?);
+        let mut people = People::new(&batch, (period, keys, sectors), (register, excluded), 0);
         people.apply(changes, &mut record)?;
         people.seal(&mut record)?;
         record.batches.push(name.clone());

@@ -12,9 +12,11 @@ mod simple;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsStr;
 use std::fs;
+use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use error::{Code, Error, Result};
+use flate2::read::MultiGzDecoder;
 use geo::{Coord, LineString, MultiPolygon, Polygon};
 use reference::{Shape, ShapeError};
 use wkt::ToWkt;
@@ -52,8 +54,7 @@ impl Features {
     /// # Errors
     /// As [`Self::read`].
     pub fn read_in(path: &Path, layer: Option<&str>, crs: Option<&Crs>) -> Result<Self> {
-        let ending = path.extension().and_then(|it| it.to_str()).unwrap_or_default();
-        let parsed = match ending.to_ascii_lowercase().as_str() {
+        let parsed = match ending(path).as_str() {
             "geojson" | "json" => whole(path).and_then(|it| simple::geojson(&it)),
             "wkt" => whole(path).and_then(|it| simple::wkt(&it)),
             "kml" => whole(path).and_then(|it| Ok((kml::read(&it)?, None))),
@@ -96,6 +97,12 @@ impl Features {
             _ => simple::wkt(text.as_bytes()),
         };
         Self::in_degrees(parsed, None)
+    }
+
+    /// Whether a file has the name of one of shapes.
+    pub(crate) fn is_named_so(path: &Path) -> bool {
+        ["geojson", "json", "wkt", "kml", "shp", "gpkg", "zip", "kmz"]
+            .contains(&ending(path).as_str())
     }
 
     /// Keeps the features that have this value in a field.
@@ -165,12 +172,25 @@ impl Features {
     }
 }
 
-/// The bytes of a file.
+/// The ending of a file in small letters, before any `.gz`.
+fn ending(path: &Path) -> String {
+    let name = path.to_string_lossy().to_lowercase();
+    name.strip_suffix(".gz").unwrap_or(&name).rsplit('.').next().unwrap_or_default().to_owned()
+}
+
+/// The bytes of a file, unpacked if it ends with `.gz`.
 fn whole(path: &Path) -> Parsed<Vec<u8>> {
-    if fs::metadata(path)?.len() > BYTES_MOST {
+    let (file, mut bytes) = (fs::File::open(path)?, Vec::new());
+    let is_small = file.metadata()?.len() <= BYTES_MOST;
+    if is_small && path.extension().is_some_and(|it| it.eq_ignore_ascii_case("gz")) {
+        MultiGzDecoder::new(file).take(BYTES_MOST + 1).read_to_end(&mut bytes)?;
+    } else if is_small {
+        bytes = fs::read(path)?;
+    }
+    if !is_small || u64::try_from(bytes.len())? > BYTES_MOST {
         return Err("it is larger than 1 GB; simplify it, or convert it to GeoPackage".into());
     }
-    Ok(fs::read(path)?)
+    Ok(bytes)
 }
 
 /// Reads a `.shp` with the files of its name, whose endings may be in any case.
@@ -192,6 +212,14 @@ fn read_shapefile(path: &Path) -> Parsed<Layer> {
 }
 
 impl Feature {
+    /// The rings of its polygons as the outline of a zone has them, valid or not.
+    pub(crate) fn outline(&self) -> Vec<reference::Ring> {
+        let rings = self.polygons.iter().flat_map(|it| it.iter().enumerate());
+        rings
+            .filter_map(|(at, it)| reference::ring(it.iter().map(Coord::x_y).collect(), at == 0))
+            .collect()
+    }
+
     /// The value of a field, unless it is empty.
     #[must_use]
     pub fn field(&self, name: &str) -> Option<&str> {

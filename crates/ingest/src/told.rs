@@ -95,7 +95,7 @@ impl Told {
                     },
                 );
                 let now: Vec<Attributes> = now.collect();
-                let all = batch.columns()[..2].iter().cloned().chain(Attributes::arrays(&now));
+                let all = batch.columns()[..2].iter().cloned().chain(Attributes::arrays(&now, &engine::vault::sectors::type_in(batch)));
                 // The table keeps the columns that it was written with.
                 let own = all.zip(columns()).filter(|it| batch.column_by_name(it.1.0).is_some());
                 Ok(own.map(|it| it.0).collect())
@@ -124,19 +124,19 @@ fn place(person: u32) -> u128 {
 }
 
 impl Row for Word {
-    const BYTES: usize = 7 + ATTRIBUTES;
+    const BYTES: usize = 9 + ATTRIBUTES;
 
     fn write(&self, out: &mut Vec<u8>) {
         out.put_u32(self.0);
         out.put_slice(&self.1.bins);
-        out.put_u16(self.1.sector);
+        out.put_u32(self.1.sector);
         out.put_u8(u8::from(self.2));
     }
 
     fn read(mut bytes: &[u8]) -> Self {
         let person = bytes.get_u32();
         let now =
-            Attributes { bins: std::array::from_fn(|_| bytes.get_u8()), sector: bytes.get_u16() };
+            Attributes { bins: std::array::from_fn(|_| bytes.get_u8()), sector: bytes.get_u32() };
         (person, now, bytes.get_u8() == 1)
     }
 }

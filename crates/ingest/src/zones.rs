@@ -9,7 +9,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use error::Code;
-use reference::{Geography, Level, Ring, Zone, ring};
+use reference::{Geography, Level, Levels, Ring, Zone, ring};
 use wkt::Wkt;
 use wkt::types::{Coord, LineString, Polygon};
 
@@ -185,27 +185,32 @@ fn shape(text: &str) -> Option<Shape> {
 /// # Errors
 /// `I58` when the list leaves a gap, or two zones overlap.
 pub fn seal(zones: &[Zone], file: &Path, batch: &Batch) -> Result<(Arc<Geography>, Stored)> {
+    let geography = checked(Levels::default(), zones).map_err(|it| it.at(file.display()))?;
+    Ok((Arc::new(geography), write(batch, zones)?))
+}
+
+/// The geography of a list.
+///
+/// # Errors
+/// As [`seal`].
+pub fn checked(levels: Levels, zones: &[Zone]) -> Result<Geography> {
     let mut known = BTreeMap::new();
     for zone in zones {
         let other = known.entry((zone.level, zone.id.to_lowercase())).or_insert(&zone.id);
         if **other != zone.id {
             let what = format!("`{other}` and `{}` differ only in case", zone.id);
             return Err(Error::input(Code::I58, what)
-                .at(file.display())
                 .allowed("one spelling for each zone; otherwise it would be two zones")
                 .remedy("use the same spelling in all rows"));
         }
     }
-    let geography = Geography::of_zones(zones).map_err(|cause| {
+    Geography::of_system(levels, zones).map_err(|cause| {
         Error::input(Code::I58, format!("the zones do not fit together: {cause}"))
-            .at(file.display())
             .allowed(
                 "sectors with a point or an outline, each in a district, each of those in an area, a region and a \
                  country; and each in a lad if the list has any; no two of a level in the same place",
             )
-    })?;
-    let stored = write(batch, zones)?;
-    Ok((Arc::new(geography), stored))
+    })
 }
 
 #[cfg(test)]

@@ -16,6 +16,7 @@ mod forecast;
 mod lines;
 mod lists;
 mod margins;
+mod names;
 mod place;
 pub mod prior;
 mod questions;
@@ -50,6 +51,7 @@ pub use explain::{at, explain, times};
 pub use fit::Fitted;
 pub use forecast::{Expected, Forecast, ForecastBasis, chance};
 pub use lines::{Line, figures, lines};
+pub use names::name_levels;
 pub use place::MarketShares;
 pub use questions::{QuestionPolicy, questions};
 pub use safeguards::{Purpose, Safeguards};
@@ -90,6 +92,8 @@ pub struct Policy {
     pub geography: Arc<Geography>,
     /// The own zones of the vault.
     pub zones: Vec<OwnZone>,
+    /// The names of those that are venues.
+    pub venues: std::collections::BTreeSet<String>,
     /// What a calendar month may cost each person.
     pub caps: Budget,
     /// What any twelve consecutive months may cost each person, where that is limited.
@@ -175,7 +179,7 @@ impl Policy {
         let vault = Vault::open(instance)?;
         let policy = Self::read_folder(&instance.policy_dir(), &vault.geography()?)?;
         let zones = vault.own_zones()?.into_iter().map(|it| it.zone).collect();
-        Ok(Self { sites: vault.sites()?, zones, ..policy })
+        Ok(Self { sites: vault.sites()?, zones, venues: vault.venues()?, ..policy })
     }
 
     /// [`Policy::read`] of any folder, for a geography.
@@ -209,7 +213,7 @@ impl Policy {
             .iter()
             .map(|(name, file)| {
                 let path = folder.join(file);
-                let text = text(&path)?;
+                let text = names::plain(&text(&path)?, geography.levels());
                 file::ProductFile::parse(&path, &text)?.check(&path, name)
             })
             .collect::<Result<Vec<_>>>()?;
@@ -235,6 +239,7 @@ impl Policy {
             geography: Arc::clone(geography),
             sites: SiteList::built_in().clone(),
             zones: Vec::new(),
+            venues: std::collections::BTreeSet::new(),
             caps: main.caps.budget(),
             caps_year: main.caps_year.as_ref().map(file::Amount::budget),
             reserve: main.reserve.budget(),
@@ -308,6 +313,7 @@ impl Policy {
             selected: None,
             codes,
         };
+        plan.check_venues(&self.venues)?;
         Ok(weighed(plan.overlapping(), (own, &weighings), earlier))
     }
 

@@ -182,7 +182,7 @@ impl Gazetteer {
 
     /// The middle of a place: the mean of its sectors.
     pub fn centre(&self, level: Level, code: &str) -> Option<Point> {
-        let sectors = self.geography.sectors_of(level, self.geography.zone_in(level, code)?);
+        let sectors = self.geography.within(level, self.geography.position(level, code)?);
         let (lon, lat, all) = sectors.fold((0.0, 0.0, 0.0), |sum, (_, it)| {
             let weight = f64::from(it.postcodes.max(1));
             (sum.0 + weight * it.lon, sum.1 + weight * it.lat, sum.2 + weight)

@@ -97,7 +97,7 @@ fn assembled(service: &'static Service, options: Options, demo: Option<Demo>) ->
         options,
         demo,
         twin: twin::Kept::default(),
-        languages: Languages::read()?,
+        languages: Languages::read(service.run().policy.geography.levels())?,
         gazetteer: Gazetteer::new(
             service.run().policy,
             engine::vault::Vault::open(service.run().instance)?.names()?,

@@ -89,7 +89,7 @@ impl Map {
     pub fn add_zone(&mut self, gazetteer: &Gazetteer, zone: &OwnZone, link: Option<String>) {
         let all: Vec<Point> =
             gazetteer.geography.sectors.iter().map(|it| (it.lon, it.lat)).collect();
-        let own: BTreeSet<usize> = zone.sectors.iter().map(|it| usize::from(*it)).collect();
+        let own: BTreeSet<usize> = zone.members().collect();
         let outlines = own.iter().map(|it| gazetteer.geography.outline(Level::Sector, *it));
         let outlines: Vec<_> = outlines.filter(|it| !it.is_empty()).collect();
         if outlines.len() == own.len() {

@@ -7,6 +7,8 @@ use std::sync::Arc;
 
 use engine::{Error, Result};
 use error::Code;
+use publication::dimension::Dimension;
+use reference::{Level, Levels, System};
 use minijinja::value::{Kwargs, Serde, merge_maps};
 use minijinja::{Environment, ErrorKind, HtmlEscape, Value};
 
@@ -50,10 +52,10 @@ impl Languages {
     ///
     /// # Errors
     /// A fault when one is invalid, which the tests rule out.
-    pub fn read() -> Result<Self> {
+    pub fn read(levels: &Levels) -> Result<Self> {
         let [default, others @ ..] = TEXTS;
-        let others = others.into_iter().map(Language::read).collect::<Result<_>>()?;
-        Ok(Self { default: Language::read(default)?, others })
+        let others = others.into_iter().map(|it| Language::read(it, levels)).collect::<Result<_>>()?;
+        Ok(Self { default: Language::read(default, levels)?, others })
     }
 
     pub const fn first(&self) -> &Language {
@@ -80,8 +82,8 @@ impl Languages {
 }
 
 impl Language {
-    fn read((code, file): (&'static str, &str)) -> Result<Self> {
-        let texts = Arc::new(Texts::read(file)?);
+    fn read((code, file): (&'static str, &str), levels: &Levels) -> Result<Self> {
+        let texts = Arc::new(Texts::read(file)?.with_levels(levels));
         let name = texts.format("name").to_owned();
         let mut templates = Environment::new();
         for (name, source) in TEMPLATES {
@@ -134,6 +136,26 @@ impl Texts {
             texts.into_iter().map(move |(key, text)| (format!("{section}.{key}"), text))
         });
         Ok(Self(all.collect()))
+    }
+
+    /// The same with a geography's own words for its levels, in the names of columns and in what products are about.
+    fn with_levels(mut self, levels: &Levels) -> Self {
+        let roles = Levels::default();
+        for level in Level::ALL.into_iter().filter(|it| levels.system() != System::Postcodes && levels.label(*it) != roles.label(*it)) {
+            let word = self.word("level", &roles.label(level).replace(' ', "_")).to_lowercase();
+            let is_own = |key: &str| match key.split_once('.') {
+                Some(("key", name)) => Dimension::named(name).and_then(Dimension::level) == Some(level),
+                Some(("product_about", _)) => level == Level::District,
+                _ => false,
+            };
+            for (_, text) in self.0.iter_mut().filter(|it| is_own(it.0)) {
+                let at = text.to_lowercase().find(&word).filter(|at| text.get(*at..at + word.len()).is_some());
+                if let Some(at) = at {
+                    text.replace_range(at..at + word.len(), levels.label(level));
+                }
+            }
+        }
+        self
     }
 
     /// A text with each `{name}` replaced by its value; values are not searched for further names.
@@ -206,7 +228,7 @@ mod tests {
 
     #[test]
     fn every_language_has_every_text_with_the_same_values() {
-        Languages::read().unwrap();
+        Languages::read(&Levels::default()).unwrap();
         let english = names(TEXTS[0].1);
         for (code, file) in TEXTS {
             let own = names(file);
@@ -235,7 +257,7 @@ mod tests {
 
     #[test]
     fn a_name_is_escaped_once_whether_or_not_a_macro_wrote_it() {
-        let mut english = Language::read(TEXTS[0]).unwrap();
+        let mut english = Language::read(TEXTS[0], &Levels::default()).unwrap();
         let source = "{% macro own() %}{{ name }}{% endmacro %}{{ t('flows.around', name=own()) }}|\
                       {{ t('places.more', shown=own(), count=name) }}";
         english.templates.add_template("own.html", source).unwrap();

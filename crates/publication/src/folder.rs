@@ -41,7 +41,7 @@ impl Publication {
         for name in manifest.files.keys() {
             let bytes = manifest.file(read, path, name)?;
             if name == "data.csv" {
-                sheet = Some(Sheet::from_csv(&bytes)?);
+                sheet = Some(Sheet::from_csv(&manifest.plain(bytes))?);
             }
         }
         let sheet = sheet.ok_or_else(|| changed(path, "data.csv"))?;

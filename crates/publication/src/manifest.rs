@@ -61,6 +61,9 @@ pub struct Manifest {
     /// Regions and local authorities that lie in them only in part: their people are of that part.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub partly_covered: Vec<String>,
+    /// What its files call the levels of places, by role, where the geography has names of its own.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub levels: BTreeMap<String, String>,
     /// The privacy unit.
     pub unit: String,
     /// The smallest group that may be published.
@@ -359,6 +362,22 @@ impl Manifest {
         let digest = blake3::hash(&bytes).to_hex();
         let is_listed = self.files.get(name).is_some_and(|it| it == digest.as_str());
         if is_listed { Ok(bytes) } else { Err(changed(folder, name)) }
+    }
+
+    /// The names of the levels in its files.
+    #[must_use]
+    pub fn level_names(&self) -> reference::Levels {
+        reference::Levels::of_roles(&self.levels)
+    }
+
+    /// One of its CSV files with the roles of levels in its header, as this crate reads it.
+    #[must_use]
+    pub fn plain(&self, csv: Vec<u8>) -> Vec<u8> {
+        if self.levels.is_empty() {
+            csv
+        } else {
+            self.level_names().plain_header(&csv).into_owned()
+        }
     }
 
     /// The days of the period that it is about; `None` of people, who are of no day.

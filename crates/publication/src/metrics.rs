@@ -142,7 +142,9 @@ impl Metrics {
         let file = folder.join(Self::FILE);
         let bytes = read(&file).map_err(|cause| io_error("read the release", &file, &cause))?;
         let is_whole = blake3::hash(&bytes).to_hex().as_str() == published;
-        Self::from_csv(&bytes).filter(|_| is_whole).ok_or_else(|| changed(folder, Self::FILE))
+        Self::from_csv(&manifest.plain(bytes))
+            .filter(|_| is_whole)
+            .ok_or_else(|| changed(folder, Self::FILE))
     }
 
     /// What [`Self::to_csv`] wrote; `None` for anything else.

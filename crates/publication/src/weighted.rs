@@ -164,7 +164,7 @@ impl Weighted {
         if !manifest.files.contains_key(Self::FILE) {
             return Ok(None);
         }
-        let own = Self::from_csv(&manifest.file(read, folder, Self::FILE)?);
+        let own = Self::from_csv(&manifest.plain(manifest.file(read, folder, Self::FILE)?));
         own.map(Some).ok_or_else(|| changed(folder, Self::FILE))
     }
 

@@ -133,7 +133,13 @@ impl Lists {
         let code = |category: &String| sites.iab_code(category).map(str::to_owned);
         let iab_codes: BTreeMap<_, _> = sites.categories.iter().map(|it| (it, code(it))).collect();
         let facts = BTreeMap::from([
-            (Attribute::Level, of(|it| Some(it.level.name().to_owned()))),
+            (
+                Attribute::Level,
+                places
+                    .iter()
+                    .map(|it| Some(geography.levels().name(it.level).to_owned()))
+                    .collect(),
+            ),
             (Attribute::Name, of(|it| Some(it.name.clone()))),
             (Attribute::Parent, of(|it| it.parent.clone())),
             (Attribute::Region, of(|it| it.region.clone())),

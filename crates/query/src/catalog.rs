@@ -74,7 +74,7 @@ pub fn catalog(
         for spec in view::ALL {
             schema.register_table(
                 spec.name.to_owned(),
-                Arc::new(View { view: spec.view, has_synonyms: true }),
+                Arc::new(View::new(spec.view, lists.codes.levels())),
             )?;
         }
         for list in PublicList::ALL {
@@ -318,7 +318,8 @@ impl About {
 /// Describes a view; the alias of the person column is accepted but not listed.
 fn of_view(spec: &ViewSpec, lists: &Lists) -> Described {
     let shown = || spec.columns.iter().filter(|it| it.name != "id");
-    let fields = shown().map(|it| Field::new(it.name, it.meaning.data_type(), true));
+    let fields = shown()
+        .map(|it| Field::new(it.name_in(lists.codes.levels()), it.meaning.data_type(), true));
     Described {
         schema: PROTECTED,
         name: spec.name.to_owned(),
@@ -335,7 +336,7 @@ fn of_list(list: PublicList) -> Described {
             "places and their names, free; join any column of places with its `area`",
             &[
                 "code of the place, at any level",
-                "sector, district, area, region, country or lad",
+                "its level, as the columns of `subscriber` name them, or country",
                 "its name, or its code if it has no name",
                 "code of the place that contains it, or most of it",
                 "code of its region",

@@ -231,7 +231,10 @@ fn at_level(own: &str, place: &Placed, bins: &Bins, lists: &Lists) -> String {
         return format!("'{code}' is the {level} {}: remove the condition", place.name);
     };
     if bins.dimension.is_home() {
-        return format!("'{code}' is a {level}: write  {} = '{code}'", column.name());
+        return format!(
+            "'{code}' is a {level}: write  {} = '{code}'",
+            lists.codes.levels().own(column.name())
+        );
     }
     let district = word(Level::District);
     let fact = match place.level {

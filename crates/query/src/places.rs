@@ -8,7 +8,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use publication::dimension::{Codes, Dimension};
-use reference::{Geography, Level, Place, Sector};
+use reference::{Geography, Level, Place};
 
 /// A place of a list.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,10 +41,10 @@ pub fn places(geography: &Geography, codes: &Codes) -> Vec<Placed> {
     let (mut known, mut all) = (BTreeSet::new(), Vec::new());
     for (level, dimension) in LEVELS {
         let listed = dimension.map(|it| codes.list(it).labels().iter().collect::<BTreeSet<_>>());
-        let parents = within(geography, level, parent(level));
+        let parents = within(geography, level, level.parent());
         let regions = within(geography, level, (level != Level::Country).then_some(Level::Region));
-        let named = named(geography, level);
-        for (Named { code, name }, (parent, region)) in
+        let named = geography.places(level).to_vec();
+        for (Place { code, name }, (parent, region)) in
             named.into_iter().zip(parents.into_iter().zip(regions))
         {
             let is_listed = listed.as_ref().is_none_or(|it| it.contains(&code));
@@ -56,57 +56,16 @@ pub fn places(geography: &Geography, codes: &Codes) -> Vec<Placed> {
     all
 }
 
-/// The parent level of a level.
-const fn parent(level: Level) -> Option<Level> {
-    match level {
-        Level::Sector => Some(Level::District),
-        Level::District => Some(Level::Area),
-        Level::Area | Level::Lad => Some(Level::Region),
-        Level::Region => Some(Level::Country),
-        Level::Country => None,
-    }
-}
-
-struct Named {
-    code: String,
-    name: String,
-}
-
-/// Code and name of each place of a level, in its order.
-fn named(geography: &Geography, level: Level) -> Vec<Named> {
-    let named = |code: &str, name: &str| Named { code: code.to_owned(), name: name.to_owned() };
-    let places = |all: &[Place]| all.iter().map(|it| named(&it.code, &it.name)).collect();
-    match level {
-        Level::Sector => geography.sectors.iter().map(|it| named(&it.code, &it.code)).collect(),
-        Level::District => geography.districts.iter().map(|it| named(&it.code, &it.name)).collect(),
-        Level::Area => places(&geography.areas),
-        Level::Region => places(&geography.regions),
-        Level::Country => places(&geography.countries),
-        Level::Lad => places(&geography.lads),
-    }
-}
-
 /// For each place of a level, the code of the place of `other` that contains most of its sectors; the first on a tie.
 fn within(geography: &Geography, level: Level, other: Option<Level>) -> Vec<Option<String>> {
-    let own = named(geography, level).len();
-    let Some(other) = other else { return vec![None; own] };
-    let number = |at: usize, sector: &Sector, level: Level| match level {
-        Level::Sector => at,
-        Level::District => sector.district.into(),
-        Level::Area => sector.area.into(),
-        Level::Region => sector.region.into(),
-        Level::Country => sector.country.into(),
-        Level::Lad => sector.lad.into(),
-    };
-    let mut counts = vec![BTreeMap::<usize, u32>::new(); own];
-    for (at, sector) in geography.sectors.iter().enumerate() {
-        if let Some(own) = counts.get_mut(number(at, sector, level)) {
-            *own.entry(number(at, sector, other)).or_default() += 1;
+    let most = |sectors: Vec<usize>| {
+        let mut counts = BTreeMap::<usize, u32>::new();
+        for sector in sectors {
+            *counts.entry(geography.number(sector, other?)?).or_default() += 1;
         }
-    }
-    let names = named(geography, other);
-    let most = |own: BTreeMap<usize, u32>| own.into_iter().rev().max_by_key(|it| it.1);
-    counts.into_iter().map(|own| names.get(most(own)?.0).map(|it| it.code.clone())).collect()
+        geography.code(other?, counts.into_iter().rev().max_by_key(|it| it.1)?.0).map(str::to_owned)
+    };
+    geography.members(level).into_iter().map(most).collect()
 }
 
 #[cfg(test)]

@@ -291,7 +291,8 @@ impl<'run> Planner<'run> {
         told: Values,
     ) -> Work {
         let (database, intervals, names) = (self.database, self.intervals, self.tables());
-        Work { sql, database, intervals, tables, names, answers, told }
+        let levels = self.context.lists.codes.levels().clone();
+        Work { sql, database, intervals, tables, names, answers, told, levels }
     }
 
     /// The tables that a statement names and that have rows of their own.

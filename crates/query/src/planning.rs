@@ -78,10 +78,11 @@ pub async fn planned(
             return Err(unknown::no_table(&reference.to_string(), sql, tables));
         }
     }
-    if reads_stays && let Some(tables) = synonyms::without(state, sql) {
+    let endings = synonyms::endings(state).await;
+    if reads_stays && let Some(tables) = synonyms::without(state, sql, &endings) {
         let own = session_state(Database::Protected, tables).map_err(wrong)?;
         let plan = unambiguous(&own, statement.clone()).await;
-        if let Some(plan) = plan.ok().filter(|it| !synonyms::reaches_out(it)) {
+        if let Some(plan) = plan.ok().filter(|it| !synonyms::reaches_out(it, &endings)) {
             return Ok(plan);
         }
     }

@@ -300,7 +300,13 @@ impl Relation {
         let multiplies =
             !matches!(kind, Kind::List(..) | Kind::View(View::Subscriber | View::Routine));
         let at = self.add(kind, multiplies);
-        Ok(scan.projected_schema.fields().iter().map(|it| column(at, it.name())).collect())
+        let levels = view(&scan.source).map(|it| it.levels).unwrap_or_default();
+        Ok(scan
+            .projected_schema
+            .fields()
+            .iter()
+            .map(|it| column(at, &levels.plain(it.name())))
+            .collect())
     }
 
     /// Adds a table, and returns its number.

@@ -143,6 +143,11 @@ impl Current {
     pub fn described(&self) -> Result<Described> {
         let tables = self.tables(self.manifests.last().map_or("", |it| &it.period))?;
         let own = tables.first().map(|it| it.columns().fields().to_vec()).unwrap_or_default();
+        let levels = self.manifests.last().map(Manifest::level_names).unwrap_or_default();
+        let own = own
+            .iter()
+            .map(|it| Arc::new(Field::clone(it).with_name(levels.own(it.name()))))
+            .collect();
         let period = Arc::new(Field::new("period", DataType::Utf8, true));
         let newest = self.manifests.last().and_then(|it| self.release(&it.period));
         let measures = newest.map(|it| Weighted::measures_in(it.0, it.1)).transpose()?.flatten();
@@ -368,7 +373,12 @@ impl Released {
             let is_known = self.levels(product).iter().any(|it| it == name);
             let Some(whole) = self.table(product)?.filter(|_| is_known) else { return Ok(None) };
             let of = (below(current(all), name), self.places.clone(), self.coarse);
-            let own = |_: &Of| fixed(levels::table(whole.rows(), level, &self.names));
+            let own = |_: &Of| {
+                let last =
+                    all.last().map(|it| publish::read_manifest(&Machine, &it.folder, &it.digest));
+                let names = last.transpose()?.map(|it| it.level_names()).unwrap_or_default();
+                fixed(levels::table(whole.rows(), level, (&self.names, &names)))
+            };
             return self.tables.table(of, own).map(Some);
         }
         if name.ends_with(metrics::SUFFIX) {
@@ -553,6 +563,7 @@ fn batch(
         columns.push(("superseded".to_owned(), Arc::new(superseded)));
     }
     columns.push(("level".to_owned(), text(&|_, row| Some(row.level.as_str().to_owned()))));
+    let levels = releases.last().map(|it| it.0.manifest.level_names()).unwrap_or_default();
     for key in dimension::ALL.into_iter().filter(|it| used.contains(it)) {
         let label = |release: &Publication, row: &Row| {
             let at = release.sheet.keys.iter().position(|it| *it == key)?;
@@ -563,7 +574,7 @@ fn batch(
             Dimension::Hour => whole(&|of, row| label(of, row)?.parse().ok()),
             _ => text(&label),
         };
-        columns.push((key.name().to_owned(), column));
+        columns.push((levels.own(key.name()).into_owned(), column));
     }
     columns.push(("people".to_owned(), whole(&|_, row| row.people.map(|it| it.value))));
     columns.push(("people_lo".to_owned(), whole(&|_, row| row.people.map(|it| it.lo))));

@@ -18,10 +18,26 @@ use super::tables::View;
 /// What every second name ends with.
 const DISTRICT: &str = "district";
 
+/// That, and what the geography calls a district.
+pub async fn endings(state: &SessionState) -> [String; 2] {
+    let whole = state.catalog_list().catalog(Database::Protected.name());
+    let table = match whole.and_then(|it| it.schema(super::catalog::PROTECTED)) {
+        Some(schema) => schema.table("subscriber").await.ok().flatten(),
+        None => None,
+    };
+    let own =
+        table.as_ref().and_then(|it| it.downcast_ref::<View>()).map(|it| it.levels.own(DISTRICT));
+    [DISTRICT.to_owned(), own.unwrap_or(DISTRICT.into()).into_owned()]
+}
+
 /// The tables of `state` with views that lack the second names, if a statement may mention one.
-pub fn without(state: &SessionState, sql: &str) -> Option<Arc<dyn CatalogProvider>> {
+pub fn without(
+    state: &SessionState,
+    sql: &str,
+    endings: &[String],
+) -> Option<Arc<dyn CatalogProvider>> {
     let whole = state.catalog_list().catalog(Database::Protected.name())?;
-    let own = sql.to_ascii_lowercase().contains(DISTRICT).then(MemoryCatalogProvider::new)?;
+    let own = has_any(&sql.to_ascii_lowercase(), endings).then(MemoryCatalogProvider::new)?;
     for name in whole.schema_names() {
         own.register_schema(&name, Arc::new(Without(whole.schema(&name)?))).ok()?;
     }
@@ -29,13 +45,17 @@ pub fn without(state: &SessionState, sql: &str) -> Option<Arc<dyn CatalogProvide
 }
 
 /// Whether a subquery took a district from the query around it, which its own view would have had.
-pub fn reaches_out(plan: &LogicalPlan) -> bool {
+pub fn reaches_out(plan: &LogicalPlan, endings: &[String]) -> bool {
     let visited = plan.apply_with_subqueries(|node| {
         let is_outer = matches!(node, LogicalPlan::Subquery(it)
-            if it.outer_ref_columns.iter().any(|it| it.to_string().contains(DISTRICT)));
+            if it.outer_ref_columns.iter().any(|it| has_any(&it.to_string(), endings)));
         Ok(if is_outer { TreeNodeRecursion::Stop } else { TreeNodeRecursion::Continue })
     });
     !matches!(visited, Ok(TreeNodeRecursion::Continue))
+}
+
+fn has_any(text: &str, endings: &[String]) -> bool {
+    endings.iter().any(|it| text.contains(it))
 }
 
 #[derive(Debug)]
@@ -50,7 +70,7 @@ impl SchemaProvider for Without {
     async fn table(&self, name: &str) -> Result<Option<Arc<dyn TableProvider>>> {
         let table = self.0.table(name).await?;
         Ok(match table.as_ref().and_then(|it| it.downcast_ref::<View>()) {
-            Some(view) => Some(Arc::new(View { has_synonyms: false, ..*view })),
+            Some(view) => Some(Arc::new(View { has_synonyms: false, ..view.clone() })),
             None => table,
         })
     }

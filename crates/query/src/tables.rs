@@ -12,28 +12,44 @@ use datafusion::datasource::{TableProvider, TableType, source_as_provider};
 use datafusion::logical_expr::{Expr, TableSource};
 use datafusion::physical_plan::ExecutionPlan;
 use publication::dimension::Dimension;
+use reference::Levels;
 
 use super::bins::Lists;
 use super::fixed::{Fixed, in_memory};
 use super::view::{self, Attribute, Meaning, Source};
 
 /// A view of people in the catalog: it has names and types, but no access to rows.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct View {
     /// The rows behind it.
     pub view: publication::View,
     /// Whether it has the second names of its columns.
     pub has_synonyms: bool,
+    /// The geography's names: a column of places has its level's, beside that of its role.
+    pub levels: Arc<Levels>,
+}
+
+impl View {
+    /// A view with all its columns.
+    #[must_use]
+    pub fn new(view: publication::View, levels: &Levels) -> Self {
+        Self { view, has_synonyms: true, levels: Arc::new(levels.clone()) }
+    }
 }
 
 #[async_trait]
 impl TableProvider for View {
     fn schema(&self) -> SchemaRef {
         let spec = view::of(self.view);
-        let whole = spec.schema();
-        let own =
-            whole.fields().iter().filter(|it| self.has_synonyms || !spec.is_synonym(it.name()));
-        Arc::new(Schema::new(own.cloned().collect::<Vec<_>>()))
+        let (whole, mut fields) = (spec.schema(), Vec::new());
+        for (field, column) in whole.fields().iter().zip(spec.columns) {
+            if self.has_synonyms || !spec.is_synonym(column.name) {
+                let own = column.name_in(&self.levels);
+                fields.extend((own != column.name).then(|| Field::clone(field).with_name(own)));
+                fields.push(Field::clone(field));
+            }
+        }
+        Arc::new(Schema::new(fields))
     }
 
     fn table_type(&self) -> TableType {
@@ -56,7 +72,7 @@ impl TableProvider for View {
 /// The view behind a scan, if it is one.
 #[must_use]
 pub fn view(source: &Arc<dyn TableSource>) -> Option<View> {
-    source_as_provider(source).ok()?.downcast_ref::<View>().copied()
+    source_as_provider(source).ok()?.downcast_ref::<View>().cloned()
 }
 
 /// A public list that views are joined with.

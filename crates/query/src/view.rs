@@ -201,6 +201,19 @@ impl ViewSpec {
     }
 }
 
+impl ColumnSpec {
+    /// Its name in a geography: with the name of its level in place of the role. The `area` of a stay is no area.
+    #[must_use]
+    pub fn name_in(&self, levels: &reference::Levels) -> std::borrow::Cow<'static, str> {
+        let level = if let Meaning::Bin(it) = self.meaning { it.level() } else { None };
+        if level.is_some_and(|it| self.name.contains(it.name())) {
+            levels.own(self.name)
+        } else {
+            self.name.into()
+        }
+    }
+}
+
 impl Meaning {
     /// The type in SQL.
     #[must_use]

@@ -57,6 +57,8 @@ pub struct Work {
     pub answers: Vec<RecordBatch>,
     /// The costs and budget that it reads from the ledger.
     pub told: Values,
+    /// The names of the levels of places.
+    pub levels: reference::Levels,
 }
 
 /// A table by its name.
@@ -179,7 +181,7 @@ impl Work {
                 for spec in view::ALL {
                     schema.register_table(
                         spec.name.to_owned(),
-                        Arc::new(View { view: spec.view, has_synonyms: true }),
+                        Arc::new(View::new(spec.view, &self.levels)),
                     )?;
                 }
             }

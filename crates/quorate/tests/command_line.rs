@@ -7,6 +7,8 @@ mod catalogue;
 #[cfg(feature = "cluster")]
 #[path = "command_line/cluster.rs"]
 mod cluster;
+#[path = "command_line/geography.rs"]
+mod geography;
 #[path = "command_line/lake.rs"]
 mod lake;
 #[path = "command_line/law.rs"]

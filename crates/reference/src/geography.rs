@@ -11,6 +11,7 @@ mod levels;
 mod model;
 mod network;
 mod own_zone;
+pub mod paged;
 mod parse;
 mod place_error;
 mod point;
@@ -21,7 +22,8 @@ mod tiles;
 mod towns;
 mod zones;
 
-use std::sync::{Arc, LazyLock};
+use std::collections::BTreeSet;
+use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
 use crate::pack;
 
@@ -30,7 +32,7 @@ pub use footprint::{Footprint, Footprints};
 pub use hexagons::{HexagonError, Hexagons};
 pub use level::Level;
 pub use levels::{LevelName, Levels, System};
-pub use model::{District, Geography, Place, Ring, Sector};
+pub use model::{District, Geography, Place, Ring, SECTORS_MAX, Sector};
 pub use network::{MAST_M, Mast, Network, SectorShare, coin};
 pub use own_zone::{Atoms, OwnZone, Sliver};
 pub use place_error::place_errors;
@@ -69,10 +71,15 @@ impl Geography {
         names.join(", ")
     }
 
-    /// What people call a zone of a level in a geography of postcodes; [`Levels::label`] knows every geography.
+    /// What people call a zone of a level: [`Levels::label`], kept for the life of the process.
     #[must_use]
     pub fn word(&self, level: Level) -> &'static str {
-        if self.is_built_in() { BUILT_IN.levels().label(level) } else { level.words()[0] }
+        static WORDS: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
+        let mut words = WORDS.lock().unwrap_or_else(PoisonError::into_inner);
+        let label = self.levels().label(level);
+        let word = words.get(label).copied().unwrap_or_else(|| label.to_owned().leak());
+        words.insert(word);
+        word
     }
 }
 

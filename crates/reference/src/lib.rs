@@ -17,7 +17,7 @@ pub use geography::{
     Atlas, Atoms, District, Fit, Footprint, Footprints, Geography, GeographyError, HexagonError,
     Hexagons, Level, LevelName, Levels, MAST_M, Mast, MastSites, Network, OwnZone, Place, Point,
     Resolution, Ring, Sample, Sector, SectorShare, Shape, ShapeError, Sliver, System,
-    TOWNS_ATTRIBUTION, Town, Zone, coin, place_errors, ring,
+    TOWNS_ATTRIBUTION, Town, Zone, coin, paged, SECTORS_MAX, place_errors, ring,
 };
 pub use label::{for_sheet, from_sheet};
 pub use numbering::{MobileNumber, Numbering};

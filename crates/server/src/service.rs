@@ -69,6 +69,7 @@ pub struct Service {
     /// The limits on concurrency and memory.
     pub limits: Limits,
     cache: SnapshotCache,
+    levels: OnceLock<reference::Levels>,
     ready: tokio::sync::Mutex<Option<Instant>>,
     /// Takes objections, once the program has provided it.
     desk: OnceLock<Desk>,
@@ -140,6 +141,15 @@ impl Surroundings for Asker {
 }
 
 impl Service {
+    /// The names of the levels of places, which `quorate init` fixed.
+    pub(crate) fn levels(&self) -> Result<&reference::Levels> {
+        if let Some(known) = self.levels.get() {
+            return Ok(known);
+        }
+        let own = engine::vault::Vault::open(self.run.instance)?.levels()?;
+        Ok(self.levels.get_or_init(|| own))
+    }
+
     /// A service over an instance and its accounts, for the life of the program; `launch` starts its workers, and the
     /// supervisor of each user's PostgreSQL, which runs `programs`.
     ///
@@ -168,6 +178,7 @@ impl Service {
             cache: SnapshotCache::default(),
             ready: tokio::sync::Mutex::default(),
             desk: OnceLock::new(),
+            levels: OnceLock::new(),
             metrics,
         }));
         if let Some(postmasters) = &service.postmasters {

@@ -4,19 +4,16 @@
 //! Britain by postcode is built in; an operator elsewhere publishes its list of zones.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 use std::path::Path;
 
 use error::Code;
-use reference::{Geography, Level, Place, Zone};
+use reference::{Geography, Level, Zone};
 
 use crate::error::{Error, Result};
 
 /// Zones by their codes.
 pub(crate) struct Places<'zones> {
     geography: Cow<'zones, Geography>,
-    /// Positions of districts by code; sectors are sorted already.
-    districts: BTreeMap<String, usize>,
 }
 
 /// The levels of homes from the coarsest to the finest, for sorting.
@@ -26,7 +23,7 @@ pub(crate) const COARSE_FIRST: [Level; 6] =
 impl Places<'_> {
     /// The built-in zones.
     pub fn built_in() -> Self {
-        Self::of(Cow::Borrowed(Geography::built_in()))
+        Self { geography: Cow::Borrowed(Geography::built_in()) }
     }
 
     /// Reads a list of zones with the columns `id`, `level`, `parent` and, if wanted, `lad`; other columns are allowed
@@ -65,12 +62,7 @@ impl Places<'_> {
             });
         }
         let geography = Geography::of_zones(&zones).map_err(|cause| wrong(cause.to_string()))?;
-        Ok(Self::of(Cow::Owned(geography)))
-    }
-
-    fn of(geography: Cow<'_, Geography>) -> Places<'_> {
-        let districts = geography.districts.iter().map(|it| it.code.clone());
-        Places { districts: districts.zip(0..).collect(), geography }
+        Ok(Self { geography: Cow::Owned(geography) })
     }
 
     /// Whether every zone of `fine` lies in one zone of `coarse` and this list says in which.
@@ -86,26 +78,15 @@ impl Places<'_> {
     /// that is not listed.
     pub fn above(&self, fine: Level, code: &str, coarse: Level) -> Option<&str> {
         let here = &*self.geography;
-        let (district, area, region, country, lad) = if fine == Level::Sector {
-            let it = here.sectors.get(usize::from(here.sector_index(code)?))?;
-            (Some(it.district), it.area, it.region, it.country, Some(it.lad))
-        } else {
-            let it = here.districts.get(*self.districts.get(code)?)?;
-            (None, it.area, it.region, it.country, None)
+        let at = here.position(fine, code)?;
+        let number = match (fine, coarse) {
+            (_, Level::Sector) => None,
+            (Level::Sector, _) => here.number(at, coarse),
+            (Level::District, Level::Area) => Some(here.districts[at].area.into()),
+            (Level::District, Level::Region) => Some(here.districts[at].region.into()),
+            (Level::District, Level::Country) => Some(here.districts[at].country.into()),
+            _ => None,
         };
-        match coarse {
-            Level::Sector => None,
-            Level::District => {
-                here.districts.get(usize::from(district?)).map(|it| it.code.as_str())
-            }
-            Level::Area => code_of(&here.areas, Some(area)),
-            Level::Region => code_of(&here.regions, Some(region)),
-            Level::Country => code_of(&here.countries, Some(country)),
-            Level::Lad => code_of(&here.lads, lad),
-        }
+        here.code(coarse, number?)
     }
-}
-
-fn code_of(list: &[Place], at: Option<u16>) -> Option<&str> {
-    list.get(usize::from(at?)).map(|it| it.code.as_str())
 }

@@ -25,6 +25,8 @@ pub(crate) struct Manifest {
     pub period: String,
     pub marginals: Vec<Marginal>,
     files: BTreeMap<String, String>,
+    #[serde(default)]
+    levels: BTreeMap<String, String>,
 }
 
 /// A table: its name, and the most of its cells that one person is in.
@@ -140,6 +142,7 @@ impl Release {
         }
         let (data, data_digest) =
             data.ok_or_else(|| none(format!("not a release folder: {MANIFEST} lists no {DATA}")))?;
+        let data = reference::Levels::of_roles(&manifest.levels).plain_header(&data).into_owned();
         Ok(Self { manifest, manifest_digest: digest_of(&bytes), data_digest, data })
     }
 }
@@ -155,6 +158,7 @@ impl Release {
             period: "2026-10".to_owned(),
             marginals: tables.iter().map(marginal).collect(),
             files: BTreeMap::new(),
+            levels: BTreeMap::new(),
         };
         let data = data.as_bytes().to_vec();
         let (manifest_digest, data_digest) = (String::new(), digest_of(&data));

@@ -43,6 +43,7 @@ pub mod places;
 pub mod population;
 pub mod ranges;
 pub mod scratch;
+pub mod sectors;
 pub mod shelf;
 pub mod stay;
 pub mod storage;
@@ -326,17 +327,6 @@ impl Vault {
         let each: Option<Vec<_>> =
             self.record(period).loaded.into_iter().map(|it| it.attributes).collect();
         each.map(|it| it.into_iter().flatten().collect())
-    }
-
-    /// The zones that the operator brought, or the built-in geography.
-    ///
-    /// # Errors
-    /// `F10` when the stored zones are damaged.
-    pub fn geography(&self) -> Result<Arc<Geography>> {
-        match &self.manifest.reference.zones {
-            None => Ok(Arc::clone(Geography::built_in())),
-            Some(stored) => zones::read(&self.whole(stored)?).map(Arc::new),
-        }
     }
 
     /// The census that the operator brought.

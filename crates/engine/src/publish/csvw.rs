@@ -10,7 +10,8 @@ const GUARDED: &str = "Texts that a spreadsheet would read as a formula begin wi
 pub(super) fn metadata(sheet: &Sheet, manifest: &Manifest) -> Value {
     let mark = if manifest.synthetic { " (synthetic people)" } else { "" };
     let days = manifest.days().map(|it| format!(", {it}")).unwrap_or_default();
-    let columns: Vec<Value> = sheet.header().iter().map(|name| column(name)).collect();
+    let levels = manifest.level_names();
+    let columns: Vec<Value> = sheet.header().iter().map(|name| column(&levels.own(name))).collect();
     json!({
         "@context": "http://www.w3.org/ns/csvw",
         "url": "data.csv",

@@ -64,11 +64,12 @@ impl<'disk> Draft<'disk> {
     /// # Errors
     /// A fault when one cannot be written.
     pub fn write_data(&self, sheet: &Sheet, codes: &Codes, manifest: &mut Manifest) -> Result<()> {
+        manifest.levels = codes.levels().by_role();
         let metadata = serde_json::to_vec_pretty(&csvw::metadata(sheet, manifest))
             .map_err(|cause| Error::fault_from(Code::F20, cause))?;
         // In parallel: with a long code list each takes seconds.
         let (table, columns) = std::thread::scope(|scope| {
-            let columns = scope.spawn(|| parquet::bytes(sheet));
+            let columns = scope.spawn(|| parquet::bytes(sheet, codes.levels()));
             (sheet.to_csv(), columns.join())
         });
         let stopped = |_| Error::fault(Code::F20, "data.parquet: its writer stopped");
@@ -90,7 +91,11 @@ impl<'disk> Draft<'disk> {
         manifest: &mut Manifest,
     ) -> Result<()> {
         self.write(Weighted::FILE, &weighted.to_csv(sheet)?, manifest)?;
-        self.write(Weighted::PARQUET, &parquet::of_population(sheet, weighted)?, manifest)
+        self.write(
+            Weighted::PARQUET,
+            &parquet::of_population(sheet, weighted, &manifest.level_names())?,
+            manifest,
+        )
     }
 
     /// Writes the one data file of an answer and notes its digest in `manifest`.
@@ -106,6 +111,9 @@ impl<'disk> Draft<'disk> {
     /// # Errors
     /// A fault when it cannot be written.
     pub fn write(&self, name: &str, bytes: &[u8], manifest: &mut Manifest) -> Result<()> {
+        let is_table = Path::new(name).extension().is_some_and(|it| it == "csv");
+        let bytes =
+            &*if is_table { manifest.level_names().own_header(bytes) } else { bytes.into() };
         manifest.files.insert(name.to_owned(), blake3::hash(bytes).to_hex().to_string());
         self.put(name, bytes)
     }
@@ -191,7 +199,8 @@ pub fn read(disk: &dyn Disk, path: &Path, recorded: &str) -> Result<Publication>
 pub(crate) fn read_shown(disk: &dyn Disk, path: &Path, recorded: &str) -> Result<Publication> {
     let manifest = read_manifest(disk, path, recorded)?;
     let file = manifest.file(&|it| disk.read(it), path, "data.csv")?;
-    let text = String::from_utf8(file).map_err(|cause| Error::fault_from(Code::F08, cause))?;
+    let text = String::from_utf8(manifest.plain(file))
+        .map_err(|cause| Error::fault_from(Code::F08, cause))?;
     // The status is the last field of a line.
     let is_shown = |line: &&str| ![HIDDEN, MISSING].iter().any(|it| line.trim_end().ends_with(it));
     let shown: String = text.split_inclusive('\n').filter(is_shown).collect();

@@ -10,11 +10,13 @@ use error::Code;
 use parquet::arrow::ArrowWriter;
 use parquet::arrow::arrow_writer::ArrowWriterOptions;
 use parquet::basic::{Compression, ZstdLevel};
+use parquet::file::metadata::KeyValue;
 use parquet::file::properties::{EnabledStatistics, WriterProperties};
 use publication::dimension::Dimension;
 use publication::{
     BIAS, MISSING, Measure, PLACE_ERROR, RANGE_ENDS, Ratio, Row, Sheet, Weighted, Word,
 };
+use reference::Levels;
 
 use error::{Error, Result};
 
@@ -22,12 +24,16 @@ const ROW_GROUP_ROWS: usize = 65_536;
 const STATUS: &str = "status";
 
 /// The sheet as Parquet; a hidden measure is null and its status says `[c]`.
-pub(super) fn bytes(sheet: &Sheet) -> Result<Vec<u8>> {
-    encoded(columns(sheet))
+pub(super) fn bytes(sheet: &Sheet, levels: &Levels) -> Result<Vec<u8>> {
+    encoded(columns(sheet), levels)
 }
 
 /// The same rows with adults in the place of customers, and with the ranges, weights and marks of `weighted.csv`.
-pub(super) fn of_population(sheet: &Sheet, weighted: &Weighted) -> Result<Vec<u8>> {
+pub(super) fn of_population(
+    sheet: &Sheet,
+    weighted: &Weighted,
+    levels: &Levels,
+) -> Result<Vec<u8>> {
     // The sheet's own ranges would lack the error of the weights.
     let adults = Sheet { allowance: None, ..weighted.applied_to(sheet) };
     let (mut columns, rows) = (columns(&adults), || 0..sheet.rows.len());
@@ -51,16 +57,20 @@ pub(super) fn of_population(sheet: &Sheet, weighted: &Weighted) -> Result<Vec<u8
         .zip(&adults.rows)
         .map(|(row, own)| if weighted.is_missing(sheet, row) { MISSING } else { own.status() });
     columns.push((STATUS.to_owned(), Arc::new(StringArray::from_iter_values(status)), false));
-    encoded(columns)
+    encoded(columns, levels)
 }
 
-fn encoded(columns: Vec<Column>) -> Result<Vec<u8>> {
+/// The file names its levels as the geography does, and says in its metadata which role each has.
+fn encoded(columns: Vec<Column>, levels: &Levels) -> Result<Vec<u8>> {
+    let columns = columns.into_iter().map(|it| (levels.own(&it.0).into_owned(), it.1, it.2));
+    let roles: Vec<_> = levels.by_role().into_iter().map(|it| KeyValue::new(it.0, it.1)).collect();
     let failed = |cause: &dyn std::fmt::Display| Error::fault(Code::F20, cause.to_string());
     let batch = RecordBatch::try_from_iter_with_nullable(columns).map_err(|it| failed(&it))?;
     let properties = WriterProperties::builder()
         .set_compression(Compression::ZSTD(ZstdLevel::default()))
         .set_max_row_group_row_count(Some(ROW_GROUP_ROWS))
         .set_statistics_enabled(EnabledStatistics::None)
+        .set_key_value_metadata(Some(roles).filter(|it| !it.is_empty()))
         .set_created_by("quorate".to_owned())
         .build();
     let options =

@@ -79,12 +79,9 @@ impl<'own> Lost<'own> {
             let all: f64 = mast.shares.iter().map(|it| f64::from(it.weight)).sum();
             // Only stays are divided among the sectors of a mast.
             let shares: Vec<(usize, f64)> = if plan.view.is_of_stays() {
-                mast.shares
-                    .iter()
-                    .map(|it| (it.sector.into(), f64::from(it.weight) / all))
-                    .collect()
+                mast.sectors().map(|it| (it.0, f64::from(it.1) / all)).collect()
             } else {
-                atlas.sector(mast.lat, mast.lon).map(|it| (it.into(), 1.0)).into_iter().collect()
+                atlas.position(mast.lat, mast.lon).map(|it| (it, 1.0)).into_iter().collect()
             };
             let own = Service { masts: 1.0, lost: by_mast.remove(&number).unwrap_or_default() };
             for (sector, share) in shares {
@@ -146,7 +143,7 @@ impl<'own> Lost<'own> {
             }
         } else {
             for (_, zone) in plan.codes.zones(key) {
-                let own = zone.sectors.iter().filter_map(|it| self.sectors.get(&usize::from(*it)));
+                let own = zone.members().filter_map(|it| self.sectors.get(&it));
                 own.for_each(|it| all.entry(zone.name.as_str()).or_default().add(it, 1.0));
             }
         }

@@ -7,7 +7,7 @@ use error::Code;
 use privacy::{Budget, Delta, OutOfRange, Rho};
 use publication::Period;
 use publication::dimension::Dimension;
-use reference::{Geography, Level, OwnZone, Place, Sector};
+use reference::{Geography, Level, OwnZone};
 
 use super::gate::{Party, Who, of_access};
 use error::{Error, Result};
@@ -97,7 +97,7 @@ impl Partner {
                 zone.partner.as_deref().is_none_or(|it| own == Some(it))
             }
         };
-        is_own && self.places.as_ref().is_none_or(|it| it.hold_all(&zone.sectors, geography))
+        is_own && self.places.as_ref().is_none_or(|it| it.hold_all(zone, geography))
     }
 }
 
@@ -136,7 +136,7 @@ impl Places {
     pub fn new(geography: &Geography, codes: &[String]) -> Result<Self> {
         let mut own = vec![false; geography.sectors.len()];
         for code in codes {
-            let (level, number) = geography.zone(code).ok_or_else(|| {
+            let (level, number) = geography.find(code).ok_or_else(|| {
                 Error::input(
                     Code::A06,
                     format!("an agreement names an unknown place, `{code}`"),
@@ -146,43 +146,34 @@ impl Places {
                 )
                 .remedy("ask the operator to correct the agreement")
             })?;
-            for (at, _) in geography.sectors_of(level, number) {
-                if let Some(own) = own.get_mut(usize::from(at)) {
-                    *own = true;
-                }
+            for (at, _) in geography.within(level, number) {
+                own[at] = true;
             }
         }
-        let codes_of =
-            |all: &[Place]| -> Vec<String> { all.iter().map(|it| it.code.clone()).collect() };
-        let districts = geography.districts.iter().map(|it| it.code.clone()).collect();
-        let within = BTreeMap::from([
-            (Level::District, whole(geography, &own, |it| it.district, districts)),
-            (Level::Area, whole(geography, &own, |it| it.area, codes_of(&geography.areas))),
-            (Level::Region, whole(geography, &own, |it| it.region, codes_of(&geography.regions))),
-            (Level::Lad, whole(geography, &own, |it| it.lad, codes_of(&geography.lads))),
+        let whole = |level: Level| {
+            let zones = geography.codes(level).zip(geography.members(level));
             (
-                Level::Sector,
-                geography
-                    .sectors
-                    .iter()
-                    .zip(&own)
-                    .filter(|it| *it.1)
-                    .map(|it| it.0.code.clone())
+                level,
+                zones
+                    .filter(|it| it.1.iter().all(|at| own[*at]))
+                    .map(|it| it.0.to_owned())
                     .collect(),
-            ),
-        ]);
+            )
+        };
+        let within = Level::ALL.into_iter().map(whole).collect();
         Ok(Self { codes: codes.to_vec(), within, zones: BTreeSet::new() })
     }
 
     /// The same with the own zones that lie entirely in them.
     fn with_zones(self, policy: &Policy) -> Self {
-        let own = policy.zones.iter().filter(|it| self.hold_all(&it.sectors, &policy.geography));
+        let own = policy.zones.iter().filter(|it| self.hold_all(it, &policy.geography));
         Self { zones: own.map(|it| it.name.clone()).collect(), ..self }
     }
 
-    fn hold_all(&self, sectors: &[u16], geography: &Geography) -> bool {
-        let sector = |it: &u16| geography.sectors.get(usize::from(*it));
-        sectors.iter().all(|it| sector(it).is_some_and(|it| self.hold(Dimension::Sector, &it.code)))
+    fn hold_all(&self, zone: &OwnZone, geography: &Geography) -> bool {
+        zone.members().all(|it| {
+            geography.code(Level::Sector, it).is_some_and(|it| self.hold(Dimension::Sector, it))
+        })
     }
 
     /// The codes that they were named by.
@@ -199,23 +190,6 @@ impl Places {
         }
         dimension.level().and_then(|it| self.within.get(&it)).is_some_and(|it| it.contains(label))
     }
-}
-
-/// The zones all of whose sectors are `own`.
-fn whole(
-    geography: &Geography,
-    own: &[bool],
-    zone: impl Fn(&Sector) -> u16,
-    codes: Vec<String>,
-) -> BTreeSet<String> {
-    // A zone without sectors is in nothing.
-    let mut state: Vec<Option<bool>> = vec![None; codes.len()];
-    for (sector, is_own) in geography.sectors.iter().zip(own) {
-        if let Some(state) = state.get_mut(usize::from(zone(sector))) {
-            *state = Some(state.unwrap_or(true) && *is_own);
-        }
-    }
-    codes.into_iter().zip(state).filter(|it| it.1 == Some(true)).map(|it| it.0).collect()
 }
 
 #[cfg(test)]

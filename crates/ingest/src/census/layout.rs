@@ -67,7 +67,7 @@ impl Census {
     pub fn take_by_header(&mut self, file: &SourceFile, land: &Geography) -> Result<Tally> {
         let (mut tally, mut layout, mut locator) = (Tally::default(), None, None);
         if let Some(name) = file.mapping.constants.get("level") {
-            self.level = Some(named(name)?);
+            self.level = Some(named(name, land)?);
         }
         each_as_texts(file, |names, columns, rows| {
             let layout = match &mut layout {
@@ -146,7 +146,7 @@ impl Layout {
                 .filter(|it| it.1 > 0)
                 .max_by_key(|it| it.1)
         };
-        let code = called(&["zone"]).or_else(|| Some(best(&|it| land.zone(it).is_some())?.0));
+        let code = called(&["zone"]).or_else(|| Some(best(&|it| land.find(it).is_some())?.0));
         let point = called(&["lat", "latitude"]).zip(called(&["lon", "long", "longitude"]));
         let zone = code.map(Zone::Code).or(point.map(|it| Zone::Point(it.into())));
         let remedy = "add a column of such codes, or `lat` and `lon` of each small area; or name the columns under \
@@ -161,7 +161,7 @@ impl Layout {
                 .allowed("people, Observation, OBS_VALUE, or names such as `Aged 16 to 24` and `f_18-24`")
                 .remedy("name the columns under [columns] of the mapping (docs/mapping.md); nothing of this batch was loaded"));
         }
-        let part = best(&|it| kind_of(it).is_some() && land.zone(it).is_none()).map(|it| it.0);
+        let part = best(&|it| kind_of(it).is_some() && land.find(it).is_none()).map(|it| it.0);
         let is_of_adults = age.is_none() && called(&COUNTS[..2]).is_some();
         Ok(Self {
             zone,

@@ -20,14 +20,14 @@ const SUCCESSORS: [(&str, &str); 6] = [
 /// The authority of the geography that has the area of one that it lacks.
 pub(super) fn successor(code: &str, land: &Geography) -> Option<&'static str> {
     let new = SUCCESSORS.iter().find(|it| it.1.split(' ').any(|old| old == code))?.0;
-    land.zone_in(Level::Lad, new).filter(|_| land.zone(code).is_none()).map(|_| new)
+    land.position(Level::Lad, new).filter(|_| land.find(code).is_none()).map(|_| new)
 }
 
 /// The level with a name.
-pub(super) fn named(name: &str) -> Result<Level> {
-    Level::ALL.into_iter().find(|it| it.name().eq_ignore_ascii_case(name.trim())).ok_or_else(|| {
+pub(super) fn named(name: &str, land: &Geography) -> Result<Level> {
+    land.levels().level(&name.trim().to_lowercase()).ok_or_else(|| {
         Error::input(Code::I33, "the level of the census is not known")
-            .allowed(choices(name, Level::ALL.map(Level::name)))
+            .allowed(choices(name, Level::ALL.map(|it| land.levels().name(it))))
     })
 }
 
@@ -43,23 +43,20 @@ pub(super) fn of<'code>(
     stated: Option<Level>,
     land: &Geography,
 ) -> Result<(Option<Level>, LeftOut<'code>)> {
-    let sectors = |level: Level, code: &str| -> Vec<u16> {
-        match land.zone_in(level, code) {
-            Some(own) if level != Level::Sector => {
-                land.sectors_of(level, own).map(|it| it.0).collect()
-            }
-            own => own.into_iter().collect(),
-        }
+    let members: BTreeMap<Level, _> =
+        Level::ALL.into_iter().map(|it| (it, land.members(it))).collect();
+    let sectors = |level: Level, code: &str| {
+        land.position(level, code).map_or(&[][..], |it| &members[&level][it])
     };
     let known =
-        |level: Level| codes.iter().copied().filter(move |it| land.zone_in(level, it).is_some());
+        |level: Level| codes.iter().copied().filter(move |it| land.position(level, it).is_some());
     let most = Level::ALL.into_iter().rev().max_by_key(|it| known(*it).count());
     let Some(level) = stated.or(most.filter(|it| known(*it).next().is_some())) else {
         return Ok((None, codes.iter().map(|it| (*it, Reason::UnknownZone)).collect()));
     };
     for other in Level::ALL.into_iter().filter(|it| stated.is_none() && *it != level) {
         let shared: Vec<&str> =
-            known(other).filter(|it| land.zone_in(level, it).is_some()).collect();
+            known(other).filter(|it| land.position(level, it).is_some()).collect();
         let is_near = 10 * shared.len() >= 9 * known(level).count();
         if let Some(code) =
             shared.iter().find(|it| is_near && sectors(level, it) != sectors(other, it))
@@ -75,12 +72,12 @@ pub(super) fn of<'code>(
         }
     }
     let others: Vec<&str> =
-        codes.iter().copied().filter(|it| land.zone_in(level, it).is_none()).collect();
+        codes.iter().copied().filter(|it| land.position(level, it).is_none()).collect();
     let taken = known(level).filter(|_| !others.is_empty()).flat_map(|it| sectors(level, it));
-    let taken: BTreeSet<u16> = taken.collect();
+    let taken: BTreeSet<usize> = taken.copied().collect();
     let kinds: BTreeSet<&str> = land.lads.iter().filter_map(|it| kind_of(&it.code)).collect();
     let reason = |code: &str| {
-        let is_total = match land.zone(code) {
+        let is_total = match land.find(code) {
             Some((level, _)) => sectors(level, code).iter().any(|it| taken.contains(it)),
             // Counties and nations stand among the authorities of a table of the ONS.
             None => {
@@ -94,7 +91,7 @@ pub(super) fn of<'code>(
 }
 
 /// The kind of area of a code of the UK's Government Statistical Service: `E08` of `E08000003`.
-pub(super) fn kind_of(code: &str) -> Option<&str> {
+pub fn kind_of(code: &str) -> Option<&str> {
     let [letter, digits @ ..] = code.as_bytes() else { return None };
     let is_one =
         letter.is_ascii_uppercase() && digits.len() == 8 && digits.iter().all(u8::is_ascii_digit);

@@ -109,14 +109,14 @@ impl Sim {
 }
 
 impl Row for Sim {
-    const BYTES: usize = 49 + ATTRIBUTES;
+    const BYTES: usize = 51 + ATTRIBUTES;
 
     fn write(&self, out: &mut Vec<u8>) {
         out.put_u128(self.account);
         out.put_u128(self.subscriber);
         out.put_u32(self.row);
         out.put_u16(self.birth_year);
-        out.put_u16(self.attributes.sector);
+        out.put_u32(self.attributes.sector);
         out.put_slice(&self.attributes.bins);
         let role = Role::ALL.iter().position(|it| *it == self.role).unwrap_or(Role::ALL.len());
         let flags = [self.holder, self.opt_out, self.consent];
@@ -130,7 +130,7 @@ impl Row for Sim {
 
     fn read(mut bytes: &[u8]) -> Self {
         let (account, subscriber) = (bytes.get_u128(), bytes.get_u128());
-        let (row, birth_year, sector) = (bytes.get_u32(), bytes.get_u16(), bytes.get_u16());
+        let (row, birth_year, sector) = (bytes.get_u32(), bytes.get_u16(), bytes.get_u32());
         let (bins, role) = (std::array::from_fn(|_| bytes.get_u8()), bytes.get_u8());
         let tenure = (bytes.get_u8(), bytes.get_u8());
         let (flags, doubt) = (bytes.get_u8(), bytes.get_u8());

@@ -49,8 +49,8 @@ impl Load<'_> {
         for mast in &mut of_deployment {
             mast.take_if(|it| closed.contains(it));
         }
-        let network = open.without(|mast, sector| {
-            let sector = self.geography.sectors.get(usize::from(sector));
+        let network = open.without_positions(|mast, sector| {
+            let sector = self.geography.sectors.get(sector);
             u32::try_from(mast).is_ok_and(|it| closed.contains(&it))
                 || sector.is_some_and(|it| shut.districts.contains(&it.district))
         });

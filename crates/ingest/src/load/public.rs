@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use arrow::array::UInt16Array;
 use error::Code;
 use jiff::ToSpan;
 use jiff::civil::Date;
@@ -24,7 +23,7 @@ use engine::vault::manifest::Stored;
 use engine::vault::names::PlaceName;
 use engine::vault::population::Population;
 use engine::vault::table::Table;
-use engine::vault::{facts, table};
+use engine::vault::{facts, sectors, table};
 use error::{Error, Result};
 
 impl Load<'_> {
@@ -56,6 +55,7 @@ impl Load<'_> {
                     file.label
                 )]);
             }
+            self.people.sectors = sectors::data_type(&geography);
             self.geography = geography;
             self.manifest.reference.zones = Some(stored);
         }
@@ -81,10 +81,14 @@ impl Load<'_> {
             Some(_) => known = Postcodes::listed(geography()),
         }
         for file in files {
-            let tally = self.read("postcodes", file, |_, chunk, tally| {
-                known.take(chunk, tally);
-                Ok(())
-            })?;
+            let tally = if is_by_header(file)? {
+                known.take_by_header(file)?
+            } else {
+                self.read("postcodes", file, |_, chunk, tally| {
+                    known.take(chunk, tally);
+                    Ok(())
+                })?
+            };
             self.book.add(file, tally);
         }
         self.manifest.reference.postcodes = Some(known.seal(self.batch)?);
@@ -192,8 +196,9 @@ impl Load<'_> {
         let locator = Locator::new(&land);
         let district = |chunk: &Chunk, row: usize| {
             if let Some(zone) = text_of(chunk.text(names::ZONE), row) {
-                let sector = land.sector_index(zone).or_else(|| land.sector_of_postcode(zone));
-                let of_sector = || Some(land.sectors.get(usize::from(sector?))?.district);
+                let sector =
+                    land.position(Level::Sector, zone).or_else(|| land.position_of_postcode(zone));
+                let of_sector = || Some(land.sectors.get(sector?)?.district);
                 land.zone_in(Level::District, zone).or_else(of_sector).ok_or(Reason::UnknownZone)
             } else {
                 let [lat, lon] =
@@ -229,9 +234,8 @@ impl Load<'_> {
         for stored in &self.record.people {
             let path = self.staged_or_stored(stored)?;
             table::read(&path, |batch| {
-                let sectors: &UInt16Array = table::column(batch, 4, &path)?;
-                for sector in sectors.values() {
-                    if let Some(sector) = self.geography.sectors.get(usize::from(*sector)) {
+                for sector in sectors::read(batch, &path)? {
+                    if let Some(sector) = self.geography.sectors.get(sectors::position(sector)) {
                         *people.entry(sector.region).or_default() += 1;
                     }
                 }

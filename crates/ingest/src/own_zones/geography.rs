@@ -20,9 +20,9 @@ use crate::zones::seal;
 /// Where a feature has the code of a zone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Field {
-    name: String,
+    pub(crate) name: String,
     /// How many characters of the value are the code, where codes begin with their parent's.
-    length: Option<usize>,
+    pub(crate) length: Option<usize>,
 }
 
 impl FromStr for Field {

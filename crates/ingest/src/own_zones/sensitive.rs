@@ -2,9 +2,10 @@
 //!
 //! The mass of a sector is its residents, and at least one. It is spread evenly over the part of the shape in that
 //! sector. A city's circle holds many clinics and passes; a shape around one of them does not.
+//! Among small sectors, a clinic may lie in an empty one beside full ones; there each share is taken of the area too.
 
 use error::{Code, Error, Result};
-use reference::{Atoms, Fit, Geography, OwnZone, Point, Shape};
+use reference::{Atoms, Fit, Geography, OwnZone, Point, Resolution, Shape};
 
 /// A half: the most of a zone's mass that may lie on all sensitive places together.
 const ALL_MAX: f64 = 0.5;
@@ -12,23 +13,77 @@ const ALL_MAX: f64 = 0.5;
 /// A tenth: the most that may lie on one place whose centre is in the shape.
 const ONE_MAX: f64 = 0.1;
 
-/// Checks a zone against places, each a latitude, a longitude and a radius in metres.
+/// 500 m: how far beyond a zone a place may be, for its mast to count as the place's.
+const BESIDE_M: f64 = 500.0;
+
+/// A latitude, a longitude and a radius in metres.
+type Place = (f64, f64, f64);
+
+/// Checks a zone against places by its residents.
 pub(super) fn check(
     zone: &OwnZone,
-    (shape, fit): (&Shape, &Fit),
-    (geography, atoms): (&Geography, &Atoms),
-    places: &[(f64, f64, f64)],
+    drawn: (&Shape, &Fit<usize>),
+    (geography, atoms): (&Geography, &Atoms<usize>),
+    places: &[Place],
 ) -> Result<()> {
-    let mass = |sector: u16| atoms.residents(&[sector]).max(1.0);
+    check_by(zone, drawn, (geography, &|sector| atoms.residents(&[sector]).max(1.0)), places)
+}
+
+/// Checks a zone of small sectors by its area, and by its masts: a mast beyond a place's radius still serves the place
+/// if it is the nearest.
+pub(super) fn check_small(
+    zone: &OwnZone,
+    (shape, fit): (&Shape, &Fit<usize>),
+    (geography, resolution): (&Geography, Option<&Resolution>),
+    places: &[Place],
+) -> Result<()> {
     let areas = fit.areas();
+    check_by(
+        zone,
+        (shape, fit),
+        (geography, &|it| areas.get(&it).copied().unwrap_or_default()),
+        places,
+    )?;
+    let Some(resolution) = resolution else { return Ok(()) };
+    for &(lat, lon, radius) in places {
+        let centre = Point::new(lat, lon);
+        let own = resolution.share_from([centre]);
+        if own > ALL_MAX
+            && fit.samples.iter().any(|it| it.point.distance_m(centre) <= radius + BESIDE_M)
+        {
+            let what = format!(
+                "{:.0} % of the people of `{}` would come from the mast that serves the sensitive place at latitude {lat}, \
+                 longitude {lon}",
+                100.0 * own,
+                zone.name
+            );
+            return refused(what, "at most 50 % from one such mast");
+        }
+    }
+    Ok(())
+}
+
+fn refused(what: String, allowed: &str) -> Result<()> {
+    Err(Error::policy(Code::P41, what).allowed(allowed).remedy(
+        "draw a larger area, or one that leaves such places out; nobody is counted at them",
+    ))
+}
+
+fn check_by(
+    zone: &OwnZone,
+    (shape, fit): (&Shape, &Fit<usize>),
+    (geography, mass): (&Geography, &dyn Fn(usize) -> f64),
+    places: &[Place],
+) -> Result<()> {
+    let (areas, sectors) = (fit.areas(), zone.members().collect::<Vec<_>>());
     let drawn = fit.samples.iter().filter_map(|it| {
-        let sector = it.sector.filter(|it| zone.sectors.binary_search(it).is_ok())?;
+        let sector = it.sector.filter(|it| sectors.binary_search(it).is_ok())?;
         Some((it.point, mass(sector) * it.area / areas.get(&sector)?))
     });
     let drawn: Vec<(Point, f64)> = drawn.collect();
     // A small shape gets a whole sector, which may itself lie on a sensitive place.
-    let counted = zone.sectors.iter().filter_map(|number| {
-        let sector = geography.sectors.get(usize::from(*number))?;
+    let counted = sectors.iter().filter_map(|number| {
+        let sector = geography.sectors.get(*number)?;
         Some((Point::new(sector.lat, sector.lon), mass(*number)))
     });
     let counted: Vec<(Point, f64)> = counted.collect();
@@ -36,11 +91,6 @@ pub(super) fn check(
     let reach = drawn.iter().chain(&counted).map(|it| it.0.distance_m(middle)).fold(0.0, f64::max);
     let near = places.iter().map(|it| (Point::new(it.0, it.1), it.2, (it.0, it.1)));
     let near: Vec<_> = near.filter(|it| it.0.distance_m(middle) <= reach + it.1).collect();
-    let refused = |what: String, allowed: &str| {
-        Err(Error::policy(Code::P41, what).allowed(allowed).remedy(
-            "draw a larger area, or one that leaves such places out; nobody is counted at them",
-        ))
-    };
     for &(centre, radius, (lat, lon)) in &near {
         let own = share(&drawn, |it| it.distance_m(centre) <= radius);
         if own > ONE_MAX && shape.holds((lat, lon)) {

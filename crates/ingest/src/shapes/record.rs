@@ -16,7 +16,7 @@ pub type Ring = Vec<Coord>;
 /// 100 levels of folders or collections; a drawing program writes fewer than ten.
 pub const DEPTH_MOST: usize = 100;
 
-/// A million features: a level of a geography has at most 65,535 zones.
+/// A million features: a geography has at most 500,000 sectors.
 const FEATURES_MOST: usize = 1_000_000;
 
 /// A record of a file of shapes.

@@ -117,6 +117,60 @@ fn the_guard_refuses_or_moves_a_border_and_remembers_earlier_zones() {
     add(&world, "wider", circle(5_001.0), true).unwrap();
 }
 
+/// M1 3 has 71 of M1's 491 postcodes, which would be 2,485 residents.
+#[test]
+fn the_guard_takes_residents_from_a_census_of_any_level() {
+    let land = reference::Geography::built_in();
+    let own = &land.sectors[usize::from(land.sector_index("M1 3").unwrap())];
+    let residents = |census: &[&str]| {
+        let world = world();
+        world.write(
+            "population.csv",
+            "zone,people",
+            &Vec::from_iter(census.iter().map(|&it| it.to_owned())),
+        );
+        world.ingest().unwrap();
+        add(&world, "it", Shape::circle((own.lat, own.lon), 50.0).unwrap(), false)
+            .map(|it| it.residents.to_string())
+    };
+    assert_eq!(residents(&["M1,4910"]).unwrap(), "710");
+    refused(residents(&["M1,2455"]), "P40", "355 known residents");
+    refused(residents(&["M1 1,9000"]), "P40", "0 known residents");
+    assert_eq!(residents(&["LS1 4,9000"]).unwrap(), "2485");
+}
+
+#[test]
+fn a_venue_is_refused_where_its_mast_serves_a_sensitive_place_beside_it() {
+    let added = |place: &str| {
+        let world = World::new();
+        product::write_templates(&world.instance.policy_dir()).unwrap();
+        let around = Shape::circle(CENTRE, 5_000.0).unwrap();
+        ingest::geography::Chosen::hexagons(&around, &[9], "Here")
+            .unwrap()
+            .store(&world.instance)
+            .unwrap();
+        let cells = ["a,53.4794,-2.2453,,", "b,53.4794,-2.2653,,", "c,53.4894,-2.2553,,"]
+            .map(str::to_owned);
+        world.write(
+            "cells.csv",
+            "cell_id,latitude,longitude,valid_date_start,valid_date_end",
+            &cells,
+        );
+        world.write("sensitive_places.csv", "latitude,longitude,radius_m", &[place.to_owned()]);
+        let land = engine::vault::Vault::open(&world.instance).unwrap().geography().unwrap();
+        world.write(
+            "population.csv",
+            "zone,people",
+            &Vec::from_iter(land.sectors.iter().map(|it| format!("{},50", it.code))),
+        );
+        world.ingest_as("2026-10", None).unwrap();
+        let park = [("park".to_owned(), Shape::circle(CENTRE, 200.0).unwrap())];
+        own_zones::add_venues(&world.instance, &park, Adding::default())
+    };
+    refused(added("53.4794,-2.2403,50"), "P41", "the mast that serves the sensitive place");
+    assert!(added("53.4794,-2.2703,50").unwrap()[0].is_venue);
+}
+
 #[test]
 fn a_name_may_be_in_any_script_and_is_one_however_it_is_typed() {
     let world = world();

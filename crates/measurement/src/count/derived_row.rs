@@ -45,13 +45,8 @@ impl DerivedRow {
 
     /// With the sector of a place, or its zone where a plan names zones.
     #[inline]
-    pub fn at(self, role: Role, number: u16) -> Self {
-        self.put(number, &place(role))
-    }
-
-    /// The number of a place.
-    pub fn place(self, role: Role) -> u16 {
-        u16::try_from(take(self.0, &place(role))).unwrap_or(NO_SECTOR)
+    pub fn at(self, role: Role, number: impl Into<u16>) -> Self {
+        self.put(number.into(), &place(role))
     }
 
     /// With what it adds to the measure that its plan sums.
@@ -155,14 +150,7 @@ impl DerivedLookups {
 
 /// What every value of a part of a row adds to its cell.
 fn table(terms: &[Term], bits: &Range<u32>, codes: &Codes) -> Vec<u32> {
-    let value = |row: u64, dimension: Dimension| {
-        let stored = part(row, dimension);
-        if dimension.is_by_district() {
-            codes.district_of(stored).unwrap_or(NO_SECTOR).into()
-        } else {
-            stored
-        }
-    };
+    let value = |row: u64, dimension: Dimension| codes.of_row(dimension, part(row, dimension));
     let cell = |own: u64| Term::cell(terms, |it| value(own << bits.start, it));
     (0..=mask(bits))
         .map(|it| cell(it).and_then(|it| it.try_into().ok()).unwrap_or(NOWHERE))

@@ -47,10 +47,8 @@ impl Joint {
             } else if dimension.is_of_sites() || !plan.view.is_of_stays() {
                 Value::Detailed(dimension)
             } else {
-                if dimension.is_by_district() {
-                    // A derived row holds a sector.
-                    let district = |it: u16| codes.district_of(it.into()).unwrap_or(NO_SECTOR);
-                    let group = |it| positions.get(usize::from(district(it))).copied();
+                if dimension.level().is_some() {
+                    let group = |it: u16| positions.get(codes.of_row(dimension, it.into())).copied();
                     positions = (0..=NO_SECTOR).map(|it| group(it).unwrap_or(NOWHERE)).collect();
                 }
                 Value::Derived(bits(dimension))

@@ -95,8 +95,44 @@ impl Ground {
         self.days.iter().map(|it| (it.number.into(), it.is_free, it.local))
     }
 
-    fn district(&self, sector: u16) -> Option<u16> {
-        self.geography.sectors.get(usize::from(sector)).map(|it| it.district)
+    fn district(&self, spot: Spot) -> Option<u16> {
+        self.sector(spot).map(|it| it.district)
+    }
+
+    fn sector(&self, spot: Spot) -> Option<&reference::Sector> {
+        self.geography.sectors.get(spot.position())
+    }
+
+    /// The sector at a position in the geography's list; [`Spot::NONE`] beyond it.
+    fn spot(&self, position: usize) -> Spot {
+        let own = u32::try_from(position).ok().zip(self.geography.short(position));
+        own.map_or(Spot::NONE, |(position, short)| Spot { position, short })
+    }
+
+    /// The sector in which a person at a mast is counted.
+    fn drawn(&self, mast: u32, token: u32) -> Option<Spot> {
+        self.network.position(mast, token).map(|it| self.spot(it))
+    }
+}
+
+/// A sector, and the number that stands for it in a row.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct Spot {
+    position: u32,
+    short: u16,
+}
+
+impl Spot {
+    const NONE: Self = Self { position: u32::MAX, short: super::derived_row::NO_SECTOR };
+
+    fn position(self) -> usize {
+        vault::sectors::position(self.position)
+    }
+}
+
+impl From<Spot> for u16 {
+    fn from(spot: Spot) -> Self {
+        spot.short
     }
 }
 
@@ -107,7 +143,7 @@ struct Piece {
     start: u16,
     end: u16,
     mast: u32,
-    sector: u16,
+    sector: Spot,
     kind: SegmentKind,
     /// Whether a trip from the stay before ends at its start.
     is_arrival: bool,
@@ -147,8 +183,8 @@ impl Piece {
 }
 
 /// Whether the tile of a mast reaches a sector.
-fn serves(mast: u32, sector: u16, network: &Network) -> bool {
-    network.mast(mast).is_some_and(|it| it.shares.iter().any(|it| it.sector == sector))
+fn serves(mast: u32, sector: Spot, network: &Network) -> bool {
+    network.mast(mast).is_some_and(|it| it.sectors().any(|it| it.0 == sector.position()))
 }
 
 /// How the rows of a view follow from a month.
@@ -293,7 +329,7 @@ impl Lived<'_> {
             View::LocatedVisit => life.hours_of_stays(rows),
             View::Pair => life.pairs(tally, rows),
             View::Trip if of.in_kilometres => rows.extend(life.trips_in_kilometres()),
-            View::Trip => life.trips().for_each(|it| ground.zones.append_trip(it, rows)),
+            View::Trip => life.append_trips(rows),
             View::ZonePresence => life.in_zones(tally, rows),
             View::Routine => rows.extend(life.routine().map(DerivedRow::pack)),
             // The other views are not made of this month's stays alone.

@@ -13,8 +13,8 @@ pub struct Person {
     pub gender: u8,
     /// Index of the age band, 255 when unknown.
     pub age_band: u8,
-    /// Index of the home sector, 65535 when none.
-    pub sector: u16,
+    /// Index of the home sector, or one beyond all sectors when none.
+    pub sector: u32,
     /// How much of the person's days went unseen (`weighting::unseen`); 0 where rows are not weighted.
     pub unseen: u16,
 }
@@ -37,7 +37,7 @@ impl Person {
             Dimension::Gender => usize::from(self.gender),
             Dimension::GenderPlus => self.gender_plus(),
             Dimension::AgeBand => usize::from(self.age_band),
-            home if home.is_home() => usize::from(self.sector),
+            home if home.is_home() => vault::sectors::position(self.sector),
             _ => usize::MAX,
         }
     }

@@ -1,5 +1,7 @@
 //! The own zones of a plan. Source: products §10.
 
+use std::collections::BTreeSet;
+
 use error::Code;
 use publication::View;
 use publication::dimension::{ALL, Dimension};
@@ -49,6 +51,42 @@ impl PrivatePlan {
             }
         }
         self
+    }
+
+    /// Refuses a plan that counts one of the `venues` together with another zone. Less the other's figure, that would
+    /// give the venue's where the floor hides it ([`reference::Atoms`]).
+    ///
+    /// # Errors
+    /// `P40` then.
+    pub fn check_venues(&self, venues: &BTreeSet<String>) -> Result<()> {
+        let mut unions: Vec<Vec<&String>> = Vec::new();
+        for dimension in publication::dimension::ALL.into_iter().filter(|it| it.is_zone()) {
+            let is_apart = |it: &super::Family| {
+                it.rows.contains(&dimension) && it.marginals.iter().all(|it| it.rows)
+            };
+            if !self.families.iter().all(is_apart) {
+                unions.push(self.zones(dimension).map(|it| &it.1.name).collect());
+            }
+        }
+        for selection in self.selected.iter().map(|it| &it.selection) {
+            let merges = selection.merges.iter().filter(|it| it.dimension.is_zone());
+            let filters = selection
+                .cohorts
+                .iter()
+                .flat_map(|it| &it.filters)
+                .filter(|it| it.dimension.is_zone());
+            let groups = merges.flat_map(|it| &it.groups).chain(filters.map(|it| &it.bins));
+            unions.extend(groups.map(|it| it.iter().collect()));
+        }
+        let found =
+            unions.into_iter().filter(|it| it.len() > 1).flatten().find(|it| venues.contains(*it));
+        found.map_or(Ok(()), |name| {
+            Err(Error::policy(
+                Code::P40,
+                format!("`{name}` is a venue, and would be counted together with another zone"),
+            )
+            .remedy("group by the zone, or ask about it alone; nothing was charged"))
+        })
     }
 
     /// Refuses a family with these rows if it would read the number of a zone as that of a sector, or the reverse.

@@ -34,7 +34,7 @@ pub fn explain(policy: &Policy, period: Period) -> Result<String> {
     let covered = if policy.coverage.is_empty() {
         format!("all of {}", policy.geography.name())
     } else {
-        format!("{}s {}", policy.geography.word(Level::Area), policy.coverage.join(", "))
+        format!("{} {}", policy.geography.levels().plural(Level::Area), policy.coverage.join(", "))
     };
     let _ = writeln!(
         text,

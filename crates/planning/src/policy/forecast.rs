@@ -63,22 +63,10 @@ impl<'land> Expected<'land> {
         let whole: f64 = sectors.iter().sum();
         let people = f64::from(people);
         let mut zones = BTreeMap::<Level, Vec<f64>>::new();
-        for (at, (weight, sector)) in (0_u16..).zip(sectors.iter().zip(&geography.sectors)) {
-            let places = [
-                (Level::Sector, at),
-                (Level::District, sector.district),
-                (Level::Area, sector.area),
-                (Level::Region, sector.region),
-                (Level::Lad, sector.lad),
-            ];
-            for (level, number) in places {
-                let zones = zones.entry(level).or_default();
-                let at = usize::from(number);
-                zones.resize(zones.len().max(at + 1), 0.0);
-                if let Some(zone) = zones.get_mut(at) {
-                    *zone += people * weight / whole.max(1.0);
-                }
-            }
+        for level in Level::ALL {
+            let of =
+                |all: Vec<usize>| all.iter().map(|it| people * sectors[*it] / whole.max(1.0)).sum();
+            zones.insert(level, geography.members(level).into_iter().map(of).collect());
         }
         let told = census.map(Population::shares).unwrap_or_default();
         let of_all = |gender, band| {
@@ -113,8 +101,8 @@ impl<'land> Expected<'land> {
         let residents: f64 = match place {
             None => self.people,
             Some((level, code)) => {
-                let number = self.geography.zone_in(level, code)?;
-                *self.zones.get(&level)?.get(usize::from(number))?
+                let number = self.geography.position(level, code)?;
+                *self.zones.get(&level)?.get(number)?
             }
         };
         let of_group = |it: &(Gender, AgeBand, f64)| {

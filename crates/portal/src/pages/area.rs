@@ -206,9 +206,9 @@ fn drawing(visit: &Visit) -> Option<Drawing> {
 /// A zone with its map.
 fn preview(gazetteer: &Gazetteer, zone: &Fitted) -> Value {
     let sectors =
-        zone.sectors.iter().filter_map(|it| gazetteer.geography.sector_index(it)).collect();
+        zone.sectors.iter().filter_map(|it| gazetteer.geography.position(Level::Sector, it));
     let mut map = Map::of(Level::District, &[], Vec::new());
-    map.add_zone(gazetteer, &OwnZone { name: zone.name.clone(), partner: None, sectors }, None);
+    map.add_zone(gazetteer, &OwnZone::of(zone.name.clone(), None, sectors), None);
     map.drawn.clone_from(&zone.outline);
     map.around = zone.outline.iter().flatten().next().copied();
     json!({

@@ -63,6 +63,7 @@ pub async fn rows(Extension(visit): Visiting, Path(name): Path<String>) -> Answe
         let adults = weighted.iter().find(|it| it.name == table.name).map(whole).transpose()?;
         let file = csv(&release.period, &whole(table)?, adults.as_ref());
         let file = file.map_err(|cause| Error::fault_from(Code::F20, cause))?;
+        let file = release.level_names().own_header(&file).into_owned();
         service.run().download_rows(partner, &release.id)?;
         Ok(Some((format!("{}-{}.csv", release.id, table.name), file)))
     });

@@ -132,7 +132,7 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let (visit, gazetteer) = (shelf.visit, &shelf.visit.portal.gazetteer);
     let zones = find::zones(visit, &shelf.source.partner)?;
     let is_known = |&(field, key): &(&str, Dimension)| match key.level() {
-        Some(level) => gazetteer.geography.zone_in(level, visit.field(field)).is_some(),
+        Some(level) => gazetteer.geography.position(level, visit.field(field)).is_some(),
         None => zones.iter().any(|it| it.name == visit.field(field)),
     };
     let fields =

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use reference::{Geography, Level, OwnZone, Point, SiteList};
+use reference::{Geography, Level, Levels, SECTORS_MAX, OwnZone, Point, SiteList};
 
 use super::code_list::CodeList;
 use super::lists::{Lists, NamedList};
@@ -26,6 +26,9 @@ pub struct Codes {
     with_any: BTreeSet<Dimension>,
     /// The vault's district number of each sector.
     districts: Arc<[u16]>,
+    /// In a wide geography, the first sector of each district; else none.
+    firsts: Arc<[usize]>,
+    levels: Arc<Levels>,
     /// The middle of each sector, and of each district.
     middles: [Arc<[Point]>; 2],
     /// The postcode areas that the lists are cut to; all when empty.
@@ -99,6 +102,8 @@ impl Codes {
                 geography.sectors.iter().map(|it| Point::new(it.lat, it.lon)).collect(),
                 geography.districts.iter().map(|it| Point::new(it.lat, it.lon)).collect(),
             ],
+            firsts: if geography.is_wide() { geography.members(Level::District).iter().map(|it| it[0]).collect() } else { Arc::default() },
+            levels: Arc::new(geography.levels().clone()),
             covered: coverage.into(),
             cut: cut.into(),
         }
@@ -120,6 +125,21 @@ impl Codes {
     #[must_use]
     pub fn district_of(&self, sector: usize) -> Option<u16> {
         self.districts.get(sector).copied()
+    }
+
+    /// What the list of a dimension is indexed by, for the value in a derived row: a place there is a
+    /// [`Geography::short`] number.
+    #[must_use]
+    pub fn of_row(&self, dimension: Dimension, stored: usize) -> usize {
+        let is_short = dimension.level().is_some() && !self.firsts.is_empty();
+        let sector = if is_short { self.firsts.get(stored).copied().unwrap_or(SECTORS_MAX) } else { stored };
+        if dimension.is_by_district() { self.district_of(sector).unwrap_or(u16::MAX).into() } else { sector }
+    }
+
+    /// What the geography calls its levels.
+    #[must_use]
+    pub fn levels(&self) -> &Levels {
+        &self.levels
     }
 
     /// The middle of a sector, by the vault's number.
@@ -150,12 +170,13 @@ impl Codes {
     /// gender is not known is X. Nor has the place of a stay, and people who only pass are no segment of stays.
     #[must_use]
     pub fn for_questions(mut self, period: Period) -> Self {
+        let places = if self.firsts.is_empty() { 1 << 16 } else { SECTORS_MAX + 1 };
         let mut made: Vec<(CodeList, CodeList)> = Vec::new();
         for dimension in Dimension::ALL {
             // As many values as the vault's columns can hold.
             let values = match dimension.field() {
                 Field::Attribute(_) if dimension.stored() != Dimension::Gender => 1 << 8,
-                Field::Place(role) if role != Role::Present && !dimension.is_zone() => 1 << 16,
+                Field::Place(role) if role != Role::Present && !dimension.is_zone() => places,
                 _ => continue,
             };
             // Roles share the list of a level.

@@ -12,16 +12,13 @@ impl Codes {
     /// The same lists with these zones, in the order of their names; a zone wholly outside the coverage is left out.
     #[must_use]
     pub fn with_zones<'all>(mut self, zones: impl IntoIterator<Item = &'all OwnZone>) -> Self {
-        let is_covered = |sector: &u16| {
-            let district = self.district_of(usize::from(*sector)).map(usize::from);
+        let is_covered = |sector: &usize| {
+            let district = self.district_of(*sector).map(usize::from);
             district
                 .and_then(|it| self.list(Dimension::PresentIn).positions.get(it))
                 .is_some_and(|it| *it != NOWHERE)
         };
-        let cut = |it: &OwnZone| OwnZone {
-            sectors: it.sectors.iter().copied().filter(is_covered).collect(),
-            ..it.clone()
-        };
+        let cut = |it: &OwnZone| OwnZone::of(it.name.clone(), it.partner.clone(), it.members().filter(is_covered));
         let mut zones: Vec<_> =
             zones.into_iter().map(cut).filter(|it| !it.sectors.is_empty()).collect();
         zones.sort_by(|one, other| one.name.cmp(&other.name));
@@ -42,9 +39,9 @@ impl Codes {
     /// The most zones on the list of a dimension that share a sector; at least one.
     #[must_use]
     pub fn overlap(&self, dimension: Dimension) -> u64 {
-        let mut zones = BTreeMap::<u16, u64>::new();
-        for sector in self.zones(dimension).flat_map(|it| &it.1.sectors) {
-            *zones.entry(*sector).or_default() += 1;
+        let mut zones = BTreeMap::<usize, u64>::new();
+        for sector in self.zones(dimension).flat_map(|it| it.1.members()) {
+            *zones.entry(sector).or_default() += 1;
         }
         zones.into_values().max().unwrap_or(1)
     }

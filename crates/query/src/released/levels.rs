@@ -26,7 +26,7 @@ pub(super) const NAME_MAX: usize = 63;
 pub(super) fn table(
     whole: &RecordBatch,
     level: &str,
-    places: &[Placed],
+    (places, levels): (&[Placed], &reference::Levels),
 ) -> Result<RecordBatch, ArrowError> {
     let column = |name| whole.schema_ref().index_of(name).map(|at| whole.column(at));
     let is_own = eq(column("level")?, &StringArray::new_scalar(level))?;
@@ -36,7 +36,7 @@ pub(super) fn table(
         places.iter().map(|it| (it.code.as_str(), it.name.as_str())).collect();
     let mut columns: Vec<(String, ArrayRef, bool)> = Vec::new();
     for (at, field) in whole.schema_ref().fields().iter().enumerate() {
-        let key = dimension::Dimension::named(field.name());
+        let key = dimension::Dimension::named(&levels.plain(field.name()));
         let (all, own) = (whole.column(at), rows.column(at));
         let is_total = |row: usize| {
             all.is_null(row) || all.as_string_opt::<i32>().is_some_and(|it| it.value(row) == ALL)
@@ -45,9 +45,13 @@ pub(super) fn table(
             continue;
         }
         columns.push((field.name().clone(), Arc::clone(own), true));
-        if let Some(key) = key.filter(|it| it.level().is_some()) {
+        if key.is_some_and(|it| it.level().is_some()) {
             let own = own.as_string::<i32>().iter().map(|it| names.get(it?).copied().or(it));
-            columns.push((format!("{key}_name"), Arc::new(own.collect::<StringArray>()), true));
+            columns.push((
+                format!("{}_name", field.name()),
+                Arc::new(own.collect::<StringArray>()),
+                true,
+            ));
         }
     }
     RecordBatch::try_from_iter_with_nullable(columns)

@@ -26,10 +26,12 @@ pub(super) fn exist(releases: &[Listed]) -> bool {
 /// The table of these files of releases, and its size in bytes.
 pub(super) fn read((listed, places, coarse): &Of) -> Result<(Fixed, usize)> {
     let (mut all, mut periods) = (Metrics::default(), Vec::new());
+    let mut levels = reference::Levels::default();
     for release in listed {
         let folder = release.folder.parent().unwrap_or(&release.folder);
         let manifest = publish::read_manifest(&Machine, folder, &release.digest)?;
         let own = Metrics::read(&|it| std::fs::read(it), folder, &manifest)?;
+        levels = manifest.level_names();
         all.columns.extend(own.columns);
         all.rows.extend(own.rows);
         periods.resize(all.rows.len(), release.period.as_str());
@@ -56,7 +58,7 @@ pub(super) fn read((listed, places, coarse): &Of) -> Result<(Fixed, usize)> {
         ("status", text(&|it| it.status())),
         ("base", text(&|it| &it.base)),
     ]);
-    let columns = columns.into_iter().map(|(name, column)| (name, column, true));
+    let columns = columns.into_iter().map(|(name, column)| (levels.own(name), column, true));
     let batch = RecordBatch::try_from_iter_with_nullable(columns)
         .map_err(|cause| Error::fault_from(Code::F03, cause))?;
     let bytes = batch.get_array_memory_size();

@@ -26,6 +26,7 @@ use parquet::arrow::arrow_reader::{
 };
 use publication::ALL;
 use publication::dimension::{self, Dimension};
+use reference::Levels;
 
 use super::{is_fine, is_of_all_places};
 use crate::error::{Error, Result};
@@ -84,9 +85,16 @@ impl Table {
         let options = ArrowReaderOptions::new().with_schema(coded(plain.schema()));
         let metadata =
             ArrowReaderMetadata::try_new(Arc::clone(plain.metadata()), options).map_err(broken)?;
-        let is_key = |it: &Dimension| plain.schema().index_of(it.name()).is_ok();
+        let roles = plain.metadata().file_metadata().key_value_metadata().into_iter().flatten();
+        let levels = Levels::of_roles(
+            &roles.filter_map(|it| Some((it.key.clone(), it.value.clone()?))).collect(),
+        );
+        let field = |it: &Arc<Field>| Field::clone(it).with_name(levels.plain(it.name()));
+        let columns =
+            Arc::new(Schema::new(plain.schema().fields().iter().map(field).collect::<Vec<_>>()));
+        let is_key = |it: &Dimension| columns.index_of(it.name()).is_ok();
         let keys = dimension::ALL.into_iter().filter(is_key).collect();
-        let (columns, places) = (Arc::clone(plain.schema()), places.cloned());
+        let places = places.cloned();
         let file = Arc::new(File { bytes, metadata, columns, keys, places, coarse });
         let mut tables: Vec<Self> = Vec::new();
         for group in 0..plain.metadata().num_row_groups() {
@@ -105,7 +113,7 @@ impl Table {
         Ok(tables)
     }
 
-    /// The columns of the release, as `released.<product>` has them after `period`.
+    /// The columns of the release, as `released.<product>` has them after `period`, but with the roles of levels.
     #[must_use]
     pub fn columns(&self) -> SchemaRef {
         Arc::clone(&self.file.columns)
@@ -214,7 +222,7 @@ impl File {
     }
 
     fn positions(&self, columns: &[&str]) -> Vec<usize> {
-        let fields = self.metadata.schema().fields().iter().enumerate();
+        let fields = self.columns.fields().iter().enumerate();
         fields.filter(|it| columns.contains(&it.1.name().as_str())).map(|it| it.0).collect()
     }
 }
@@ -246,7 +254,7 @@ impl Selected<'_> {
     fn read(&self, columns: &[&str]) -> Result<RecordBatch> {
         let File { bytes, metadata, places, .. } = self.file;
         let positions = self.file.positions(columns);
-        let schema = Arc::new(metadata.schema().project(&positions).map_err(broken)?);
+        let schema = coded(&self.file.columns.project(&positions).map_err(broken)?);
         let reader =
             ParquetRecordBatchReaderBuilder::new_with_metadata(bytes.clone(), metadata.clone())
                 .with_row_groups(vec![self.group])

@@ -1,5 +1,7 @@
 //! `quorate init DIR`: a data folder with a policy and mappings to edit.
 
+mod geography;
+
 use std::num::NonZeroU64;
 use std::path::PathBuf;
 
@@ -26,6 +28,8 @@ pub struct Init {
     /// The folder for secret keys, outside the data folder; by default in the user's state folder.
     #[arg(long, value_name = "FOLDER")]
     keys: Option<PathBuf>,
+    #[command(flatten)]
+    geography: geography::Choice,
 }
 
 /// A policy to begin with.
@@ -62,15 +66,22 @@ fn buys(policy: &Policy) -> String {
 
 impl Init {
     pub fn run(self, output: &Output) -> Result<()> {
+        let chosen = self.geography.chosen()?;
         let instance = Instance::init_with_keys(&self.dir, self.keys.as_deref())?;
+        chosen.as_ref().map(|it| it.store(&instance)).transpose()?;
+        let zones = chosen.map(|it| geography::describe(&it.geography)).unwrap_or_default();
         let write =
             if self.fixed_prices { product::write_preset } else { product::write_catalogue };
         write(&instance.policy_dir(), self.preset.times())?;
+        policy::name_levels(
+            &instance.policy_dir(),
+            &engine::vault::Vault::open(&instance)?.levels()?,
+        )?;
         let policy = Policy::read(&instance)?;
         output.result(&json!({ "dir": instance.root, "keys": instance.config.keys_dir }), || {
             format!(
                 "made {}\n  policy/   what may be released (for the data protection officer)\n  \
-                 mapping/  what the source files and columns contain (for the engineer)\nkeys are kept separately, in {}\n{}\nnext: quorate --config {} ingest SOURCE",
+                 mapping/  what the source files and columns contain (for the engineer)\nkeys are kept separately, in {}\n{zones}{}\nnext: quorate --config {} ingest SOURCE",
                 instance.root.display(),
                 instance.config.keys_dir.display(),
                 buys(&policy),

@@ -144,7 +144,7 @@ fn schemas(
     let geography = Vault::open(instance)?.geography()?;
     for (level, name) in [(Level::Sector, "sector"), (Level::District, "district")] {
         let Some(kind) = geometry_type(level) else { continue };
-        let table = places(name, kind, &drawn(&geography, level));
+        let table = places(&geography.levels().own(name), kind, &drawn(&geography, level));
         all.push(table.map_err(|cause| Error::fault_from(Code::F20, cause))?);
     }
     let mut schemas = vec![Schema { name: EVERYTHING.to_owned(), reader: None, tables: all }];

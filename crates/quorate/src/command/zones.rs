@@ -8,7 +8,7 @@ use clap::{ArgGroup, Args, Subcommand};
 use engine::policy::Policy;
 use engine::run::{Partner, Party, of_access};
 use engine::{Instance, Result};
-use ingest::own_zones::{self, Adding, Described, Field, Levels};
+use ingest::own_zones::{self, Adding, Described, Field, Levels, Resolved};
 use ingest::shapes::{Crs, Features, invalid, shape};
 use reference::Shape;
 use serde_json::json;
@@ -30,6 +30,8 @@ pub enum Zones {
     },
     /// Take the sectors of another country from an official file of shapes, before the first load.
     Geography(Geography),
+    /// Print the zones of the geography as CSV, each with its parent: the list that `quorate-twin --zones` reads.
+    Export,
 }
 
 /// A zone to add.
@@ -57,6 +59,9 @@ pub struct Add {
     /// Move the border where it would set few residents apart, instead of refusing.
     #[arg(long)]
     snap: bool,
+    /// Accept a place with few residents, such as a retail park; it is then never counted together with another zone.
+    #[arg(long)]
+    venue: bool,
     /// Show the zone, without adding it.
     #[arg(long)]
     dry_run: bool,
@@ -112,6 +117,9 @@ impl Zones {
         match self {
             Self::Add(add) => add.run(&instance, output),
             Self::Geography(geography) => geography.run(&instance, output),
+            Self::Export => Output::raw(&ingest::geography::list(
+                &*engine::vault::Vault::open(&instance)?.geography()?,
+            )?),
             Self::List => {
                 let all = own_zones::list(&instance)?;
                 output.result(&all, || match &all[..] {
@@ -135,7 +143,8 @@ impl Add {
         });
         let partner = partner.transpose()?;
         let how = Adding { partner: partner.as_ref(), snaps: self.snap, is_dry_run: self.dry_run };
-        let added = own_zones::add(instance, &self.shapes()?, how)?;
+        let add = if self.venue { own_zones::add_venues } else { own_zones::add };
+        let added = add(instance, &self.shapes()?, how)?;
         let verb = if self.dry_run { "would add" } else { "added" };
         output.result(&added, || {
             added.iter().fold(String::new(), |text, it| format!("{text}{verb} {}", describe(it)))
@@ -199,8 +208,8 @@ impl Choice {
     }
 }
 
-/// 5 sectors: in a smaller zone, most masts also cover sectors outside it.
-const FEW_SECTORS: usize = 5;
+/// A count that is off by more than a fifth is poor.
+const OFF_MAX: f64 = 0.2;
 
 fn describe(zone: &Described) -> String {
     let (name, partner) = (&zone.name, zone.partner.as_deref().unwrap_or("everybody"));
@@ -216,8 +225,22 @@ fn describe(zone: &Described) -> String {
         let _ =
             write!(text, "\n  {:.0} % of the shape's area lies in these sectors", 100.0 * covered);
     }
-    if zone.sectors.len() < FEW_SECTORS {
-        text += "\n  note: the people at a mast are divided among the sectors that it covers, so a zone this small may miss much of its crowd";
+    if let Some(Resolved { masts, of_crowd, of_even }) = zone.resolved {
+        let _ = write!(
+            text,
+            "\n  masts that serve it: {masts}; its count is {:.0} % of a crowd with nobody around it, and {:.0} % of people \
+             who are spread evenly",
+            100.0 * of_crowd,
+            100.0 * of_even
+        );
+        if (f64::midpoint(of_crowd, of_even) - 1.0).abs().max(of_even - 1.0) > OFF_MAX {
+            text += "\n  note: the masts resolve this shape poorly; a larger one is counted better";
+        }
+    } else if zone.covered.is_some() {
+        text += "\n  note: load the cells first to learn how well the masts resolve this shape";
+    }
+    if zone.is_venue {
+        text += "\n  a venue: questions count it by itself, never together with another zone";
     }
     zone.notes.iter().fold(text, |text, it| format!("{text}\n  note: {it}")) + "\n"
 }

@@ -14,7 +14,7 @@ use rstar::{AABB, PointDistance, RTree};
 
 use super::hexagons::Hexagons;
 use super::level::Level;
-use super::model::{Geography, Ring, Sector};
+use super::model::{Geography, Ring, Sector, narrow};
 use super::sphere::{RADIUS_KM, on_sphere};
 
 /// 50 km: a place that is farther from every zone has no sector.
@@ -98,7 +98,7 @@ impl Atlas {
     /// The number of the sector of a place, in degrees; `None` when it is of none.
     #[must_use]
     pub fn sector(&self, lat: f64, lon: f64) -> Option<u16> {
-        self.position(lat, lon)?.try_into().ok()
+        narrow(self.position(lat, lon)?)
     }
 
     /// The same as a position in the list of sectors.

@@ -73,7 +73,7 @@ impl<'land> Footprints<'land> {
 
     fn people(&mut self, at: Coord) -> Option<(usize, f64)> {
         let is_on_globe = at.x.abs() <= 180.0 && at.y.abs() <= 90.0;
-        let sector = is_on_globe.then(|| self.atlas.sector(at.y, at.x))??.into();
+        let sector = is_on_globe.then(|| self.atlas.position(at.y, at.x))??;
         Some((
             sector,
             *self
@@ -119,12 +119,10 @@ impl Network {
                 continue;
             }
             let tile: Footprint =
-                mast.shares.iter().map(|it| (it.sector.into(), it.weight.into())).collect();
+                mast.sectors().map(|it| (it.0, it.1.into())).collect();
             let mut people = BTreeMap::<_, f64>::new();
             for (sector, share) in cells.iter().flat_map(|it| as_shares(it.unwrap_or(&tile))) {
-                if let Ok(sector) = sector.try_into() {
-                    *people.entry(sector).or_default() += share;
-                }
+                *people.entry(sector).or_default() += share;
             }
             mast.shares = shares(&people);
         }

@@ -224,6 +224,17 @@ mod tests {
     }
 
     #[test]
+    fn the_last_of_many_sectors_has_its_own_place_and_its_district_s_short_number() {
+        let land = around((40.4, -3.7), 50_000.0, &[9]).unwrap();
+        let (last, sector) = land.sectors.iter().enumerate().next_back().unwrap();
+        let atlas = Atlas::new(&land);
+        assert!(land.is_wide() && atlas.sector(sector.lat, sector.lon).is_none());
+        assert_eq!(atlas.position(sector.lat, sector.lon), Some(last));
+        let first = land.of_short(land.short(last).unwrap()).unwrap();
+        assert_eq!((first.district, first.lad), (sector.district, sector.lad));
+    }
+
+    #[test]
     fn what_cannot_be_numbered_or_drawn_is_refused() {
         for first in [&[][..], &[4], &[9, 9], &[13], &[9, 8, 7, 6, 5, 4]] {
             assert_eq!(Hexagons::new(first), Err(HexagonError::Resolutions), "{first:?}");

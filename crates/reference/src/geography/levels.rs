@@ -133,6 +133,35 @@ impl Levels {
     }
 }
 
+impl Levels {
+    /// A CSV file whose header has roles, with the geography's own names there.
+    #[must_use]
+    pub fn own_header<'file>(&self, csv: &'file [u8]) -> Cow<'file, [u8]> {
+        self.with_header(csv, Self::own)
+    }
+
+    /// The inverse of [`Self::own_header`].
+    #[must_use]
+    pub fn plain_header<'file>(&self, csv: &'file [u8]) -> Cow<'file, [u8]> {
+        self.with_header(csv, Self::plain)
+    }
+
+    fn with_header<'file>(
+        &self,
+        csv: &'file [u8],
+        rename: for<'text> fn(&Self, &'text str) -> Cow<'text, str>,
+    ) -> Cow<'file, [u8]> {
+        if self.renamed().next().is_none() {
+            return csv.into();
+        }
+        let (header, rows) =
+            csv.split_at(csv.iter().take_while(|it| !b"\r\n".contains(it)).count());
+        let header = String::from_utf8_lossy(header);
+        let names: Vec<_> = header.split(',').map(|it| rename(self, it)).collect();
+        [names.join(",").as_bytes(), rows].concat().into()
+    }
+}
+
 /// A name with `new` in place of `old`, if that stands between its underscores or ends.
 fn replaced(name: &str, old: &str, new: &str) -> Option<String> {
     name.match_indices(old).find_map(|(at, _)| {

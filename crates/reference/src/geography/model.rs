@@ -11,7 +11,7 @@ use super::level::Level;
 use super::levels::{Levels, System};
 
 /// The most sectors of a geography.
-pub(super) const SECTORS_MAX: usize = 65_535;
+pub const SECTORS_MAX: usize = 500_000;
 
 /// The most zones of any other level.
 pub(super) const ZONES_MAX: usize = 65_535;
@@ -94,6 +94,8 @@ pub struct Geography {
     /// The zones of each level, in the order of [`Level::ALL`]; the lists above are made from them.
     lists: Vec<List>,
     levels: Levels,
+    /// The first sector of each district.
+    firsts: Vec<usize>,
     /// Outlines that say where a zone is, by level and number. The built-in ones do not: they are drawn from what is
     /// nearest to a sector's point.
     #[serde(skip)]
@@ -139,7 +141,10 @@ impl Geography {
         let sectors: Vec<Sector> =
             places(Level::Sector).into_iter().zip(middles).enumerate().map(sector).collect();
         let mut members = vec![Vec::new(); lists[Level::District.position()].places.len()];
-        for sector in &sectors {
+        let mut firsts = vec![usize::MAX; members.len()];
+        for (at, sector) in sectors.iter().enumerate() {
+            let first = &mut firsts[usize::from(sector.district)];
+            *first = at.min(*first);
             members[usize::from(sector.district)].push(sector);
         }
         let districts = places(Level::District).into_iter().zip(&members);
@@ -152,6 +157,7 @@ impl Geography {
             sectors,
             lists,
             levels,
+            firsts,
             outlines: BTreeMap::new(),
             attribution: "",
             hash,
@@ -220,6 +226,47 @@ impl Geography {
         Cow::Borrowed(known.map_or(&[], Vec::as_slice))
     }
 
+    /// Whether it has more sectors than numbers of 16 bits tell apart. Functions with such numbers then know only the
+    /// first 65,535; each has a twin with positions. Every district then lies in one authority.
+    #[must_use]
+    pub fn is_wide(&self) -> bool {
+        self.sectors.len() > ZONES_MAX
+    }
+
+    /// A number of 16 bits that tells a sector's district and authority: its own, or in a wide geography its district's.
+    #[must_use]
+    #[inline]
+    pub fn short(&self, sector: usize) -> Option<u16> {
+        let own = self.sectors.get(sector)?;
+        if self.is_wide() { Some(own.district) } else { sector.try_into().ok() }
+    }
+
+    /// The level of the zones that [`Self::short`] numbers.
+    #[must_use]
+    pub fn short_level(&self) -> Level {
+        if self.is_wide() { Level::District } else { Level::Sector }
+    }
+
+    /// A sector with that short number: the first.
+    #[must_use]
+    #[inline]
+    pub fn of_short(&self, short: u16) -> Option<&Sector> {
+        let at = if self.is_wide() { *self.firsts.get(usize::from(short))? } else { short.into() };
+        self.sectors.get(at)
+    }
+
+    /// The finest zone with this code: its level, and its position in that level's list.
+    #[must_use]
+    pub fn find(&self, code: &str) -> Option<(Level, usize)> {
+        Level::ALL.into_iter().find_map(|it| Some((it, self.position(it, code)?)))
+    }
+
+    /// The sectors of a zone, with their positions; [`Self::members`] is quicker for many zones.
+    pub fn within(&self, level: Level, number: usize) -> impl Iterator<Item = (usize, &Sector)> {
+        let all = self.sectors.iter().enumerate().zip(&self.lists[level.position()].of_sector);
+        all.filter(move |it| *it.1 == number).map(|it| it.0)
+    }
+
     /// The number of a sector by its code, e.g. `AB1 2`.
     #[must_use]
     pub fn sector_index(&self, code: &str) -> Option<u16> {
@@ -235,18 +282,23 @@ impl Geography {
     /// The number of the zone of `level` with this code.
     #[must_use]
     pub fn zone_in(&self, level: Level, code: &str) -> Option<u16> {
-        self.position(level, code)?.try_into().ok()
+        narrow(self.position(level, code)?)
     }
 
     /// The sectors of a zone, with their numbers.
     pub fn sectors_of(&self, level: Level, number: u16) -> impl Iterator<Item = (u16, &Sector)> {
-        let all = (0..).zip(&self.sectors).zip(&self.lists[level.position()].of_sector);
-        all.filter(move |it| Ok(number) == (*it.1).try_into()).map(|it| it.0)
+        self.within(level, number.into()).filter_map(|it| Some((narrow(it.0)?, it.1)))
     }
 
     /// The number of the sector of a postcode in any spacing and case; `None` for anything else.
     #[must_use]
     pub fn sector_of_postcode(&self, postcode: &str) -> Option<u16> {
+        narrow(self.position_of_postcode(postcode)?)
+    }
+
+    /// The same as a position.
+    #[must_use]
+    pub fn position_of_postcode(&self, postcode: &str) -> Option<usize> {
         let mut compact = [0_u8; 7];
         let mut length = 0;
         for byte in postcode.bytes().filter(|it| !it.is_ascii_whitespace()) {
@@ -257,7 +309,7 @@ impl Geography {
         let (outward, inward) = text.split_at_checked(length.checked_sub(3)?)?;
         let (digit, unit) = inward.split_at_checked(1)?;
         let whole = unit.bytes().all(|it| it.is_ascii_uppercase());
-        self.sector_index(&[outward, " ", digit].concat()).filter(|_| whole)
+        self.position(Level::Sector, &[outward, " ", digit].concat()).filter(|_| whole)
     }
 
     /// The name of the zone of `level` with this code, where it has one of its own.
@@ -277,6 +329,11 @@ impl Geography {
     pub fn hash(&self) -> &str {
         &self.hash
     }
+}
+
+/// A position as a number of 16 bits, the largest of which means none.
+pub(super) fn narrow(position: usize) -> Option<u16> {
+    position.try_into().ok().filter(|it| *it != u16::MAX)
 }
 
 fn district(place: Place, members: &[&Sector]) -> District {

@@ -4,6 +4,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::model::narrow;
+use super::paged;
 use super::point::Point;
 
 /// 100 m: cells within this distance of each other belong to one mast.
@@ -18,7 +20,8 @@ pub struct Mast {
     pub lon: f64,
     /// The numbers of the masts whose tiles touch its own, ascending.
     pub near: Vec<u32>,
-    /// The sectors in its tile, ascending; none if nobody may be counted at it.
+    /// The sectors in its tile, ascending; none if nobody may be counted at it. The list is [`paged`]: read it with
+    /// [`Self::sectors`].
     pub shares: Vec<SectorShare>,
 }
 
@@ -29,6 +32,21 @@ pub struct SectorShare {
     pub sector: u16,
     /// Its weight among the mast's sectors, about a thousand in all.
     pub weight: u16,
+}
+
+impl Mast {
+    /// The position and weight of each of its sectors, ascending.
+    #[inline]
+    pub fn sectors(&self) -> impl Iterator<Item = (usize, u16)> {
+        paged::read(self.shares.iter().map(|it| (it.sector, it.weight)))
+    }
+}
+
+impl SectorShare {
+    /// The shares of a mast from the ascending positions of sectors, each with its weight.
+    pub fn list(all: impl IntoIterator<Item = (usize, u16)>) -> Vec<Self> {
+        paged::write(all).into_iter().map(|(sector, weight)| Self { sector, weight }).collect()
+    }
 }
 
 /// Masts by number.
@@ -84,22 +102,34 @@ impl Network {
     /// drawn in proportion to its share.
     #[must_use]
     pub fn sector(&self, mast: u32, token: u32) -> Option<u16> {
-        let shares = &self.mast(mast)?.shares;
-        let all: u64 = shares.iter().map(|it| u64::from(it.weight)).sum();
+        narrow(self.position(mast, token)?)
+    }
+
+    /// The same as a position in the list of sectors.
+    #[must_use]
+    pub fn position(&self, mast: u32, token: u32) -> Option<usize> {
+        let own = self.mast(mast)?;
+        let all: u64 = own.shares.iter().map(|it| u64::from(it.weight)).sum();
         let mut coin = coin(token, mast).checked_rem(all)?;
-        let is_drawn = |it: &&SectorShare| {
-            let is_within = coin < u64::from(it.weight);
-            coin = coin.saturating_sub(it.weight.into());
+        let is_drawn = |it: &(usize, u16)| {
+            let is_within = coin < u64::from(it.1);
+            coin = coin.saturating_sub(it.1.into());
             is_within
         };
-        shares.iter().find(is_drawn).map(|it| it.sector)
+        own.sectors().find(is_drawn).map(|it| it.0)
     }
 
     /// The same network without the shares that `is_shut` names by mast and sector.
     #[must_use]
-    pub fn without(mut self, is_shut: impl Fn(usize, u16) -> bool) -> Self {
+    pub fn without(self, is_shut: impl Fn(usize, u16) -> bool) -> Self {
+        self.without_positions(|mast, sector| narrow(sector).is_none_or(|it| is_shut(mast, it)))
+    }
+
+    /// The same by the positions of sectors.
+    #[must_use]
+    pub fn without_positions(mut self, is_shut: impl Fn(usize, usize) -> bool) -> Self {
         for (number, mast) in self.masts.iter_mut().enumerate() {
-            mast.shares.retain(|it| !is_shut(number, it.sector));
+            mast.shares = SectorShare::list(mast.sectors().filter(|it| !is_shut(number, it.0)));
         }
         self
     }

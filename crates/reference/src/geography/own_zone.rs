@@ -16,6 +16,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::model::{Geography, Sector};
+use super::paged;
 
 /// A set of sectors with a name, which never changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,17 +25,37 @@ pub struct OwnZone {
     pub name: String,
     /// The only partner who may ask about it; without one, it is for everybody.
     pub partner: Option<String>,
-    /// The numbers of its sectors, ascending.
+    /// The numbers of its sectors, ascending. The list is [`paged`]: read it with [`Self::members`].
     pub sectors: Vec<u16>,
 }
 
-/// The atoms of a geography and its zones.
+impl OwnZone {
+    /// The zone of the sectors at these ascending positions.
+    pub fn of(
+        name: String,
+        partner: Option<String>,
+        members: impl IntoIterator<Item = usize>,
+    ) -> Self {
+        let sectors = paged::write(members.into_iter().map(|it| (it, ())))
+            .into_iter()
+            .map(|it| it.0)
+            .collect();
+        Self { name, partner, sectors }
+    }
+
+    /// The positions of its sectors, ascending.
+    pub fn members(&self) -> impl Iterator<Item = usize> {
+        paged::read(self.sectors.iter().map(|it| (*it, ()))).map(|it| it.0)
+    }
+}
+
+/// The atoms of a geography and its zones; `N` numbers sectors, and is `usize` for a wide geography.
 #[derive(Clone, Debug)]
-pub struct Atoms {
+pub struct Atoms<N = u16> {
     /// The atom of each sector.
     of_sector: Vec<usize>,
     /// The sectors of each atom, ascending.
-    members: Vec<Vec<u16>>,
+    members: Vec<Vec<N>>,
     /// The residents of each sector.
     residents: Vec<f64>,
     /// Whether each sector is in a venue.
@@ -45,29 +66,37 @@ pub struct Atoms {
 
 /// An atom that a zone cuts, so that a part has too few residents.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Sliver {
+pub struct Sliver<N = u16> {
     /// The sectors of the smaller part.
-    pub sectors: Vec<u16>,
+    pub sectors: Vec<N>,
     /// Its residents.
     pub residents: f64,
     /// Whether it is the part inside the zone.
     pub is_inside: bool,
     /// The sectors of the other part.
-    pub others: Vec<u16>,
+    pub others: Vec<N>,
 }
 
 impl Atoms {
     /// The atoms of a geography without zones, whose sectors have these residents; a cut must leave `least` on each side.
     #[must_use]
     pub fn new(geography: &Geography, residents: Vec<f64>, least: f64) -> Self {
-        let (mut known, mut members) = (BTreeMap::new(), Vec::<Vec<u16>>::new());
-        let atom = |(number, it): (u16, &Sector)| {
+        Self::of(geography, residents, least)
+    }
+}
+
+impl<N: Copy + Ord + Into<usize> + TryFrom<usize>> Atoms<N> {
+    /// [`Atoms::new`] with any numbers.
+    #[must_use]
+    pub fn of(geography: &Geography, residents: Vec<f64>, least: f64) -> Self {
+        let (mut known, mut members) = (BTreeMap::new(), Vec::<Vec<N>>::new());
+        let atom = |(number, it): (usize, &Sector)| {
             let atom = *known.entry((it.district, it.lad, it.region)).or_insert(members.len());
             members.resize(known.len(), Vec::new());
-            members[atom].push(number);
+            members[atom].extend(N::try_from(number).ok());
             atom
         };
-        let of_sector = (0..=u16::MAX).zip(&geography.sectors).map(atom).collect();
+        let of_sector = geography.sectors.iter().enumerate().map(atom).collect();
         Self {
             of_sector,
             members,
@@ -79,37 +108,37 @@ impl Atoms {
 
     /// The residents of some sectors.
     #[must_use]
-    pub fn residents(&self, sectors: &[u16]) -> f64 {
-        sectors.iter().filter_map(|it| self.residents.get(usize::from(*it))).sum()
+    pub fn residents(&self, sectors: &[N]) -> f64 {
+        sectors.iter().filter_map(|it| self.residents.get(position(*it))).sum()
     }
 
     /// The residents of those of some sectors that are in no venue.
-    fn outside_venues(&self, sectors: &[u16]) -> f64 {
-        let own = sectors.iter().map(|it| usize::from(*it)).filter(|it| !self.in_venue[*it]);
+    fn outside_venues(&self, sectors: &[N]) -> f64 {
+        let own = sectors.iter().map(|it| position(*it)).filter(|it| !self.in_venue[*it]);
         own.filter_map(|it| self.residents.get(it)).sum()
     }
 
     /// Whether these ascending sectors may be a venue.
     #[must_use]
-    pub fn allows_venue(&self, zone: &[u16]) -> bool {
+    pub fn allows_venue(&self, zone: &[N]) -> bool {
         let cuts = self.cuts(zone);
         cuts.iter().map(|it| it.1.len()).sum::<usize>() == zone.len()
-            && zone.iter().all(|it| !self.in_venue[usize::from(*it)])
+            && zone.iter().all(|it| !self.in_venue[position(*it)])
             && cuts.iter().all(|it| self.outside_venues(&it.2) >= self.least)
     }
 
     /// Takes note of a venue.
-    pub fn add_venue(&mut self, zone: &[u16]) {
+    pub fn add_venue(&mut self, zone: &[N]) {
         for sector in zone {
-            self.in_venue[usize::from(*sector)] = true;
+            self.in_venue[position(*sector)] = true;
         }
     }
 
     /// The parts with too few residents that a zone of these ascending sectors would set apart.
     #[must_use]
-    pub fn slivers(&self, zone: &[u16]) -> Vec<Sliver> {
-        let smaller = |(_, inside, outside): (usize, Vec<u16>, Vec<u16>)| {
-            let size = |it: &[u16]| (self.outside_venues(it), it.len());
+    pub fn slivers(&self, zone: &[N]) -> Vec<Sliver<N>> {
+        let smaller = |(_, inside, outside): (usize, Vec<N>, Vec<N>)| {
+            let size = |it: &[N]| (self.outside_venues(it), it.len());
             let is_inside = size(&inside) < size(&outside);
             let (sectors, others) = if is_inside { (inside, outside) } else { (outside, inside) };
             Sliver { residents: self.outside_venues(&sectors), sectors, is_inside, others }
@@ -119,7 +148,7 @@ impl Atoms {
 
     /// The nearest zone without slivers: each joins the rest of its atom. If nothing would be left, the rest joins it.
     #[must_use]
-    pub fn snapped(&self, zone: &[u16]) -> Vec<u16> {
+    pub fn snapped(&self, zone: &[N]) -> Vec<N> {
         let (slivers, mut own) = (self.slivers(zone), zone.to_vec());
         for sliver in &slivers {
             own.retain(|it| !sliver.sectors.contains(it));
@@ -133,10 +162,10 @@ impl Atoms {
     }
 
     /// Cuts the atoms along the border of a zone of these ascending sectors.
-    pub fn add(&mut self, zone: &[u16]) {
+    pub fn add(&mut self, zone: &[N]) {
         for (atom, inside, outside) in self.cuts(zone) {
             for sector in &inside {
-                self.of_sector[usize::from(*sector)] = self.members.len();
+                self.of_sector[position(*sector)] = self.members.len();
             }
             self.members[atom] = outside;
             self.members.push(inside);
@@ -144,15 +173,19 @@ impl Atoms {
     }
 
     /// Each atom that lies partly in a zone, with its sectors inside and outside.
-    fn cuts(&self, zone: &[u16]) -> Vec<(usize, Vec<u16>, Vec<u16>)> {
-        let atoms = zone.iter().filter_map(|it| self.of_sector.get(usize::from(*it)).copied());
+    fn cuts(&self, zone: &[N]) -> Vec<(usize, Vec<N>, Vec<N>)> {
+        let atoms = zone.iter().filter_map(|it| self.of_sector.get(position(*it)).copied());
         let parts = |atom: usize| {
-            let (inside, outside): (Vec<u16>, Vec<u16>) =
+            let (inside, outside): (Vec<N>, Vec<N>) =
                 self.members[atom].iter().partition(|it| zone.binary_search(it).is_ok());
             (!outside.is_empty()).then_some((atom, inside, outside))
         };
         atoms.collect::<BTreeSet<_>>().into_iter().filter_map(parts).collect()
     }
+}
+
+fn position(number: impl Into<usize>) -> usize {
+    number.into()
 }
 
 #[cfg(test)]

@@ -52,7 +52,7 @@ pub fn place_errors(
     for Spread { points, people } in spreads(geography, &districts.keys().copied().collect()) {
         let candidates = candidates(&masts, &points);
         for (lat, lon) in points {
-            let there = atlas.sector(lat, lon).map(usize::from);
+            let there = atlas.position(lat, lon);
             let there =
                 there.and_then(|it| districts.get_mut(&geography.sectors.get(it)?.district));
             let Some(there) = there else { continue };

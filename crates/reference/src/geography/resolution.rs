@@ -31,12 +31,12 @@ pub struct Resolution {
 impl Resolution {
     /// Of a zone of these ascending sectors, drawn as `fit`; `None` without masts.
     #[must_use]
-    pub fn of(fit: &Fit, sectors: &[u16], network: &Network) -> Option<Self> {
+    pub fn of(fit: &Fit<usize>, sectors: &[usize], network: &Network) -> Option<Self> {
         let masts = network.masts();
         let share = |mast: &Mast| {
-            let own = mast.shares.iter().filter(|it| sectors.binary_search(&it.sector).is_ok());
+            let own = mast.sectors().filter(|it| sectors.binary_search(&it.0).is_ok());
             let all: f64 = mast.shares.iter().map(|it| f64::from(it.weight)).sum();
-            own.map(|it| f64::from(it.weight)).sum::<f64>() / all.max(1.0)
+            own.map(|it| f64::from(it.1)).sum::<f64>() / all.max(1.0)
         };
         let shares: Vec<f64> = masts.iter().map(share).collect();
         let points = masts.iter().map(|it| Point::new(it.lat, it.lon).metres());

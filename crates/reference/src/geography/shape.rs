@@ -50,24 +50,24 @@ pub enum ShapeError {
     Radius(f64),
 }
 
-/// The sectors of a shape.
+/// The sectors of a shape; `N` numbers them, and is `usize` for a wide geography.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Fit {
+pub struct Fit<N = u16> {
     /// Their numbers, ascending; none if the shape is far from every sector.
-    pub sectors: Vec<u16>,
+    pub sectors: Vec<N>,
     /// Whether the shape holds no sector's point, so that it got the sector in which it lies.
     pub is_smaller: bool,
     /// Points of the shape.
-    pub samples: Vec<Sample>,
+    pub samples: Vec<Sample<N>>,
 }
 
 /// A point of a grid over a shape.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Sample {
+pub struct Sample<N = u16> {
     /// Where it is.
     pub point: Point,
     /// The sector in which it lies.
-    pub sector: Option<u16>,
+    pub sector: Option<N>,
     /// The area that it represents, in square degrees at the equator.
     pub area: f64,
 }
@@ -156,21 +156,37 @@ impl Shape {
     /// Its sectors; `atlas` is that of `geography`.
     #[must_use]
     pub fn fit(&self, geography: &Geography, atlas: &Atlas) -> Fit {
-        let mut fit = Fit::default();
+        self.fit_as(geography, atlas)
+    }
+
+    /// The same with any numbers.
+    #[must_use]
+    pub fn fit_as<N: Copy + Default + Ord + TryFrom<usize>>(
+        &self,
+        geography: &Geography,
+        atlas: &Atlas,
+    ) -> Fit<N> {
+        let mut fit = Fit::<N>::default();
+        let sector = |lat, lon| N::try_from(atlas.position(lat, lon)?).ok();
         for (frame, holds) in self.indices() {
             let points = geography.sectors.iter().map(|it| Coord { x: it.lon, y: it.lat });
-            fit.sectors.extend((0..=u16::MAX).zip(points).filter(|it| holds(&it.1)).map(|it| it.0));
+            fit.sectors.extend(
+                points
+                    .enumerate()
+                    .filter(|it| holds(&it.1))
+                    .filter_map(|it| N::try_from(it.0).ok()),
+            );
             let cell = frame.width() * frame.height() / f64::from(GRID * GRID);
             fit.samples.extend(grid(frame).filter(&holds).map(|it| Sample {
                 point: Point::new(it.y, it.x),
-                sector: atlas.sector(it.y, it.x),
+                sector: sector(it.y, it.x),
                 area: cell * it.y.to_radians().cos(),
             }));
         }
         fit.sectors.sort_unstable();
         fit.sectors.dedup();
         if fit.sectors.is_empty() {
-            let inside = || self.middle().and_then(|(lon, lat)| atlas.sector(lat, lon));
+            let inside = || self.middle().and_then(|(lon, lat)| sector(lat, lon));
             let most = fit.areas().into_iter().max_by(|one, other| one.1.total_cmp(&other.1));
             fit.sectors.extend(most.map(|it| it.0).or_else(inside));
             fit.is_smaller = true;
@@ -179,10 +195,10 @@ impl Shape {
     }
 }
 
-impl Fit {
+impl<N: Copy + Ord> Fit<N> {
     /// The area of the shape in each sector that it touches.
     #[must_use]
-    pub fn areas(&self) -> BTreeMap<u16, f64> {
+    pub fn areas(&self) -> BTreeMap<N, f64> {
         let mut areas = BTreeMap::new();
         for (sector, area) in self.samples.iter().filter_map(|it| Some((it.sector?, it.area))) {
             *areas.entry(sector).or_default() += area;
@@ -192,7 +208,7 @@ impl Fit {
 
     /// The share of the shape's area that lies in some sectors, which ascend.
     #[must_use]
-    pub fn covered_by(&self, sectors: &[u16]) -> f64 {
+    pub fn covered_by(&self, sectors: &[N]) -> f64 {
         let own = self.areas().into_iter().filter(|it| sectors.binary_search(&it.0).is_ok());
         let all: f64 = self.samples.iter().map(|it| it.area).sum();
         if all > 0.0 { own.map(|it| it.1).sum::<f64>() / all } else { 1.0 }

@@ -68,8 +68,8 @@ impl MastSites {
     #[must_use]
     pub fn network(&self, geography: &Geography, atlas: &Atlas) -> Network {
         let (mut densities, system) = (BTreeMap::new(), geography.levels().system());
-        let mut density = |number: u16| {
-            *densities.entry(number).or_insert_with(|| density(geography, atlas, number.into()))
+        let mut density = |number: usize| {
+            *densities.entry(number).or_insert_with(|| density(geography, atlas, number))
         };
         let masts = self.places.iter().zip(self.neighbours()).map(|(&(lat, lon), mut near)| {
             let east_km = DEGREE_KM * lat.to_radians().cos().max(0.001);
@@ -81,11 +81,11 @@ impl MastSites {
             let corners = tile(&near.iter().map(offset).collect::<Vec<_>>());
             let mut spread = |points: &mut dyn Iterator<Item = (Offset, f64)>| {
                 // The mast's own sector always has a share, whichever points are sampled.
-                let mut people: BTreeMap<u16, f64> =
-                    atlas.sector(lat, lon).map(|it| (it, 0.0)).into_iter().collect();
+                let mut people: BTreeMap<usize, f64> =
+                    atlas.position(lat, lon).map(|it| (it, 0.0)).into_iter().collect();
                 for ([east, north], area) in points {
                     if let Some(it) =
-                        atlas.sector(lat + north / DEGREE_KM, turn(lon + east / east_km))
+                        atlas.position(lat + north / DEGREE_KM, turn(lon + east / east_km))
                     {
                         *people.entry(it).or_default() += area * density(it);
                     }
@@ -223,10 +223,10 @@ pub(super) fn area_km2(mast: &Mast, network: &Network) -> f64 {
     clippy::cast_sign_loss,
     reason = "from 0 to WEIGHTS"
 )]
-pub(super) fn shares(people: &BTreeMap<u16, f64>) -> Vec<SectorShare> {
+pub(super) fn shares(people: &BTreeMap<usize, f64>) -> Vec<SectorShare> {
     let all: f64 = people.values().sum();
     let weight = |own: f64| ((f64::from(WEIGHTS) * own / all).round() as u16).max(1);
-    people.iter().map(|(&sector, &own)| SectorShare { sector, weight: weight(own) }).collect()
+    SectorShare::list(people.iter().map(|(&sector, &own)| (sector, weight(own))))
 }
 
 #[cfg(test)]
@@ -278,15 +278,15 @@ mod tests {
         let network = sites.network(land, &atlas);
         let mut wrong = 0.0;
         for mast in [8, 14, 15, 20, 21, 27] {
-            let mut people = BTreeMap::<u16, f64>::new();
+            let mut people = BTreeMap::<usize, f64>::new();
             for step in 0..900 {
                 let off = [step % 30, step / 30].map(|it| (f64::from(it) - 14.5) / 22.0);
                 let here = [0, 1].map(|it| grid[mast][it] + off[it]);
                 let from = |it: &Offset| length([it[0] - here[0], it[1] - here[1]]);
                 if grid.iter().all(|it| from(it) >= length(off) - 1e-9) {
                     let (lat, lon) = place(here[0], here[1]);
-                    let number = atlas.sector(lat, lon).unwrap();
-                    let sector = &land.sectors[usize::from(number)];
+                    let number = atlas.position(lat, lon).unwrap();
+                    let sector = &land.sectors[number];
                     *people.entry(number).or_default() +=
                         f64::from(sector.postcodes) / atlas.spacing_km(sector).powi(2);
                 }

@@ -7,7 +7,7 @@ use super::atlas::Atlas;
 use super::hexagons::Hexagons;
 use super::level::Level;
 use super::levels::{Levels, System};
-use super::model::{Geography, List, Middle, Place, Ring, SECTORS_MAX, ZONES_MAX};
+use super::model::{Geography, List, Middle, Place, Ring, SECTORS_MAX, Sector, ZONES_MAX};
 
 /// One zone of a list.
 #[derive(Clone, Debug, PartialEq)]
@@ -90,7 +90,9 @@ pub enum GeographyError {
         other: String,
     },
     /// More zones than numbers.
-    #[error("the list has {count} zones of level {level}, but the limit is {}", most(*.level))]
+    #[error(
+        "the list has {count} zones of level {level}, but the limit is 65,535; for sectors it is 500,000 if no district lies in two authorities"
+    )]
     TooMany {
         /// Of what level.
         level: Level,
@@ -160,6 +162,14 @@ impl Geography {
         let hash = hasher.finalize().to_hex().to_string();
         let mut geography = Self::new(levels, lists.lists()?, &lists.middles()?, hash);
         geography.attribution = attribution;
+        let is_split =
+            |it: &Sector| geography.of_short(it.district).is_some_and(|first| first.lad != it.lad);
+        if geography.is_wide() && geography.sectors.iter().any(is_split) {
+            return Err(GeographyError::TooMany {
+                level: Level::Sector,
+                count: geography.sectors.len(),
+            });
+        }
         for level in Level::ALL {
             let outlined = lists.of(level).iter().enumerate().filter(|it| !it.1.outline.is_empty());
             geography.outlines.extend(outlined.map(|(at, it)| ((level, at), it.outline.clone())));

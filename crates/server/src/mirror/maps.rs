@@ -21,13 +21,6 @@ use super::{MARK, Schema, Table, literal, quoted, refused, run};
 /// The mark of a column that is a geometry: its type in PostGIS.
 const GEOMETRY: &str = "geometry";
 
-/// The columns of released tables that name places, and the tables of those places.
-const PLACES: [(&str, &str); 3] = [
-    ("sector", "places_sector"),
-    ("district", "places_district"),
-    ("present_in", "places_district"),
-];
-
 /// The table of places of a level, `sector` or `district`, which are drawn as `kind`, e.g. `Point`.
 ///
 /// # Errors
@@ -103,12 +96,19 @@ pub(super) async fn draw(
     (schema, tables): (&str, &[&Table]),
     land: &Schema,
 ) -> Result<()> {
-    let has = |name: &str| land.tables.iter().any(|it| it.about.name == name);
+    // Each column that names places, and the table of those; people are present in the ones that have outlines.
+    let mut drawn = Vec::new();
+    for Table { about, .. } in &land.tables {
+        let Some(level) = about.name.strip_prefix("places_") else { continue };
+        drawn.push((level, about.name.as_str()));
+        let has_outlines = about.columns.fields().iter().any(|it| kind(it).contains("Polygon"));
+        drawn.extend(has_outlines.then_some(("present_in", about.name.as_str())));
+    }
     let (own, land) = (quoted(schema), quoted(&land.name));
     for table in tables.iter().filter(|it| !it.about.name.starts_with("places_")) {
         let columns = &table.about.columns;
-        for (column, places) in PLACES {
-            if columns.field_with_name(column).is_err() || !has(places) {
+        for &(column, places) in &drawn {
+            if columns.field_with_name(column).is_err() {
                 continue;
             }
             let name = format!("{own}.{}", quoted(&format!("{}_map_{column}", table.about.name)));

@@ -16,6 +16,8 @@ use datafusion::sql::sqlparser::parser::Parser;
 use datafusion::sql::sqlparser::tokenizer::Token;
 use query::{names, view};
 
+use reference::Levels;
+
 use super::edges::{Given, counts_columns, handed_on, has_every_column, named, names_edges};
 use super::text::{MOST, SETS, Text, tokens};
 use crate::mirror::quoted;
@@ -73,34 +75,37 @@ const LAST: [&str; 5] = ["ORDER", "LIMIT", "OFFSET", "FETCH", "FOR"];
 impl Around {
     /// Splits a statement into its questions and the SQL around them, with `intervals` after its numbers; `None` if it
     /// is a single question as written.
-    pub fn of(sql: &str, intervals: bool) -> Option<Self> {
+    pub fn of(sql: &str, intervals: bool, levels: &Levels) -> Option<Self> {
         let all = tokens(sql)?;
-        let text = Text { sql, all: &all };
+        let text = Text { sql, all: &all, levels };
         // This server handles EXPLAIN PRIVACY, DESCRIBE and the like itself.
         let is_query = ["SELECT", "WITH"].contains(&text.word(0).as_str());
         if !is_query && *text.token(0) != Token::LParen || sql.contains(ANSWER) {
             return None;
         }
         let branches = if intervals { text.branches() } else { 0 };
-        let mut found = read(sql, Wanted { results: branches > 0, tables: intervals })?;
+        let mut found = read(sql, levels, Wanted { results: branches > 0, tables: intervals })?;
         // All branches of a union need the same columns.
         let are_alike =
             found.results.len() == branches && found.results.windows(2).all(|it| it[0] == it[1]);
         let counts_columns = counts_columns(&text, &found.given);
         if intervals && (!are_alike || counts_columns) {
-            found =
-                read(sql, Wanted { results: are_alike && branches > 0, tables: !counts_columns })?;
+            found = read(
+                sql,
+                levels,
+                Wanted { results: are_alike && branches > 0, tables: !counts_columns },
+            )?;
         }
         let names_edges = names_edges(&text);
         let Found { sql: own, questions, given, results } = found;
         let all = tokens(&own)?;
-        let text = Text { sql: &own, all: &all };
+        let text = Text { sql: &own, all: &all, levels };
         // A bound that the outer statement refers to is a column of the question's answer.
         let (with_edges, has_every_column) = (named(&text), has_every_column(&text));
         if intervals {
             let own = with_edges.filter(|_| !counts_columns).unwrap_or(own);
             let all = tokens(&own)?;
-            let handed_on = handed_on(&Text { sql: &own, all: &all }, &given);
+            let handed_on = handed_on(&Text { sql: &own, all: &all, levels }, &given);
             let has_intervals = names_edges
                 || handed_on.is_some()
                 || results.iter().any(|it| !it.is_empty())
@@ -112,9 +117,9 @@ impl Around {
         if with_edges.is_none() || has_every_column || counts_columns {
             return Self::parted(&own, &questions);
         }
-        let found = read(sql, Wanted { results: false, tables: true })?;
+        let found = read(sql, levels, Wanted { results: false, tables: true })?;
         let all = tokens(&found.sql)?;
-        Self::parted(&named(&Text { sql: &found.sql, all: &all })?, &found.questions)
+        Self::parted(&named(&Text { sql: &found.sql, all: &all, levels })?, &found.questions)
     }
 
     /// Splits a text at the placeholders of its answers.
@@ -165,12 +170,12 @@ struct Found {
     results: Vec<Vec<usize>>,
 }
 
-fn read(sql: &str, wanted: Wanted) -> Option<Found> {
+fn read(sql: &str, levels: &Levels, wanted: Wanted) -> Option<Found> {
     let (mut own, mut questions, mut given) = (sql.to_owned(), Vec::new(), Vec::new());
     let mut results = Vec::new();
     loop {
         let all = tokens(&own)?;
-        let text = Text { sql: &own, all: &all };
+        let text = Text { sql: &own, all: &all, levels };
         let cohorts = text.tables_of_rows();
         let reads_people = |at: &usize| {
             text.reads_rows(*at, &cohorts) && !cohorts.iter().any(|it| it.contains(at))
@@ -540,8 +545,8 @@ impl Text<'_> {
                 let own = self.name(item.start)?;
                 let is_called = |it: &(String, bool)| it.0 == own && it.1;
                 // The second name of a column yields to an alias; that of the home does not.
-                let yields = own.ends_with("_district");
-                named.iter().position(is_called).filter(|_| !is_column(&own) || yields)
+                let yields = self.levels.plain(&own).ends_with("_district");
+                named.iter().position(is_called).filter(|_| !is_column(&own, self.levels) || yields)
             }
             _ => None,
         };
@@ -578,7 +583,7 @@ impl Text<'_> {
 
     /// A column, if this is one and nothing else.
     fn column(&self, of: Range<usize>) -> Option<Column> {
-        let name = self.name(of.end.checked_sub(1)?).filter(|it| is_column(it))?;
+        let name = self.name(of.end.checked_sub(1)?).filter(|it| is_column(it, self.levels))?;
         let is_one = of.len() == 1 || of.len() == 3 && *self.token(of.start + 1) == Token::Period;
         is_one.then(|| Column { name, text: self.text(of.clone()).to_owned(), tokens: of })
     }
@@ -589,7 +594,7 @@ impl Text<'_> {
             Token::Word(it) => {
                 it.keyword == Keyword::NoKeyword
                     || it.keyword == Keyword::AS
-                    || is_column(&it.value)
+                    || is_column(&it.value, self.levels)
             }
             Token::RParen | Token::Number(..) | Token::SingleQuotedString(_) => true,
             _ => false,
@@ -598,7 +603,8 @@ impl Text<'_> {
 }
 
 /// Whether a view of people has a column of this name.
-fn is_column(name: &str) -> bool {
+fn is_column(name: &str, levels: &Levels) -> bool {
+    let name = &*levels.plain(name);
     view::ALL.iter().any(|it| it.columns.iter().any(|it| it.name == name))
         || ["level", "name", "parent"].contains(&name)
 }
@@ -720,8 +726,9 @@ impl Answer<'_, '_> {
                 && *text.token(begin - 1) == Token::LParen
                 && text.word(begin - 2) == "EXTRACT";
             // A column of a table around this SELECT stays as it is.
-            let is_own =
-                table.as_ref().map_or_else(|| is_column(&name), |it| self.tables.contains(it));
+            let is_own = table
+                .as_ref()
+                .map_or_else(|| is_column(&name, text.levels), |it| self.tables.contains(it));
             let own = if is_call && AGGREGATES.contains(&name.as_str()) {
                 let mut end = text.behind(at);
                 while ["FILTER", "WITHIN"].contains(&text.word(end).as_str()) {
@@ -832,7 +839,7 @@ mod tests {
 
     /// The questions of a statement, and it with `#0`, `#1` and so on in the places of their answers.
     fn check(sql: &str, questions: &[&str], around: &str) {
-        let own = Around::of(sql, false).unwrap();
+        let own = Around::of(sql, false, &Levels::default()).unwrap();
         let short = |it: &str| it.replace(GROUP, "g").replace(NUMBER, "a");
         let found: Vec<String> = own.questions.iter().map(|it| short(&it.text)).collect();
         assert_eq!(found, questions, "{sql}");
@@ -894,7 +901,10 @@ mod tests {
         ] {
             check(whole, &[whole], "#0");
         }
-        assert_eq!(Around::of("EXPLAIN PRIVACY SELECT COUNT(*) FROM visit", false), None);
+        assert_eq!(
+            Around::of("EXPLAIN PRIVACY SELECT COUNT(*) FROM visit", false, &Levels::default()),
+            None
+        );
     }
 
     #[test]
@@ -924,9 +934,10 @@ mod tests {
         }
         // The planner sees a subquery on people together with its question, and accepts or refuses both.
         let rest = "FROM visit WHERE site IN (SELECT site FROM visit)";
-        let around = Around::of(&format!("SELECT COUNT(*) {rest}"), false).unwrap();
+        let around =
+            Around::of(&format!("SELECT COUNT(*) {rest}"), false, &Levels::default()).unwrap();
         assert!(matches!(&around.questions[..], [only] if only.text.ends_with(rest)));
-        assert_eq!(Around::of("SELECT 1", false), None);
+        assert_eq!(Around::of("SELECT 1", false, &Levels::default()), None);
     }
 
     #[test]
@@ -969,7 +980,7 @@ mod tests {
 
     /// A statement with `#` for each answer, and whether each has interval bounds.
     fn with_edges(sql: &str, intervals: bool) -> (String, Vec<bool>) {
-        let own = Around::of(sql, intervals).unwrap();
+        let own = Around::of(sql, intervals, &Levels::default()).unwrap();
         let answers = vec!["#".to_owned(); own.questions.len()];
         let text = own.with(&answers).replace(GROUP, "g").replace(NUMBER, "a");
         (text, own.questions.iter().map(|it| it.has_edges).collect())
@@ -1027,8 +1038,12 @@ mod tests {
             ("SELECT sum(n) FROM (#) q", true),
         ] {
             let sql = sql.replace('#', one);
-            assert_eq!(Around::of(&sql, true).unwrap().lacks_intervals, lacks, "{sql}");
-            assert!(!Around::of(&sql, false).unwrap().lacks_intervals, "{sql}");
+            assert_eq!(
+                Around::of(&sql, true, &Levels::default()).unwrap().lacks_intervals,
+                lacks,
+                "{sql}"
+            );
+            assert!(!Around::of(&sql, false, &Levels::default()).unwrap().lacks_intervals, "{sql}");
         }
     }
 
@@ -1062,7 +1077,7 @@ mod tests {
                         format!("SELECT {count} {any} FROM visit {any}"),
                         format!("SELECT {count} FROM visit GROUP BY ROLLUP {any}"),
                     ] {
-                        Around::of(&sql, true);
+                        Around::of(&sql, true, &Levels::default());
                     }
                 }
             }

@@ -456,7 +456,8 @@ impl Questions {
         // The cost of a question refers to the statement as a whole.
         let is_whole = calls_own(question);
         let intervals = self.session.asker().intervals;
-        let around = if is_whole { None } else { Around::of(question, intervals) };
+        let levels = self.service.levels().map_err(|cause| wrong::of_ours(&cause))?;
+        let around = if is_whole { None } else { Around::of(question, intervals, levels) };
         Ok(Asking { text: text.to_owned(), place, around })
     }
 

@@ -30,6 +30,8 @@ pub struct Text<'sql> {
     pub sql: &'sql str,
     /// Its tokens, with their positions.
     pub all: &'sql [Piece],
+    /// The names of the levels of places.
+    pub levels: &'sql reference::Levels,
 }
 
 impl Text<'_> {

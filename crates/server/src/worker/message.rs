@@ -72,6 +72,8 @@ pub struct Free {
     pub names: Vec<String>,
     /// The costs and budget that it reads from the ledger.
     pub told: Values,
+    /// The names of the levels of places.
+    pub levels: reference::Levels,
 }
 
 /// A table of a statement, identified by the digest of its rows.

@@ -7,9 +7,7 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use arrow::array::{
-    ArrayRef, BooleanArray, RecordBatch, UInt8Array, UInt16Array, UInt32Array, UInt64Array,
-};
+use arrow::array::{ArrayRef, BooleanArray, RecordBatch, UInt8Array, UInt32Array, UInt64Array};
 use arrow::compute::filter_record_batch;
 use arrow::datatypes::DataType;
 use error::Code;
@@ -129,15 +127,14 @@ impl<'vault> Compaction<'vault> {
             let tokens: &UInt32Array = column(batch, 1, &path)?;
             let tokens = tokens.values().iter().zip(&gone);
             let tokens = tokens.map(|(it, gone)| if *gone { 0 } else { *it });
-            let sectors: &UInt16Array = column(batch, 4, &path)?;
-            let sectors = sectors.values().iter().zip(&gone);
-            let sectors = sectors.map(|(it, gone)| if *gone { u16::MAX } else { *it });
+            let sectors = super::sectors::read(batch, &path)?.into_iter().zip(&gone);
+            let sectors = sectors.map(|(it, gone)| if *gone { super::sectors::NONE } else { it });
             Ok(vec![
                 Arc::new(persons.clone()),
                 Arc::new(UInt32Array::from_iter_values(tokens)),
                 bytes(2)?,
                 bytes(3)?,
-                Arc::new(UInt16Array::from_iter_values(sectors)),
+                super::sectors::column(batch.column(4).data_type(), sectors),
             ])
         })?;
         Ok(())

@@ -125,7 +125,7 @@ impl Vault {
         let mut copy =
             PersonCopy { stay, visitor_from: guest.map(|it| it.1), ..PersonCopy::default() };
         for home in homes::of_persons(&snapshot.stays, ordinals)? {
-            let sector = land.sectors.get(usize::from(home.sector)).map(|it| it.code.clone());
+            let sector = land.code(land.short_level(), home.sector.into()).map(str::to_owned);
             copy.earlier_homes.entry(home.months_ago).or_default().extend(sector);
         }
         for path in &snapshot.people {
@@ -136,7 +136,7 @@ impl Vault {
                     let label =
                         |it: Dimension| (it, it.words().get(usize::from(own.get(it))).copied());
                     let sector =
-                        land.sectors.get(usize::from(own.sector)).map(|it| it.code.clone());
+                        land.sectors.get(super::sectors::position(own.sector)).map(|it| it.code.clone());
                     Attributes { bins: Dimension::attributes().map(label).collect(), sector }
                 }));
                 Ok(())

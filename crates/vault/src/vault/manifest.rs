@@ -57,6 +57,9 @@ pub struct Manifest {
 pub struct Reference {
     /// Zones in place of the built-in geography.
     pub zones: Option<Stored>,
+    /// What their levels are called, if the operator chose a system.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub levels: Option<Stored>,
     /// Sets of sectors that were added by name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub own_zones: Option<Stored>,
@@ -84,6 +87,7 @@ impl Reference {
     pub fn files(&self) -> impl Iterator<Item = &Stored> {
         [
             &self.zones,
+            &self.levels,
             &self.own_zones,
             &self.postcodes,
             &self.countries,

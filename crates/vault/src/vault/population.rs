@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use reference::{AgeBand, Gender, Geography, Level, Sector};
+use reference::{AgeBand, Gender, Geography, Level, Sector, paged};
 use serde::{Deserialize, Serialize};
 
 use super::batch::Batch;
@@ -52,18 +52,24 @@ pub struct Census {
 /// A zone of a census.
 #[derive(Clone, Debug)]
 pub struct Zone {
-    /// Its sectors by number, each with its share of the zone's postcodes.
+    /// Its sectors by number, each with its share of the zone's postcodes. The list is [`paged`]: read it with
+    /// [`Self::members`].
     pub sectors: Vec<(u16, f64)>,
     /// Adult residents of each group; an attribute that the census lacks is `None`.
     pub groups: Vec<(Option<Gender>, Option<AgeBand>, f64)>,
 }
 
 impl Zone {
-    fn of<'land>(members: impl Iterator<Item = (u16, &'land Sector)>) -> Self {
+    /// The positions of its sectors, each with its share.
+    pub fn members(&self) -> impl Iterator<Item = (usize, f64)> {
+        paged::read(self.sectors.iter().copied())
+    }
+
+    fn of<'land>(members: impl Iterator<Item = (usize, &'land Sector)>) -> Self {
         let members: Vec<_> = members.collect();
         let whole: f64 = members.iter().map(|it| f64::from(it.1.postcodes)).sum();
         let share = |it: &Sector| f64::from(it.postcodes) / whole.max(1.0);
-        let sectors = members.into_iter().map(|(at, it)| (at, share(it))).collect();
+        let sectors = paged::write(members.into_iter().map(|(at, it)| (at, share(it))));
         Self { sectors, groups: Vec::new() }
     }
 }
@@ -85,30 +91,33 @@ impl Population {
         Ok(Self { level, groups: kept.into_iter().map(group).collect(), hash: hash.to_owned() })
     }
 
-    /// The sectors of one of its zones; levels may share a code.
-    fn sectors_of<'land>(
-        &self,
-        code: &str,
-        geography: &'land Geography,
-    ) -> impl Iterator<Item = (u16, &'land Sector)> + use<'land> {
-        let own = self.level.and_then(|level| Some((level, geography.zone_in(level, code)?)));
-        let zone = own.or_else(|| geography.zone(code));
-        // A census by sector would otherwise search all sectors for each.
-        let (one, many): (Vec<_>, Vec<_>) = zone.into_iter().partition(|it| it.0 == Level::Sector);
-        let sector =
-            move |(_, at): (Level, u16)| Some((at, geography.sectors.get(usize::from(at))?));
-        let members = many.into_iter().flat_map(move |(level, at)| geography.sectors_of(level, at));
-        one.into_iter().filter_map(sector).chain(members)
+    /// Each code of its zones with their sectors; levels may share a code.
+    fn sectors(&self, geography: &Geography) -> BTreeMap<&str, Vec<usize>> {
+        let (mut members, mut all) = (BTreeMap::new(), BTreeMap::new());
+        for (code, ..) in self.groups.keys() {
+            all.entry(code.as_str()).or_insert_with(|| {
+                let mut levels = self.level.into_iter().chain(Level::ALL);
+                let zone = levels.find_map(|it| Some((it, geography.position(it, code)?)));
+                let own = |(level, at): (Level, usize)| {
+                    members.entry(level).or_insert_with(|| geography.members(level))[at].clone()
+                };
+                zone.map(own).unwrap_or_default()
+            });
+        }
+        all
     }
 
     /// The census as public facts by sector: each zone with its sectors and groups.
     #[must_use]
     pub fn census(&self, geography: &Geography) -> Census {
-        let mut zones = BTreeMap::<&str, Zone>::new();
+        let sector = |at: usize| Some((at, geography.sectors.get(at)?));
+        let zones = self.sectors(geography).into_iter();
+        let mut zones: BTreeMap<&str, Zone> =
+            zones.map(|it| (it.0, Zone::of(it.1.into_iter().filter_map(sector)))).collect();
         for ((code, gender, band), people) in &self.groups {
-            let zone =
-                zones.entry(code).or_insert_with(|| Zone::of(self.sectors_of(code, geography)));
-            zone.groups.push((*gender, *band, float(*people)));
+            if let Some(zone) = zones.get_mut(code.as_str()) {
+                zone.groups.push((*gender, *band, float(*people)));
+            }
         }
         Census { hash: self.hash.clone(), zones: zones.into_values().collect() }
     }
@@ -119,8 +128,8 @@ impl Population {
         let mut sectors = vec![0.0; geography.sectors.len()];
         for zone in self.census(geography).zones {
             let people: f64 = zone.groups.iter().map(|it| it.2).sum();
-            for (at, share) in zone.sectors {
-                if let Some(sector) = sectors.get_mut(usize::from(at)) {
+            for (at, share) in zone.members() {
+                if let Some(sector) = sectors.get_mut(at) {
                     *sector += people * share;
                 }
             }
@@ -148,9 +157,11 @@ impl Population {
     /// Adult residents of each region, by its number.
     #[must_use]
     pub fn by_region(&self, geography: &Geography) -> BTreeMap<u16, u64> {
-        let mut regions = BTreeMap::new();
+        let (mut regions, sectors) = (BTreeMap::new(), self.sectors(geography));
         for ((code, ..), people) in &self.groups {
-            if let Some((_, sector)) = self.sectors_of(code, geography).next() {
+            if let Some(sector) =
+                sectors[code.as_str()].first().and_then(|it| geography.sectors.get(*it))
+            {
                 *regions.entry(sector.region).or_default() += people;
             }
         }

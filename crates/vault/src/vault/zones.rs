@@ -1,14 +1,16 @@
-//! The operator's own zones as the vault keeps them: `reference/zones-<digest>.csv`.
+//! The operator's own zones as the vault keeps them: `reference/zones-<digest>.csv`, and `levels-<digest>.csv`
+//! if their levels have names of their own.
 
 use std::fmt::Write;
 use std::path::Path;
+use std::sync::{Arc, Mutex, PoisonError};
 
-use reference::{Geography, Ring, Zone};
+use reference::{Geography, Level, LevelName, Levels, Ring, System, Zone};
 use serde::{Deserialize, Serialize};
 
 use super::batch::Batch;
-use super::facts;
 use super::manifest::{Stored, damaged};
+use super::{Vault, facts};
 use error::Result;
 
 /// A zone as the vault keeps it.
@@ -60,9 +62,81 @@ fn keep(zone: &Zone) -> Kept {
 /// # Errors
 /// `F10` when the file is damaged.
 pub fn read(path: &Path) -> Result<Geography> {
+    of_levels(path, Levels::default())
+}
+
+fn of_levels(path: &Path, levels: Levels) -> Result<Geography> {
     let broken = || damaged(path, "the zones cannot be read");
     let zones = facts::read::<Kept>(path)?.into_iter().map(kept).collect::<Option<Vec<_>>>();
-    Geography::of_zones(&zones.ok_or_else(broken)?).map_err(|_| broken())
+    Geography::of_checked(levels, &zones.ok_or_else(broken)?).map_err(|_| broken())
+}
+
+/// A level as the vault keeps it.
+#[derive(Serialize, Deserialize)]
+struct KeptLevel {
+    system: System,
+    role: String,
+    name: String,
+    label: String,
+    plural: String,
+}
+
+/// Writes the names of levels into a batch.
+///
+/// # Errors
+/// A fault when the file cannot be written.
+pub fn write_levels(batch: &Batch, levels: &Levels) -> Result<Stored> {
+    let kept = Level::ALL.into_iter().map(|it| KeptLevel {
+        system: levels.system(),
+        role: it.to_string(),
+        name: levels.name(it).to_owned(),
+        label: levels.label(it).to_owned(),
+        plural: levels.plural(it).to_owned(),
+    });
+    facts::write(batch, "levels", kept)
+}
+
+fn read_levels(path: &Path) -> Result<Levels> {
+    let kept: Vec<KeptLevel> = facts::read(path)?;
+    let system = kept.first().map(|it| it.system).unwrap_or_default();
+    let named = |KeptLevel { role, name, label, plural, .. }| {
+        Some((role.parse().ok()?, LevelName { name, label, plural }))
+    };
+    Ok(Levels::new(system, kept.into_iter().filter_map(named)))
+}
+
+/// The geography that was read last, by the digests of its files: a command asks for it many times.
+static LAST: Mutex<Option<(Files, Arc<Geography>)>> = Mutex::new(None);
+
+type Files = [Option<Stored>; 2];
+
+impl Vault {
+    /// The names of the geography's levels in SQL and files, without reading its zones.
+    ///
+    /// # Errors
+    /// `F10` when their file is damaged.
+    pub fn levels(&self) -> Result<Levels> {
+        let stored = self.manifest.reference.levels.as_ref();
+        stored.map_or_else(|| Ok(Levels::default()), |it| read_levels(&self.whole(it)?))
+    }
+
+    /// The geography that its numbers point into: the operator's own, or the built-in one.
+    ///
+    /// # Errors
+    /// `F10` when the stored zones are damaged.
+    pub fn geography(&self) -> Result<Arc<Geography>> {
+        let reference = &self.manifest.reference;
+        let Some(stored) = &reference.zones else { return Ok(Arc::clone(Geography::built_in())) };
+        let (path, levels) = (self.whole(stored)?, self.levels()?);
+        let files = [reference.zones.clone(), reference.levels.clone()];
+        let mut last = LAST.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((_, known)) = last.as_ref().filter(|it| it.0 == files) {
+            return Ok(Arc::clone(known));
+        }
+        let geography = Arc::new(of_levels(&path, levels)?);
+        *last = Some((files, Arc::clone(&geography)));
+        Ok(geography)
+    }
 }
 
 fn kept(kept: Kept) -> Option<Zone> {

@@ -126,7 +126,7 @@ impl Homes {
     fn spread(&mut self, census: &Census) {
         for zone in &census.zones {
             let is_known = |at: usize| self.all.get(at).is_some_and(Option::is_some);
-            let known = zone.sectors.iter().map(|it| (usize::from(it.0), it.1));
+            let known = zone.members();
             let known: Vec<(usize, f64)> = known.filter(|it| is_known(it.0)).collect();
             let covered: f64 = known.iter().map(|it| it.1).sum();
             for &(gender, band, people) in &zone.groups {
@@ -198,10 +198,9 @@ impl Table<'_> {
 /// The sectors of each label of a dimension of places.
 pub(super) fn sectors_by_label(codes: &Codes, dimension: Dimension) -> BTreeMap<&str, Vec<usize>> {
     if dimension.is_zone() {
-        let sectors = |all: &[u16]| all.iter().copied().map(usize::from).collect();
         return codes
             .zones(dimension)
-            .map(|it| (it.1.name.as_str(), sectors(&it.1.sectors)))
+            .map(|it| (it.1.name.as_str(), it.1.members().collect()))
             .collect();
     }
     let (list, mut all) = (codes.list(dimension), BTreeMap::<&str, Vec<usize>>::new());
@@ -257,8 +256,8 @@ fn expected(codes: &Codes, census: &Census) -> Vec<Option<ByGroup>> {
                 adults[at] += people * usual[at] / sum(&usual, own);
             }
         }
-        for (sector, share) in &zone.sectors {
-            if let Some(own) = all.get_mut(usize::from(*sector)) {
+        for (sector, share) in zone.members() {
+            if let Some(own) = all.get_mut(sector) {
                 *own = Some(adults.map(|it| it * share.max(TRACE)));
             }
         }

@@ -10,7 +10,7 @@ use std::ops::Range;
 
 use super::clock::Clock;
 use super::places::Places;
-use super::{Ground, Piece, Sighting, serves};
+use super::{Ground, Piece, Sighting, Spot, serves};
 use crate::count::person::Person;
 use vault::stay::HOUR_STEPS;
 
@@ -25,7 +25,7 @@ pub struct Anchor {
     pub(super) place: usize,
     pub(super) mast: u32,
     /// The person's sector at it.
-    pub sector: u16,
+    pub sector: Spot,
 }
 
 /// Where a person lives and works, as far as sightings show it.
@@ -36,7 +36,7 @@ pub struct Anchors {
     /// The place of work or study.
     pub work: Option<Anchor>,
     /// The home sector of the customer record.
-    pub(super) address: u16,
+    pub(super) address: Spot,
     is_firm: bool,
 }
 
@@ -88,10 +88,10 @@ impl Anchors {
         for sighting in sightings {
             sighting.place.inspect(|it| hours[*it].add(sighting, ground, clock));
         }
-        let (address, network) = (person.sector, &ground.network);
+        let (address, network) = (ground.spot(vault::sectors::position(person.sector)), &ground.network);
         let anchor = |place: usize| {
             let mast = places.mast(place);
-            Some(Anchor { place, mast, sector: network.sector(mast, person.token)? })
+            Some(Anchor { place, mast, sector: ground.drawn(mast, person.token)? })
         };
         let seen = || (0..hours.len()).filter(|it| hours[*it].as_home > 0);
         let home = seen().min_by_key(|it| {
@@ -125,13 +125,13 @@ impl Anchors {
     }
 
     /// The sector of the night home, or else of the customer record.
-    pub(super) fn home_sector(&self) -> u16 {
+    pub(super) fn home_sector(&self) -> Spot {
         self.home.map_or(self.address, |it| it.sector)
     }
 
     /// The position of the person in the code list of `home_agreement`.
     pub(super) fn agreement(&self, ground: &Ground) -> u8 {
-        let sector = |number: u16| ground.geography.sectors.get(usize::from(number));
+        let sector = |spot: Spot| ground.sector(spot);
         match (self.firm_home().and_then(|it| sector(it.sector)), sector(self.address)) {
             (None, _) => 0,
             (_, None) => 1,

@@ -72,12 +72,12 @@ pub(super) fn inbound(
 ) {
     let piece = |(day, it): (Day, Segment)| {
         let (sector, Segment { start, mast, kind, .. }) =
-            (ground.network.sector(it.mast, token)?, it);
+            (ground.drawn(it.mast, token)?, it);
         Some(Piece { day, start, end: it.end(), mast, sector, kind, is_arrival: false })
     };
     let mut pieces: Vec<Piece> = segments.filter_map(piece).collect();
     join_over_midnight(&mut pieces, &ground.network);
-    let span = |it: &Piece| Span::new(it.day, [it.start, it.end], Some(it.sector), it.is_stay());
+    let span = |it: &Piece| Span::new(it.day, [it.start, it.end], Some(it.sector.short), it.is_stay());
     let spans: Vec<Span> = pieces.iter().map(span).collect();
     rows.extend(
         journeys(&spans, &INBOUND, tally)

@@ -4,12 +4,15 @@
 //! sectors of its mast's tile. (2) Two homes are one place if their Dice overlap is a half or more. (3) The home of a
 //! half-year is the latest of those that are one place with most of its months, of which three need a home. (4) A person
 //! whose two homes are two places, in two local authorities, has one row.
+//! In a wide geography, districts take the place of sectors.
 //! Guarantee: a person who is missing in any of the twelve months has no row. So adding a person to one month adds one row at
 //! most, and changes no other. Proof: ../tally.md. Source: products §11; Eurostat multimno, internal migration.
 
 use std::cmp::Reverse;
 
 use publication::dimension::Role;
+
+use reference::Mast;
 
 use super::Ground;
 use super::anchors::Anchors;
@@ -28,13 +31,15 @@ const NO_HOME: Home = [NO_SECTOR; TILE_SECTORS];
 pub(super) fn home(anchors: &Anchors, ground: &Ground) -> Home {
     let mut home = NO_HOME;
     let Some(anchor) = anchors.firm_home() else { return home };
-    home[0] = anchor.sector;
+    home[0] = anchor.sector.short;
     if anchor.sector != anchors.address {
-        let mut shares =
-            ground.network.mast(anchor.mast).map(|it| it.shares.clone()).unwrap_or_default();
-        shares.sort_by_key(|it| (Reverse(it.weight), it.sector));
-        let others = shares.iter().map(|it| it.sector).filter(|it| *it != anchor.sector);
-        home[1..].iter_mut().zip(others).for_each(|(to, sector)| *to = sector);
+        let mut shares: Vec<_> = ground.network.mast(anchor.mast).into_iter().flat_map(Mast::sectors).collect();
+        shares.sort_by_key(|it| (Reverse(it.1), it.0));
+        for short in shares.into_iter().map(|it| ground.spot(it.0).short) {
+            if !home.contains(&short) && let Some(free) = home.iter_mut().find(|it| **it == NO_SECTOR) {
+                *free = short;
+            }
+        }
     }
     home
 }
@@ -56,7 +61,7 @@ pub(super) fn row(
     let months: Vec<Home> = months.into_iter().collect::<Option<_>>()?;
     let (after, before) = months.split_at(MONTHS / 2);
     let (before, after) = (usual(before)?, usual(after)?);
-    let lad = |home: Home| ground.geography.sectors.get(usize::from(home[0])).map(|it| it.lad);
+    let lad = |home: Home| ground.geography.of_short(home[0]).map(|it| it.lad);
     let has_moved = !are_one_place(&before, &after) && lad(before) != lad(after);
     has_moved.then(|| {
         DerivedRow::default().at(Role::Origin, before[0]).at(Role::Destination, after[0]).pack()

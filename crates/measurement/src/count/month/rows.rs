@@ -133,7 +133,7 @@ impl Life<'_> {
     /// The band of the distance from the address to the middle of a district.
     fn ring(&self, district: u16) -> u8 {
         let land = &self.ground.geography;
-        let home = land.sectors.get(usize::from(self.anchors.address));
+        let home = self.ground.sector(self.anchors.address);
         let ends = home.zip(land.districts.get(usize::from(district)));
         ends.and_then(|(home, it)| ring(Point::new(home.lat, home.lon), Point::new(it.lat, it.lon)))
             .unwrap_or(NO_RING)
@@ -142,15 +142,15 @@ impl Life<'_> {
     /// Appends a packed row for each ordered pair of places with a stay; a place is a district's part in one authority.
     pub fn pairs(&self, places: &mut Vec<(u32, u32)>, rows: &mut Vec<u64>) {
         let place = |it: &Piece| {
-            let own = self.ground.geography.sectors.get(usize::from(it.sector))?;
-            Some((u32::from(own.district) << 16 | u32::from(own.lad), u32::from(it.sector)))
+            let own = self.ground.sector(it.sector)?;
+            Some((u32::from(own.district) << 16 | u32::from(own.lad), u32::from(it.sector.short)))
         };
         places.clear();
         places.extend(self.all_stays().filter_map(place));
         places.sort_unstable();
         places.dedup_by_key(|it| it.0);
         let sectors = || places.iter().take(PAIRED_MAX).filter_map(|it| u16::try_from(it.1).ok());
-        let pair = |one, other| {
+        let pair = |one: u16, other: u16| {
             DerivedRow::default().at(Role::Present, one).at(Role::AlsoIn, other).pack()
         };
         rows.extend(sectors().flat_map(|one| sectors().map(move |other| pair(one, other))));
@@ -180,6 +180,18 @@ impl Life<'_> {
     /// The trips: from the end of a stay to the start of the next, at another place.
     pub fn trips(&self) -> impl Iterator<Item = DerivedRow> {
         self.ways().filter_map(|(from, to)| self.trip(from, to))
+    }
+
+    /// Appends their packed rows; where a plan names zones, one for each zone at either end.
+    pub fn append_trips(&self, rows: &mut Vec<u64>) {
+        let zones = &self.ground.zones;
+        for (from, to) in self.ways() {
+            let Some(trip) = self.trip(from, to) else { continue };
+            for &origin in zones.at(0, &from.sector) {
+                let row = |&end: &u16| trip.at(Role::Origin, origin).at(Role::Destination, end).pack();
+                rows.extend(zones.at(1, &to.sector).iter().map(row));
+            }
+        }
     }
 
     /// The same rows, packed, which add the kilometres between their masts.
@@ -233,8 +245,8 @@ impl Life<'_> {
             |it: &Piece| Some((self.ground.network.point(it.mast)?, f64::from(it.steps())));
         let radius = Point::gyration_m(self.all_stays().filter_map(weighted));
         let row = DerivedRow::default()
-            .at(Role::NightHome, self.anchors.home.map_or(NO_SECTOR, |it| it.sector))
-            .at(Role::Workplace, self.anchors.work.map_or(NO_SECTOR, |it| it.sector))
+            .at(Role::NightHome, self.anchors.home.map_or(NO_SECTOR, |it| it.sector.short))
+            .at(Role::Workplace, self.anchors.work.map_or(NO_SECTOR, |it| it.sector.short))
             .banded(D::DaysAway, away)
             .banded(D::TripsADay, trips.round())
             .banded(D::Radius, radius);
@@ -252,7 +264,7 @@ impl Life<'_> {
     /// What the district of a piece is to the person; a stay at the home or workplace counts as such in any district.
     fn segment(&self, piece: &Piece) -> u8 {
         let (anchors, ground) = (&self.anchors, self.ground);
-        let is_in = |sector: u16| ground.district(sector) == ground.district(piece.sector);
+        let is_in = |sector| ground.district(sector) == ground.district(piece.sector);
         if is_in(anchors.home_sector()) || anchors.is_home(piece, ground) {
             RESIDENT
         } else if anchors.work.is_some_and(|it| is_in(it.sector)) || anchors.is_work(piece, ground)

@@ -83,7 +83,7 @@ fn derived(
     // Somebody else first: nothing of one person may remain for the next.
     let other = segments("0:00-9:00@15 >9:05-9:10@12 9:30-24:00@9");
     let others = vec![&other[..]; days.len()];
-    month.of(Person { sector: sector(15), ..person }, &others).append(
+    month.of(Person { sector: sector(15).into(), ..person }, &others).append(
         &deriver,
         &[],
         &mut Vec::new(),
@@ -97,7 +97,7 @@ fn derived(
 /// The rows of a person with an address at mast `home`, whose days begin on Thursday, 1 October, or on `first`.
 fn rows_from(first: i8, view: View, home: u16, days: &[&str]) -> Vec<u64> {
     let days: Vec<Vec<StayRow>> = days.iter().map(|it| segments(it)).collect();
-    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(home), unseen: 0 };
+    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(home).into(), unseen: 0 };
     derived(&ground((first..).take(days.len())), view, person, &days).0
 }
 
@@ -270,7 +270,7 @@ fn departures_are_drawn_within_the_silence_and_stays_fill_the_rest_of_the_day() 
     let (mut month, day) = (Month::new(ground(1..2)), segments("0:00-5:00@0 12:00-24:00@6"));
     let mut hours = [0; 24];
     for token in 0..1_000 {
-        let person = Person { token, gender: 0, age_band: 0, sector: sector(0), unseen: 0 };
+        let person = Person { token, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
         let days = [&day[..]];
         let mut lived = month.of(person, &days);
         let ([&[trip], stays], _) = lived.trips_and_stays(false) else { panic!("one trip") };
@@ -290,7 +290,7 @@ fn nobody_is_placed_more_than_three_days_from_a_sighting_and_no_trip_crosses_suc
         rows(View::Present, 0, &month).into_iter().step_by(24).map(|it| time(it).0).collect();
     assert_eq!(days, [1, 2, 3, 4, 5, 6, 7, 12, 13, 14, 15, 16, 17, 18]);
     let days = ["0:00-24:00@0", "0:00-24:00@6"].map(segments);
-    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0), unseen: 0 };
+    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
     let trips =
         |loaded: [i8; 2]| derived(&ground(loaded.into_iter()), View::Trip, person, &days).0.len();
     assert_eq!([[1, 2], [1, 3]].map(trips), [1, 0]);
@@ -360,7 +360,7 @@ fn a_person_is_new_in_a_district_with_one_day_and_has_returned_with_two() {
 fn a_ring_is_the_distance_from_the_address_to_the_middle_of_the_district() {
     let land = Geography::built_in();
     let ring = |home: &str| {
-        let sector = land.sector_index(home).unwrap_or(NO_SECTOR);
+        let sector = land.sector_index(home).unwrap_or(NO_SECTOR).into();
         let day = segments("10:00-11:00@0");
         let person = Person { token: 7, gender: 0, age_band: 0, sector, unseen: 0 };
         part(derived(&ground(3..4), View::Stay, person, &[day]).0[0], D::HomeDistance)
@@ -373,7 +373,7 @@ fn a_ring_is_the_distance_from_the_address_to_the_middle_of_the_district() {
 fn kilometres_are_those_between_the_masts() {
     let (ground, mut found) = (ground(1..2), Vec::new());
     let deriver = Deriver { view: View::Trip, in_kilometres: true, ground: (*ground).clone() };
-    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0), unseen: 0 };
+    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
     let day = segments(COMMUTE);
     Month::new(ground).of(person, &[&day]).append(&deriver, &[], &mut found);
     assert_eq!(found.iter().map(|it| it & 0x7ff).collect::<Vec<_>>(), [12, 6, 18]);
@@ -397,7 +397,7 @@ fn present(day: u8, runs: &[(std::ops::RangeInclusive<u8>, u16)]) -> Vec<u64> {
 #[test]
 fn the_present_population_has_the_segment_of_its_district() {
     let ground = Ground { has_segments: true, ..Arc::into_inner(ground(1..2)).unwrap() };
-    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0), unseen: 0 };
+    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
     let (found, _) = derived(&Arc::new(ground), View::Present, person, &[segments(COMMUTE)]);
     assert_eq!([3, 12, 18, 22].map(|hour| part(found[hour], D::Segment)), [0, 1, 2, 0]);
 }
@@ -442,12 +442,12 @@ fn a_day_without_an_event_is_spent_at_home() {
 fn a_zone_has_a_row_for_each_time_in_it_and_zones_may_overlap() {
     // Zone 0 has the masts 3 and 6; zone 1 has 6 and 9; zone 2 has 3 and 12.
     let members = [(3, vec![0, 2]), (6, vec![0, 1]), (9, vec![1]), (12, vec![2])];
-    let members = members.into_iter().map(|(mast, zones)| (sector(mast), zones)).collect();
+    let members = members.into_iter().map(|(mast, zones)| (sector(mast).into(), zones)).collect();
     let mut ground = Arc::into_inner(ground(1..2)).unwrap();
     ground.zones = Zones([Some(members), None]);
     let (ground, person) = (
         Arc::new(ground),
-        Person { token: 7, gender: 0, age_band: 0, sector: sector(0), unseen: 0 },
+        Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 },
     );
     let day = segments(&COMMUTE.replace("19:00-24:00@0", "18:50-19:25@12 19:50-24:00@0"));
     let rows = |view| derived(&ground, view, person, std::slice::from_ref(&day)).0;
@@ -514,7 +514,7 @@ fn a_journey_abroad_ends_at_home_or_after_three_silent_days() {
 
 #[test]
 fn a_day_of_an_earlier_format_has_spells_estimated_from_its_segments() {
-    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0), unseen: 0 };
+    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
     let seen = |day: &[StayRow]| derived(&ground(1..2), View::Trip, person, &[day.to_vec()]).1;
     // Three segments begin by day, two of them within a spell. A quarter of the day is covered.
     let mut day = segments("?3:00-3:10@0 ?8:00-8:10@4 ?8:20-8:30@8 12:00-16:00@8");

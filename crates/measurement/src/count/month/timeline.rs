@@ -11,7 +11,7 @@ use super::places::Places;
 use super::visits::{Inference, Visit};
 use super::ways::Ways;
 use super::{Days, Ground, Piece, spells};
-use crate::count::derived_row::NO_SECTOR;
+use super::Spot;
 use crate::count::person::Person;
 use vault::stay::{ABROAD, SegmentKind, StayRow};
 
@@ -148,7 +148,7 @@ fn append_passes(
         visit.is_none_or(|visit| visit.place != it.place || visit.start > it.start)
     };
     pieces.extend(sightings.iter().filter(is_pass).map(|it| {
-        let sector = of.ground.network.sector(it.mast, of.token).unwrap_or(NO_SECTOR);
+        let sector = of.ground.drawn(it.mast, of.token).unwrap_or(Spot::NONE);
         piece(of, it.day, &(it.start..it.end), (it.mast, sector, it.kind))
     }));
 }
@@ -157,12 +157,12 @@ fn append_passes(
 fn append_stays((visits, until): (&[Visit], usize), of: &Inference<'_>, pieces: &mut Vec<Piece>) {
     let mut has_stayed = false;
     for visit in visits {
-        let at = visit.place.map_or((ABROAD, NO_SECTOR, SegmentKind::Abroad), |place| {
+        let at = visit.place.map_or((ABROAD, Spot::NONE, SegmentKind::Abroad), |place| {
             let (mast, home) =
                 (of.places.mast(place), of.anchors.home.filter(|it| it.place == place));
             let sector =
-                home.map(|it| it.sector).or_else(|| of.ground.network.sector(mast, of.token));
-            (mast, sector.unwrap_or(NO_SECTOR), SegmentKind::Stay)
+                home.map(|it| it.sector).or_else(|| of.ground.drawn(mast, of.token));
+            (mast, sector.unwrap_or(Spot::NONE), SegmentKind::Stay)
         });
         let (steps, first) = (visit.start..visit.end, pieces.len());
         pieces.extend(
@@ -180,7 +180,7 @@ fn piece(
     of: &Inference<'_>,
     day: usize,
     steps: &Range<usize>,
-    (mast, sector, kind): (u32, u16, SegmentKind),
+    (mast, sector, kind): (u32, Spot, SegmentKind),
 ) -> Piece {
     let (first, day) = (of.clock.first(day), of.ground.days[day]);
     let [start, end] = [steps.start, steps.end].map(|it| {

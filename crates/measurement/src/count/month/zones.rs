@@ -9,13 +9,12 @@ use std::collections::BTreeMap;
 use publication::dimension::{Dimension, Role};
 use serde::{Deserialize, Serialize};
 
-use super::Piece;
+use super::{Piece, Spot};
 use super::rows::{Life, PASSER, RESIDENT, VISIT_GAP_STEPS_MAX, VISITOR, WORKER, row_of_time};
-use crate::count::derived_row::DerivedRow;
 use planning::plan::PrivatePlan;
 
 /// The zones that have each sector.
-type Members = BTreeMap<u16, Vec<u16>>;
+type Members = BTreeMap<usize, Vec<u16>>;
 
 /// The zones of the first and the second place of a row; `None` where a plan reads the sector.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -29,8 +28,8 @@ impl Zones {
             let (mut members, mut first) = (Members::new(), None);
             for (number, zone) in plan.zones(dimension) {
                 let number = if is_grouped { number } else { *first.get_or_insert(number) };
-                for sector in &zone.sectors {
-                    let own = members.entry(*sector).or_default();
+                for sector in zone.members() {
+                    let own = members.entry(sector).or_default();
                     own.extend((own.last() != Some(&number)).then_some(number));
                 }
             }
@@ -46,19 +45,10 @@ impl Zones {
     }
 
     /// What stands for a sector at one of a row's two places: itself, or its zones.
-    pub fn at<'own>(&'own self, place: usize, sector: &'own u16) -> &'own [u16] {
+    pub fn at<'own>(&'own self, place: usize, sector: &'own Spot) -> &'own [u16] {
         match &self.0[place] {
-            Some(members) => members.get(sector).map_or(&[], Vec::as_slice),
-            None => std::slice::from_ref(sector),
-        }
-    }
-
-    /// Appends the packed rows of a trip.
-    pub fn append_trip(&self, trip: DerivedRow, rows: &mut Vec<u64>) {
-        let ends = [Role::Origin, Role::Destination].map(|it| trip.place(it));
-        for &from in self.at(0, &ends[0]) {
-            let row = |&to| trip.at(Role::Origin, from).at(Role::Destination, to).pack();
-            rows.extend(self.at(1, &ends[1]).iter().map(row));
+            Some(members) => members.get(&sector.position()).map_or(&[], Vec::as_slice),
+            None => std::slice::from_ref(&sector.short),
         }
     }
 }
@@ -94,7 +84,7 @@ impl Life<'_> {
     /// What a zone is to the person during a piece; a stay at the home or workplace counts as such in any zone.
     pub(super) fn segment_in(&self, zone: u16, piece: &Piece) -> u8 {
         let (anchors, ground) = (&self.anchors, self.ground);
-        let is_in = |sector: u16| ground.zones.at(0, &sector).contains(&zone);
+        let is_in = |sector: Spot| ground.zones.at(0, &sector).contains(&zone);
         if is_in(anchors.home_sector()) || piece.is_stay() && anchors.is_home(piece, ground) {
             RESIDENT
         } else if anchors.work.is_some_and(|it| is_in(it.sector))

@@ -1,0 +1,72 @@
+//! A product's file may name the levels of places as its geography does, or by their roles.
+
+use std::borrow::Cow;
+use std::fs;
+use std::path::Path;
+
+use error::{Result, io_error};
+use reference::Levels;
+
+use super::file::PolicyFile;
+
+/// A product's file with roles in its lists of dimensions. Its lines keep their numbers.
+pub(super) fn plain(text: &str, levels: &Levels) -> String {
+    renamed(text, &["rows", "by"], |it| levels.plain(it))
+}
+
+/// Gives the tables and dimensions of a new policy the names of a geography's levels.
+///
+/// # Errors
+/// A fault when a file cannot be read or written; `P06` when the folder has no policy.
+pub fn name_levels(folder: &Path, levels: &Levels) -> Result<()> {
+    let read =
+        |path: &Path| fs::read_to_string(path).map_err(|cause| io_error("read", path, &cause));
+    let main = folder.join("policy.toml");
+    for file in PolicyFile::parse(&main, &read(&main)?)?.products.values() {
+        let path = folder.join(file);
+        let text = renamed(&read(&path)?, &["rows", "by", "name"], |it| levels.own(it));
+        fs::write(&path, text).map_err(|cause| io_error("write", &path, &cause))?;
+    }
+    Ok(())
+}
+
+/// TOML with other strings in the values of some keys.
+fn renamed(
+    text: &str,
+    keys: &[&str],
+    rename: impl for<'own> Fn(&'own str) -> Cow<'own, str>,
+) -> String {
+    let (mut out, mut key, mut rest) = (String::new(), "", text);
+    while let Some(at) = rest.find(['=', '#', '"', '\'']) {
+        let (before, mark) = (&rest[..at], &rest[at..=at]);
+        out.push_str(&rest[..=at]);
+        rest = &rest[at + 1..];
+        if mark == "=" {
+            key = before.trim_end().rsplit([' ', '\t', '\n', '{', ',']).next().unwrap_or_default();
+            continue;
+        }
+        let end = rest.find(if mark == "#" { "\n" } else { mark }).unwrap_or(rest.len());
+        let is_renamed = mark != "#" && keys.contains(&key);
+        out.push_str(&if is_renamed { rename(&rest[..end]) } else { rest[..end].into() });
+        let after = rest.len().min(end + 1);
+        out.push_str(&rest[end..after]);
+        rest = &rest[after..];
+    }
+    out + rest
+}
+
+#[cfg(test)]
+mod tests {
+    use reference::Hexagons;
+
+    #[test]
+    fn only_dimensions_get_their_roles() {
+        let text = |of: &str| {
+            format!(
+                "purpose = \"h3_9\" # it's by = [\"h3_9\"]\ntables = [{{ name = \"h3_9\", by = [\n  'day', # \"\n  \"{of}\"] }}]"
+            )
+        };
+        let levels = Hexagons::new(&[9]).unwrap().levels();
+        assert_eq!(super::plain(&text("origin_h3_6"), &levels), text("origin_lad"));
+    }
+}
