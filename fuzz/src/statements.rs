@@ -3,10 +3,8 @@
 
 #![no_main]
 
-// Readers of the server name the engine, and the crates of errors and of questions.
-extern crate self as engine;
+// The readers name the crate of errors.
 extern crate self as error;
-extern crate self as query;
 
 use datafusion::sql::sqlparser::parser::Parser;
 use libfuzzer_sys::fuzz_target;
@@ -38,7 +36,6 @@ pub mod size;
 mod walk;
 
 pub use heading::names;
-pub use size::check_text;
 pub use walk::{walk, walk_mut};
 
 pub mod rule {
@@ -70,23 +67,11 @@ pub mod view {
     ];
 }
 
-mod catalog {
-    pub const NO_SQL: &str = "";
-}
-
-mod mirror {
-    pub fn quoted(name: &str) -> String {
-        format!("\"{}\"", name.replace('"', "\"\""))
-    }
-}
-
-#[path = "../../crates/server/src/postgres/around.rs"]
+#[path = "../../crates/query/src/split/around.rs"]
 mod around;
-#[path = "../../crates/server/src/postgres/edges.rs"]
+#[path = "../../crates/query/src/split/edges.rs"]
 mod edges;
-#[path = "../../crates/server/src/pieces.rs"]
-mod pieces;
-#[path = "../../crates/server/src/postgres/text.rs"]
+#[path = "../../crates/query/src/split/text.rs"]
 mod text;
 
 fuzz_target!(|data: &[u8]| {

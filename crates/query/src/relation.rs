@@ -26,10 +26,10 @@ use super::parameters::has_parameter;
 use super::predicate::{self, conjuncts};
 use super::refusal::{carry, uncarry};
 use super::rule::{computation, identity, join, set_operation, subquery};
-use super::split::{people, reaches_rows};
 use super::tables::{PublicList, public_list, view};
 use super::view::{self, Meaning, Source};
 use crate::error::{Error, Result};
+use crate::reach::{people, reaches_rows};
 
 /// The rows below an aggregate.
 #[derive(Clone, Default)]

@@ -12,7 +12,7 @@ use datafusion::logical_expr::{Aggregate, AggregateUDF, Expr, Filter, LogicalPla
 
 use super::aggregate::is_indicator;
 use super::predicate::{bare, conjuncts};
-use super::split::{people, reaches_rows};
+use crate::reach::{people, reaches_rows};
 
 /// The aggregate with a filter above it, if a condition keeps the groups whose key is in another answer, such as the
 /// ten largest sites. All groups are then measured.

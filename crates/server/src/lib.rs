@@ -20,7 +20,6 @@ pub mod mirror;
 mod numeric;
 mod open_files;
 mod pages;
-mod pieces;
 pub mod postgres;
 mod postmasters;
 mod route;

@@ -8,9 +8,8 @@ use datafusion::sql::sqlparser::tokenizer::Token;
 use engine::{Error, Result};
 use error::Code;
 use query::check_length;
+use query::split::pieces;
 use serde_json::value::RawValue;
-
-use crate::pieces::pieces;
 
 /// Replaces each `?` placeholder with `$1`, `$2` and so on.
 pub fn numbered(sql: &str) -> String {

@@ -21,6 +21,7 @@ use self::locks::{attempt, empty, identify};
 pub use self::maps::places;
 use self::maps::{draw, is_drawn, is_there, kind, views};
 pub use self::recall::{recall, recall_from};
+pub use query::split::quoted;
 
 /// The schema that has everything that was published.
 pub const EVERYTHING: &str = "released";
@@ -356,12 +357,6 @@ fn refused(cause: &tokio_postgres::Error) -> Error {
 fn chain(cause: &dyn std::error::Error) -> String {
     let all = std::iter::successors(Some(cause), |it| it.source());
     all.map(ToString::to_string).collect::<Vec<_>>().join(": ")
-}
-
-/// A name as an identifier.
-#[must_use]
-pub fn quoted(name: &str) -> String {
-    format!("\"{}\"", name.replace('"', "\"\""))
 }
 
 /// A text as a literal.

@@ -2,22 +2,22 @@
 //!
 //! Source: interfaces §8, PostgreSQL 16, chapter 55.
 
-mod around;
+pub(crate) mod answers;
 mod binding;
 pub(crate) mod client;
 mod connection;
 mod copy;
-mod edges;
 mod extended;
 mod handler;
+mod instead;
 mod leaving;
 mod login;
+mod messages;
 mod parameters;
 pub(crate) mod questions;
 mod relay;
 mod session;
 mod statement;
-mod text;
 pub(crate) mod wrong;
 
 use std::hash::{BuildHasher, RandomState};

@@ -7,9 +7,8 @@ use std::ops::ControlFlow;
 
 use datafusion::sql::sqlparser::ast::{Expr, ObjectName, Query, Statement, TableFactor, Visitor};
 use datafusion::sql::sqlparser::tokenizer::Token;
+use query::split::pieces;
 use query::{PROTECTED, RELEASED, Text, may_be_table, read, view};
-
-use crate::pieces::pieces;
 
 /// Whether a text is one statement that reads only the catalog, or nothing.
 pub fn is_of_catalog(text: &Text) -> bool {

@@ -9,9 +9,9 @@ use super::values::written;
 use super::{Leaf, Relation};
 use crate::asking::Asking;
 use crate::error::Result;
+use crate::reach::people;
 use crate::refusal::uncarry;
 use crate::rule::subquery;
-use crate::split::people;
 
 /// A condition with `IN` for `=`, if it compares with a subquery on public lists: both are true for the same rows.
 pub fn as_in(condition: &Expr) -> Cow<'_, Expr> {

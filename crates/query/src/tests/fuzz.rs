@@ -9,9 +9,9 @@ use datafusion::logical_expr::LogicalPlan;
 use fastrand::Rng;
 
 use super::super::planner::Decision;
-use super::super::split::people;
 use super::super::tables::is_slot;
 use super::*;
+use crate::reach::people;
 
 /// The required outcome of a statement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

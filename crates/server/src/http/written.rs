@@ -15,7 +15,7 @@ use query::{for_sheets, sql_type};
 use utoipa::ToSchema;
 
 use crate::numeric::{Digits, is_numeric, rows_with_doubles, with_doubles};
-use crate::postgres::questions::texts;
+use crate::postgres::answers::texts;
 use crate::service::rows::{Answer, Rows};
 
 /// The format of an answer.

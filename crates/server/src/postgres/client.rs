@@ -22,7 +22,7 @@ use pgwire::tokio::server::MaybeTls;
 use postgres_protocol::IsNull;
 use postgres_protocol::message::backend::{DataRowBody, Message, RowDescriptionBody};
 use postgres_protocol::message::frontend;
-use query::{Database, elements, headed};
+use query::{Database, elements, headed, split};
 use tokio::io::AsyncWriteExt;
 use tokio::net::UnixStream;
 use tokio::sync::watch;
@@ -30,10 +30,10 @@ use tokio_postgres::fallible_iterator::FallibleIterator;
 use tokio_postgres::types::Kind;
 
 use super::connection::{CROWDED, found};
+use super::messages::{Messages, said};
 use super::questions::Questions;
-use super::relay::{self, Messages, Relay, said};
+use super::relay::{Relay, opening};
 use super::session;
-use super::statement::split;
 use super::wrong::{INSUFFICIENT_RESOURCES, QUERY_CANCELED};
 use crate::catalog::{FRESH, INTERVALS, RANGES, WEIGHTED, WITHIN};
 use crate::numeric::{exactly, marked};
@@ -123,7 +123,7 @@ pub async fn read(service: &'static Service, asker: &Asker, sql: String) -> Resu
 /// Whether a text is one statement that a PostgreSQL answers. The planner reports other texts, and questions on a
 /// database without people, with its own message.
 fn is_answered_there(asker: &Asker, sql: &str) -> bool {
-    let is_one = split(sql).is_ok_and(|it| it.len() == 1);
+    let is_one = split::statements(sql).is_ok_and(|it| it.len() == 1);
     is_one && (asker.database == Database::Protected || !is_of_people(sql))
 }
 
@@ -165,7 +165,7 @@ impl Session {
             (WEIGHTED, is_on(asker.weighted)),
             (WITHIN, within.as_str()),
         ];
-        let begun = relay::begin(&socket, given.into_iter()).await?;
+        let begun = opening::begin(&socket, given.into_iter()).await?;
         let questions = match asker.database {
             Database::Protected => Some(Questions::new(service, session::Session::new(&asker)?)),
             Database::Released => None,

@@ -32,7 +32,9 @@ use super::handler::Handler;
 use super::leaving::{Ends, Watched};
 use super::login::Startup;
 use super::questions::Questions;
-use super::relay::{self, Begun, Relay, Who};
+use super::relay::opening::Begun;
+use super::relay::requests::Who;
+use super::relay::{Relay, opening};
 use super::session::{Session, database, declared_purpose};
 use super::wrong;
 use crate::guarded::{Guarded, MESSAGE_MOST, STALLED};
@@ -160,7 +162,7 @@ async fn enter(
     });
     let role = role(asker.user.name.as_str());
     let own = [(METADATA_USER, role.as_str()), (METADATA_DATABASE, database.name())];
-    let begun = relay::begin(&postmaster.socket(), own.into_iter().chain(given)).await?;
+    let begun = opening::begin(&postmaster.socket(), own.into_iter().chain(given)).await?;
     let questions = if database == Database::Protected {
         Some(Questions::new(service, Session::of(service, socket)?))
     } else {

@@ -29,13 +29,14 @@ use pgwire::messages::extendedquery::{
     Bind, BindComplete, Close, CloseComplete, Describe, Execute, Parse, ParseComplete,
     TARGET_TYPE_BYTE_PORTAL,
 };
+use query::split;
 
 use super::handler::{
     Handler, Reader, deallocate, fields, go_on, session, show_columns, signed_columns,
 };
 use super::parameters::Values;
 use super::session::Kind;
-use super::statement::{Command, command, split, unread};
+use super::statement::{Command, command, unread};
 use super::wrong;
 use crate::literal::typed;
 
@@ -78,7 +79,7 @@ impl QueryParser for Reader {
     {
         let session = session(self.service, client)?;
         let reading = self.service.text(&session.asker()).await;
-        let mut texts = split(sql).map_err(|cause| wrong::of_ours(&cause))?;
+        let mut texts = split::statements(sql).map_err(|cause| wrong::of_ours(&cause))?;
         let Some(text) = texts.pop() else { return Ok(None) };
         // Several statements are not prepared as one: the planner says so.
         let command = if texts.is_empty() { command(&text) } else { Ok(unread(sql)) };

@@ -23,11 +23,11 @@ use pgwire::messages::data::DataRow;
 use pgwire::messages::response::TransactionStatus;
 use pgwire::messages::simplequery::Query;
 use pgwire::types::format::FormatOptions;
-use query::{heading, times_as_text};
+use query::{heading, split, times_as_text};
 
 use super::parameters::Values;
 use super::session::{Kind, Session};
-use super::statement::{Command, command, split};
+use super::statement::{Command, command};
 use super::{copy, wrong};
 use crate::catalog::signed as signed_type;
 use crate::literal::written_into;
@@ -363,7 +363,7 @@ impl SimpleQueryHandler for Handler {
     {
         let session = session(self.service, client)?;
         let text = self.service.text(&session.asker()).await;
-        let texts = split(query).map_err(|cause| wrong::of_ours(&cause))?;
+        let texts = split::statements(query).map_err(|cause| wrong::of_ours(&cause))?;
         drop(text);
         if texts.is_empty() {
             return Ok(vec![Response::EmptyQuery]);

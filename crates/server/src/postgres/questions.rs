@@ -12,9 +12,8 @@ use std::ops::Range;
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
 
-use arrow::array::{Array, ArrayRef, AsArray, RecordBatch};
-use arrow::compute::cast;
-use arrow::datatypes::{DataType, Field, SchemaRef};
+use arrow::array::{Array, AsArray, RecordBatch};
+use arrow::datatypes::{DataType, SchemaRef};
 use arrow_pg::datatypes::into_pg_type;
 use bytes::{Bytes, BytesMut};
 use datafusion::sql::sqlparser::tokenizer::Token;
@@ -26,35 +25,28 @@ use pgwire::messages::extendedquery::{Bind, Close, Parse, TARGET_TYPE_BYTE_STATE
 use pgwire::messages::simplequery::Query;
 use pgwire::messages::{DecodeContext, Message, ProtocolVersion};
 use postgres_protocol::message::frontend;
-use query::{heading, sql_type, times_as_text, view};
+use query::split::{Around, Question, pieces, question_in, tokens};
+use query::{split, view};
 
-use super::around::{Around, Question};
+use super::answers::{kind, nothing, reading_of, texts};
 use super::handler::signed_columns;
+use super::instead::{Instead, REFUSED};
 use super::parameters::Values;
-use super::relay::{Database, Names, Probe, bind};
+use super::relay::database::{Database, Names, Probe, bind};
 use super::session::{Kind, Session, misspelt};
-use super::statement::{Command, command, split};
+use super::statement::{Command, command};
 use super::wrong;
 use crate::catalog::{FRESH, INTERVALS, RANGES, WEIGHTED, WITHIN};
-use crate::limits::Held;
 use crate::literal::{typed, written_into};
-use crate::mirror::quoted;
-use crate::pieces::pieces;
 use crate::route::is_of_people;
 use crate::service::{Asker, Service};
 
 /// The prepared statement that reads the answer of the question that was bound last.
 const ANSWER: &str = "answer of quorate";
 
-/// The prefix of a name that represents one of our errors.
-pub const REFUSED: &str = "quorate refuses ";
-
 /// The position, in a session's state, of the text of the prepared statement that a message names. The next field says
 /// whether PostgreSQL refuses what the message creates.
 const STATEMENT: usize = 9;
-
-/// 50 MB: the maximum size of an answer as text.
-const TEXT_MOST: usize = 50_000_000;
 
 /// The message for a statement whose calculations cannot be separated from its question for PostgreSQL to run.
 const APART: &str = "calculations or numbers are not supported in a question of this form: name the view in the FROM of the \
@@ -91,25 +83,6 @@ struct Prepared {
     types: Vec<Option<Type>>,
     /// The columns of each answer.
     columns: Vec<SchemaRef>,
-}
-
-/// What is sent to PostgreSQL in place of a message.
-#[derive(Default)]
-pub struct Instead {
-    /// Its messages.
-    pub messages: BytesMut,
-    /// How many of their parse and close acknowledgements are hidden from the client.
-    pub unheard: usize,
-    /// The notices for the client.
-    pub notices: Vec<String>,
-    /// Names in them that PostgreSQL rejects, each with the error that the client gets instead.
-    pub refused: Vec<(String, ErrorInfo)>,
-    /// Whether the client has already received an error for its text.
-    pub is_over: bool,
-    /// Their memory, until they are sent.
-    held: Vec<Held>,
-    /// Whether a question has failed for which something may have been charged.
-    has_failed: bool,
 }
 
 impl Questions {
@@ -185,7 +158,7 @@ impl Questions {
         database: &mut Database<'_>,
     ) -> PgWireResult<Option<Instead>> {
         // PostgreSQL reports invalid SQL with its own message.
-        let Ok(statements) = split(text) else { return Ok(None) };
+        let Ok(statements) = split::statements(text) else { return Ok(None) };
         // Any simple query discards the unnamed statement.
         self.forget(Some(""));
         if let Some(cause) = statements.iter().find_map(|it| misspelt(it)) {
@@ -649,8 +622,7 @@ impl Asking {
             _ => None,
         };
         // `LIMIT 0` asks for columns alone.
-        let mut words = pieces(self.question()).unwrap_or_default();
-        words.retain(|it| !matches!(it.0, Token::Whitespace(_)));
+        let words = tokens(self.question()).unwrap_or_default();
         let limits =
             words.windows(2).filter(|it| it[0].0.to_string().eq_ignore_ascii_case("limit"));
         all.chain(limits.map(|it| it[1].clone())).filter_map(number).collect()
@@ -669,14 +641,6 @@ impl Asking {
         let before = self.text.get(..self.place.start).unwrap_or_default();
         format!("{before}{own}{}", self.text.get(self.place.end..).unwrap_or_default())
     }
-}
-
-/// A statement with these columns and no rows, or no rows that are read.
-fn nothing(columns: &SchemaRef, from: &str) -> String {
-    let column =
-        |it: &Arc<Field>| format!("NULL::{} AS {}", kind(it.data_type()).0, quoted(heading(it)));
-    let columns: Vec<String> = columns.fields().iter().map(column).collect();
-    format!("SELECT {} {from}", columns.join(", "))
 }
 
 /// The texts of a message, without the type OIDs after them.
@@ -698,17 +662,16 @@ fn read<M: Message>(message: &Bytes) -> PgWireResult<M> {
 
 /// Whether a statement calls one of this server's functions, such as `dp_budget()`.
 fn calls_own(sql: &str) -> bool {
-    let pieces = pieces(sql).unwrap_or_default();
-    let own = pieces.iter().map(|it| &it.0).filter(|it| !matches!(it, Token::Whitespace(_)));
-    let own: Vec<&Token> = own.collect();
+    let all = tokens(sql).unwrap_or_default();
+    let own: Vec<&Token> = all.iter().map(|it| &it.0).collect();
     let is_own = |it: &Token| matches!(it, Token::Word(it) if it.value.to_ascii_lowercase().starts_with("dp_"));
     own.windows(2).any(|it| is_own(it[0]) && *it[1] == Token::LParen)
 }
 
 /// Whether a text uses a name without a schema.
 fn names_plainly(text: &str, name: &str) -> bool {
-    let Ok(pieces) = pieces(text) else { return false };
-    let own = pieces.iter().map(|it| &it.0).filter(|it| !matches!(it, Token::Whitespace(_)));
+    let Some(all) = tokens(text) else { return false };
+    let own = all.iter().map(|it| &it.0);
     let own: Vec<&Token> = std::iter::once(&Token::EOF).chain(own).collect();
     let is_it = |it: &Token| matches!(it, Token::Word(it) if it.value.eq_ignore_ascii_case(name));
     own.windows(2).any(|it| *it[0] != Token::Period && is_it(it[1]))
@@ -728,8 +691,8 @@ fn takes_rows(text: &str) -> bool {
 
 /// The object that a statement creates, which may already exist or may not be allowed now.
 fn made_by(text: &str) -> Names {
-    let pieces = pieces(text).unwrap_or_default();
-    let own = pieces.iter().map(|it| &it.0).filter(|it| !matches!(it, Token::Whitespace(_)));
+    let all = tokens(text).unwrap_or_default();
+    let own = all.iter().map(|it| &it.0);
     let names = own.map(|it| match it {
         Token::Word(it) if it.quote_style.is_some() => it.value.clone(),
         other => other.to_string().to_lowercase(),
@@ -753,9 +716,8 @@ fn made_by(text: &str) -> Names {
 
 /// The view of people whose name WITH gives to something else.
 fn named_as_view(text: &str) -> Option<String> {
-    let pieces = pieces(text).ok()?;
-    let own = pieces.iter().map(|it| &it.0).filter(|it| !matches!(it, Token::Whitespace(_)));
-    let own: Vec<&Token> = own.collect();
+    let all = tokens(text)?;
+    let own: Vec<&Token> = all.iter().map(|it| &it.0).collect();
     let name = |it: &Token| match it {
         Token::Word(it) => Some(it.value.to_lowercase()),
         _ => None,
@@ -788,166 +750,9 @@ fn of_table(text: &str) -> String {
     }
 }
 
-/// The range of the question in a statement: all of it, or the query of a COPY, a cursor or a new table.
-///
-/// # Errors
-/// As [`pieces`].
-fn question_in(text: &str) -> engine::Result<Range<usize>> {
-    let pieces = pieces(text)?;
-    let own = pieces.iter().filter(|it| !matches!(it.0, Token::Whitespace(_)));
-    let own: Vec<&(Token, Range<usize>)> = own.collect();
-    let word = |at: usize| match own.get(at) {
-        Some((Token::Word(it), _)) if it.quote_style.is_none() => it.value.to_ascii_uppercase(),
-        _ => String::new(),
-    };
-    let end = own.iter().rev().find(|it| it.0 != Token::SemiColon).map_or(0, |it| it.1.end);
-    let after = |words: &[&str]| {
-        let at = (1..own.len()).find(|at| words.contains(&word(*at).as_str()));
-        at.and_then(|at| own.get(at + 1)).map(|it| it.1.start..end)
-    };
-    let found = match word(0).as_str() {
-        "COPY" if own.get(1).is_some_and(|it| it.0 == Token::LParen) => {
-            let mut open = 0_usize;
-            let closing = own.iter().skip(1).position(|it| {
-                match it.0 {
-                    Token::LParen => open += 1,
-                    Token::RParen => open = open.saturating_sub(1),
-                    _ => {}
-                }
-                open == 0
-            });
-            // Nobody may write to files: this is reported before any question is asked.
-            let closing = closing.map(|it| it + 1).filter(|it| word(it + 2) == "STDOUT");
-            let closing = closing.and_then(|it| own.get(it));
-            own.get(2).zip(closing).map(|(first, last)| first.1.start..last.1.start)
-        }
-        "DECLARE" => after(&["FOR"]),
-        // Nobody may create permanent tables.
-        "CREATE" if (1..4).any(|at| ["TEMP", "TEMPORARY"].contains(&word(at).as_str())) => {
-            if (1..5).any(|at| word(at) == "TABLE") { after(&["AS"]) } else { None }
-        }
-        _ => None,
-    };
-    Ok(found.unwrap_or(0..end))
-}
-
-/// A statement that reads these rows.
-fn reading_of(columns: &SchemaRef, rows: &[RecordBatch]) -> PgWireResult<String> {
-    let (mut lists, mut named, mut names) = (Vec::new(), Vec::new(), Vec::new());
-    let mut size = 0;
-    for (at, field) in columns.fields().iter().enumerate() {
-        let parts = rows.iter().filter_map(|it| it.columns().get(at));
-        let mut list = String::from("{");
-        for part in parts {
-            for value in texts(part)? {
-                append(&mut list, value.as_deref());
-            }
-            if size + list.len() > TEXT_MOST {
-                let what = format!("the answer is longer than {TEXT_MOST} bytes");
-                return Err(wrong::error("54000", what));
-            }
-        }
-        list.push('}');
-        size += list.len();
-        let (kind, is_list) = kind(field.data_type());
-        let element = if is_list { "pg_catalog.text" } else { kind.as_str() };
-        lists.push(format!("{}::{element}[]", dollars(&list)));
-        named.push(format!("c{at}"));
-        let cast = if is_list { format!("::{kind}") } else { String::new() };
-        names.push(format!("c{at}{cast} AS {}", quoted(heading(field))));
-    }
-    let (lists, named, names) = (lists.join(", "), named.join(", "), names.join(", "));
-    Ok(format!("SELECT {names} FROM unnest({lists}) AS answer({named})"))
-}
-
-/// The PostgreSQL name of a type, and whether it is a list.
-fn kind(of: &DataType) -> (String, bool) {
-    match of {
-        DataType::List(element) | DataType::LargeList(element) => {
-            (format!("{}[]", sql_type(element.data_type())), true)
-        }
-        // A session may define its own types with these two names, which take precedence.
-        of => match sql_type(of) {
-            own @ ("text" | "date") => (format!("pg_catalog.{own}"), false),
-            own => (own.to_owned(), false),
-        },
-    }
-}
-
-/// The values of a column as PostgreSQL reads them.
-///
-/// # Errors
-/// A column that has no text.
-pub fn texts(column: &ArrayRef) -> PgWireResult<Vec<Option<String>>> {
-    let wrong = |cause: &dyn std::fmt::Display| wrong::error("XX000", cause.to_string());
-    if let DataType::List(_) = column.data_type() {
-        let list = |it: Option<ArrayRef>| {
-            let Some(elements) = it else { return Ok(None) };
-            let mut list = String::from("{");
-            texts(&elements)?.iter().for_each(|it| append(&mut list, it.as_deref()));
-            Ok(Some(list + "}"))
-        };
-        return column.as_list::<i32>().iter().map(list).collect();
-    }
-    let text = match column.data_type() {
-        DataType::Timestamp(..) => Arc::new(times_as_text(column).map_err(|it| wrong(&it))?),
-        _ => cast(column, &DataType::Utf8).map_err(|it| wrong(&it))?,
-    };
-    Ok(text.as_string::<i32>().iter().map(|it| it.map(str::to_owned)).collect())
-}
-
-/// One more element of a list in PostgreSQL's text.
-fn append(list: &mut String, value: Option<&str>) {
-    if list.len() > 1 {
-        list.push(',');
-    }
-    let Some(value) = value else {
-        list.push_str("NULL");
-        return;
-    };
-    let is_plain = |it: char| it.is_alphanumeric() || ['_', '-', '.', ':'].contains(&it);
-    if !value.is_empty() && value.chars().all(is_plain) && !value.eq_ignore_ascii_case("null") {
-        list.push_str(value);
-        return;
-    }
-    list.push('"');
-    for letter in value.chars() {
-        if matches!(letter, '"' | '\\') {
-            list.push('\\');
-        }
-        list.push(letter);
-    }
-    list.push('"');
-}
-
-/// A text as a literal whose meaning no setting changes.
-pub fn dollars(text: &str) -> String {
-    let mut mark = "$quorate$".to_owned();
-    while text.contains(&mark) {
-        mark.insert(1, 'q');
-    }
-    format!("{mark}{text}{mark}")
-}
-
 #[cfg(test)]
 mod tests {
-    use arrow::array::{Int64Array, ListArray, StringArray};
-    use arrow::datatypes::Int64Type;
-
     use super::*;
-
-    #[test]
-    fn a_question_is_found_where_it_stands() {
-        let check = |text: &str, question: &str| {
-            assert_eq!(text.get(question_in(text).unwrap()).unwrap(), question, "{text}");
-        };
-        let count = "SELECT COUNT(*) FROM visit WHERE site IN ('a')";
-        check(count, count);
-        check(&format!("COPY ({count}) TO STDOUT (FORMAT binary)"), count);
-        check(&format!("DECLARE c BINARY CURSOR WITH HOLD FOR {count};"), count);
-        check(&format!("create temp table t as {count}"), count);
-        check("COPY visit TO STDOUT", "COPY visit TO STDOUT");
-    }
 
     #[test]
     fn what_a_statement_makes_is_known_before_it_is_done() {
@@ -963,25 +768,5 @@ mod tests {
         ] {
             assert_eq!(made_by(text), made, "{text}");
         }
-    }
-
-    #[test]
-    fn rows_are_read_as_they_were_answered() {
-        let lists = [Some(vec![Some(1), None]), None, Some(vec![])];
-        let columns: [(&str, ArrayRef); 3] = [
-            (
-                "site",
-                Arc::new(StringArray::from(vec![Some("a\"b\\,{}'$quorate$"), None, Some("")])),
-            ),
-            ("n", Arc::new(Int64Array::from(vec![Some(-7), None, Some(0)]))),
-            ("all", Arc::new(ListArray::from_iter_primitive::<Int64Type, _, _>(lists))),
-        ];
-        let rows = RecordBatch::try_from_iter(columns).unwrap();
-        let text = reading_of(&rows.schema(), &[rows.slice(0, 2), rows.slice(2, 1)]).unwrap();
-        let expected = "SELECT c0 AS \"site\", c1 AS \"n\", c2::bigint[] AS \"all\" FROM unnest(\
-                        $qquorate${\"a\\\"b\\\\,{}'$quorate$\",NULL,\"\"}$qquorate$::pg_catalog.text[], \
-                        $quorate${-7,NULL,0}$quorate$::bigint[], \
-                        $quorate${\"{1,NULL}\",NULL,\"{}\"}$quorate$::pg_catalog.text[]) AS answer(c0, c1, c2)";
-        assert_eq!(text, expected);
     }
 }

@@ -11,12 +11,12 @@ use engine::policy::Within;
 use pgwire::api::{ClientInfo, METADATA_DATABASE};
 use pgwire::error::{PgWireError, PgWireResult};
 use query::Database;
+use query::split::pieces;
 
 use super::wrong;
 use crate::catalog::{FRESH, INTERVALS, RANGES, SETTINGS, Surroundings, WEIGHTED, WITHIN, flag};
 use crate::limits::Held;
 use crate::limits::places::Visitor;
-use crate::pieces::pieces;
 use crate::service::rows::Rows;
 use crate::service::{Asker, Login, Reader, Service};
 

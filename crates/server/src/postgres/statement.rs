@@ -1,21 +1,17 @@
-//! Splits a client's text into statements, and parses each as far as the protocol needs.
+//! Parses a client's statement as far as the protocol needs.
 //!
 //! Session commands (SET, BEGIN, cursors) are executed here; a query goes to the service as written. Source:
 //! interfaces §9.
-
-use std::ops::Range;
 
 use datafusion::sql::sqlparser::ast::{
     CloseCursor, CopyLegacyOption, CopyOption, CopySource, CopyTarget, FetchDirection, Statement,
     Value,
 };
-use datafusion::sql::sqlparser::tokenizer::Token;
 use query::read;
 
 use super::copy::Layout;
 use super::session::is_setting;
 use super::wrong::Wrong;
-use crate::pieces::pieces;
 
 /// One statement of a client.
 #[derive(Clone, Debug, PartialEq)]
@@ -57,25 +53,6 @@ impl Command {
     pub const fn has_rows(&self) -> bool {
         matches!(self, Self::Read(_) | Self::Show(_) | Self::Fetch { .. })
     }
-}
-
-/// Splits a text into its statements, each as written.
-///
-/// # Errors
-/// As [`pieces`]: `Q02` for a text with an open quote, `Q15` for one that is too long.
-pub fn split(text: &str) -> engine::Result<Vec<String>> {
-    let pieces = pieces(text)?;
-    let ends = pieces.iter().filter(|it| it.0 == Token::SemiColon).map(|it| it.1.clone());
-    let (mut statements, mut from) = (Vec::new(), 0);
-    for end in ends.chain(std::iter::once(text.len()..text.len())) {
-        // A comment alone is not a statement: programs send one to check that the server is alive.
-        let own = |it: &&(Token, Range<usize>)| it.1.start >= from && it.1.end <= end.start;
-        if pieces.iter().filter(own).any(|it| !matches!(it.0, Token::Whitespace(_))) {
-            statements.push(text.get(from..end.start).unwrap_or_default().trim().to_owned());
-        }
-        from = end.end;
-    }
-    Ok(statements)
 }
 
 /// Reads one statement.
@@ -258,16 +235,6 @@ fn layout(options: &[CopyOption], legacy: &[CopyLegacyOption]) -> Result<Layout,
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_text_is_cut_where_its_statements_end_and_nowhere_else() {
-        assert_eq!(
-            split("select 1; select ';' ;; -- ;\n select 2").unwrap(),
-            ["select 1", "select ';'", "-- ;\n select 2"]
-        );
-        assert!(split("select 'open").is_err());
-        assert!(split(" ;; -- ping\n; /* ; */").unwrap().is_empty());
-    }
 
     #[test]
     fn what_a_session_says_is_known() {

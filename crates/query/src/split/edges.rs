@@ -9,8 +9,7 @@ use std::collections::BTreeSet;
 use datafusion::sql::sqlparser::keywords::Keyword;
 use datafusion::sql::sqlparser::tokenizer::Token;
 
-use super::text::{CLAUSES, MOST, SETS, Text};
-use crate::mirror::quoted;
+use super::text::{CLAUSES, MOST, SETS, Text, quoted};
 
 /// A table that is the answer of a question.
 #[derive(Debug, PartialEq, Eq)]

@@ -14,13 +14,12 @@ use datafusion::sql::sqlparser::dialect::PostgreSqlDialect;
 use datafusion::sql::sqlparser::keywords::Keyword;
 use datafusion::sql::sqlparser::parser::Parser;
 use datafusion::sql::sqlparser::tokenizer::Token;
-use query::{names, view};
 
 use reference::Levels;
 
 use super::edges::{Given, counts_columns, handed_on, has_every_column, named, names_edges};
-use super::text::{MOST, SETS, Text, tokens};
-use crate::mirror::quoted;
+use super::text::{MOST, SETS, Text, quoted, tokens};
+use crate::{names, view};
 
 /// A statement over the answers of questions.
 #[derive(Debug, PartialEq, Eq)]
@@ -75,6 +74,7 @@ const LAST: [&str; 5] = ["ORDER", "LIMIT", "OFFSET", "FETCH", "FOR"];
 impl Around {
     /// Splits a statement into its questions and the SQL around them, with `intervals` after its numbers; `None` if it
     /// is a single question as written.
+    #[must_use]
     pub fn of(sql: &str, intervals: bool, levels: &Levels) -> Option<Self> {
         let all = tokens(sql)?;
         let text = Text { sql, all: &all, levels };
@@ -137,6 +137,7 @@ impl Around {
     }
 
     /// The statement with each answer replaced by a statement.
+    #[must_use]
     pub fn with(&self, answers: &[String]) -> String {
         let mut text = String::new();
         for (at, own) in self.texts.iter().enumerate() {
