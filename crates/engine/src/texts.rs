@@ -16,7 +16,8 @@ use ledger::History;
 pub use transparency::{Month, Offer, Project, Quarter, Reported, Transparency, transparency};
 
 use error::{Error, Result};
-use pages::report::template::fill;
+use minijinja::Value;
+use minijinja::value::Serde;
 use planning::policy::Policy;
 use vault::instance::Instance;
 
@@ -80,7 +81,10 @@ pub fn write(
         Text::Pyramid => include_str!("../templates/texts/pyramid.md"),
         Text::Atrs => return atrs::record(policy, &slots),
     };
-    Ok(fill(template, &slots))
+    let renderer = pages::renderer(&[("text.md", template)]);
+    let text =
+        renderer.and_then(|it| it.get_template("text.md")?.render(Value::from(Serde(&slots))));
+    text.map(|it| it + "\n").map_err(|cause| Error::fault_from(Code::F20, cause))
 }
 
 #[cfg(test)]

@@ -85,10 +85,7 @@ impl Language {
     fn read((code, file): (&'static str, &str), levels: &Levels) -> Result<Self> {
         let texts = Arc::new(Texts::read(file)?.with_levels(levels));
         let name = texts.format("name").to_owned();
-        let mut templates = Environment::new();
-        for (name, source) in TEMPLATES {
-            templates.add_template(name, source).map_err(broken)?;
-        }
+        let mut templates = ::pages::renderer(TEMPLATES).map_err(broken)?;
         templates.add_global("lang", code);
         let own = Arc::clone(&texts);
         templates.add_function("t", move |key: &str, values: Kwargs| own.text(key, &values));
@@ -100,8 +97,6 @@ impl Language {
         });
         let own = Arc::clone(&texts);
         templates.add_filter("decimal", move |it: &str| it.replace('.', own.format("decimal")));
-        templates.add_filter("bound", engine::report::bound);
-        templates.add_filter("tiny", engine::report::scientific);
         templates.add_filter("date", move |it: &str| texts.date(it));
         templates.add_filter("url", |it: &str| {
             form_urlencoded::byte_serialize(it.as_bytes()).collect::<String>()

@@ -1,17 +1,14 @@
-//! Pictures of audiences on the page: bars, overlaps, heat maps of indices, clocks, curves and maps.
-//!
-//! They need no script, and are drawn from published numbers alone. Bars, overlaps and heat maps are tables, so that
-//! they wrap on a phone and can be read aloud.
+//! Pictures of audiences on the page: bars, overlaps, heat maps of indices, curves and maps.
 
-mod charts;
-
-use std::cmp::Reverse;
-
+use minijinja::value::Serde;
+use minijinja::{Value, context};
 use publication::{Estimate, Ratio};
+use serde::Serialize;
 
-use super::figures::MapShapes;
-use super::html::Html;
-use super::number;
+use super::shapes::MapShapes;
+
+/// Units of a map for each degree of latitude.
+const PER_DEGREE: f64 = 2_000.0;
 
 /// A picture with its heading.
 #[derive(Clone, Debug)]
@@ -25,7 +22,7 @@ pub struct Picture {
 }
 
 /// The numbers of a picture, by how they are drawn.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize)]
 pub enum Drawing {
     /// Named audiences.
     Bars(Vec<(String, Estimate)>),
@@ -44,7 +41,7 @@ pub enum Drawing {
 }
 
 /// Numbers by rows and columns; `None` is not published.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize)]
 pub struct Grid {
     /// What the rows are.
     pub corner: &'static str,
@@ -55,7 +52,7 @@ pub struct Grid {
 }
 
 /// One audience over the loaded days.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize)]
 pub struct Curve {
     /// The list.
     pub name: String,
@@ -63,136 +60,45 @@ pub struct Curve {
     pub days: Vec<(String, [Option<Estimate>; 2])>,
 }
 
-/// The letters that name the members of a list.
-const LETTERS: [&str; 6] = ["A", "B", "C", "D", "E", "F"];
-
-/// The markup of all pictures.
-pub(super) fn pictures(all: &[Picture]) -> Html {
-    Html::default().each(all, |page, it| {
-        let page =
-            page.raw("<h3>").text(&it.title).raw("</h3><p class=note>").text(&it.note).raw("</p>");
-        match &it.drawing {
-            Drawing::Bars(bars) => audiences(page, &it.title, bars),
-            Drawing::Overlap(members, people) => overlap(page, &it.title, members, people),
-            Drawing::Table(grid) => table(page, &it.title, grid, |_| "<td class=n>"),
-            Drawing::Heat(grid) => table(legend(page), &it.title, grid, heat),
-            Drawing::Clocks(grid) => charts::clocks(page, grid),
-            Drawing::Curves(curves) => charts::curves(page, curves),
-            Drawing::Maps(grid, shapes) => charts::maps(legend(page), grid, shapes),
+/// A picture as `audience.html` reads it.
+pub(super) fn drawn(picture: &Picture) -> Value {
+    let (map, indices) = match &picture.drawing {
+        Drawing::Maps(grid, shapes) => {
+            (Some(outlines(shapes)), grid.rows.iter().map(|it| (&it.0, &it.1)).collect())
         }
-    })
-}
-
-/// Begins a table that may be wider than the screen, up to its first heading.
-fn begin(page: Html, title: &str) -> Html {
-    page.raw("<div class=scroll role=region tabindex=0 aria-label=\"")
-        .text(title)
-        .raw("\"><table><thead><tr>")
-}
-
-fn audiences(page: Html, title: &str, bars: &[(String, Estimate)]) -> Html {
-    let most = bars.iter().map(|it| it.1.hi).max().unwrap_or(1);
-    begin(page, title)
-        .raw("<th scope=col>Audience<th scope=col class=wide>95% interval<th scope=col class=n>People<tbody>")
-        .each(bars, |body, (name, people)| bar(body.raw("<tr>").head(name), Some(*people), most))
-        .raw("</table></div>")
-}
-
-/// Two cells: a bar with its interval, on a scale that ends at `most`, and the same in figures.
-fn bar(row: Html, people: Option<Estimate>, most: i64) -> Html {
-    let Some(it) = people else { return row.raw("<td>").hidden() };
-    let [value, lo, hi] = [it.value, it.lo, it.hi].map(|it| number::percent_of(it, most));
-    row.raw("<td><span class=whiskered style=\"")
-        .text(&format!("--v:{value}%;--lo:{lo}%;--hi:{hi}%"))
-        .raw("\"></span>")
-        .people(people)
-        .raw("<small>")
-        .text(&number::interval(it))
-        .raw("</small>")
-}
-
-/// A Venn diagram of two or three members, and an UpSet plot of any number (Lex et al. 2014).
-fn overlap(page: Html, title: &str, members: &[String], people: &[Option<Estimate>]) -> Html {
-    let named: Vec<(usize, (&str, &String))> =
-        LETTERS.into_iter().zip(members).enumerate().collect();
-    let mut sets: Vec<(usize, Option<Estimate>)> = (1..).zip(people.iter().copied()).collect();
-    sets.sort_by_key(|it| Reverse(it.1.map(|it| it.value)));
-    let most = people.iter().flatten().map(|it| it.hi).max().unwrap_or(1);
-    let page = page
-        .raw("<ul class=keys>")
-        .each(&named, |keys, (_, (letter, name))| {
-            keys.raw("<li><b>").text(letter).raw("</b> ").text(name)
-        })
-        .raw("</ul><div class=overlap>");
-    begin(charts::venn(page, people), title)
-        .each(&named, |head, (_, (letter, _))| head.raw("<th scope=col class=dot>").text(letter))
-        .raw("<th scope=col class=wide>Exactly these<th scope=col class=n>People<tbody>")
-        .each(&sets, |body, (set, people)| {
-            let dot = |row: Html, (bit, _): &(usize, _)| {
-                row.raw(if set >> bit & 1 == 1 { "<td class=dot>●" } else { "<td class=dot>·" })
-            };
-            bar(body.raw("<tr>").each(&named, dot), *people, most)
-        })
-        .raw("</table></div></div>")
-}
-
-/// Numbers with their intervals; `cell` begins the cell of each.
-fn table(page: Html, title: &str, grid: &Grid, cell: fn(Ratio) -> &'static str) -> Html {
-    begin(page, title)
-        .raw("<th scope=col>")
-        .text(grid.corner)
-        .each(&grid.columns, |head, it| head.raw("<th scope=col class=n>").text(it))
-        .raw("<tbody>")
-        .each(&grid.rows, |body, (name, numbers)| {
-            body.raw("<tr>").head(name).each(numbers, |row, it| match it {
-                None => row.hidden(),
-                Some(it) => row
-                    .raw(cell(*it))
-                    .text(&short(it.value, *it))
-                    .raw("<small>")
-                    .text(&range(*it))
-                    .raw("</small>"),
-            })
-        })
-        .raw("</table></div>")
-}
-
-/// The class of an index, 0 to 4; the middle one if its interval includes 100.
-fn shade(index: Ratio) -> usize {
-    match (index.hi < 100.0, index.lo > 100.0) {
-        (true, _) => usize::from(index.value > 80.0),
-        (_, true) => 3 + usize::from(index.value >= 125.0),
-        _ => 2,
+        _ => (None, std::collections::BTreeMap::new()),
+    };
+    context! {
+        title => picture.title.as_str(),
+        note => picture.note.as_str(),
+        drawing => Value::from(Serde(&picture.drawing)),
+        map => Value::from(Serde(&map)),
+        indices => Value::from(Serde(&indices)),
     }
 }
 
-fn heat(index: Ratio) -> &'static str {
-    [
-        "<td class=\"n i0\">",
-        "<td class=\"n i1\">",
-        "<td class=\"n i2\">",
-        "<td class=\"n i3\">",
-        "<td class=\"n i4\">",
-    ][shade(index)]
-}
-
-fn legend(page: Html) -> Html {
-    page.raw(
-        "<ul class=keys><li><i class=i0></i>80 or less<li><i class=i1></i>under 100<li><i class=i2></i>may be 100\
-         <li><i class=i3></i>over 100<li><i class=i4></i>125 or more<li><i class=hatched></i>not published</ul>",
-    )
-}
-
-/// A number with as many digits as suit the value that it belongs to.
-fn short(number: f64, of: Ratio) -> String {
-    match of.value {
-        ..1.0 => format!("{number:.2}"),
-        ..50.0 => format!("{number:.1}"),
-        _ => format!("{number:.0}").parse().map_or_else(|_| "–".to_owned(), number::thousands),
-    }
-}
-
-/// The ends of the 95% interval.
-fn range(of: Ratio) -> String {
-    format!("{}–{}", short(of.lo, of), short(of.hi, of))
+/// The view box of a map, and the path of each district; one without an outline is a dot.
+fn outlines(shapes: &MapShapes) -> (String, Vec<String>) {
+    let points = || shapes.districts.iter().flat_map(|it| &it.rings).flatten();
+    let extent = |of: fn(&(f64, f64)) -> f64| {
+        points().map(of).fold((f64::MAX, f64::MIN), |all, it| (all.0.min(it), all.1.max(it)))
+    };
+    let ((west, east), (south, north)) = (extent(|it| it.0), extent(|it| it.1));
+    let squeeze = f64::midpoint(south, north).to_radians().cos();
+    let project =
+        |it: &(f64, f64)| ((it.0 - west) * squeeze * PER_DEGREE, (north - it.1) * PER_DEGREE);
+    let (width, height) = project(&(east, south));
+    let dot = (width.max(height) / 60.0).max(1.0);
+    let ring = |ring: &Vec<(f64, f64)>| {
+        let corners: Vec<String> =
+            ring.iter().map(project).map(|(x, y)| format!("{x:.0} {y:.0}")).collect();
+        match &corners[..] {
+            [only] => {
+                format!("M{only}m-{dot:.0} 0a1 1 0 1 0 {0:.0} 0a1 1 0 1 0 -{0:.0} 0", 2.0 * dot)
+            }
+            all => format!("M{}Z", all.join("L")),
+        }
+    };
+    let view = format!("-{dot:.0} -{dot:.0} {:.0} {:.0}", width + 2.0 * dot, height + 2.0 * dot);
+    (view, shapes.districts.iter().map(|it| it.rings.iter().map(ring).collect()).collect())
 }

@@ -5,7 +5,9 @@ const spotOf = (level, code) => explorer.spots.find(it => it.level === level && 
 const plain = text => text[0].toUpperCase() + text.slice(1).replaceAll("_", " ");
 const weekdays = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
 const weekdayOf = date => (new Date(date).getUTCDay() + 6) % 7;
-const middleOf = { "00-06": "03:00", "06-10": "08:00", "10-16": "13:00", "16-20": "18:00", "20-24": "22:00" };
+// The instant at which a part of the day, such as "06-10", is counted.
+const middleOf = part => { const [from, to] = part.split("-").map(Number); return clock((from + Math.floor((to - from + 24) % 24 / 2)) % 24); };
+const dayparts = explorer.figures?.flatMap(it => it.keys).find(it => it.name === "daypart")?.labels ?? ["00-06", "06-10", "10-16", "16-20", "20-24"];
 const titles = {
   segment: "Who is there", zone_segment: "Who is there", zone_arrivals: "Who arrives", dwell: "How long they stay", visit_frequency: "How often they come", home_distance: "How far they live",
   area: "Where they live", lad: "Where they live", district: "Where they live", also_in: "Where else they stay", also_in_lad: "Where else they stay",
@@ -52,7 +54,7 @@ function startExplorer() {
   at("search").addEventListener("submit", find);
   at("spot").addEventListener("change", find);
   on(["spot", "date", "part"], drawCards);
-  whenSized(at("cards"), drawCards);
+  drawCards();
 }
 
 /** The place with the most people among those that pass a test. */
@@ -80,14 +82,13 @@ function drawCards() {
   const focus = document.activeElement?.id;
   const repeats = it => !it.is_derived && of(it, { people: "unique_visitors", rows: "visits" }[it.measure]);
   const tiles = views.filter(it => !it.rest.length && !repeats(it)).map(tile);
-  at("cards").replaceChildren(...[tiles.length ? h("dl", { class: "tiles" }, tiles) : null, selects(tables), ...cards.map(it => it.node)].filter(Boolean));
-  for (const { frame, draw } of cards) frame.append(build(draw(frame.clientWidth), { role: "img", "aria-label": "Picture of the figures in the table below" }, []));
+  put("cards", tiles.length && h("div", { class: "hero" }, h("dl", { class: "tiles" }, tiles)), selects(tables), h("div", { class: "panels" }, cards));
   if (focus && at(focus) !== document.activeElement) at(focus)?.focus();
   const shown = [...new Set(views.map(it => it.spot.name))];
   const leftOut = explorer.left_out ? ` The ${group(explorer.left_out)} places with the fewest people have no pictures here; the release’s data file has them.` : "";
   const lacking = shown.includes(asked?.name) ? "" : `This page has no figure of ${asked?.name} itself. `;
   const why = asked?.level === "lad" && shown.includes(district?.name) ? `${district.name} is its ${district.code === centre ? "central" : "busiest"} district. ` : "";
-  at("spot-status").textContent = lacking + why + (shown.length ? `Figures of ${shown.join(" and ")}. Bands and thin lines are 95% intervals; hatched means not published.` : whyHidden) + leftOut;
+  at("spot-status").textContent = lacking + why + (shown.length ? `Figures of ${shown.join(" and ")}. Bands and thin lines are 95% intervals; [c] or a gap is not published.` : whyHidden) + leftOut;
 }
 
 /** The figures of one place: `get` takes a label for each further key, by name. */
@@ -103,44 +104,24 @@ function viewOf(figures, spot) {
 
 function tile({ measure, spot, get }) {
   const [it, show] = [get({}), writer(measure)];
-  return h("div", {}, h("dt", {}, `${titles[measure] ?? plain(measure)}, ${spot.name}`), h("dd", {}, show(it[0])), h("dd", { class: "note" }, `${show(it[1])} to ${show(it[2])}`));
+  return h("div", { class: "tile" }, h("dt", {}, `${titles[measure] ?? plain(measure)}, ${spot.name}`), h("dd", {}, h("b", {}, show(it[0])), `${show(it[1])} to ${show(it[2])}`));
 }
 
 /** The chosen part of the day, and the chosen date: the newest unless another is asked for. */
-const chosenPart = () => state.part in middleOf ? state.part : "16-20";
+const chosenPart = () => dayparts.includes(state.part) ? state.part : dayparts.at(-2) ?? dayparts[0];
 const loadedDays = view => view.key("day").labels.filter(it => !explorer.missing.includes(it));
 const chosenDate = view => loadedDays(view).includes(state.date) ? state.date : loadedDays(view).at(-1);
 
 /** The choices of time that the tables have. */
 function selects(tables) {
-  const select = (key, label, options, own) => [h("label", { for: `${key}-choice` }, label),
-    h("select", { id: `${key}-choice`, onchange: event => change({ [key]: event.target.value }) }, options.map(([value, text]) => h("option", { value, selected: value === own }, text)))];
+  const select = (key, label, options, own) => h("div", {}, h("label", { for: `${key}-choice` }, label),
+    h("select", { id: `${key}-choice`, onchange: event => change({ [key]: event.target.value }) }, options.map(([value, text]) => h("option", { value, selected: value === own }, text))));
   const dated = tables.find(it => it.key("day"));
   const all = [
     dated && select("date", "Day", loadedDays(dated).map(it => [it, `${weekdays[weekdayOf(it)]} ${it}`]), chosenDate(dated)),
-    (dated || tables.some(it => it.key("daypart") && it.rest.length > 1)) && select("part", "Part of the day", Object.keys(middleOf).map(it => [it, it]), chosenPart()),
+    (dated || tables.some(it => it.key("daypart") && it.rest.length > 1)) && select("part", "Part of the day", dayparts.map(it => [it, it]), chosenPart()),
   ].filter(Boolean);
-  return all.length ? h("p", { class: "row" }, ...all) : null;
-}
-
-/** A picture with its title, and the same figures as a table; `lines` are [name, figure for each label]. */
-function card({ title, note, labels, lines, show = group, draw, keys = [] }) {
-  const frame = h("div", {});
-  const cell = it => it ? `${show(it[0])} (${show(it[1])} to ${show(it[2])})` : it === null ? "[c]" : "[x]";
-  const table = h("table", {}, h("thead", {}, h("tr", {}, h("td"), lines.map(([name]) => h("th", { scope: "col", class: "n" }, name)))),
-    h("tbody", {}, labels.map((label, order) => h("tr", {}, h("th", { scope: "row" }, label), lines.map(([, all]) => h("td", { class: "n" }, cell(all[order])))))));
-  const legend = keys.length ? h("ul", { class: "keys" }, keys.map(([name, kind]) => h("li", {}, s("svg", { width: 26, height: 10, "aria-hidden": "true" }, s("path", { class: kind, d: kind.startsWith("line") ? "M0 5h24" : "M0 1h24v8H0Z" })), ` ${name}`))) : null;
-  const figures = h("details", {}, h("summary", {}, "Show as table"), h("div", { class: "scroll", role: "region", tabindex: 0, "aria-label": `${title}: ${note}` }, table));
-  return { frame, draw, node: h("figure", { class: "card" }, h("h3", {}, title), h("p", { class: "note" }, note), frame, legend, figures) };
-}
-
-function lineCard(title, note, labels, lines, short = labels) {
-  const keys = lines.length > 1 ? lines.map(([name], order) => [name, order ? "line other" : "line"]) : [];
-  return card({ title, note, labels, lines, keys, draw: width => linePicture(width, short, lines) });
-}
-
-function barCard(title, note, rows, show, picture = barPicture) {
-  return card({ title, note, show, labels: rows.map(it => it[0]), lines: [["95% interval in brackets", rows.map(it => it[1])]], draw: width => picture(width, rows, show) });
+  return all.length ? h("div", { class: "row" }, all) : null;
 }
 
 /** The cards of one table; `of` gives another of its measures. */
@@ -152,29 +133,29 @@ function cardsOf(view, of) {
   if (key("day")) return datedCards(view, of);
   if (key("hour") && key("day_type") && rest.length === 2) {
     const lines = key("day_type").labels.map(day_type => [plain(day_type), key("hour").labels.map(hour => get({ hour, day_type }))]).filter(([, all]) => all.some(Boolean));
-    return [lineCard(`Hour by hour in ${spot.name}`, `${unit}, at each full hour`, key("hour").labels, lines)];
+    return [chartPanel("lines", `Hour by hour in ${spot.name}`, `${unit}, at each full hour`, key("hour").labels, lines)];
   }
-  if (key("hour") && rest.length === 1) return [lineCard(`${plain(view.table)} in ${spot.name}`, `${unit}, in each hour of the day, over all loaded days`, key("hour").labels, [[unit, key("hour").labels.map(hour => get({ hour }))]])];
+  if (key("hour") && rest.length === 1) return [chartPanel("lines", `${plain(view.table)} in ${spot.name}`, `${unit}, in each hour of the day, over all loaded days`, key("hour").labels, [[unit, key("hour").labels.map(hour => get({ hour }))]])];
   if (key("zone_segment") && key("dwell")) {
     const rows = zone_segment => key("dwell").labels.map(dwell => [dwell, get({ zone_segment, dwell })]);
-    return key("zone_segment").labels.filter(it => rows(it).some(it => it[1])).map(it => barCard(`How long ${it}s stay: ${spot.name}`, unit, rows(it), group));
+    return key("zone_segment").labels.filter(it => rows(it).some(it => it[1])).map(it => barPanel(`How long ${it}s stay: ${spot.name}`, unit, rows(it), group));
   }
   const isPart = key("daypart") && rest.length === 2;
   const [other] = rest.filter(it => !isPart || it.name !== "daypart");
   if (!other || rest.length > 1 && !isPart) return [];
-  const when = isPart ? measure === "average_day" || view.keys[0].name.startsWith("present") ? `, at ${middleOf[chosenPart()]}` : `, ${chosenPart()}` : "";
+  const when = isPart ? measure === "average_day" || view.keys[0].name.startsWith("present") ? `, at ${middleOf(chosenPart())}` : `, ${chosenPart()}` : "";
   const figure = label => get({ [other.name]: label, daypart: isPart ? chosenPart() : label });
   if (other.level === view.keys[0].level && !other.name.startsWith("also")) return flowCards(view, other, unit + when, isPart);
   const title = `${titles[view.table] ?? (view.is_derived ? plain(measure) : titles[other.name] ?? plain(other.name === "daypart" ? view.table : other.name))}: ${spot.name}`;
   if (!other.level) {
     const rows = other.labels.map(label => [label === "new" ? "One day (new)" : plain(label), figure(label)]);
-    if (other.name !== "home_distance") return [barCard(title, view.is_derived ? "Share of its residents" : unit, rows, writer(measure))];
-    return [barCard(title, "People by the distance from their home; rings are not to scale", rows, group, ringPicture)];
+    if (other.name !== "home_distance") return [barPanel(title, view.is_derived ? "Share of its residents" : unit, rows, writer(measure))];
+    return [barPanel(title, "People by the distance from their home", rows)];
   }
   const places = other.labels.filter(it => figure(it) && !(other.name.startsWith("also") && it === spot.code)).sort((a, b) => figure(b)[0] - figure(a)[0]).slice(0, 8);
   const note = measure === "penetration" ? "Share of each home area’s people who stayed there" : unit + when;
   const name = code => [spotOf(other.level, code)?.name ?? code, other.name === "area" ? ` (${code})` : ""].join("");
-  return places.length ? [barCard(title, note, places.map(it => [name(it), figure(it)]), writer(measure))] : [];
+  return places.length ? [barPanel(title, note, places.map(it => [name(it), figure(it)]), writer(measure))] : [];
 }
 
 /** The largest flows to and from a place. A stay is a flow from the home. */
@@ -185,20 +166,29 @@ function flowCards({ spot, keys, all }, other, note, isPart) {
   const flows = ends.map(([a, b, it]) => [spotOf(other.level, a === spot.code ? b : a), (a === spot.code) !== isHome, it]).filter(([it]) => it).sort((a, b) => b[2][0] - a[2][0]).slice(0, 14);
   if (!flows.length) return [];
   const way = isHome ? "from home to where they stay" : /home/.test(keys[0].name) ? "from home to work" : "from origin to destination";
-  return [card({
-    title: `Flows to and from ${spot.name}`, note: `${note}, ${way}. The widest arrow is ${group(flows[0][2][0])}; north is up`,
-    labels: flows.map(([it, leaves]) => `${leaves ? "To" : "From"} ${it.name}`), lines: [["95% interval in brackets", flows.map(it => it[2])]],
-    keys: [[`From ${spot.name}`, "out"], [`To ${spot.name}`, "in"]], draw: width => flowPicture(width, spot, flows),
-  })];
+  const arrows = flows.filter(([it]) => it.at && spot.at).map(([it, leaves, figure]) => ({ ends: leaves ? [spot.at, it.at] : [it.at, spot.at], leaves, figure }));
+  const spots = [...new Set([spot, ...flows.map(([it]) => it)])], point = { x: it => it.at?.[0], y: it => it.at?.[1] };
+  const map = arrows.length ? Plot.plot({
+    height: 420, ariaHidden: "true", projection: { type: "mercator", inset: 50, domain: { type: "MultiPoint", coordinates: arrows.flatMap(it => it.ends) } },
+    marks: [
+      Plot.geo({ type: "MultiLineString", coordinates: (data.geography?.districts ?? []).flatMap(it => it.rings) }, { stroke: "var(--line)" }),
+      Plot.arrow(arrows, {
+        x1: it => it.ends[0][0], y1: it => it.ends[0][1], x2: it => it.ends[1][0], y2: it => it.ends[1][1], bend: 12, inset: 10, headLength: 5,
+        stroke: it => it.leaves ? "var(--k0)" : "var(--k1)", strokeWidth: it => Math.max(1, 8 * it.figure[0] / flows[0][2][0]),
+      }),
+      Plot.text(spots, { ...point, text: "name", fontSize: 15, fill: "var(--ink)", stroke: "var(--surface)" }),
+    ],
+  }) : null;
+  return [barPanel(`Flows to and from ${spot.name}`, `${note}, ${way}`, flows.map(([it, leaves, figure]) => [`${leaves ? "To" : "From"} ${it.name}`, figure]), group, map)];
 }
 
 /** The curve of one day with its baseline, the series of all days, and their mean by weekday. */
 function datedCards(view, of) {
   const { spot, get, key } = view;
   const [days, date, slots] = [key("day").labels, chosenDate(view), key("hour") ?? key("daypart")];
-  const instant = slots ? middleOf[chosenPart()] : "13:00";
-  const at = { daypart: chosenPart(), hour: String(parseInt(instant, 10)) };
-  const series = days.map(day => get({ ...at, day }));
+  const instant = slots ? middleOf(chosenPart()) : "13:00";
+  const when = { daypart: chosenPart(), hour: String(parseInt(instant, 10)) };
+  const series = days.map(day => get({ ...when, day }));
   const withBaseline = (own, labels) => {
     const baseline = labels.map(it => of("baseline")?.get(it) ?? undefined);
     return baseline.some(Boolean) ? [own, ["Baseline: median of four earlier weeks", baseline]] : [own];
@@ -206,19 +196,17 @@ function datedCards(view, of) {
   const mean = weekday => {
     const own = series.filter((it, order) => it !== undefined && weekdayOf(days[order]) === weekday);
     if (!own.length || own.includes(null)) return own.length ? null : undefined;
-    const value = own.reduce((sum, it) => sum + it[0], 0) / own.length;
-    const spread = end => Math.hypot(...own.map(it => it[end] - it[0])) / own.length;
-    return [value, value - spread(1), value + spread(2)];
+    return total(own).map(it => it / own.length);
   };
   const cards = [
-    lineCard(`By weekday in ${spot.name}`, `People at ${instant}, mean of the loaded days`, weekdays, [["People", weekdays.map((_, it) => mean(it))]], weekdays.map(it => it.slice(0, 3))),
-    lineCard(`Day by day in ${spot.name}`, `People at ${instant}; a blank day has no data`, days, withBaseline(["People", series], days.map(day => ({ ...at, day }))), days.map(it => it.slice(8))),
+    chartPanel("lines", `By weekday in ${spot.name}`, `People at ${instant}, mean of the loaded days`, weekdays, [["People", weekdays.map((_, it) => mean(it))]], weekdays.map(it => it.slice(0, 3))),
+    chartPanel("lines", `Day by day in ${spot.name}`, `People at ${instant}; a blank day has no data`, days, withBaseline(["People", series], days.map(day => ({ ...when, day }))), days.map(it => it.slice(8))),
   ];
   if (!slots) return cards;
-  const [cells, instants] = [slots.labels.map(it => ({ day: date, [slots.name]: it })), slots.labels.map(it => middleOf[it] ?? `${it.padStart(2, "0")}:00`)];
+  const [cells, instants] = [slots.labels.map(it => ({ day: date, [slots.name]: it })), slots.labels.map(it => it.includes("-") ? middleOf(it) : clock(it))];
   const uplifts = cells.map((it, order) => [instants[order], of("uplift")?.get(it)]).filter(it => it[1]);
   const [peak, most] = uplifts.reduce((best, it) => Math.abs(it[1][0]) > Math.abs(best[1][0]) ? it : best, uplifts[0] ?? []);
   const signed = value => `${value < 0 ? "−" : "+"}${group(Math.abs(value))} %`;
   const note = most ? `The largest uplift is ${signed(most[0])} (${signed(most[1])} to ${signed(most[2])}) at ${peak}` : "People at each instant; a baseline needs four earlier weeks";
-  return [...cards, lineCard(`${weekdays[weekdayOf(date)]} ${date.replaceAll("-", "\u2011")} in ${spot.name}`, note, instants, withBaseline(["That day", cells.map(get)], cells))];
+  return [...cards, chartPanel("lines", `${weekdays[weekdayOf(date)]} ${date.replaceAll("-", "\u2011")} in ${spot.name}`, note, instants, withBaseline(["That day", cells.map(get)], cells))];
 }

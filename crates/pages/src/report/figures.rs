@@ -1,14 +1,14 @@
 //! What a report page shows: released figures and public facts, nothing else.
 //!
 //! A `None` is a cell of the code list that is not published; it is printed `[c]`, never as a
-//! number. How estimates, ratios, groups and rings are written is in `compact`.
+//! number.
 
 use publication::{Estimate, Ratio};
 use serde::Serialize;
 
 use super::audience::Picture;
-use super::compact;
 use super::movement::{Explorer, Movement};
+use super::shapes::MapShapes;
 
 /// All that one page shows; a section whose data is absent is absent from the page.
 #[derive(Clone, Debug, Serialize)]
@@ -105,33 +105,6 @@ pub struct Headline {
     pub epsilon: f64,
     /// The δ at which ε is stated.
     pub epsilon_delta: f64,
-}
-
-/// Outlines of districts and the attribution that must accompany them.
-#[derive(Clone, Debug, Serialize)]
-pub struct MapShapes {
-    /// Shown wherever the map is.
-    pub attribution: String,
-    /// What people call a district.
-    #[serde(skip)]
-    pub word: &'static str,
-    /// The districts to draw.
-    pub districts: Vec<Shape>,
-}
-
-/// Where one district is.
-#[derive(Clone, Debug, Serialize)]
-pub struct Shape {
-    /// District code, the key to the figures.
-    pub code: String,
-    /// Its name, where it has one in addition to its code.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub name: Option<String>,
-    /// Name of its region.
-    pub region: String,
-    /// Exterior rings of (longitude, latitude) in degrees; one ring of one corner, the middle, where no outline is known.
-    #[serde(serialize_with = "compact::rings")]
-    pub rings: Vec<Vec<(f64, f64)>>,
 }
 
 /// People by home.

@@ -2,11 +2,10 @@
 
 use std::cmp::Reverse;
 
+use minijinja::value::Serde;
+use minijinja::{Value, context};
 use publication::Estimate;
 use serde::Serialize;
-
-use super::html::Html;
-use super::number;
 
 /// 15 cells of a table are listed.
 const LISTED: usize = 15;
@@ -29,7 +28,7 @@ pub struct Movement {
 }
 
 /// A published cell.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize)]
 pub struct MovementCell {
     /// Its keys, places by name.
     pub labels: Vec<String>,
@@ -102,69 +101,18 @@ pub struct Key {
     pub labels: Vec<String>,
 }
 
-/// The largest cells of each table.
-pub(super) fn tables(all: &[Movement]) -> Html {
-    Html::default().each(all, |page, table| {
-        let mut cells: Vec<&MovementCell> = table.cells.iter().collect();
-        cells.sort_by_key(|it| Reverse(it.people.value));
-        largest(
-            page.raw("<h3>").text(&table.title).raw("</h3>"),
-            table,
-            &cells[..cells.len().min(LISTED)],
-        )
-    })
-}
-
-fn largest(page: Html, table: &Movement, cells: &[&MovementCell]) -> Html {
-    let whole = |count: usize| number::thousands(i64::try_from(count).unwrap_or(i64::MAX));
-    let (published, measured) = (whole(table.cells.len()), whole(table.measured));
-    let Some(most) = cells.first().map(|it| float(it.people.value)) else {
-        return page
-            .raw("<p class=note>")
-            .text(&format!("None of its {measured} cells is published."))
-            .raw("</p>");
-    };
-    let caption = format!(
-        "{published} of {measured} cells are published. These {} have the most people; the release’s data file has all",
-        cells.len()
-    );
-    let ranged = vec![(); cells.iter().any(|it| it.range[0].is_some()).into()];
-    let counted: Vec<&str> = table.counted.into_iter().collect();
-    page.raw("<div class=scroll role=region tabindex=0 aria-label=\"")
-        .text(&table.title)
-        .raw("\"><table><caption>")
-        .text(&caption)
-        .raw("</caption><thead><tr>")
-        .each(&table.keys, |head, it| head.raw("<th scope=col>").text(it))
-        .raw("<th scope=col class=n>People<th scope=col class=n>95% interval")
-        .each(&counted, |head, it| {
-            head.raw("<th scope=col class=n>").text(it).raw("<th scope=col class=n>95% interval")
-        })
-        .each(&ranged, |head, ()| head.raw("<th scope=col class=n>With the method’s error"))
-        .raw("<tbody>")
-        .each(cells, |body, it| {
-            body.raw("<tr>")
-                .each(&it.labels, |row, label| row.head(label))
-                .raw("<td class=\"n reach\" style=\"--w:")
-                .text(&format!("{:.3}", float(it.people.value) / most))
-                .raw("\">")
-                .text(&number::thousands(it.people.value))
-                .raw(if it.people.near_threshold { "*" } else { "" })
-                .figure(&number::interval(it.people))
-                .each(&counted, |row, _| row.estimate(it.count))
-                .each(&ranged, |row, ()| row.figure(&range(it.range)))
-        })
-        .raw("</table></div>")
-}
-
-fn range(ends: [Option<i64>; 2]) -> String {
-    match ends.map(|it| it.map(number::thousands)) {
-        [Some(lo), Some(hi)] => format!("{lo} to {hi}"),
-        [Some(lo), None] => format!("at least {lo}"),
-        _ => String::new(),
+/// A table with its largest cells.
+pub(super) fn largest(table: &Movement) -> Value {
+    let mut cells: Vec<&MovementCell> = table.cells.iter().collect();
+    cells.sort_by_key(|it| Reverse(it.people.value));
+    cells.truncate(LISTED);
+    context! {
+        title => table.title.as_str(),
+        headings => Value::from(Serde(&table.keys)),
+        counted => table.counted,
+        quality => table.quality.as_deref(),
+        published => table.cells.len(),
+        measured => table.measured,
+        cells => Value::from(Serde(&cells)),
     }
-}
-
-fn float(people: i64) -> f64 {
-    f64::from(i32::try_from(people).unwrap_or(i32::MAX))
 }

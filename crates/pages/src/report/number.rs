@@ -1,7 +1,5 @@
 //! Numbers as people read them.
 
-use publication::Estimate;
-
 /// `12345` as `12,345`.
 #[must_use]
 pub fn thousands(value: i64) -> String {
@@ -16,9 +14,13 @@ pub fn thousands(value: i64) -> String {
     text
 }
 
-/// The ends of the 95% interval.
-pub(super) fn interval(it: Estimate) -> String {
-    format!("{} to {}", thousands(it.lo), thousands(it.hi))
+/// A number with as many digits as suit the value `of`, to which it belongs.
+pub(super) fn short(number: f64, of: f64) -> String {
+    match of {
+        ..1.0 => format!("{number:.2}"),
+        ..50.0 => format!("{number:.1}"),
+        _ => format!("{number:.0}").parse().map_or_else(|_| "–".to_owned(), thousands),
+    }
 }
 
 /// A share of 0 to 1 as a percentage, two decimals under one per cent.
@@ -64,11 +66,6 @@ pub fn scientific(value: f64) -> String {
     let digits = digits.trim_end_matches('0').trim_end_matches('.');
     let raised: String = power.chars().map(superscript).collect();
     if digits == "1" { format!("10{raised}") } else { format!("{digits} × 10{raised}") }
-}
-
-/// A decimal in text as [`scientific`] writes it; any other text as it is.
-pub(super) fn scientific_text(text: &str) -> String {
-    text.parse().map_or_else(|_| text.to_owned(), scientific)
 }
 
 fn superscript(letter: char) -> char {

@@ -1,5 +1,5 @@
 "use strict";
-// State, address and small parts; the charts are in the files that follow.
+// State, address and small parts. A picture is a table, from which the shared charts are drawn.
 
 const data = JSON.parse(document.getElementById("data").textContent) || {};
 const at = id => document.getElementById(id);
@@ -17,7 +17,6 @@ const measureNames = {
   presence: "Active phones, average day", seen: "Active phones, at least once",
 };
 const isOfPhones = () => present[state.measure]?.is_of_phones;
-const counted = value => `${group(value)} ${isOfPhones() ? "active phones" : "people"}`;
 const clock = hour => `${String(hour).padStart(2, "0")}:00`;
 const hourText = hour => isOfPhones() ? `${clock(hour)} to ${clock(hour + 1)}` : clock(hour);
 
@@ -68,37 +67,79 @@ function h(tag, attributes, ...children) { return build(document.createElement(t
 /** An SVG element. */
 function s(tag, attributes, ...children) { return build(document.createElementNS(svgSpace, tag), attributes, children); }
 
-/** Radio buttons that look like a switch; absent when there is nothing to choose. */
-function choices(id, key, options) {
-  const box = at(id);
-  if (options.length < 2) { box.hidden = true; return; }
-  for (const [value, label] of options) {
-    const input = h("input", { type: "radio", name: id, value, onchange: () => change({ [key]: value }) });
-    box.append(h("label", {}, input, h("span", {}, label)));
+/** Fills a list of choices; it is absent when there is nothing to choose. */
+function choices(key, options) {
+  const list = at(key);
+  list.parentElement.hidden = options.length < 2;
+  list.append(...options.map(([value, label]) => h("option", { value }, label)));
+  list.addEventListener("change", () => change({ [key]: list.value }));
+  on([key], () => { list.value = state[key]; });
+  list.value = state[key];
+}
+
+/** A figure is [value, lower end, upper end]; `null` is not published, and `undefined` has no data. */
+const written = (it, show = group) => it ? `${show(it[0])} (${show(it[1])} to ${show(it[2])})` : it === null ? "[c]" : "[x]";
+
+function panel(title, note, ...parts) { return h("section", { class: "panel" }, h("h3", {}, title), h("p", { class: "note" }, note), parts); }
+
+/** A chart over `labels` with its table; each of `series` is [name, figure for each label]. */
+function chartPanel(kind, title, note, labels, series, ticks = labels) {
+  const cell = (name, it) => h("td", { class: "number", "data-series": name, "data-value": it?.[0], "data-lo": it?.[1], "data-hi": it?.[2] }, written(it));
+  const table = h("table", {}, h("thead", {}, h("tr", {}, h("td"), series.map(([name]) => h("th", { scope: "col", class: "number" }, name)))),
+    h("tbody", {}, labels.map((label, order) => h("tr", { "data-tick": ticks[order] }, h("th", { scope: "row" }, label), series.map(([name, all]) => cell(name, all[order]))))));
+  return panel(title, note, h("div", { class: "chart", "data-chart": kind, "aria-hidden": "true" }),
+    series.length > 1 ? h("ul", { class: "keys" }, series.map(([name], order) => h("li", {}, h("i", { class: `k${order}` }), name))) : null,
+    h("details", {}, h("summary", {}, "Show as table"), h("div", { class: "scroll", role: "region", tabindex: 0, "aria-label": `${title}: ${note}` }, table)));
+}
+
+/** Bars from zero with their intervals; `rows` are [label, figure]. */
+function barPanel(title, note, rows, show = group, ...more) {
+  const largest = Math.max(...rows.map(([, it]) => it?.[2] ?? 0)), x = value => `${100 * value / largest}%`;
+  const bar = it => s("svg", { "aria-hidden": "true" }, s("rect", { class: "column", height: "100%", width: x(it[0]) }), s("line", { class: "whisker", x1: x(it[1]), x2: x(it[2]), y1: "50%", y2: "50%" }));
+  const row = ([label, it]) => h("tr", {}, h("th", { scope: "row" }, label), h("td", { class: "meters" }, it && bar(it)),
+    h("td", { class: "number" }, it ? [show(it[0]), h("span", { class: "range" }, `${show(it[1])} to ${show(it[2])}`)] : written(it)));
+  return panel(title, note, ...more, h("table", { class: "ranked" }, h("tbody", {}, rows.map(row))));
+}
+
+/** Replaces what an element shows, and has its charts drawn. */
+function put(id, ...parts) {
+  at(id).replaceChildren(...parts.filter(Boolean));
+  document.dispatchEvent(new Event("updated"));
+}
+
+/** Residents by gender and age. All areas together are what was measured, else their sum if each is published. */
+function startPyramid() {
+  const groups = data.residents.pyramid, bands = [...new Set(groups.map(it => it.age_band))];
+  const areas = new Map(groups.filter(it => it.area).map(it => [it.area, it.area_name || it.area]));
+  const isMeasured = groups.some(it => !it.area);
+  const options = areas.size > 1 || isMeasured ? [["*", "All areas together"], ...areas] : [...areas];
+  const people = (gender, band, area) => {
+    const rows = groups.filter(it => it.gender === gender && it.age_band === band);
+    if (area !== "*" || isMeasured) return rows.find(it => (it.area || "*") === area)?.people;
+    return rows.some(it => !it.people) ? null : total(rows.map(it => it.people));
+  };
+  const series = area => ["F+", "M+"].map(gender => [gender, bands.map(band => people(gender, band, area))]);
+  const published = ([area]) => series(area).flatMap(it => it[1]).filter(Boolean).length;
+  if (!options.some(([area]) => area === state.area)) state.area = d3.greatest(options, published)[0];
+  const summed = "The sum of the areas, their intervals combined; a group is shown only if every area publishes it.";
+  const draw = () => put("pyramid", chartPanel("columns", "Residents by gender and age", state.area === "*" && !isMeasured ? summed : "", bands, series(state.area)));
+  choices("area", options);
+  on(["area"], draw);
+  draw();
+}
+
+/** The sum of independent figures. */
+function total(all) {
+  const value = d3.sum(all, it => it[0]), spread = end => Math.hypot(...all.map(it => it[end] - it[0]));
+  return [value, value - spread(1), value + spread(2)];
+}
+
+/** Unpacks the libraries, which are in gzip and Base64, and draws the page. */
+async function start(libraries) {
+  for (const packed of libraries.split(" ")) {
+    const bytes = new Blob([Uint8Array.from(atob(packed), it => it.charCodeAt(0))]);
+    document.head.append(h("script", {}, await new Response(bytes.stream().pipeThrough(new DecompressionStream("gzip"))).text()));
   }
-  const mark = () => box.querySelectorAll("input").forEach(input => { input.checked = input.value === state[key]; });
-  on([key], mark);
-  mark();
-}
-
-/** Draws now, and again when the width of `frame` changes. */
-function whenSized(frame, draw) {
-  let width = 0;
-  new ResizeObserver(() => {
-    if (frame.clientWidth < 100 || Math.abs(frame.clientWidth - width) < 2) return;
-    width = frame.clientWidth;
-    draw();
-  }).observe(frame);
-}
-
-/** Widths of rounded steps for an axis up to `largest`. */
-function step(largest, parts) {
-  const rough = Math.max(largest, 1) / parts;
-  const power = 10 ** Math.floor(Math.log10(rough));
-  return [1, 2, 5, 10].map(it => it * power).find(it => it >= rough);
-}
-
-function start() {
   for (const part of document.querySelectorAll(".needs-script")) part.hidden = false;
   state.measure = measures()[0] ?? "";
   state.day = dayTypes[0] ?? "";

@@ -165,6 +165,7 @@ fn figures(page: &str) -> Vec<&str> {
 
 #[test]
 fn a_hostile_name_stays_a_name() {
+    rendered(&report(HOSTILE, Some(estimate(312)))).unwrap();
     let page = render(&report(HOSTILE, Some(estimate(312))));
     assert_eq!(page.matches("</script>").count(), 2, "the data and the code, nothing else");
     assert!(!page.contains("<img"), "markup of a name was kept");
@@ -271,7 +272,7 @@ fn absent_data_leaves_no_section() {
     for section in ["places", "people", "web", "cost", "hidden", "truth"] {
         assert!(!page.contains(&format!("<section id=\"{section}\"")), "{section}");
     }
-    assert!(!page.contains("Simulated people.") && !page.contains("{{"));
+    assert!(!page.contains("Simulated people.") && !page.contains("{%"));
 }
 
 #[test]
