@@ -5,6 +5,7 @@
 //! command. The crate `publication` defines their contents.
 
 mod audience;
+mod tables;
 mod csvw;
 mod explorer;
 mod extension;

@@ -19,13 +19,13 @@ use roaring::RoaringTreemap;
 
 use crate::calendar::{Calendar, FIRST_PHONES};
 use crate::fields::{FlagField, TextField, customers};
-use crate::holders::{Holders, Mark};
+use crate::holders::Holders;
 use crate::key::FIRST_DAY;
 use crate::mapping::Mapping;
 use crate::objectors::Objectors;
 use crate::people::{Changes, Target};
 use crate::postcodes::Postcodes;
-use crate::pseudonym::{Pseudonymiser, mark_of_account, mark_of_user};
+use crate::pseudonym::{Pseudonymiser, mark_of_account, mark_of_user, Mark};
 use crate::reason::Reason;
 use crate::register::{ALWAYS, Register, Status, Tenure};
 use crate::rows::{Chunk, flag_of, text_of, value_of};

@@ -21,10 +21,9 @@ use error::Code;
 use object_store::path::Path as Key;
 use roaring::RoaringTreemap;
 
-use crate::name_dates::dates;
 use crate::store::{Beside, Listed, Place, Stores};
+use crate::store::logged::{History, Logged};
 use error::{Error, Result};
-use history::History;
 
 pub use due::{Due, due};
 pub use history::loaded;
@@ -41,37 +40,6 @@ pub struct Tables {
     pub files: Vec<Listed>,
     /// Files of no table.
     pub others: Vec<Listed>,
-}
-
-/// A file's place in its table.
-#[derive(Clone)]
-pub struct Logged {
-    history: Arc<History>,
-    /// Its path below the table.
-    path: String,
-    /// Its partition as folders, `day=2026-10-01/`, whatever its folders are called.
-    partition: String,
-    /// Its rows, if the log counts them.
-    rows: Option<u64>,
-}
-
-impl Logged {
-    /// The path and label that the file would have directly in its table's folder.
-    pub fn without_folders(&self, label: &str) -> (PathBuf, String) {
-        let (root, name) = (label.strip_suffix(&self.path).unwrap_or_default(), name_of(label));
-        (self.history.table.join(name), format!("{root}{name}"))
-    }
-
-    /// A label that has the days of the file's partition: a writer may name folders at random.
-    pub fn dated(&self, label: &str) -> String {
-        let days = dates(&self.partition);
-        if days.is_empty() || days == dates(label) {
-            return label.to_owned();
-        }
-        let root = label.strip_suffix(&self.path).unwrap_or_default();
-        let below = if dates(&self.path).is_empty() { &self.path } else { name_of(label) };
-        format!("{root}{}{below}", self.partition)
-    }
 }
 
 /// Splits the files below `place` into those of Delta tables and the others.
@@ -119,10 +87,6 @@ fn below(table: &Place, uri: &str) -> Result<String, String> {
 
 fn is_commit(name: &str) -> bool {
     name.strip_suffix(".json").is_some_and(|it| it.bytes().all(|it| it.is_ascii_digit()))
-}
-
-fn name_of(path: &str) -> &str {
-    path.rsplit('/').next().unwrap_or(path)
 }
 
 /// The logs of the tables around files that are given one by one; each is read once.

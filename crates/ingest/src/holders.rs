@@ -11,7 +11,7 @@ use arrow::array::{UInt32Array, UInt64Array};
 use arrow::datatypes::DataType;
 
 use crate::calendar::DaySet;
-use crate::pseudonym::Pseudonymiser;
+use crate::pseudonym::{Pseudonymiser, Mark};
 use engine::keys::TableKeys;
 use engine::vault::batch::Batch;
 use engine::vault::manifest::Stored;
@@ -24,27 +24,6 @@ const COLUMNS: [(&str, DataType); 3] =
 
 /// The doubt about a person who stands for several holders.
 pub const EVERY_DAY: DaySet = DaySet::MAX;
-
-/// 30 bits of a digest of what a record says of a holder; equal in every month.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Mark(pub u32);
-
-impl Mark {
-    /// Of rows that disagree about the holder, and yet became one person.
-    pub const MIXED: Self = Self(0);
-
-    /// From a digest; `is_proof` if no two holders can have the same one.
-    #[must_use]
-    pub fn new(digest: u32, is_proof: bool) -> Self {
-        Self(digest << 2 | 2 | u32::from(is_proof))
-    }
-
-    /// Whether equal marks show that the holder is the same. Different ones always raise a doubt.
-    #[must_use]
-    pub const fn is_proof(self) -> bool {
-        self.0 & 1 == 1
-    }
-}
 
 /// The marks and doubts of one month: 4 bytes a person.
 pub struct Holders {

@@ -12,13 +12,12 @@ use encoding_rs::Encoding;
 use error::Code;
 use jiff::SignedDuration;
 use jiff::tz::TimeZone;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use crate::network::country_of;
 use crate::schema::{Class, Kind};
 use crate::shapes::Crs;
 use crate::store::Beside;
-use crate::wire::Origin;
 use engine::vault::manifest::Basis;
 use error::choices;
 use error::{Error, Result, io_error};
@@ -570,4 +569,17 @@ fn encoding(name: &str) -> Result<&'static Encoding> {
 
 fn wrong(what: String) -> Error {
     Error::input(Code::I30, what)
+}
+
+/// What a mapping was made from.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Origin {
+    /// Its file.
+    pub text: Arc<str>,
+    /// The name of the operator's time zone.
+    pub home: Option<String>,
+    /// The values and names of columns that a table keeps outside a file.
+    pub beside: [BTreeMap<String, String>; 2],
+    /// The columns that its table has, as its files name them.
+    pub columns: BTreeSet<String>,
 }

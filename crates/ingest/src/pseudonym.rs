@@ -6,7 +6,6 @@
 //! makes the period unlinkable. Source: BLAKE3 keyed hash (O'Connor et al. 2020, §2.3), truncated to its first 128
 //! bits.
 
-use crate::holders::Mark;
 use crate::subscriber_id::SubscriberId;
 use engine::keys::PseudonymKey;
 use serde::{Deserialize, Serialize};
@@ -90,4 +89,25 @@ fn first_word(digest: &blake3::Hash) -> u32 {
 #[must_use]
 pub fn token(pseudonym: u128) -> u32 {
     u32::try_from(pseudonym >> 96).unwrap_or_default()
+}
+
+/// 30 bits of a digest of what a record says of a holder; equal in every month.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Mark(pub u32);
+
+impl Mark {
+    /// Of rows that disagree about the holder, and yet became one person.
+    pub const MIXED: Self = Self(0);
+
+    /// From a digest; `is_proof` if no two holders can have the same one.
+    #[must_use]
+    pub fn new(digest: u32, is_proof: bool) -> Self {
+        Self(digest << 2 | 2 | u32::from(is_proof))
+    }
+
+    /// Whether equal marks show that the holder is the same. Different ones always raise a doubt.
+    #[must_use]
+    pub const fn is_proof(self) -> bool {
+        self.0 & 1 == 1
+    }
 }

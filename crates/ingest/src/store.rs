@@ -4,6 +4,8 @@
 //! (`AWS_ACCESS_KEY_ID`, `AWS_SECRET_ACCESS_KEY`, `AWS_REGION`, `AWS_ENDPOINT_URL`). Reading is in whole ranges of a
 //! few megabytes, and at most one per reader waits in memory.
 
+pub(crate) mod logged;
+
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fmt::Display;
 use std::io::{self, Read};
@@ -26,9 +28,10 @@ use roaring::RoaringTreemap;
 use serde::{Deserialize, Serialize};
 use tokio::runtime::{Handle, Runtime};
 
-use crate::delta::Logged;
 use engine::vault::storage;
 use error::{Error, Result, io_error};
+
+use logged::Logged;
 
 /// 4 MiB: what one request brings.
 const RANGE_BYTES: u64 = 1 << 22;

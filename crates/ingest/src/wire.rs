@@ -1,6 +1,6 @@
 //! How values that are made from texts pass to the workers of a cluster: as these texts, which are read again there.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -9,22 +9,9 @@ use jiff::tz::TimeZone;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use crate::mapping::Mapping;
+use crate::mapping::{Mapping, Origin};
 use crate::schema::Class;
 use crate::store::Beside;
-
-/// What a mapping was made from.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Origin {
-    /// Its file.
-    pub text: Arc<str>,
-    /// The name of the operator's time zone.
-    pub home: Option<String>,
-    /// The values and names of columns that a table keeps outside a file.
-    pub beside: [BTreeMap<String, String>; 2],
-    /// The columns that its table has, as its files name them.
-    pub columns: BTreeSet<String>,
-}
 
 impl Serialize for Mapping {
     fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {

@@ -18,15 +18,11 @@ use privacy::{Budget, Strata};
 
 use crate::checkpoint::CheckpointSigner;
 use crate::disk::{Disk, Machine, Patience};
-use crate::entry::{
-    Charge, ChargeId, Confined, Entry, Loss, PlanHash, Publication, Record, Rules, Step,
-    Withdrawal, digest, line,
-};
+use crate::entry::{Charge, ChargeId, Confined, Entry, Loss, PlanHash, Publication, Record, Rules, Step, Withdrawal, digest, line, Instalment, Appointment};
 use crate::error::{ChargeError, LedgerError};
 use crate::history::History;
 use crate::receipts::Receipts;
 use crate::recipients::{Agreed, Download};
-use crate::series::Instalment;
 use crate::storage::{Image, Storage};
 use crate::subject::Subject;
 use crate::verify::{Verified, check};
@@ -390,5 +386,15 @@ impl Ledger {
     fn unwritable(&self, cause: String) -> LedgerError {
         let path = self.storage.place().entries.clone();
         LedgerError::Disk { act: "write an entry to", path, cause: io::Error::other(cause) }
+    }
+}
+
+impl Ledger {
+    /// Records a change of the officers.
+    ///
+    /// # Errors
+    /// [`LedgerError`] for an appointment that lacks its approvals, or when the disk failed.
+    pub fn appoint(&mut self, appointment: Appointment, at: &str) -> Result<(), LedgerError> {
+        self.append(Record::Officer(appointment), at)
     }
 }

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use privacy::Budget;
 
 use crate::entry::{Charge, ChargeId, Done, Limits, Rules, Step, budget};
-use crate::officers::Officers;
+use crate::officers::{Officers, BOTH};
 use crate::recipients::Agreed;
 
 /// The role whose approvals count.
@@ -25,9 +25,6 @@ const EVERYTHING: &str = "everything";
 
 /// The one name of all releases in a [`Key`], since a plan has one id as a proposal and another as a release.
 const RELEASE: &str = "";
-
-/// Two officers approve what one alone may not.
-pub const BOTH: usize = 2;
 
 impl Limits {
     fn caps(&self) -> Option<Budget> {

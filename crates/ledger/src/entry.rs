@@ -7,11 +7,10 @@ use std::fmt;
 
 use privacy::{Accountant, Budget, Strata};
 use serde::{Deserialize, Serialize};
+use base64::prelude::BASE64_STANDARD;
 
-use crate::officers::Appointment;
 use crate::receipts::Receipts;
 use crate::recipients::{Agreed, Correction, Download};
-use crate::series::Instalment;
 use crate::subject::Subject;
 
 /// The digest of a canonical plan.
@@ -411,4 +410,52 @@ pub(crate) fn genesis() -> String {
 /// The line of an entry, its line end included.
 pub(crate) fn line(digest: &str, json: &[u8]) -> Vec<u8> {
     [digest.as_bytes(), b" ", json, b"\n"].concat()
+}
+
+/// A change of the officers.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Appointment {
+    /// What changes.
+    pub change: Change,
+    /// For whom, by an id that names nobody.
+    pub officer: String,
+    /// The officer's Ed25519 public key, in base 64.
+    pub key: String,
+    /// Who recorded it, by an id that names nobody.
+    pub by: String,
+    /// Why.
+    pub reason: String,
+}
+
+/// What happens to an officer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Change {
+    /// Proposed, with a key.
+    Nominated,
+    /// The nomination ends without an appointment.
+    Rejected,
+    /// Approvals with that key count from here on.
+    Appointed,
+    /// Later approvals do not count.
+    Removed,
+}
+
+impl Appointment {
+    /// A public key as entries spell it.
+    #[must_use]
+    pub fn spelt(key: &[u8; 32]) -> String {
+        BASE64_STANDARD.encode(key)
+    }
+}
+
+/// The days that an entry draws of a series.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Instalment {
+    /// The charge that paid for the series: the entry itself, or an earlier one.
+    pub of: ChargeId,
+    /// Days of the month, from 1.
+    pub days: BTreeSet<u8>,
 }

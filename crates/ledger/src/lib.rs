@@ -28,20 +28,16 @@ mod verify;
 
 pub use charge::{ChargeRequest, Ledger, Receipt, WrongPlan};
 pub use checkpoint::{Checkpoint, CheckpointError, CheckpointSigner, CheckpointVerifier};
-pub use decisions::{BOTH, Decisions};
-pub use entry::{
-    Charge, ChargeId, Confined, Done, Entry, Limits, Loss, Paid, PlanHash, Publication, Record,
-    Restoration, Rules, Step, Withdrawal,
-};
+pub use decisions::Decisions;
+pub use entry::{Charge, ChargeId, Confined, Done, Entry, Limits, Loss, Paid, PlanHash, Publication, Record, Restoration, Rules, Step, Withdrawal, Appointment, Change, Instalment};
 pub use error::{ChargeError, LedgerError};
 pub use history::{Charged, History, State};
-pub use officers::{Appointment, Change, Nomination, Officers, WAIT_DAYS};
+pub use officers::{Nomination, Officers, WAIT_DAYS, BOTH};
 pub use proof::{ConsistencyProof, InclusionProof, ProofError};
 pub use reader::Reader;
 pub use receipts::{ReceiptBatch, ReceiptPath, Receipts};
 pub use recipients::{Agreed, Correction, Download};
 pub use register::{Register, Resource, check_disclosure};
 pub use restore::Restored;
-pub use series::Instalment;
 pub use subject::Subject;
 pub use verify::{Verified, audit, verify};

@@ -14,45 +14,12 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use ed25519_dalek::{Signature, VerifyingKey};
 use jiff::{SignedDuration, Timestamp};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
-use crate::charge::Ledger;
-use crate::decisions::BOTH;
-use crate::entry::{Entry, Record, Step};
-use crate::error::LedgerError;
+use crate::entry::{Entry, Step, Appointment, Change};
 
 /// 14 days: longer than most holidays, and short enough to keep a monthly release.
 pub const WAIT_DAYS: i64 = 14;
-
-/// A change of the officers.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Appointment {
-    /// What changes.
-    pub change: Change,
-    /// For whom, by an id that names nobody.
-    pub officer: String,
-    /// The officer's Ed25519 public key, in base 64.
-    pub key: String,
-    /// Who recorded it, by an id that names nobody.
-    pub by: String,
-    /// Why.
-    pub reason: String,
-}
-
-/// What happens to an officer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Change {
-    /// Proposed, with a key.
-    Nominated,
-    /// The nomination ends without an appointment.
-    Rejected,
-    /// Approvals with that key count from here on.
-    Appointed,
-    /// Later approvals do not count.
-    Removed,
-}
 
 /// A nomination that waits.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -76,14 +43,6 @@ pub struct Officers {
     /// Everybody who was ever appointed: a removal does not start the founding again.
     ever: BTreeSet<String>,
     nominations: BTreeMap<String, Nomination>,
-}
-
-impl Appointment {
-    /// A public key as entries spell it.
-    #[must_use]
-    pub fn spelt(key: &[u8; 32]) -> String {
-        BASE64_STANDARD.encode(key)
-    }
 }
 
 impl Step {
@@ -201,12 +160,5 @@ impl Officers {
     }
 }
 
-impl Ledger {
-    /// Records a change of the officers.
-    ///
-    /// # Errors
-    /// [`LedgerError`] for an appointment that lacks its approvals, or when the disk failed.
-    pub fn appoint(&mut self, appointment: Appointment, at: &str) -> Result<(), LedgerError> {
-        self.append(Record::Officer(appointment), at)
-    }
-}
+/// Two officers approve what one alone may not.
+pub const BOTH: usize = 2;

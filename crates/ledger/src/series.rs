@@ -6,19 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use privacy::Budget;
-use serde::{Deserialize, Serialize};
 
-use crate::entry::{Charge, ChargeId};
-
-/// The days that an entry draws of a series.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Instalment {
-    /// The charge that paid for the series: the entry itself, or an earlier one.
-    pub of: ChargeId,
-    /// Days of the month, from 1.
-    pub days: BTreeSet<u8>,
-}
+use crate::entry::{Charge, ChargeId, Instalment};
 
 /// A series that may go on.
 #[derive(Debug)]

@@ -17,21 +17,7 @@ use super::rule::aggregate::RULE;
 use super::rule::{join, set_operation};
 use super::view::{self, Meaning};
 use crate::error::{Error, Result};
-
-/// A column of an answer.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Answered {
-    /// Distinct people.
-    People,
-    /// The sum of a measure.
-    Sum(Measure),
-    /// The sum of a measure divided by the number of rows.
-    Average(Measure),
-    /// The sum of a measure divided by the number of people.
-    PerPerson(Measure),
-    /// The value of a measure that this share of the people do not exceed.
-    Quantile(Measure, Percent),
-}
+use crate::question::Answered;
 
 /// An aggregate call over the columns of a relation, which may have placeholders.
 #[derive(Clone)]

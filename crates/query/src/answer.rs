@@ -13,13 +13,13 @@ use privacy::{Floor, Percent};
 use publication::dimension::Dimension;
 use publication::{ALL, Allowance, Estimate, Measure, Partition, Row, Sheet, View, Word};
 
-use super::aggregate::Answered;
 use super::bins::{array, value};
-use super::groups::Key;
 use super::price::{Reading, Readings};
 use super::question::{Asked, Output};
 use super::view;
 use crate::error::{Error, Result};
+use crate::question::Answered;
+use crate::layout::Key;
 
 /// The rows of an aggregate, as the answers of its questions come in.
 pub struct Rows {

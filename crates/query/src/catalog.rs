@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use arrow::array::{ArrayRef, Int64Array, RecordBatch, StringArray};
-use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
+use arrow::datatypes::{DataType, Field, Schema};
 use async_trait::async_trait;
 use datafusion::catalog::{
     CatalogProvider, MemoryCatalogProvider, MemorySchemaProvider, SchemaProvider, TableProvider,
@@ -18,9 +18,10 @@ use serde::{Deserialize, Serialize};
 use super::bins::Lists;
 use super::fixed::Fixed;
 use super::refusal::carry;
-use super::released::{Released, level_of, product_of, summary};
+use super::released::{Released, product_of, summary};
 use super::tables::{ListTable, PublicList, View};
 use super::view::{self, ViewSpec};
+use crate::described::{RELEASED, Described};
 
 /// Which statements a session may make.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -51,8 +52,6 @@ impl Database {
     }
 }
 
-/// The schema of released tables.
-pub const RELEASED: &str = "released";
 /// The schema of views and public lists.
 pub const PROTECTED: &str = "protected";
 const INFORMATION: &str = "information_schema";
@@ -152,21 +151,6 @@ struct About {
     views: Arc<Vec<Described>>,
 }
 
-/// A table that a statement may name.
-#[derive(Clone, Debug)]
-pub struct Described {
-    /// Its schema.
-    pub schema: &'static str,
-    /// Its name.
-    pub name: String,
-    /// Its description.
-    pub summary: String,
-    /// Its columns.
-    pub columns: SchemaRef,
-    /// The description of each column.
-    pub comments: Vec<String>,
-}
-
 /// The part of a database that can be read at no cost.
 pub struct Free {
     /// Released tables and public lists, with their rows.
@@ -236,31 +220,6 @@ pub fn described(views: &[Described], released: &Released) -> Result<Vec<Describ
     }
     all.extend_from_slice(views);
     Ok(all)
-}
-
-impl Described {
-    /// A released table with these columns.
-    pub(crate) fn released(name: String, columns: SchemaRef) -> Self {
-        let comments = columns.fields().iter().map(|it| summary(it.name()).to_owned()).collect();
-        let product = product_of(&name);
-        let about = product::named(product).map_or("", |it| it.summary);
-        let about = if product == name {
-            about.to_owned()
-        } else if let Some(level) = level_of(&name) {
-            format!("{about}; the published rows of the level {level}")
-        } else if name.ends_with("_metrics") {
-            format!("{about}; metrics that are computed from the published cells")
-        } else {
-            format!("{about}; all releases, including superseded ones")
-        };
-        Self { schema: RELEASED, name, summary: about, columns, comments }
-    }
-
-    /// Whether the table was published, so that its rows are free to read.
-    #[must_use]
-    pub fn is_released(&self) -> bool {
-        self.schema == RELEASED
-    }
 }
 
 /// The SQL name of a type.

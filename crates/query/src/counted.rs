@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use datafusion::common::ScalarValue;
-use datafusion::common::tree_node::{Transformed, TreeNode};
+use datafusion::common::tree_node::{Transformed, TreeNode, TreeNodeRecursion};
 use datafusion::logical_expr::{Expr, cast, lit};
 use publication::dimension::Dimension;
 use publication::{Cohort, Filter, JointFilter, Period, Selection, View};
@@ -15,7 +15,6 @@ use super::asking::Asking;
 use super::bins::Filters;
 use super::canonical::canonical;
 use super::expression::Public;
-use super::months::names_days;
 use super::predicate::choose;
 use super::question::{Question, check_loaded};
 use super::refusal::uncarry;
@@ -280,4 +279,34 @@ fn two_views(
     let names = tables.iter().map(|at| view::of(relation.view(Some(*at))).name);
     let names = names.collect::<Vec<_>>().join("` and `");
     join::not_allowed(&format!("{what} rows of two views: `{names}`"), asking.sql)
+}
+
+/// What `date_part` and `to_char` call the day of the week.
+const WEEKDAY: [&str; 6] = ["dow", "isodow", "day", "dy", "d", "id"];
+
+/// Whether a condition reads more of `day` than its day of the week.
+pub fn names_days(condition: &Public) -> bool {
+    let is_weekday = |name: &str, part: &Expr| {
+        let part = part.as_literal().map(|it| it.to_string().to_lowercase()).unwrap_or_default();
+        let (of_part, of_text) = WEEKDAY.split_at(2);
+        name == "date_part" && of_part.contains(&part.as_str())
+            || name == "to_char" && of_text.contains(&part.trim_start_matches("fm"))
+    };
+    let visited = condition.expression.apply(|it| {
+        Ok(match it {
+            Expr::ScalarFunction(call)
+                if call.args.iter().any(|it| is_weekday(call.name(), it)) =>
+            {
+                TreeNodeRecursion::Jump
+            }
+            Expr::IsNotNull(it) if it.try_as_col().is_some() => TreeNodeRecursion::Jump,
+            Expr::Column(it)
+                if condition.columns.get(it).is_some_and(|it| it.dimension == Dimension::Day) =>
+            {
+                TreeNodeRecursion::Stop
+            }
+            _ => TreeNodeRecursion::Continue,
+        })
+    });
+    matches!(visited, Ok(TreeNodeRecursion::Stop))
 }

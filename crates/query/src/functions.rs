@@ -27,14 +27,10 @@ use serde::{Deserialize, Serialize};
 use super::refusal::{carry, refuse, uncarry};
 use super::rule::unknown;
 use crate::error::{Error, Result};
+use crate::interval::{LO, HI};
 
 const COST: &str = "dp_cost";
 const BUDGET: &str = "dp_budget";
-
-/// The lower bound of a number's interval.
-pub const LO: &str = "lo";
-/// The upper bound of a number's interval.
-pub const HI: &str = "hi";
 
 /// A function that is replaced by a column.
 #[derive(Debug, PartialEq, Eq, Hash)]

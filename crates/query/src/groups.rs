@@ -19,6 +19,7 @@ use super::rule::grouping;
 use super::view::{self, Attribute};
 use super::zones;
 use crate::error::Result;
+use crate::layout::{Key, Layout};
 
 /// GROUP BY as it is written.
 #[derive(Clone)]
@@ -29,21 +30,6 @@ pub struct Groups {
     pub sets: Vec<BTreeSet<usize>>,
     /// The keys of which a condition has left only the values that have one cell each.
     pub cleared: BTreeSet<usize>,
-}
-
-/// How the value of a key follows from the bins of a cell.
-#[derive(Clone, Debug)]
-pub enum Key {
-    Bin(Dimension),
-    Computed(Arc<Tabulated>),
-}
-
-/// How the keys of an aggregate follow from the cells of a question.
-#[derive(Clone, Debug)]
-pub struct Layout {
-    pub keys: Vec<Key>,
-    /// Each grouping set: the positions of its keys, and the dimensions of its table.
-    pub sets: Vec<(BTreeSet<usize>, Vec<Dimension>)>,
 }
 
 /// What grouping a question comes to.

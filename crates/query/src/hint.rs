@@ -198,7 +198,7 @@ pub fn bin_of(sql: &str, wrong: &str, bins: &Bins, lists: &Lists) -> String {
         dimension if dimension.level().is_some() => {
             "use a code; dim_area lists codes and names".to_owned()
         }
-        zone if zone.is_zone() => super::zones::ADD.to_owned(),
+        zone if zone.is_zone() => ADD.to_owned(),
         Dimension::Site | Dimension::Brand | Dimension::Category => {
             "use a value from dim_site".to_owned()
         }
@@ -291,6 +291,9 @@ fn texts(bins: &Bins) -> Vec<&str> {
     });
     texts.filter(|it| seen.insert(*it)).collect()
 }
+
+/// The remedy for a zone that the caller does not have.
+pub const ADD: &str = "the operator adds a zone with `quorate zones add`; nothing was charged";
 
 #[cfg(test)]
 mod tests {

@@ -15,7 +15,6 @@ use datafusion::logical_expr::{
     SortExpr, SubqueryAlias, Union, Window,
 };
 
-use super::functions::{HI, LO};
 use super::refusal::{carry, refuse};
 use super::rule::aggregate;
 use super::tables::is_slot;
@@ -279,3 +278,9 @@ fn bare(expression: &Expr) -> Option<&Column> {
         _ => None,
     }
 }
+
+/// The lower bound of a number's interval.
+pub const LO: &str = "lo";
+
+/// The upper bound of a number's interval.
+pub const HI: &str = "hi";

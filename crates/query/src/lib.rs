@@ -6,6 +6,8 @@
 //! Source: privacy model §8, §9.
 
 mod aggregate;
+mod described;
+mod layout;
 pub mod allowed;
 mod ambiguity;
 mod answer;
@@ -68,7 +70,7 @@ mod tests;
 // Makes `crate::error` refer to the error crate in every module.
 use ::error;
 
-pub use catalog::{Database, Described, Free, PROTECTED, RELEASED, may_be_table, sql_type};
+pub use catalog::{Database, Free, PROTECTED, may_be_table, sql_type};
 pub use fixed::Fixed;
 pub use functions::Values;
 pub use heading::{Names, headed, heading, name_all, names};
@@ -87,3 +89,4 @@ pub use spelling::{Unsupported, elements, spell};
 pub use statement::{Parsed, Text, parse, read};
 pub use walk::{walk, walk_mut};
 pub use work::{Named, Taking, Work};
+pub use described::{Described, RELEASED};

@@ -2,8 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use datafusion::common::tree_node::{TreeNode, TreeNodeRecursion};
-use datafusion::logical_expr::Expr;
+use datafusion::common::tree_node::TreeNode;
 use jiff::civil::Date;
 use publication::Period;
 use publication::dimension::Dimension;
@@ -15,36 +14,7 @@ use super::expression::{Public, common};
 use super::groups::Groups;
 use super::rule::period;
 use crate::error::Result;
-
-/// What `date_part` and `to_char` call the day of the week.
-const WEEKDAY: [&str; 6] = ["dow", "isodow", "day", "dy", "d", "id"];
-
-/// Whether a condition reads more of `day` than its day of the week.
-pub fn names_days(condition: &Public) -> bool {
-    let is_weekday = |name: &str, part: &Expr| {
-        let part = part.as_literal().map(|it| it.to_string().to_lowercase()).unwrap_or_default();
-        let (of_part, of_text) = WEEKDAY.split_at(2);
-        name == "date_part" && of_part.contains(&part.as_str())
-            || name == "to_char" && of_text.contains(&part.trim_start_matches("fm"))
-    };
-    let visited = condition.expression.apply(|it| {
-        Ok(match it {
-            Expr::ScalarFunction(call)
-                if call.args.iter().any(|it| is_weekday(call.name(), it)) =>
-            {
-                TreeNodeRecursion::Jump
-            }
-            Expr::IsNotNull(it) if it.try_as_col().is_some() => TreeNodeRecursion::Jump,
-            Expr::Column(it)
-                if condition.columns.get(it).is_some_and(|it| it.dimension == Dimension::Day) =>
-            {
-                TreeNodeRecursion::Stop
-            }
-            _ => TreeNodeRecursion::Continue,
-        })
-    });
-    matches!(visited, Ok(TreeNodeRecursion::Stop))
-}
+use crate::counted::names_days;
 
 /// The months that the statement asks for, ascending; none if it leaves that to the session.
 ///

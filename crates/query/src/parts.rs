@@ -13,7 +13,7 @@ use engine::plan::QUESTION_CELLS_MAX;
 use publication::dimension::Dimension;
 use publication::{Measure, Partition, Period};
 
-use super::aggregate::{self, Answered, Call, Written};
+use super::aggregate::{self, Call, Written};
 use super::asking::Asking;
 use super::counted::Counted;
 use super::groups::{Grouped, Groups};
@@ -23,6 +23,7 @@ use super::question::{Asked, Output, Question};
 use super::relation::Relation;
 use super::rule::{grouping, keys_alone, subquery};
 use crate::error::Result;
+use crate::question::Answered;
 
 /// The most questions of one aggregate.
 const PARTS_MAX: usize = 64;

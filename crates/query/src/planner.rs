@@ -25,7 +25,7 @@ use publication::{Cohort, Period, View};
 use super::asking::Asking;
 use super::bins::Lists;
 use super::canonical::canonical;
-use super::catalog::{self, Database, Described, Free, RELEASED, catalog};
+use super::catalog::{self, Database, Free, catalog};
 use super::explain::{self, Menu, Offer};
 use super::expression::Effort;
 use super::forecast::{Forecast, Public};
@@ -51,6 +51,7 @@ use super::unlike::computes;
 use super::work::{Named, Work};
 use super::{functions, hint};
 use crate::error::{Error, Result};
+use crate::described::{Described, RELEASED};
 
 /// The most questions of a statement, over all its aggregates.
 const QUESTIONS_MAX: usize = 100;

@@ -22,6 +22,7 @@ use super::rule::predicate::RULE;
 use super::view::column;
 use super::{dates, hint};
 use crate::error::{Error, Result};
+use crate::expression::effort::needle;
 
 /// A condition over the values of one column.
 enum Test {
@@ -335,27 +336,3 @@ pub fn is_null(expression: &Expr) -> bool {
     below_casts(expression).is_some_and(ScalarValue::is_null)
 }
 
-/// The text that an expression begins with, to mark its position in the statement.
-#[must_use]
-pub fn needle(expression: &Expr) -> String {
-    match expression {
-        Expr::Column(column) => column.name.clone(),
-        Expr::Alias(alias) => needle(&alias.expr),
-        Expr::ScalarFunction(call) => call.func.name().to_owned(),
-        Expr::AggregateFunction(call) => call.func.name().to_owned(),
-        Expr::Cast(cast) => needle(&cast.expr),
-        Expr::TryCast(cast) => needle(&cast.expr),
-        Expr::Case(_) => "case".to_owned(),
-        Expr::Like(like) => if like.case_insensitive { "ilike" } else { "like" }.to_owned(),
-        Expr::SimilarTo(_) => "similar".to_owned(),
-        Expr::BinaryExpr(binary) => needle(&binary.left),
-        Expr::Not(inner) | Expr::Negative(inner) | Expr::IsNull(inner) | Expr::IsNotNull(inner) => {
-            needle(inner)
-        }
-        Expr::Between(between) => needle(&between.expr),
-        Expr::InList(list) => needle(&list.expr),
-        Expr::Literal(ScalarValue::Utf8(Some(text)), _) => format!("'{text}'"),
-        Expr::Literal(scalar, _) => scalar.to_string(),
-        other => other.human_display().to_string(),
-    }
-}

@@ -9,12 +9,12 @@ use error::Code;
 use jiff::civil::Date;
 use publication::dimension::Dimension;
 use publication::{Measure, Period, Selection, View};
+use privacy::Percent;
 
-use super::aggregate::Answered;
 use super::bins::Filters;
-use super::groups::Layout;
 use super::view;
 use crate::error::{Error, Result};
+use crate::layout::Layout;
 
 /// What is asked.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -94,4 +94,19 @@ pub fn check_loaded(question: &Question, snapshot: &Snapshot) -> Result<()> {
                 .without_stays(question.view)
                 .unwrap_or("ask about loaded days; nothing was charged"),
         ))
+}
+
+/// A column of an answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Answered {
+    /// Distinct people.
+    People,
+    /// The sum of a measure.
+    Sum(Measure),
+    /// The sum of a measure divided by the number of rows.
+    Average(Measure),
+    /// The sum of a measure divided by the number of people.
+    PerPerson(Measure),
+    /// The value of a measure that this share of the people do not exceed.
+    Quantile(Measure, Percent),
 }

@@ -19,7 +19,7 @@ use std::sync::Arc;
 
 use arrow::array::{ArrayRef, BooleanArray, Float64Array, Int64Array, RecordBatch, StringArray};
 use arrow::compute::cast;
-use arrow::datatypes::{DataType, Field, Schema};
+use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
 use engine::instance::Instance;
 use engine::run::{Notice, OWN_PRODUCT, Partner, Places, Run, lives, notices, own_releases};
 use engine::{product, publish};
@@ -37,10 +37,10 @@ pub use self::cache::Tables;
 pub use self::outlook::{Outlook, Prospect, outlook};
 pub use self::table::{Table, Wanted};
 pub use self::twin::TwinTable;
-use super::catalog::Described;
 use super::fixed::Fixed;
 use super::places::Placed;
 use crate::error::{Error, Result};
+use crate::described::{Described, RELEASED};
 
 /// The suffix of the table that also contains superseded releases.
 const WHOLE: &str = "_all";
@@ -632,6 +632,31 @@ fn batch(
     RecordBatch::try_from_iter_with_nullable(
         columns.into_iter().chain(weighted).map(|(name, column)| (name, column, true)),
     )
+}
+
+impl Described {
+    /// A released table with these columns.
+    pub(crate) fn released(name: String, columns: SchemaRef) -> Self {
+        let comments = columns.fields().iter().map(|it| summary(it.name()).to_owned()).collect();
+        let product = product_of(&name);
+        let about = product::named(product).map_or("", |it| it.summary);
+        let about = if product == name {
+            about.to_owned()
+        } else if let Some(level) = level_of(&name) {
+            format!("{about}; the published rows of the level {level}")
+        } else if name.ends_with("_metrics") {
+            format!("{about}; metrics that are computed from the published cells")
+        } else {
+            format!("{about}; all releases, including superseded ones")
+        };
+        Self { schema: RELEASED, name, summary: about, columns, comments }
+    }
+
+    /// Whether the table was published, so that its rows are free to read.
+    #[must_use]
+    pub fn is_released(&self) -> bool {
+        self.schema == RELEASED
+    }
 }
 
 #[cfg(test)]

@@ -7,7 +7,8 @@ use datafusion::common::{Result, ScalarValue, not_impl_err, plan_err};
 use datafusion::logical_expr::expr::{AggregateFunction, ScalarFunction};
 use datafusion::logical_expr::{BinaryExpr, Expr, LogicalPlan, Operator, Subquery};
 
-use super::functions::{HI, LO};
+
+use crate::interval::{HI, LO};
 
 /// Operators that compare.
 const COMPARES: [Operator; 8] = [

@@ -19,7 +19,7 @@ use datafusion::physical_plan::{ExecutionPlan, execute_stream};
 use error::Code;
 use futures::StreamExt;
 
-use super::catalog::{Database, PROTECTED, RELEASED};
+use super::catalog::{Database, PROTECTED};
 use super::fixed::Fixed;
 use super::functions::{self, Values};
 use super::heading::{Names, headed};
@@ -33,6 +33,7 @@ use super::statement::parse;
 use super::tables::{Slot, View};
 use super::view;
 use crate::error::{Error, Result};
+use crate::described::RELEASED;
 
 /// A minute: the time limit for the free part of a statement.
 const TIME: Duration = Duration::from_mins(1);

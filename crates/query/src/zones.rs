@@ -13,9 +13,7 @@ use super::question::Question;
 use super::rule::grouping;
 use super::view::column;
 use crate::error::Result;
-
-/// The remedy for a zone that the caller does not have.
-pub const ADD: &str = "the operator adds a zone with `quorate zones add`; nothing was charged";
+use crate::hint::ADD;
 
 /// The question with a condition on each dimension of zones that it uses: all of the caller's, unless it has one.
 ///

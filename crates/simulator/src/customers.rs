@@ -5,8 +5,9 @@ mod market;
 mod population;
 
 use reference::{AgeBand, Gender};
+use fastrand::Rng;
 
-use crate::variety::Hours;
+use crate::day::Day;
 pub(crate) use market::Market;
 pub(crate) use population::Population;
 
@@ -107,5 +108,34 @@ impl Customer {
     /// Whether this is a further SIM of the same person as `phone`.
     pub fn follows(&self, phone: &Self) -> bool {
         self.role == Role::Tablet && self.account == phone.account
+    }
+}
+
+/// At which hours somebody goes to work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Hours {
+    /// From Monday to Friday, by day or by night.
+    Regular,
+    /// Five days in seven: early, late or at night, changing each week.
+    Shifts,
+    /// On most weekdays, for a part of the day.
+    Student,
+}
+
+impl Hours {
+    /// Whether the middle of the day is spent at home, and the hours of both trips; `None` on a free day.
+    pub fn of_day(self, customer: u32, day: &Day, rng: &mut Rng) -> Option<(bool, u8, u8)> {
+        let own = u32::from(day.position) + customer;
+        match self {
+            Self::Regular => None,
+            Self::Shifts => (own % 7 < 5).then_some(match own / 7 % 3 {
+                0 => (false, 5, 14),
+                1 => (false, 13, 22),
+                _ => (true, 6, 21),
+            }),
+            Self::Student => {
+                (!day.weekend && rng.f64() < 0.7).then(|| (false, rng.u8(8..12), rng.u8(13..18)))
+            }
+        }
     }
 }

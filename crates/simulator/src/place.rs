@@ -5,11 +5,10 @@
 //! In a varied world, phones are also used on the way, which is a straight line.
 
 use crate::chance::{Purpose, stream, whole};
-use crate::customers::{Customer, Role};
+use crate::customers::{Customer, Role, Hours};
 use crate::day::Day;
 use crate::land::Land;
 use crate::settings::World;
-use crate::variety::Hours;
 
 /// 40 m/s, 144 km/h: faster than people travel, slower than what a door takes for a jump.
 const METRES_PER_SECOND: f64 = 40.0;

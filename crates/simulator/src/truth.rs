@@ -4,6 +4,8 @@
 //! releases.
 
 mod adults;
+mod basis;
+mod table;
 mod browsing;
 mod files;
 mod habits;
@@ -20,7 +22,8 @@ use crate::error::SimulateError;
 pub(crate) use browsing::Browsing;
 pub(crate) use files::write;
 pub(crate) use seen::Witness;
-pub(crate) use tally::{Basis, Tally};
+pub(crate) use tally::Tally;
+pub(crate) use basis::Basis;
 
 /// Exact people by the labels of a cell, e.g. `["BL1 1", "F", "18-24"]`.
 pub type Counts = BTreeMap<Vec<String>, u64>;

@@ -9,8 +9,7 @@ use std::ops::Range;
 use fastrand::Rng;
 
 use crate::chance::{Purpose, stream};
-use crate::customers::{Customer, Role};
-use crate::day::Day;
+use crate::customers::{Customer, Role, Hours};
 use crate::land::Land;
 use crate::settings::World;
 
@@ -32,35 +31,6 @@ const FAR_COMMUTES: f64 = 0.25;
 const TRAVELLERS: f64 = 0.15;
 /// One sector in so many has a college.
 const COLLEGE_EVERY: u32 = 24;
-
-/// At which hours somebody goes to work.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Hours {
-    /// From Monday to Friday, by day or by night.
-    Regular,
-    /// Five days in seven: early, late or at night, changing each week.
-    Shifts,
-    /// On most weekdays, for a part of the day.
-    Student,
-}
-
-impl Hours {
-    /// Whether the middle of the day is spent at home, and the hours of both trips; `None` on a free day.
-    pub fn of_day(self, customer: u32, day: &Day, rng: &mut Rng) -> Option<(bool, u8, u8)> {
-        let own = u32::from(day.position) + customer;
-        match self {
-            Self::Regular => None,
-            Self::Shifts => (own % 7 < 5).then_some(match own / 7 % 3 {
-                0 => (false, 5, 14),
-                1 => (false, 13, 22),
-                _ => (true, 6, 21),
-            }),
-            Self::Student => {
-                (!day.weekend && rng.f64() < 0.7).then(|| (false, rng.u8(8..12), rng.u8(13..18)))
-            }
-        }
-    }
-}
 
 /// Gives a customer an activity, hours and a place of work of their own.
 pub(crate) fn vary(world: &World, land: &Land, customer: &mut Customer) {

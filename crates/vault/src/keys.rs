@@ -103,7 +103,7 @@ pub fn cluster_authority(instance: &Instance) -> Result<[u8; 32]> {
 /// A fault of the machine.
 pub fn end_cluster_authority(instance: &Instance) -> Result<()> {
     let path = instance.keys_dir()?.join(CLUSTER);
-    life::wipe(&path).or_else(absent_is_fine).map_err(|cause| io_error("destroy", &path, &cause))
+    tables::wipe(&path).or_else(absent_is_fine).map_err(|cause| io_error("destroy", &path, &cause))
 }
 
 const CHECKPOINT: &str = "checkpoint.key";

@@ -21,6 +21,7 @@ use serde::{Deserialize, Deserializer, de};
 use super::{Accreditation, Agreement, Licence, Organisation, Periods, Share, Terms};
 use crate::error::{AccessError, Result};
 use crate::name::{Name, excerpt};
+use super::terms::date;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -152,11 +153,3 @@ fn date_if_any<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Date>, D::Er
     date(from).map(Some)
 }
 
-/// A day, as TOML writes one: without quotes, and without a time.
-pub(super) fn date<'de, D: Deserializer<'de>>(from: D) -> Result<Date, D::Error> {
-    let written = toml::value::Datetime::deserialize(from)?;
-    if written.time.is_some() {
-        return Err(de::Error::custom("expected a day without a time, e.g. 2027-12-31"));
-    }
-    written.to_string().parse().map_err(de::Error::custom)
-}

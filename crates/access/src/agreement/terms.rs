@@ -7,7 +7,7 @@
 
 use error::Code;
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Deserializer, de};
 
 use super::Agreement;
 use crate::error::{AccessError, Result};
@@ -67,7 +67,7 @@ pub struct Accreditation {
     /// The title under which the transparency page lists the project, with its reference; it is not listed without one.
     pub project: Option<String>,
     /// The last day on which it holds.
-    #[serde(deserialize_with = "super::file::date")]
+    #[serde(deserialize_with = "date")]
     pub expires: Date,
 }
 
@@ -120,4 +120,13 @@ impl Agreement {
         .allowed(format!("what the agreement of {theirs} names, or less, and no questions"))
         .remedy(format!("narrow the agreement of {own}")))
     }
+}
+
+/// A day, as TOML writes one: without quotes, and without a time.
+pub(super) fn date<'de, D: Deserializer<'de>>(from: D) -> Result<Date, D::Error> {
+    let written = toml::value::Datetime::deserialize(from)?;
+    if written.time.is_some() {
+        return Err(de::Error::custom("expected a day without a time, e.g. 2027-12-31"));
+    }
+    written.to_string().parse().map_err(de::Error::custom)
 }

@@ -11,8 +11,9 @@ use publication::dimension::lists::SPANS;
 use publication::{ALL, ANY, Estimate, Metric, Metrics, Ratio};
 use reference::Geography;
 
-use super::page::{Tables, shapes};
 use pages::report::{Curve, Drawing, Grid, Picture};
+
+use super::tables::{Tables, shapes};
 
 /// 10 rows of a table are shown, and 6 small charts.
 const ROWS: usize = 10;

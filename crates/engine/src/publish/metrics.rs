@@ -21,8 +21,9 @@ pub use uplift::Baselines;
 use publication::dimension::Dimension;
 use publication::{Manifest, Measure, Metric, Metrics, Ratio, Row, Sheet};
 
-use super::page::Tables;
 use planning::plan::PrivatePlan;
+
+use super::tables::Tables;
 
 /// Each adds the metrics of the tables that it knows, and nothing for others.
 const DERIVATIONS: &[fn(&Source<'_>, &mut Metrics)] =

@@ -9,13 +9,10 @@ use publication::{Manifest, MarginalRecord, Publication, Row, Share, Sheet};
 use publication::{Measure, Ratio};
 use reference::{Geography, Level, SiteList};
 
-use pages::report::{
-    BudgetUse, DistrictPeople, Figures, Grounds, GroupIndex, Headline, Horizon, MapShapes,
-    MarginalCost, Presence, PresenceDay, Provenance, PyramidGroup, QualityFigures, Report,
-    Residents, Shape, Spent, TruthRow, Web, WebKind, WebRow,
-};
-use planning::plan::{Family, PrivatePlan};
+use pages::report::{BudgetUse, DistrictPeople, Figures, Grounds, GroupIndex, Headline, Horizon, MarginalCost, Presence, PresenceDay, Provenance, PyramidGroup, QualityFigures, Report, Residents, Spent, TruthRow, Web, WebKind, WebRow};
 use planning::policy::{self, Policy};
+
+use super::tables::{Tables, shapes};
 
 /// What a page shows in addition to the releases themselves.
 pub struct Account<'page> {
@@ -37,36 +34,6 @@ pub struct Account<'page> {
     pub grounds: Grounds,
     /// Error against the ground truth, which only a simulation knows.
     pub truth: Option<Vec<TruthRow>>,
-}
-
-/// The tables of a release, found by their dimensions: an officer may rename them.
-#[derive(Clone, Copy)]
-pub(super) struct Tables<'page> {
-    pub sheet: &'page Sheet,
-    pub families: &'page [Family],
-}
-
-impl<'page> Tables<'page> {
-    /// The rows of the table by exactly `keys`, each with its labels in that order; none when there is no such table.
-    pub fn by(
-        self,
-        keys: &[Dimension],
-    ) -> impl Iterator<Item = (Vec<&'page str>, &'page Row)> + use<'page> {
-        let is_wanted = |family, table| {
-            let own = PrivatePlan::dimensions(family, table);
-            own.len() == keys.len() && own.iter().all(|it| keys.contains(it))
-        };
-        let mut found = self.families.iter().flat_map(|family| {
-            family.marginals.iter().filter(move |table| is_wanted(family, table))
-        });
-        self.sheet.level(found.next().map_or("", |it| &it.name), keys)
-    }
-
-    /// The tables of the family whose rows are grouped by `dimension`.
-    pub fn of_rows(self, dimension: Dimension) -> Self {
-        let own = self.families.iter().find(|it| it.rows == [dimension]);
-        Self { families: own.map(std::slice::from_ref).unwrap_or_default(), ..self }
-    }
 }
 
 /// The page of one release or of several of one period.
@@ -196,26 +163,6 @@ fn headline(manifests: &[&Manifest], policy: &Policy) -> Headline {
         delta: cost.delta.to_string(),
         epsilon: conversion::epsilon(cost, epsilon_delta).unwrap_or(f64::INFINITY),
         epsilon_delta,
-    }
-}
-
-pub(super) fn shapes(geography: &Geography, shown: &BTreeSet<&str>) -> MapShapes {
-    let region = |at: u16| geography.regions.get(usize::from(at)).map_or("", |it| it.name.as_str());
-    let districts = geography.districts.iter().filter(|it| shown.contains(it.code.as_str()));
-    MapShapes {
-        attribution: geography.attribution().trim().to_owned(),
-        word: geography.word(Level::District),
-        districts: districts
-            .map(|it| Shape {
-                code: it.code.clone(),
-                name: Some(it.name.clone()).filter(|name| *name != it.code),
-                region: region(it.region).to_owned(),
-                rings: match it.outline.as_slice() {
-                    [] => vec![vec![(it.lon, it.lat)]],
-                    rings => rings.to_vec(),
-                },
-            })
-            .collect(),
     }
 }
 

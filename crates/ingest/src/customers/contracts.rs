@@ -13,9 +13,9 @@ use std::collections::BTreeMap;
 use super::overlap;
 use super::sim::{Doubt, Role, Sim};
 use crate::calendar::Calendar;
-use crate::holders::Mark;
 use crate::key::FIRST_DAY;
 use crate::register::{ALWAYS, Tenure};
+use crate::pseudonym::Mark;
 
 /// Accounts of one person: each that is joined leads to one with a greater pseudonym, at last to the greatest.
 #[derive(Default)]

@@ -17,52 +17,20 @@ use percent_encoding::percent_decode_str;
 use serde::Deserialize;
 
 use super::due::day_of;
-use super::{Logged, name_of, unreadable};
+use super::unreadable;
 use crate::name_dates::{dates, has_id};
 use crate::source::Claimed;
 use crate::store::{Listed, Object};
-
-/// The values of partition columns that are not null.
-type Partition = BTreeMap<String, String>;
+use crate::store::logged::{Partition, History, Step, FileAction, Logged, name_of};
 
 /// The files of a day that were loaded, by name, with their rows.
 type Recorded<'record> = BTreeMap<&'record str, Option<u64>>;
-
-/// The commits that a table's log still has; they are read when a loaded day has an unknown file.
-pub struct History {
-    /// The table's folder.
-    pub table: PathBuf,
-    commits: Vec<Object>,
-    steps: OnceLock<Result<BTreeMap<Partition, Vec<Step>>>>,
-}
-
-/// What a commit did to a partition.
-#[derive(Default)]
-struct Step {
-    added: Vec<FileAction>,
-    removed: Vec<String>,
-}
 
 /// A line of a commit.
 #[derive(Deserialize)]
 struct Action {
     add: Option<FileAction>,
     remove: Option<FileAction>,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "camelCase")]
-struct FileAction {
-    path: String,
-    partition_values: Option<BTreeMap<String, Option<String>>>,
-    data_change: bool,
-    #[serde(rename = "stats", default, deserialize_with = "counts_no_row")]
-    is_empty: bool,
-}
-
-fn counts_no_row<'de, D: serde::Deserializer<'de>>(from: D) -> Result<bool, D::Error> {
-    let stats = Option::<String>::deserialize(from)?.unwrap_or_default();
-    Ok(serde_json::from_str::<serde_json::Value>(&stats).is_ok_and(|it| it["numRecords"] == 0))
 }
 
 impl FileAction {

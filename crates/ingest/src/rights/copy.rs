@@ -19,10 +19,10 @@ use serde::Serialize;
 use super::{Month, read};
 use crate::calendar::Calendar;
 use crate::held::{self, WaitingRow};
-use crate::holders::{EVERY_DAY, Holders, Mark};
+use crate::holders::{EVERY_DAY, Holders};
 use crate::objectors::Objectors;
 use crate::people::tokens;
-use crate::pseudonym::token;
+use crate::pseudonym::{token, Mark};
 use crate::register::{ALWAYS, Status, Tenure};
 
 /// Everything that is stored about a person.

@@ -8,8 +8,7 @@ use std::collections::BTreeMap;
 use register::{Cost, Fact, Leaf};
 
 use super::json;
-use crate::entry::{Charge, ChargeId, Done, Entry, Publication, Record, Rules, Step};
-use crate::officers::Change;
+use crate::entry::{Charge, ChargeId, Done, Entry, Publication, Record, Rules, Step, Change};
 
 /// What the entries so far have made public about products.
 #[derive(Default)]

@@ -5,9 +5,8 @@ use std::path::Path;
 use super::check;
 use crate::anchor::{Anchor, Head};
 use crate::checkpoint::CheckpointSigner;
-use crate::entry::{Charge, ChargeId, Entry, Publication, Record, digest, genesis, line};
+use crate::entry::{Charge, ChargeId, Entry, Publication, Record, digest, genesis, line, Instalment};
 use crate::error::LedgerError;
-use crate::series::Instalment;
 use crate::storage::{Image, Place};
 use crate::tree::Tree;
 

@@ -8,9 +8,9 @@ use datafusion::common::tree_node::{TreeNode, TreeNodeRecursion};
 use datafusion::logical_expr::{Expr, Operator, Volatility};
 
 use crate::error::Result;
-use crate::predicate::needle;
 use crate::refusal::{carry, uncarry};
 use crate::rule::computation;
+use crate::view::column;
 
 /// The bytes that all expressions of a statement may read and write: about a second.
 const BYTES_MAX: usize = 4_000_000_000;
@@ -183,4 +183,29 @@ fn states(pattern: &str) -> usize {
         bounds.filter_map(|it| it.parse().ok()).fold(1, usize::max)
     });
     times.fold(pattern.len(), usize::saturating_mul)
+}
+
+/// The text that an expression begins with, to mark its position in the statement.
+#[must_use]
+pub fn needle(expression: &Expr) -> String {
+    match expression {
+        Expr::Column(column) => column.name.clone(),
+        Expr::Alias(alias) => needle(&alias.expr),
+        Expr::ScalarFunction(call) => call.func.name().to_owned(),
+        Expr::AggregateFunction(call) => call.func.name().to_owned(),
+        Expr::Cast(cast) => needle(&cast.expr),
+        Expr::TryCast(cast) => needle(&cast.expr),
+        Expr::Case(_) => "case".to_owned(),
+        Expr::Like(like) => if like.case_insensitive { "ilike" } else { "like" }.to_owned(),
+        Expr::SimilarTo(_) => "similar".to_owned(),
+        Expr::BinaryExpr(binary) => needle(&binary.left),
+        Expr::Not(inner) | Expr::Negative(inner) | Expr::IsNull(inner) | Expr::IsNotNull(inner) => {
+            needle(inner)
+        }
+        Expr::Between(between) => needle(&between.expr),
+        Expr::InList(list) => needle(&list.expr),
+        Expr::Literal(ScalarValue::Utf8(Some(text)), _) => format!("'{text}'"),
+        Expr::Literal(scalar, _) => scalar.to_string(),
+        other => other.human_display().to_string(),
+    }
 }

@@ -6,11 +6,10 @@ use datafusion::common::{Column, DFSchemaRef, JoinType};
 use datafusion::logical_expr::{BinaryExpr, Expr, Join, LogicalPlan, Operator};
 use publication::View;
 
-use super::values::written;
+use super::values::{written, conditions};
 use super::{Kind, Leaf, Relation, Scope, number};
 use crate::asking::Asking;
 use crate::error::Result;
-use crate::predicate::conjuncts;
 use crate::rule::{join, set_operation};
 use crate::view::Source;
 
@@ -168,7 +167,3 @@ impl Relation {
     }
 }
 
-pub fn conditions(join: &Join) -> Vec<Expr> {
-    let on = join.on.iter().map(|(one, other)| one.clone().eq(other.clone()));
-    on.chain(join.filter.iter().flat_map(conjuncts).cloned()).collect()
-}

@@ -11,12 +11,14 @@ use datafusion::logical_expr::{Aggregate, Expr, Filter, LogicalPlan, Projection,
 use publication::{Measure, View};
 
 use super::{Kind, Leaf, Relation};
-use crate::aggregate::{Answered, Written};
+use crate::aggregate::Written;
 use crate::asking::Asking;
 use crate::error::Result;
-use crate::predicate::{bare, needle};
+use crate::predicate::bare;
 use crate::refusal::uncarry;
 use crate::rule::identity;
+use crate::expression::effort::needle;
+use crate::question::Answered;
 
 /// Tables that together give one row for each person and value of some keys.
 #[derive(Clone)]

@@ -3,11 +3,10 @@
 use datafusion::common::{DFSchemaRef, JoinType};
 use datafusion::logical_expr::{BinaryExpr, Case, Expr, Join, LogicalPlan, Operator};
 
-use super::joins::conditions;
 use super::{Leaf, Relation, Scope};
 use crate::asking::Asking;
 use crate::error::Result;
-use crate::predicate::{bare, choose};
+use crate::predicate::{bare, choose, conjuncts};
 use crate::rule::join;
 
 /// The rows of a plan that reads no table.
@@ -88,4 +87,9 @@ impl Relation {
         self.within(&scope, |own| on.iter().try_for_each(|it| own.filter(it, asking)))?;
         Ok(scope.columns)
     }
+}
+
+pub fn conditions(join: &Join) -> Vec<Expr> {
+    let on = join.on.iter().map(|(one, other)| one.clone().eq(other.clone()));
+    on.chain(join.filter.iter().flat_map(conjuncts).cloned()).collect()
 }

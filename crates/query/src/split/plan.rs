@@ -16,13 +16,12 @@ use datafusion::logical_expr::{
 };
 use error::Code;
 
-use crate::aggregate::Answered as Number;
 use crate::error::{Error, Result};
 use crate::interval::{HIGH, LOW};
 use crate::numbers::mark_of_sum;
 use crate::parts::Parts;
 use crate::predicate::conjuncts;
-use crate::question::Output;
+use crate::question::{Output, Answered as Number};
 use crate::reach::{people, reaches_rows};
 use crate::refusal::{carry, uncarry};
 use crate::rewrite::{filtered_above, without_shares};

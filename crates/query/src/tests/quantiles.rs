@@ -4,10 +4,10 @@ use arrow::datatypes::DataType;
 use privacy::{Budget, Percent};
 use publication::Measure;
 
-use super::super::aggregate::Answered;
 use super::super::explain::{self, Menu};
 use super::super::question::Output;
 use super::*;
+use crate::question::Answered;
 
 const CELLS: &str = "FROM visit GROUP BY category";
 

@@ -7,11 +7,11 @@
 use reference::{Gender, Pyramid};
 
 use super::commute::Commute;
-use super::{Contract, Customer, Objection, Role};
+use super::{Contract, Customer, Objection, Role, Hours};
 use crate::chance::{Purpose, Weighted, stream, whole};
 use crate::land::Land;
 use crate::settings::World;
-use crate::variety::{Hours, vary};
+use crate::variety::vary;
 
 const BANDS: [(&str, u32, u32); 9] = [
     ("0-15", 9, 15),

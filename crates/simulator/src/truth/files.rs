@@ -5,8 +5,10 @@ use std::path::Path;
 
 use reference::{AgeBand, Gender};
 
-use super::tally::{Basis, HOURS, Name, Tally};
+use super::tally::{HOURS, Name, Tally};
 use crate::error::SimulateError;
+use super::table::table;
+use super::basis::Basis;
 
 pub(super) const FILES: [&str; 3] = ["residents.csv", "presence.csv", "web.csv"];
 
@@ -53,15 +55,3 @@ pub(crate) fn write(tally: &Tally, basis: &Basis, dir: &Path) -> Result<(), Simu
     table(&dir.join(FILES[2]), "level,name,gender,age_band,region,people", web)
 }
 
-pub(super) fn table(
-    path: &Path,
-    header: &str,
-    rows: impl Iterator<Item = String>,
-) -> Result<(), SimulateError> {
-    let mut text = format!("{header}\n");
-    for row in rows {
-        text.push_str(&row);
-        text.push('\n');
-    }
-    fs::write(path, text).map_err(|cause| SimulateError::write(path, &cause))
-}

@@ -20,6 +20,7 @@ use serde::Serialize;
 use super::{Kept, PseudonymKey};
 use crate::instance::Instance;
 use crate::keys::Today;
+use super::tables::wipe;
 use error::{Error, Result, io_error};
 
 /// Whether rows of a period can still be pseudonymised.
@@ -219,15 +220,6 @@ pub fn forget_bounding(
     gone.sort();
     gone.dedup();
     Ok(gone)
-}
-
-/// Removes a key: on most disks the old bytes are overwritten; on all of them the name is gone.
-pub(super) fn wipe(key: &Path) -> std::io::Result<()> {
-    let mut file = OpenOptions::new().write(true).open(key)?;
-    let length = file.metadata()?.len();
-    std::io::copy(&mut std::io::repeat(0).take(length), &mut file)?;
-    file.sync_all()?;
-    fs::remove_file(key)
 }
 
 /// The day on which the key of `period` was destroyed, if it was.

@@ -2,14 +2,14 @@
 //!
 //! A key is destroyed when its tables expire. After that no copy of the vault yields them, wherever it is kept.
 
-use std::fmt;
-use std::fs::File;
+use std::{fmt, fs};
+use std::fs::{File, OpenOptions};
 use std::path::{Path, PathBuf};
 
 use error::Code;
 use publication::Period;
 
-use super::{absent_is_fine, fresh, key, life, read, secret_for};
+use super::{absent_is_fine, fresh, key, read, secret_for};
 use crate::instance::Instance;
 use error::{Error, Result, io_error};
 
@@ -178,4 +178,13 @@ impl fmt::Debug for TableKeys {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str("TableKeys(..)")
     }
+}
+
+/// Removes a key: on most disks the old bytes are overwritten; on all of them the name is gone.
+pub(super) fn wipe(key: &Path) -> std::io::Result<()> {
+    let mut file = OpenOptions::new().write(true).open(key)?;
+    let length = file.metadata()?.len();
+    std::io::copy(&mut std::io::repeat(0).take(length), &mut file)?;
+    file.sync_all()?;
+    fs::remove_file(key)
 }
