@@ -3,8 +3,9 @@
 
 #![no_main]
 
-// The readers name the crate of errors.
+// The readers name the crates of errors and of public facts.
 extern crate self as error;
+extern crate self as reference;
 
 use datafusion::sql::sqlparser::parser::Parser;
 use libfuzzer_sys::fuzz_target;
@@ -21,6 +22,16 @@ pub enum Code {
 impl Error {
     pub fn policy(_code: Code, _what: String) -> Self {
         Self
+    }
+}
+
+/// The levels of postcodes, which need no other names.
+#[derive(Default)]
+pub struct Levels;
+
+impl Levels {
+    pub fn plain<'text>(&self, name: &'text str) -> std::borrow::Cow<'text, str> {
+        name.into()
     }
 }
 
@@ -77,7 +88,7 @@ mod text;
 fuzz_target!(|data: &[u8]| {
     let Ok(sql) = std::str::from_utf8(data) else { return };
     // With intervals behind its numbers, and without.
-    for around in [false, true].into_iter().filter_map(|it| around::Around::of(sql, it)) {
+    for around in [false, true].into_iter().filter_map(|it| around::Around::of(sql, it, &Levels)) {
         let answers = vec!["SELECT 1".to_owned(); around.questions.len()];
         // What PostgreSQL is given is written of what was asked, and not many times as long.
         assert!(around.with(&answers).len() <= 1_000 + 40 * sql.len());

@@ -8,6 +8,7 @@ use std::fmt;
 use privacy::{Accountant, Budget, Strata};
 use serde::{Deserialize, Serialize};
 use base64::prelude::BASE64_STANDARD;
+use base64::Engine;
 
 use crate::receipts::Receipts;
 use crate::recipients::{Agreed, Correction, Download};

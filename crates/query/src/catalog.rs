@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 use super::bins::Lists;
 use super::fixed::Fixed;
 use super::refusal::carry;
-use super::released::{Released, product_of, summary};
+use super::released::{Released, product_of};
 use super::tables::{ListTable, PublicList, View};
 use super::view::{self, ViewSpec};
 use crate::described::{RELEASED, Described};

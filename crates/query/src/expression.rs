@@ -3,7 +3,7 @@
 //! The result is a grid of values by bins. The count gets only bins and groups of bins, so the value, the time and the
 //! errors of an expression depend on no record. Source: privacy model §9.
 
-mod effort;
+pub(crate) mod effort;
 mod grid;
 mod inputs;
 

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use datafusion::common::tree_node::TreeNode;
 use jiff::civil::Date;
 use publication::Period;
 use publication::dimension::Dimension;

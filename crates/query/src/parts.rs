@@ -239,7 +239,7 @@ fn cases(
     for mut relation in cases {
         let groups = Groups::of(keys, sets, &relation, asking)?;
         let has_day =
-            |set: &BTreeSet<usize>| set.iter().any(|at| months::names_days(&groups.keys[*at]));
+            |set: &BTreeSet<usize>| set.iter().any(|at| crate::counted::names_days(&groups.keys[*at]));
         asking.is_by_day.set(sets.iter().all(has_day));
         let Some(call) = call.of_case(&relation, &groups, asking)? else { continue };
         call.conditions.iter().for_each(|it| relation.require(it, asking));

@@ -16,7 +16,7 @@
 
 use error::Code;
 use jiff::civil::Date;
-use serde::{Deserialize, Deserializer, de};
+use serde::{Deserialize, Deserializer};
 
 use super::{Accreditation, Agreement, Licence, Organisation, Periods, Share, Terms};
 use crate::error::{AccessError, Result};

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use ledger::{History, State};
 use privacy::{Budget, conversion};
 use publication::dimension::{DAY_TYPES, Dimension};
-use publication::{Manifest, MarginalRecord, Publication, Row, Share, Sheet};
+use publication::{Manifest, MarginalRecord, Publication, Row, Share};
 use publication::{Measure, Ratio};
 use reference::{Geography, Level, SiteList};
 

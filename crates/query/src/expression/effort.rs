@@ -10,7 +10,6 @@ use datafusion::logical_expr::{Expr, Operator, Volatility};
 use crate::error::Result;
 use crate::refusal::{carry, uncarry};
 use crate::rule::computation;
-use crate::view::column;
 
 /// The bytes that all expressions of a statement may read and write: about a second.
 const BYTES_MAX: usize = 4_000_000_000;

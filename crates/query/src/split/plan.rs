@@ -26,7 +26,6 @@ use crate::reach::{people, reaches_rows};
 use crate::refusal::{carry, uncarry};
 use crate::rewrite::{filtered_above, without_shares};
 use crate::rule::{keys_alone, rows, subquery};
-use crate::statement;
 use crate::tables::{Slot, view};
 use crate::view as views;
 

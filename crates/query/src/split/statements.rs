@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use datafusion::sql::sqlparser::tokenizer::Token;
 use error::Result;
+use reference::Levels;
 
 use super::text::{Text, pieces};
 
@@ -27,7 +28,7 @@ pub fn statements(text: &str) -> Result<Vec<String>> {
 pub fn question_in(sql: &str) -> Result<Range<usize>> {
     let mut all = pieces(sql)?;
     all.retain(|it| !matches!(it.0, Token::Whitespace(_)));
-    let text = Text { sql, all: &all };
+    let text = Text { sql, all: &all, levels: &Levels::default() };
     let end = all.iter().rev().find(|it| it.0 != Token::SemiColon).map_or(0, |it| it.1.end);
     let after = |word: &str| {
         let at = (1..all.len()).find(|at| text.word(*at) == word)?;

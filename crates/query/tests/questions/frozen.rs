@@ -1,7 +1,8 @@
 //! What a stored folder asks and gets never changes: a changed hash would charge a stored question again.
 //!
 //! `frozen.tar.gz` is a folder of 4,000 simulated SIMs with its keys, and a policy that prices every product.
-//! `frozen.txt` has a line for each plan: its hash, and a digest of the table that seeded noise gives.
+//! `frozen.txt` has a line for each plan: its hash, and a digest of the table that seeded noise gives, with its cells.
+//! The second line of a product has the hash of its plan after that release.
 
 use std::path::Path;
 use std::process::Command;
@@ -12,56 +13,60 @@ use engine::policy::Policy;
 use engine::run::{Partner, Program, Run};
 use engine::vault::Vault;
 use publication::Publication;
-use query::view::{self, Meaning};
 use query::{Database, QuerySession, SnapshotCache};
 use tempfile::TempDir;
 
+<<<<<<< HEAD
 pub const PRODUCTS: &str = "residents presence web_audience web_usage web_reach web_overlap place_web profiles \
     visitors catchment trips commuting mobility cross_visit present_population daily_presence inbound outbound \
     home_agreement activity zone_visitors";
 
+=======
+>>>>>>> 78881557 (Record the frozen plans and releases)
 fn short(bytes: &[u8]) -> String {
     blake3::hash(bytes).to_hex()[..16].to_owned()
 }
 
-fn lines(folder: &Path, known: &str) -> Vec<String> {
-    let instance = Instance::open(&folder.join("data")).unwrap();
+#[test]
+fn plans_and_seeded_releases_of_a_stored_folder_are_frozen() {
+    let archive = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/questions/frozen.tar.gz");
+    let (folder, mut tar) = (TempDir::new().unwrap(), Command::new("tar"));
+    assert!(tar.arg("-xzf").arg(archive).current_dir(&folder).status().unwrap().success());
+    let instance = Instance::open(&folder.path().join("data")).unwrap();
     let snapshot = Vault::open(&instance).unwrap().snapshot("2026-10".parse().unwrap()).unwrap();
     let policy = Policy::read(&instance).unwrap();
-    let hash = |plan: &PrivatePlan| short(&plan.hash().unwrap());
-    let release = |name: &str, plan: &PrivatePlan| -> (String, Publication) {
-        let made = super::replay::run(plan, &snapshot, &|_| None).0;
-        let (cells, table) = (made.manifest.cells_released, short(&made.sheet.to_csv().unwrap()));
-        (format!("{} {table} {cells}\t{name}", hash(plan)), made)
-    };
-    let mut lines = Vec::new();
-    for name in PRODUCTS.split_whitespace() {
-        let (line, first) = release(name, &policy.plan(name, &snapshot, None).unwrap());
-        let next = policy.plan(name, &snapshot, Some(&first)).unwrap();
-        lines.extend([line, format!("{}\t{name} after its first release", hash(&next))]);
-    }
     let run = Run::new(&instance, &policy, Program { name: "test", digest: "test" }).unwrap();
     let (cache, database) = (SnapshotCache::default(), (Database::Protected, None));
     let session = QuerySession::open(&run, &cache, database, Partner::operator()).unwrap();
-    let recorded = known.lines().filter_map(|it| Some(it.split_once('\t')?.1.to_owned()));
-    let mut statements: Vec<String> = recorded.filter(|it| it.contains("SELECT")).collect();
-    statements.dedup();
-    if statements.is_empty() {
-        let truth = include_str!("truth.sql").lines().filter(|it| it.contains("SELECT"));
-        statements = truth.map(|it| it.replace("2026-11-0", "2026-10-0")).collect();
-        for view in view::ALL {
-            let by = view.columns.iter().filter_map(|it| match it.meaning {
-                Meaning::Bin(_) => Some(format!(" FROM {} GROUP BY {}", view.name, it.name)),
-                Meaning::Amount(_) => Some(format!(", SUM({}) FROM {}", it.name, view.name)),
-                _ => None,
-            });
-            statements.extend(by.map(|it| format!("SELECT COUNT(DISTINCT subscriber_id){it}")));
+    let hash = |plan: &PrivatePlan| short(&plan.hash().unwrap());
+    let release = |plan: &PrivatePlan| -> (String, Publication) {
+        let made = super::replay::run(plan, &snapshot, &|_| None).0;
+        let (cells, table) = (made.manifest.cells_released, short(&made.sheet.to_csv().unwrap()));
+        (format!("{} {table} {cells}", hash(plan)), made)
+    };
+    let lines: Vec<_> =
+        include_str!("frozen.txt").lines().map(|it| it.split_once('\t').unwrap()).collect();
+    let (products, questions) = lines.split_at(2 * 21);
+    let mut changed = Vec::new();
+    for both in products.chunks(2) {
+        let name = both[0].1;
+        let (line, first) = release(&policy.plan(name, &snapshot, None).unwrap());
+        let next = hash(&policy.plan(name, &snapshot, Some(&first)).unwrap());
+        if [&line, &next] != [both[0].0, both[1].0] {
+            changed.push(format!("{name}: {line}, and next {next}"));
         }
     }
-    for sql in statements {
-        let Ok(decision) = session.decide(&sql) else { continue };
-        lines.extend(decision.plans().map(|it| release(&sql, it).0));
+    // Every question keeps its plans; a sample of them is also drawn.
+    let drawn_every = testkit::cases(8, 1);
+    for (at, known) in questions.chunk_by(|one, other| one.1 == other.1).enumerate() {
+        let decision = session.decide(known[0].1).unwrap();
+        let line = |it| if at % drawn_every == 0 { release(it).0 } else { hash(it) };
+        let now: Vec<String> = decision.plans().map(line).collect();
+        if now.len() != known.len() || known.iter().zip(&now).any(|it| !it.0.0.starts_with(it.1)) {
+            changed.push(format!("{}: {now:?}", known[0].1));
+        }
     }
+<<<<<<< HEAD
     lines
 }
 
@@ -87,4 +92,7 @@ fn plans_and_seeded_releases_of_a_stored_folder_are_frozen() {
     let changed: Vec<_> = known.lines().filter(|it| !now.iter().any(|own| own == it)).collect();
     let new: Vec<_> = now.iter().filter(|it| !known.contains(*it)).collect();
     assert!(changed.is_empty() && now.len() > 100, "was {changed:#?}, and is {new:#?}");
+=======
+    assert!(changed.is_empty() && questions.len() > 100, "{changed:#?}");
+>>>>>>> 78881557 (Record the frozen plans and releases)
 }

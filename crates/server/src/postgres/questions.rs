@@ -12,7 +12,7 @@ use std::ops::Range;
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
 
-use arrow::array::{Array, AsArray, RecordBatch};
+use arrow::array::RecordBatch;
 use arrow::datatypes::{DataType, SchemaRef};
 use arrow_pg::datatypes::into_pg_type;
 use bytes::{Bytes, BytesMut};
@@ -28,7 +28,7 @@ use postgres_protocol::message::frontend;
 use query::split::{Around, Question, pieces, question_in, tokens};
 use query::{split, view};
 
-use super::answers::{kind, nothing, reading_of, texts};
+use super::answers::{nothing, reading_of};
 use super::handler::signed_columns;
 use super::instead::{Instead, REFUSED};
 use super::parameters::Values;

@@ -16,9 +16,9 @@ pub(crate) struct Basis<'world> {
     /// Whether phones are used on the way; otherwise nobody is counted as a passer.
     pub(super) has_passers: bool,
     /// Sites on the list that are not sensitive, as bits.
-    open: Vec<u64>,
+    pub(super) open: Vec<u64>,
     /// The sites of each category, as bits.
-    categories: Vec<Vec<u64>>,
+    pub(super) categories: Vec<Vec<u64>>,
 }
 
 impl<'world> Basis<'world> {
@@ -56,11 +56,11 @@ impl<'world> Basis<'world> {
     }
 
     /// Everything that a group can have looked at: any, each site, each category.
-    fn names(&self) -> usize {
+    pub(super) fn names(&self) -> usize {
         1 + self.list.sites.len() + self.categories.len()
     }
 
-    fn group(&self, (sector, gender, band): (u16, u8, u8)) -> usize {
+    pub(super) fn group(&self, (sector, gender, band): (u16, u8, u8)) -> usize {
         let sector = self.geography.sectors.get(usize::from(sector));
         let region = sector.map_or(0, |it| usize::from(it.region));
         let by_region = usize::from(gender) * AgeBand::ALL.len() + usize::from(band);

@@ -8,7 +8,7 @@
 //! the key of its stays. Source: interfaces §1.
 
 use std::fs::{self, File, OpenOptions};
-use std::io::{Read, Write};
+use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use error::Code;

@@ -5,6 +5,7 @@
 use std::{fmt, fs};
 use std::fs::{File, OpenOptions};
 use std::path::{Path, PathBuf};
+use std::io::Read;
 
 use error::Code;
 use publication::Period;
@@ -48,7 +49,7 @@ impl Kept {
     /// A fault of the machine.
     pub fn destroy(self, folder: &Path, period: Period) -> Result<()> {
         let path = self.path(folder, period);
-        let wiped = life::wipe(&path).and_then(|()| File::open(folder)?.sync_all());
+        let wiped = wipe(&path).and_then(|()| File::open(folder)?.sync_all());
         wiped.or_else(absent_is_fine).map_err(|cause| io_error("destroy", &path, &cause))
     }
 
