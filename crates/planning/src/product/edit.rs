@@ -1,9 +1,7 @@
 //! Changes prices in the text of a policy file, and keeps every other character and comment.
 
-use std::ops::Range;
-
 use privacy::Rho;
-use toml::de::{DeTable, DeValue};
+use toml_edit::{DocumentMut, Item, TableLike, Value};
 
 /// A ρ as written in a file.
 pub struct Price<'text> {
@@ -23,39 +21,30 @@ pub type Change<'change> = &'change dyn Fn(&Price<'_>) -> Option<Rho>;
 /// `text` with the prices that `change` gives; a text that is not valid TOML stays as it is.
 #[must_use]
 pub fn repriced(text: &str, change: Change<'_>) -> String {
-    let mut changes = Vec::new();
-    if let Ok(table) = DeTable::parse(text) {
-        walk(table.get_ref(), "", change, &mut changes);
-    }
-    changes.sort_by_key(|it| std::cmp::Reverse(it.0.start));
-    let mut text = text.to_owned();
-    for (place, rho) in changes {
-        text.replace_range(place, &format!("\"{rho}\""));
-    }
-    text
+    let Ok(mut file) = text.parse::<DocumentMut>() else { return text.to_owned() };
+    walk(file.as_table_mut(), "", change);
+    file.to_string()
 }
 
-fn walk(
-    table: &DeTable<'_>,
-    section: &str,
-    change: Change<'_>,
-    changes: &mut Vec<(Range<usize>, Rho)>,
-) {
-    let name =
-        table.iter().find(|it| it.0.get_ref() == "name").and_then(|it| it.1.get_ref().as_str());
-    for (key, value) in table {
-        let key: &str = key.get_ref();
-        match value.get_ref() {
-            DeValue::Table(within) => walk(within, key, change, changes),
-            DeValue::Array(all) => {
-                for within in all.iter().filter_map(|it| it.get_ref().as_table()) {
-                    walk(within, key, change, changes);
-                }
+fn walk(table: &mut dyn TableLike, section: &str, change: Change<'_>) {
+    let name = table.get("name").and_then(Item::as_str).map(str::to_owned);
+    for (key, item) in table.iter_mut() {
+        let key = key.get();
+        match item {
+            Item::Table(within) => walk(within, key, change),
+            Item::Value(Value::InlineTable(within)) => walk(within, key, change),
+            Item::ArrayOfTables(all) => all.iter_mut().for_each(|it| walk(it, key, change)),
+            Item::Value(Value::Array(all)) => {
+                let tables = all.iter_mut().filter_map(Value::as_inline_table_mut);
+                tables.for_each(|it| walk(it, key, change));
             }
-            DeValue::String(text) if key == "rho" || key.ends_with("_rho") => {
-                let new =
-                    text.parse().ok().and_then(|rho| change(&Price { section, name, key, rho }));
-                changes.extend(new.map(|it| (value.span(), it)));
+            Item::Value(value) if key == "rho" || key.ends_with("_rho") => {
+                let (rho, name) = (value.as_str().and_then(|it| it.parse().ok()), name.as_deref());
+                if let Some(rho) = rho.and_then(|rho| change(&Price { section, name, key, rho })) {
+                    let around = value.decor().clone();
+                    *value = rho.to_string().into();
+                    *value.decor_mut() = around;
+                }
             }
             _ => {}
         }

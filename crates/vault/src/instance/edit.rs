@@ -6,7 +6,7 @@ use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 
 use error::Code;
-use toml::{Table, Value};
+use toml_edit::{DocumentMut, Value};
 
 use error::{Error, Result, io_error};
 
@@ -23,31 +23,17 @@ pub(super) fn with_keys_dir(text: &str, keys: &Path) -> Result<String> {
     let path = keys.to_str().ok_or_else(|| {
         Error::input(Code::I10, "the path of the key folder is not UTF-8").at(keys.display())
     })?;
-    with(text, "keys_dir", &path.into())
+    with(text, "keys_dir", path.into())
 }
 
-/// `text` with `key = value` in place of the key's line or its commented example, or else as the first line.
-///
-/// Guarantee: the result parses to the same settings, apart from this one.
-pub(super) fn with(text: &str, key: &str, value: &Value) -> Result<String> {
-    let refused = || {
-        Error::input(Code::I10, format!("`{key}` cannot be set in quorate.toml"))
-            .remedy(format!("write `{key} = {value}` on a line of its own, before any table"))
-    };
-    let mut wanted: Table = text.parse().map_err(|_| refused())?;
-    wanted.insert(key.to_owned(), value.clone());
-    let own = format!("{key} = {value}\n");
-    let lines: Vec<&str> = text.split_inclusive('\n').collect();
-    let instead_of = |at: usize| -> String {
-        let lines = lines.iter().enumerate();
-        lines.map(|(place, line)| if place == at { own.as_str() } else { line }).collect()
-    };
-    let names_key = |line: &str| {
-        line.split_once('=').is_some_and(|it| it.0.trim_matches(['#', ' ', '\t']) == key)
-    };
-    let places = lines.iter().enumerate().filter(|it| names_key(it.1)).map(|it| it.0);
-    let mut candidates = places.map(instead_of).chain([format!("{own}{text}")]);
-    candidates.find(|it| it.parse::<Table>().is_ok_and(|it| it == wanted)).ok_or_else(refused)
+/// `text` with `key = value` at its top level.
+pub(super) fn with(text: &str, key: &str, value: Value) -> Result<String> {
+    let mut settings: DocumentMut = text.parse().map_err(|_| {
+        Error::input(Code::I10, format!("`{key}` cannot be set in quorate.toml, which is not TOML"))
+            .remedy("`quorate doctor` shows the line")
+    })?;
+    settings[key] = value.into();
+    Ok(settings.to_string())
 }
 
 /// Replaces `quorate.toml` by an edited text: after a crash it is the old or the new one.
@@ -76,13 +62,12 @@ mod tests {
     #[test]
     fn one_key_changes_and_every_other_line_stays() {
         let check = |text: &str, expected: &str| {
-            assert_eq!(with(text, "k", &4.into()).unwrap(), expected);
+            assert_eq!(with(text, "k", 4.into()).unwrap(), expected);
         };
-        check("# a note\nn = 1", "k = 4\n# a note\nn = 1");
-        check("n = 1\nk=3\n[t]\nk = 9\n", "n = 1\nk = 4\n[t]\nk = 9\n");
-        check("n = 1\n# k = 0\n", "n = 1\nk = 4\n");
-        check("# k = 0\nk = 3\n", "# k = 0\nk = 4\n");
+        check("# a note\nn = 1\n", "# a note\nn = 1\nk = 4\n");
+        check("n = 1\nk = 3\n[t]\nk = 9\n", "n = 1\nk = 4\n[t]\nk = 9\n");
+        check("# k = 0\n'k' = 3\n", "# k = 0\n'k' = 4\n");
         check("[t]\nk = 9\n", "k = 4\n[t]\nk = 9\n");
-        assert_eq!(with("'k' = 3\n", "k", &4.into()).unwrap_err().code(), "I10");
+        assert_eq!(with("k = \n", "k", 4.into()).unwrap_err().code(), "I10");
     }
 }

@@ -54,5 +54,5 @@ pub(super) fn check_current(instance: &Instance) -> Result<()> {
 /// States, durably and atomically, that the folder has this program's format.
 #[doc(hidden)]
 pub fn state_current(instance: &Instance) -> Result<()> {
-    edit::rewrite(&instance.root, |text| edit::with(text, "format", &CURRENT.into()))
+    edit::rewrite(&instance.root, |text| edit::with(text, "format", i64::from(CURRENT).into()))
 }
