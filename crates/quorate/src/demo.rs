@@ -59,8 +59,8 @@ pub struct Shown {
 pub fn prepare(demo: &Settings) -> Result<Shown> {
     let started = Instant::now();
     let size = folder::claim(demo)?;
-    let earlier = (size.months > 1).then(|| Month::september(&demo.dir, size)).transpose()?;
-    let (earlier, october) = (Vec::from_iter(earlier), Month::october(&demo.dir, size)?);
+    let earlier = (size.months > 1).then(|| Month::september(demo, size)).transpose()?;
+    let (earlier, october) = (Vec::from_iter(earlier), Month::october(demo, size)?);
     let instance = folder::data(demo, &october.simulated.areas)?;
     for month in &earlier {
         publish(&instance, month)?;

@@ -88,6 +88,13 @@ pub fn data(demo: &Settings, areas: &[String]) -> Result<Instance> {
     edit(&root.join("quorate.toml"), |text| {
         format!("{}\n{lines}", text.replace("name = \"data\"", "name = \"demo-mobile\""))
     })?;
+    if !demo.fixed_prices {
+        // Visitors from abroad, calls and megabytes are stored only on request.
+        edit(&root.join("mapping/events.toml"), |text| {
+            let text = text.replace("# type = ", "type = ").replace("# bytes = ", "bytes = ");
+            text.replace("\n[columns]", "keep_visitors = true\n\n[columns]")
+        })?;
+    }
     let write = if demo.fixed_prices { product::write_preset } else { product::write_catalogue };
     write(&instance.policy_dir(), NonZeroU64::MIN)?;
     edit(&instance.policy_dir().join("policy.toml"), |text| {

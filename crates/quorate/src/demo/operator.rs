@@ -10,7 +10,7 @@ use publication::Period;
 use reference::{Geography, Sector};
 use simulator::{Rates, World};
 
-use super::folder::Size;
+use super::folder::{Settings, Size};
 use crate::command::simulate::simulate;
 use crate::output::Output;
 
@@ -30,13 +30,13 @@ pub struct Month {
 }
 
 impl Month {
-    pub fn september(dir: &Path, size: Size) -> Result<Self> {
-        let world = world(Size { days: size.days.min(30), ..size }, 9, 0.0);
-        Self::of(world, dir.join("operator-september"), "demo-load-september.json")
+    pub fn september(demo: &Settings, size: Size) -> Result<Self> {
+        let world = world(demo, Size { days: size.days.min(30), ..size }, 9, 0.0);
+        Self::of(world, demo.dir.join("operator-september"), "demo-load-september.json")
     }
 
-    pub fn october(dir: &Path, size: Size) -> Result<Self> {
-        Self::of(world(size, 10, CROWD), dir.join("operator"), "demo-load.json")
+    pub fn october(demo: &Settings, size: Size) -> Result<Self> {
+        Self::of(world(demo, size, 10, CROWD), demo.dir.join("operator"), "demo-load.json")
     }
 
     /// Writes the files once; a simulation that was killed is begun again.
@@ -103,8 +103,10 @@ impl Month {
 }
 
 /// A month of 2026, with the share of customers who go to a match.
-fn world(Size { subscribers, days, seed, .. }: Size, month: i8, crowd: f64) -> World {
+fn world(demo: &Settings, Size { subscribers, days, seed, .. }: Size, month: i8, crowd: f64) -> World {
     let (first_day, origin) = (Date::constant(2026, month, 1), ORIGIN.to_owned());
     let rates = Rates { stadium: 0.0, cup_match: crowd, ..Rates::default() };
-    World { subscribers, days, first_day, seed, origin, rates, ..World::default() }
+    // Only in a varied world does anybody go abroad, which the catalogue counts.
+    let is_varied = !demo.fixed_prices;
+    World { subscribers, days, first_day, seed, origin, is_varied, rates, ..World::default() }
 }
