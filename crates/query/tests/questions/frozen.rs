@@ -16,22 +16,25 @@ use publication::Publication;
 use query::{Database, QuerySession, SnapshotCache};
 use tempfile::TempDir;
 
-<<<<<<< HEAD
-pub const PRODUCTS: &str = "residents presence web_audience web_usage web_reach web_overlap place_web profiles \
-    visitors catchment trips commuting mobility cross_visit present_population daily_presence inbound outbound \
-    home_agreement activity zone_visitors";
-
-=======
->>>>>>> 78881557 (Record the frozen plans and releases)
 fn short(bytes: &[u8]) -> String {
     blake3::hash(bytes).to_hex()[..16].to_owned()
 }
 
-#[test]
-fn plans_and_seeded_releases_of_a_stored_folder_are_frozen() {
+pub const PRODUCTS: &str = "residents presence web_audience web_usage web_reach web_overlap place_web profiles \
+    visitors catchment trips commuting mobility cross_visit present_population daily_presence inbound outbound \
+    home_agreement activity zone_visitors";
+
+/// The stored folder and its keys.
+pub fn unpacked() -> TempDir {
     let archive = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/questions/frozen.tar.gz");
     let (folder, mut tar) = (TempDir::new().unwrap(), Command::new("tar"));
     assert!(tar.arg("-xzf").arg(archive).current_dir(&folder).status().unwrap().success());
+    folder
+}
+
+#[test]
+fn plans_and_seeded_releases_of_a_stored_folder_are_frozen() {
+    let folder = unpacked();
     let instance = Instance::open(&folder.path().join("data")).unwrap();
     let snapshot = Vault::open(&instance).unwrap().snapshot("2026-10".parse().unwrap()).unwrap();
     let policy = Policy::read(&instance).unwrap();
@@ -46,7 +49,7 @@ fn plans_and_seeded_releases_of_a_stored_folder_are_frozen() {
     };
     let lines: Vec<_> =
         include_str!("frozen.txt").lines().map(|it| it.split_once('\t').unwrap()).collect();
-    let (products, questions) = lines.split_at(2 * 21);
+    let (products, questions) = lines.split_at(2 * PRODUCTS.split_whitespace().count());
     let mut changed = Vec::new();
     for both in products.chunks(2) {
         let name = both[0].1;
@@ -66,33 +69,5 @@ fn plans_and_seeded_releases_of_a_stored_folder_are_frozen() {
             changed.push(format!("{}: {now:?}", known[0].1));
         }
     }
-<<<<<<< HEAD
-    lines
-}
-
-/// The stored folder and its keys.
-pub fn unpacked() -> TempDir {
-    let here = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/questions");
-    let folder = TempDir::new().unwrap();
-    let mut tar = Command::new("tar");
-    tar.arg("-xzf").arg(here.join("frozen.tar.gz")).arg("-C").arg(folder.path());
-    assert!(tar.status().unwrap().success());
-    folder
-}
-
-#[test]
-fn plans_and_seeded_releases_of_a_stored_folder_are_frozen() {
-    let here = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/questions");
-    let folder = unpacked();
-    let known = std::fs::read_to_string(here.join("frozen.txt")).unwrap();
-    let now = lines(folder.path(), &known);
-    if known.is_empty() {
-        std::fs::write(here.join("frozen.txt"), now.join("\n") + "\n").unwrap();
-    }
-    let changed: Vec<_> = known.lines().filter(|it| !now.iter().any(|own| own == it)).collect();
-    let new: Vec<_> = now.iter().filter(|it| !known.contains(*it)).collect();
-    assert!(changed.is_empty() && now.len() > 100, "was {changed:#?}, and is {new:#?}");
-=======
     assert!(changed.is_empty() && questions.len() > 100, "{changed:#?}");
->>>>>>> 78881557 (Record the frozen plans and releases)
 }
