@@ -4,7 +4,7 @@
 //! rounded down to whole people and are at least the floor. The kernel proves the guarantees.
 //! Source: privacy model §2, §3.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use privacy::consistency::Gate;
@@ -85,13 +85,15 @@ impl Mechanism {
         let quorum = WeightedQuorum::new(floor, limit, cost.rho, cost.delta)?;
         let full = RelativeWeight::FULL.within(weights.limit);
         let mut gates = BTreeMap::from([(full, quorum.gate(full)?)]);
-        for &weight in weights.cells.iter() {
+        // Nearly all of a table of pairs has the full weight.
+        let own: BTreeSet<RelativeWeight> = weights.cells.chunk_by(|a, b| a == b).map(|it| it[0]).collect();
+        for &weight in &own {
             let weight = weight.within(weights.limit);
             if let std::collections::btree_map::Entry::Vacant(free) = gates.entry(weight) {
                 free.insert(quorum.gate(weight)?);
             }
         }
-        let heaviest = weights.cells.iter().max().map_or(full, |it| it.within(weights.limit));
+        let heaviest = own.last().map_or(full, |it| it.within(weights.limit));
         let ordinary = gates.get(&heaviest).copied();
         let ordinary = ordinary.map_or_else(|| quorum.gate(heaviest), Ok)?;
         let (weights, gates) = (weights.clone(), Arc::new(gates));
