@@ -1,4 +1,4 @@
-"""The month: `release run --all` and four questions, beside an earlier program and DuckDB (docs/performance.md).
+"""The month: `release run --all` and four questions, beside an earlier program and DuckDB (docs/design/scale.md).
 
     python month.py QUORATE EARLIER SCRATCH SIMS DAYS > month.json    # needs duckdb, pynacl; both programs optimised
 
@@ -110,8 +110,8 @@ def peer(loaded: Path, folder: Path) -> dict[str, dict[str, float]]:
     with duckdb.connect() as connection:
         connection.execute(VIEWS)
         began = time.process_time()
-        for table in TABLES:
-            connection.execute(table).fetchall()
+        for statement in TABLES:
+            connection.execute(statement).fetchall()
         return {"products without stays": {"seconds": round(time.process_time() - began, 1)}}
 
 

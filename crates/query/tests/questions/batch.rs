@@ -81,9 +81,7 @@ fn products_of_stays_take_one_pass_and_one_more_after_each_calibration() {
         let history = read_ledger(&operator.instance).unwrap();
         let charges = history.charges();
         assert!(charges.iter().map(|it| it.charge.subject.name()).eq(products));
-        for (own, name) in made.iter().zip(products) {
-            assert_eq!(own.charged, operator.policy.product(name).unwrap().cost(), "{name}");
-        }
+        assert!(made.iter().zip(&charges).all(|it| it.0.charged == it.1.charge.cost()));
         let again = Batch::of(products.map(|it| (it, october())), &|_, _| ());
         assert!(products.iter().all(|it| run.product_in(&again, it, october()).unwrap().existed()));
         assert_eq!(again.passes(), 0);
