@@ -391,6 +391,16 @@ impl<'run> Run<'run> {
             snapshot.period,
             fresh.then_some(product),
         )?;
+        self.planned_at(&policy, (history, snapshot), (product, fresh))
+    }
+
+    /// The same with the prices of the month's `policy`.
+    fn planned_at(
+        &self,
+        policy: &Policy,
+        (history, snapshot): (&History, &Snapshot),
+        (product, fresh): (&str, bool),
+    ) -> Result<PrivatePlan> {
         if planning::product::named(product)?.is_series() {
             let plan = policy.plan(product, snapshot, None)?;
             if fresh || Series::of(history, product, plan.period).is_none() {

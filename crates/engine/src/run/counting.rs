@@ -13,7 +13,7 @@ use error::Result;
 use ledger::History;
 use measurement::count::{Constants, Counting, Effort, Sealed, count_all, count_all_on, count_with, tables_of};
 use planning::plan::PrivatePlan;
-use planning::policy::Approval;
+use planning::policy::{Approval, Policy};
 use privacy::{BoundingKey, Rho};
 use publication::{Period, View};
 use vault::instance::Instance;
@@ -23,7 +23,7 @@ use vault::shelf::Shelf;
 use vault::workers::Workers;
 use vault::{Snapshot, Vault};
 
-use super::{Run, incident};
+use super::{Run, incident, priced};
 
 /// Hears how many people a pass has read, and how many there are.
 pub type Progress<'own> = &'own (dyn Fn(u64, u64) + Sync);
@@ -186,11 +186,17 @@ impl Counter<'_> {
             let view = run.policy.product(&it.0).map(|it| it.product.view);
             it.1 == period && view.is_ok_and(|it| share_tables(it, own.view))
         };
-        let later: Vec<_> = state.later.iter().filter(shares).collect();
+        // A product whose cells wait needs nothing more, unless it may calibrate those after it.
+        let is_open = |product: &&(String, Period)| {
+            let mut own = state.waiting.iter().filter(|it| it.0.product == **product).peekable();
+            own.peek().is_none() || own.any(|it| it.0.counting == Counting::Thinning)
+        };
+        let later: Vec<_> = state.later.iter().filter(shares).filter(is_open).collect();
         if later.is_empty() {
             return Ok(Vec::new());
         }
         let (history, secret) = (run.history()?, BoundingSecret::of(run.instance, period)?);
+        let policy = priced((run.instance, run.policy, &*history), period, None)?;
         // A release that is held calibrates no other.
         let drawn = self.calibrates.filter(|_| run.policy.approval == Approval::None);
         let mut outlook = match (drawn, counting) {
@@ -200,7 +206,7 @@ impl Counter<'_> {
         };
         let mut jobs = Vec::new();
         for (product, _) in later {
-            let Some(paid) = self.plan_of(&history, product) else { continue };
+            let Some(paid) = self.plan_of(&policy, &history, product) else { continue };
             let (key, first) = (secret.for_plan(&paid.hash()?), self.first(&history, &paid)?);
             let is_served = drawn
                 .zip(paid.calibration_rho())
@@ -232,10 +238,10 @@ impl Counter<'_> {
     }
 
     /// The plan by which a product would be measured now, unless it stands, waits or is refused.
-    fn plan_of(&self, history: &History, product: &str) -> Option<PrivatePlan> {
+    fn plan_of(&self, policy: &Policy, history: &History, product: &str) -> Option<PrivatePlan> {
         let (run, data) = (self.run, (self.vault, self.snapshot));
         run.standing_release(history, data, product).ok()?.is_none().then_some(())?;
-        let plan = run.planned(history, self.snapshot, (product, false)).ok()?;
+        let plan = run.planned_at(policy, (history, self.snapshot), (product, false)).ok()?;
         let may = if run.policy.approval == Approval::None {
             run.check_days(product, self.snapshot).is_ok()
         } else {
