@@ -3,8 +3,9 @@
 use engine::Instance;
 use engine::policy::Policy;
 use engine::run::{Partner, Party, Program, Run};
+use jiff::ToSpan;
 
-use super::{BTreeMap, check, date, fs, load, night, release, world};
+use super::{BTreeMap, World, check, date, fs, load, night, release, world};
 
 #[test]
 fn a_partner_pays_for_the_release_of_its_zones_and_nobody_else_sees_it() {
@@ -95,4 +96,35 @@ fn a_partner_pays_for_the_release_of_its_zones_and_nobody_else_sees_it() {
         assert_eq!(run.offered(&partner).unwrap().iter().any(|it| it.id == id), name == "shop");
         assert_eq!(run.download_file(&partner, id, "data.csv").is_ok(), name == "shop");
     }
+}
+
+#[test]
+fn the_nightly_run_releases_a_partners_zones_once_under_the_default_policy() {
+    let world = World::new();
+    world.json(&["init", "data"]);
+    world.keep_everything();
+    world.edit("data/policy/policy.toml", "coverage = []", "coverage = [\"M\"]");
+    // The run reads the machine's clock.
+    let month = jiff::Zoned::now().date().first_of_month() - 2.months();
+    let (period, config) = (month.strftime("%Y-%m").to_string(), world.path("data/quorate.toml"));
+    world.agree("shop", "questions = false\nshare = \"1\"");
+    world.edit("data/agreements/shop.toml", "products = []", "products = [\"zone_visitors\"]");
+    world.edit("data/agreements/shop.toml", "2026-10", &period);
+    load(&world, month, 3_000, (0..3_000).flat_map(|it| night(it, 0)));
+    let zone = ["zones", "add", "arndale", "--circle", "53.4808,-2.2374,5000", "--snap"];
+    world.data(&[&zone[..], &["--partner", "shop"]].concat());
+    let policy = fs::read_to_string(world.path("data/policy/policy.toml")).unwrap();
+    let is_other = |it: &&str| it.ends_with(".toml\"") && !it.starts_with("zone_visitors");
+    let alone: Vec<&str> = policy.lines().filter(|it| !is_other(it)).collect();
+    fs::write(world.path("data/policy/policy.toml"), alone.join("\n")).unwrap();
+    let settings = format!("{}\n[run]\nrelease_from = \"{period}\"\n", fs::read_to_string(&config).unwrap());
+    let run = || String::from_utf8(world.run(&["--config", "data/quorate.toml", "run"]).stdout).unwrap();
+    fs::write(&config, &settings).unwrap();
+    assert!(!run().contains("zones of shop"), "the month lacks days");
+    fs::write(&config, settings + "skip_days = [\"2000-01-01..2999-12-31\"]\n").unwrap();
+    let said = run();
+    assert!(said.contains(&format!("zones of shop {period}: charged rho 0.004")), "{said}");
+    assert!(!run().contains("zones of shop"));
+    let sql = "SELECT zone FROM released.zone_visitors WHERE level = 'zone' AND people > 2000";
+    assert!(world.data(&["query", "--as", "shop", "--released", sql]).to_string().contains("arndale"));
 }
