@@ -112,6 +112,8 @@ fn figures(publication: &Publication) -> Vec<Figures> {
             all.push(of_rows(measure.name(), &|it| (*it.sums.get(at)?).map(Ratio::from)));
         }
         all.push(of_rows("people", &|it| it.people.map(Ratio::from)));
+        let lost = |it: &Row| Some(sheet.outage(it)).filter(|it| *it > 0.0).map(Ratio::exact);
+        all.push(Figures { is_derived: true, ..of_rows("outage_share", &lost) });
         let mut derived = BTreeMap::<&str, Figures>::new();
         for metric in publication.metrics.rows.iter().filter(|it| it.level == *table) {
             let own = || {

@@ -64,6 +64,11 @@ pub fn overview(title: &str, publications: &[Publication], account: Account<'_>)
         .chain(under.map(|it| it.code.as_str()))
         .collect();
     let shapes = (!shown.is_empty()).then(|| shapes(geography, &shown));
+    let outages = publications.iter().any(|it| it.sheet.has_outages()).then(|| {
+        "Masts were out of service. The charts of a place mark the figures that this touches with †, and data.csv has \
+         the share of time that was lost, as `outage`."
+            .to_owned()
+    });
     let period = manifests.first().map_or_else(String::new, |it| it.period.clone());
     Report {
         title: title.to_owned(),
@@ -71,7 +76,7 @@ pub fn overview(title: &str, publications: &[Publication], account: Account<'_>)
         grounds: account.grounds,
         weighted: false,
         covers: manifests.iter().find_map(|it| it.covers_in(|code| named(geography, code))),
-        omissions: manifests.iter().flat_map(|it| publication::omissions(it)).collect(),
+        omissions: manifests.iter().flat_map(|it| publication::omissions(it)).chain(outages).collect(),
         source: source(title, publications, account.instance),
         synthetic: account.synthetic,
         generated_by: account.program.to_owned(),

@@ -76,7 +76,7 @@ impl<'own> Lost<'own> {
             }
         }
         for (mast, number) in network.masts().iter().zip(0..).filter(|it| !it.0.shares.is_empty()) {
-            let all: f64 = mast.shares.iter().map(|it| f64::from(it.weight)).sum();
+            let all: f64 = mast.sectors().map(|it| f64::from(it.1)).sum();
             // Only stays are divided among the sectors of a mast.
             let shares: Vec<(usize, f64)> = if plan.view.is_of_stays() {
                 mast.sectors().map(|it| (it.0, f64::from(it.1) / all)).collect()

@@ -9,6 +9,7 @@ const weekdayOf = date => (new Date(date).getUTCDay() + 6) % 7;
 const middleOf = part => { const [from, to] = part.split("-").map(Number); return clock((from + Math.floor((to - from + 24) % 24 / 2)) % 24); };
 const dayparts = explorer.figures?.flatMap(it => it.keys).find(it => it.name === "daypart")?.labels ?? ["00-06", "06-10", "10-16", "16-20", "20-24"];
 const titles = {
+  outage_share: "Masts’ time lost to outages",
   segment: "Who is there", zone_segment: "Who is there", zone_arrivals: "Who arrives", dwell: "How long they stay", visit_frequency: "How often they come", home_distance: "How far they live",
   area: "Where they live", lad: "Where they live", district: "Where they live", also_in: "Where else they stay", also_in_lad: "Where else they stay",
   unique_visitors: "People who stayed, residents too", visits: "Stays", visits_per_person: "Stays per person", median_dwell: "Median stay, minutes", returning_share: "Came on several days", visitor_to_resident_ratio: "Others per resident", move: "People who moved house", outflow: "Trips that begin here", inflow: "Trips that end here",
@@ -76,7 +77,7 @@ function drawCards() {
   const tables = main.filter((it, order) => main.findIndex(other => other.table === it.table) === order);
   const of = (view, measure) => views.find(it => it.table === view.table && it.measure === measure);
   const shares = views.filter(it => it.rest.length === 1 && /^(penetration|trips_a_day_share|radius_share)$/.test(it.measure));
-  const drawn = view => cardsOf(view, measure => of(view, measure));
+  const drawn = view => cardsOf(view, measure => of(view, measure)).map(card => withOutages(card, of(view, "outage_share")));
   const firstDrawn = ({ table }) => main.filter(it => it.table === table).map(drawn).find(it => it.length) ?? [];
   const cards = [...tables.flatMap(firstDrawn), ...shares.flatMap(drawn)];
   const focus = document.activeElement?.id;
@@ -89,6 +90,14 @@ function drawCards() {
   const lacking = shown.includes(asked?.name) ? "" : `This page has no figure of ${asked?.name} itself. `;
   const why = asked?.level === "lad" && shown.includes(district?.name) ? `${district.name} is its ${district.code === centre ? "central" : "busiest"} district. ` : "";
   at("spot-status").textContent = lacking + why + (shown.length ? `Figures of ${shown.join(" and ")}. Bands and thin lines are 95% intervals; [c] or a gap is not published.` : whyHidden) + leftOut;
+}
+
+/** A card with a note, if outages touch figures of its table. */
+function withOutages(card, lost) {
+  if (!lost) return card;
+  const most = lost.cells.reduce((most, [, it]) => Math.max(most, it[0]), 0);
+  card.append(h("p", { class: "note" }, `† Outages took up to ${writer("share")(most)} of the masts’ time from figures of this table: they may be too low, or hidden.`));
+  return card;
 }
 
 /** The figures of one place: `get` takes a label for each further key, by name. */
@@ -127,15 +136,16 @@ function selects(tables) {
 /** The cards of one table; `of` gives another of its measures. */
 function cardsOf(view, of) {
   const { rest, spot, get, key, measure } = view;
+  const lost = labels => of("outage_share")?.get(labels);
   const isTrip = /origin|destination/.test(view.keys[0].name);
   const isOfAnyDay = measure === "people" && view.keys[0].name.startsWith("present") && (key("hour") || key("daypart"));
   const unit = measure === "rows" ? isTrip ? "Trips" : "Stays" : isOfAnyDay ? "People seen on at least one day" : units[measure] ?? plain(measure);
   if (key("day")) return datedCards(view, of);
   if (key("hour") && key("day_type") && rest.length === 2) {
-    const lines = key("day_type").labels.map(day_type => [plain(day_type), key("hour").labels.map(hour => get({ hour, day_type }))]).filter(([, all]) => all.some(Boolean));
+    const lines = key("day_type").labels.map(day_type => [plain(day_type), key("hour").labels.map(hour => get({ hour, day_type })), key("hour").labels.map(hour => lost({ hour, day_type }))]).filter(([, all]) => all.some(Boolean));
     return [chartPanel("lines", `Hour by hour in ${spot.name}`, `${unit}, at each full hour`, key("hour").labels, lines)];
   }
-  if (key("hour") && rest.length === 1) return [chartPanel("lines", `${plain(view.table)} in ${spot.name}`, `${unit}, in each hour of the day, over all loaded days`, key("hour").labels, [[unit, key("hour").labels.map(hour => get({ hour }))]])];
+  if (key("hour") && rest.length === 1) return [chartPanel("lines", `${plain(view.table)} in ${spot.name}`, `${unit}, in each hour of the day, over all loaded days`, key("hour").labels, [[unit, key("hour").labels.map(hour => get({ hour })), key("hour").labels.map(hour => lost({ hour }))]])];
   if (key("zone_segment") && key("dwell")) {
     const rows = zone_segment => key("dwell").labels.map(dwell => [dwell, get({ zone_segment, dwell })]);
     return key("zone_segment").labels.filter(it => rows(it).some(it => it[1])).map(it => barPanel(`How long ${it}s stay: ${spot.name}`, unit, rows(it), group));
@@ -148,7 +158,8 @@ function cardsOf(view, of) {
   if (other.level === view.keys[0].level && !other.name.startsWith("also")) return flowCards(view, other, unit + when, isPart);
   const title = `${titles[view.table] ?? (view.is_derived ? plain(measure) : titles[other.name] ?? plain(other.name === "daypart" ? view.table : other.name))}: ${spot.name}`;
   if (!other.level) {
-    const rows = other.labels.map(label => [label === "new" ? "One day (new)" : plain(label), figure(label)]);
+    const mark = label => lost({ [other.name]: label, daypart: isPart ? chosenPart() : label }) ? " †" : "";
+    const rows = other.labels.map(label => [(label === "new" ? "One day (new)" : plain(label)) + mark(label), figure(label)]);
     if (other.name !== "home_distance") return [barPanel(title, view.is_derived ? "Share of its residents" : unit, rows, writer(measure))];
     return [barPanel(title, "People by the distance from their home", rows)];
   }
@@ -191,7 +202,8 @@ function datedCards(view, of) {
   const series = days.map(day => get({ ...when, day }));
   const withBaseline = (own, labels) => {
     const baseline = labels.map(it => of("baseline")?.get(it) ?? undefined);
-    return baseline.some(Boolean) ? [own, ["Baseline: median of four earlier weeks", baseline]] : [own];
+    const marked = [...own, labels.map(it => of("outage_share")?.get(it))];
+    return baseline.some(Boolean) ? [marked, ["Baseline: median of four earlier weeks", baseline]] : [marked];
   };
   const mean = weekday => {
     const own = series.filter((it, order) => it !== undefined && weekdayOf(days[order]) === weekday);

@@ -84,9 +84,9 @@ function panel(title, note, ...parts) { return h("section", { class: "panel" }, 
 
 /** A chart over `labels` with its table; each of `series` is [name, figure for each label]. */
 function chartPanel(kind, title, note, labels, series, ticks = labels) {
-  const cell = (name, it) => h("td", { class: "number", "data-series": name, "data-value": it?.[0], "data-lo": it?.[1], "data-hi": it?.[2] }, written(it));
+  const cell = (name, it, lost) => h("td", { class: "number", "data-series": name, "data-value": it?.[0], "data-lo": it?.[1], "data-hi": it?.[2], "data-outage": lost?.[0] }, written(it), lost ? "†" : null);
   const table = h("table", {}, h("thead", {}, h("tr", {}, h("td"), series.map(([name]) => h("th", { scope: "col", class: "number" }, name)))),
-    h("tbody", {}, labels.map((label, order) => h("tr", { "data-tick": ticks[order] }, h("th", { scope: "row" }, label), series.map(([name, all]) => cell(name, all[order]))))));
+    h("tbody", {}, labels.map((label, order) => h("tr", { "data-tick": ticks[order] }, h("th", { scope: "row" }, label), series.map(([name, all, lost]) => cell(name, all[order], lost?.[order]))))));
   return panel(title, note, h("div", { class: "chart", "data-chart": kind, "aria-hidden": "true" }),
     series.length > 1 ? h("ul", { class: "keys" }, series.map(([name], order) => h("li", {}, h("i", { class: `k${order}` }), name))) : null,
     h("details", {}, h("summary", {}, "Show as table"), h("div", { class: "scroll", role: "region", tabindex: 0, "aria-label": `${title}: ${note}` }, table)));
