@@ -10,10 +10,10 @@ use super::{BTreeMap, World, check, date, fs, load, night, release, world};
 #[test]
 fn a_partner_pays_for_the_release_of_its_zones_and_nobody_else_sees_it() {
     let world = world("zone_visitors");
-    world.edit("data/policy/policy.toml", "rho = \"0.0045\"", "rho = \"0.02\"");
+    world.edit("data/policy/policy.toml", "rho = \"0.0045\"", "rho = \"0.04\"");
     for (partner, terms) in [
-        ("shop", "questions = false\nshare = \"0.5\""),
-        ("bank", "questions = true\nshare = \"0.25\""),
+        ("shop", "questions = false\nshare = \"0.25\""),
+        ("bank", "questions = true\nshare = \"0.125\""),
         ("town", "questions = false"),
     ] {
         world.agree(partner, terms);
