@@ -36,8 +36,8 @@
     ];
   }
 
-  function columns(points, count, top) {
-    const step = Math.min(0.76 / count, 0.4), middle = it => it.at + step * (it.series - (count - 1) / 2);
+  function columns(points, count, top, widest) {
+    const step = Math.min(0.76 / count, 0.4, widest), middle = it => it.at + step * (it.series - (count - 1) / 2);
     const bar = { x1: it => middle(it) - step * 0.47, x2: it => middle(it) + step * 0.47, y1: 0 };
     return [
       Plot.rect(points, { ...bar, y2: "value", fill: colour, fillOpacity: 0.75 }),
@@ -61,7 +61,7 @@
       color: { type: "identity" },
       marks: [
         Plot.rect(rows.filter(it => it.isChosen), { ...slot, fill: "var(--ink)", fillOpacity: 0.08 }),
-        box.dataset.chart === "lines" ? lines(points) : columns(points, rows[0].points.length, top),
+        box.dataset.chart === "lines" ? lines(points) : columns(points, rows[0].points.length, top, 90 * rows.length / width),
         Plot.text(points.filter(it => it.isOut), { x: "at", y: it => it.hi || 0, dy: -9, text: () => "†", fill: "var(--warm)", fontSize: 16 }),
         Plot.rect(rows, { ...slot, fill: "transparent", href: "link", title: "said", className: "slots" }),
       ],

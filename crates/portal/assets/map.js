@@ -77,7 +77,7 @@
       own.getElement().style.opacity = 0.2 + 0.7 * Math.sqrt(it.value / top);
       shapes.push(() => {
         const [from, to] = it.ends.map(end => map.project(flipped(end))), along = to.subtract(from), length = from.distanceTo(to) || 1;
-        const right = L.point(-along.y, along.x).divideBy(length), width = 1 + 6 * it.value / top, head = Math.max(0.5, 1 - (5 + 2 * width) / length);
+        const right = L.point(-along.y, along.x).divideBy(length), width = 1 + (data.lines.length < 12 ? 11 : 7) * it.value / top, head = Math.max(0.5, 1 - (5 + 2 * width) / length);
         const at = (share, aside) => map.unproject(from.add(along.multiplyBy(share)).add(right.multiplyBy(0.5 * length * share * (1 - share) + aside)));
         const shaft = d3.range(13).map(step => head * step / 12);
         own.setLatLngs([...shaft.map(share => at(share, width * share)), at(head, 1.5 * width + 2), at(1, 0), at(head, -0.5 * width - 2), ...shaft.reverse().map(share => at(share, 0))]);
@@ -92,13 +92,13 @@
     const layer = L.layerGroup().addTo(map);
     const all = land.towns.length ? land.towns.map(([name, lon, lat]) => [name, [lat, lon]]) : land.districts.map(it => [it.name || it.codes.district, it.centre]);
     map.on("moveend", () => {
-      const bounds = map.getBounds(), taken = [];
+      const bounds = map.getBounds(), box = map.getPixelBounds(), taken = [];
       layer.clearLayers();
       for (const [name, place] of all) {
         if (taken.length === 30) break;
         if (!bounds.contains(place)) continue;
         const middle = map.project(place), half = [12 + 3.5 * name.length, 14], room = L.bounds(middle.subtract(half), middle.add(half));
-        if (taken.some(it => it.intersects(room))) continue;
+        if (!box.contains(room) || taken.some(it => it.intersects(room))) continue;
         taken.push(room);
         L.marker(place, { icon: L.divIcon({ html: plain(name), className: "town", iconSize: [0, 0] }), interactive: false, keyboard: false }).addTo(layer);
       }
@@ -158,7 +158,7 @@
     L.polygon(drawn, { className: "sketch", interactive: false }).addTo(map);
     names(own);
     const isOfZones = drawn.length || data.zones.some(it => !it.link) || !counted.length;
-    const framed = [[sketched, 0.5], [lines, 0.12], [chosen, 0.6], [isOfZones ? [...zones, ...drawn.flat()] : [], drawn.length ? 0.2 : 0.8], [counted, 0.02], [covered, 0]];
+    const framed = [[sketched, 0.5], [lines, data.lines.length < 12 ? 0.4 : 0.12], [chosen, 0.6], [isOfZones ? [...zones, ...drawn.flat()] : [], drawn.length ? 0.2 : 0.8], [counted, 0.02], [covered, 0]];
     const [corners, margin] = framed.find(it => it[0].length) ?? [[[0, 0]], 0], kept = views.get(box.id);
     const frame = () => map.fitBounds(L.latLngBounds(corners).pad(margin), { animate: false, maxZoom: 14 });
     if (kept) map.setView(...kept, { animate: false }); else frame();

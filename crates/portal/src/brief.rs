@@ -120,6 +120,7 @@ impl Brief {
             ("web", measures("web")),
             ("consent", counts("population_web")),
             ("index", cells().any(|it| it.index.is_some())),
+            ("gender", self.all().any(|it| it.by == "gender_plus")),
             ("hidden", cells().any(|it| it.value.is_none() && it.status != MISSING)),
             ("outage", cells().any(|it| it.outage.is_some())),
             ("near_threshold", cells().any(|it| it.status == "near_threshold")),
