@@ -1,7 +1,7 @@
 //! The demo's operator: the same customers in a quiet September, and in an October with a match.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use engine::{Error, Result};
 use error::{Code, io_error};
