@@ -65,3 +65,28 @@ pub(super) fn who(people: u32) -> String {
         people => format!("a household of {people}"),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn the_year_stands_beside_the_month_before_any_detail() {
+        let loss = |people: u32, months: u32, told: f64| json!({ "people": people, "months": months, "epsilon": 1.0, "delta": 1e-9, "told_apart": told });
+        let evidence: Evidence = serde_json::from_value(json!({
+            "schema": Evidence::SCHEMA, "instance": "<b>", "issued": "2026-10-01", "expires": "2027-10-01",
+            "policy_hash": "", "code_hash": "", "program": "", "seed": 1, "quick": true, "summary": "", "sections": [],
+            "not_shown": [], "products": null, "coverage": [], "results": [],
+            "losses": [loss(1, 1, 0.588), loss(4, 1, 0.814), loss(1, 12, 0.781)],
+        }))
+        .unwrap();
+        let whole = crate::evidence::page::of(&evidence);
+        let first = whole.split_once("<h2>The run").unwrap().0;
+        let texts = first.split('<').filter_map(|it| Some(it.split_once('>')?.1));
+        let texts = texts.filter(|it| !it.is_empty()).collect::<Vec<_>>().join("|");
+        let table = "One month|Twelve months|one person|58.8 %|78.1 %|a household of 4|81.4 %|no guarantee";
+        assert!(texts.contains(table) && texts.contains("policy of &lt;b"), "{texts}");
+    }
+}

@@ -24,6 +24,7 @@ fn the_demo_ends_in_the_portal_and_its_door_opens_nowhere_else() {
     each_role_enters(served);
     the_printed_line_reads_a_release(served);
     the_twins_sample_joins(served);
+    the_public_and_a_report_count_the_same_hidden_numbers(served, &summary);
     a_partner_is_set_up_by_one_command(served);
     an_agreement_that_shows_nothing_says_why(served);
     a_change_of_policy_leads_with_its_effect(served);
@@ -145,6 +146,19 @@ fn the_twins_sample_joins(served: &Served) {
     assert_eq!(people[0].len(), 500);
     assert!(people[1..].iter().any(|it| !it.is_empty()));
     assert!(people.iter().all(|it| it.is_subset(&people[0])));
+}
+
+/// The day is a Thursday, so the cells of weekends are missing, and not hidden.
+fn the_public_and_a_report_count_the_same_hidden_numbers(served: &Served, summary: &Value) {
+    let own = summary["releases"].as_array().unwrap().iter().find(|it| it["product"] == "presence").unwrap();
+    assert!(own["cells_missing"].as_u64() > Some(0));
+    let id = own["id"].as_str().unwrap();
+    let number = |text: &str| text.replace(',', "").parse::<u64>().unwrap();
+    let report = fs::read_to_string(served.data.join("releases").join(id).join("report.html")).unwrap();
+    let hidden = report.split("</b> published, ").skip(1).map(|it| number(it.split(' ').next().unwrap()));
+    let page = served.stranger().get("/transparency").body;
+    let row = page.split_once(&format!("release={id}")).unwrap().1.split_once("</td></tr>").unwrap().0;
+    assert_eq!(number(row.rsplit('>').next().unwrap()), hidden.sum::<u64>());
 }
 
 fn a_partner_is_set_up_by_one_command(served: &Served) {
