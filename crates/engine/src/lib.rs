@@ -3,6 +3,8 @@
 //! It also offers the modules of the crates below it under its own name.
 
 pub mod evidence;
+mod books;
+mod governance;
 pub mod law;
 pub mod publish;
 pub mod run;

@@ -436,7 +436,7 @@ mod tests {
         let mut families = policy.product("presence").unwrap().families.clone();
         families[0].marginals[0].name = "renamed".to_owned();
         let shown = |data: &str| {
-            let sheet = &Sheet::from_csv(data.as_bytes()).unwrap();
+            let sheet = &publication::Sheet::from_csv(data.as_bytes()).unwrap();
             let presence = presence(Tables { sheet, families: &families }, true);
             let at_eight = |it: &Presence| it.cells[0].hours[8].map(|it| (it.value, it.lo, it.hi));
             presence.iter().map(|it| (it.is_average, at_eight(it))).collect::<Vec<_>>()

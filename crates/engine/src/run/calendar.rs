@@ -51,7 +51,7 @@ impl Run<'_> {
     /// What a new measurement of `product` would do to the calendar, as the end of a sentence; `None` if it fits.
     ///
     /// # Errors
-    /// `P03` for a product that the policy lacks; as [`super::ledger_error`].
+    /// `P03` for a product that the policy lacks; as [`crate::books::ledger_error`].
     pub fn shortfall(&self, product: &str, period: Period) -> Result<Option<String>> {
         let (history, policy, own) = (self.history()?, self.policy, self.policy.product(product)?);
         let left = left_for_products(&history, period, policy);
@@ -79,7 +79,7 @@ impl Run<'_> {
     ///
     /// # Errors
     /// `P15` in that case.
-    pub(super) fn check_calendar(
+    pub(crate) fn check_calendar(
         &self,
         history: &History,
         own: &ProductPolicy,

@@ -8,12 +8,13 @@ use error::Code;
 use jiff::{SignedDuration, Timestamp};
 use ledger::{History, Record};
 
-use super::read_ledger;
 use error::{Error, Result};
 use vault::Vault;
 use vault::clock::Clock;
 use vault::instance::Instance;
 use vault::keys::Today;
+
+use crate::books::read_ledger;
 
 /// A clock within a day of the newest entry needs no other witness.
 const NEAR: SignedDuration = SignedDuration::from_hours(24);
@@ -22,7 +23,7 @@ const NEAR: SignedDuration = SignedDuration::from_hours(24);
 ///
 /// # Errors
 /// `I82` in that case; a fault when the vault or the keys cannot be read.
-pub(super) fn check(instance: &Instance, history: &History, clock: &dyn Clock) -> Result<()> {
+pub(crate) fn check(instance: &Instance, history: &History, clock: &dyn Clock) -> Result<()> {
     let Some(newest) = newest_entry(instance, history) else { return Ok(()) };
     if clock.now().duration_since(newest) > NEAR {
         return Today::of(instance, clock).map(drop).map_err(Today::for_unattended);

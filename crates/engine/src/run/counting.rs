@@ -246,7 +246,7 @@ impl Counter<'_> {
             run.check_days(product, self.snapshot).is_ok()
         } else {
             let hash = ledger::PlanHash(plan.hash().ok()?).to_string();
-            history.decisions().approvals(&hash) >= super::approval::needed(history, product)
+            history.decisions().approvals(&hash) >= crate::governance::life::needed(history, product)
         };
         (may && run.waiting_for(history, self.vault, &plan).ok()?.is_none()).then_some(plan)
     }

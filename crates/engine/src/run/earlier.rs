@@ -39,7 +39,7 @@ impl<'run> Earlier<'run> {
     }
 
     /// The same release as the ledger has it.
-    pub(super) fn up_to(&self, period: Period) -> Option<&ledger::Publication> {
+    pub(crate) fn up_to(&self, period: Period) -> Option<&ledger::Publication> {
         self.releases.iter().filter(|it| it.1 <= period).max_by_key(|it| it.1).map(|it| &it.2)
     }
 

@@ -15,7 +15,6 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use error::Code;
-use jiff::{RoundMode, Timestamp, TimestampRound, Unit};
 use ledger::disk::Disk;
 use ledger::{
     ChargeError, ChargeId, ChargeRequest, Correction, History, Ledger, Rules, State, Subject,
@@ -29,9 +28,10 @@ use super::calibration::Calibrated;
 use super::instalments::Growth;
 use super::published::{PublishedIndex, RESIDENTS};
 use super::weights::Lack;
-use super::{Outcome, approval, ledger_error, look_back, series};
+use super::{Outcome, look_back, series};
 use crate::publish;
 use crate::publish::{Draft, Weigher, recover};
+use crate::books::{ledger_error, minute};
 use error::{Error, Result};
 use measurement::count::{Counting, STOPPED, Sealed};
 use measurement::release::{
@@ -321,7 +321,7 @@ impl Executor<'_> {
 /// # Errors
 /// `P11` then.
 fn check_approved(history: &History, request: &ChargeRequest) -> Result<()> {
-    let needed = approval::needed(history, request.subject.name());
+    let needed = crate::governance::life::needed(history, request.subject.name());
     let found = history.decisions().approvals(&request.plan.to_string());
     if found >= needed {
         return Ok(());
@@ -453,13 +453,6 @@ fn write_weighted(
     manifest.weights = Some(weigher.record().clone());
     draft.write_weighted(sheet, &weighted, manifest)?;
     Ok((Some(weighted), None))
-}
-
-/// The present minute.
-pub(super) fn minute(clock: &dyn Clock) -> Timestamp {
-    let now = clock.now();
-    let to_minute = TimestampRound::new().smallest(Unit::Minute).mode(RoundMode::Trunc);
-    now.round(to_minute).unwrap_or(now)
 }
 
 fn charge_refused(cause: ChargeError) -> Error {

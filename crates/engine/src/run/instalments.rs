@@ -35,7 +35,7 @@ pub struct Series {
 }
 
 /// The days that a release adds to a series.
-pub(super) struct Growth {
+pub(crate) struct Growth {
     /// Days of the month, from 1.
     pub days: BTreeSet<u8>,
     /// The series that it goes on with; none if it begins one.
@@ -47,7 +47,7 @@ pub(super) struct Growth {
 }
 
 /// What running a series does now.
-pub(super) enum Next {
+pub(crate) enum Next {
     /// It draws further days.
     Grow(Box<Growth>),
     /// Every loaded day was drawn, and this release stands.
@@ -75,7 +75,7 @@ impl Run<'_> {
     }
 
     /// The sealed days that a series may draw; the rows of today still arrive.
-    pub(super) fn drawable(&self, vault: &Vault, snapshot: &Snapshot) -> Result<Vec<Date>> {
+    pub(crate) fn drawable(&self, vault: &Vault, snapshot: &Snapshot) -> Result<Vec<Date>> {
         let (undecided, today) = (self.undecided(vault)?, self.today());
         let days = snapshot.days(View::Present).into_iter();
         Ok(days.filter(|it| *it != today && !undecided.contains(it)).collect())
@@ -112,7 +112,7 @@ impl Series {
     }
 
     /// Its newest release that can be read.
-    pub(super) fn newest(&self) -> Option<&ledger::Publication> {
+    pub(crate) fn newest(&self) -> Option<&ledger::Publication> {
         self.instalments.iter().rev().find_map(|it| match &it.state {
             State::Published(own) => Some(own),
             State::Held(_) | State::Abandoned => None,
@@ -124,7 +124,7 @@ impl Series {
 ///
 /// # Errors
 /// A fault when it differs from what was published.
-pub(super) fn standing(
+pub(crate) fn standing(
     index: &PublishedIndex<'_>,
     (product, period): (&str, Period),
     sealed: &[Date],
@@ -141,7 +141,7 @@ pub(super) fn standing(
 ///
 /// # Errors
 /// `P09` when the policy or the code lists have changed since the open series was charged.
-pub(super) fn current(history: &History, plan: &PrivatePlan, fresh: bool) -> Result<PrivatePlan> {
+pub(crate) fn current(history: &History, plan: &PrivatePlan, fresh: bool) -> Result<PrivatePlan> {
     let Some(series) = Series::of(history, plan.subject.name(), plan.period) else {
         return Ok(plan.clone());
     };
@@ -165,7 +165,7 @@ pub(super) fn current(history: &History, plan: &PrivatePlan, fresh: bool) -> Res
 ///
 /// # Errors
 /// A fault when a release differs from what was published.
-pub(super) fn baselines(
+pub(crate) fn baselines(
     index: &PublishedIndex<'_>,
     vault: &Vault,
     (own, period): (&ProductPolicy, Period),
@@ -185,7 +185,7 @@ pub(super) fn baselines(
 ///
 /// # Errors
 /// `I86` in that case.
-pub(super) fn check_withdrawable(history: &History, own: &Charge) -> Result<()> {
+pub(crate) fn check_withdrawable(history: &History, own: &Charge) -> Result<()> {
     let Some(series) = own.instalment.as_ref().map(|it| &it.of) else { return Ok(()) };
     let later = history.charges().into_iter().rev().take_while(|it| it.charge.id != own.id);
     let mut repeats =
@@ -203,7 +203,7 @@ pub(super) fn check_withdrawable(history: &History, own: &Charge) -> Result<()> 
 ///
 /// # Errors
 /// `I53` when nothing is published and no day is left; a fault when the newest release differs from what was published.
-pub(super) fn next(
+pub(crate) fn next(
     index: &PublishedIndex<'_>,
     (plan, fresh): (&PrivatePlan, bool),
     sealed: &[Date],

@@ -29,7 +29,7 @@ impl Run<'_> {
     /// policy is recorded when the first month is due; one that lacks approvals waits for them.
     ///
     /// # Errors
-    /// As [`super::ledger_error`].
+    /// As [`crate::books::ledger_error`].
     pub fn record_calendar(&self) -> Result<bool> {
         let settings = &self.instance.config.run;
         let Some(first) = settings.release_from else { return Ok(false) };
@@ -46,7 +46,7 @@ impl Run<'_> {
     }
 
     /// The products of the month's calendar that have not been charged, and still will be.
-    pub(super) fn outstanding(
+    pub(crate) fn outstanding(
         &self,
         history: &History,
         period: Period,

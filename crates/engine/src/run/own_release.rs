@@ -6,45 +6,22 @@
 use access::{Agreements, Name, Use};
 use error::Code;
 use ledger::disk::Machine;
-use ledger::{Charge, History, PlanHash, State};
+use ledger::PlanHash;
 use privacy::{Budget, Delta, Rho};
 use publication::{Period, about};
 use reference::OwnZone;
 
 use super::published::PublishedIndex;
-use super::{Outcome, Partner, Party, Run, Who, grounded, loss, of_access};
+use super::{Outcome, Run, grounded};
+use crate::governance::partner::Partner;
+use crate::governance::reason;
 use crate::publish;
+use crate::governance::party::{Party, of_access};
+use crate::governance::own_releases::{OWN_PRODUCT, is_own, own_releases};
 use error::{Error, Result};
 use planning::plan::PrivatePlan;
 use planning::policy::{Approval, Policy};
 use vault::Snapshot;
-
-/// The product whose tables a partner's own release has.
-pub const OWN_PRODUCT: &str = "zone_visitors";
-
-/// Whether a release that was charged as a question is a partner's own.
-pub(super) fn is_own(charge: &Charge, release: &str) -> bool {
-    charge.subject.is_question() && release.starts_with(OWN_PRODUCT)
-}
-
-/// The published releases of a partner's own zones, the oldest first; none for anybody who is not of a partner.
-#[must_use]
-pub fn own_releases(history: &History, partner: &Partner) -> Vec<(Charge, ledger::Publication)> {
-    let Who::Party(Party { partner: Some(name), .. }) = &partner.who else { return Vec::new() };
-    let mut all = releases_of_partners(history);
-    all.retain(|it| it.0.partner == name.as_str());
-    all
-}
-
-/// The same of all partners, for the operator.
-#[must_use]
-pub fn releases_of_partners(history: &History) -> Vec<(Charge, ledger::Publication)> {
-    let own = history.charges().into_iter().filter_map(|it| match it.state {
-        State::Published(of) if is_own(&it.charge, &of.release) => Some((it.charge, of)),
-        _ => None,
-    });
-    own.collect()
-}
 
 impl Run<'_> {
     /// The partners who get a release for a month: each has a zone, a share, and the product in its agreement.
@@ -72,7 +49,7 @@ impl Run<'_> {
         period: Period,
         correction: Option<&str>,
     ) -> Result<Outcome> {
-        let reason = correction.map(loss::checked).transpose()?;
+        let reason = correction.map(reason::checked).transpose()?;
         self.own_budget(partner, period)?;
         let ledger = self.open_for(partner)?;
         let (_reading, vault) = self.vault()?;

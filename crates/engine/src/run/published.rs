@@ -14,17 +14,17 @@ use planning::plan::PrivatePlan;
 use vault::manifest::NamedState;
 
 /// The published releases of an instance.
-pub(super) struct PublishedIndex<'executor> {
+pub(crate) struct PublishedIndex<'executor> {
     pub disk: &'executor dyn Disk,
     pub releases: &'executor Path,
     pub history: &'executor History,
 }
 
 /// A published folder, and the digest of its manifest in the ledger.
-pub(super) type Folder = (PathBuf, String);
+pub(crate) type Folder = (PathBuf, String);
 
 /// The product whose people the weights compare with the census.
-pub(super) const RESIDENTS: &str = "residents";
+pub(crate) const RESIDENTS: &str = "residents";
 
 impl PublishedIndex<'_> {
     /// The release that answers the same plan.

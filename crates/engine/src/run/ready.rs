@@ -10,8 +10,9 @@ use ledger::State;
 use ledger::disk::{Disk, Machine};
 use publication::Publication;
 
-use super::{Run, verify_ledger};
+use super::Run;
 use crate::publish;
+use crate::books::verify_ledger;
 use error::{Error, Result};
 use vault::Vault;
 use vault::instance::free;

@@ -3,9 +3,10 @@
 use ledger::PlanHash;
 use publication::Period;
 
-use super::approval::needed;
-use super::held::Waiting;
-use super::{Run, check_series, grounded, lives, rules};
+use crate::governance::held::Waiting;
+use super::{Run, check_series, grounded};
+use crate::governance::life::{lives, needed};
+use crate::governance::rules;
 use error::Result;
 use planning::policy::Approval;
 
@@ -35,10 +36,10 @@ impl Run<'_> {
     /// drafts go.
     ///
     /// # Errors
-    /// As [`super::ledger_error`]; a fault when a folder cannot be moved or removed.
+    /// As [`crate::books::ledger_error`]; a fault when a folder cannot be moved or removed.
     pub fn recover(&self) -> Result<()> {
         self.open_ledger().map(drop)?;
-        super::register::remove_proof_drafts(self.instance)?;
+        crate::governance::register::remove_proof_drafts(self.instance)?;
         self.proven(())
     }
 

@@ -52,7 +52,7 @@ impl Lack {
 
 impl Run<'_> {
     /// The first period whose residents may weigh those of `period`.
-    pub(super) fn residents_since(&self, period: Period) -> Period {
+    pub(crate) fn residents_since(&self, period: Period) -> Period {
         self.policy.product(RESIDENTS).map_or(period, |it| it.schedule.since(period))
     }
 

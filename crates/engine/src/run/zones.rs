@@ -40,7 +40,7 @@ pub fn measurement_of(
         let has_zone = if subject.is_question() && matches!(charged.state, State::Abandoned) {
             // Its filters can no longer be read.
             true
-        } else if super::own_release::is_own(&charged.charge, &of.release) {
+        } else if crate::governance::own_releases::is_own(&charged.charge, &of.release) {
             added.zone.partner.as_ref() == Some(&charged.charge.partner)
         } else if subject.is_question() {
             let folder = instance.answers_dir().join(&of.release);

@@ -6,9 +6,8 @@ use jiff::civil::{Date, Weekday};
 use publication::dimension::bands::{ACTIVITIES, STAYERS};
 use publication::dimension::{Codes, DAY_TYPES, Dimension};
 use publication::{ALL, ANY, OTHER, Row};
-use reference::{AgeBand, Gender};
 
-use super::homes::{GROUPS, Groups};
+use super::homes::{Groups, has, groups};
 use planning::plan::PrivatePlan;
 
 /// The assumed share of adults who are away from home at each hour of a working day.
@@ -124,29 +123,3 @@ impl<'plan> Cell<'plan> {
     }
 }
 
-/// Whether a value of the vault has one of some labels.
-fn has(codes: &Codes, (dimension, labels): (Dimension, &[&str]), value: usize) -> bool {
-    let list = codes.list(dimension);
-    let position = list.positions().get(value).and_then(|it| usize::try_from(*it).ok());
-    position.and_then(|it| list.labels().get(it)).is_some_and(|it| labels.contains(&it.as_str()))
-}
-
-/// The groups of people with these labels; people of another gender are like women and men together.
-pub(super) fn groups<'text>(
-    codes: &Codes,
-    all: impl Iterator<Item = (Dimension, impl AsRef<[&'text str]>)>,
-) -> Groups {
-    let (mut groups, bands) = ([true; GROUPS], AgeBand::ALL.len());
-    for (dimension, labels) in all {
-        let has = |value: usize| has(codes, (dimension, labels.as_ref()), value);
-        for (at, group) in groups.iter_mut().enumerate() {
-            *group &= match dimension {
-                Dimension::AgeBand => has(at % bands),
-                Dimension::GenderPlus => has(at / bands),
-                Dimension::Gender => has(at / bands) || has(Gender::X.index().into()),
-                _ => true,
-            };
-        }
-    }
-    groups
-}

@@ -11,7 +11,6 @@ use publication::dimension::{Codes, Dimension, UNKNOWN};
 use publication::{OTHER, Ratio, Row, Sheet};
 use reference::{AgeBand, Gender, Level, Pyramid};
 
-use super::cell::groups;
 use super::{W_MAX, told};
 use vault::population::Census;
 
@@ -358,4 +357,31 @@ impl Mul<f64> for Mass {
         let Self { customers, adults, squares } = self;
         Self { customers: customers * share, adults: adults * share, squares: squares * share }
     }
+}
+
+/// Whether a value of the vault has one of some labels.
+pub(super) fn has(codes: &Codes, (dimension, labels): (Dimension, &[&str]), value: usize) -> bool {
+    let list = codes.list(dimension);
+    let position = list.positions().get(value).and_then(|it| usize::try_from(*it).ok());
+    position.and_then(|it| list.labels().get(it)).is_some_and(|it| labels.contains(&it.as_str()))
+}
+
+/// The groups of people with these labels; people of another gender are like women and men together.
+pub(super) fn groups<'text>(
+    codes: &Codes,
+    all: impl Iterator<Item = (Dimension, impl AsRef<[&'text str]>)>,
+) -> Groups {
+    let (mut groups, bands) = ([true; GROUPS], AgeBand::ALL.len());
+    for (dimension, labels) in all {
+        let has = |value: usize| has(codes, (dimension, labels.as_ref()), value);
+        for (at, group) in groups.iter_mut().enumerate() {
+            *group &= match dimension {
+                Dimension::AgeBand => has(at % bands),
+                Dimension::GenderPlus => has(at / bands),
+                Dimension::Gender => has(at / bands) || has(Gender::X.index().into()),
+                _ => true,
+            };
+        }
+    }
+    groups
 }

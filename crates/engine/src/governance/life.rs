@@ -5,12 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use ledger::{Charge, ChargeId, Done, Entry, History, Record, Step};
+use ledger::{Charge, ChargeId, Done, Entry, History, Record, Step, BOTH, State};
 use publication::Days;
 use serde::Serialize;
 
-use super::approval::needed;
-use super::{OWN_PRODUCT, Partner, own_releases};
+use super::partner::Partner;
+use super::own_releases::{OWN_PRODUCT, own_releases};
 
 /// How far a release has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -168,7 +168,7 @@ pub fn lives(history: &History) -> Vec<Life> {
 }
 
 /// The releases of a partner's own zones.
-pub(super) fn own_lives(history: &History, partner: &Partner) -> Vec<Life> {
+pub(crate) fn own_lives(history: &History, partner: &Partner) -> Vec<Life> {
     let own: BTreeSet<ChargeId> =
         own_releases(history, partner).into_iter().map(|it| it.0.id).collect();
     let mut all = if own.is_empty() { Vec::new() } else { lives_of(history, Some(own)) };
@@ -300,4 +300,12 @@ impl Lives {
     fn of(&mut self, charge: &ChargeId) -> Option<&mut Life> {
         self.runs.get_mut(*self.charges.get(charge)?)
     }
+}
+
+/// How many officers approve a release of a product: one, and two while none of it is published.
+pub(crate) fn needed(history: &History, product: &str) -> usize {
+    let is_known = |it: &ledger::Charged| {
+        it.charge.subject == product && matches!(it.state, State::Published(_))
+    };
+    if history.charges().iter().any(is_known) { 1 } else { BOTH }
 }

@@ -10,7 +10,10 @@ use ledger::{BOTH, Download, History, Record};
 use serde::Serialize;
 
 use super::life::own_lives;
-use super::{Life, Partner, Run, Use, ledger_error, lives};
+use super::life::{Life, lives};
+use super::partner::Partner;
+use crate::run::{Run, Use};
+use crate::books::ledger_error;
 use error::{Error, Result};
 
 /// 64 bytes: longer than the name of any file of a release or an export.
@@ -115,7 +118,7 @@ impl Run<'_> {
     /// A fault when agreements or ledger cannot be read.
     pub fn owed(&self, notice: &Notice) -> Result<Vec<String>> {
         let history = self.history()?;
-        let all = super::agreements(self.instance, self.policy)?.into_iter();
+        let all = super::agreements::agreements(self.instance, self.policy)?.into_iter();
         let agreed = all.filter_map(|it| it.agreement.ok());
         let agreed = agreed.filter(|it| {
             it.products.contains(&notice.product) && it.periods.contains(&notice.period)

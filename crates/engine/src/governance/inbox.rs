@@ -4,7 +4,11 @@ use ledger::{History, PlanHash, Step};
 use publication::Days;
 use serde::Serialize;
 
-use super::{Life, Nominee, PolicyDifference, Recipient, Run, Stage, lives, stands};
+use super::life::{Life, Stage, lives};
+use super::officers::Nominee;
+use super::rules::PolicyDifference;
+use super::agreements::Recipient;
+use crate::run::{Run, stands};
 use error::{Kind, Result};
 use planning::plan::PrivatePlan;
 use planning::policy::{figures, lines};

@@ -5,21 +5,19 @@
 use std::sync::Arc;
 
 use error::Code;
-use ledger::disk::{Disk, Machine};
-use ledger::{History, Ledger, Record, Restoration, Restored, State};
+use ledger::disk::Machine;
+use ledger::{Ledger, Record, Restoration, Restored, State};
 use publication::Period;
 
 use super::approval::superseded_by;
-use super::executor::minute;
-use super::{Run, ledger_error, read_ledger};
+use crate::run::Run;
 use crate::publish::finish;
+use crate::books::{ledger_error, read_ledger, minute};
+use super::reason::checked;
 use error::{Error, Result};
 use vault::clock::Clock;
 use vault::instance::Instance;
 use vault::keys::{checkpoint_signer, give_up_checkpoint};
-
-/// 200 characters: a reason is read by auditors, and stays for ever.
-const REASON_MOST: usize = 200;
 
 /// Resumes from a restored copy of the ledger: what was charged since it was made stays charged.
 ///
@@ -101,37 +99,3 @@ pub fn lost(instance: &Instance) -> Result<Vec<Error>> {
     Ok(looked.flatten().collect())
 }
 
-/// Refuses an empty ledger when publications exist: its budget would start again from zero.
-///
-/// # Errors
-/// `L20` in that case.
-pub(super) fn check_there(instance: &Instance, history: &History) -> Result<()> {
-    if !history.entries().is_empty() {
-        return Ok(());
-    }
-    for folder in [instance.releases_dir(), instance.answers_dir(), instance.held_dir()] {
-        let listed = Machine.list(&folder).unwrap_or_default();
-        let is_shown = |name: &std::ffi::OsStr| !name.to_string_lossy().starts_with('.');
-        if listed.iter().any(|it| it.is_dir() && it.file_name().is_some_and(is_shown)) {
-            return Err(Error::check(Code::L20, "releases exist, but the ledger of their charges is missing")
-                .at(instance.ledger_dir().display())
-                .remedy(
-                    "restore the folder `ledger` and the folder of keys from one backup; without a backup, `quorate \
-                     ledger resume --count-all --reason TEXT` starts a new ledger, in which the budget of every \
-                     month up to now counts as spent",
-                ));
-        }
-    }
-    Ok(())
-}
-
-/// A reason that the ledger may keep.
-pub(super) fn checked(reason: &str) -> Result<&str> {
-    let reason = reason.trim();
-    let plain = !reason.chars().any(char::is_control) && reason.chars().count() <= REASON_MOST;
-    if plain && !reason.is_empty() {
-        return Ok(reason);
-    }
-    Err(Error::input(Code::I80, "this text cannot be recorded as a reason")
-        .allowed(format!("1 to {REASON_MOST} characters on one line, without names of people")))
-}

@@ -13,7 +13,10 @@ use ledger::{Agreed, History, Ledger, Record};
 use serde::Serialize;
 
 use super::rules::operator;
-use super::{Places, Run, ledger_error, of_access};
+use super::partner::Places;
+use crate::run::Run;
+use crate::books::ledger_error;
+use super::party::of_access;
 use error::{Error, Result};
 use planning::policy::{self, Approval, Policy, PolicyText};
 use planning::product;
@@ -148,7 +151,7 @@ impl Run<'_> {
 
     /// Refuses an agreement that officers are still to approve, or whose seller's is; records one that needs nothing more,
     /// unless another command writes to the ledger.
-    pub(super) fn check_in_force(&self, agreement: &Agreement) -> Result<()> {
+    pub(crate) fn check_in_force(&self, agreement: &Agreement) -> Result<()> {
         let history = self.history()?;
         let due: Vec<_> =
             agreement.with_chain().filter_map(|it| self.unrecorded(&history, it)).collect();
@@ -163,12 +166,12 @@ impl Run<'_> {
     }
 
     /// Records an agreement after those of its sellers, where the ledger has others.
-    pub(super) fn put_in_force(&self, ledger: &mut Ledger, agreement: &Agreement) -> Result<()> {
+    pub(crate) fn put_in_force(&self, ledger: &mut Ledger, agreement: &Agreement) -> Result<()> {
         agreement.with_chain().rev().try_for_each(|it| self.record_agreement(ledger, it))
     }
 
     /// Records one agreement, where the ledger has another.
-    pub(super) fn record_agreement(
+    pub(crate) fn record_agreement(
         &self,
         ledger: &mut Ledger,
         agreement: &Agreement,
@@ -180,7 +183,7 @@ impl Run<'_> {
     }
 
     /// The entry of an agreement that is not the one in the ledger, and how many officers are still to approve it.
-    pub(super) fn unrecorded(&self, history: &History, own: &Agreement) -> Option<(Agreed, usize)> {
+    pub(crate) fn unrecorded(&self, history: &History, own: &Agreement) -> Option<(Agreed, usize)> {
         let (decisions, hash) = (history.decisions(), own.digest());
         let before = decisions.agreement(own.partner.as_str());
         if before == Some(hash.as_str()) {

@@ -11,8 +11,9 @@ use ledger::{ChargeId, History};
 use publication::Period;
 use serde::{Deserialize, Serialize};
 
-use super::owed::charges_in_span;
-use super::{Run, loss, rules};
+use crate::run::owed::charges_in_span;
+use crate::run::Run;
+use super::{rules, reason};
 use error::{Error, Result, io_error};
 use planning::policy::ProductPolicy;
 use vault::instance::{private_folder, write_new};
@@ -42,7 +43,7 @@ impl Run<'_> {
         period: Period,
         reason: &str,
     ) -> Result<Acknowledged> {
-        let (own, reason) = (self.policy.product(product)?, loss::checked(reason)?.to_owned());
+        let (own, reason) = (self.policy.product(product)?, reason::checked(reason)?.to_owned());
         let ledger = self.open_ledger()?;
         let decision = Acknowledged {
             product: product.to_owned(),
@@ -77,7 +78,7 @@ impl Run<'_> {
         path.exists() && read().is_none_or(|it| it.charge == newest_charge(history, own, period))
     }
 
-    pub(super) fn acknowledgement(&self, product: &str, period: Period) -> PathBuf {
+    pub(crate) fn acknowledgement(&self, product: &str, period: Period) -> PathBuf {
         self.acknowledgements().join(format!("{product}-{period}.json"))
     }
 

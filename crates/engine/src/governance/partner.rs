@@ -9,10 +9,11 @@ use publication::Period;
 use publication::dimension::Dimension;
 use reference::{Geography, Level, OwnZone};
 
-use super::gate::{Party, Who, of_access};
 use error::{Error, Result};
 use planning::policy::Policy;
 use vault::instance::Instance;
+
+use super::party::{Party, Who, of_access};
 
 /// For whom a question is asked.
 #[derive(Clone, Debug, PartialEq, Eq)]

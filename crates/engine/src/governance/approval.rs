@@ -6,13 +6,15 @@
 use access::{Agreement, Officer};
 use error::Code;
 use ledger::disk::{Disk, Machine};
-use ledger::{BOTH, Charge, ChargeId, Done, History, PlanHash, Record, State, Step, Withdrawal};
+use ledger::{Charge, ChargeId, Done, History, PlanHash, Record, State, Step, Withdrawal};
 use publication::Period;
 
-use super::loss::checked;
 use super::officers::{approval, check_appointed, sign};
 use super::rules::operator;
-use super::{Run, ledger_error, lives};
+use crate::run::Run;
+use super::life::lives;
+use crate::books::ledger_error;
+use super::reason::checked;
 use error::{Error, Result, io_error};
 use planning::plan::PrivatePlan;
 use planning::policy::Approval;
@@ -167,7 +169,7 @@ impl Run<'_> {
             Error::input(Code::I64, format!("there is no published or held release `{release}`"))
                 .remedy("`quorate ledger list` shows them")
         })?;
-        super::instalments::check_withdrawable(ledger.history(), &own)?;
+        crate::run::instalments::check_withdrawable(ledger.history(), &own)?;
         let mut all = superseded_by(ledger.history(), &own);
         all.push((own.id, release.to_owned()));
         for (charge, release) in all.clone() {
@@ -183,7 +185,7 @@ impl Run<'_> {
 /// The published releases that would come back if the release of this charge went, with their charges; the oldest first.
 ///
 /// There are none while its month has a later release, or its series an earlier instalment, whose figures it only repeats.
-pub(super) fn superseded_by(history: &History, own: &Charge) -> Vec<(ChargeId, String)> {
+pub(crate) fn superseded_by(history: &History, own: &Charge) -> Vec<(ChargeId, String)> {
     let of_month = history.charges().into_iter().filter_map(|it| match it.state {
         State::Published(published)
             if it.charge.subject == own.subject && it.charge.period == own.period =>
@@ -202,14 +204,6 @@ pub(super) fn superseded_by(history: &History, own: &Charge) -> Vec<(ChargeId, S
         return Vec::new();
     }
     earlier.into_iter().map(|it| (it.0.id, it.1)).collect()
-}
-
-/// How many officers approve a release of a product: one, and two while none of it is published.
-pub(super) fn needed(history: &History, product: &str) -> usize {
-    let is_known = |it: &ledger::Charged| {
-        it.charge.subject == product && matches!(it.state, State::Published(_))
-    };
-    if history.charges().iter().any(is_known) { 1 } else { BOTH }
 }
 
 /// Refuses to approve an agreement that holds already, or one of a public authority that has not tried the twin.
@@ -252,7 +246,7 @@ fn plan_of(history: &History, id: &str) -> Option<String> {
 ///
 /// # Errors
 /// A fault when they cannot be removed.
-pub(super) fn remove_withdrawn(instance: &Instance, history: &History) -> Result<()> {
+pub(crate) fn remove_withdrawn(instance: &Instance, history: &History) -> Result<()> {
     for entry in history.entries() {
         let Record::Withdrawal(it) = &entry.record else { continue };
         for folder in [instance.releases_dir(), instance.answers_dir(), instance.held_dir()] {

@@ -15,11 +15,14 @@ use ledger::{Charge, History, State};
 use publication::{Period, Publication, Row, about};
 use serde::Serialize;
 
-use super::loss::checked;
 use super::officers::{approval, check_appointed, sign};
-use super::published::RESIDENTS;
-use super::{Earlier, Life, Outcome, Run, check_open, ledger_error, lives};
+use crate::run::published::RESIDENTS;
+use crate::run::{Earlier, Outcome, Run};
+use super::life::{Life, lives};
+use super::freeze::check_open;
 use crate::publish;
+use crate::books::ledger_error;
+use super::reason::checked;
 use error::{Error, Result};
 use planning::plan::PrivatePlan;
 use vault::Vault;
@@ -54,7 +57,7 @@ pub struct Compared {
 }
 
 /// The held release that keeps a plan from being run.
-pub(super) enum Waiting {
+pub(crate) enum Waiting {
     /// It is of the same product and days.
     Same(ledger::Publication),
     /// It is another one, whose fate the plan depends on.
@@ -93,7 +96,7 @@ impl Review {
 
 impl Waiting {
     /// What running the plan gives: the same held release, or `P16`.
-    pub(super) fn outcome(self, instance: &Instance) -> Result<Outcome> {
+    pub(crate) fn outcome(self, instance: &Instance) -> Result<Outcome> {
         match self {
             Self::Same(own) => Ok(Outcome { held: true, ..Outcome::stored(read(instance, &own)?) }),
             Self::Other(id) => Err(Error::policy(Code::P16, format!("{id} is held, and this release depends on it"))
@@ -147,7 +150,7 @@ impl Run<'_> {
     }
 
     /// The held release that a plan waits for: one of its product, or the residents that its weighted totals need.
-    pub(super) fn waiting_for(
+    pub(crate) fn waiting_for(
         &self,
         history: &History,
         vault: &Vault,
@@ -174,7 +177,7 @@ impl Run<'_> {
 }
 
 /// Finishes what a killed command left among the held folders, and moves those that are published.
-pub(super) fn recover(instance: &Instance, history: &History) -> Result<()> {
+pub(crate) fn recover(instance: &Instance, history: &History) -> Result<()> {
     let folder = instance.held_dir();
     publish::recover(&Machine, &folder, history)?;
     let there = listed(&folder)?;

@@ -8,10 +8,10 @@ use error::Code;
 use ledger::{Appointment, BOTH, Change, Done, History, Ledger, Nomination, Officers, Step};
 use serde::Serialize;
 
-use super::executor::minute;
-use super::loss::checked;
 use super::rules::operator;
-use super::{hold_ledger, ledger_error, of_access};
+use crate::books::{hold_ledger, ledger_error, minute};
+use super::party::of_access;
+use super::reason::checked;
 use error::{Error, Result};
 use vault::clock::Clock;
 use vault::instance::Instance;
@@ -65,7 +65,7 @@ impl Roster {
     /// As [`hold_ledger`].
     pub fn open(instance: &Instance, clock: &dyn Clock, waiting: &dyn Fn()) -> Result<Self> {
         let ledger = hold_ledger(instance, waiting)?;
-        super::clock::check(instance, ledger.history(), clock)?;
+        crate::run::clock::check(instance, ledger.history(), clock)?;
         Ok(Self { ledger, now: minute(clock).to_string() })
     }
 
@@ -177,7 +177,7 @@ impl Roster {
 const LIST: &str = "`quorate officer list` shows who is appointed or nominated";
 
 /// The step in which an officer approves something, given by name and digest; [`sign`] records it.
-pub(super) fn approval((of, hash): (String, String), officer: &Officer, reason: &str) -> Step {
+pub(crate) fn approval((of, hash): (String, String), officer: &Officer, reason: &str) -> Step {
     let (by, role, reason) = (officer.id().to_owned(), "officer".to_owned(), reason.to_owned());
     Step { done: Done::Approved, of, hash, by, role, reason, signature: None }
 }
@@ -186,7 +186,7 @@ pub(super) fn approval((of, hash): (String, String), officer: &Officer, reason: 
 ///
 /// # Errors
 /// `A08` for somebody who is not appointed with the key of this password; as [`ledger_error`].
-pub(super) fn sign(ledger: &mut Ledger, step: Step, officer: &Officer, now: &str) -> Result<()> {
+pub(crate) fn sign(ledger: &mut Ledger, step: Step, officer: &Officer, now: &str) -> Result<()> {
     let (key, public) = (officer.key().map_err(of_access)?, key_of(officer)?);
     let officers = &ledger.history().decisions().officers;
     if officers.is_founding() && officers.key(officer.id()).is_none() {
@@ -199,7 +199,7 @@ pub(super) fn sign(ledger: &mut Ledger, step: Step, officer: &Officer, now: &str
 }
 
 /// Refuses an account of an officer who is not appointed, or who entered a password that the appointment is not for.
-pub(super) fn check_appointed(officers: &Officers, officer: &Officer) -> Result<()> {
+pub(crate) fn check_appointed(officers: &Officers, officer: &Officer) -> Result<()> {
     let (name, own) = (officer.name(), key_of(officer).ok());
     let what = match officers.key(officer.id()) {
         None if officers.is_founding() => return Ok(()),

@@ -6,7 +6,7 @@ use ledger::{Limits, Record};
 use privacy::{Budget, conversion};
 use serde::Serialize;
 
-use super::Run;
+use crate::run::Run;
 use error::Result;
 use pages::report::bound;
 use planning::policy::{self, ChangedValue};

@@ -3,7 +3,7 @@
 use error::Code;
 use ledger::evidence::Subject;
 
-use super::Run;
+use crate::run::Run;
 use crate::evidence::{self, Current};
 use error::{Error, Result};
 use planning::policy::EvidenceRule;
@@ -22,7 +22,7 @@ impl Run<'_> {
     ///
     /// # Errors
     /// `P30` then.
-    pub(super) fn check_evidence(&self) -> Result<()> {
+    pub(crate) fn check_evidence(&self) -> Result<()> {
         if self.policy.evidence == EvidenceRule::Optional {
             return Ok(());
         }

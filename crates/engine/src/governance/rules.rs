@@ -10,7 +10,8 @@ use ledger::{BOTH, Decisions, History, Ledger, Rules};
 use privacy::Budget;
 use serde::Serialize;
 
-use super::{Run, ledger_error};
+use crate::run::Run;
+use crate::books::ledger_error;
 use error::{Error, Result};
 use planning::policy::{Approval, Policy};
 use planning::product::WIDE;
@@ -46,7 +47,7 @@ impl Run<'_> {
     }
 
     /// Records the policy of this run, if it is new and lacks no approval.
-    pub(super) fn adopt(&self, ledger: &mut Ledger) -> Result<()> {
+    pub(crate) fn adopt(&self, ledger: &mut Ledger) -> Result<()> {
         match due(self, ledger.history()) {
             Ok(Some(rules)) => {
                 ledger.adopt(rules, &self.now()).map_err(|cause| ledger_error(&cause))
@@ -73,7 +74,7 @@ fn approvals_missing(decisions: &Decisions, policy: &Policy) -> usize {
 }
 
 /// Who runs this program, as the ledger has it.
-pub(super) fn operator() -> String {
+pub(crate) fn operator() -> String {
     format!("system-user-{}", system_user())
 }
 
@@ -81,7 +82,7 @@ pub(super) fn operator() -> String {
 ///
 /// # Errors
 /// `P12` while officers are to approve the policy; `P13` when the newest one allows less; a fault when it cannot be kept.
-pub(super) fn due(run: &Run<'_>, history: &History) -> Result<Option<Rules>> {
+pub(crate) fn due(run: &Run<'_>, history: &History) -> Result<Option<Rules>> {
     let (policy, decisions) = (run.policy, history.decisions());
     let before = decisions.policy();
     if before == Some(policy.hash.as_str()) {

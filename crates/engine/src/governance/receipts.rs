@@ -2,7 +2,8 @@
 
 use ledger::{Ledger, Receipts, Record};
 
-use super::{Run, ledger_error};
+use crate::run::Run;
+use crate::books::ledger_error;
 use error::Result;
 use vault::keys::life::{self, KeyState};
 use vault::requests;

@@ -14,10 +14,11 @@ use ledger::{CheckpointSigner, Register};
 use publication::Manifest;
 use register::{CHECKPOINT, Checkpoint, Fact, Files, MANIFEST, PROOF, WITNESSED, proof_of};
 
-use super::read_ledger;
 use error::{Error, Result, io_error};
 use vault::instance::{Instance, listed};
 use vault::keys::{checkpoint_signer, random_name};
+
+use crate::books::read_ledger;
 
 /// How the name of a proof begins while it is written.
 const DRAFT: &str = ".proof-";
@@ -45,7 +46,7 @@ impl RegisterReader {
     /// The register as it is now.
     ///
     /// # Errors
-    /// As [`super::ledger_error`]: no register is signed for a ledger that was changed or rolled back.
+    /// As [`crate::books::ledger_error`]: no register is signed for a ledger that was changed or rolled back.
     pub fn read(&self) -> Result<Arc<Register>> {
         let folder = self.instance.ledger_dir();
         let stamp = [optional(&folder.join(CHECKPOINT))?, optional(&folder.join(WITNESSED))?];
@@ -124,7 +125,7 @@ fn of_files(
 }
 
 /// Removes what a killed [`write_proofs`] left. One that runs at this moment may fail, so the caller writes the proofs next.
-pub(super) fn remove_proof_drafts(instance: &Instance) -> Result<()> {
+pub(crate) fn remove_proof_drafts(instance: &Instance) -> Result<()> {
     for path in listed(&instance.releases_dir())? {
         if path.file_name().is_some_and(|it| it.to_string_lossy().starts_with(DRAFT)) {
             fs::remove_file(&path).map_err(|cause| io_error("remove", &path, &cause))?;

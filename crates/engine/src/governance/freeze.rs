@@ -12,10 +12,11 @@ use access::{Agreements, Name, Officer};
 use error::Code;
 use ledger::{Done, History, Ledger, Record, Step};
 
-use super::executor::minute;
-use super::loss::checked;
 use super::rules::operator;
-use super::{Run, hold_ledger, ledger_error, of_access, read_ledger};
+use crate::run::Run;
+use crate::books::{hold_ledger, ledger_error, read_ledger, minute};
+use super::party::of_access;
+use super::reason::checked;
 use error::{Error, Result, io_error};
 use vault::clock::Clock;
 use vault::instance::{FREEZING, Instance, listed, private_folder, write_new};
@@ -72,12 +73,12 @@ pub fn freeze(
 /// As [`hold_ledger`]; the freezes hold all the same.
 pub fn record_freezes(instance: &Instance, clock: &dyn Clock, waiting: &dyn Fn()) -> Result<()> {
     let mut ledger = hold_ledger(instance, waiting)?;
-    super::clock::check(instance, ledger.history(), clock)?;
+    crate::run::clock::check(instance, ledger.history(), clock)?;
     record(instance, &mut ledger, clock)
 }
 
 /// Moves the freezes that wait into the ledger.
-pub(super) fn record(instance: &Instance, ledger: &mut Ledger, clock: &dyn Clock) -> Result<()> {
+pub(crate) fn record(instance: &Instance, ledger: &mut Ledger, clock: &dyn Clock) -> Result<()> {
     for (path, step) in waiting(&instance.root)? {
         let mut entries = ledger.history().entries().iter();
         if !entries.any(|it| matches!(&it.record, Record::Step(it) if *it == step)) {
@@ -117,7 +118,7 @@ impl Run<'_> {
     }
 
     /// The freezes that hold, whether or not the ledger has them yet.
-    pub(super) fn frozen(&self) -> Result<Frozen> {
+    pub(crate) fn frozen(&self) -> Result<Frozen> {
         // The files come first, as each is removed after its entry was written.
         Ok(Frozen::of_files(self.instance)?.and(&*self.history()?))
     }
@@ -153,7 +154,7 @@ impl Frozen {
         names.map(Step::of_freeze).any(|name| self.steps.iter().any(|it| it.of == name))
     }
 
-    pub(super) fn into_steps(self) -> Vec<Step> {
+    pub(crate) fn into_steps(self) -> Vec<Step> {
         self.steps
     }
 

@@ -1,0 +1,24 @@
+//! Who decides and who may receive: officers and their approvals, freezes, agreements, and the life of a release.
+//!
+//! Nothing here counts or draws. The public names are offered by [`crate::run`].
+
+pub(crate) mod acknowledged;
+pub(crate) mod own_releases;
+pub(crate) mod reason;
+pub(crate) mod party;
+pub(crate) mod agreements;
+pub(crate) mod approval;
+pub(crate) mod effect;
+pub(crate) mod evidence;
+pub(crate) mod freeze;
+pub(crate) mod gate;
+pub(crate) mod held;
+pub(crate) mod inbox;
+pub(crate) mod life;
+pub(crate) mod loss;
+pub(crate) mod officers;
+pub(crate) mod partner;
+pub(crate) mod receipts;
+pub(crate) mod recipients;
+pub(crate) mod register;
+pub(crate) mod rules;

@@ -1,0 +1,266 @@
+//! Releases a product: finds the release that stands, or plans the next one.
+
+use ledger::disk::Machine;
+use ledger::{History, Ledger};
+use publication::{Period, Publication, Weighted};
+use error::Result;
+use pages::report;
+use planning::plan::PrivatePlan;
+use planning::policy::{Approval, Policy};
+use vault::{Snapshot, Vault};
+use jiff::civil::Date;
+use vault::instance::Instance;
+
+use super::allocation::priced;
+use super::counting::Batch;
+use super::earlier::Earlier;
+use crate::governance::freeze::check_open;
+use super::instalments::{Series, Growth, Next, self};
+use crate::governance::partner::Partner;
+use crate::governance::register::write_proofs;
+use super::published::PublishedIndex;
+use crate::publish::{Account, overview_weighted};
+use super::{grounded, Run, Outcome, reuse, series};
+use super::release::Asked;
+
+impl Run<'_> {
+    /// Releases `product` for `period`, or holds it where officers approve; an existing release of the same days is
+    /// returned unchanged. A series is charged once a month, and gets the loaded days that it lacks.
+    ///
+    /// # Errors
+    /// [`Error`] `P09` code lists that are not those of the series, other `P…` what the policy does not allow, `L…` what the budget or the ledger does not,
+    /// `I05` a period that the vault does not hold, a fault when the machine fails. A fault after
+    /// the charge leaves it in the ledger as abandoned; running again is a new charge.
+    pub fn product(&self, product: &str, period: Period) -> Result<Outcome> {
+        self.product_in(&Batch::default(), product, period)
+    }
+
+    /// The same for one of several products, which share their passes over the vault.
+    ///
+    /// # Errors
+    /// As [`Self::product`].
+    pub fn product_in(&self, batch: &Batch<'_>, product: &str, period: Period) -> Result<Outcome> {
+        batch.begin(product, period);
+        self.measure((product, period), None, batch).and_then(|it| self.proven(it))
+    }
+
+    /// Measures `product` again for `period`, as a new charge; the release supersedes the current one, for this reason.
+    ///
+    /// # Errors
+    /// `I80` for an invalid reason; as [`Self::product`].
+    pub fn correct(&self, product: &str, period: Period, reason: &str) -> Result<Outcome> {
+        self.measure((product, period), Some(crate::governance::reason::checked(reason)?), &Batch::default())
+            .and_then(|it| self.proven(it))
+    }
+
+    /// Passes on the result of a publication once its folder has its proof.
+    pub(crate) fn proven<T>(&self, published: T) -> Result<T> {
+        write_proofs(self.instance).map(|_| published)
+    }
+
+    pub(crate) fn measure(
+        &self,
+        (product, period): (&str, Period),
+        correction: Option<&str>,
+        batch: &Batch<'_>,
+    ) -> Result<Outcome> {
+        let (ledger, fresh) = (self.open_ledger()?, correction.is_some());
+        check_open(self.instance, ledger.history(), "operator")?;
+        // People who objected during the wait are not counted.
+        let (_reading, vault) = self.vault()?;
+        let snapshot = &vault.snapshot(period)?;
+        let (releases, history) = (self.instance.releases_dir(), ledger.history());
+        let index = PublishedIndex { disk: &Machine, releases: &releases, history };
+        let own = self.policy.product(product)?.product;
+        let sealed = if own.is_series() { self.drawable(&vault, snapshot)? } else { Vec::new() };
+        // A release stands even if the policy has changed: a second measurement must be requested explicitly.
+        if !fresh
+            && let Some(publication) =
+                self.standing_release(history, (&vault, snapshot), product)?
+        {
+            return Ok(Outcome::stored(publication));
+        }
+        let plan = self.planned(history, snapshot, (product, fresh))?;
+        if let Some(waiting) = self.waiting_for(history, &vault, &plan)? {
+            return waiting.outcome(self.instance);
+        }
+        let next = plan.is_series().then(|| instalments::next(&index, (&plan, fresh), &sealed));
+        let growth = match next.transpose()? {
+            Some(Next::Stands(publication)) => return Ok(Outcome::stored(*publication)),
+            Some(Next::Grow(growth)) => {
+                let baselines = instalments::baselines(
+                    &index,
+                    &vault,
+                    (self.policy.product(product)?, period),
+                )?;
+                Some(Box::new(Growth { baselines, ..*growth }))
+            }
+            None => None,
+        };
+        // Officers saw the days of a plan when it was proposed.
+        if self.policy.approval == Approval::None {
+            self.check_days(product, snapshot)?;
+        }
+        if growth.as_ref().is_none_or(|it| it.series.is_none()) {
+            self.check_calendar(history, self.policy.product(product)?, period)?;
+        }
+        let public = Partner { name: "public".to_owned(), ..Partner::operator() };
+        self.release_product(
+            (&vault, snapshot),
+            (plan, growth),
+            ledger,
+            (&public, correction.unwrap_or_default(), batch),
+        )
+    }
+
+    /// Releases the plan of a product with its population figures and its page, for a partner and a reason.
+    pub(crate) fn release_product(
+        &self,
+        (vault, snapshot): (&Vault, &Snapshot),
+        (plan, growth): (PrivatePlan, Option<Box<Growth>>),
+        ledger: Ledger,
+        (partner, reason, batch): (&Partner, &str, &Batch<'_>),
+    ) -> Result<Outcome> {
+        let (product, period) = (&plan.subject, plan.period);
+        let since = self.residents_since(period);
+        let census = vault.population()?.map(|it| (it.census(&snapshot.geography), since));
+        let (title, names) = (format!("{product} {}", snapshot.period), vault.names()?);
+        let page = |(release, weighted): (&Publication, Option<Weighted>), history: &History| {
+            let account = Account {
+                instance: &self.instance.config.name,
+                program: self.program,
+                policy: self.policy,
+                history,
+                sites: &snapshot.sites,
+                synthetic: self.instance.config.synthetic,
+                grounds: vault.grounds(period),
+                truth: None,
+                names: &names,
+            };
+            report::render(&overview_weighted(
+                &title,
+                std::slice::from_ref(release),
+                &[weighted],
+                account,
+            ))
+        };
+        let asked = Asked { partner, census, page: Some(&page), reason, growth, batch };
+        self.release((vault, snapshot), plan, ledger, asked)
+    }
+
+    /// The release of a product that covers the loaded days already.
+    pub(crate) fn standing_release(
+        &self,
+        history: &History,
+        (vault, snapshot): (&Vault, &Snapshot),
+        product: &str,
+    ) -> Result<Option<Publication>> {
+        let (releases, period) = (self.instance.releases_dir(), snapshot.period);
+        let index = PublishedIndex { disk: &Machine, releases: &releases, history };
+        let own = self.policy.product(product)?.product;
+        if own.is_series() {
+            return instalments::standing(
+                &index,
+                (product, period),
+                &self.drawable(vault, snapshot)?,
+            );
+        }
+        let (days, state) = (snapshot.about(own.view, None), vault.record(period).named_state);
+        index.of_days((product, period, own.view), &days, state.as_ref())
+    }
+
+    /// Refuses a month with too few days, unless that is accepted.
+    pub(crate) fn check_days(&self, product: &str, snapshot: &Snapshot) -> Result<()> {
+        if self.partial {
+            return Ok(());
+        }
+        let own = self.policy.product(product)?;
+        grounded::check_days((own, self.policy.approval), snapshot, self.today())
+    }
+
+    /// The plan of a snapshot's current release, or of the next one.
+    pub(crate) fn planned(
+        &self,
+        history: &History,
+        snapshot: &Snapshot,
+        (product, fresh): (&str, bool),
+    ) -> Result<PrivatePlan> {
+        let policy = priced(
+            (self.instance, self.policy, history),
+            snapshot.period,
+            fresh.then_some(product),
+        )?;
+        self.planned_at(&policy, (history, snapshot), (product, fresh))
+    }
+
+    /// The same with the prices of the month's `policy`.
+    pub(super) fn planned_at(
+        &self,
+        policy: &Policy,
+        (history, snapshot): (&History, &Snapshot),
+        (product, fresh): (&str, bool),
+    ) -> Result<PrivatePlan> {
+        if planning::product::named(product)?.is_series() {
+            let plan = policy.plan(product, snapshot, None)?;
+            if fresh || Series::of(history, product, plan.period).is_none() {
+                grounded::check(self.instance, self.policy.product(product)?, (&plan, snapshot))?;
+            }
+            return instalments::current(history, &plan, fresh);
+        }
+        let earlier = Earlier::of(self.instance, history, product);
+        let about = snapshot.about(planning::product::named(product)?.view, None);
+        let earlier = earlier.weighing(snapshot.period, &about, self.policy.weights_every)?;
+        let plan = policy.plan(product, snapshot, earlier.as_ref())?;
+        let releases = self.instance.releases_dir();
+        let index = PublishedIndex { disk: &Machine, releases: &releases, history };
+        if fresh || index.newest(&plan)?.is_none() {
+            grounded::check(self.instance, self.policy.product(product)?, (&plan, snapshot))?;
+        }
+        index.current(&plan, fresh)
+    }
+}
+
+/// Says whether a plan would be refused because its code lists are not those of its series.
+///
+/// # Errors
+/// `P09` in that case; a fault when an earlier release differs from what was published.
+pub fn check_series(instance: &Instance, history: &History, plan: &PrivatePlan) -> Result<()> {
+    let releases = instance.releases_dir();
+    let index = PublishedIndex { disk: &Machine, releases: &releases, history };
+    series::check(plan, &index)
+}
+
+/// The current release for the days of a plan, or of its series: releasing it again charges nothing.
+///
+/// # Errors
+/// A fault when it differs from what was published.
+pub fn stands(
+    instance: &Instance,
+    history: &History,
+    plan: &PrivatePlan,
+) -> Result<Option<String>> {
+    let releases = instance.releases_dir();
+    let index = PublishedIndex { disk: &Machine, releases: &releases, history };
+    if let Some(series) = Series::of(history, plan.subject.name(), plan.period) {
+        return Ok(series.newest().filter(|_| series.is_open).map(|it| it.release.clone()));
+    }
+    let state = reuse::named_state(instance, history, plan)?;
+    let own = (plan.subject.name(), plan.period, plan.view);
+    Ok(index.of_days(own, &plan.snapshot, state.as_ref())?.map(|it| it.manifest.id))
+}
+
+/// Says whether a release of a product would be refused because too little of it was loaded.
+///
+/// # Errors
+/// `I53` in that case; a fault when the vault cannot be read.
+pub fn check_grounded(
+    instance: &Instance,
+    policy: &Policy,
+    plan: &PrivatePlan,
+    snapshot: &Snapshot,
+    today: Date,
+) -> Result<()> {
+    let own = policy.product(plan.subject.name())?;
+    grounded::check(instance, own, (plan, snapshot))?;
+    grounded::check_days((own, policy.approval), snapshot, today)
+}

@@ -1,0 +1,124 @@
+//! Hands a plan to the executor, with all that its release needs.
+
+use std::sync::Arc;
+use std::time::Instant;
+
+use error::{Code, Error, Result};
+use ledger::disk::Machine;
+use ledger::{ChargeRequest, History, Ledger, PlanHash};
+use privacy::SystemEntropy;
+use publication::{Publication, Weighted, Period};
+use measurement::count::Counting;
+use planning::plan::PrivatePlan;
+use vault::keys::BoundingSecret;
+use vault::{Snapshot, Vault};
+use vault::population::Census;
+
+use super::counting::{Counter, Batch};
+use super::executor::{Executor, Page};
+use crate::governance::rules;
+use super::{outages, Run, Outcome};
+use crate::governance::partner::Partner;
+use super::instalments::Growth;
+use crate::governance::party::Who;
+
+impl Run<'_> {
+    /// Passes a plan to the release executor.
+    pub(super) fn release(
+        &self,
+        (vault, snapshot): (&Vault, &Snapshot),
+        plan: PrivatePlan,
+        ledger: Ledger,
+        asked: Asked<'_>,
+    ) -> Result<Outcome> {
+        let hash = plan.hash()?;
+        let mut request = self.request((&plan, snapshot), hash, &asked.partner.name)?;
+        // Whatever is measured for a partner comes out of its share, and is kept from everybody else.
+        if matches!(asked.partner.who, Who::Party(_)) {
+            request.subject = ledger::Subject::Question;
+        }
+        let secret = BoundingSecret::of(self.instance, snapshot.period)?;
+        let key = secret.for_plan(&hash);
+        let mut entropy =
+            SystemEntropy::new().map_err(|cause| Error::fault_from(Code::F07, cause))?;
+        let attached = if plan.is_question() { Vec::new() } else { self.evidence()?.files() };
+        let mut executor = Executor {
+            calibrated: self.calibrated(ledger.history(), (&plan, snapshot))?,
+            attached: &attached,
+            market_shares: self
+                .policy
+                .product(plan.subject.name())
+                .ok()
+                .map(|it| &it.market_shares),
+            disk: Arc::new(Machine),
+            ledger,
+            releases: self.instance.published_dir(&request.subject),
+            reserve: self.policy.reserve,
+            allowance: asked.partner.allowance,
+            code_hash: self.code_hash,
+            census: asked.census,
+            missing: snapshot.missing(plan.view),
+            places: snapshot.places(plan.view),
+            outages: outages::Lost::of(vault, snapshot, &plan)?,
+            synthetic: self.instance.config.synthetic,
+            records: snapshot.homes.clone(),
+            clock: self.clock,
+            entropy: &mut entropy,
+            approval: self.policy.approval,
+            reason: asked.reason,
+            rules: &|history: &History| {
+                self.check_evidence()?;
+                rules::due(self, history)
+            },
+        };
+        let calibrates =
+            plan.calibration_rho().filter(|_| executor.calibrated.first() == Counting::Thinning);
+        let counter = Counter { run: self, batch: asked.batch, vault, snapshot, key, calibrates };
+        let count = |plan: &PrivatePlan, counting| counter.count(plan, counting);
+        // The page is made last, so that a release is published on a tick too, however long its noise took.
+        let begun = Instant::now();
+        let page = |release: (&Publication, Option<Weighted>), history: &History| {
+            let text = asked.page.map(|it| it(release, history)).unwrap_or_default();
+            (self.pace)(begun);
+            text
+        };
+        executor.release_days(
+            (plan, asked.growth.as_deref()),
+            request,
+            count,
+            asked.page.and(Some(&page)),
+        )
+    }
+
+    pub(crate) fn request(
+        &self,
+        (plan, snapshot): (&PrivatePlan, &Snapshot),
+        hash: [u8; 32],
+        partner: &str,
+    ) -> Result<ChargeRequest> {
+        Ok(ChargeRequest {
+            plan: PlanHash(hash),
+            subject: plan.subject.clone(),
+            period: plan.period.to_string(),
+            snapshot: plan.snapshot.clone(),
+            partner: partner.to_owned(),
+            cost: plan.cost()?,
+            caps: self.policy.caps,
+            strata: plan.strata(snapshot),
+        })
+    }
+}
+
+/// What a plan is released for, and what accompanies its cells.
+pub(super) struct Asked<'asked> {
+    pub(super) partner: &'asked Partner,
+    pub(super) census: Option<(Census, Period)>,
+    /// None for a question.
+    pub(super) page: Option<Page<'asked>>,
+    /// Why a product is measured again; empty when it is not.
+    pub(super) reason: &'asked str,
+    /// The days that are drawn, if the plan is a series.
+    pub(super) growth: Option<Box<Growth>>,
+    /// The products that follow it.
+    pub(super) batch: &'asked Batch<'asked>,
+}
