@@ -1,6 +1,6 @@
 //! What a plan pays for measuring the weights of stays and trips: a tenth of the price of each of its sums.
 //!
-//! Its cost and its digest are the same whether it measures them or takes published ones. Proof: ../release.md.
+//! Its cost and its digest are the same whether it measures them or takes published ones. Proof: ../../../measurement/src/release.md.
 //! Source: products §10.
 
 use privacy::Rho;

@@ -4,7 +4,7 @@
 //! counted at every hour and kind of day at which they were seen. (3) A cell is expected to have the people of its hour
 //! times the share of its district. The plan's cost includes the totals. No file contains them, but the widths of
 //! intervals show the weights.
-//! Proof: ../release.md. Source: privacy model §14.
+//! Proof: ../../../measurement/src/release.md. Source: privacy model §14.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,7 +1,7 @@
 //! Dated series: plans whose days can be drawn one after another under one charge.
 //!
 //! Guarantee: in a series each person has at most the same public number of cells on every day, and L is that number
-//! times the days of the month. Nothing but cells is drawn. Proof: ../release.md.
+//! times the days of the month. Nothing but cells is drawn. Proof: ../../../measurement/src/release.md.
 
 use std::collections::BTreeSet;
 

@@ -4,7 +4,7 @@
 //! constraints if the finest tables can be ordered so that each shares with its predecessors exactly the groups of one
 //! other table of the plan: then any mutually consistent counts describe a possible population. Otherwise groups could
 //! be derived from sums that suppression did not check.
-//! Proof: ../release.md.
+//! Proof: ../../../measurement/src/release.md.
 
 use std::collections::BTreeSet;
 

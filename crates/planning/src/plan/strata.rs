@@ -1,7 +1,7 @@
 //! Who pays for a plan: the residents of the areas that its conditions on the home leave.
 //!
 //! A stratum is an area of the geography; people without a known home are one more. Reads the plan and public lists, never rows.
-//! Proof: ../release.md. Source: privacy model §8 (strata).
+//! Proof: ../../../measurement/src/release.md. Source: privacy model §8 (strata).
 
 use std::collections::BTreeSet;
 
