@@ -44,17 +44,18 @@ pub struct ChangedLimit {
 type Figure = (&'static str, &'static str, String, f64);
 
 impl Run<'_> {
-    /// What the policy of this run changes for people; nothing before the ledger has a policy.
+    /// What the policy of this run changes for people; `None` unless the ledger has recorded the limits of the one before.
     ///
     /// # Errors
     /// As [`Run::history`].
-    pub fn policy_effect(&self) -> Result<PolicyEffect> {
+    pub fn policy_effect(&self) -> Result<Option<PolicyEffect>> {
         let history = self.history()?;
         let before = history.entries().iter().rev().find_map(|it| match &it.record {
             Record::Rules(it) => Some(it),
             _ => None,
         });
-        Ok(before.map_or_else(PolicyEffect::default, |before| PolicyEffect {
+        let before = before.filter(|it| history.decisions().policy() == Some(it.hash.as_str()));
+        Ok(before.map(|before| PolicyEffect {
             values: self.policy.changed_values(self.instance, &before.hash),
             ..PolicyEffect::between(&before.limits, &self.policy.limits())
         }))

@@ -98,7 +98,10 @@ impl Subject {
     /// What the officer reads before deciding.
     fn shown(self, run: &Run<'_>, (step, id): (Step, &str)) -> Result<Value> {
         Ok(match self {
-            Self::Policy => json!({ "effect": run.policy_effect()? }),
+            Self::Policy => match run.policy_effect()? {
+                Some(effect) => json!({ "effect": effect }),
+                None => json!({ "text": run.policy_difference()?.changes.join("\n") }),
+            },
             Self::Agreement(it) => json!({ "outlook": query::outlook(run, &it)?, "text": it.text }),
             Self::Freeze(it) => json!({ "text": it.reason }),
             Self::Named if step == Step::Approve => json!({ "text": run.explain_proposal(id)? }),

@@ -15,10 +15,9 @@ use engine::product;
 use engine::run::{Partner, Run};
 use error::Code;
 use parquet::arrow::ArrowWriter;
-use publication::dimension;
 use publication::{HIDDEN, Manifest};
 
-use super::{Current, Released, is_fine};
+use super::{Current, Released, Table};
 use crate::error::{Error, Result};
 
 /// A table of a twin.
@@ -46,11 +45,10 @@ impl Current {
         let Some(manifest) = real.manifests.iter().find(|it| it.id == twin.release) else {
             return Ok(None);
         };
-        let Some(columns) = real.tables(&manifest.period)?.first().map(super::Table::columns)
-        else {
-            return Ok(None);
-        };
-        let rows = Rows::read(twin.csv).map_err(unread)?;
+        let mut tables = real.tables(&manifest.period)?;
+        tables.retain(|it| !it.keys.iter().any(|key| key.is_fine()));
+        let Some(columns) = tables.first().map(Table::columns) else { return Ok(None) };
+        let rows = Rows::read(&manifest.plain(twin.csv.to_vec()), &tables).map_err(unread)?;
         if rows.all.iter().all(|it| rows.number(it, "people").is_none()) {
             return Ok(None);
         }
@@ -82,14 +80,12 @@ struct Rows {
 }
 
 impl Rows {
-    fn read(csv: &[u8]) -> csv::Result<Self> {
+    fn read(csv: &[u8], coarse: &[Table]) -> csv::Result<Self> {
         let mut reader = csv::Reader::from_reader(csv);
         let mut rows = Self { header: reader.headers()?.clone(), all: Vec::new() };
-        let keys = dimension::ALL.into_iter().filter_map(|it| Some((it, rows.at(it.name())?)));
-        let keys: Vec<_> = keys.collect();
         for row in reader.into_records() {
             let row = row?;
-            if keys.iter().all(|(key, at)| row.get(*at).is_some_and(|it| !is_fine(*key, it))) {
+            if coarse.iter().any(|it| rows.text(&row, "level") == Some(it.name.as_str())) {
                 rows.all.push(row);
             }
         }

@@ -91,12 +91,13 @@ impl Policy {
 pub fn difference(
     instance: &Instance,
     policy: &policy::Policy,
-) -> Result<(PolicyDifference, PolicyEffect)> {
+) -> Result<(PolicyDifference, Option<PolicyEffect>)> {
     with_run(instance, policy, |run| Ok((run.policy_difference()?, run.policy_effect()?)))
 }
 
 /// The same in words. Without values, the difference says why there are none.
-pub fn told(found: &PolicyDifference, effect: &PolicyEffect) -> String {
+pub fn told(found: &PolicyDifference, effect: Option<&PolicyEffect>) -> String {
+    let Some(effect) = effect else { return found.changes.join("\n") };
     let rest = found.changes.iter().filter(|_| effect.values.is_empty());
     rest.fold(effect.to_string(), |text, it| format!("{text}\n{it}"))
 }
@@ -119,7 +120,7 @@ fn diff(instance: &Instance, policy: &policy::Policy, output: &Output) -> Result
                 1 => "it allows more than before: an officer has to approve it",
                 _ => "it allows more than before: two officers have to approve it",
             };
-            format!("{}\n\n{approvals}", told(&found, &effect))
+            format!("{}\n\n{approvals}", told(&found, effect.as_ref()))
         }
     })
 }

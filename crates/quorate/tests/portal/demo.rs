@@ -61,7 +61,7 @@ fn it_releases_the_default_policy_and_goes_on_where_it_stopped(root: &Path, firs
     run(root, "init default", "");
     let names =
         |of: &Value| of.as_array().unwrap().iter().map(|it| it["product"].to_string()).collect();
-    let default: BTreeSet<String> = names(&json(&root.join("default"), "release list"));
+    let default: BTreeSet<String> = names(&json(root, "--config default/quorate.toml release list"));
     assert_eq!(names(&first["releases"]), default);
     // Without flags it goes on with the folder's size.
     let second = json(root, "demo --no-serve");
@@ -230,7 +230,7 @@ fn other_data_closes_the_door(served: &Served, root: &Path) {
     fs::write(settings, before).unwrap();
     run(
         root,
-        "simulate --dir other --subscribers 200 --days 1 --first-day 2026-11-01 --origin SG --seed 2",
+        "simulate --dir other --subscribers 4000 --days 1 --first-day 2026-11-01 --origin SG --pages 0",
         "",
     );
     served.run("ingest ../../other/raw", "");
