@@ -74,6 +74,7 @@ impl Package<'_> {
     /// One layer of places, whose values are nobody's.
     fn places(&self, level: Level, places: &BTreeMap<&str, &str>) -> rusqlite::Result<()> {
         let Some((name, kind)) = layer(level) else { return Ok(()) };
+        let name = &*self.geography.levels().own(name);
         self.connection.execute_batch(&format!(
             "CREATE TABLE {name} (fid INTEGER PRIMARY KEY NOT NULL, code TEXT NOT NULL UNIQUE, \
              label TEXT NOT NULL, geom {kind});"
@@ -109,6 +110,7 @@ impl Package<'_> {
         self.contents(&values, "attributes", &table.title, &words::hidden())?;
         self.rows(table, &values, columns.len())?;
         let Some((key, (places, kind), bounds)) = place else { return Ok(()) };
+        let places = self.geography.levels().own(places);
         let selected: Vec<String> =
             columns.iter().map(|(name, _)| format!(", v.\"{name}\" AS \"{name}\"")).collect();
         self.connection.execute_batch(&format!(

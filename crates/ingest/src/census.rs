@@ -7,6 +7,7 @@
 mod ages;
 mod layout;
 mod level;
+mod words;
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -31,7 +31,7 @@ const ROLES: [Level; 4] = [Level::Sector, Level::District, Level::Lad, Level::Re
 
 /// Words of columns other than those of dimensions and measures.
 const RESERVED: &str = "subscriber_id id level period release superseded people status metric value base name parent \
-                        from to home work lo hi range weighted weight_error place_error bias reach composition index \
+                        from to home work lo hi range weighted weight_error place_error bias reach composition index outage \
                         country";
 
 /// A geography that is ready to be stored.

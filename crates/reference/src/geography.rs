@@ -4,6 +4,7 @@
 //! by code, and its order is what the vault's numbers mean; `hash` shows whether two geographies agree.
 
 mod atlas;
+mod cover;
 mod footprint;
 mod hexagons;
 mod level;

@@ -9,7 +9,7 @@ use std::sync::LazyLock;
 use reference::{AgeBand, Gender, Pyramid};
 
 use super::Figure;
-use super::layout::words;
+use super::words::words;
 use crate::letters::in_plain_letters;
 
 const ADULT: u8 = 18;

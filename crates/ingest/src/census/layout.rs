@@ -10,6 +10,7 @@ use error::{Code, Error, Result};
 use reference::{Gender, Geography, Level};
 
 use super::ages::{ABOVE, Ages, BELOW, TOTALS};
+use super::words::words;
 use super::level::{kind_of, named};
 use super::{Census, Figure, Key};
 use crate::letters::{as_name, in_plain_letters};
@@ -257,21 +258,4 @@ fn number(text: &str) -> Option<f64> {
         groups.all(|it| it.len() == 3) && first.starts_with(|it: char| it.is_ascii_digit());
     let own = text.replace([',', ' '], "").parse().ok();
     own.filter(|it: &f64| is_plain && !is_doubtful && *it < 4e9)
-}
-
-/// The words, numbers and signs of a name or label in lower case, without what stands in brackets.
-pub(super) fn words(text: &str) -> Vec<String> {
-    let (mut all, mut before, mut is_aside) = (Vec::<String>::new(), None, false);
-    for letter in in_plain_letters(text).to_lowercase().chars() {
-        is_aside = letter == '(' || is_aside && letter != ')';
-        let kinds = [letter.is_alphabetic(), letter.is_ascii_digit(), "+<>".contains(letter)];
-        let kind = kinds.iter().position(|it| *it && !is_aside);
-        match all.last_mut().filter(|_| kind == before) {
-            _ if kind.is_none() => {}
-            Some(word) => word.push(letter),
-            None => all.push(letter.into()),
-        }
-        before = kind;
-    }
-    all
 }

@@ -3,8 +3,12 @@
 //! Sectors lie in districts, those in areas, regions and countries; a sector may lie in a local authority too. A list
 //! that leaves a gap anywhere is refused entirely, since numbers of people would fall into it.
 
+use std::collections::BTreeSet;
+
+use h3o::CellIndex;
+
 use super::atlas::Atlas;
-use super::hexagons::Hexagons;
+use super::hexagons::{Hexagons, boundary, centre as middle_of};
 use super::level::Level;
 use super::levels::{Levels, System};
 use super::model::{Geography, List, Middle, Place, Ring, SECTORS_MAX, Sector, ZONES_MAX};
@@ -202,6 +206,35 @@ impl Geography {
 
 const CENSUS_ATTRIBUTION: &str = "Zones: Office for National Statistics and Scottish Government, Open Government Licence \
                                   v3.0. Contains OS data © Crown copyright and database right.";
+
+impl Hexagons {
+    /// All zones of the geography of a list from [`Self::cover`]; `None` for another list.
+    fn zones(self, listed: &[Zone]) -> Option<Vec<Zone>> {
+        let (country, districts) = listed.split_last()?;
+        let [fine, coarse, lad, area, region] = self.0;
+        let (mut all, mut above) = (vec![country.clone()], BTreeSet::new());
+        let code = |own: CellIndex, resolution| own.parent(resolution).map(|it| it.to_string());
+        for district in districts {
+            let own =
+                district.id.parse().ok().filter(|it: &CellIndex| it.resolution() == coarse)?;
+            let (parent, authority) = (code(own, area), code(own, lad));
+            all.extend(own.children(fine).map(|it| Zone {
+                parent: Some(district.id.clone()),
+                lad: authority.clone(),
+                point: Some(middle_of(it)),
+                ..Zone::new(Level::Sector, it.to_string())
+            }));
+            above.insert((Level::Lad, authority?, None));
+            above.insert((Level::Area, parent.clone()?, code(own, region)));
+            above.insert((Level::Region, code(own, region)?, Some(country.id.clone())));
+            all.push(Zone { parent, outline: vec![boundary(own)], ..district.clone() });
+        }
+        all.extend(
+            above.into_iter().map(|(level, id, parent)| Zone { parent, ..Zone::new(level, id) }),
+        );
+        Some(all)
+    }
+}
 
 /// Zones by level and code.
 struct Lists<'list> {
