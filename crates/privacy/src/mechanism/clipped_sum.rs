@@ -597,7 +597,7 @@ mod tests {
         let class = AmountClass::holding(64);
         let bound = AmountBound { class, likely: 0.0, most: 0.01, kept: 1e8 };
         let cells = [(54e4, 9_000), (24e5, 400_000), (18e5, 300_000)]
-            .map(|(value, people)| (NoisySum { value, is_of_many: true }, people));
+            .map(|(value, people)| (NoisySum { wider: 1.0, value, is_of_many: true }, people));
         let highs: Vec<_> =
             sums.figures(bound, &cells).iter().map(|it| it.edges.unwrap().1).collect();
         assert!((950_000..1_100_000).contains(&highs[0]), "{highs:?}");
