@@ -199,6 +199,25 @@ fn a_part_that_is_nearly_its_whole_stays_only_for_its_noise() {
     assert_eq!(["0.0005", "0.00025"].map(stays), [(0, None), (1, Some(62.0))]);
 }
 
+#[test]
+fn a_part_stays_beside_its_total_if_another_part_has_a_quorum() {
+    let stay = |subtraction, others: u32| {
+        let mut plan = plan("web_audience", &["HS"], "0.005", false);
+        plan.rules.subtraction = subtraction;
+        plan.families.truncate(1);
+        plan.families[0].marginals.retain(|it| !it.rows && it.by.iter().all(|it| *it == GenderPlus));
+        let counts = [vec![9_000 + others], vec![9_000, others]];
+        let mut own = drawn(&plan, &counts, 1);
+        own[0].cells = vec![(0, 9_000 + u64::from(others))];
+        own[1].cells = [(0, 9_000), (1, u64::from(others))].into_iter().filter(|it| it.1 > 120).collect();
+        tables(&plan, &mut own, &whole_of(&counts), &mut SeededEntropy::new(2)).unwrap();
+        own[1].cells.len()
+    };
+    // 130 is above the threshold of 120, and below the floor and margin of 142.
+    assert_eq!([130, 7].map(|it| stay(Subtraction::RangeOrNoise, it)), [2, 0]);
+    assert_eq!(stay(Subtraction::Range, 130), 0);
+}
+
 /// Regions, areas and large authorities are published, and nearly all large districts.
 fn check_large_groups(coverage: &[&str], cheaper: u64) {
     let world = World::new(coverage, cheaper, 0);
