@@ -461,7 +461,7 @@ fn hidden_sums(Publication { manifest, sheet, .. }: &Publication) -> impl Iterat
         (2 * hidden > all).then(|| {
             format!(
                 "`{name}` is hidden in {hidden} of the {all} published cells of `{table}`: a sum must be 50 times what \
-                 one person can add, and far above its noise; use more days, larger places or a higher `{name}_rho`"
+                 one person can add, and far above its noise; use more days, larger places or more of the budget (`{name}_rho` or importance)"
             )
         })
     })
