@@ -96,10 +96,10 @@ for (const width of [390, 1280]) {
   });
 
   await step(`${width} px: two places`, async () => {
-    await page.getByLabel("Compare with another place").fill("Bury");
+    await page.getByLabel("Compare with another place").fill("Horwich");
     await press(page, "Compare");
     await answers(page, present("BL1", 17), "average_day");
-    await answers(page, present("BL9", 17), "average_day", 1);
+    await answers(page, present("BL6", 17), "average_day", 1);
     return check("two-places");
   });
 
