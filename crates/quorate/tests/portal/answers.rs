@@ -19,10 +19,12 @@ pub fn a_chart_downloads_its_numbers_and_two_places_share_it(served: &Served) {
             |it: &Row| ["present_in", "hour", "day_type"].iter().all(|key| it[*key] == row[*key]);
         all.into_iter().find(is_same).unwrap()
     };
-    for (chart, lines, published) in [("hours", 48, 2), ("trend", 4, 4)] {
+    for (chart, lines, published) in [("hours", 48, 1), ("trend", 4, 2)] {
         let saved = rows(&bea.get(&format!("/place?code=HS1&vs=hs9+5aa&csv={chart}")).body);
         let numbers: Vec<&Row> = saved.iter().filter(|it| !it["average_day"].is_empty()).collect();
-        assert_eq!((saved.len(), numbers.len()), (lines, published), "{chart}");
+        // HS9 has too few people to be published every time.
+        let of_first = numbers.iter().filter(|it| it["present_in"] == "HS1").count();
+        assert_eq!((saved.len(), of_first), (lines, published), "{chart}");
         for row in numbers {
             let own = released(row);
             assert_eq!(
