@@ -6,6 +6,8 @@ mod browser;
 mod cargo;
 mod check;
 #[cfg(test)]
+mod circles;
+#[cfg(test)]
 mod citations;
 mod clients;
 mod crash;

@@ -243,6 +243,18 @@ fn a_published_cell_stands_with_its_interval() {
 }
 
 #[test]
+fn each_combination_of_an_overlap_has_its_own_people() {
+    let mut own = report("M14", None);
+    let people = (1..8).map(|it| Some(estimate(1_000 * it))).collect();
+    let drawing = Drawing::Overlap(vec![String::new(); 3], people);
+    own.audience = vec![Picture { title: String::new(), note: String::new(), drawing }];
+    let page = render(&own);
+    for (name, people) in [("A", 1), ("B", 2), ("A and B", 3), ("C", 4), ("A and B and C", 7)] {
+        assert!(page.contains(&format!("row>{name}<td class=number>{people},000<")), "{name}");
+    }
+}
+
+#[test]
 fn figures_from_stays_say_that_they_are_inferred() {
     let mut own = report("M14", None);
     assert!(render(&own).contains(publication::INFERRED.split(':').next().unwrap()));
