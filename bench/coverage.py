@@ -117,6 +117,7 @@ def counted(program: Path, folder: Path, name: str, maps: list[str]) -> Array:
 
     run("init", name, "--fixed-prices")
     edit("mapping/cells.toml", "[columns]", 'crs = "EPSG:27700"\n[columns]')
+    edit("mapping/customers.toml", 'postcode = "postcode"', "")
     edit("policy/policy.toml", 'rho = "0.05"', 'rho = "0.2"')
     edit("policy/policy.toml", 'rho = "0.0045"', 'rho = "0.1"')
     edit("policy/policy.toml", 'rho = "0.0005"', 'rho = "0.1"')
