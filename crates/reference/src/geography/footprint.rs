@@ -1,7 +1,7 @@
 //! The sectors that a cell serves by the operator's own maps, which replace the tile of its mast.
 //!
 //! A map says where a cell serves phones, and public places say where the people in that area are. Stays are found at
-//! masts, so a mast has the mean of its cells. Source: products §10.
+//! masts, so a mast has the sum of its cells, and one that serves more people counts more. Source: products §10.
 
 use std::collections::BTreeMap;
 
@@ -108,7 +108,7 @@ fn as_shares(own: &Footprint) -> impl Iterator<Item = (usize, f64)> {
 }
 
 impl Network {
-    /// The same masts, each with the mean of the footprints of its `cells`; a cell without one has the mast's tile.
+    /// The same masts, each with the sum of the footprints of its `cells`; one without has their mean, over the mast's tile.
     #[must_use]
     pub fn mapped<'maps>(&self, cells: impl Fn(u32) -> Vec<Option<&'maps Footprint>>) -> Self {
         let mut masts = self.masts().to_vec();
@@ -121,11 +121,33 @@ impl Network {
             let tile: Footprint =
                 mast.sectors().map(|it| (it.0, it.1.into())).collect();
             let mut people = BTreeMap::<_, f64>::new();
-            for (sector, share) in cells.iter().flat_map(|it| as_shares(it.unwrap_or(&tile))) {
-                *people.entry(sector).or_default() += share;
+            let masses = cells.iter().flatten().map(|it| it.values().sum::<f64>());
+            let (all, mapped) = masses.fold((0.0, 0.0), |sum, it| (sum.0 + it, sum.1 + 1.0));
+            let usual: Footprint = as_shares(&tile).map(|it| (it.0, it.1 * all / mapped)).collect();
+            for (sector, own) in cells.iter().flat_map(|it| it.unwrap_or(&usual)) {
+                *people.entry(*sector).or_default() += own;
             }
             mast.shares = shares(&people);
         }
         Self::new(masts)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::network::{Mast, SectorShare};
+    use super::*;
+
+    #[test]
+    fn a_mast_has_the_people_of_all_its_cells_and_its_tile_for_those_without_a_map() {
+        let shares = SectorShare::list([(9, 1_000)]);
+        let tiles = Network::new(vec![Mast { lat: 53.0, lon: -2.0, near: Vec::new(), shares }]);
+        let maps = [Footprint::from([(1, 10.0), (2, 20.0)]), Footprint::from([(2, 10.0)])];
+        let of = |cells: &[Option<&Footprint>]| {
+            tiles.mapped(|_| cells.to_vec()).masts()[0].sectors().collect::<Vec<_>>()
+        };
+        assert_eq!(of(&[Some(&maps[0]), Some(&maps[1])]), [(1, 250), (2, 750)]);
+        assert_eq!(of(&[Some(&maps[1]), None]), [(2, 500), (9, 500)]);
+        assert_eq!(of(&[None]), [(9, 1_000)]);
     }
 }
