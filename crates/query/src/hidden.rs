@@ -99,6 +99,7 @@ pub fn beside(
             shown().count()
         ));
     }
+    notes.extend(outages(sheet, &asked));
     notes.extend(manifest.quality_line());
     notes.extend(place_error(sheet, shown().flatten().copied()));
     let thresholds = readings.values().filter_map(|it| read(&it.table)).map(|it| it.threshold);
@@ -193,6 +194,19 @@ fn sources(manifest: &Manifest) -> Vec<String> {
         )
     }));
     notes
+}
+
+/// How many of the groups that were asked for, hidden ones too, an outage touches.
+fn outages(sheet: &Sheet, asked: &[Vec<&Row>]) -> Option<String> {
+    let lost = asked.iter().map(|rows| rows.iter().map(|it| sheet.outage(it)).fold(0.0, f64::max));
+    let lost: Vec<f64> = lost.filter(|it| *it > 0.0).collect();
+    let most = lost.iter().copied().reduce(f64::max)?;
+    Some(format!(
+        "in {} of {} groups, outages took up to {:.1} % of the masts' time: they may be too low, or hidden",
+        lost.len(),
+        asked.len(),
+        100.0 * most
+    ))
 }
 
 /// How far the count of a place may differ from the people who were really there.

@@ -1,4 +1,4 @@
-//! Marks the cells of a release that outages touch.
+//! Marks the cells of a release or an answer that outages touch.
 //!
 //! A cell's mark is the lost share of the hours of the masts that serve its place, each weighted by its share there. It
 //! is taken over the loaded hours that have the cell's labels; of a pair of places, it is the larger. Reads the
@@ -10,8 +10,8 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use publication::dimension::{DAY_TYPES, Dimension, dayparts};
-use publication::{ALL, OTHER, Outages, Sheet, View, Word};
-use reference::{Atlas, Geography, MastSites};
+use publication::{ALL, ANY, OTHER, Outages, Partition, Sheet, View, Word};
+use reference::{Atlas, MastSites};
 
 use error::Result;
 use planning::plan::PrivatePlan;
@@ -42,10 +42,9 @@ pub(super) struct Lost<'own> {
 }
 
 impl<'own> Lost<'own> {
-    /// The outages that touch a product; `None` if there is none, or its rows have no radio cell.
+    /// The outages that touch a plan; `None` if there is none, or its rows have no radio cell.
     pub fn of(vault: &Vault, snapshot: &'own Snapshot, plan: &PrivatePlan) -> Result<Option<Self>> {
-        let is_located =
-            !plan.is_question() && !matches!(plan.view, View::Subscriber | View::Visit);
+        let is_located = !matches!(plan.view, View::Subscriber | View::Visit);
         let Some(path) = snapshot.stays.masts.as_ref().filter(|_| is_located) else {
             return Ok(None);
         };
@@ -94,30 +93,30 @@ impl<'own> Lost<'own> {
     /// The marks of a sheet of `plan`.
     pub fn marks(&self, plan: &PrivatePlan, sheet: &Sheet) -> Outages {
         let keys = || sheet.keys.iter().copied().enumerate();
-        let places =
-            keys().filter(|it| it.1.is_zone() || it.1.level().is_some() && !it.1.is_home());
-        let places: Vec<_> = places.map(|(at, key)| (at, self.places(plan, key))).collect();
-        let is_time = |it| {
-            matches!(it, Dimension::Day | Dimension::DayType | Dimension::Daypart | Dimension::Hour)
-        };
+        let places: Vec<_> =
+            keys().filter(|it| is_place(it.1)).map(|(at, key)| (at, self.places(plan, key))).collect();
         let times: Vec<_> = keys().filter(|it| is_time(it.1)).collect();
-        let mut everywhere = Service::default();
-        self.sectors.values().for_each(|it| everywhere.add(it, 1.0));
         let (mut marks, mut hours, mut known) =
             (Outages::default(), BTreeMap::new(), BTreeMap::new());
+        let confined = self.confined(plan);
         for row in &sheet.rows {
-            let is_named =
-                |it: &&Word| ![ALL, OTHER, publication::ANY].contains(&it.as_str());
+            let is_named = |it: &&Word| ![ALL, OTHER, ANY].contains(&it.as_str());
             let label = |at: usize| row.labels.get(at).filter(is_named).map(Word::as_str);
             let named = places.iter().filter_map(|(at, own)| Some((*at, label(*at)?, own)));
             let has_place = named.clone().next().is_some();
-            let touched =
-                named.filter_map(|(at, code, own)| Some((Some((at, code)), own.get(code)?)));
+            let named = named.filter_map(|(at, code, own)| Some(((at, Some(code)), own.get(code)?)));
+            // A condition on a place counts unless the row names a place of the same key.
+            let is_own = |key: Option<Dimension>| match key {
+                Some(key) => keys().all(|it| it.1 != key || label(it.0).is_none()),
+                None => !has_place,
+            };
+            let others = confined.iter().enumerate().filter(|it| is_own(it.1.0));
+            let all = named.chain(others.map(|(at, it)| ((at, None), &it.1)));
             let mut share = 0.0_f64;
-            for (place, service) in touched.chain((!has_place).then_some((None, &everywhere))) {
+            for (place, service) in all.filter(|it| !it.1.lost.is_empty()) {
                 let time: Vec<_> =
                     times.iter().filter_map(|(at, key)| Some((*key, label(*at)?))).collect();
-                let hours = hours.entry(time.clone()).or_insert_with(|| self.hours(&time));
+                let hours = hours.entry(time.clone()).or_insert_with(|| self.hours(plan, &time));
                 share =
                     share.max(*known.entry((place, time)).or_insert_with(|| service.share(hours)));
             }
@@ -126,45 +125,86 @@ impl<'own> Lost<'own> {
         marks
     }
 
-    /// The places of a key that an outage touches, by code.
-    fn places<'plan>(
-        &'plan self,
-        plan: &'plan PrivatePlan,
-        key: Dimension,
-    ) -> BTreeMap<&'plan str, Service> {
-        let (land, mut all): (&Geography, BTreeMap<_, Service>) =
-            (&self.snapshot.geography, BTreeMap::new());
+    /// The places that each condition of a question leaves, with their key; without such a condition, the whole network.
+    fn confined(&self, plan: &PrivatePlan) -> Vec<(Option<Dimension>, Service)> {
+        let mut all = Vec::new();
+        for filter in plan.filters.iter().filter(|it| is_place(it.dimension)) {
+            let places = self.places(plan, filter.dimension);
+            all.push((Some(filter.dimension), Service::of(filter.bins.iter().filter_map(|it| places.get(it)))));
+        }
+        if all.is_empty() {
+            all.push((None, Service::of(self.sectors.values())));
+        }
+        all
+    }
+
+    /// The places of a key by their labels, and the groups that a question makes of them.
+    fn places(&self, plan: &PrivatePlan, key: Dimension) -> BTreeMap<String, Service> {
+        let (land, mut all) = (&self.snapshot.geography, BTreeMap::<String, Service>::new());
         if let Some(level) = key.level() {
             let codes: Vec<&str> = land.codes(level).collect();
             for (sector, own) in &self.sectors {
                 if let Some(code) = land.number(*sector, level).and_then(|it| codes.get(it)) {
-                    all.entry(*code).or_default().add(own, 1.0);
+                    all.entry((*code).to_owned()).or_default().add(own, 1.0);
                 }
             }
         } else {
             for (_, zone) in plan.codes.zones(key) {
                 let own = zone.members().filter_map(|it| self.sectors.get(&it));
-                own.for_each(|it| all.entry(zone.name.as_str()).or_default().add(it, 1.0));
+                all.insert(zone.name.clone(), Service::of(own));
             }
         }
-        all.retain(|_, it| !it.lost.is_empty());
+        for group in groups(plan, key) {
+            let own = Service::of(group.iter().filter_map(|it| all.get(it)));
+            all.insert(Partition::label(group), own);
+        }
         all
     }
 
-    /// The loaded hours that have these labels.
-    fn hours(&self, labels: &[(Dimension, &str)]) -> Vec<Hour> {
-        let has = |(day, hour): Hour, &(key, label): &(Dimension, &str)| match key {
+    /// The loaded hours that have these labels, and meet the conditions of a plan.
+    fn hours(&self, plan: &PrivatePlan, labels: &[(Dimension, &str)]) -> Vec<Hour> {
+        let has = |(day, hour): Hour, key: Dimension, label: &str| match key {
             Dimension::Day => day.to_string() == label,
             Dimension::DayType => DAY_TYPES[usize::from(self.snapshot.is_free(day))] == label,
             Dimension::Daypart => dayparts::holds(label, hour),
             _ => label.parse() == Ok(hour),
         };
+        let filters = plan.filters.iter().filter(|it| is_time(it.dimension));
+        let mut wanted: Vec<_> = filters.map(|it| (it.dimension, it.bins.clone())).collect();
+        for &(key, label) in labels {
+            let group = groups(plan, key).iter().find(|it| Partition::label(it) == label);
+            wanted.push((key, group.cloned().unwrap_or_else(|| vec![label.to_owned()])));
+        }
         let all = self.days.iter().flat_map(|day| (0..24).map(|hour| (*day, hour)));
-        all.filter(|it| labels.iter().all(|label| has(*it, label))).collect()
+        all.filter(|it| wanted.iter().all(|(key, bins)| bins.iter().any(|bin| has(*it, *key, bin))))
+            .collect()
     }
 }
 
+/// Whether masts serve the places of a key; a home is an address.
+fn is_place(key: Dimension) -> bool {
+    key.is_zone() || key.level().is_some() && !key.is_home()
+}
+
+const fn is_time(key: Dimension) -> bool {
+    matches!(key, Dimension::Day | Dimension::DayType | Dimension::Daypart | Dimension::Hour)
+}
+
+/// The labels of a key that a question takes together.
+fn groups(plan: &PrivatePlan, key: Dimension) -> &[Vec<String>] {
+    plan.selection().merge(key).map(|it| it.groups.as_slice()).unwrap_or_default()
+}
+
 impl Service {
+    /// Several places together.
+    fn of<'all>(places: impl Iterator<Item = &'all Self>) -> Self {
+        let mut all = Self::default();
+        for it in places {
+            all.add(it, 1.0);
+        }
+        all
+    }
+
     fn add(&mut self, other: &Self, share: f64) {
         self.masts += share * other.masts;
         for (hour, lost) in &other.lost {
