@@ -140,7 +140,7 @@ impl Flows {
         if from.1.level() != to.1.level() || rows[0].1.labels.iter().any(|it| *it == *OTHER) {
             return None;
         }
-        let zones = zones(sheet, (rows, [from, to]), land);
+        let zones = zones(sheet, rows, [from, to], land);
         let position: BTreeMap<&str, usize> =
             zones.iter().map(|it| it.code.as_str()).zip(0..).collect();
         let mut slices = Vec::<(Vec<&str>, Vec<(usize, &Row)>)>::new();
@@ -201,7 +201,8 @@ fn is_start(key: Dimension) -> bool {
 /// The places of the kind of `ends` in any table of a sheet or, if they are too many, those of the published `rows`.
 fn zones(
     sheet: &Sheet,
-    (rows, ends): (&[(usize, &Row)], [(usize, Dimension); 2]),
+    rows: &[(usize, &Row)],
+    ends: [(usize, Dimension); 2],
     land: &Geography,
 ) -> Vec<Zone> {
     let level = ends[0].1.level();

@@ -53,8 +53,9 @@ impl Load<'_> {
                     if file.only.is_none() && seen.insert(cell.to_owned()) {
                         own.clear();
                     }
-                    part.into_iter()
-                        .for_each(|(sector, weight)| *own.entry(sector).or_default() += weight);
+                    for (sector, weight) in part {
+                        *own.entry(sector).or_default() += weight;
+                    }
                 }
                 Ok(())
             })?;
@@ -112,7 +113,9 @@ fn part<'chunk>(
     if own.is_empty() {
         return Err(Reason::OutsideGeography);
     }
-    own.values_mut().for_each(|it| *it *= share);
+    for it in own.values_mut() {
+        *it *= share;
+    }
     own.retain(|_, it| *it > 0.0);
     Ok((cell, own))
 }

@@ -84,7 +84,6 @@ fn projected_files_lie_within_five_metres_of_gdal_or_are_refused_by_name() {
                 for (square, place) in read.all.iter().zip(places) {
                     let (lon, lat) = shape("a", [square]).unwrap().middle().unwrap();
                     let off = Point::new(lat, lon).distance_m(Point::new(place.1, place.0));
-                    println!("{name}: {off:.2} m");
                     wrong.extend((off > 5.0).then(|| format!("{name}: {off:.1} m")));
                 }
             }
