@@ -112,6 +112,7 @@ for (const width of [390, 1280]) {
     await press(page, "Compare");
     await answers(page, audience("theguardian.com"), "people", 1);
     await says(page, "Only bbc.co.uk and theguardian.com", "Only theguardian.com");
+    assert.equal(await page.locator("#site_hours thead .number").count(), 1, "both are of one category");
     return check("two-sites");
   });
 

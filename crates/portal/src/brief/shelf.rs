@@ -249,7 +249,12 @@ impl<'page> Shelf<'page> {
                 }
             }
         } else {
-            for (subject, cut) in &cuts {
+            // Two subjects may lie in the same larger one.
+            let same = |it: &Cut<'_>| it.anchor.filter(|it| it.is_wider).map(|it| it.code.clone());
+            let is_new = |it: &&(usize, Cut<'_>)| {
+                it.0 == cuts[0].0 || same(first).is_none() || same(&it.1) != same(first)
+            };
+            for (subject, cut) in cuts.iter().filter(is_new) {
                 self.add(&mut panel, cut.by, self.series(*subject, cut));
             }
         }
