@@ -86,7 +86,7 @@ impl Map {
 
     /// Adds a zone as the outlines of its sectors. Without outlines, a sector is what lies nearest to its point, so the
     /// zone is added as these points and those around it.
-    pub fn add_zone(&mut self, gazetteer: &Gazetteer, zone: &OwnZone, link: Option<String>) {
+    pub fn add_zone(&mut self, gazetteer: &Gazetteer, zone: &OwnZone, link: Option<&str>) {
         let all: Vec<Point> =
             gazetteer.geography.sectors.iter().map(|it| (it.lon, it.lat)).collect();
         let own: BTreeSet<usize> = zone.members().collect();

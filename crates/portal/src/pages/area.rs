@@ -138,7 +138,7 @@ fn form(visit: &Visit, partner: &Partner) -> Result<Value> {
     let link = |it: &OwnZone| address("/place", [("zone", it.name.as_str())]);
     let mut map = Map::of(Level::District, &[], Vec::new());
     for zone in zones.iter().rev().take(DRAWN) {
-        map.add_zone(gazetteer, zone, Some(link(zone)));
+        map.add_zone(gazetteer, zone, Some(&link(zone)));
     }
     let mut requests = Request::all(run.instance)?;
     requests.retain(|it| it.partner == partner.name && it.state != State::Approved);

@@ -62,7 +62,7 @@ fn overview(shelf: &Shelf<'_>, zones: &[OwnZone]) -> Result<Vec<Panel>> {
             shelf.link("/place", (if level == Some(Level::Lad) { "lad" } else { "code" }, "")),
         ));
         for zone in zones.iter().take(LISTED) {
-            map.add_zone(gazetteer, zone, shelf.label(Dimension::Zone, &zone.name).link);
+            map.add_zone(gazetteer, zone, shelf.label(Dimension::Zone, &zone.name).link.as_deref());
         }
         let mut busiest = Panel { id: "busiest", form: Form::Ranked, ..panel.clone() };
         busiest.retain(|it| it.value.is_some());
