@@ -37,7 +37,7 @@ use error::Result;
 use planning::plan::{Family, PrivatePlan};
 pub(super) use rows::PASSER;
 pub(super) use timeline::Seen;
-use timeline::{Sighting, Timeline};
+use timeline::Timeline;
 use vault::homes::EarlierHome;
 use vault::stay::{LocalDay, SegmentKind, StayRow};
 use vault::{Snapshot, masts};
@@ -134,6 +134,19 @@ impl From<Spot> for u16 {
     fn from(spot: Spot) -> Self {
         spot.short
     }
+}
+
+/// A segment in steps of the clock.
+#[derive(Clone, Copy)]
+pub struct Sighting {
+    /// The position of its day among the loaded ones.
+    pub day: usize,
+    pub start: usize,
+    pub end: usize,
+    pub mast: u32,
+    pub kind: SegmentKind,
+    /// None abroad.
+    pub place: Option<usize>,
 }
 
 /// One day's part of a visit, or a brief sighting that is no part of one.

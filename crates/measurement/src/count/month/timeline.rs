@@ -10,25 +10,11 @@ use super::clock::Clock;
 use super::places::Places;
 use super::visits::{Inference, Visit};
 use super::ways::Ways;
-use super::{Days, Ground, Piece, spells};
-use super::Spot;
+use super::{Days, Ground, Piece, Sighting, Spot, spells};
 use crate::count::person::Person;
 use vault::stay::{ABROAD, SegmentKind, StayRow};
 
 const SILENT_DAYS_MAX: u8 = 3;
-
-/// A segment in steps of the clock.
-#[derive(Clone, Copy)]
-pub struct Sighting {
-    /// The position of its day among the loaded ones.
-    pub day: usize,
-    pub start: usize,
-    pub end: usize,
-    pub mast: u32,
-    pub kind: SegmentKind,
-    /// None abroad.
-    pub place: Option<usize>,
-}
 
 /// How well a person was seen.
 #[derive(Clone, Copy, Default)]
