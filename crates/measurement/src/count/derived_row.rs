@@ -140,6 +140,7 @@ impl DerivedLookups {
 
     /// The cell of a packed row; `None` when a part of it is not on its code list.
     #[must_use]
+    #[inline]
     pub fn cell(&self, row: u64) -> Option<u64> {
         self.0.iter().try_fold(0, |cell, (part, table)| {
             let own = table.get(take(row, part)).filter(|it| **it != NOWHERE)?;

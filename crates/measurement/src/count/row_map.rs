@@ -161,6 +161,7 @@ impl Lookups {
     }
 
     /// The cell of a packed row; `None` when a part of it is not on its code list.
+    #[inline]
     fn cell(&self, row: u64) -> Option<u64> {
         let part = |list: &[u32], from: u32, to: u32| {
             let value = usize::try_from(row >> from & ((1 << (to - from)) - 1));
@@ -244,6 +245,7 @@ impl RowMap {
 
     /// The cell of a row; `None` for one that is in none.
     #[must_use]
+    #[inline]
     pub fn cell(&self, row: u64) -> Option<u64> {
         match self {
             Self::Dense(lookup) => {
@@ -260,6 +262,7 @@ impl RowMap {
 
     /// A bit for the day of a row in detail; none for other rows.
     #[must_use]
+    #[inline]
     pub fn day(&self, row: u64) -> u32 {
         if matches!(self, Self::Detailed(_)) { 1 << part(row, Dimension::Day) } else { 0 }
     }

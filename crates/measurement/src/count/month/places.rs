@@ -73,7 +73,8 @@ impl Places {
         self.sites[self.sites[site].leader?].leader
     }
 
-    fn position(&self, mast: u32) -> Option<usize> {
+    /// The position of a mast among the person's.
+    pub fn position(&self, mast: u32) -> Option<usize> {
         usize::try_from(self.positions.get(index(mast))?.checked_sub(1)?).ok()
     }
 

@@ -116,7 +116,12 @@ impl Life<'_> {
             Habit { district, segment, ring: 0, days: 1 << it.day.number }.pack()
         };
         districts.clear();
-        districts.extend(self.all_stays().map(of_stay));
+        for (habit, day) in self.all_stays().map(of_stay) {
+            match districts.iter_mut().find(|it| it.0 == habit) {
+                Some(known) => known.1 |= day,
+                None => districts.push((habit, day)),
+            }
+        }
         // The first segment of a district stands: resident before worker before visitor.
         districts.sort_unstable();
         districts.dedup_by(|next, kept| {

@@ -35,6 +35,8 @@ pub struct Timeline {
     hours: Vec<Hours>,
     visits: Vec<Visit>,
     ways: Ways,
+    /// The sector that the person's coin draws at each of their masts.
+    spots: Vec<Spot>,
     /// Those of the last person, ascending by their start.
     pub(super) pieces: Vec<Piece>,
 }
@@ -48,6 +50,7 @@ impl Timeline {
             hours: Vec::new(),
             visits: Vec::new(),
             ways: Ways::default(),
+            spots: Vec::new(),
             pieces: Vec::new(),
         }
     }
@@ -61,7 +64,10 @@ impl Timeline {
     ) -> (Anchors, Seen) {
         let mut seen = self.read(days, ground);
         self.places.find(&mut self.sightings, &ground.network);
-        let Self { clock, sightings, places, hours, visits, ways, pieces } = self;
+        let Self { clock, sightings, places, hours, visits, ways, spots, pieces } = self;
+        let drawn = |it| ground.drawn(places.mast(it), person.token).unwrap_or(Spot::NONE);
+        spots.clear();
+        spots.extend((0..places.len()).map(drawn));
         let anchors = Anchors::of(person, (sightings, places), (ground, clock), hours);
         let inference =
             Inference { ground, clock, places, anchors: &anchors, ways, token: person.token };
@@ -70,9 +76,9 @@ impl Timeline {
             let [from, to] =
                 [days.start, days.end].map(|day| sightings.partition_point(|it| it.day < day));
             inference.seen(&days, &sightings[from..to], visits);
-            append_passes(&sightings[from..to], visits, &inference, pieces);
+            append_passes(&sightings[from..to], visits, (&inference, &spots[..]), pieces);
             inference.fill(&days, visits);
-            append_stays((visits, days.end), &inference, pieces);
+            append_stays((visits, days.end), (&inference, &spots[..]), pieces);
             seen.days += u32::try_from(days.len()).unwrap_or_default();
         }
         pieces.sort_by_key(|it| (it.day.number, it.start));
@@ -124,7 +130,7 @@ fn filled(sightings: &[Sighting], ground: &Ground) -> impl Iterator<Item = Range
 fn append_passes(
     sightings: &[Sighting],
     visits: &[Visit],
-    of: &Inference<'_>,
+    (of, spots): (&Inference<'_>, &[Spot]),
     pieces: &mut Vec<Piece>,
 ) {
     let mut later = visits;
@@ -134,21 +140,19 @@ fn append_passes(
         visit.is_none_or(|visit| visit.place != it.place || visit.start > it.start)
     };
     pieces.extend(sightings.iter().filter(is_pass).map(|it| {
-        let sector = of.ground.drawn(it.mast, of.token).unwrap_or(Spot::NONE);
+        let sector = of.places.position(it.mast).map_or(Spot::NONE, |it| spots[it]);
         piece(of, it.day, &(it.start..it.end), (it.mast, sector, it.kind))
     }));
 }
 
 /// Appends a piece for each day of each visit, before the day at position `until`.
-fn append_stays((visits, until): (&[Visit], usize), of: &Inference<'_>, pieces: &mut Vec<Piece>) {
+fn append_stays((visits, until): (&[Visit], usize), (of, spots): (&Inference<'_>, &[Spot]), pieces: &mut Vec<Piece>) {
     let mut has_stayed = false;
     for visit in visits {
         let at = visit.place.map_or((ABROAD, Spot::NONE, SegmentKind::Abroad), |place| {
             let (mast, home) =
                 (of.places.mast(place), of.anchors.home.filter(|it| it.place == place));
-            let sector =
-                home.map(|it| it.sector).or_else(|| of.ground.drawn(mast, of.token));
-            (mast, sector.unwrap_or(Spot::NONE), SegmentKind::Stay)
+            (mast, home.map_or(spots[place], |it| it.sector), SegmentKind::Stay)
         });
         let (steps, first) = (visit.start..visit.end, pieces.len());
         pieces.extend(
