@@ -8,6 +8,7 @@ mod allot;
 mod calendar;
 mod changes;
 mod choice;
+mod claim;
 pub mod clip;
 mod explain;
 mod file;
@@ -40,7 +41,8 @@ use reference::{Geography, OwnZone, SiteList};
 
 use crate::plan::{BiasAtMost, Family, Marginal, PrivatePlan};
 use crate::product::{self, Product};
-pub use allocation::{Claim, Facts, Importance, Known, Shown, Size};
+pub use claim::{Claim, Importance};
+pub use allocation::{Facts, Known, Shown, Size};
 pub use calendar::{Calendar, calendar_of};
 pub use calendar::{Every, MONTHS, Schedule, month_name};
 pub use changes::{Approval, ChangedValue, EvidenceRule, PolicyText};

@@ -484,6 +484,31 @@ impl Quantiles {
 }
 
 impl Quality {
+    /// 128: the web records of a person that the visibility looks at.
+    pub(crate) const VISITS: u32 = 128;
+
+    /// Divides the price of a family's quality figures: a tenth each for the gate, coverage, the frame and visibility, and the
+    /// rest for how many cells people have. Without rows the gate has a sixth, and the frame the rest.
+    pub(crate) fn of_price(price: Rho, delta: Delta, (has_rows, is_visible): (bool, bool)) -> Self {
+        let nano = price.nano();
+        let rho = |nano: u64| Rho::from_nano(nano).unwrap_or_default();
+        let with_rows = |part: u64| has_rows.then(|| rho(part));
+        // Most is for how many cells people have: a few who have far more are to be seen beside the noise.
+        let part = nano / if has_rows { 10 } else { 6 };
+        let of_visits = if is_visible { part } else { 0 };
+        Self {
+            cap: CellLimit::new(Self::VISITS).unwrap_or(CellLimit::ONE),
+            gate_rho: rho(part),
+            delta,
+            cells_rho: with_rows(nano - 3 * part - of_visits),
+            coverage_rho: with_rows(part),
+            frame_rho: Some(rho(if has_rows { part } else { nano - part })),
+            visibility_rho: Some(rho(of_visits)).filter(|_| of_visits > 0),
+            weighed_by: None,
+            bias_at_most: BiasAtMost::default(),
+        }
+    }
+
     /// What every person pays for all of it; `None` on overflow.
     #[must_use]
     pub fn cost(&self) -> Option<Budget> {

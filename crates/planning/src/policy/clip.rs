@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use privacy::{Budget, CellLimit, Delta, RelativeWeight, Rho};
 use publication::{Publication, View};
 
-use super::Claim;
+use super::claim::Claim;
 use super::margins::Margins;
 use super::relative;
 use crate::plan::{Family, Marginal, PrivatePlan, Quality, Weights};
@@ -55,6 +55,11 @@ pub(super) fn clipped(
     families
         .map(|(family, weighing)| family_of(plan, family, (claim, *weighing), earlier))
         .collect()
+}
+
+/// The last release weighs the cells of every allocated family that can have weights.
+pub(super) fn weighing(family: &Family) -> Option<Weighing> {
+    family.quality.as_ref().map(|_| Weighing { limit: family.limit, coarse_totals: false })
 }
 
 /// Whether a table can have weights: people may be clipped in it, and it shares them with no other.

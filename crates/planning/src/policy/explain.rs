@@ -85,6 +85,12 @@ pub fn explain(policy: &Policy, period: Period) -> Result<String> {
         );
     }
     text.push_str("Over a lifetime the loss has no limit; lower caps only slow its growth.\n");
+    if policy.allocates() {
+        text.push_str(
+            "Products without prices share the budget anew each month, and small operators get fewer tables; the figures below \
+             are those of this month.\n",
+        );
+    }
     for product in &policy.products {
         self::product(policy, product, period, &mut text)?;
     }

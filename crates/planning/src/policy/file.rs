@@ -25,10 +25,6 @@ use crate::plan::{BiasAtMost, Family, Marginal, Quality, Remainder, Sum, coarse_
 use crate::product::{self, Product};
 use error::choices;
 use error::{Error, Result};
-pub(super) use unpriced::weighing;
-
-/// 128: the web records of a person that the visibility looks at.
-const VISITS: u32 = 128;
 
 /// 31: sums allow for a whole month, until it is known how many days were loaded.
 pub(super) const DAYS_MAX: u64 = 31;
@@ -412,28 +408,6 @@ impl ProductFile {
     }
 }
 
-/// Divides the price of a family's quality figures: a tenth each for the gate, coverage, the frame and visibility, and the
-/// rest for how many cells people have. Without rows the gate has a sixth, and the frame the rest.
-pub(super) fn quality(price: Rho, delta: Delta, (has_rows, is_visible): (bool, bool)) -> Quality {
-    let nano = price.nano();
-    let rho = |nano: u64| Rho::from_nano(nano).unwrap_or_default();
-    let with_rows = |part: u64| has_rows.then(|| rho(part));
-    // Most is for how many cells people have: a few who have far more are to be seen beside the noise.
-    let part = nano / if has_rows { 10 } else { 6 };
-    let of_visits = if is_visible { part } else { 0 };
-    Quality {
-        cap: CellLimit::new(VISITS).unwrap_or(CellLimit::ONE),
-        gate_rho: rho(part),
-        delta,
-        cells_rho: with_rows(nano - 3 * part - of_visits),
-        coverage_rho: with_rows(part),
-        frame_rho: Some(rho(if has_rows { part } else { nano - part })),
-        visibility_rho: Some(rho(of_visits)).filter(|_| of_visits > 0),
-        weighed_by: None,
-        bias_at_most: BiasAtMost::default(),
-    }
-}
-
 impl FamilyPart {
     /// How cells are weighed; only a family with rows and with a measured L can have weights.
     fn weighing(&self, path: &Path) -> Result<Option<Weighing>> {
@@ -463,7 +437,7 @@ impl FamilyPart {
             );
         }
         match CellLimit::new(cells) {
-            Ok(limit) if cells <= VISITS => {
+            Ok(limit) if cells <= Quality::VISITS => {
                 Ok(Some(Weighing { limit, coarse_totals: self.coarse_totals }))
             }
             _ => wrong("clip_cells is out of range", "clip_cells = 1 to 128"),
@@ -472,7 +446,7 @@ impl FamilyPart {
 
     fn quality(&self, product: &Product) -> Option<Quality> {
         let is_visible = self.rows == [Dimension::Site] && !product.sums_visits();
-        Some(quality(self.quality_rho?, self.delta?, (!self.rows.is_empty(), is_visible)))
+        Some(Quality::of_price(self.quality_rho?, self.delta?, (!self.rows.is_empty(), is_visible)))
     }
 
     fn check(self, path: &Path, product: &Product) -> Result<Family> {

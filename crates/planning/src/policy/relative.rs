@@ -7,8 +7,7 @@ use std::collections::BTreeMap;
 use privacy::{CellLimit, RelativeWeight};
 use publication::Publication;
 
-use super::allocation::float;
-use super::margins::whole;
+use super::margins::{float, whole};
 use crate::plan::{Family, Marginal, PrivatePlan};
 
 /// σ of a large cell is 1.5 % of its people: ±3 %, and somewhat more for its sums.

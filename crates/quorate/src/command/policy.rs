@@ -80,7 +80,9 @@ impl Policy {
                 deciding.approve((&instance, &policy), Proposal::Policy, output)
             }
             Self::Explain => {
-                let text = policy::explain(&policy, now)?;
+                let history = engine::run::read_ledger(&instance)?;
+                let priced = engine::run::priced((&instance, &policy, &history), now, None)?;
+                let text = policy::explain(&priced, now)?;
                 output.result(&json!({ "policy": value, "text": text }), || text.clone())
             }
         }

@@ -7,9 +7,10 @@ use publication::dimension::{Codes, Dimension};
 use publication::{Measure, View};
 use reference::Level;
 
-use super::known::{STEPS_AN_OCTAVE, Shown, Size, float};
+use super::known::{STEPS_AN_OCTAVE, Shown, Size};
 use crate::plan::{Family, Marginal, PrivatePlan};
 use crate::policy::clip;
+use crate::policy::margins::float;
 
 /// A cell is published within ±10 % about half of the time if it has the floor and nine standard deviations.
 const NEEDED_SIGMAS: f64 = 9.0;

@@ -6,6 +6,8 @@ use publication::dimension::Dimension;
 use publication::{ALL, Measure, Publication, Row};
 use reference::Level;
 
+use crate::policy::margins::float;
+
 /// Sizes of cells are told apart by factors of √2.
 pub(super) const STEPS_AN_OCTAVE: f64 = 2.0;
 
@@ -120,10 +122,4 @@ impl Size {
         });
         Self { people, places: places.collect() }
     }
-}
-
-/// A count as a floating-point number.
-#[expect(clippy::as_conversions, clippy::cast_precision_loss, reason = "for forecasts")]
-pub(in crate::policy) fn float(count: impl TryInto<i64>) -> f64 {
-    count.try_into().unwrap_or(i64::MAX) as f64
 }

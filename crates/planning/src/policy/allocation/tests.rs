@@ -1,7 +1,6 @@
 use std::fs;
 use std::num::NonZeroU64;
 
-use publication::dimension::Dimension;
 use reference::Geography;
 use tempfile::TempDir;
 
@@ -196,7 +195,7 @@ fn a_product_joins_a_policy_with_prices_and_changes_no_other_plan() {
     assert_eq!(hash(&before), hash(&after));
     let lines = |it: &Policy| it.files[0].text.lines().count();
     assert_eq!(lines(&after), lines(&before) + 1);
-    assert_eq!(after.with(folder.path(), "presence", Some(Importance(2.0))).unwrap_err().code(), "P03");
+    assert_eq!(after.with(folder.path(), "presence", 2.0.try_into().ok()).unwrap_err().code(), "P03");
     assert_eq!(after.with(folder.path(), "migration", None).unwrap_err().code(), "P03");
 }
 

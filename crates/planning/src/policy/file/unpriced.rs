@@ -10,8 +10,8 @@ use publication::Measure;
 use super::{DAYS_MAX, FamilyPart, ProductFile, TablePart};
 use crate::plan::{Family, untied};
 use crate::policy::ProductPolicy;
-use crate::policy::allocation::{Claim, Limits};
-use crate::policy::clip::Weighing;
+use crate::policy::claim::{Claim, Limits};
+use crate::policy::clip::weighing;
 use crate::product::Product;
 
 /// 64: an average day allows for a person who is in as many cells on every day.
@@ -147,11 +147,6 @@ fn clip_average_days(family: &mut Family) {
     for sum in sums.filter(|it| it.days.is_some()) {
         (sum.cap, sum.most) = (None, Some(DAYS_MAX * CELLS_A_DAY));
     }
-}
-
-/// The last release weighs the cells of every family that can have weights.
-pub(in crate::policy) fn weighing(family: &Family) -> Option<Weighing> {
-    family.quality.as_ref().map(|_| Weighing { limit: family.limit, coarse_totals: false })
 }
 
 fn mixed(path: &Path) -> Error {

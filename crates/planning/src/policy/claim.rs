@@ -1,0 +1,124 @@
+//! What a product without prices asks of the budget, and which of its tables may give way to coarser ones.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use privacy::CellLimit;
+use serde::Deserialize;
+
+use super::ProductPolicy;
+use super::margins::whole;
+use crate::plan::{Family, untied};
+
+/// How much a product matters beside others: 0.1 to 100.
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize)]
+#[serde(try_from = "f64")]
+pub struct Importance(f64);
+
+impl Importance {
+    /// The number.
+    #[must_use]
+    pub const fn get(self) -> f64 {
+        self.0
+    }
+}
+
+impl Default for Importance {
+    fn default() -> Self {
+        Self(1.0)
+    }
+}
+
+impl TryFrom<f64> for Importance {
+    type Error = &'static str;
+
+    fn try_from(value: f64) -> Result<Self, Self::Error> {
+        (0.1..=100.0)
+            .contains(&value)
+            .then_some(Self(value))
+            .ok_or("importance is a number of 0.1 to 100")
+    }
+}
+
+/// What the policy demands of one table.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Limits {
+    /// Its threshold is no higher, if the budget allows.
+    pub shown_from: Option<u32>,
+    /// The standard deviation of its noise is no lower.
+    pub noise_at_least: Option<u32>,
+}
+
+/// What a product without prices asks of the budget.
+#[derive(Clone, Debug)]
+pub struct Claim {
+    /// How much it matters.
+    pub importance: Importance,
+    /// The share of people that each measured table is expected to publish within ±10 %.
+    pub outlook: BTreeMap<String, f64>,
+    /// The L that each measured table is expected to have.
+    pub(super) expected_limits: BTreeMap<String, f64>,
+    /// The families that a large operator measures.
+    pub(super) usual: Vec<Family>,
+    /// Families that replace a table, by its name.
+    coarser: Vec<(String, Family)>,
+    pub(super) limits: BTreeMap<String, Limits>,
+    pub(super) keeps_tables: bool,
+}
+
+impl Claim {
+    pub(super) fn new(
+        usual: Vec<Family>,
+        coarser: Vec<(String, Family)>,
+        limits: BTreeMap<String, Limits>,
+        keeps_tables: bool,
+    ) -> Self {
+        let (outlook, expected_limits) = Default::default();
+        Self {
+            importance: Importance::default(),
+            outlook,
+            expected_limits,
+            usual,
+            coarser,
+            limits,
+            keeps_tables,
+        }
+    }
+
+    /// The L that a table is expected to have.
+    pub(super) fn expected_limit(&self, table: &str) -> Option<CellLimit> {
+        CellLimit::new(whole(*self.expected_limits.get(table)?)).ok()
+    }
+
+    /// The usual tables that are not among `measured`.
+    pub fn given_way<'own>(&'own self, measured: &'own [&str]) -> impl Iterator<Item = &'own str> {
+        let tables = self.usual.iter().flat_map(|it| &it.marginals).map(|it| it.name.as_str());
+        tables.filter(|it| !measured.contains(it))
+    }
+
+    /// The families without the table `name`; `None` if it is a total of others, or the last one.
+    pub(super) fn without(&self, own: &ProductPolicy, name: &str) -> Option<Vec<Family>> {
+        let has = |it: &Family| it.marginals.iter().any(|it| it.name == name);
+        let at = own.families.iter().position(has)?;
+        let family = &own.families[at];
+        let table = family.marginals.iter().find(|it| it.name == name)?;
+        if !table.rows || family.marginals.iter().any(|it| family.contains(table, it)) {
+            return None;
+        }
+        // Its base goes with it.
+        let kept: Vec<bool> = family.marginals.iter().map(|it| it.by != table.by).collect();
+        let mut families = own.families.clone();
+        families[at] = family.only(&kept);
+        families.retain(|it| it.marginals.iter().any(|it| it.rows));
+        families.extend(self.coarser.iter().filter(|it| it.0 == name).map(|it| it.1.clone()));
+        let own = ProductPolicy { families, ..own.clone() };
+        let is_valid = untied(&own.families).is_none() && own.check_place(Path::new("")).is_ok();
+        (is_valid && !own.families.is_empty()).then_some(own.families)
+    }
+
+    /// The families of which a release has these tables.
+    pub(super) fn of_tables(&self, tables: &[String]) -> Vec<Family> {
+        let all = self.usual.iter().chain(self.coarser.iter().map(|it| &it.1));
+        all.filter(|it| it.marginals.iter().all(|it| tables.contains(&it.name))).cloned().collect()
+    }
+}
