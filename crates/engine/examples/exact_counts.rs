@@ -36,7 +36,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             *family = family.only(&family.marginals.iter().map(|it| !family.is_twin(it)).collect::<Vec<_>>());
             family.marginals.iter_mut().for_each(|it| it.weights = None);
         }
-        let key = BoundingKey::from_bytes([0; 32]);
+        let key = BoundingKey::from_bytes([0; 16]);
         let sealed = count_here((&plan, counting), &snapshot, key, (instance.config.threads, None))?;
         for ((family, table), cells) in plan.marginals().zip(sealed.exact(&plan)) {
             let dimensions = PrivatePlan::dimensions(family, table);

@@ -10,6 +10,7 @@ mod changes;
 mod choice;
 mod claim;
 pub mod clip;
+mod exact;
 mod explain;
 mod file;
 mod fit;

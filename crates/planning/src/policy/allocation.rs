@@ -108,7 +108,7 @@ impl Policy {
             return Err(Error::policy(Code::P02, what)
                 .at(path.display())
                 .allowed("rho 0.0005 and delta 1e-15 or more in every month")
-                .remedy("lower a price, or remove a product with `quorate policy remove`"));
+                .remedy("lower a price, remove a product, or let one share the budget with `quorate policy add PRODUCT --importance 1`"));
         }
         self.allocate(pool, &Facts::default(), &ProductPolicy::is_allocated);
         Ok(())

@@ -40,8 +40,8 @@ pub(super) fn replace(path: &Path, text: &str) -> Result<()> {
 impl Policy {
     /// The policy of `folder` with a product, or with another importance of it.
     ///
-    /// The product's file stays as it is. Where there is none, or the default prices do not fit, the product gets the
-    /// default file without prices.
+    /// An edited file stays as it is. A missing one, or a default one whose prices do not fit or which gets an importance,
+    /// becomes the default file without prices.
     ///
     /// # Errors
     /// `P03` for an unknown product, one that is listed already, or the importance of one with prices; as [`Self::read`].
@@ -61,8 +61,7 @@ impl Policy {
         }
         let main = PolicyText { name: MAIN.to_owned(), text: main.to_string() };
         let path = folder.join(&file);
-        let is_default =
-            !is_listed && fs::read_to_string(&path).is_ok_and(|it| it == product.template);
+        let is_default = fs::read_to_string(&path).is_ok_and(|it| it == product.template);
         let unpriced = PolicyText { name: file, text: product.catalogue.to_owned() };
         let drafted = if !is_listed && !path.exists() || is_default && importance.is_some() {
             self.draft(folder, vec![unpriced, main])
@@ -79,7 +78,7 @@ impl Policy {
                 Code::P03,
                 format!("{name} has prices of its own, so importance does not apply"),
             )
-            .remedy("change its prices with `quorate policy fit`; nothing was written"));
+            .remedy("change them with `quorate policy fit`; or remove the product, delete its file and add it again; nothing was written"));
         }
         Ok(drafted)
     }

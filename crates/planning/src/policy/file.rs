@@ -12,7 +12,7 @@ use publication::dimension::Dimension;
 use publication::model::Holds;
 use publication::{Measure, View};
 use reference::Geography;
-use serde::{Deserialize, Deserializer};
+use serde::Deserialize;
 
 use super::QuestionPolicy;
 use super::Safeguards;
@@ -20,6 +20,7 @@ use super::allot::allot;
 use super::calendar::{Every, MONTHS, Schedule};
 use super::changes::{Approval, EvidenceRule};
 use super::clip::Weighing;
+use super::exact::{exact, exact_if_any};
 use super::{Importance, MarketShares, ProductPolicy};
 use crate::plan::{BiasAtMost, Family, Marginal, Quality, Remainder, Sum, coarse_totals, untied};
 use crate::product::{self, Product};
@@ -202,23 +203,6 @@ const fn quarter() -> Every {
 
 pub(super) const fn first() -> NonZeroU32 {
     NonZeroU32::MIN
-}
-
-/// Reads a budget from text, exactly: a floating-point number would be rounded.
-pub(super) fn exact<'de, D, T>(from: D) -> Result<T, D::Error>
-where
-    D: Deserializer<'de>,
-    T: std::str::FromStr<Err = privacy::OutOfRange>,
-{
-    String::deserialize(from)?.parse().map_err(serde::de::Error::custom)
-}
-
-fn exact_if_any<'de, D, T>(from: D) -> Result<Option<T>, D::Error>
-where
-    D: Deserializer<'de>,
-    T: std::str::FromStr<Err = privacy::OutOfRange>,
-{
-    exact(from).map(Some)
 }
 
 pub(super) fn parse<T: serde::de::DeserializeOwned>(path: &Path, text: &str) -> Result<T> {

@@ -12,7 +12,7 @@ use privacy::{Budget, CellLimit, Delta, Floor, Quorum, Rho};
 use publication::dimension::Dimension;
 use serde::Deserialize;
 
-use super::file::exact;
+use super::exact::exact;
 use super::within::Within;
 use error::{Error, Result};
 use pages::report::thousands;

@@ -12,7 +12,9 @@ use crate::product;
 fn catalogue(edits: &[(&str, &str)]) -> (TempDir, Result<Policy>) {
     let folder = TempDir::new().unwrap();
     product::write_catalogue(folder.path(), NonZeroU64::MIN).unwrap();
-    edits.iter().for_each(|it| edit(&folder, "policy.toml", *it));
+    for own in edits {
+        edit(&folder, "policy.toml", *own);
+    }
     let policy = read(&folder);
     (folder, policy)
 }
@@ -73,7 +75,7 @@ fn a_small_operator_gets_fewer_and_coarser_tables_but_those_of_the_first_three_p
     assert!(has(&large, "daily_presence", "district_day_segment"));
     assert!(!has(&small, "trips", "district_flow_day_type") && has(&small, "trips", "purpose_distance"));
     assert_eq!(names(&small, "daily_presence"), ["lad_day_daypart"]);
-    assert_eq!(names(&small, "visitors"), ["lad_segment"]);
+    assert_eq!(names(&small, "visitors"), ["district"]);
 
     let folder = TempDir::new().unwrap();
     product::write_templates(folder.path()).unwrap();
@@ -188,7 +190,12 @@ fn a_product_joins_a_policy_with_prices_and_changes_no_other_plan() {
     let folder = TempDir::new().unwrap();
     product::write_templates(folder.path()).unwrap();
     let before = read(&folder).unwrap();
-    before.with(folder.path(), "present_population", None).unwrap().write(folder.path()).unwrap();
+    assert_eq!(before.with(folder.path(), "present_population", None).unwrap_err().code(), "P02");
+    let shared = before.with(folder.path(), "residents", 2.0.try_into().ok()).unwrap();
+    shared.write(folder.path()).unwrap();
+    let before = Policy { files: shared.policy.files.clone(), ..before };
+    shared.policy.with(folder.path(), "present_population", None).unwrap().write(folder.path()).unwrap();
+    edit(&folder, "presence.toml", ("purpose = \"", "purpose = \"Our own: "));
     let after = read(&folder).unwrap();
     assert!(after.product("present_population").unwrap().is_allocated(), "its own prices do not fit");
     let hash = |it: &Policy| it.outline("presence", october(), None).unwrap().hash().unwrap();
