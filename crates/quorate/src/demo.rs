@@ -10,7 +10,6 @@ mod operator;
 mod summary;
 
 use std::fs;
-use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::time::Instant;
 
@@ -60,7 +59,7 @@ pub fn prepare(demo: &Settings) -> Result<Shown> {
     let started = Instant::now();
     let size = folder::claim(demo)?;
     let earlier = (size.months > 1).then(|| Month::september(demo, size)).transpose()?;
-    let (earlier, october) = (Vec::from_iter(earlier), Month::october(demo, size)?);
+    let (earlier, october) = (earlier.into_iter().collect::<Vec<_>>(), Month::october(demo, size)?);
     let instance = folder::data(demo, &october.simulated.areas)?;
     for month in &earlier {
         publish(&instance, month)?;
@@ -183,11 +182,4 @@ pub fn serve(shown: Shown, port: u16, output: &Output) -> Result<()> {
         zone: own_zones::list(&instance)?.into_iter().map(|it| it.name).find(|it| it == ZONE),
     };
     Serve::of_demo(demo, port, twin).run(&instance.root, output)
-}
-
-/// A command with which the demo's analyst reads a released table.
-pub fn psql(at: SocketAddr, password: &str) -> String {
-    let sql = "SELECT period, district, people FROM released.residents WHERE level = 'district' AND people > 0 \
-               ORDER BY people DESC LIMIT 5";
-    format!("psql postgresql://analyst:{password}@{at}/quorate -c \"{sql}\"")
 }

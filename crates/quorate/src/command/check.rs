@@ -4,16 +4,17 @@ use std::fmt::Write;
 use std::path::Path;
 
 use clap::Subcommand;
+use engine::evidence::{self, Current};
 use engine::law::{self, Finding, RULES};
 use engine::policy::Policy;
-use engine::{Error, Instance, Result};
+use engine::{Clock, Error, Instance, Result, SystemClock};
 use error::Code;
 use ingest::retention::{Mode, purge};
-use ledger::evidence::{Section, Topic};
+use ledger::evidence::{Section, Subject, Topic};
 use serde_json::{Value, json};
 
 use crate::command::user::accounts;
-use crate::command::{lab, local_day, officer, today};
+use crate::command::{code_hash, local_day, officer, today};
 use crate::output::Output;
 
 /// What to check.
@@ -42,7 +43,7 @@ impl Check {
 fn findings(instance: &Instance, policy: &Policy, expired: Vec<String>) -> Result<Vec<Finding>> {
     let officers = officer::listed(instance, &accounts(instance)?)?;
     let officers = officers.iter().filter(|it| it.can_approve()).count();
-    let evidence = lab::current(instance, policy)?;
+    let evidence = current(instance, policy)?;
     law::check(instance, policy, officers, expired, &evidence, local_day(instance))
 }
 
@@ -82,4 +83,10 @@ fn text(findings: &[Finding]) -> String {
         }
     }
     text
+}
+
+/// The state of the evidence for a policy and the running program, now.
+pub fn current(instance: &Instance, policy: &Policy) -> Result<Current> {
+    let subject = Subject { policy_hash: &policy.hash, code_hash: &code_hash()? };
+    evidence::current(instance, subject, SystemClock.now())
 }

@@ -5,14 +5,14 @@
 use access::{Accounts, Happened, Officer};
 use clap::Args;
 use engine::policy::{Policy, figures, lines};
-use engine::run::{Program, Proposal, Run, of_access};
+use engine::run::{
+    PolicyDifference, PolicyEffect, Program, Proposal, Run, lives, notices, of_access, read_ledger,
+};
 use engine::{Instance, Result};
 use publication::{Days, Period};
 use serde_json::json;
 use server::mirror::recall;
 
-use crate::command::life::owed;
-use crate::command::policy::{difference, told};
 use crate::command::user::{accounts, officer};
 use crate::command::{PROGRAM, code_hash, waiting};
 use crate::output::Output;
@@ -184,4 +184,37 @@ pub fn with_run<T>(
 fn note(accounts: &Accounts, happened: Happened, officer: &Officer, what: &str) -> Result<()> {
     let name = Some(officer.name().as_str());
     accounts.trail().note(happened, name, None, Some(what)).map_err(of_access)
+}
+
+/// Says which notice the publication or withdrawal of a release has caused, if any.
+pub fn owed(instance: &Instance, policy: &Policy, id: &str) -> Result<()> {
+    let all = notices(&lives(&*read_ledger(instance)?));
+    let Some(notice) =
+        all.iter().rfind(|it| it.superseded_by.as_deref().unwrap_or(&it.release) == id)
+    else {
+        return Ok(());
+    };
+    let owed = with_run(instance, policy, |run| run.owed(notice))?;
+    if !owed.is_empty() {
+        Output::note(&format!(
+            "notice to {}: {notice}; `quorate release notices` has their addresses",
+            owed.join(", ")
+        ));
+    }
+    Ok(())
+}
+
+/// How a policy differs from the one in the ledger, and what that means for people.
+pub fn difference(
+    instance: &Instance,
+    policy: &Policy,
+) -> Result<(PolicyDifference, Option<PolicyEffect>)> {
+    with_run(instance, policy, |run| Ok((run.policy_difference()?, run.policy_effect()?)))
+}
+
+/// The same in words. Without values, the difference says why there are none.
+pub fn told(found: &PolicyDifference, effect: Option<&PolicyEffect>) -> String {
+    let Some(effect) = effect else { return found.changes.join("\n") };
+    let rest = found.changes.iter().filter(|_| effect.values.is_empty());
+    rest.fold(effect.to_string(), |text, it| format!("{text}\n{it}"))
 }

@@ -19,6 +19,7 @@ use ledger::evidence::{HTML, Subject};
 use privacy::Budget;
 use serde_json::json;
 
+use crate::command::check::{current, section};
 use crate::command::{PROGRAM, code_hash, program_path};
 use crate::output::Output;
 
@@ -98,7 +99,7 @@ impl Evidence {
         let policy = Policy::read(instance)?;
         // A missing key is reported now, and not after minutes of attacks.
         engine::keys::checkpoint_signer(instance)?;
-        let duties = crate::command::check::section(instance, &policy)?;
+        let duties = section(instance, &policy)?;
         let (report, engine) = self.rounds.play(Some(&policy), |_| true)?;
         let engine = engine.ok_or_else(|| Error::fault(Code::F28, "no town was released"))?;
         let today = evidence::day(SystemClock.now());
@@ -162,12 +163,6 @@ impl Rounds {
 
 fn attacks() -> impl Iterator<Item = &'static Attack> {
     OF_NOISE.iter().chain(OF_ENGINE)
-}
-
-/// The state of the evidence for a policy and the running program, now.
-pub fn current(instance: &Instance, policy: &Policy) -> Result<Current> {
-    let subject = Subject { policy_hash: &policy.hash, code_hash: &code_hash()? };
-    evidence::current(instance, subject, SystemClock.now())
 }
 
 fn status(instance: &Instance, output: &Output) -> Result<()> {

@@ -11,9 +11,8 @@ use publication::ALL;
 use serde_json::json;
 
 use crate::command::decide::with_run;
-use crate::command::officer::waits;
 use crate::command::thousands;
-use crate::command::user::{accounts, officer};
+use crate::command::user::{accounts, officer, waits};
 use crate::output::Output;
 
 /// 20 cells: the largest changes fit on a screen, and `--json` has all.
@@ -164,22 +163,4 @@ pub fn list_notices(instance: &Instance, policy: &Policy, output: &Output) -> Re
     output.result(&value, || {
         if text.is_empty() { "no release was superseded or withdrawn".to_owned() } else { text }
     })
-}
-
-/// Says which notice the publication or withdrawal of a release has caused, if any.
-pub fn owed(instance: &Instance, policy: &Policy, id: &str) -> Result<()> {
-    let all = notices(&lives(&*read_ledger(instance)?));
-    let Some(notice) =
-        all.iter().rfind(|it| it.superseded_by.as_deref().unwrap_or(&it.release) == id)
-    else {
-        return Ok(());
-    };
-    let owed = with_run(instance, policy, |run| run.owed(notice))?;
-    if !owed.is_empty() {
-        Output::note(&format!(
-            "notice to {}: {notice}; `quorate release notices` has their addresses",
-            owed.join(", ")
-        ));
-    }
-    Ok(())
 }

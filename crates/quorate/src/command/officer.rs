@@ -4,14 +4,13 @@ use std::path::Path;
 
 use access::{Accounts, Role};
 use clap::Subcommand;
-use engine::run::{Nominee, Roster, Seat, of_access, read_ledger};
-use engine::{Instance, Result, SystemClock};
+use engine::run::{Nominee, Seat, of_access, read_ledger};
+use engine::{Instance, Result};
 use serde::Serialize;
 use serde_json::json;
 
 use crate::command::decide::Deciding;
-use crate::command::user::{accounts, officer};
-use crate::command::waiting;
+use crate::command::user::{accounts, officer, roster, state, waits};
 use crate::output::Output;
 
 /// What to do about officers.
@@ -136,11 +135,6 @@ impl Officer {
     }
 }
 
-/// The officers of an instance, open for changes.
-pub fn roster(instance: &Instance) -> Result<Roster> {
-    Roster::open(instance, &SystemClock, &waiting)
-}
-
 /// Everybody who has an officer's account, an appointment or a nomination.
 pub fn listed(instance: &Instance, accounts: &Accounts) -> Result<Vec<Listed>> {
     let history = read_ledger(instance)?;
@@ -169,19 +163,4 @@ pub fn listed(instance: &Instance, accounts: &Accounts) -> Result<Vec<Listed>> {
         }
     }
     Ok(all)
-}
-
-/// Where a candidate stands, in words that follow "NAME is".
-pub fn state(seat: &Seat) -> String {
-    match seat {
-        Seat::Appointed => "appointed: their approvals count".to_owned(),
-        Seat::Nominated(it) => waits(it),
-    }
-}
-
-/// What a nomination waits for.
-pub fn waits(Nominee { key, missing, due, .. }: &Nominee) -> String {
-    format!(
-        "nominated with key {key}; approvals missing: {missing} (`quorate officer approve`), and none from {due}"
-    )
 }

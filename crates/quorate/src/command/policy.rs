@@ -5,11 +5,11 @@ use std::path::Path;
 
 use clap::Subcommand;
 use engine::policy::{self, MONTHS};
-use engine::run::{PolicyDifference, PolicyEffect, Proposal};
+use engine::run::Proposal;
 use engine::{Instance, Result};
 use serde_json::json;
 
-use crate::command::decide::{Deciding, with_run};
+use crate::command::decide::{Deciding, difference, told};
 use crate::command::fit::Fit;
 use crate::command::plan::PlanArguments;
 use crate::command::{calendar, current_period, shares};
@@ -87,21 +87,6 @@ impl Policy {
             }
         }
     }
-}
-
-/// How a policy differs from the one in the ledger, and what that means for people.
-pub fn difference(
-    instance: &Instance,
-    policy: &policy::Policy,
-) -> Result<(PolicyDifference, Option<PolicyEffect>)> {
-    with_run(instance, policy, |run| Ok((run.policy_difference()?, run.policy_effect()?)))
-}
-
-/// The same in words. Without values, the difference says why there are none.
-pub fn told(found: &PolicyDifference, effect: Option<&PolicyEffect>) -> String {
-    let Some(effect) = effect else { return found.changes.join("\n") };
-    let rest = found.changes.iter().filter(|_| effect.values.is_empty());
-    rest.fold(effect.to_string(), |text, it| format!("{text}\n{it}"))
 }
 
 /// What a policy changes.

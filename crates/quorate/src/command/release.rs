@@ -25,7 +25,7 @@ use publication::dimension::bands::JOURNEYS;
 use publication::{Manifest, Measure, Period, Publication, Row, about};
 use serde_json::json;
 
-use crate::command::decide::{Named, Propose, with_run};
+use crate::command::decide::{Named, Propose, owed, with_run};
 use crate::command::life::{self, Review};
 use crate::command::plan::{PlanArguments, on_calendar};
 use crate::command::validate::Validate;
@@ -402,7 +402,7 @@ pub fn run(
             Trail::of(&instance.root)
                 .note(Happened::Charged, None, None, Some(id))
                 .map_err(of_access)?;
-            life::owed(instance, policy, id)?;
+            owed(instance, policy, id)?;
         }
         if outcome.publication.manifest.series.is_some() {
             for days in spans(run.left_out(product, period)?.into_iter()) {

@@ -183,7 +183,7 @@ impl Serve {
             let (port, at) = taken(at, "--postgres")?;
             let (host, number) = (at.ip(), at.port());
             let line = match &mut demo {
-                Some(demo) => demo.psql.insert(crate::demo::psql(at, &demo.password)).clone(),
+                Some(demo) => demo.psql.insert(psql(at, &demo.password)).clone(),
                 None => format!("psql \"host={host} port={number} dbname=quorate user=NAME\""),
             };
             Output::note(&format!("PostgreSQL  {line}"));
@@ -284,4 +284,11 @@ fn tls(own: &Path, key: &Path) -> Result<Tls> {
             .at(own.display())
             .allowed("a certificate and its key, PEM; ECDSA P-256 or RSA")
     })
+}
+
+/// A command with which the demo's analyst reads a released table.
+fn psql(at: SocketAddr, password: &str) -> String {
+    let sql = "SELECT period, district, people FROM released.residents WHERE level = 'district' AND people > 0 \
+               ORDER BY people DESC LIMIT 5";
+    format!("psql postgresql://analyst:{password}@{at}/quorate -c \"{sql}\"")
 }

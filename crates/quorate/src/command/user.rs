@@ -6,12 +6,12 @@ use std::path::Path;
 
 use access::{Accounts, NewUser, Officer, Role, User as Account, generate_password};
 use clap::{Args, Subcommand};
-use engine::run::of_access;
+use engine::run::{Nominee, Roster, Seat, of_access};
 use engine::{Clock, Error, Instance, Result, SystemClock};
 use error::Code;
 use serde_json::{Value, json};
 
-use crate::command::officer::{roster, state};
+use crate::command::waiting;
 use crate::output::Output;
 
 /// What to do with users.
@@ -203,4 +203,24 @@ fn described(user: &Account) -> Value {
         "created": user.created.to_string(),
         "disabled": user.disabled.map(|it| it.to_string()),
     })
+}
+
+/// The officers of an instance, open for changes.
+pub fn roster(instance: &Instance) -> Result<Roster> {
+    Roster::open(instance, &SystemClock, &waiting)
+}
+
+/// Where a candidate stands, in words that follow "NAME is".
+pub fn state(seat: &Seat) -> String {
+    match seat {
+        Seat::Appointed => "appointed: their approvals count".to_owned(),
+        Seat::Nominated(it) => waits(it),
+    }
+}
+
+/// What a nomination waits for.
+pub fn waits(Nominee { key, missing, due, .. }: &Nominee) -> String {
+    format!(
+        "nominated with key {key}; approvals missing: {missing} (`quorate officer approve`), and none from {due}"
+    )
 }
