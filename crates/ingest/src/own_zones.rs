@@ -179,9 +179,9 @@ fn add_all(
         let covered = Some(rounded(fit.covered_by(&sectors)));
         added.push(Described { covered, resolved, notes, ..known.describe(&zone) });
         if is_venue {
-            known.atoms.add_venue(&sectors)
+            known.atoms.add_venue(&sectors);
         } else {
-            known.atoms.add(&sectors)
+            known.atoms.add(&sectors);
         }
         known.zones.push(AddedZone { zone, charges_before });
     }
@@ -254,9 +254,9 @@ impl Known {
         for AddedZone { zone, .. } in &zones {
             let sectors: Vec<usize> = zone.members().collect();
             if venues.contains(&zone.name) {
-                atoms.add_venue(&sectors)
+                atoms.add_venue(&sectors);
             } else {
-                atoms.add(&sectors)
+                atoms.add(&sectors);
             }
         }
         Ok(Self { geography, zones, venues, atoms, least })

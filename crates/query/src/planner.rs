@@ -292,7 +292,7 @@ impl<'run> Planner<'run> {
         told: Values,
     ) -> Work {
         let (database, intervals, names) = (self.database, self.intervals, self.tables());
-        let levels = self.context.lists.codes.levels().clone();
+        let levels = std::sync::Arc::new(self.context.lists.codes.levels().clone());
         Work { sql, database, intervals, tables, names, answers, told, levels }
     }
 

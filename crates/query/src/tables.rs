@@ -20,6 +20,7 @@ use super::view::{self, Attribute, Meaning, Source};
 
 /// A view of people in the catalog: it has names and types, but no access to rows.
 #[derive(Clone, Debug)]
+#[expect(clippy::struct_field_names, reason = "it wraps the model's view")]
 pub struct View {
     /// The rows behind it.
     pub view: publication::View,

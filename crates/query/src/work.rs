@@ -59,7 +59,7 @@ pub struct Work {
     /// The costs and budget that it reads from the ledger.
     pub told: Values,
     /// The names of the levels of places.
-    pub levels: reference::Levels,
+    pub levels: Arc<reference::Levels>,
 }
 
 /// A table by its name.

@@ -150,7 +150,7 @@ fn work(free: &Free, tables: &BTreeMap<String, Fixed>, answers: &[Fixed]) -> Res
         names: free.names.clone(),
         answers: answers.iter().map(|it| it.rows().clone()).collect(),
         told: free.told.clone(),
-        levels: free.levels.clone(),
+        levels: free.levels.clone().into(),
     })
 }
 

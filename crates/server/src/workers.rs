@@ -445,7 +445,7 @@ fn free(work: &Work) -> Result<(Free, Vec<Fixed>), ArrowError> {
         tables: named,
         names: work.names.clone(),
         told: work.told.clone(),
-        levels: work.levels.clone(),
+        levels: Box::new(reference::Levels::clone(&work.levels)),
     };
     Ok((free, tables.into_values().collect()))
 }

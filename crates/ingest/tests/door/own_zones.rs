@@ -127,7 +127,7 @@ fn the_guard_takes_residents_from_a_census_of_any_level() {
         world.write(
             "population.csv",
             "zone,people",
-            &Vec::from_iter(census.iter().map(|&it| it.to_owned())),
+            &census.iter().map(|&it| it.to_owned()).collect::<Vec<_>>(),
         );
         world.ingest().unwrap();
         add(&world, "it", Shape::circle((own.lat, own.lon), 50.0).unwrap(), false)
@@ -161,7 +161,7 @@ fn a_venue_is_refused_where_its_mast_serves_a_sensitive_place_beside_it() {
         world.write(
             "population.csv",
             "zone,people",
-            &Vec::from_iter(land.sectors.iter().map(|it| format!("{},50", it.code))),
+            &land.sectors.iter().map(|it| format!("{},50", it.code)).collect::<Vec<_>>(),
         );
         world.ingest_as("2026-10", None).unwrap();
         let park = [("park".to_owned(), Shape::circle(CENTRE, 200.0).unwrap())];

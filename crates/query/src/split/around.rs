@@ -1078,7 +1078,7 @@ mod tests {
                         format!("SELECT {count} {any} FROM visit {any}"),
                         format!("SELECT {count} FROM visit GROUP BY ROLLUP {any}"),
                     ] {
-                        Around::of(&sql, true, &Levels::default());
+                        drop(Around::of(&sql, true, &Levels::default()));
                     }
                 }
             }

@@ -104,7 +104,7 @@ fn a_retail_park_is_counted_among_more_hexagons_than_sixteen_bits_number() {
     let census = grid(centre, 30, 300.0).into_iter().filter(|it| metres(*it, centre) > 800.0);
     let census: std::collections::BTreeSet<String> =
         census.map(|it| format!("{},200\n", hexagon(it))).collect();
-    let census = "h3_9,people\n".to_owned() + &String::from_iter(census);
+    let census = "h3_9,people\n".to_owned() + &census.into_iter().collect::<String>();
     load(&world, &grid(centre, 9, 400.0), &people, &[("population.csv", census)]);
 
     let homes = rows(

@@ -73,7 +73,7 @@ pub struct Free {
     /// The costs and budget that it reads from the ledger.
     pub told: Values,
     /// The names of the levels of places.
-    pub levels: reference::Levels,
+    pub levels: Box<reference::Levels>,
 }
 
 /// A table of a statement, identified by the digest of its rows.
