@@ -194,14 +194,17 @@ fn a_product_joins_a_policy_with_prices_and_changes_no_other_plan() {
     let shared = before.with(folder.path(), "residents", 2.0.try_into().ok()).unwrap();
     shared.write(folder.path()).unwrap();
     let before = Policy { files: shared.policy.files.clone(), ..before };
-    shared.policy.with(folder.path(), "present_population", None).unwrap().write(folder.path()).unwrap();
+    for name in ["present_population", "activity"] {
+        read(&folder).unwrap().with(folder.path(), name, None).unwrap().write(folder.path()).unwrap();
+    }
     edit(&folder, "presence.toml", ("purpose = \"", "purpose = \"Our own: "));
     let after = read(&folder).unwrap();
-    assert!(after.product("present_population").unwrap().is_allocated(), "its own prices do not fit");
+    let is_allocated = ["present_population", "activity"].map(|it| after.product(it).unwrap().is_allocated());
+    assert_eq!(is_allocated, [false, true], "the prices of the first fit");
     let hash = |it: &Policy| it.outline("presence", october(), None).unwrap().hash().unwrap();
     assert_eq!(hash(&before), hash(&after));
     let lines = |it: &Policy| it.files[0].text.lines().count();
-    assert_eq!(lines(&after), lines(&before) + 1);
+    assert_eq!(lines(&after), lines(&before) + 2);
     assert_eq!(after.with(folder.path(), "presence", 2.0.try_into().ok()).unwrap_err().code(), "P03");
     assert_eq!(after.with(folder.path(), "migration", None).unwrap_err().code(), "P03");
 }
