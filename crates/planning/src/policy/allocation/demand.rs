@@ -175,7 +175,7 @@ impl Setting<'_> {
         let listed = self.listed(dimension);
         let Some(level) = dimension.level() else {
             return match dimension {
-                Dimension::Site | Dimension::Brand => (listed.min(80.0), 1.2),
+                Dimension::Site | Dimension::Brand => (listed.min(80.0), 0.3 * libm::log(listed)),
                 Dimension::Mcc => (listed.min(8.0), 1.2),
                 Dimension::Day => (listed, 0.1),
                 _ => ((0.7 * listed).max(1.0), 0.5),
