@@ -29,7 +29,7 @@ pub(super) fn add(plan: &PrivatePlan, tables: &mut [Table], others: &mut [Table]
             (measured[cell], factors[cell]) = (Some(number), table.factor(position));
         }
     }
-    let lattice = sums.lattice(&Vec::from_iter(0..sums.all.len()))?;
+    let lattice = sums.lattice(&(0..sums.all.len()).collect::<Vec<_>>())?;
     let mut figures = solve(&lattice, &measured, |it| factors[it])?;
     let is_banded: Vec<bool> = plan.marginals().map(|it| !it.0.bands().is_empty()).collect();
     for sum in

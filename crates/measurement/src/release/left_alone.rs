@@ -64,7 +64,9 @@ impl<'all> LeftAlone<'all> {
             members.map(|it| it.map(|it| sums.at(*it)).collect()).collect();
         let mut around = vec![Vec::new(); passed.len()];
         for (at, own) in members.iter().enumerate() {
-            own.iter().for_each(|it| around[*it].push(at));
+            for &cell in own {
+                around[cell].push(at);
+            }
         }
         let mut is_harmless: Vec<bool> = passed.iter().map(Option::is_some).collect();
         let mut next: Vec<usize> = (0..passed.len()).filter(|it| is_harmless[*it]).collect();

@@ -18,7 +18,7 @@ use planning::plan::Marginal;
 /// Each non-nested table, with the nested ones that have its other groups: that by sector first, or none without it.
 pub(super) fn tables(index: &CellIndex<'_>) -> impl Iterator<Item = (usize, Vec<usize>)> {
     let groups =
-        |it: &Marginal| BTreeSet::from_iter(it.by.iter().copied().filter(|it| !it.is_home()));
+        |it: &Marginal| it.by.iter().copied().filter(|it| !it.is_home()).collect::<BTreeSet<_>>();
     let all = index.tables.iter().enumerate();
     all.clone().filter(|(_, it)| it.0.is_non_nested(it.1)).map(move |(at, (family, own))| {
         let alike = all.clone().filter(|(_, (of, it))| {

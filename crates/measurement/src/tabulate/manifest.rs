@@ -43,25 +43,6 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
             sums: Vec::new(),
             quantiles: None,
         };
-    let sums = |marginal: &Marginal, table: &Table| {
-        let of = |(sum, drawn): (&Sum, &Summed)| SumRecord {
-            measure: sum.measure,
-            cap: sum.cap,
-            clipped_at: drawn.bound.map(|it| it.class.edge()),
-            bounding_loss: drawn.bound.map(|it| shortened(it.taken_at_most())),
-            rho: sum.rho.to_string(),
-            sigma: shortened(drawn.sigma),
-        };
-        marginal.sums.iter().zip(&table.sums).map(of).collect()
-    };
-    let quantiles = |table: &Table| {
-        table.quantiles.as_ref().map(|it| QuantilesRecord {
-            measure: it.quantiles.measure,
-            edges: it.quantiles.edges.to_vec(),
-            rho: it.quantiles.rho.to_string(),
-            sigma: shortened(it.mechanism.sigma()),
-        })
-    };
     let tables = plan.marginals().zip(&released.tables);
     let tables = tables.map(|((family, it), table)| {
         // A clipped count of people appears in no file: it is only the denominator of shares.
@@ -125,6 +106,27 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
         ledger_entry: released.charge.to_string(),
         created: created.to_owned(),
         files: BTreeMap::new(),
+    })
+}
+
+fn sums(marginal: &Marginal, table: &Table) -> Vec<SumRecord> {
+    let of = |(sum, drawn): (&Sum, &Summed)| SumRecord {
+        measure: sum.measure,
+        cap: sum.cap,
+        clipped_at: drawn.bound.map(|it| it.class.edge()),
+        bounding_loss: drawn.bound.map(|it| shortened(it.taken_at_most())),
+        rho: sum.rho.to_string(),
+        sigma: shortened(drawn.sigma),
+    };
+    marginal.sums.iter().zip(&table.sums).map(of).collect()
+}
+
+fn quantiles(table: &Table) -> Option<QuantilesRecord> {
+    table.quantiles.as_ref().map(|it| QuantilesRecord {
+        measure: it.quantiles.measure,
+        edges: it.quantiles.edges.to_vec(),
+        rho: it.quantiles.rho.to_string(),
+        sigma: shortened(it.mechanism.sigma()),
     })
 }
 

@@ -214,7 +214,7 @@ impl Suppression {
         let sums = cell_index.sums(&cell_index.partitions(), &self.drawn);
         let drawn = Drawn::new(&cell_index, &self.drawn, None);
         let answers: Vec<_> = sums.cells.iter().map(|it| drawn.people(*it)).collect();
-        let lattice = sums.lattice(&Vec::from_iter(0..sums.all.len())).unwrap();
+        let lattice = sums.lattice(&(0..sums.all.len()).collect::<Vec<_>>()).unwrap();
         let stays = remainders(&lattice, &answers).unwrap().into_iter().filter(|it| {
             let sum = &sums.all[it.relation.0];
             sum.remainder.is_some_and(|other| self.others[other].people(sum.whole).is_some())

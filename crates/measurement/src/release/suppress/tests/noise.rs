@@ -41,7 +41,9 @@ impl World {
         }
         let counts = cells.iter().zip(&index.ids).map(|(cells, ids)| {
             let mut counts = vec![0; ids.len()];
-            cells.iter().zip(&people).for_each(|it| counts[narrow(*it.0)] += it.1);
+            for (cell, people) in cells.iter().zip(&people) {
+                counts[narrow(*cell)] += people;
+            }
             counts
         });
         let counts: Vec<Vec<u32>> = counts.collect();
@@ -68,7 +70,9 @@ impl World {
             let weight = table.mechanism.ordinary().variance.to_f64().recip();
             for groups in table.cells.iter().map(|it| self.groups(at, it.0)) {
                 for &one in &groups {
-                    groups.iter().for_each(|it| known[one][*it] += weight);
+                    for &other in &groups {
+                        known[one][other] += weight;
+                    }
                 }
             }
         }
@@ -83,7 +87,9 @@ impl World {
         }
         move |groups| {
             let mut solved = vec![0.0; size];
-            groups.iter().for_each(|it| solved[*it] = 1.0);
+            for &group in groups {
+                solved[group] = 1.0;
+            }
             for at in 0..size {
                 solved[at] = (solved[at] - dot(&known[at][..at], &solved[..at])) / known[at][at];
             }
@@ -219,6 +225,7 @@ fn a_part_stays_beside_its_total_if_another_part_has_a_quorum() {
 }
 
 /// Regions, areas and large authorities are published, and nearly all large districts.
+#[expect(clippy::print_stderr, reason = "the slow check records the figures")]
 fn check_large_groups(coverage: &[&str], cheaper: u64) {
     let world = World::new(coverage, cheaper, 0);
     let (shown, _) = world.released(Subtraction::RangeOrNoise);

@@ -36,9 +36,13 @@ fn invented(plan: &PrivatePlan, rng: &mut fastrand::Rng) -> Vec<Table> {
     let table = |(family, it): (&Family, &Marginal)| {
         let (mechanism, cells) = (plan.mechanism(family, it).unwrap(), plan.cells(family, it));
         let (least, most) = (mechanism.widest().threshold + 1, 3_000_000 / cells.max(1) + 500);
-        let shown = (0..cells.min(4_000))
-            .filter_map(|cell| (rng.u8(0..12) > 0).then(|| (cell, least + rng.u64(0..most))));
-        Table::drawn(mechanism.clone(), shown.collect())
+        let mut shown = Vec::new();
+        for cell in 0..cells.min(4_000) {
+            if rng.u8(0..12) > 0 {
+                shown.push((cell, least + rng.u64(0..most)));
+            }
+        }
+        Table::drawn(mechanism, shown)
     };
     plan.marginals().map(table).collect()
 }
