@@ -67,12 +67,12 @@ pub fn infer(paths: &[PathBuf], home: &TimeZone) -> Result<Vec<Proposal>> {
     Ok(drafts.iter().map(|it| it.propose(&common, home)).collect())
 }
 
-/// A table that has no mapping, in whichever way it is written.
+/// A table that has no mapping, in whichever way it is written; it can be read as long as `stores` lives.
 ///
 /// # Errors
 /// As [`infer`].
-pub fn open(path: &Path) -> Result<SourceFile> {
-    let object = object(&Stores::new()?, path)?;
+pub fn open(stores: &Stores, path: &Path) -> Result<SourceFile> {
+    let object = object(stores, path)?;
     as_texts(path, &object, &Written::of(&object, path)?, &TimeZone::UTC)
 }
 

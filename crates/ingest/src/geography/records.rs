@@ -8,6 +8,7 @@ use error::{Code, Error, Result};
 use crate::infer::open;
 use crate::rows::{each_as_texts, text_of};
 use crate::shapes::{Feature, Features};
+use crate::store::Stores;
 
 /// Calls `take` with the names of the columns and the values of each record, and with its feature if it has a shape.
 pub fn each(
@@ -25,7 +26,8 @@ pub fn each(
             take(&names, &values, Some(feature))
         });
     }
-    each_as_texts(&open(path)?, |names, columns, rows| {
+    let stores = Stores::new()?;
+    each_as_texts(&open(&stores, path)?, |names, columns, rows| {
         for (row, number, refusal) in rows {
             if *refusal == Some(crate::reason::Reason::MalformedRow) {
                 return Err(Error::input(

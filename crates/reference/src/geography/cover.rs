@@ -120,7 +120,7 @@ mod tests {
             assert_eq!(Hexagons::new(first), Err(HexagonError::Resolutions), "{first:?}");
         }
         let too_many = HexagonError::TooMany { resolution: 12, most: SECTORS_MAX };
-        assert_eq!(around((40.4, -3.7), 500_000.0, &[12]).err(), Some(too_many));
+        assert_eq!(around((40.4, -3.7), 500_000.0, &[12, 7]).err(), Some(too_many));
         assert_eq!(around((-17.0, 179.98), 1_000.0, &[7]).err(), Some(HexagonError::Antimeridian));
     }
 }
