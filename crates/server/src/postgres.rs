@@ -78,7 +78,7 @@ pub async fn run(port: Port, stop: impl Future<Output = ()> + Send) -> io::Resul
         async move {
             let tls = server.tls.as_ref().map(Tls::acceptor);
             if let Ok(handlers) = server.handlers(&visitor) {
-                serve((socket, visitor, server.service), tls, handlers, stopping).await;
+                Box::pin(serve((socket, visitor, server.service), tls, handlers, stopping)).await;
             }
         }
     })
