@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use proc_macro2::{Delimiter, TokenStream, TokenTree};
+use proc_macro2::{Delimiter, Spacing, TokenStream, TokenTree};
 
 type Module = Vec<String>;
 
@@ -18,7 +18,9 @@ fn paths(tokens: TokenStream, prefix: &[String], mut offered: bool, found: &mut 
         let word = if let TokenTree::Group(_) = token { String::new() } else { token.to_string() };
         offered |= last == "pub" && word == "use";
         match token {
-            TokenTree::Punct(it) if it.as_char() == ':' => goes_on = true,
+            TokenTree::Punct(it) if word == ":" && (it.spacing() == Spacing::Joint || last == ":") => {
+                goes_on = true;
+            }
             TokenTree::Group(it) if goes_on && it.delimiter() == Delimiter::Brace => {
                 paths(it.stream(), &std::mem::take(&mut path), offered, found);
             }

@@ -81,9 +81,9 @@ pub fn write(
         Text::Pyramid => include_str!("../templates/texts/pyramid.md"),
         Text::Atrs => return atrs::record(policy, &slots),
     };
-    let renderer = pages::renderer(&[("text.md", template)]);
+    let renderer = pages::renderer(&[("text", template)]);
     let text =
-        renderer.and_then(|it| it.get_template("text.md")?.render(Value::from(Serde(&slots))));
+        renderer.and_then(|it| it.get_template("text")?.render(Value::from(Serde(&slots))));
     text.map(|it| it + "\n").map_err(|cause| Error::fault_from(Code::F20, cause))
 }
 
