@@ -109,10 +109,12 @@ impl Layout {
             any.iter().find_map(|name| names.iter().position(|it| it.join(" ") == *name))
         };
         let only = called(&COUNTS);
-        let counts: Vec<Count> = match only {
+        let mut counts: Vec<Count> = match only {
             Some(at) => vec![Count { at, year: None, gender: None, ages: None }],
             None => names.iter().enumerate().filter_map(|it| Count::of(it.0, it.1)).collect(),
         };
+        let residents = called(&["residents", "usual residents"]).filter(|_| counts.is_empty());
+        counts.extend(residents.map(|at| Count { at, year: None, gender: None, ages: None }));
         let others = || (0..names.len()).filter(|at| counts.iter().all(|it| it.at != *at));
         let has = |at: usize, any: &[&str]| names[at].iter().any(|it| any.contains(&it.as_str()));
         // Labels come before the codes that stand for them.
