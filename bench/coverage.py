@@ -16,13 +16,14 @@ import subprocess
 import tempfile
 from collections.abc import Iterable
 from pathlib import Path
+from typing import TypeAlias
 
 import numpy as np
 from numpy.typing import NDArray
 from scipy.ndimage import gaussian_filter
 
-Array = NDArray[np.float64]
-Numbers = NDArray[np.intp]
+Array: TypeAlias = NDArray[np.float64]
+Numbers: TypeAlias = NDArray[np.intp]
 
 EAST, NORTH, SIDE, PIXEL, PEOPLE = 380_000, 394_000, 8_000, 100, 50_000
 PIXELS = SIDE // PIXEL
