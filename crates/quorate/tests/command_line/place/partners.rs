@@ -105,7 +105,7 @@ fn the_nightly_run_releases_a_partners_zones_once_under_the_default_policy() {
     world.keep_everything();
     world.edit("data/policy/policy.toml", "coverage = []", "coverage = [\"M\"]");
     // The run reads the machine's clock.
-    let month = jiff::ZonedDateTime::now().date().first_of_month() - 2.months();
+    let month = jiff::Timestamp::now().in_tz("Europe/London").unwrap().date().first_of_month() - 2.months();
     let (period, config) = (month.strftime("%Y-%m").to_string(), world.path("data/quorate.toml"));
     world.agree("shop", "questions = false\nshare = \"1\"");
     world.edit("data/agreements/shop.toml", "products = []", "products = [\"zone_visitors\"]");
