@@ -21,6 +21,11 @@ const STEPS: &[Step] = &[
         command: "run --locked --quiet --profile measure --package quorate-privacy --features seeded-entropy --example gate_frequency",
     },
     Step {
+        name: "large-groups",
+        title: "Complementary suppression of the residents of the whole country",
+        command: "test --locked --quiet --workspace --lib -- --ignored large_groups_are_published",
+    },
+    Step {
         name: "cases",
         title: "All cases of the tests of which the quick check runs a sample",
         command: "--config env.QUORATE_ALL_CASES='1' xtask check",

@@ -106,6 +106,13 @@ impl<'all> LeftAlone<'all> {
             let guarded: Vec<usize> =
                 (0..self.members.len()).filter(|it| self.is_guarded[*it]).collect();
             let withdrawn = settled(&guarded, must_go.clone())?;
+            // The kernel may take a total for the sake of cells below it. Those go first, and it decides again.
+            let (chosen, before) = (withdrawn.0.difference(&must_go), must_go.len());
+            let finer: Vec<CellId> = chosen.flat_map(|it| self.below_top(*it)).collect();
+            must_go.extend(finer.into_iter().filter(|it| all.people(*it).is_some()));
+            if must_go.len() > before {
+                continue;
+            }
             let shown = variances(all, self.sums, &withdrawn.0);
             let audit = Audit::new(self.sums, (&shown, self.measured), all.judge.floor)?;
             let found = self.review(&audit, &shown, &non_nested::telling(all, &withdrawn.0));
@@ -115,6 +122,24 @@ impl<'all> LeftAlone<'all> {
             }
             must_go.extend(found.into_iter().flatten());
         }
+    }
+
+    /// The cells below one that is a part of no guarded sum, as far as guarded sums lead.
+    fn below_top(&self, top: CellId) -> Vec<CellId> {
+        let guarded = |cell: usize| self.around[cell].iter().filter(|it| self.is_guarded[**it]);
+        let parts = |at: &usize, of: usize| {
+            self.members[*at].split_last().filter(|it| *it.0 == of).map(|it| it.1)
+        };
+        let top = self.sums.at(top);
+        if guarded(top).any(|at| parts(at, top).is_none()) {
+            return Vec::new();
+        }
+        let (mut below, mut next) = (BTreeSet::new(), vec![top]);
+        while let Some(cell) = next.pop() {
+            let own = guarded(cell).filter_map(|at| parts(at, cell)).flatten().copied();
+            next.extend(own.filter(|it| below.insert(*it)));
+        }
+        below.into_iter().map(|it| self.sums.cells[it]).collect()
     }
 
     /// Guards each nested sum whose total is hidden or whose remainder is precise; says whether there was one.

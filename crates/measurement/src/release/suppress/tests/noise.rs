@@ -5,6 +5,10 @@ use privacy::Rho;
 use super::products::plans;
 use super::*;
 
+/// The noise of the tables at fixed prices, and about what a new policy gives them at 27 million people.
+const FIXED: [u64; 11] = [8, 14, 12, 18, 22, 32, 35, 41, 41, 50, 71];
+const ALLOCATED: [u64; 11] = [16, 70, 55, 90, 50, 46, 50, 84, 80, 80, 119];
+
 /// Residents of real sectors, as many as their postcodes suggest, in the default tables.
 struct World {
     plan: PrivatePlan,
@@ -15,14 +19,9 @@ struct World {
 }
 
 impl World {
-    /// Each table costs `1 / cheaper` of its fixed price.
-    fn new(coverage: &[&str], cheaper: u64, seed: u64) -> Self {
+    /// The tables have these standard deviations, in the order of the policy.
+    fn new(coverage: &[&str], sigmas: [u64; 11], seed: u64) -> Self {
         let mut plan = plans(coverage).into_iter().find(|it| it.view == View::Subscriber).unwrap();
-        for table in &mut plan.families[0].marginals {
-            table.rho = Rho::from_nano(table.rho.nano() / cheaper).unwrap();
-        }
-        let sigmas = std::env::var("SIGMAS").unwrap_or_default();
-        let sigmas = sigmas.split(',').filter_map(|it| it.parse::<u64>().ok());
         for (table, sigma) in plan.families[0].marginals.iter_mut().zip(sigmas) {
             table.rho = Rho::from_nano(500_000_000 / sigma.pow(2)).unwrap();
         }
@@ -141,7 +140,7 @@ impl World {
 
 #[test]
 fn the_audit_finds_the_errors_of_least_squares_and_never_more() {
-    let world = World::new(&["WN"], 1, 0);
+    let world = World::new(&["WN"], FIXED, 0);
     let (index, error) = (CellIndex::new(&world.plan), world.attacker(&world.drawn));
     let kept: Vec<bool> = index.tables.iter().map(|it| !it.0.is_non_nested(it.1)).collect();
     let partitions: Vec<_> = index.partitions().into_iter().chain(beside(&index, &kept)).collect();
@@ -170,22 +169,19 @@ fn the_audit_finds_the_errors_of_least_squares_and_never_more() {
 
 #[test]
 fn no_small_group_is_estimated_with_less_noise_than_the_floor() {
-    let mut left_alone = 0;
-    for (area, cheaper) in
-        [("WN", 1), ("HX", 1), ("BL", 1), ("HX", 3), ("SM", 2), ("LU", 5), ("IG", 4)]
-    {
-        let world = World::new(&[area], cheaper, cheaper);
+    let (mut left_alone, mut broken) = (0, 0);
+    let worlds = ["WN", "HX", "BL", "LU", "HS"].map(|area| {
+        [FIXED, FIXED.map(|it| 2 * it), ALLOCATED].map(|it| (area, World::new(&[area], it, 1)))
+    });
+    for (area, world) in worlds.into_iter().flatten() {
         let (shown, printed) = world.released(Subtraction::RangeOrNoise);
         let least = world.least_of_small(&shown);
         assert!(printed.is_none_or(|it| it >= 50.0), "{area}: {printed:?} is printed");
         assert!(least >= printed.unwrap_or(50.0), "{area}: {least}, and {printed:?} is printed");
         left_alone += usize::from(least < 1_000.0);
-        assert!(
-            cheaper > 1 || world.least_of_small(&world.drawn) < 50.0,
-            "{area} needs no suppression"
-        );
+        broken += usize::from(world.least_of_small(&world.drawn) < 50.0);
     }
-    assert!(left_alone > 0, "no small group was left to its noise");
+    assert!(left_alone > 0 && broken > 0, "{left_alone} worlds rely on noise, {broken} on hiding");
 }
 
 #[test]
@@ -225,9 +221,8 @@ fn a_part_stays_beside_its_total_if_another_part_has_a_quorum() {
 }
 
 /// Regions, areas and large authorities are published, and nearly all large districts.
-#[expect(clippy::print_stderr, reason = "the slow check records the figures")]
-fn check_large_groups(coverage: &[&str], cheaper: u64) {
-    let world = World::new(coverage, cheaper, 0);
+fn check_large_groups(coverage: &[&str]) {
+    let world = World::new(coverage, ALLOCATED, 0);
     let (shown, _) = world.released(Subtraction::RangeOrNoise);
     let hidden = |name: &str, from: u32| {
         let at = world.plan.marginals().position(|it| it.1.name == name).unwrap();
@@ -237,19 +232,18 @@ fn check_large_groups(coverage: &[&str], cheaper: u64) {
     let found = [("region", 5_000), ("area", 5_000), ("lad", 5_000), ("district", 1_000)]
         .map(|it| hidden(it.0, it.1));
     let losses = world.losses(&shown);
-    let told = format!("{cheaper}: {found:?} are hidden; withdrawn: {losses:.3?}");
-    eprintln!("{told} {:?}", world.drawn.iter().zip(&shown).zip(&world.counts).map(|((one, other), counts)| [one, other].map(|it| 1_000 * it.cells.iter().map(|it| u64::from(counts[narrow(it.0)])).sum::<u64>() / counts.iter().map(|it| u64::from(*it)).sum::<u64>())).collect::<Vec<_>>());
+    let told = format!("{found:?} are hidden; withdrawn: {losses:.3?}");
     assert!(found[..3].iter().all(|it| it.0 == 0) && 100 * found[3].0 <= found[3].1, "{told}");
     assert!(losses.iter().all(|it| it.1 <= 0.03), "{told}");
 }
 
 #[test]
 fn large_groups_are_published_around_birmingham() {
-    check_large_groups(&["B", "CV", "DY", "WS", "WV"], 4);
+    check_large_groups(&["B", "CV", "DY", "WS", "WV"]);
 }
 
 #[test]
 #[ignore = "slow"]
 fn large_groups_are_published_in_the_whole_country() {
-    check_large_groups(&[], std::env::var("CHEAPER").map_or(4, |it| it.parse().unwrap()));
+    check_large_groups(&[]);
 }
