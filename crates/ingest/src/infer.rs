@@ -67,13 +67,13 @@ pub fn infer(paths: &[PathBuf], home: &TimeZone) -> Result<Vec<Proposal>> {
     Ok(drafts.iter().map(|it| it.propose(&common, home)).collect())
 }
 
-/// A table that has no mapping, in whichever way it is written; it can be read as long as `stores` lives.
+/// A table with a header and no mapping, in whichever way it is written; it can be read as long as `stores` lives.
 ///
 /// # Errors
 /// As [`infer`].
 pub fn open(stores: &Stores, path: &Path) -> Result<SourceFile> {
     let object = object(stores, path)?;
-    as_texts(path, &object, &Written::of(&object, path)?, &TimeZone::UTC)
+    as_texts(path, &object, &Written::of(&object, path)?.with_names(), &TimeZone::UTC)
 }
 
 fn object(stores: &Stores, path: &Path) -> Result<Object> {

@@ -136,6 +136,14 @@ impl Written {
         Ok(())
     }
 
+    /// The same of a table that has a header, even if its names are as full of digits as `age_16_24`.
+    pub fn with_names(mut self) -> Self {
+        for (key, _) in &mut self.keys {
+            *key = key.replace("header = false", "header = true");
+        }
+        Self { has_names: true, ..self }
+    }
+
     /// Records that the last rows are not data.
     pub fn add_footer(&mut self, rows: usize) {
         match self.keys.iter_mut().find(|it| it.0.starts_with("csv = {")) {

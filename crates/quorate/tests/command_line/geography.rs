@@ -168,7 +168,7 @@ fn offices(world: &World) -> [&'static str; 4] {
         ),
         (
             "centroids.csv",
-            "FID,LSOA21CD,GlobalID,x,y\n1,E01000001,a,383819,398052\n2,E01000002,b,386000,398052\n",
+            "FID,LSOA21CD,age_16_24,x,y\n1,E01000001,a,383819,398052\n2,E01000002,b,386000,398052\n",
         ),
         (
             "scotland.csv",
