@@ -66,7 +66,7 @@ pub fn overview(title: &str, publications: &[Publication], account: Account<'_>)
     let shapes = (!shown.is_empty()).then(|| shapes(geography, &shown));
     let outages = publications.iter().any(|it| it.sheet.has_outages()).then(|| {
         "Masts were out of service. The charts of a place mark the figures that this touches with †, and data.csv has \
-         the share of time that was lost, as `outage`."
+         the share of time that was lost in the column outage."
             .to_owned()
     });
     let period = manifests.first().map_or_else(String::new, |it| it.period.clone());

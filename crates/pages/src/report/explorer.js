@@ -198,6 +198,11 @@ function datedCards(view, of) {
   const { spot, get, key } = view;
   const [days, date, slots] = [key("day").labels, chosenDate(view), key("hour") ?? key("daypart")];
   const instant = slots ? middleOf(chosenPart()) : "13:00";
+  if (key("segment")) {
+    const cells = segment => days.map(day => ({ daypart: chosenPart(), hour: String(parseInt(instant, 10)), day, segment }));
+    const lines = key("segment").labels.map(it => [plain(it), cells(it).map(get), cells(it).map(cell => of("outage_share")?.get(cell))]).filter(it => it[1].some(Boolean));
+    return [chartPanel("lines", `Who is there, day by day in ${spot.name}`, `People at ${instant}; a blank day has no data`, days, lines, days.map(it => it.slice(8)))];
+  }
   const when = { daypart: chosenPart(), hour: String(parseInt(instant, 10)) };
   const series = days.map(day => get({ ...when, day }));
   const withBaseline = (own, labels) => {
