@@ -38,8 +38,8 @@ pub struct Demo {
     pub page: PathBuf,
     /// The code of the stadium's district.
     pub stadium: String,
-    /// The day of the match.
-    pub match_day: Option<Date>,
+    /// The day of the match, and the field that chooses its place in `daily_presence`, such as `present_in=SG5`.
+    pub match_day: Option<(Date, String)>,
     /// The zone that was drawn.
     pub zone: Option<String>,
 }
@@ -117,7 +117,7 @@ pub async fn is_open(visit: &Arc<Visit>) -> bool {
 /// The first page.
 pub fn page(visit: &Visit) -> Answer {
     let Demo { psql, stadium, match_day, zone, .. } = near(visit).ok_or_else(Refusal::not_found)?;
-    let day = match_day.map(|it| it.to_string());
+    let day = match_day.as_ref().map(|(day, place)| [day.to_string(), place.clone()]);
     Ok(Page::new(
         "demo.html",
         json!({ "psql": psql, "stadium": stadium, "day": day, "zone": zone }),

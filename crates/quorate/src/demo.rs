@@ -21,6 +21,7 @@ use engine::{Error, Instance, Kind, Result, report};
 use error::{Code, io_error};
 use ingest::IngestOptions;
 use ingest::own_zones::{self, Adding};
+use publication::dimension::Dimension;
 use publication::{Publication, Weighted};
 use reference::{Sector, Shape};
 use simulator::Truth;
@@ -37,8 +38,8 @@ use summary::Summary;
 /// The name of the zone that the demo draws.
 const ZONE: &str = "Stadium quarter";
 
-/// 2.5 km around the stadium: a few sectors.
-const ZONE_RADIUS_M: f64 = 2_500.0;
+/// 4 km around the stadium: a few sectors.
+const ZONE_RADIUS_M: f64 = 4_000.0;
 
 /// What the demo ends with.
 pub struct Shown {
@@ -94,7 +95,7 @@ fn publish(instance: &Instance, month: &Month) -> Result<(serde_json::Value, Vec
     let policy = Policy::read(instance)?;
     let products = on_calendar(&history, &policy, period);
     Output::note(&format!("{period}: releasing {} products", products.len()));
-    let outcomes = release::run(instance, &policy, &products, (period, release::How::default()))?;
+    let outcomes = release::run(instance, &policy, &products, (period, release::How::QUIETLY))?;
     Ok((loaded, outcomes.into_iter().map(|it| it.publication).collect()))
 }
 
@@ -172,13 +173,18 @@ pub fn serve(shown: Shown, port: u16, output: &Output) -> Result<()> {
     // No account with a printed password is made for other data.
     simulated.check(&instance)?;
     let twin = guests::twin(&dir, &publications)?;
+    let [district, lad] = october.stadium_places()?;
+    // The budget of a small operator buys daily figures for authorities only.
+    let daily = publications.iter().find(|it| it.manifest.product == "daily_presence");
+    let is_by_district = daily.is_some_and(|it| it.sheet.keys.contains(&Dimension::PresentIn));
+    let crowd = if is_by_district { format!("present_in={district}") } else { format!("present_lad={lad}") };
     let demo = portal::Demo {
         simulated,
         password: guests::invite(&instance, &publications)?,
         psql: None,
         page,
-        stadium: october.stadium_district()?,
-        match_day: october.match_day(),
+        stadium: district,
+        match_day: october.match_day().filter(|_| daily.is_some()).map(|day| (day, crowd)),
         zone: own_zones::list(&instance)?.into_iter().map(|it| it.name).find(|it| it == ZONE),
     };
     Serve::of_demo(demo, port, twin).run(&instance.root, output)

@@ -5,7 +5,7 @@ use std::path::Path;
 use access::{Agreements, Draft, Licence, NewUser, Organisation, Role, generate_password};
 use clap::{Args, Subcommand, ValueEnum};
 use engine::policy::Policy;
-use engine::run::{lives, of_access, read_ledger};
+use engine::run::{Life, lives, of_access, read_ledger};
 use engine::{Clock, Error, Instance, Result, SystemClock};
 use error::Code;
 use jiff::ToSpan;
@@ -145,7 +145,7 @@ impl Add {
     }
 
     fn draft(&self, instance: &Instance, policy: &Policy) -> Result<Draft> {
-        let published = lives(&*read_ledger(instance)?).into_iter().filter(|it| it.is_readable());
+        let published = lives(&*read_ledger(instance)?).into_iter().filter(Life::is_readable);
         let from = self.from.clone().or_else(|| published.map(|it| it.period).max());
         let from = from.unwrap_or_else(|| current_period(instance).to_string());
         let expires = self.expires.unwrap_or_else(|| local_day(instance).saturating_add(1.year()));

@@ -176,7 +176,7 @@ impl Release {
                     None => on_calendar(&*read_ledger(&instance)?, &policy, period),
                 };
                 let how =
-                    How { correction: arguments.reason.as_deref(), partial: arguments.partial };
+                    How { correction: arguments.reason.as_deref(), partial: arguments.partial, is_quiet: false };
                 let partner = arguments.partner.as_deref();
                 let mut outcomes = Vec::new();
                 if partner.is_none() {
@@ -318,6 +318,13 @@ pub struct How<'how> {
     correction: Option<&'how str>,
     /// Whether a month may have fewer days than the policy asks for.
     partial: bool,
+    /// Whether notes are left unsaid; the pages of each release have its caveats.
+    is_quiet: bool,
+}
+
+impl How<'_> {
+    /// As usual, without notes.
+    pub const QUIETLY: Self = Self { correction: None, partial: false, is_quiet: true };
 }
 
 /// What whoever ran a release is told: of a held one, nothing that was measured.
@@ -346,8 +353,13 @@ pub fn run(
     products: &[&str],
     (period, how): (Period, How<'_>),
 ) -> Result<Vec<Outcome>> {
+    let say = |text: &str| {
+        if !how.is_quiet {
+            Output::note(text);
+        }
+    };
     if policy.approval == Approval::None {
-        Output::note("no officer has to approve releases: approval = \"none\" in policy.toml");
+        say("no officer has to approve releases: approval = \"none\" in policy.toml");
     }
     let code_hash = code_hash()?;
     let bar = Bar::new("releasing");
@@ -375,7 +387,7 @@ pub fn run(
         };
         if let Some(cause) = outcome.as_ref().err().filter(|it| it.code() == Code::P16 && done > 0)
         {
-            Output::note(&format!("{product} was not run: {cause}"));
+            say(&format!("{product} was not run: {cause}"));
             continue;
         }
         let outcome = outcome.map_err(|cause| match done {
@@ -388,15 +400,15 @@ pub fn run(
             let tables: Vec<&str> = manifest.marginals.iter().map(|it| it.name.as_str()).collect();
             let notes = notes.chain(policy.product(product)?.unplanned(&tables));
             for note in notes.chain(hidden_sums(&outcome.publication)) {
-                Output::note(&format!("{product}: {note}"));
+                say(&format!("{product}: {note}"));
             }
             if let (None, Some(earlier)) = (&manifest.series, of_other_days(instance, manifest)?) {
-                Output::note(&format!(
+                say(&format!(
                     "{earlier} covers different days of the month; this release is a new measurement, and was charged"
                 ));
             }
             if let Some(shortfall) = shortfall.filter(|_| outcome.charged != Some(Budget::ZERO)) {
-                Output::note(&format!("warning: this measurement of {product} {shortfall}"));
+                say(&format!("warning: this measurement of {product} {shortfall}"));
             }
             let id = &manifest.id;
             Trail::of(&instance.root)
@@ -406,16 +418,16 @@ pub fn run(
         }
         if outcome.publication.manifest.series.is_some() {
             for days in spans(run.left_out(product, period)?.into_iter()) {
-                Output::note(&format!(
+                say(&format!(
                     "{product}: {days} is partial or has further files, and waits; --partial draws it"
                 ));
             }
         }
         if let Some(why) = outcome.unweighted.as_ref().filter(|_| !outcome.held) {
-            Output::note(&format!("{product}: {why}"));
+            say(&format!("{product}: {why}"));
         }
         if let Some(caveat) = outcome.publication.manifest.caveat() {
-            Output::note(&format!("{product}: {caveat}"));
+            say(&format!("{product}: {caveat}"));
         }
         outcomes.push(outcome);
     }

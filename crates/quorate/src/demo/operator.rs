@@ -17,8 +17,8 @@ use crate::output::Output;
 /// The postcode area from which the operator grows: sectors of ordinary size, two regions.
 const ORIGIN: &str = "SG";
 
-/// 8 % of the customers nearby go to the match.
-const CROWD: f64 = 0.08;
+/// 15 % of the customers nearby go to the match: the crowd of a large stadium, which stands out of the daily noise.
+const CROWD: f64 = 0.15;
 
 /// One month of raw files, with its truth.
 pub struct Month {
@@ -69,10 +69,12 @@ impl Month {
         simulator::stadium(&self.world).map_err(|cause| Error::input(Code::I60, cause.to_string()))
     }
 
-    /// The code of its district.
-    pub fn stadium_district(&self) -> Result<String> {
-        let district = Geography::built_in().districts.get(usize::from(self.stadium()?.district));
-        Ok(district.map(|it| it.code.clone()).unwrap_or_default())
+    /// The codes of its district and of its local authority.
+    pub fn stadium_places(&self) -> Result<[String; 2]> {
+        let (geography, own) = (Geography::built_in(), self.stadium()?);
+        let district = geography.districts.get(usize::from(own.district)).map(|it| it.code.clone());
+        let lad = geography.lads.get(usize::from(own.lad)).map(|it| it.code.clone());
+        Ok([district, lad].map(Option::unwrap_or_default))
     }
 
     /// The first Wednesday, if it is one of the days.

@@ -123,11 +123,12 @@ fn an_authority_reads_the_twin_and_no_release(served: &Served) {
     let fields = own.split(',').enumerate().map(|it| if it.0 == at { &planted } else { it.1 });
     fs::write(&file, text.replace(own, &fields.collect::<Vec<_>>().join(","))).unwrap();
 
+    let id = file.file_stem().unwrap().to_str().unwrap().trim_start_matches("synthetic-");
     let mut authority = entered(served, "authority");
     let page = authority.get("/products/residents?table=area").body;
     assert!(page.contains("777,777") && page.contains("Synthetic twin"), "{page}");
     assert!(!page.contains("value=\"district\"") && !page.contains("/files/"), "{page}");
-    for closed in ["/products/residents/rows.csv?table=area", "/console"] {
+    for closed in ["/products/residents/rows.csv?table=area", &format!("/files/{id}")] {
         assert_eq!(authority.get(closed).status, 403, "{closed}");
     }
     assert!(!entered(served, "buyer").get("/products/residents?table=area").body.contains("777,777"));
