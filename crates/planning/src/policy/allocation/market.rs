@@ -14,8 +14,8 @@ use crate::policy::margins::{float, whole};
 /// Prices that are tried, as parts of the budget: from 1/8192 to 1/4, each a fourth root of two above the one before.
 const STEPS: i32 = 45;
 
-/// A table gives way if less than a tenth of its people are expected in accurate cells.
-const WORTH_MEASURING: f64 = 0.1;
+/// A table gives way if less than a fifth of its people are expected in accurate cells.
+const WORTH_MEASURING: f64 = 0.2;
 
 /// A table of more cells is measured only once the operator's size is known.
 const CELLS_UNSEEN_MAX: f64 = 2e6;

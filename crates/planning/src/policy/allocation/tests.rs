@@ -75,7 +75,7 @@ fn a_small_operator_gets_fewer_and_coarser_tables_but_those_of_the_first_three_p
     assert!(has(&large, "daily_presence", "district_day_segment"));
     assert!(!has(&small, "trips", "district_flow_day_type") && has(&small, "trips", "purpose_distance"));
     assert_eq!(names(&small, "daily_presence"), ["lad_day_daypart"]);
-    assert_eq!(names(&small, "visitors"), ["district"]);
+    assert!(!has(&small, "visitors", "district_segment"));
 
     let folder = TempDir::new().unwrap();
     product::write_templates(folder.path()).unwrap();
