@@ -45,7 +45,7 @@ impl Served {
     fn of(has_census: bool) -> Self {
         let folder = TempDir::new().unwrap();
         let data = folder.path().join("data");
-        run(folder.path(), "init data", "");
+        run(folder.path(), "init data --fixed-prices", "");
         let keys = format!("keys_dir = \"{}\"", folder.path().join("keys").display());
         edit(&data.join("quorate.toml"), "numbers = { country = \"GB\" }", &keys);
         // A budget so large that 200 people are always published.
