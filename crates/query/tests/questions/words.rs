@@ -80,6 +80,7 @@ fn everything_that_is_said_to_an_operator_elsewhere_is_about_its_own_places() {
             // What is in scripts and styles is not read by people.
             let text = text.split("<style>").next().unwrap_or_default().to_owned()
                 + text.split("<body>").nth(1).unwrap_or_default();
+            let text = text.split("<script>").next().unwrap_or_default().to_owned();
             assert_own(&file.path().display().to_string(), &text);
         }
         let page = fs::read_to_string(released.path.join("report.html")).unwrap();
