@@ -69,7 +69,7 @@ pub fn csv(codes: &Codes, sheet: &Sheet) -> Result<Option<Vec<u8>>> {
                     let [value, lo, hi] =
                         [people.value, people.lo, people.hi].map(|it| it.to_string());
                     [
-                        unit.to_owned(),
+                        codes.levels().own(unit).into_owned(),
                         for_sheet(label).into_owned(),
                         value,
                         lo,
