@@ -37,7 +37,7 @@
   }
 
   function columns(points, count, top, widest) {
-    const step = Math.min(0.76 / count, 0.4, widest), middle = it => it.at + step * (it.series - (count - 1) / 2);
+    const step = Math.min(0.76 / count, widest), middle = it => it.at + step * (it.series - (count - 1) / 2);
     const bar = { x1: it => middle(it) - step * 0.47, x2: it => middle(it) + step * 0.47, y1: 0 };
     return [
       Plot.rect(points, { ...bar, y2: "value", fill: colour, fillOpacity: 0.75 }),

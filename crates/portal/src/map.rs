@@ -23,8 +23,8 @@ const NEAREST: usize = 300;
 /// Outlines are sent in steps of a 10,000th of a degree: about 10 m.
 const STEPS: f64 = 10_000.0;
 
-/// The sectors around a zone that decide where its border is drawn.
-const BORDERING: usize = 12;
+/// A neighbour lies within a quarter of a degree, or a coastal sector would reach across the sea.
+const REACH: f64 = 0.25;
 
 /// The ends of a range; a lower bound has no upper one.
 type Range = (f64, Option<f64>);
@@ -97,17 +97,12 @@ impl Map {
             return;
         }
         let inside: Vec<Point> = own.iter().filter_map(|it| all.get(*it)).copied().collect();
-        let mut around = BTreeSet::new();
-        let mut order: Vec<usize> = (0..all.len()).collect();
-        // A large zone has its border wherever a sample of its sectors has other neighbours.
-        for point in inside.iter().step_by(inside.len().div_ceil(200).max(1)) {
-            let (away, last) = (distance(*point), BORDERING.min(all.len() - 1));
-            order.select_nth_unstable_by(last, |one, other| {
-                away(all[*one]).total_cmp(&away(all[*other]))
-            });
-            around.extend(order[..=last].iter().copied().filter(|it| !own.contains(it)));
-        }
-        let outside: Vec<Point> = around.into_iter().map(|it| all[it]).collect();
+        let others = all.iter().enumerate().filter(|it| !own.contains(&it.0));
+        let others: Vec<Point> = others.map(|it| *it.1).collect();
+        // Of a large zone, a sample of its sectors finds the same neighbours.
+        let sample = inside.iter().step_by(inside.len().div_ceil(200).max(1));
+        let around: BTreeSet<usize> = sample.flat_map(|it| neighbours(*it, &others)).collect();
+        let outside: Vec<Point> = around.into_iter().map(|it| others[it]).collect();
         self.zones
             .push(json!({ "name": zone.name, "link": link, "inside": inside, "outside": outside }));
     }
@@ -129,6 +124,20 @@ impl Map {
 fn distance((lon, lat): Point) -> impl Fn(Point) -> f64 {
     let squeeze = lat.to_radians().cos();
     move |it| ((it.0 - lon) * squeeze).powi(2) + (it.1 - lat).powi(2)
+}
+
+/// The positions of the nearest points in each of eight directions.
+fn neighbours(centre: Point, all: &[Point]) -> impl Iterator<Item = usize> + use<> {
+    let (away, mut nearest) = (distance(centre), [(REACH * REACH, None); 8]);
+    for (at, point) in all.iter().enumerate() {
+        let (east, north) = (point.0 - centre.0, point.1 - centre.1);
+        let sides = [east > 0.0, north > 0.0, east.abs() > north.abs()];
+        let best = &mut nearest[sides.into_iter().fold(0, |sum, it| 2 * sum + usize::from(it))];
+        if away(*point) < best.0 {
+            *best = (away(*point), Some(at));
+        }
+    }
+    nearest.into_iter().filter_map(|it| it.1)
 }
 
 /// The districts of a map around a point.
@@ -214,6 +223,12 @@ mod tests {
         let ends = classes(vec![0.37, 123.0, 129.0, 4_567.0, 4_599.0, 98_765.0]);
         assert_eq!(ends, vec![0.3, 120.0, 4_500.0, 98_000.0]);
         assert!(classes(Vec::new()).is_empty());
+    }
+
+    #[test]
+    fn a_far_neighbour_counts_if_it_is_alone_in_its_direction() {
+        let all = [(0.02, 0.001), (0.01, 0.001), (-0.2, 0.001), (0.001, 0.3)];
+        assert_eq!(neighbours((0.0, 0.0), &all).collect::<BTreeSet<_>>(), [1, 2].into());
     }
 
     #[test]
