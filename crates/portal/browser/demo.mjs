@@ -59,7 +59,7 @@ for (const [language, width] of [["en", 1280], ["es", 390]]) {
     await enter(authority);
     await page.locator("header").getByText(words.twin).waitFor();
     await check("trial");
-    await Promise.all([page.waitForEvent("load"), page.locator('main table a[href*="lad="]').first().click()]);
+    await Promise.all([page.waitForEvent("load"), page.locator('main table a[href*="lad="]:visible').first().click()]);
     assert.match(await page.locator(".big").first().innerText(), /\d/);
     await check("trial-place");
     await press(page, words.sample, "nav");
