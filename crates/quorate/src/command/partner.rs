@@ -2,10 +2,10 @@
 
 use std::path::Path;
 
-use access::{Agreements, Draft, Licence, NewUser, Organisation, Role, generate_password};
+use access::{Agreements, Draft, Licence, NewUser, Organisation, Role, Share, generate_password};
 use clap::{Args, Subcommand, ValueEnum};
 use engine::policy::Policy;
-use engine::run::{Life, lives, of_access, read_ledger};
+use engine::run::{Life, Places, lives, of_access, read_ledger};
 use engine::{Clock, Error, Instance, Result, SystemClock};
 use error::Code;
 use jiff::ToSpan;
@@ -154,6 +154,8 @@ impl Add {
         } else {
             self.products.clone()
         };
+        self.questions.as_deref().map(Share::parse).transpose().map_err(of_access)?;
+        Places::new(&policy.geography, &self.areas).map_err(|it| it.remedy("correct --areas"))?;
         let licence = self.licence.clone().zip(self.licence_url.clone());
         Ok(Draft {
             products,
