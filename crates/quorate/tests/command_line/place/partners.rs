@@ -1,8 +1,5 @@
 //! The releases of partners' own zones.
 
-use engine::Instance;
-use engine::policy::Policy;
-use engine::run::{Partner, Party, Program, Run};
 use jiff::ToSpan;
 
 use super::{BTreeMap, World, check, date, fs, load, night, release, world};
@@ -80,9 +77,6 @@ fn a_partner_pays_for_the_release_of_its_zones_and_nobody_else_sees_it() {
     assert_eq!(fs::read_dir(world.path("data/releases")).unwrap().count(), 1);
     refused(&["zones", "remove", "arndale"], "P40");
 
-    let instance = Instance::open(&world.path("data")).unwrap();
-    let policy = Policy::read(&instance).unwrap();
-    let run = Run::new(&instance, &policy, Program { name: "test", digest: "" }).unwrap();
     for (name, zones) in
         [("shop", "arndale harbour"), ("bank", "briggate harbour"), ("town", "harbour")]
     {
@@ -90,11 +84,13 @@ fn a_partner_pays_for_the_release_of_its_zones_and_nobody_else_sees_it() {
         let told = world.data(&["query", "--as", name, "--released", sql]).to_string();
         let seen = ["arndale", "briggate", "harbour"].into_iter().filter(|it| told.contains(it));
         assert_eq!(seen.collect::<Vec<_>>().join(" "), zones);
-        let partner =
-            Partner::of(&instance, &policy, Party::buyer(access::Name::new(name).unwrap()))
-                .unwrap();
-        assert_eq!(run.offered(&partner).unwrap().iter().any(|it| it.id == id), name == "shop");
-        assert_eq!(run.download_file(&partner, id, "data.csv").is_ok(), name == "shop");
+        let licence = ["--licence", "own", "--licence-url", "https://example.org"];
+        let export = [&["release", "export", id, "--to", name, "--for", name][..], &licence].concat();
+        if name == "shop" {
+            world.data(&export);
+        } else {
+            refused(&export, "I64");
+        }
     }
 }
 
