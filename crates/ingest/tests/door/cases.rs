@@ -21,7 +21,9 @@ fn load_into(world: &World, case: &str) -> Result<IngestReport> {
 }
 
 fn load(case: &str) -> Result<IngestReport> {
-    load_into(&World::new(), case)
+    let mut world = World::new();
+    world.instance.config.memory = 2_000_000_000;
+    load_into(&world, case)
 }
 
 /// Copies a folder, as written now.

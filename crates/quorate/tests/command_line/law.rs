@@ -44,7 +44,7 @@ fn each_mistake_breaks_its_own_rule() {
     world.edit(POLICY, "[caps]", &format!("{}[caps]", shown.next().unwrap()));
     world.agree("uni", &format!("questions = false\n{}", shown.next().unwrap()));
     world.edit(POLICY, "approval = \"none\"", "approval = \"officers\"");
-    world.edit("data/quorate.toml", "memory =", "synthetic = true\nmemory =");
+    world.edit("data/quorate.toml", "# memory =", "synthetic = true\n# memory =");
     found(&world);
     assert_eq!(broken(&world), "");
     for (file, from, to, expected) in [
