@@ -119,8 +119,9 @@ for (const width of [390, 1280]) {
   await step(`${width} px: flows`, async () => {
     await press(page, "Flows", "nav");
     await press(page, "Trips between local authorities");
-    const between = rowsOf(`trips-${month}`).filter(it => it.level === "flow" && it.origin_lad !== it.destination_lad && Number(it.rows_weighted));
-    await answers(page, between.reduce((one, other) => Number(other.rows_weighted) > Number(one.rows_weighted) ? other : one), "rows");
+    const pairs = rowsOf(`trips-${month}`).filter(it => it.level === "flow" && Number(it.people_weighted));
+    const measure = pairs.every(it => Number(it.rows_weighted)) ? "rows" : "people", size = it => Number(it[`${measure}_weighted`]);
+    await answers(page, pairs.filter(it => it.origin_lad !== it.destination_lad).reduce((one, other) => size(other) > size(one) ? other : one), measure);
     const tables = await check("flows");
     await pansAndZooms(page, page.locator("#flows .map"));
     await page.getByLabel("Time").selectOption("16-20");

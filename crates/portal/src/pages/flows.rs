@@ -84,6 +84,22 @@ fn offers<'page>(shelf: &Shelf<'page>) -> Result<Vec<Offer<'page>>> {
     Ok(offers)
 }
 
+/// The published flows, the largest first. They are trips if every pair with people has its trips too, and else people:
+/// a ranking of the few pairs that have trips would leave out larger ones.
+fn flows(
+    table: &Table,
+    ends: (Dimension, Dimension),
+    wanted: &query::Wanted<'_>,
+) -> Result<(&'static str, Vec<Flow>)> {
+    let people = cells::pairs(table, ends, "people", wanted)?;
+    let trips = cells::pairs(table, ends, "rows", wanted)?;
+    let is_of_trips = !trips.is_empty() && trips.len() >= people.len();
+    let (measure, pairs) = if is_of_trips { ("rows", trips) } else { ("people", people) };
+    let mut flows: Vec<Flow> = pairs.into_iter().map(|(cell, to)| Flow { cell, to }).collect();
+    flows.sort_by(|one, other| other.size().total_cmp(&one.size()));
+    Ok((measure, flows))
+}
+
 fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let (visit, gazetteer, offers) = (shelf.visit, &shelf.visit.portal.gazetteer, offers(shelf)?);
     let typed = visit.field("place").trim();
@@ -106,19 +122,17 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let focus = within(offer.level);
     let (time, table, key) =
         offer.times.iter().find(|it| it.0 == visit.field("time")).unwrap_or(&offer.times[0]);
-    let is_of_trips = offer.release.product == "trips" && table.has("rows")?;
+    let at: Vec<_> = key.iter().map(|it| (*it, time.as_str())).collect();
+    let (measure, flows) = flows(table, offer.ends, &cells::wanted(&at))?;
     let cut = Cut {
         release: offer.release,
         table: table.clone(),
         by: Some(offer.ends.0),
-        measure: if is_of_trips { "rows" } else { "people" },
+        measure,
         anchor: None,
         at: key.iter().map(|it| (*it, time.clone())).collect(),
         cells: Vec::new(),
     };
-    let pairs = cells::pairs(table, offer.ends, cut.measure, &cells::wanted(&cut.fixed()))?;
-    let mut flows: Vec<Flow> = pairs.into_iter().map(|(cell, to)| Flow { cell, to }).collect();
-    flows.sort_by(|one, other| other.size().total_cmp(&one.size()));
     let touches = |it: &&Flow| focus.is_none_or(|own| it.cell.code == own || it.to == own);
     let between = flows.iter().filter(touches).filter(|it| it.cell.code != it.to);
     let drawn: Vec<&Flow> = between.take(DRAWN).collect();
