@@ -176,7 +176,7 @@ impl Release {
                     None => on_calendar(&*read_ledger(&instance)?, &policy, period),
                 };
                 let how =
-                    How { correction: arguments.reason.as_deref(), partial: arguments.partial, is_quiet: false };
+                    How { correction: arguments.reason.as_deref(), partial: arguments.partial, is_quiet: false, drops_rows: true };
                 let partner = arguments.partner.as_deref();
                 let mut outcomes = Vec::new();
                 if partner.is_none() {
@@ -320,11 +320,13 @@ pub struct How<'how> {
     partial: bool,
     /// Whether notes are left unsaid; the pages of each release have its caveats.
     is_quiet: bool,
+    /// Whether outcomes are returned without their rows, of which a month has gigabytes.
+    drops_rows: bool,
 }
 
 impl How<'_> {
     /// As usual, without notes.
-    pub const QUIETLY: Self = Self { correction: None, partial: false, is_quiet: true };
+    pub const QUIETLY: Self = Self { correction: None, partial: false, is_quiet: true, drops_rows: false };
 }
 
 /// What whoever ran a release is told: of a held one, nothing that was measured.
@@ -390,7 +392,7 @@ pub fn run(
             say(&format!("{product} was not run: {cause}"));
             continue;
         }
-        let outcome = outcome.map_err(|cause| match done {
+        let mut outcome = outcome.map_err(|cause| match done {
             0 => cause,
             _ => cause.at(format!("{product}, after {done} products were released")),
         })?;
@@ -428,6 +430,9 @@ pub fn run(
         }
         if let Some(caveat) = outcome.publication.manifest.caveat() {
             say(&format!("{product}: {caveat}"));
+        }
+        if how.drops_rows {
+            outcome.publication.sheet.rows = Vec::new();
         }
         outcomes.push(outcome);
     }
