@@ -116,10 +116,13 @@ fn release(
         let data = instance.read(&format!("releases/{}/data.csv", text("id")))?;
         let product = products.entry(text("product").to_owned()).or_default();
         product.price = product.price.max(text("rho").parse().unwrap_or_default());
-        for cell in rows(&data).map_err(|it| LabError::Engine(format!("{}: {it}", text("id"))))? {
-            let Some(people) = cell.people() else { continue };
-            product.tables.entry(cell.table).or_default().entry(cell.labels).or_default()[town]
-                .push(people);
+        let cells = rows(&data).map_err(|it| LabError::Engine(format!("{}: {it}", text("id"))))?;
+        // The sum of all cells is one more table: it is there whichever tables the month's allocation chose.
+        let all: f64 = cells.iter().filter_map(crate::engine::trial::Cell::people).sum();
+        let published =
+            cells.into_iter().filter_map(|it| Some((it.people()?, it.table, it.labels)));
+        for (people, table, labels) in published.chain([(all, String::new(), BTreeMap::new())]) {
+            product.tables.entry(table).or_default().entry(labels).or_default()[town].push(people);
         }
     }
     Ok(())

@@ -6,7 +6,7 @@ use super::planted::{MORNING_MS, PERIOD};
 use super::records::{self, AGES, MONTHS, Map, People, SECTORS};
 
 /// The people of each crowd: enough to pass the thresholds of a whole catalogue at the highest cap.
-pub(crate) const CROWD: u32 = 700;
+pub(crate) const CROWD: u32 = 1_800;
 
 /// What each crowd visits; the sites are on the lists of the default products.
 const SITES: [[&str; 2]; 4] = [
