@@ -30,6 +30,7 @@ before() {
     docs/policy.md)
         cd "$home"
         rm password-*
+        quorate init catalogue
         quorate init new --fixed-prices
         cd new
         quorate ingest ../operator/raw/customers.csv --period 2026-10
@@ -57,6 +58,8 @@ quorate() {
         printf '%s\n' 'purposes = ["transport"]' 'products = ["presence"]' 'questions = true' 'areas = []' 'share = "0.25"' \
             'expires = 2999-12-31' 'periods.from = "2026-01"' > "$2/agreements/uni-leeds.toml"
         ;;
+    # The rest of that page is about fixed prices.
+    "policy shares" | "policy add"* | "policy remove"*) command quorate --config "$home/catalogue/quorate.toml" "$@" ;;
     # A new instance has neither officers nor an impact assessment, and the check says so.
     "check law") command quorate "$@" || [ $? = 5 ] ;;
     "register cosign"*) command quorate "${@/127.0.0.1:7380/$http}" ;;
