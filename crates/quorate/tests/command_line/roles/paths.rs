@@ -86,8 +86,8 @@ const PAGES: &[(&str, &str, Need)] = &[
     ("/operations/{load}/report", "/operations/@load/report", Health),
 ];
 
-/// Routes that only lead elsewhere, or begin and end a session.
-const TURNS: &[&str] = &["/", "/language/{code}", "/sign-in/provider", "/sign-out"];
+/// Routes that only lead elsewhere, or begin and end a session. Only a demo has the last two (`portal/demo.rs`).
+const TURNS: &[&str] = &["/", "/language/{code}", "/sign-in/provider", "/sign-out", "/demo", "/demo/enter"];
 
 /// The same of the HTTP interface, which also has `/v1/query`.
 const ENDPOINTS: &[(&str, Route, Need)] = &[
@@ -126,6 +126,8 @@ const ELSEWHERE: &[&str] = &[
     "release approve",
     "release publish",
     "release withdraw",
+    // It gives the partner nothing; `place/partners.rs` tests who may read what it makes.
+    "release run",
     "thaw",
     "officer approve",
     "officer remove",
