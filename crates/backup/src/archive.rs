@@ -172,10 +172,11 @@ impl Reader {
 
 /// Tells a damaged archive from a failure of the machine.
 fn failure(act: &str, path: &Path, cause: &io::Error) -> Error {
-    if cause.kind() == ErrorKind::InvalidData {
-        damaged(path, &cause.to_string())
-    } else {
-        io_error(act, path, cause)
+    match cause.kind() {
+        ErrorKind::InvalidData | ErrorKind::UnexpectedEof => {
+            damaged(path, &format!("it is incomplete or was changed ({cause})"))
+        }
+        _ => io_error(act, path, cause),
     }
 }
 

@@ -34,8 +34,7 @@ pub fn read(path: &Path) -> Result<Option<Identity>> {
 /// The key at `path`, made when it is not there; durable before it is used.
 pub fn read_or_make(path: &Path) -> Result<Identity> {
     if !path.exists() {
-        let line = Identity::generate().and_then(|it| it.line());
-        put(path, line.map_err(|cause| Error::fault_from(Code::F07, cause))?.as_bytes())?;
+        put(path, Identity::generate().line().as_bytes())?;
     }
     read(path)?.ok_or_else(|| damaged(path))
 }

@@ -1,9 +1,10 @@
 use std::fs;
+use std::io::Read;
 use std::process::Command;
 
-use super::stream::CHUNK;
 use super::*;
 
+const CHUNK: usize = 1 << 16;
 const LENGTHS: [usize; 6] = [0, 1, CHUNK - 1, CHUNK, CHUNK + 1, 2 * CHUNK];
 
 fn plain(length: usize) -> Vec<u8> {
@@ -24,8 +25,8 @@ fn opened(file: &[u8], secret: Secret<'_>) -> Option<Vec<u8>> {
 
 #[test]
 fn only_the_same_identity_opens_a_file() {
-    let [own, other] = [(); 2].map(|()| Identity::generate().unwrap());
-    let read_again = Identity::parse(&own.line().unwrap()).unwrap();
+    let [own, other] = [(); 2].map(|()| Identity::generate());
+    let read_again = Identity::parse(&own.line()).unwrap();
     for bytes in LENGTHS.map(plain) {
         let file = locked(&bytes, &own);
         assert!(decrypt(file.as_slice(), Secret::Identity(&other)).unwrap().is_none());
@@ -35,7 +36,7 @@ fn only_the_same_identity_opens_a_file() {
 
 #[test]
 fn every_changed_dropped_or_added_byte_is_noticed() {
-    let identity = Identity::generate().unwrap();
+    let identity = Identity::generate();
     let refuses = |file: &[u8]| opened(file, Secret::Identity(&identity)).is_none();
     let file = locked(b"rows", &identity);
     for at in 0..file.len() {
@@ -63,8 +64,8 @@ fn the_reference_program_reads_our_files_and_we_read_its_files() {
     if !testkit::has("age") {
         return;
     }
-    let (folder, identity) = (tempfile::tempdir().unwrap(), Identity::generate().unwrap());
-    fs::write(folder.path().join("key"), identity.line().unwrap()).unwrap();
+    let (folder, identity) = (tempfile::tempdir().unwrap(), Identity::generate());
+    fs::write(folder.path().join("key"), identity.line()).unwrap();
     let age = |act: &str, input: &[u8]| {
         fs::write(folder.path().join("input"), input).unwrap();
         let mut age = Command::new("age");
