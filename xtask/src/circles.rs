@@ -18,7 +18,9 @@ fn paths(tokens: TokenStream, prefix: &[String], mut offered: bool, found: &mut 
         let word = if let TokenTree::Group(_) = token { String::new() } else { token.to_string() };
         offered |= last == "pub" && word == "use";
         match token {
-            TokenTree::Punct(it) if word == ":" && (it.spacing() == Spacing::Joint || last == ":") => {
+            TokenTree::Punct(it)
+                if word == ":" && (it.spacing() == Spacing::Joint || last == ":") =>
+            {
                 goes_on = true;
             }
             TokenTree::Group(it) if goes_on && it.delimiter() == Delimiter::Brace => {
@@ -48,7 +50,8 @@ fn read(folder: &Path, above: &[String], files: &mut BTreeMap<Module, Paths>) {
     for path in std::fs::read_dir(folder).unwrap().map(|it| it.unwrap().path()) {
         let name = path.file_stem().unwrap().to_string_lossy().into_owned();
         let is_root = above.is_empty() && ["lib", "main"].contains(&name.as_str());
-        let module = if is_root { Vec::new() } else { [above, std::slice::from_ref(&name)].concat() };
+        let module =
+            if is_root { Vec::new() } else { [above, std::slice::from_ref(&name)].concat() };
         if name.contains("tests") {
             continue;
         }
@@ -74,7 +77,8 @@ fn home(files: &BTreeMap<Module, Paths>, from: &Module, path: &[String]) -> Opti
             _ if files.contains_key(&child) && path.len() > 1 => module = child,
             _ if rest.len() == path.len() => return None,
             _ => {
-                let offer = files.get(&module)?.iter().find(|it| it.1 && it.0.last() == Some(first));
+                let offer =
+                    files.get(&module)?.iter().find(|it| it.1 && it.0.last() == Some(first));
                 let offer = offer.filter(|it| module != *from || it.0 != path);
                 return offer.map_or(Some(module.clone()), |it| home(files, &module, &it.0));
             }
@@ -93,7 +97,8 @@ fn circled(files: &BTreeMap<Module, Paths>) -> Vec<String> {
     let mut left: BTreeMap<&Module, _> = files.keys().map(|it| (it, imports(it))).collect();
     // What imports nothing that is left, or is imported by nothing, is in no circle.
     while let Some(free) = left.keys().copied().find(|own| {
-        !left[own].iter().any(|it| left.contains_key(it)) || !left.values().any(|it| it.contains(*own))
+        !left[own].iter().any(|it| left.contains_key(it))
+            || !left.values().any(|it| it.contains(*own))
     }) {
         left.remove(free);
     }
@@ -103,7 +108,8 @@ fn circled(files: &BTreeMap<Module, Paths>) -> Vec<String> {
 #[test]
 fn a_circle_is_found_through_groups_and_reexports() {
     let circle = |second: &str| {
-        let sources = [("", "pub use one::One;"), ("one", "use crate::{two::Two, x};"), ("two", second)];
+        let sources =
+            [("", "pub use one::One;"), ("one", "use crate::{two::Two, x};"), ("two", second)];
         let files = sources.map(|(name, text)| {
             let mut found = Paths::new();
             paths(text.parse().unwrap(), &[], false, &mut found);

@@ -62,7 +62,14 @@ impl Instance {
         new.state = Some(state);
         let mut demo = Command::new(&new.quorate);
         demo.arg("demo").arg("--dir").arg(&instance);
-        demo.args(["--subscribers", &subscribers.to_string(), "--months", "1", "--fixed-prices", "--no-serve"]);
+        demo.args([
+            "--subscribers",
+            &subscribers.to_string(),
+            "--months",
+            "1",
+            "--fixed-prices",
+            "--no-serve",
+        ]);
         new.with_keys(&mut demo);
         done(demo.stdout(Stdio::null()))?;
         Ok(new)

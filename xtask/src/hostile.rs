@@ -44,7 +44,9 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     demo.arg("demo").arg("--dir").arg(&instance).args([
         "--subscribers",
         "20000",
-        "--months", "1", "--fixed-prices",
+        "--months",
+        "1",
+        "--fixed-prices",
         "--no-serve",
     ]);
     if !demo.env("XDG_STATE_HOME", &state).stdout(Stdio::null()).status()?.success() {

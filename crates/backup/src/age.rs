@@ -8,8 +8,8 @@ mod tests;
 use std::io::{self, BufRead, ErrorKind, Write};
 use std::iter::once;
 
-pub use ::age::stream::{StreamReader as Decrypted, StreamWriter as Encrypted};
 use ::age::secrecy::ExposeSecret;
+pub use ::age::stream::{StreamReader as Decrypted, StreamWriter as Encrypted};
 use ::age::{DecryptError, Decryptor, Encryptor, Recipient, scrypt, x25519};
 use zeroize::Zeroizing;
 
@@ -33,7 +33,10 @@ pub enum Secret<'secret> {
 
 impl Identity {
     /// A new one, from the operating system's generator.
-    #[expect(deprecated, reason = "the `age` of Debian 12 opens no other kind, and the public key is never shown")]
+    #[expect(
+        deprecated,
+        reason = "the `age` of Debian 12 opens no other kind, and the public key is never shown"
+    )]
     pub fn generate() -> Self {
         Self(x25519::Identity::generate())
     }

@@ -3,13 +3,12 @@
 use std::sync::Arc;
 
 use error::{Code, Error, Result};
-use ledger::disk::{Machine, Patience, Disk};
+use jiff::{RoundMode, Timestamp, TimestampRound, Unit};
+use ledger::disk::{Disk, Machine, Patience};
 use ledger::{History, Ledger, LedgerError, Reader, Verified};
+use vault::clock::Clock;
 use vault::instance::Instance;
 use vault::keys::checkpoint_signer;
-use jiff::{RoundMode, Timestamp, TimestampRound, Unit};
-use vault::clock::Clock;
-
 
 /// Refuses an empty ledger when publications exist: its budget would start again from zero.
 ///

@@ -3,9 +3,6 @@
 //! Nothing here counts or draws. The public names are offered by [`crate::run`].
 
 pub(crate) mod acknowledged;
-pub(crate) mod own_releases;
-pub(crate) mod reason;
-pub(crate) mod party;
 pub(crate) mod agreements;
 pub(crate) mod approval;
 pub(crate) mod effect;
@@ -17,7 +14,10 @@ pub(crate) mod inbox;
 pub(crate) mod life;
 pub(crate) mod loss;
 pub(crate) mod officers;
+pub(crate) mod own_releases;
 pub(crate) mod partner;
+pub(crate) mod party;
+pub(crate) mod reason;
 pub(crate) mod receipts;
 pub(crate) mod recipients;
 pub(crate) mod register;

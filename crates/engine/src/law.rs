@@ -14,10 +14,10 @@ use ledger::{BOTH, History, Record, State};
 use publication::Publication;
 
 pub use self::accountability::TECHNIQUES;
+use crate::books::read_ledger;
 use crate::evidence::Current;
 use crate::publish;
 use crate::run::agreements;
-use crate::books::read_ledger;
 use error::Result;
 use planning::policy::{Approval, Policy};
 use planning::product;

@@ -2,8 +2,8 @@
 //!
 //! It also offers the modules of the crates below it under its own name.
 
-pub mod evidence;
 mod books;
+pub mod evidence;
 mod governance;
 pub mod law;
 pub mod publish;

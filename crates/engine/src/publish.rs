@@ -5,7 +5,6 @@
 //! command. The crate `publication` defines their contents.
 
 mod audience;
-mod tables;
 mod csvw;
 mod explorer;
 mod extension;
@@ -15,6 +14,7 @@ mod metrics;
 mod movement;
 mod page;
 mod parquet;
+mod tables;
 mod weights;
 
 pub(crate) use extension::repeat;

@@ -5,11 +5,6 @@
 //! charge is durable. Only a plan with coarse totals or a calibration is counted a second time, after its charge.
 
 mod allocation;
-mod left;
-mod recovery;
-mod release;
-mod question;
-mod product;
 mod answers;
 mod calendar;
 mod calibration;
@@ -23,12 +18,17 @@ mod foreseen;
 mod grounded;
 mod incident;
 pub(crate) mod instalments;
+mod left;
 mod look_back;
 mod outages;
 pub(crate) mod owed;
 mod own_release;
+mod product;
 pub(crate) mod published;
+mod question;
 mod ready;
+mod recovery;
+mod release;
 mod reuse;
 mod series;
 mod standing;
@@ -46,40 +46,40 @@ mod fixture;
 #[cfg(test)]
 mod weights_tests;
 
-pub use access::Use;
+pub use crate::books::{books, hold_ledger, ledger_error, read_ledger, verify_ledger};
 pub use crate::governance::acknowledged::Acknowledged;
 pub use crate::governance::agreements::{Checked, Recipient, agreements};
+pub use crate::governance::approval::{Approved, Proposal};
+pub use crate::governance::effect::{ChangedLimit, PolicyEffect};
+pub use crate::governance::freeze::{Frozen, check_open, freeze, record_freezes};
+pub use crate::governance::held::{Compared, Review};
+pub use crate::governance::inbox::Inbox;
+pub use crate::governance::life::{Life, Stage, Taken, lives};
+pub use crate::governance::loss::{give_up, go_on, lost};
+pub use crate::governance::officers::{Nominee, Roster, Seat};
+pub use crate::governance::own_releases::{OWN_PRODUCT, own_releases, releases_of_partners};
+pub use crate::governance::partner::{Months, Partner, Places};
+pub use crate::governance::party::{Party, Who, of_access};
+pub use crate::governance::recipients::{Notice, notices};
+pub use crate::governance::register::{RegisterReader, keep_witnessed, write_proofs};
+pub use crate::governance::rules::PolicyDifference;
+pub use access::Use;
 pub use allocation::{absence, priced};
 pub use answers::Answers;
-pub use crate::governance::approval::{Approved, Proposal};
 pub use calendar::{DueProducts, due_products};
 pub use clock::check_not_behind;
 pub use compare::{Comparison, compare, compare_all};
 pub use counting::Batch;
 pub use earlier::Earlier;
-pub use crate::governance::effect::{ChangedLimit, PolicyEffect};
 pub use executor::Cost;
 pub use extension::Due;
-pub use crate::governance::freeze::{Frozen, check_open, freeze, record_freezes};
-pub use crate::governance::held::{Compared, Review};
-pub use crate::governance::inbox::Inbox;
 pub use instalments::Series;
-pub use crate::governance::life::{Life, Stage, Taken, lives};
-pub use crate::governance::loss::{give_up, go_on, lost};
-pub use crate::governance::officers::{Nominee, Roster, Seat};
+pub use left::left_for_products;
 pub(crate) use owed::{charges_in_span, kept_until};
-pub use crate::governance::partner::{Months, Partner, Places};
+pub use product::{check_grounded, check_series, stands};
 pub use ready::Seen;
-pub use crate::governance::recipients::{Notice, notices};
-pub use crate::governance::register::{RegisterReader, keep_witnessed, write_proofs};
-pub use crate::governance::rules::PolicyDifference;
 pub use standing::Standing;
 pub use zones::measurement_of;
-pub use crate::books::{read_ledger, hold_ledger, books, verify_ledger, ledger_error};
-pub use crate::governance::party::{Party, Who, of_access};
-pub use product::{check_series, stands, check_grounded};
-pub use left::left_for_products;
-pub use crate::governance::own_releases::{OWN_PRODUCT, own_releases, releases_of_partners};
 
 use std::sync::Arc;
 use std::time::Instant;
@@ -91,10 +91,10 @@ use publication::Publication;
 
 use error::Result;
 use planning::policy::Policy;
+use vault::Vault;
 use vault::clock::{Clock, SystemClock};
 use vault::instance::Instance;
 use vault::lock::Reading;
-use vault::Vault;
 
 /// The program that runs a release.
 #[derive(Clone, Copy, Debug)]
@@ -208,6 +208,4 @@ impl<'run> Run<'run> {
     pub(crate) fn now(&self) -> String {
         crate::books::minute(self.clock).to_string()
     }
-
 }
-

@@ -82,8 +82,7 @@ pub fn write(
         Text::Atrs => return atrs::record(policy, &slots),
     };
     let renderer = pages::renderer(&[("text", template)]);
-    let text =
-        renderer.and_then(|it| it.get_template("text")?.render(Value::from(Serde(&slots))));
+    let text = renderer.and_then(|it| it.get_template("text")?.render(Value::from(Serde(&slots))));
     text.map(|it| it + "\n").map_err(|cause| Error::fault_from(Code::F20, cause))
 }
 

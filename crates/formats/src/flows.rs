@@ -8,7 +8,9 @@ mod square;
 use std::collections::{BTreeMap, BTreeSet};
 
 use publication::dimension::{self, Dimension};
-use publication::{ALL, HIDDEN, MISSING, Manifest, Measure, OTHER, Publication, Row, Sheet, Weighted};
+use publication::{
+    ALL, HIDDEN, MISSING, Manifest, Measure, OTHER, Publication, Row, Sheet, Weighted,
+};
 use reference::Geography;
 
 use crate::error::Result;
@@ -216,8 +218,7 @@ fn zones(
     }
     codes.retain(|it| ![ALL, OTHER, ""].contains(it));
     let zone = |(code, at): (&str, i32)| {
-        let number =
-            level.and_then(|it| i32::try_from(land.position(it, code)? + 1).ok());
+        let number = level.and_then(|it| i32::try_from(land.position(it, code)? + 1).ok());
         let name = level.and_then(|it| land.name_of(it, code)).unwrap_or(code);
         Zone { number: number.unwrap_or(at), code: code.to_owned(), name: name.to_owned() }
     };

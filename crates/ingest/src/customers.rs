@@ -25,7 +25,7 @@ use crate::mapping::Mapping;
 use crate::objectors::Objectors;
 use crate::people::{Changes, Target};
 use crate::postcodes::Postcodes;
-use crate::pseudonym::{Pseudonymiser, mark_of_account, mark_of_user, Mark};
+use crate::pseudonym::{Mark, Pseudonymiser, mark_of_account, mark_of_user};
 use crate::reason::Reason;
 use crate::register::{ALWAYS, Register, Status, Tenure};
 use crate::rows::{Chunk, flag_of, text_of, value_of};

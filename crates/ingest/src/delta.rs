@@ -21,8 +21,8 @@ use error::Code;
 use object_store::path::Path as Key;
 use roaring::RoaringTreemap;
 
-use crate::store::{Beside, Listed, Place, Stores};
 use crate::store::logged::{History, Logged};
+use crate::store::{Beside, Listed, Place, Stores};
 use error::{Error, Result};
 
 pub use due::{Due, due};

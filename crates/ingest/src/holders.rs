@@ -11,7 +11,7 @@ use arrow::array::{UInt32Array, UInt64Array};
 use arrow::datatypes::DataType;
 
 use crate::calendar::DaySet;
-use crate::pseudonym::{Pseudonymiser, Mark};
+use crate::pseudonym::{Mark, Pseudonymiser};
 use engine::keys::TableKeys;
 use engine::vault::batch::Batch;
 use engine::vault::manifest::Stored;

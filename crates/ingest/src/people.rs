@@ -284,7 +284,12 @@ pub fn tokens(people: &[Table]) -> Result<Vec<u32>> {
     Ok(tokens)
 }
 
-fn write(writer: &mut TableWriter, mut fresh: Vec<(u128, Attributes)>, first: u32, kind: &DataType) -> Result<()> {
+fn write(
+    writer: &mut TableWriter,
+    mut fresh: Vec<(u128, Attributes)>,
+    first: u32,
+    kind: &DataType,
+) -> Result<()> {
     fresh.sort_unstable_by_key(|it| it.0);
     let mut next = first;
     for part in fresh.chunks(1 << 16) {

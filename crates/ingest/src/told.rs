@@ -95,7 +95,10 @@ impl Told {
                     },
                 );
                 let now: Vec<Attributes> = now.collect();
-                let all = batch.columns()[..2].iter().cloned().chain(Attributes::arrays(&now, &engine::vault::sectors::type_in(batch)));
+                let all = batch.columns()[..2]
+                    .iter()
+                    .cloned()
+                    .chain(Attributes::arrays(&now, &engine::vault::sectors::type_in(batch)));
                 // The table keeps the columns that it was written with.
                 let own = all.zip(columns()).filter(|it| batch.column_by_name(it.1.0).is_some());
                 Ok(own.map(|it| it.0).collect())

@@ -18,7 +18,10 @@ use privacy::{Budget, Strata};
 
 use crate::checkpoint::CheckpointSigner;
 use crate::disk::{Disk, Machine, Patience};
-use crate::entry::{Charge, ChargeId, Confined, Entry, Loss, PlanHash, Publication, Record, Rules, Step, Withdrawal, digest, line, Instalment, Appointment};
+use crate::entry::{
+    Appointment, Charge, ChargeId, Confined, Entry, Instalment, Loss, PlanHash, Publication,
+    Record, Rules, Step, Withdrawal, digest, line,
+};
 use crate::error::{ChargeError, LedgerError};
 use crate::history::History;
 use crate::receipts::Receipts;

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use privacy::Budget;
 
 use crate::entry::{Charge, ChargeId, Done, Limits, Rules, Step, budget};
-use crate::officers::{Officers, BOTH};
+use crate::officers::{BOTH, Officers};
 use crate::recipients::Agreed;
 
 /// The role whose approvals count.

@@ -5,10 +5,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
 use privacy::{Accountant, Budget, Strata};
 use serde::{Deserialize, Serialize};
-use base64::prelude::BASE64_STANDARD;
-use base64::Engine;
 
 use crate::receipts::Receipts;
 use crate::recipients::{Agreed, Correction, Download};

@@ -29,10 +29,13 @@ mod verify;
 pub use charge::{ChargeRequest, Ledger, Receipt, WrongPlan};
 pub use checkpoint::{Checkpoint, CheckpointError, CheckpointSigner, CheckpointVerifier};
 pub use decisions::Decisions;
-pub use entry::{Charge, ChargeId, Confined, Done, Entry, Limits, Loss, Paid, PlanHash, Publication, Record, Restoration, Rules, Step, Withdrawal, Appointment, Change, Instalment};
+pub use entry::{
+    Appointment, Change, Charge, ChargeId, Confined, Done, Entry, Instalment, Limits, Loss, Paid,
+    PlanHash, Publication, Record, Restoration, Rules, Step, Withdrawal,
+};
 pub use error::{ChargeError, LedgerError};
 pub use history::{Charged, History, State};
-pub use officers::{Nomination, Officers, WAIT_DAYS, BOTH};
+pub use officers::{BOTH, Nomination, Officers, WAIT_DAYS};
 pub use proof::{ConsistencyProof, InclusionProof, ProofError};
 pub use reader::Reader;
 pub use receipts::{ReceiptBatch, ReceiptPath, Receipts};

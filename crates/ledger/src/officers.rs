@@ -16,7 +16,7 @@ use ed25519_dalek::{Signature, VerifyingKey};
 use jiff::{SignedDuration, Timestamp};
 use serde::Serialize;
 
-use crate::entry::{Entry, Step, Appointment, Change};
+use crate::entry::{Appointment, Change, Entry, Step};
 
 /// 14 days: longer than most holidays, and short enough to keep a monthly release.
 pub const WAIT_DAYS: i64 = 14;

@@ -46,8 +46,8 @@ use bound_and_count::{Whom, fitting};
 pub(crate) use bounded::Bounded;
 pub(crate) use counters::{Counters, Counts, QualityCounts};
 pub use homes::homes_for_next_month;
-pub use ranges::{count_all_on, count_on, count_range};
 use month::Derivation;
+pub use ranges::{count_all_on, count_on, count_range};
 use recall::Use;
 pub use settings::Counting;
 use settings::Settings;
@@ -217,11 +217,14 @@ pub fn count_with(
         check(&settings.sources.paths.iter().map(PathBuf::as_path).collect::<Vec<_>>())?;
         only(pass((settings, &[key]), snapshot, (effort, begun), shelf)?)
     };
-    let recalling = Derivation::of(plan).is_kept().then(|| Settings::recalling((plan, counting), snapshot));
-    let recalling = recalling.transpose()?.filter(|it| it.derived.len() == 1 && counting != Counting::Thinning);
+    let recalling =
+        Derivation::of(plan).is_kept().then(|| Settings::recalling((plan, counting), snapshot));
+    let recalling =
+        recalling.transpose()?.filter(|it| it.derived.len() == 1 && counting != Counting::Thinning);
     if let Some(recalling) = &recalling {
         // A cohort has days of its own.
-        let of_cohort = recalling.counts.iter().flat_map(|it| &it.cohorts).any(|it| it.0.derived.is_some());
+        let of_cohort =
+            recalling.counts.iter().flat_map(|it| &it.cohorts).any(|it| it.0.derived.is_some());
         let asked = if of_cohort { Vec::new() } else { inputs::days_asked(plan)? };
         if let Ok(sealed) = count(recalling, Some(Use::Read(shelf, &asked))) {
             return Ok(sealed);

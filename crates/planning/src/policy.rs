@@ -42,13 +42,13 @@ use reference::{Geography, OwnZone, SiteList};
 
 use crate::plan::{BiasAtMost, Family, Marginal, PrivatePlan};
 use crate::product::{self, Product};
-pub use claim::{Claim, Importance};
 pub use allocation::{Facts, Known, Shown, Size};
 pub use calendar::{Calendar, calendar_of};
 pub use calendar::{Every, MONTHS, Schedule, month_name};
 pub use changes::{Approval, ChangedValue, EvidenceRule, PolicyText};
 pub use changes::{differences, keep, kept};
 pub use choice::Draft;
+pub use claim::{Claim, Importance};
 use error::{Error, Result, io_error};
 pub use explain::{at, explain, times};
 pub use fit::Fitted;

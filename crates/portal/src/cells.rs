@@ -18,7 +18,6 @@ const PEOPLE: &str = "people";
 
 const STATUS: &str = "status";
 
-
 /// Shares from 0 to 1, which pages show as percentages.
 const PERCENTAGES: [&str; 2] = ["reach", "composition"];
 

@@ -33,7 +33,8 @@ pub async fn reading<T: Send + 'static>(
     let (reader, service, own) = (visit.reader()?, visit.portal.service, Arc::clone(visit));
     let reads = (visit.login()?, Act::Released);
     if visit.portal.options.twin.is_some()
-        && let Some((products, partner)) = service.acting(reads, move |run| twin::on_trial(&own, run)).await?
+        && let Some((products, partner)) =
+            service.acting(reads, move |run| twin::on_trial(&own, run)).await?
     {
         let source = Source { products, partner, notices: Vec::new(), is_recorded: false };
         let visit = Arc::clone(visit);

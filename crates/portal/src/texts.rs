@@ -7,10 +7,10 @@ use std::sync::Arc;
 
 use engine::{Error, Result};
 use error::Code;
-use publication::dimension::Dimension;
-use reference::{Level, Levels, System};
 use minijinja::value::{Kwargs, Serde, merge_maps};
 use minijinja::{Environment, ErrorKind, HtmlEscape, Value};
+use publication::dimension::Dimension;
+use reference::{Level, Levels, System};
 
 /// The code and the texts of each language; the first is the default.
 const TEXTS: [(&str, &str); 2] =
@@ -54,7 +54,8 @@ impl Languages {
     /// A fault when one is invalid, which the tests rule out.
     pub fn read(levels: &Levels) -> Result<Self> {
         let [default, others @ ..] = TEXTS;
-        let others = others.into_iter().map(|it| Language::read(it, levels)).collect::<Result<_>>()?;
+        let others =
+            others.into_iter().map(|it| Language::read(it, levels)).collect::<Result<_>>()?;
         Ok(Self { default: Language::read(default, levels)?, others })
     }
 
@@ -136,15 +137,22 @@ impl Texts {
     /// The same with a geography's own words for its levels, in the names of columns and in what products are about.
     fn with_levels(mut self, levels: &Levels) -> Self {
         let roles = Levels::default();
-        for level in Level::ALL.into_iter().filter(|it| levels.system() != System::Postcodes && levels.label(*it) != roles.label(*it)) {
+        for level in Level::ALL.into_iter().filter(|it| {
+            levels.system() != System::Postcodes && levels.label(*it) != roles.label(*it)
+        }) {
             let word = self.word("level", &roles.label(level).replace(' ', "_")).to_lowercase();
             let is_own = |key: &str| match key.split_once('.') {
-                Some(("key", name)) => Dimension::named(name).and_then(Dimension::level) == Some(level),
+                Some(("key", name)) => {
+                    Dimension::named(name).and_then(Dimension::level) == Some(level)
+                }
                 Some(("product_about", _)) => level == Level::District,
                 _ => false,
             };
             for (_, text) in self.0.iter_mut().filter(|it| is_own(it.0)) {
-                let at = text.to_lowercase().find(&word).filter(|at| text.get(*at..at + word.len()).is_some());
+                let at = text
+                    .to_lowercase()
+                    .find(&word)
+                    .filter(|at| text.get(*at..at + word.len()).is_some());
                 if let Some(at) = at {
                     text.replace_range(at..at + word.len(), levels.label(level));
                 }

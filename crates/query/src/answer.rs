@@ -18,8 +18,8 @@ use super::price::{Reading, Readings};
 use super::question::{Asked, Output};
 use super::view;
 use crate::error::{Error, Result};
-use crate::question::Answered;
 use crate::layout::Key;
+use crate::question::Answered;
 
 /// The rows of an aggregate, as the answers of its questions come in.
 pub struct Rows {

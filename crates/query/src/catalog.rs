@@ -21,7 +21,7 @@ use super::refusal::carry;
 use super::released::{Released, product_of};
 use super::tables::{ListTable, PublicList, View};
 use super::view::{self, ViewSpec};
-use crate::described::{RELEASED, Described};
+use crate::described::{Described, RELEASED};
 
 /// Which statements a session may make.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

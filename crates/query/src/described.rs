@@ -2,7 +2,6 @@
 
 use arrow::datatypes::SchemaRef;
 
-
 /// The schema of released tables.
 pub const RELEASED: &str = "released";
 

@@ -27,7 +27,7 @@ use serde::{Deserialize, Serialize};
 use super::refusal::{carry, refuse, uncarry};
 use super::rule::unknown;
 use crate::error::{Error, Result};
-use crate::interval::{LO, HI};
+use crate::interval::{HI, LO};
 
 const COST: &str = "dp_cost";
 const BUDGET: &str = "dp_budget";

@@ -6,8 +6,6 @@
 //! Source: privacy model §8, §9.
 
 mod aggregate;
-mod described;
-mod layout;
 pub mod allowed;
 mod ambiguity;
 mod answer;
@@ -18,6 +16,7 @@ mod catalog;
 mod counted;
 mod cube;
 mod dates;
+mod described;
 mod dialect;
 mod explain;
 mod expression;
@@ -29,6 +28,7 @@ mod heading;
 mod hidden;
 mod hint;
 mod interval;
+mod layout;
 mod lists;
 mod months;
 mod numbers;
@@ -71,6 +71,7 @@ mod tests;
 use ::error;
 
 pub use catalog::{Database, Free, PROTECTED, may_be_table, sql_type};
+pub use described::{Described, RELEASED};
 pub use fixed::Fixed;
 pub use functions::Values;
 pub use heading::{Names, headed, heading, name_all, names};
@@ -89,4 +90,3 @@ pub use spelling::{Unsupported, elements, spell};
 pub use statement::{Parsed, Text, parse, read};
 pub use walk::{walk, walk_mut};
 pub use work::{Named, Taking, Work};
-pub use described::{Described, RELEASED};

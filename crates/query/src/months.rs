@@ -12,8 +12,8 @@ use super::counted::{Counted, Rows};
 use super::expression::{Public, common};
 use super::groups::Groups;
 use super::rule::period;
-use crate::error::Result;
 use crate::counted::names_days;
+use crate::error::Result;
 
 /// The months that the statement asks for, ascending; none if it leaves that to the session.
 ///

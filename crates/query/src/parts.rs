@@ -238,8 +238,9 @@ fn cases(
     let are_several = cases.len() > 1;
     for mut relation in cases {
         let groups = Groups::of(keys, sets, &relation, asking)?;
-        let has_day =
-            |set: &BTreeSet<usize>| set.iter().any(|at| crate::counted::names_days(&groups.keys[*at]));
+        let has_day = |set: &BTreeSet<usize>| {
+            set.iter().any(|at| crate::counted::names_days(&groups.keys[*at]))
+        };
         asking.is_by_day.set(sets.iter().all(has_day));
         let Some(call) = call.of_case(&relation, &groups, asking)? else { continue };
         call.conditions.iter().for_each(|it| relation.require(it, asking));

@@ -50,8 +50,8 @@ use super::tables::fixed_rows;
 use super::unlike::computes;
 use super::work::{Named, Work};
 use super::{functions, hint};
-use crate::error::{Error, Result};
 use crate::described::{Described, RELEASED};
+use crate::error::{Error, Result};
 
 /// The most questions of a statement, over all its aggregates.
 const QUESTIONS_MAX: usize = 100;

@@ -335,4 +335,3 @@ fn is_literal(expression: &Expr) -> bool {
 pub fn is_null(expression: &Expr) -> bool {
     below_casts(expression).is_some_and(ScalarValue::is_null)
 }
-

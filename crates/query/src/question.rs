@@ -7,9 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use engine::vault::Snapshot;
 use error::Code;
 use jiff::civil::Date;
+use privacy::Percent;
 use publication::dimension::Dimension;
 use publication::{Measure, Period, Selection, View};
-use privacy::Percent;
 
 use super::bins::Filters;
 use super::view;

@@ -39,8 +39,8 @@ pub use self::table::{Table, Wanted};
 pub use self::twin::TwinTable;
 use super::fixed::Fixed;
 use super::places::Placed;
-use crate::error::{Error, Result};
 use crate::described::{Described, RELEASED};
+use crate::error::{Error, Result};
 
 /// The suffix of the table that also contains superseded releases.
 const WHOLE: &str = "_all";

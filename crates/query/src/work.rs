@@ -32,8 +32,8 @@ use super::split::split;
 use super::statement::parse;
 use super::tables::{Slot, View};
 use super::view;
-use crate::error::{Error, Result};
 use crate::described::RELEASED;
+use crate::error::{Error, Result};
 
 /// A minute: the time limit for the free part of a statement.
 const TIME: Duration = Duration::from_mins(1);

@@ -177,7 +177,11 @@ pub fn serve(shown: Shown, port: u16, output: &Output) -> Result<()> {
     // The budget of a small operator buys daily figures for authorities only.
     let daily = publications.iter().find(|it| it.manifest.product == "daily_presence");
     let is_by_district = daily.is_some_and(|it| it.sheet.keys.contains(&Dimension::PresentIn));
-    let crowd = if is_by_district { format!("present_in={district}") } else { format!("present_lad={lad}") };
+    let crowd = if is_by_district {
+        format!("present_in={district}")
+    } else {
+        format!("present_lad={lad}")
+    };
     let demo = portal::Demo {
         simulated,
         password: guests::invite(&instance, &publications)?,

@@ -16,8 +16,8 @@ pub use drawn::DrawnPlace;
 pub use geography::{
     Atlas, Atoms, District, Fit, Footprint, Footprints, Geography, GeographyError, HexagonError,
     Hexagons, Level, LevelName, Levels, MAST_M, Mast, MastSites, Network, OwnZone, Place, Point,
-    Resolution, Ring, Sample, Sector, SectorShare, Shape, ShapeError, Sliver, System,
-    TOWNS_ATTRIBUTION, Town, Zone, coin, paged, SECTORS_MAX, place_errors, ring,
+    Resolution, Ring, SECTORS_MAX, Sample, Sector, SectorShare, Shape, ShapeError, Sliver, System,
+    TOWNS_ATTRIBUTION, Town, Zone, coin, paged, place_errors, ring,
 };
 pub use label::{for_sheet, from_sheet};
 pub use numbering::{MobileNumber, Numbering};

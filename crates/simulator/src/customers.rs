@@ -4,8 +4,8 @@ mod commute;
 mod market;
 mod population;
 
-use reference::{AgeBand, Gender};
 use fastrand::Rng;
+use reference::{AgeBand, Gender};
 
 use crate::day::Day;
 pub(crate) use market::Market;

@@ -5,7 +5,7 @@
 //! In a varied world, phones are also used on the way, which is a straight line.
 
 use crate::chance::{Purpose, stream, whole};
-use crate::customers::{Customer, Role, Hours};
+use crate::customers::{Customer, Hours, Role};
 use crate::day::Day;
 use crate::land::Land;
 use crate::settings::World;

@@ -5,13 +5,13 @@
 
 mod adults;
 mod basis;
-mod table;
 mod browsing;
 mod files;
 mod habits;
 mod moves;
 mod roaming;
 mod seen;
+mod table;
 mod tally;
 
 use std::collections::BTreeMap;
@@ -19,11 +19,11 @@ use std::path::Path;
 
 use crate::error::SimulateError;
 
+pub(crate) use basis::Basis;
 pub(crate) use browsing::Browsing;
 pub(crate) use files::write;
 pub(crate) use seen::Witness;
 pub(crate) use tally::Tally;
-pub(crate) use basis::Basis;
 
 /// Exact people by the labels of a cell, e.g. `["BL1 1", "F", "18-24"]`.
 pub type Counts = BTreeMap<Vec<String>, u64>;

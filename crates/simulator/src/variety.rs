@@ -9,7 +9,7 @@ use std::ops::Range;
 use fastrand::Rng;
 
 use crate::chance::{Purpose, stream};
-use crate::customers::{Customer, Role, Hours};
+use crate::customers::{Customer, Hours, Role};
 use crate::land::Land;
 use crate::settings::World;
 

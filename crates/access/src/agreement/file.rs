@@ -18,10 +18,10 @@ use error::Code;
 use jiff::civil::Date;
 use serde::{Deserialize, Deserializer};
 
+use super::terms::date;
 use super::{Accreditation, Agreement, Licence, Organisation, Periods, Share, Terms};
 use crate::error::{AccessError, Result};
 use crate::name::{Name, excerpt};
-use super::terms::date;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -152,4 +152,3 @@ fn check_list(key: &str, texts: &[String]) -> Result<()> {
 fn date_if_any<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Date>, D::Error> {
     date(from).map(Some)
 }
-

@@ -7,7 +7,7 @@
 
 use error::Code;
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize, Deserializer, de};
+use serde::{Deserialize, Deserializer, Serialize, de};
 
 use super::Agreement;
 use crate::error::{AccessError, Result};

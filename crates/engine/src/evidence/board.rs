@@ -86,7 +86,8 @@ mod tests {
         let first = whole.split_once("<h2>The run").unwrap().0;
         let texts = first.split('<').filter_map(|it| Some(it.split_once('>')?.1));
         let texts = texts.filter(|it| !it.is_empty()).collect::<Vec<_>>().join("|");
-        let table = "One month|Twelve months|one person|58.8 %|78.1 %|a household of 4|81.4 %|no guarantee";
+        let table =
+            "One month|Twelve months|one person|58.8 %|78.1 %|a household of 4|81.4 %|no guarantee";
         assert!(texts.contains(table) && texts.contains("policy of &lt;b"), "{texts}");
     }
 }

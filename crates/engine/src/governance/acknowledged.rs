@@ -11,9 +11,9 @@ use ledger::{ChargeId, History};
 use publication::Period;
 use serde::{Deserialize, Serialize};
 
-use crate::run::owed::charges_in_span;
+use super::{reason, rules};
 use crate::run::Run;
-use super::{rules, reason};
+use crate::run::owed::charges_in_span;
 use error::{Error, Result, io_error};
 use planning::policy::ProductPolicy;
 use vault::instance::{private_folder, write_new};

@@ -12,11 +12,11 @@ use ledger::disk::Patience;
 use ledger::{Agreed, History, Ledger, Record};
 use serde::Serialize;
 
-use super::rules::operator;
 use super::partner::Places;
-use crate::run::Run;
-use crate::books::ledger_error;
 use super::party::of_access;
+use super::rules::operator;
+use crate::books::ledger_error;
+use crate::run::Run;
 use error::{Error, Result};
 use planning::policy::{self, Approval, Policy, PolicyText};
 use planning::product;

@@ -9,12 +9,12 @@ use ledger::disk::{Disk, Machine};
 use ledger::{Charge, ChargeId, Done, History, PlanHash, Record, State, Step, Withdrawal};
 use publication::Period;
 
-use super::officers::{approval, check_appointed, sign};
-use super::rules::operator;
-use crate::run::Run;
 use super::life::lives;
-use crate::books::ledger_error;
+use super::officers::{approval, check_appointed, sign};
 use super::reason::checked;
+use super::rules::operator;
+use crate::books::ledger_error;
+use crate::run::Run;
 use error::{Error, Result, io_error};
 use planning::plan::PrivatePlan;
 use planning::policy::Approval;

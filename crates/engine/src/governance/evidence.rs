@@ -3,8 +3,8 @@
 use error::Code;
 use ledger::evidence::Subject;
 
-use crate::run::Run;
 use crate::evidence::{self, Current};
+use crate::run::Run;
 use error::{Error, Result};
 use planning::policy::EvidenceRule;
 

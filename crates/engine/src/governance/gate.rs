@@ -10,10 +10,10 @@ use access::{Agreements, Use};
 use error::Code;
 use ledger::Ledger;
 
-use super::partner::Partner;
-use crate::run::Run;
 use super::freeze::check_open;
-use super::party::{Who, Party, of_access};
+use super::partner::Partner;
+use super::party::{Party, Who, of_access};
+use crate::run::Run;
 use error::{Error, Result};
 use planning::policy::Approval;
 
@@ -60,4 +60,3 @@ fn without_login() -> Error {
         .allowed("an analyst's password, or a token made with --questions; the command line, unless officers approve releases")
         .remedy("log in as an analyst, with psql or in the portal's console")
 }
-

@@ -4,10 +4,10 @@ use ledger::{History, PlanHash, Step};
 use publication::Days;
 use serde::Serialize;
 
+use super::agreements::Recipient;
 use super::life::{Life, Stage, lives};
 use super::officers::Nominee;
 use super::rules::PolicyDifference;
-use super::agreements::Recipient;
 use crate::run::{Run, stands};
 use error::{Kind, Result};
 use planning::plan::PrivatePlan;

@@ -5,12 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use ledger::{Charge, ChargeId, Done, Entry, History, Record, Step, BOTH, State};
+use ledger::{BOTH, Charge, ChargeId, Done, Entry, History, Record, State, Step};
 use publication::Days;
 use serde::Serialize;
 
-use super::partner::Partner;
 use super::own_releases::{OWN_PRODUCT, own_releases};
+use super::partner::Partner;
 
 /// How far a release has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

@@ -10,10 +10,10 @@ use ledger::{Ledger, Record, Restoration, Restored, State};
 use publication::Period;
 
 use super::approval::superseded_by;
-use crate::run::Run;
-use crate::publish::finish;
-use crate::books::{ledger_error, read_ledger, minute};
 use super::reason::checked;
+use crate::books::{ledger_error, minute, read_ledger};
+use crate::publish::finish;
+use crate::run::Run;
 use error::{Error, Result};
 use vault::clock::Clock;
 use vault::instance::Instance;
@@ -98,4 +98,3 @@ pub fn lost(instance: &Instance) -> Result<Vec<Error>> {
         .map(|(folder, it)| finish(&Machine, &folder.join(it.release), &it.manifest_hash).err());
     Ok(looked.flatten().collect())
 }
-

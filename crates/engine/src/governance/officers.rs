@@ -8,10 +8,10 @@ use error::Code;
 use ledger::{Appointment, BOTH, Change, Done, History, Ledger, Nomination, Officers, Step};
 use serde::Serialize;
 
-use super::rules::operator;
-use crate::books::{hold_ledger, ledger_error, minute};
 use super::party::of_access;
 use super::reason::checked;
+use super::rules::operator;
+use crate::books::{hold_ledger, ledger_error, minute};
 use error::{Error, Result};
 use vault::clock::Clock;
 use vault::instance::Instance;

@@ -2,8 +2,8 @@
 
 use ledger::{Ledger, Receipts, Record};
 
-use crate::run::Run;
 use crate::books::ledger_error;
+use crate::run::Run;
 use error::Result;
 use vault::keys::life::{self, KeyState};
 use vault::requests;

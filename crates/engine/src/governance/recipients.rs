@@ -12,8 +12,8 @@ use serde::Serialize;
 use super::life::own_lives;
 use super::life::{Life, lives};
 use super::partner::Partner;
-use crate::run::{Run, Use};
 use crate::books::ledger_error;
+use crate::run::{Run, Use};
 use error::{Error, Result};
 
 /// 64 bytes: longer than the name of any file of a release or an export.

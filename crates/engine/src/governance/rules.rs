@@ -10,8 +10,8 @@ use ledger::{BOTH, Decisions, History, Ledger, Rules};
 use privacy::Budget;
 use serde::Serialize;
 
-use crate::run::Run;
 use crate::books::ledger_error;
+use crate::run::Run;
 use error::{Error, Result};
 use planning::policy::{Approval, Policy};
 use planning::product::WIDE;

@@ -208,7 +208,9 @@ fn spots(land: &Geography) -> Vec<Spot> {
     let members: BTreeMap<_, _> = Level::ALL.into_iter().map(|it| (it, land.members(it))).collect();
     let spot = |(level, code, name): (Level, &String, &String)| {
         let (mut lon, mut lat, mut all, mut lads) = (0.0, 0.0, 0.0, BTreeMap::<u16, u32>::new());
-        for sector in members[&level][land.position(level, code)?].iter().map(|it| &land.sectors[*it]) {
+        for sector in
+            members[&level][land.position(level, code)?].iter().map(|it| &land.sectors[*it])
+        {
             let weight = f64::from(sector.postcodes.max(1));
             (lon, lat, all) = (lon + weight * sector.lon, lat + weight * sector.lat, all + weight);
             *lads.entry(sector.lad).or_default() += sector.postcodes;

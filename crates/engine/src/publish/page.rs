@@ -9,7 +9,11 @@ use publication::{Manifest, MarginalRecord, Publication, Row, Share};
 use publication::{Measure, Ratio};
 use reference::{Geography, Level, SiteList};
 
-use pages::report::{BudgetUse, DistrictPeople, Figures, Grounds, GroupIndex, Headline, Horizon, MarginalCost, Presence, PresenceDay, Provenance, PyramidGroup, QualityFigures, Report, Residents, Spent, TruthRow, Web, WebKind, WebRow};
+use pages::report::{
+    BudgetUse, DistrictPeople, Figures, Grounds, GroupIndex, Headline, Horizon, MarginalCost,
+    Presence, PresenceDay, Provenance, PyramidGroup, QualityFigures, Report, Residents, Spent,
+    TruthRow, Web, WebKind, WebRow,
+};
 use planning::policy::{self, Policy};
 
 use super::tables::{Tables, shapes};
@@ -76,7 +80,11 @@ pub fn overview(title: &str, publications: &[Publication], account: Account<'_>)
         grounds: account.grounds,
         weighted: false,
         covers: manifests.iter().find_map(|it| it.covers_in(|code| named(geography, code))),
-        omissions: manifests.iter().flat_map(|it| publication::omissions(it)).chain(outages).collect(),
+        omissions: manifests
+            .iter()
+            .flat_map(|it| publication::omissions(it))
+            .chain(outages)
+            .collect(),
         source: source(title, publications, account.instance),
         synthetic: account.synthetic,
         generated_by: account.program.to_owned(),

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use pages::report::{MapShapes, Shape};
+use planning::plan::{Family, PrivatePlan};
 use publication::dimension::Dimension;
 use publication::{Row, Sheet};
 use reference::{Geography, Level};
-use pages::report::{MapShapes, Shape};
-use planning::plan::{Family, PrivatePlan};
 
 /// The tables of a release, found by their dimensions: an officer may rename them.
 #[derive(Clone, Copy)]

@@ -11,7 +11,9 @@ use std::time::{Duration, Instant};
 
 use error::Result;
 use ledger::History;
-use measurement::count::{Constants, Counting, Effort, Sealed, count_all, count_all_on, count_with, tables_of};
+use measurement::count::{
+    Constants, Counting, Effort, Sealed, count_all, count_all_on, count_with, tables_of,
+};
 use planning::plan::PrivatePlan;
 use planning::policy::{Approval, Policy};
 use privacy::{BoundingKey, Rho};
@@ -246,7 +248,8 @@ impl Counter<'_> {
             run.check_days(product, self.snapshot).is_ok()
         } else {
             let hash = ledger::PlanHash(plan.hash().ok()?).to_string();
-            history.decisions().approvals(&hash) >= crate::governance::life::needed(history, product)
+            history.decisions().approvals(&hash)
+                >= crate::governance::life::needed(history, product)
         };
         (may && run.waiting_for(history, self.vault, &plan).ok()?.is_none()).then_some(plan)
     }

@@ -29,9 +29,9 @@ use super::instalments::Growth;
 use super::published::{PublishedIndex, RESIDENTS};
 use super::weights::Lack;
 use super::{Outcome, look_back, series};
+use crate::books::{ledger_error, minute};
 use crate::publish;
 use crate::publish::{Draft, Weigher, recover};
-use crate::books::{ledger_error, minute};
 use error::{Error, Result};
 use measurement::count::{Counting, STOPPED, Sealed};
 use measurement::release::{

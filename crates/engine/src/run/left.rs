@@ -1,9 +1,9 @@
 //! What is left of a month for products.
 
 use ledger::History;
+use planning::policy::Policy;
 use privacy::Budget;
 use publication::Period;
-use planning::policy::Policy;
 
 use super::executor;
 

@@ -93,8 +93,10 @@ impl<'own> Lost<'own> {
     /// The marks of a sheet of `plan`.
     pub fn marks(&self, plan: &PrivatePlan, sheet: &Sheet) -> Outages {
         let keys = || sheet.keys.iter().copied().enumerate();
-        let places: Vec<_> =
-            keys().filter(|it| is_place(it.1)).map(|(at, key)| (at, self.places(plan, key))).collect();
+        let places: Vec<_> = keys()
+            .filter(|it| is_place(it.1))
+            .map(|(at, key)| (at, self.places(plan, key)))
+            .collect();
         let times: Vec<_> = keys().filter(|it| is_time(it.1)).collect();
         let (mut marks, mut hours, mut known) =
             (Outages::default(), BTreeMap::new(), BTreeMap::new());
@@ -104,7 +106,8 @@ impl<'own> Lost<'own> {
             let label = |at: usize| row.labels.get(at).filter(is_named).map(Word::as_str);
             let named = places.iter().filter_map(|(at, own)| Some((*at, label(*at)?, own)));
             let has_place = named.clone().next().is_some();
-            let named = named.filter_map(|(at, code, own)| Some(((at, Some(code)), own.get(code)?)));
+            let named =
+                named.filter_map(|(at, code, own)| Some(((at, Some(code)), own.get(code)?)));
             // A condition on a place counts unless the row names a place of the same key.
             let is_own = |key: Option<Dimension>| match key {
                 Some(key) => keys().all(|it| it.1 != key || label(it.0).is_none()),
@@ -130,7 +133,10 @@ impl<'own> Lost<'own> {
         let mut all = Vec::new();
         for filter in plan.filters.iter().filter(|it| is_place(it.dimension)) {
             let places = self.places(plan, filter.dimension);
-            all.push((Some(filter.dimension), Service::of(filter.bins.iter().filter_map(|it| places.get(it)))));
+            all.push((
+                Some(filter.dimension),
+                Service::of(filter.bins.iter().filter_map(|it| places.get(it))),
+            ));
         }
         if all.is_empty() {
             all.push((None, Service::of(self.sectors.values())));

@@ -5,19 +5,19 @@
 
 use access::{Agreements, Name, Use};
 use error::Code;
-use ledger::disk::Machine;
 use ledger::PlanHash;
+use ledger::disk::Machine;
 use privacy::{Budget, Delta, Rho};
 use publication::{Period, about};
 use reference::OwnZone;
 
 use super::published::PublishedIndex;
 use super::{Outcome, Run, grounded};
+use crate::governance::own_releases::{OWN_PRODUCT, is_own, own_releases};
 use crate::governance::partner::Partner;
+use crate::governance::party::{Party, of_access};
 use crate::governance::reason;
 use crate::publish;
-use crate::governance::party::{Party, of_access};
-use crate::governance::own_releases::{OWN_PRODUCT, is_own, own_releases};
 use error::{Error, Result};
 use planning::plan::PrivatePlan;
 use planning::policy::{Approval, Policy};

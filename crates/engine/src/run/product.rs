@@ -1,27 +1,27 @@
 //! Releases a product: finds the release that stands, or plans the next one.
 
+use error::Result;
+use jiff::civil::Date;
 use ledger::disk::Machine;
 use ledger::{History, Ledger};
-use publication::{Period, Publication, Weighted};
-use error::Result;
 use pages::report;
 use planning::plan::PrivatePlan;
 use planning::policy::{Approval, Policy};
-use vault::{Snapshot, Vault};
-use jiff::civil::Date;
+use publication::{Period, Publication, Weighted};
 use vault::instance::Instance;
+use vault::{Snapshot, Vault};
 
 use super::allocation::priced;
 use super::counting::Batch;
 use super::earlier::Earlier;
+use super::instalments::{self, Growth, Next, Series};
+use super::published::PublishedIndex;
+use super::release::Asked;
+use super::{Outcome, Run, grounded, reuse, series};
 use crate::governance::freeze::check_open;
-use super::instalments::{Series, Growth, Next, self};
 use crate::governance::partner::Partner;
 use crate::governance::register::write_proofs;
-use super::published::PublishedIndex;
 use crate::publish::{Account, overview_weighted};
-use super::{grounded, Run, Outcome, reuse, series};
-use super::release::Asked;
 
 impl Run<'_> {
     /// Releases `product` for `period`, or holds it where officers approve; an existing release of the same days is
@@ -49,8 +49,12 @@ impl Run<'_> {
     /// # Errors
     /// `I80` for an invalid reason; as [`Self::product`].
     pub fn correct(&self, product: &str, period: Period, reason: &str) -> Result<Outcome> {
-        self.measure((product, period), Some(crate::governance::reason::checked(reason)?), &Batch::default())
-            .and_then(|it| self.proven(it))
+        self.measure(
+            (product, period),
+            Some(crate::governance::reason::checked(reason)?),
+            &Batch::default(),
+        )
+        .and_then(|it| self.proven(it))
     }
 
     /// Passes on the result of a publication once its folder has its proof.

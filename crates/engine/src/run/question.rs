@@ -6,21 +6,21 @@ use std::sync::Arc;
 use access::Use;
 use error::{Code, Error, Result};
 use ledger::disk::Machine;
+use planning::plan::PrivatePlan;
+use planning::policy::{Expected, prior};
 use privacy::{Budget, Strata};
 use publication::dimension::Dimension;
 use publication::{Days, Manifest, Period, Publication};
-use planning::plan::PrivatePlan;
-use planning::policy::{Expected, prior};
 use vault::Vault;
 
 use super::counting::Batch;
 use super::earlier::Earlier;
 use super::executor::{Cost, Purse};
-use super::extension::{Due, self};
-use crate::governance::partner::Partner;
+use super::extension::{self, Due};
 use super::published::{Folder, PublishedIndex};
-use super::{zones, Run, Outcome};
 use super::release::Asked;
+use super::{Outcome, Run, zones};
+use crate::governance::partner::Partner;
 
 impl Run<'_> {
     /// Answers a question of `partner` out of the reserve; what was asked before is returned as it is, at no cost. One

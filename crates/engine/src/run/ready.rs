@@ -11,8 +11,8 @@ use ledger::disk::{Disk, Machine};
 use publication::Publication;
 
 use super::Run;
-use crate::publish;
 use crate::books::verify_ledger;
+use crate::publish;
 use error::{Error, Result};
 use vault::Vault;
 use vault::instance::free;

@@ -1,14 +1,14 @@
 //! Opens the ledger for writing, and completes what a killed command left.
 
 use error::{Code, Result};
-use ledger::disk::{Machine, Patience};
 use ledger::Ledger;
+use ledger::disk::{Machine, Patience};
 
-use crate::governance::freeze;
+use super::{Run, clock};
 use crate::books::{hold_ledger, hold_ledger_with};
-use crate::publish::recover;
+use crate::governance::freeze;
 use crate::governance::{approval, held};
-use super::{clock, Run};
+use crate::publish::recover;
 
 impl Run<'_> {
     /// [`Self::recover`], unless another command holds the ledger now, or the clock may be wrong.

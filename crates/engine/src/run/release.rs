@@ -6,21 +6,21 @@ use std::time::Instant;
 use error::{Code, Error, Result};
 use ledger::disk::Machine;
 use ledger::{ChargeRequest, History, Ledger, PlanHash};
-use privacy::SystemEntropy;
-use publication::{Publication, Weighted, Period};
 use measurement::count::Counting;
 use planning::plan::PrivatePlan;
+use privacy::SystemEntropy;
+use publication::{Period, Publication, Weighted};
 use vault::keys::BoundingSecret;
-use vault::{Snapshot, Vault};
 use vault::population::Census;
+use vault::{Snapshot, Vault};
 
-use super::counting::{Counter, Batch};
+use super::counting::{Batch, Counter};
 use super::executor::{Executor, Page};
-use crate::governance::rules;
-use super::{outages, Run, Outcome};
-use crate::governance::partner::Partner;
 use super::instalments::Growth;
+use super::{Outcome, Run, outages};
+use crate::governance::partner::Partner;
 use crate::governance::party::Who;
+use crate::governance::rules;
 
 impl Run<'_> {
     /// Passes a plan to the release executor.

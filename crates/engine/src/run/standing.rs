@@ -3,8 +3,8 @@
 use ledger::PlanHash;
 use publication::Period;
 
-use crate::governance::held::Waiting;
 use super::{Run, check_series, grounded};
+use crate::governance::held::Waiting;
 use crate::governance::life::{lives, needed};
 use crate::governance::rules;
 use error::Result;

@@ -9,9 +9,9 @@ use std::fs;
 use error::Code;
 use serde::{Deserialize, Serialize};
 
+use crate::books::{hold_ledger, read_ledger};
 use crate::governance::register::remove_proof_drafts;
 use crate::governance::register::write_proofs;
-use crate::books::{hold_ledger, read_ledger};
 use error::{Error, Result};
 use vault::instance::Instance;
 use vault::instance::format::{self, CURRENT, UNNUMBERED};

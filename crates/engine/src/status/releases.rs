@@ -20,8 +20,8 @@ use serde::Serialize;
 
 use super::days::Timetable;
 use crate::run::{
-    Acknowledged, OWN_PRODUCT, Partner, Run, Series, Standing, charges_in_span, check_open,
-    kept_until, left_for_products, absence, priced,
+    Acknowledged, OWN_PRODUCT, Partner, Run, Series, Standing, absence, charges_in_span,
+    check_open, kept_until, left_for_products, priced,
 };
 use error::{Error, Kind, Result};
 use planning::policy::ProductPolicy;
@@ -255,7 +255,10 @@ pub fn releases(run: &Run<'_>, loads: &Loads) -> Result<Vec<Release>> {
             let cost = if is_paid {
                 Budget::ZERO
             } else if own.is_allocated() && state.is_settled() {
-                charges_in_span(&history, own, period).last().and_then(|it| it.charge.cost()).unwrap_or_default()
+                charges_in_span(&history, own, period)
+                    .last()
+                    .and_then(|it| it.charge.cost())
+                    .unwrap_or_default()
             } else {
                 own.cost().unwrap_or(Budget::MAX)
             };

@@ -10,8 +10,8 @@ use error::{Code, Error, Result};
 use reference::{Gender, Geography, Level};
 
 use super::ages::{ABOVE, Ages, BELOW, TOTALS};
-use super::words::words;
 use super::level::{kind_of, named};
+use super::words::words;
 use super::{Census, Figure, Key};
 use crate::letters::{as_name, in_plain_letters};
 use crate::location::Locator;

@@ -14,8 +14,8 @@ use super::overlap;
 use super::sim::{Doubt, Role, Sim};
 use crate::calendar::Calendar;
 use crate::key::FIRST_DAY;
-use crate::register::{ALWAYS, Tenure};
 use crate::pseudonym::Mark;
+use crate::register::{ALWAYS, Tenure};
 
 /// Accounts of one person: each that is joined leads to one with a greater pseudonym, at last to the greatest.
 #[derive(Default)]

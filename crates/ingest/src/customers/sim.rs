@@ -4,9 +4,9 @@ use bytes::{Buf, BufMut};
 use engine::vault::people::Attributes;
 use publication::dimension::ATTRIBUTES;
 
+use crate::pseudonym::Mark;
 use crate::register::Tenure;
 use crate::spill::Row;
-use crate::pseudonym::Mark;
 
 /// What a SIM is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

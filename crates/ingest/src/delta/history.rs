@@ -20,8 +20,8 @@ use super::due::day_of;
 use super::unreadable;
 use crate::name_dates::{dates, has_id};
 use crate::source::Claimed;
+use crate::store::logged::{FileAction, History, Logged, Partition, Step, name_of};
 use crate::store::{Listed, Object};
-use crate::store::logged::{Partition, History, Step, FileAction, Logged, name_of};
 
 /// The files of a day that were loaded, by name, with their rows.
 type Recorded<'record> = BTreeMap<&'record str, Option<u64>>;

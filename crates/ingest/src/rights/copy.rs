@@ -22,7 +22,7 @@ use crate::held::{self, WaitingRow};
 use crate::holders::{EVERY_DAY, Holders};
 use crate::objectors::Objectors;
 use crate::people::tokens;
-use crate::pseudonym::{token, Mark};
+use crate::pseudonym::{Mark, token};
 use crate::register::{ALWAYS, Status, Tenure};
 
 /// Everything that is stored about a person.

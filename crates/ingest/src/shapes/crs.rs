@@ -165,7 +165,8 @@ fn shift(definition: &str) -> Option<&str> {
 fn agrees_with_wgs84(definition: &str) -> bool {
     let has_ellipsoid = |it: &str| {
         let radius = it.strip_prefix("+a=").and_then(|it| it.parse::<f64>().ok());
-        ["+ellps=GRS80", "+ellps=WGS84"].contains(&it) || radius.is_some_and(|it| (it - 6_378_137.0).abs() < 0.01)
+        ["+ellps=GRS80", "+ellps=WGS84"].contains(&it)
+            || radius.is_some_and(|it| (it - 6_378_137.0).abs() < 0.01)
     };
     let is_slight = |it: &str| it.parse::<f64>().is_ok_and(|it| it.abs() < 1.0);
     match shift(definition).and_then(|it| it.split_once('=')) {

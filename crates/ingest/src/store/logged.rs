@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use std::sync::{OnceLock, Arc};
+use std::sync::{Arc, OnceLock};
 
 use error::Result;
 use serde::Deserialize;
 
-use crate::store::Object;
 use crate::name_dates::dates;
+use crate::store::Object;
 
 /// The values of partition columns that are not null.
 pub type Partition = BTreeMap<String, String>;

@@ -138,9 +138,17 @@ fn the_guard_takes_residents_from_a_census_of_any_level() {
     refused(residents(&["M1 1,9000"]), "P40", "0 known residents");
     assert_eq!(residents(&["LS1 4,9000"]).unwrap(), "2485");
     let world = world();
-    world.write("population.csv", "sector,lsoa,residents", &["M1 3,E01000001,200", "M1 3,E01000002,200", "M1 1,E01000002,900"].map(str::to_owned));
+    world.write(
+        "population.csv",
+        "sector,lsoa,residents",
+        &["M1 3,E01000001,200", "M1 3,E01000002,200", "M1 1,E01000002,900"].map(str::to_owned),
+    );
     world.ingest().unwrap();
-    refused(add(&world, "it", Shape::circle((own.lat, own.lon), 50.0).unwrap(), false), "P40", "with 31");
+    refused(
+        add(&world, "it", Shape::circle((own.lat, own.lon), 50.0).unwrap(), false),
+        "P40",
+        "with 31",
+    );
 }
 
 #[test]

@@ -34,9 +34,14 @@ pub(super) fn play(data: &str) -> Games {
     let published: BTreeMap<&Labels, &Cell> = published.map(|it| (&it.labels, it)).collect();
     // Each published total: how many of its parts are hidden, what remains without the others, and its variance.
     let rest = |((_, total), parts): (&(usize, Labels), &Vec<&Cell>)| {
-        let (total, hidden) = (*published.get(total)?, parts.iter().filter(|it| it.people().is_none()));
+        let (total, hidden) =
+            (*published.get(total)?, parts.iter().filter(|it| it.people().is_none()));
         let rest = total.people()? - parts.iter().filter_map(|it| it.people()).sum::<f64>();
-        Some((hidden.count(), rest, parts.iter().copied().chain([total]).filter_map(variance).sum::<f64>()))
+        Some((
+            hidden.count(),
+            rest,
+            parts.iter().copied().chain([total]).filter_map(variance).sum::<f64>(),
+        ))
     };
     let rests: Vec<(usize, f64, f64)> = parts.iter().filter_map(rest).collect();
     if rests.is_empty() {

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use register::{Cost, Fact, Leaf};
 
 use super::json;
-use crate::entry::{Charge, ChargeId, Done, Entry, Publication, Record, Rules, Step, Change};
+use crate::entry::{Change, Charge, ChargeId, Done, Entry, Publication, Record, Rules, Step};
 
 /// What the entries so far have made public about products.
 #[derive(Default)]

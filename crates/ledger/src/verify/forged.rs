@@ -5,7 +5,9 @@ use std::path::Path;
 use super::check;
 use crate::anchor::{Anchor, Head};
 use crate::checkpoint::CheckpointSigner;
-use crate::entry::{Charge, ChargeId, Entry, Publication, Record, digest, genesis, line, Instalment};
+use crate::entry::{
+    Charge, ChargeId, Entry, Instalment, Publication, Record, digest, genesis, line,
+};
 use crate::error::LedgerError;
 use crate::storage::{Image, Place};
 use crate::tree::Tree;

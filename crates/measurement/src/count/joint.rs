@@ -48,7 +48,8 @@ impl Joint {
                 Value::Detailed(dimension)
             } else {
                 if dimension.level().is_some() {
-                    let group = |it: u16| positions.get(codes.of_row(dimension, it.into())).copied();
+                    let group =
+                        |it: u16| positions.get(codes.of_row(dimension, it.into())).copied();
                     positions = (0..=NO_SECTOR).map(|it| group(it).unwrap_or(NOWHERE)).collect();
                 }
                 Value::Derived(bits(dimension))

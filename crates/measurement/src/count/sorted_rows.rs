@@ -158,7 +158,8 @@ pub fn people_of(
     let known = Attributes::of(&batch.slice(from, to - from), Path::new("people"))?;
     people.clear();
     // The code lists of a geography end with the largest number of its column.
-    let unknown = if column::<UInt32Type>(batch, "sector").is_ok() { u32::MAX } else { u16::MAX.into() };
+    let unknown =
+        if column::<UInt32Type>(batch, "sector").is_ok() { u32::MAX } else { u16::MAX.into() };
     let known = known.into_iter().map(|it| Attributes { sector: it.sector.min(unknown), ..it });
     people.extend(token[from..to].iter().zip(known).map(|(token, it)| Person::new(*token, it)));
     Ok(Some(first..last.saturating_add(1)))

@@ -132,15 +132,19 @@ impl CellIndex<'_> {
                 if !holds {
                     continue;
                 }
-                let (nesting, mut passed) = (self.nesting(table, at), BTreeMap::<u64, usize>::new());
+                let (nesting, mut passed) =
+                    (self.nesting(table, at), BTreeMap::<u64, usize>::new());
                 // Another part of the same sum that passed its gate is a quorum for certain; the older rule tries the pair anyway.
-                let is_sum = std::ptr::eq(*family, *own) && own.is_on_rows(whole) == own.is_on_rows(parts);
+                let is_sum =
+                    std::ptr::eq(*family, *own) && own.is_on_rows(whole) == own.is_on_rows(parts);
                 if is_sum && self.plan.rules.subtraction == Subtraction::RangeOrNoise {
                     for of in shown[at].cells.iter().filter_map(|it| nesting.whole_of(it.0)) {
                         *passed.entry(of).or_default() += 1;
                     }
                 }
-                let is_open = |of: &u64| nesting.count_of(*of) > 1 && passed.get(of).is_none_or(|it| *it == 1);
+                let is_open = |of: &u64| {
+                    nesting.count_of(*of) > 1 && passed.get(of).is_none_or(|it| *it == 1)
+                };
                 add(table, &|it| nesting.whole_of(it).filter(is_open));
             }
             // Some tables have their totals as cells, labelled `any`.

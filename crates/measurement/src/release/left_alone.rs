@@ -90,7 +90,8 @@ impl<'all> LeftAlone<'all> {
             let noise: f64 = own.iter().filter_map(|it| passed[*it]).sum();
             is_guarded[at] |= own.len() == 2 || noise < audit.enough;
         }
-        let mut own = Self { sums, members, around, is_harmless, is_guarded, least: f64::INFINITY, measured };
+        let mut own =
+            Self { sums, members, around, is_harmless, is_guarded, least: f64::INFINITY, measured };
         own.guard_precise(passed, &audit.variances().1, audit.enough);
         own
     }

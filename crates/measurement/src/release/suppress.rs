@@ -107,7 +107,8 @@ pub(super) fn tables(
     let answers = sums.cells.iter().map(|it| all.people(*it)).collect();
     let mut passed = Passed { sums: &sums, answers, measured: Vec::new() };
     passed.measure((&index, &kept), &others, counts, entropy)?;
-    let noise: BTreeMap<usize, f64> = passed.measured.iter().map(|it| (it.sum, it.variance)).collect();
+    let noise: BTreeMap<usize, f64> =
+        passed.measured.iter().map(|it| (it.sum, it.variance)).collect();
     let first = left_alone::variances(&all, &sums, &BTreeSet::new());
     let audit = is_audited.then(|| Audit::new(&sums, (&first, &noise), plan.floor)).transpose()?;
     let staying: Vec<Table> =

@@ -86,7 +86,8 @@ impl Mechanism {
         let full = RelativeWeight::FULL.within(weights.limit);
         let mut gates = BTreeMap::from([(full, quorum.gate(full)?)]);
         // Nearly all of a table of pairs has the full weight.
-        let own: BTreeSet<RelativeWeight> = weights.cells.chunk_by(|a, b| a == b).map(|it| it[0]).collect();
+        let own: BTreeSet<RelativeWeight> =
+            weights.cells.chunk_by(|a, b| a == b).map(|it| it[0]).collect();
         for &weight in &own {
             let weight = weight.within(weights.limit);
             if let std::collections::btree_map::Entry::Vacant(free) = gates.entry(weight) {

@@ -24,7 +24,8 @@ pub fn name_levels(folder: &Path, levels: &Levels) -> Result<()> {
     let main = folder.join("policy.toml");
     for file in PolicyFile::parse(&main, &read(&main)?)?.products.values() {
         let path = folder.join(file);
-        let text = renamed(&read(&path)?, &["rows", "by", "name", "instead_of"], |it| levels.own(it));
+        let text =
+            renamed(&read(&path)?, &["rows", "by", "name", "instead_of"], |it| levels.own(it));
         fs::write(&path, text).map_err(|cause| io_error("write", &path, &cause))?;
     }
     Ok(())

@@ -51,7 +51,8 @@ impl ProductPolicy {
     /// The most that a table may cost, in billionths, in a series whose segments add up to another table: it suppresses nothing.
     pub(super) fn series_rho_max(&self) -> Option<u64> {
         let has_segments = self.families.iter().any(|it| it.rows.contains(&Dimension::Segment));
-        (self.product.is_series() && has_segments && self.families.len() > 1).then_some(SERIES_NANO_MAX)
+        (self.product.is_series() && has_segments && self.families.len() > 1)
+            .then_some(SERIES_NANO_MAX)
     }
 
     /// Refuses tables that a list of districts, a pair of places or a series cannot have.
@@ -88,7 +89,9 @@ impl ProductPolicy {
                 "present_in in every family, or present_lad in every family",
             );
         }
-        let is_sharp = |most: u64| self.families.iter().flat_map(|it| &it.marginals).any(|it| it.rho.nano() > most);
+        let is_sharp = |most: u64| {
+            self.families.iter().flat_map(|it| &it.marginals).any(|it| it.rho.nano() > most)
+        };
         if self.series_rho_max().is_some_and(is_sharp) {
             return wrong(
                 "a hidden segment of a series could be computed from its total with noise of under 50 people",

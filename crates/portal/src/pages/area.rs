@@ -25,8 +25,6 @@ use crate::map::Map;
 use crate::page::{Answer, Page, Refusal};
 use crate::visit::{Visit, Visiting, address};
 
-
-
 /// The most requests of a partner that wait at once.
 const WAITING: usize = 20;
 
@@ -131,8 +129,10 @@ fn form(visit: &Visit, partner: &Partner) -> Result<Value> {
     let is_released = run.policy.product(OWN_PRODUCT).is_ok()
         && run.allow(partner, &Use { products: &[OWN_PRODUCT], ..Use::default() }).is_ok();
     // Only uses that would give this partner a number are offered.
-    let uses =
-        [("shared", is_released), ("private", partner.allowance.is_some_and(|it| it.rho.nano() > 0))];
+    let uses = [
+        ("shared", is_released),
+        ("private", partner.allowance.is_some_and(|it| it.rho.nano() > 0)),
+    ];
     let uses: Vec<&str> =
         uses.iter().filter(|it| it.1 && agreement.is_some()).map(|it| it.0).collect();
     let link = |it: &OwnZone| address("/place", [("zone", it.name.as_str())]);

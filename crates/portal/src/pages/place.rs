@@ -63,7 +63,8 @@ const PARTS: Question<'_> = Question {
 
 const ARRIVALS: Question<'_> = Question { id: "arrivals", products: &["zone_visitors"], ..PARTS };
 
-const BARS: Question<'_> = Question { form: Form::Bars, products: STAYS, may_widen: true, ..Question::PEOPLE };
+const BARS: Question<'_> =
+    Question { form: Form::Bars, products: STAYS, may_widen: true, ..Question::PEOPLE };
 const PROFILE: Question<'_> = Question { measures: &["composition", "people"], ..BARS };
 
 const HOMES: Question<'_> = Question {
@@ -85,8 +86,7 @@ const DAYS: Question<'_> = Question {
     ..BARS
 };
 
-const WEB: Question<'_> =
-    Question { form: Form::Ranked, products: &["place_web"], ..BARS };
+const WEB: Question<'_> = Question { form: Form::Ranked, products: &["place_web"], ..BARS };
 
 /// The panels between the map and the trend.
 const PANELS: [Question<'_>; 11] = [

@@ -15,8 +15,8 @@ use crate::cells::{self, Fixed, wanted};
 use crate::gazetteer::Gazetteer;
 use crate::map::Map;
 use crate::page::{Answer, Page, Refusal};
-use crate::time::{Time, release_of};
 use crate::source;
+use crate::time::{Time, release_of};
 use crate::visit::{Visit, Visiting, address};
 
 /// A key with more values than this is typed instead of chosen from a list.
@@ -44,9 +44,15 @@ pub async fn show(Extension(visit): Visiting, Path(name): Path<String>) -> Answe
         let (partner, mut notices) = (&source.partner, source.notices.clone());
         if source.is_recorded {
             // A product outside the agreement is refused, with the reason.
-            visit.portal.service.run().allow(partner, &Use { products: &[&name], ..Use::default() })?;
+            visit
+                .portal
+                .service
+                .run()
+                .allow(partner, &Use { products: &[&name], ..Use::default() })?;
         }
-        let Some(product) = source.products.iter().find(|it| it.product == name) else { return Ok(None) };
+        let Some(product) = source.products.iter().find(|it| it.product == name) else {
+            return Ok(None);
+        };
         let Some(release) = release_of(visit, product) else { return Ok(None) };
         notices.retain(|it| it.product == name && it.period >= release.period);
         let mut values = json!({

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use reference::{Geography, Level, Levels, SECTORS_MAX, OwnZone, Point, SiteList};
+use reference::{Geography, Level, Levels, OwnZone, Point, SECTORS_MAX, SiteList};
 
 use super::code_list::CodeList;
 use super::lists::{Lists, NamedList};
@@ -102,7 +102,11 @@ impl Codes {
                 geography.sectors.iter().map(|it| Point::new(it.lat, it.lon)).collect(),
                 geography.districts.iter().map(|it| Point::new(it.lat, it.lon)).collect(),
             ],
-            firsts: if geography.is_wide() { geography.members(Level::District).iter().map(|it| it[0]).collect() } else { Arc::default() },
+            firsts: if geography.is_wide() {
+                geography.members(Level::District).iter().map(|it| it[0]).collect()
+            } else {
+                Arc::default()
+            },
             levels: Arc::new(geography.levels().clone()),
             covered: coverage.into(),
             cut: cut.into(),
@@ -132,8 +136,13 @@ impl Codes {
     #[must_use]
     pub fn of_row(&self, dimension: Dimension, stored: usize) -> usize {
         let is_short = dimension.level().is_some() && !self.firsts.is_empty();
-        let sector = if is_short { self.firsts.get(stored).copied().unwrap_or(SECTORS_MAX) } else { stored };
-        if dimension.is_by_district() { self.district_of(sector).unwrap_or(u16::MAX).into() } else { sector }
+        let sector =
+            if is_short { self.firsts.get(stored).copied().unwrap_or(SECTORS_MAX) } else { stored };
+        if dimension.is_by_district() {
+            self.district_of(sector).unwrap_or(u16::MAX).into()
+        } else {
+            sector
+        }
     }
 
     /// What the geography calls its levels.

@@ -18,7 +18,9 @@ impl Codes {
                 .and_then(|it| self.list(Dimension::PresentIn).positions.get(it))
                 .is_some_and(|it| *it != NOWHERE)
         };
-        let cut = |it: &OwnZone| OwnZone::of(it.name.clone(), it.partner.clone(), it.members().filter(is_covered));
+        let cut = |it: &OwnZone| {
+            OwnZone::of(it.name.clone(), it.partner.clone(), it.members().filter(is_covered))
+        };
         let mut zones: Vec<_> =
             zones.into_iter().map(cut).filter(|it| !it.sectors.is_empty()).collect();
         zones.sort_by(|one, other| one.name.cmp(&other.name));

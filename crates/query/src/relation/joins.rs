@@ -6,7 +6,7 @@ use datafusion::common::{Column, DFSchemaRef, JoinType};
 use datafusion::logical_expr::{BinaryExpr, Expr, Join, LogicalPlan, Operator};
 use publication::View;
 
-use super::values::{written, conditions};
+use super::values::{conditions, written};
 use super::{Kind, Leaf, Relation, Scope, number};
 use crate::asking::Asking;
 use crate::error::Result;
@@ -166,4 +166,3 @@ impl Relation {
         table.and_then(|at| self.tables.get(at)?.rows()).unwrap_or(View::Subscriber)
     }
 }
-

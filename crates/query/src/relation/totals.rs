@@ -14,11 +14,11 @@ use super::{Kind, Leaf, Relation};
 use crate::aggregate::Written;
 use crate::asking::Asking;
 use crate::error::Result;
+use crate::expression::effort::needle;
 use crate::predicate::bare;
+use crate::question::Answered;
 use crate::refusal::uncarry;
 use crate::rule::identity;
-use crate::expression::effort::needle;
-use crate::question::Answered;
 
 /// Tables that together give one row for each person and value of some keys.
 #[derive(Clone)]

@@ -21,7 +21,7 @@ use crate::interval::{HIGH, LOW};
 use crate::numbers::mark_of_sum;
 use crate::parts::Parts;
 use crate::predicate::conjuncts;
-use crate::question::{Output, Answered as Number};
+use crate::question::{Answered as Number, Output};
 use crate::reach::{people, reaches_rows};
 use crate::refusal::{carry, uncarry};
 use crate::rewrite::{filtered_above, without_shares};

@@ -119,7 +119,8 @@ fn derived_stays_count_as_the_month_does_and_damaged_ones_are_derived_again() {
     let snapshot = vault.snapshot(october()).unwrap();
     let shelf = Shelf::of(&vault, october(), "test").unwrap().unwrap();
     let days_read = |sql: &str| {
-        let plan = operator.in_session(|it| it.decide(sql).unwrap().plans().next().unwrap().clone());
+        let plan =
+            operator.in_session(|it| it.decide(sql).unwrap().plans().next().unwrap().clone());
         let (cells, key) = (Counting::Cells(Constants::PRIOR), BoundingKey::from_bytes([1; 16]));
         let (read, effort) = (Cell::new(0), Effort::of(1, None));
         let check = |files: &[&Path]| {
@@ -127,7 +128,10 @@ fn derived_stays_count_as_the_month_does_and_damaged_ones_are_derived_again() {
             Ok(())
         };
         let kept = count_with(&shelf, (&plan, cells, key), (&snapshot, &effort), &check).unwrap();
-        assert!(kept.equals(&count_here((&plan, cells), &snapshot, key, (1, None)).unwrap()), "{sql}");
+        assert!(
+            kept.equals(&count_here((&plan, cells), &snapshot, key, (1, None)).unwrap()),
+            "{sql}"
+        );
         read.get()
     };
     let people = "SELECT COUNT(DISTINCT subscriber_id) FROM";
@@ -135,7 +139,9 @@ fn derived_stays_count_as_the_month_does_and_damaged_ones_are_derived_again() {
         "SELECT COUNT(*) FROM stay WHERE day = '2026-10-06' GROUP BY hour".to_owned(),
         "SELECT SUM(minutes) FROM stay WHERE day = '2026-10-09'".to_owned(),
         "SELECT COUNT(*) FROM stay GROUP BY day".to_owned(),
-        format!("{people} stay WHERE day = '2026-10-06' AND subscriber_id IN (SELECT subscriber_id FROM stay WHERE day = '2026-10-07' AND hour = 12)"),
+        format!(
+            "{people} stay WHERE day = '2026-10-06' AND subscriber_id IN (SELECT subscriber_id FROM stay WHERE day = '2026-10-07' AND hour = 12)"
+        ),
         "SELECT COUNT(*) FROM trip WHERE day = '2026-10-07'".to_owned(),
         "SELECT SUM(minutes) FROM trip WHERE day IN ('2026-10-05', '2026-10-08')".to_owned(),
         format!("{people} routine"),
@@ -154,13 +160,16 @@ fn derived_stays_are_encrypted_follow_objections_and_go_with_an_erasure() {
     let mut operator = Operator::copy(&super::inference::SILENT.0.instance);
     operator.policy.questions.rho = "0.04".parse().unwrap();
     let people = |day: &str| -> i64 {
-        let sql = format!("SELECT COUNT(DISTINCT subscriber_id) FROM stay WHERE day = '2026-10-{day}'");
+        let sql =
+            format!("SELECT COUNT(DISTINCT subscriber_id) FROM stay WHERE day = '2026-10-{day}'");
         let answer = operator.in_session(|it| it.answer(&it.decide(&sql).unwrap()).unwrap());
         super::wire::rows(&answer.rows[0])[0][0].parse().unwrap()
     };
     assert!((1_450..1_550).contains(&people("06")));
     let before = shelved(&operator);
-    assert!(before.len() == 5 && before.iter().all(|it| fs::read(it).unwrap().starts_with(b"QENC1")));
+    assert!(
+        before.len() == 5 && before.iter().all(|it| fs::read(it).unwrap().starts_with(b"QENC1"))
+    );
     assert!(before.iter().all(|it| engine::keys::Kept::of(it) == engine::keys::Kept::Stays));
     let ids: Vec<String> = (0..500).map(|it| format!("silent-{it:06}")).collect();
     leave_out(&operator.instance, &ids.join("\n"), Request::Object, &SystemClock).unwrap();

@@ -98,7 +98,9 @@ GROUP BY gender";
 
 /// The page, from what a query session says.
 fn page(session: &QuerySession<'_>) -> String {
-    let mut page = format!("{INTRODUCTION}\n## Views\n\nEach has `subscriber_id`, the person; `subscriber` also calls it `id`.\n");
+    let mut page = format!(
+        "{INTRODUCTION}\n## Views\n\nEach has `subscriber_id`, the person; `subscriber` also calls it `id`.\n"
+    );
     let (described, mut said) = (session.planner.described().unwrap(), Vec::new());
     for spec in view::ALL {
         let _ = writeln!(page, "\n`{}`: {}.\n", spec.name, spec.summary);

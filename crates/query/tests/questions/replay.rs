@@ -221,7 +221,13 @@ fn no_person_pays_more_for_an_allocated_product_than_is_charged() {
         assert!(policy.product(name).unwrap().is_allocated());
         let (mut first, _) = check(name, &policy.plan(name, &WORLDS.whole, None).unwrap());
         // Cells of many sizes, so that they get many weights.
-        for (people, times) in first.sheet.rows.iter_mut().flat_map(|it| &mut it.people).zip([1, 9, 300].into_iter().cycle()) {
+        for (people, times) in first
+            .sheet
+            .rows
+            .iter_mut()
+            .flat_map(|it| &mut it.people)
+            .zip([1, 9, 300].into_iter().cycle())
+        {
             people.value *= times;
         }
         let next = policy.plan(name, &WORLDS.whole, Some(&first)).unwrap();

@@ -135,7 +135,8 @@ impl Deciding {
             Proposal::Policy => {
                 let (found, effect) = difference(instance, policy)?;
                 let caps = format!("caps of rho {} a month", policy.caps.rho);
-                let changes = if found.before.is_some() { told(&found, effect.as_ref()) } else { caps };
+                let changes =
+                    if found.before.is_some() { told(&found, effect.as_ref()) } else { caps };
                 Output::note(&format!("you approve this policy:\n{changes}"));
             }
             Proposal::Agreement(it) => {

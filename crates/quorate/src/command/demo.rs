@@ -40,7 +40,8 @@ pub struct Demo {
 impl Demo {
     pub fn run(self, output: &Output) -> Result<()> {
         let Self { dir, subscribers, days, months, seed, fixed_prices, port, no_serve } = self;
-        let shown = demo::prepare(&demo::Settings { dir, subscribers, days, months, seed, fixed_prices })?;
+        let shown =
+            demo::prepare(&demo::Settings { dir, subscribers, days, months, seed, fixed_prices })?;
         output.result(&shown.summary, || shown.summary.to_text(&shown.page))?;
         if no_serve { Ok(()) } else { demo::serve(shown, port, output) }
     }

@@ -175,8 +175,12 @@ impl Release {
                     Some(product) => vec![product],
                     None => on_calendar(&*read_ledger(&instance)?, &policy, period),
                 };
-                let how =
-                    How { correction: arguments.reason.as_deref(), partial: arguments.partial, is_quiet: false, drops_rows: true };
+                let how = How {
+                    correction: arguments.reason.as_deref(),
+                    partial: arguments.partial,
+                    is_quiet: false,
+                    drops_rows: true,
+                };
                 let partner = arguments.partner.as_deref();
                 let mut outcomes = Vec::new();
                 if partner.is_none() {
@@ -326,7 +330,8 @@ pub struct How<'how> {
 
 impl How<'_> {
     /// As usual, without notes.
-    pub const QUIETLY: Self = Self { correction: None, partial: false, is_quiet: true, drops_rows: false };
+    pub const QUIETLY: Self =
+        Self { correction: None, partial: false, is_quiet: true, drops_rows: false };
 }
 
 /// What whoever ran a release is told: of a held one, nothing that was measured.

@@ -105,7 +105,12 @@ impl Month {
 }
 
 /// A month of 2026, with the share of customers who go to a match.
-fn world(demo: &Settings, Size { subscribers, days, seed, .. }: Size, month: i8, crowd: f64) -> World {
+fn world(
+    demo: &Settings,
+    Size { subscribers, days, seed, .. }: Size,
+    month: i8,
+    crowd: f64,
+) -> World {
     let (first_day, origin) = (Date::constant(2026, month, 1), ORIGIN.to_owned());
     let rates = Rates { stadium: 0.0, cup_match: crowd, ..Rates::default() };
     // Only in a varied world does anybody go abroad, which the catalogue counts.

@@ -14,14 +14,25 @@ fn a_new_folder_releases_what_its_data_allows_each_month_and_says_what_it_leaves
         let size = ["--subscribers", "4000", "--days", "1", "--seed", "7", "--first-day", day];
         world.json(&[&["simulate", "--dir", month][..], &size].concat());
         world.data(&["ingest", &format!("{month}/raw")]);
-        let all = ["--config", "data/quorate.toml", "release", "run", "--all", "--period", month, "--json"];
+        let all = [
+            "--config",
+            "data/quorate.toml",
+            "release",
+            "run",
+            "--all",
+            "--period",
+            month,
+            "--json",
+        ];
         let output = world.run(&all);
         let notes = String::from_utf8(output.stderr).unwrap();
         assert_eq!(output.status.code(), Some(0), "{notes}");
         let manifests: Vec<serde_json::Value> = serde_json::from_slice(&output.stdout).unwrap();
-        let released: Vec<&str> = manifests.iter().map(|it| it["product"].as_str().unwrap()).collect();
+        let released: Vec<&str> =
+            manifests.iter().map(|it| it["product"].as_str().unwrap()).collect();
         let absent = ["inbound", "migration", "activity", "zone_visitors"];
-        let expected = engine::product::ALL.map(|it| it.name).into_iter().filter(|it| !absent.contains(it));
+        let expected =
+            engine::product::ALL.map(|it| it.name).into_iter().filter(|it| !absent.contains(it));
         assert_eq!(released, expected.collect::<Vec<_>>(), "{notes}");
         for name in ["inbound", "activity", "zone_visitors"] {
             assert_eq!(notes.lines().filter(|it| it.contains(name)).count(), 1, "{name}: {notes}");
@@ -34,7 +45,16 @@ fn a_new_folder_releases_what_its_data_allows_each_month_and_says_what_it_leaves
         assert_eq!(charges(), before, "a second run charges nothing");
     }
     assert!(spent[0] <= 0.0455 && (0.042..=0.0455).contains(&spent[1]), "{spent:?}");
-    world.data(&["release", "run", "trips", "--period", "2026-11", "--correct", "--reason", "a late file"]);
+    world.data(&[
+        "release",
+        "run",
+        "trips",
+        "--period",
+        "2026-11",
+        "--correct",
+        "--reason",
+        "a late file",
+    ]);
 
     let removed = world.data(&["policy", "remove", "trips"]);
     assert_eq!(removed["from"], "2026-12");
@@ -45,6 +65,7 @@ fn a_new_folder_releases_what_its_data_allows_each_month_and_says_what_it_leaves
     world.refused(&["policy", "remove", "trips"], 3, "P03");
     world.data(&["policy", "add", "trips", "--importance", "5"]);
     let shares = world.data(&["policy", "shares"]);
-    let trips = shares["products"].as_array().unwrap().iter().find(|it| it["product"] == "trips").unwrap();
+    let trips =
+        shares["products"].as_array().unwrap().iter().find(|it| it["product"] == "trips").unwrap();
     assert_eq!(trips["importance"], 5.0);
 }

@@ -85,7 +85,15 @@ fn is_near(figure: &Value, truth: usize) -> bool {
 #[test]
 fn a_retail_park_is_counted_among_more_hexagons_than_sixteen_bits_number() {
     let world = World::new();
-    world.json(&["init", "data", "--fixed-prices", "--geography", "h3", "--circle", "53.4794,-2.2453,50000"]);
+    world.json(&[
+        "init",
+        "data",
+        "--fixed-prices",
+        "--geography",
+        "h3",
+        "--circle",
+        "53.4794,-2.2453,50000",
+    ]);
     let land = engine::vault::Vault::open(&engine::Instance::open(&world.path("data")).unwrap())
         .unwrap()
         .geography()
@@ -189,7 +197,8 @@ fn offices(world: &World) -> [&'static str; 4] {
 #[test]
 fn census_areas_come_from_their_offices_files_and_name_the_columns() {
     let world = World::new();
-    let (files, init) = (offices(&world), ["init", "data", "--fixed-prices", "--geography", "census", "--zones"]);
+    let (files, init) =
+        (offices(&world), ["init", "data", "--fixed-prices", "--geography", "census", "--zones"]);
     let gap = world.refused(&[&init[..], &files[..3]].concat(), 1, "I58");
     assert!(
         gap.contains("where the LSOA `S01000001` lies") && !world.path("data").exists(),

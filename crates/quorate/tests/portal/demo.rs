@@ -61,7 +61,8 @@ fn it_releases_the_default_policy_and_goes_on_where_it_stopped(root: &Path, firs
     run(root, "init default", "");
     let names =
         |of: &Value| of.as_array().unwrap().iter().map(|it| it["product"].to_string()).collect();
-    let default: BTreeSet<String> = names(&json(root, "--config default/quorate.toml release list"));
+    let default: BTreeSet<String> =
+        names(&json(root, "--config default/quorate.toml release list"));
     assert_eq!(names(&first["releases"]), default);
     // Without flags it goes on with the folder's size.
     let second = json(root, "demo --no-serve");
@@ -115,7 +116,8 @@ fn an_authority_reads_the_twin_and_no_release(served: &Served) {
     let file = files.find(|it| it.to_string_lossy().contains("synthetic-residents")).unwrap();
     // A number that no release of 4,000 SIMs has takes the place of the twin's total.
     let manifest = fs::read(served.data.with_file_name("twin").join("manifest.json")).unwrap();
-    let stands_for = serde_json::from_slice::<Value>(&manifest).unwrap()["stands_for"].as_f64().unwrap();
+    let stands_for =
+        serde_json::from_slice::<Value>(&manifest).unwrap()["stands_for"].as_f64().unwrap();
     let text = fs::read_to_string(&file).unwrap();
     let at = text.lines().next().unwrap().split(',').position(|it| it == "people").unwrap();
     let own = text.lines().find(|it| it.starts_with("true,area,")).unwrap();
@@ -131,7 +133,9 @@ fn an_authority_reads_the_twin_and_no_release(served: &Served) {
     for closed in ["/products/residents/rows.csv?table=area", &format!("/files/{id}")] {
         assert_eq!(authority.get(closed).status, 403, "{closed}");
     }
-    assert!(!entered(served, "buyer").get("/products/residents?table=area").body.contains("777,777"));
+    assert!(
+        !entered(served, "buyer").get("/products/residents?table=area").body.contains("777,777")
+    );
 }
 
 fn the_twins_sample_joins(served: &Served) {
@@ -151,14 +155,22 @@ fn the_twins_sample_joins(served: &Served) {
 
 /// The day is a Thursday, so the cells of weekends are missing, and not hidden.
 fn the_public_and_a_report_count_the_same_hidden_numbers(served: &Served, summary: &Value) {
-    let own = summary["releases"].as_array().unwrap().iter().find(|it| it["product"] == "presence").unwrap();
+    let own = summary["releases"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|it| it["product"] == "presence")
+        .unwrap();
     assert!(own["cells_missing"].as_u64() > Some(0));
     let id = own["id"].as_str().unwrap();
     let number = |text: &str| text.replace(',', "").parse::<u64>().unwrap();
-    let report = fs::read_to_string(served.data.join("releases").join(id).join("report.html")).unwrap();
-    let hidden = report.split("</b> published, ").skip(1).map(|it| number(it.split(' ').next().unwrap()));
+    let report =
+        fs::read_to_string(served.data.join("releases").join(id).join("report.html")).unwrap();
+    let hidden =
+        report.split("</b> published, ").skip(1).map(|it| number(it.split(' ').next().unwrap()));
     let page = served.stranger().get("/transparency").body;
-    let row = page.split_once(&format!("release={id}")).unwrap().1.split_once("</td></tr>").unwrap().0;
+    let row =
+        page.split_once(&format!("release={id}")).unwrap().1.split_once("</td></tr>").unwrap().0;
     assert_eq!(number(row.rsplit('>').next().unwrap()), hidden.sum::<u64>());
 }
 

@@ -46,7 +46,8 @@ impl<'land> Footprints<'land> {
     /// One person in the zone with this code, of any level; its sectors share by their postcodes, or else equally.
     pub fn of_zone(&mut self, code: &str) -> Option<Footprint> {
         let land = self.geography;
-        let (level, at) = Level::ALL.into_iter().find_map(|it| Some((it, land.position(it, code)?)))?;
+        let (level, at) =
+            Level::ALL.into_iter().find_map(|it| Some((it, land.position(it, code)?)))?;
         let sectors = self.members.entry(level).or_insert_with(|| land.members(level)).get(at)?;
         let own = sectors.iter().map(|it| (*it, f64::from(land.sectors[*it].postcodes.max(1))));
         Some(as_shares(&own.collect()).collect())
@@ -118,8 +119,7 @@ impl Network {
             if cells.iter().all(Option::is_none) {
                 continue;
             }
-            let tile: Footprint =
-                mast.sectors().map(|it| (it.0, it.1.into())).collect();
+            let tile: Footprint = mast.sectors().map(|it| (it.0, it.1.into())).collect();
             let mut people = BTreeMap::<_, f64>::new();
             let masses = cells.iter().flatten().map(|it| it.values().sum::<f64>());
             let (all, mapped) = masses.fold((0.0, 0.0), |sum, it| (sum.0 + it, sum.1 + 1.0));

@@ -7,7 +7,7 @@
 use reference::{Gender, Pyramid};
 
 use super::commute::Commute;
-use super::{Contract, Customer, Objection, Role, Hours};
+use super::{Contract, Customer, Hours, Objection, Role};
 use crate::chance::{Purpose, Weighted, stream, whole};
 use crate::land::Land;
 use crate::settings::World;

@@ -5,11 +5,11 @@ use std::path::Path;
 
 use reference::{AgeBand, Gender};
 
+use super::basis::Basis;
+use super::table::table;
 use crate::customers::Market;
 use crate::error::SimulateError;
 use crate::place::Trip;
-use super::table::table;
-use super::basis::Basis;
 
 /// Counted customers, and the thousandths of adults that they stand for, by numbers.
 type Sums<const N: usize> = BTreeMap<[u16; N], [i64; 2]>;

@@ -5,10 +5,10 @@ use std::path::Path;
 
 use reference::{SiteList, VISIT_GAP_SECONDS};
 
+use super::table::table;
 use crate::day::{Day, HOUR_MS};
 use crate::error::SimulateError;
 use crate::life::Page;
-use super::table::table;
 
 /// Exact sums over all people who are counted and have consented.
 #[derive(Default)]

@@ -5,10 +5,10 @@ use std::path::Path;
 
 use reference::{AgeBand, Gender};
 
+use super::basis::Basis;
+use super::table::table;
 use super::tally::{HOURS, Name, Tally};
 use crate::error::SimulateError;
-use super::table::table;
-use super::basis::Basis;
 
 pub(super) const FILES: [&str; 3] = ["residents.csv", "presence.csv", "web.csv"];
 
@@ -54,4 +54,3 @@ pub(crate) fn write(tally: &Tally, basis: &Basis, dir: &Path) -> Result<(), Simu
     table(&dir.join(FILES[1]), "district,hour,day_type,people", presence)?;
     table(&dir.join(FILES[2]), "level,name,gender,age_band,region,people", web)
 }
-

@@ -6,11 +6,11 @@ use std::path::Path;
 
 use reference::{Point, Sector};
 
+use super::basis::Basis;
+use super::table::table;
 use crate::chance::whole;
 use crate::error::SimulateError;
 use crate::place::Trip;
-use super::table::table;
-use super::basis::Basis;
 
 /// Each file with its header.
 const FILES: [(&str, &str); 9] = [

@@ -5,11 +5,11 @@ use std::path::Path;
 
 use reference::Sector;
 
+use super::basis::Basis;
 use super::habits::{Habits, PURPOSES};
+use super::table::table;
 use crate::error::SimulateError;
 use crate::place::Trip;
-use super::table::table;
-use super::basis::Basis;
 
 const SEGMENTS: [&str; 3] = ["resident", "worker", "visitor"];
 

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use super::basis::Basis;
+use super::table::table;
 use crate::error::SimulateError;
 use crate::variety::Visit;
-use super::table::table;
-use super::basis::Basis;
 
 /// Exact counts by the code of a country.
 #[derive(Default)]

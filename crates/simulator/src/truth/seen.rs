@@ -2,11 +2,11 @@
 
 use reference::AgeBand;
 
+use super::basis::Basis;
 use super::tally::Tally;
 use crate::customers::Customer;
 use crate::day::Day;
 use crate::place::Trip;
-use super::basis::Basis;
 
 /// A person whom a correct door admits.
 struct Person {

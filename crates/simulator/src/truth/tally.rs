@@ -6,9 +6,9 @@ use reference::{AgeBand, Gender};
 
 use super::Browsing;
 use super::adults::Adults;
+use super::basis::Basis;
 use super::moves::Moves;
 use super::roaming::Roaming;
-use super::basis::Basis;
 
 /// Hours of a weekday and of a weekend day.
 pub(super) const HOURS: usize = 48;

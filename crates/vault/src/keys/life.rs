@@ -17,10 +17,10 @@ use jiff::civil::Date;
 use publication::Period;
 use serde::Serialize;
 
+use super::tables::wipe;
 use super::{Kept, PseudonymKey};
 use crate::instance::Instance;
 use crate::keys::Today;
-use super::tables::wipe;
 use error::{Error, Result, io_error};
 
 /// Whether rows of a period can still be pseudonymised.

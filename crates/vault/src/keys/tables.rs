@@ -2,10 +2,10 @@
 //!
 //! A key is destroyed when its tables expire. After that no copy of the vault yields them, wherever it is kept.
 
-use std::{fmt, fs};
 use std::fs::{File, OpenOptions};
-use std::path::{Path, PathBuf};
 use std::io::Read;
+use std::path::{Path, PathBuf};
+use std::{fmt, fs};
 
 use error::Code;
 use publication::Period;

@@ -106,7 +106,8 @@ pub fn sweep(instance: &Instance, manifest: &Manifest, when: WhileRead) -> Resul
     }
     // Listed again, since a count that was waited for may have put tables on its shelf.
     unread(instance, when, || {
-        let remove = |it: &PathBuf| fs::remove_file(it).map_err(|cause| io_error("remove", it, &cause));
+        let remove =
+            |it: &PathBuf| fs::remove_file(it).map_err(|cause| io_error("remove", it, &cause));
         left()?.iter().try_for_each(remove)
     })
 }

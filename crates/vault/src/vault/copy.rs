@@ -135,8 +135,10 @@ impl Vault {
                 copy.people.extend(all.filter(|it| ordinals.contains(it.0)).map(|(_, own)| {
                     let label =
                         |it: Dimension| (it, it.words().get(usize::from(own.get(it))).copied());
-                    let sector =
-                        land.sectors.get(super::sectors::position(own.sector)).map(|it| it.code.clone());
+                    let sector = land
+                        .sectors
+                        .get(super::sectors::position(own.sector))
+                        .map(|it| it.code.clone());
                     Attributes { bins: Dimension::attributes().map(label).collect(), sector }
                 }));
                 Ok(())

@@ -78,6 +78,9 @@ impl Attributes {
         let bins = |at: usize| -> ArrayRef {
             Arc::new(UInt8Array::from_iter_values(all.iter().map(|it| it.bins[at])))
         };
-        (0..ATTRIBUTES).map(bins).chain([sectors::column(kind, all.iter().map(|it| it.sector))]).collect()
+        (0..ATTRIBUTES)
+            .map(bins)
+            .chain([sectors::column(kind, all.iter().map(|it| it.sector))])
+            .collect()
     }
 }

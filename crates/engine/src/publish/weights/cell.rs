@@ -7,7 +7,7 @@ use publication::dimension::bands::{ACTIVITIES, STAYERS};
 use publication::dimension::{Codes, DAY_TYPES, Dimension};
 use publication::{ALL, ANY, OTHER, Row};
 
-use super::homes::{Groups, has, groups};
+use super::homes::{Groups, groups, has};
 use planning::plan::PrivatePlan;
 
 /// The assumed share of adults who are away from home at each hour of a working day.
@@ -122,4 +122,3 @@ impl<'plan> Cell<'plan> {
         sum / f64::max(count, 1.0)
     }
 }
-

@@ -88,7 +88,8 @@ impl Anchors {
         for sighting in sightings {
             sighting.place.inspect(|it| hours[*it].add(sighting, ground, clock));
         }
-        let (address, network) = (ground.spot(vault::sectors::position(person.sector)), &ground.network);
+        let (address, network) =
+            (ground.spot(vault::sectors::position(person.sector)), &ground.network);
         let anchor = |place: usize| {
             let mast = places.mast(place);
             Some(Anchor { place, mast, sector: ground.drawn(mast, person.token)? })

@@ -71,13 +71,13 @@ pub(super) fn inbound(
     rows: &mut Vec<u64>,
 ) {
     let piece = |(day, it): (Day, Segment)| {
-        let (sector, Segment { start, mast, kind, .. }) =
-            (ground.drawn(it.mast, token)?, it);
+        let (sector, Segment { start, mast, kind, .. }) = (ground.drawn(it.mast, token)?, it);
         Some(Piece { day, start, end: it.end(), mast, sector, kind, is_arrival: false })
     };
     let mut pieces: Vec<Piece> = segments.filter_map(piece).collect();
     join_over_midnight(&mut pieces, &ground.network);
-    let span = |it: &Piece| Span::new(it.day, [it.start, it.end], Some(it.sector.short), it.is_stay());
+    let span =
+        |it: &Piece| Span::new(it.day, [it.start, it.end], Some(it.sector.short), it.is_stay());
     let spans: Vec<Span> = pieces.iter().map(span).collect();
     rows.extend(
         journeys(&spans, &INBOUND, tally)

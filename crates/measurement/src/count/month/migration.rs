@@ -33,10 +33,13 @@ pub(super) fn home(anchors: &Anchors, ground: &Ground) -> Home {
     let Some(anchor) = anchors.firm_home() else { return home };
     home[0] = anchor.sector.short;
     if anchor.sector != anchors.address {
-        let mut shares: Vec<_> = ground.network.mast(anchor.mast).into_iter().flat_map(Mast::sectors).collect();
+        let mut shares: Vec<_> =
+            ground.network.mast(anchor.mast).into_iter().flat_map(Mast::sectors).collect();
         shares.sort_by_key(|it| (Reverse(it.1), it.0));
         for short in shares.into_iter().map(|it| ground.spot(it.0).short) {
-            if !home.contains(&short) && let Some(free) = home.iter_mut().find(|it| **it == NO_SECTOR) {
+            if !home.contains(&short)
+                && let Some(free) = home.iter_mut().find(|it| **it == NO_SECTOR)
+            {
                 *free = short;
             }
         }

@@ -40,7 +40,9 @@ fn append(day: &[Piece], segment: impl Fn(&Piece) -> u8, rows: &mut Vec<u64>) {
     for ((hour, nearest), span) in (0_u8..).zip(nearest).zip(starts.windows(2)) {
         let at = usize::try_from(nearest & 0xFFFF).unwrap_or(usize::MAX);
         // The clocks skip an hour in spring.
-        let Some(piece) = day.get(at).filter(|it| it.is_stay() && span[0] < span[1]) else { continue };
+        let Some(piece) = day.get(at).filter(|it| it.is_stay() && span[0] < span[1]) else {
+            continue;
+        };
         last.take_if(|it: &mut (usize, _)| it.0 != at);
         let of_piece = || (at, row_of(piece, 0).with(Dimension::Segment, segment(piece)));
         rows.push(last.get_or_insert_with(of_piece).1.with(Dimension::Hour, hour).pack());

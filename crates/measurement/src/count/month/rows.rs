@@ -193,7 +193,8 @@ impl Life<'_> {
         for (from, to) in self.ways() {
             let Some(trip) = self.trip(from, to) else { continue };
             for &origin in zones.at(0, &from.sector) {
-                let row = |&end: &u16| trip.at(Role::Origin, origin).at(Role::Destination, end).pack();
+                let row =
+                    |&end: &u16| trip.at(Role::Origin, origin).at(Role::Destination, end).pack();
                 rows.extend(zones.at(1, &to.sector).iter().map(row));
             }
         }

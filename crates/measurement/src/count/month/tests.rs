@@ -97,7 +97,8 @@ fn derived(
 /// The rows of a person with an address at mast `home`, whose days begin on Thursday, 1 October, or on `first`.
 fn rows_from(first: i8, view: View, home: u16, days: &[&str]) -> Vec<u64> {
     let days: Vec<Vec<StayRow>> = days.iter().map(|it| segments(it)).collect();
-    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(home).into(), unseen: 0 };
+    let person =
+        Person { token: 7, gender: 0, age_band: 0, sector: sector(home).into(), unseen: 0 };
     derived(&ground((first..).take(days.len())), view, person, &days).0
 }
 

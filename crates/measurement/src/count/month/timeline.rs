@@ -146,7 +146,11 @@ fn append_passes(
 }
 
 /// Appends a piece for each day of each visit, before the day at position `until`.
-fn append_stays((visits, until): (&[Visit], usize), (of, spots): (&Inference<'_>, &[Spot]), pieces: &mut Vec<Piece>) {
+fn append_stays(
+    (visits, until): (&[Visit], usize),
+    (of, spots): (&Inference<'_>, &[Spot]),
+    pieces: &mut Vec<Piece>,
+) {
     let mut has_stayed = false;
     for visit in visits {
         let at = visit.place.map_or((ABROAD, Spot::NONE, SegmentKind::Abroad), |place| {

@@ -9,8 +9,8 @@ use std::collections::BTreeMap;
 use publication::dimension::{Dimension, Role};
 use serde::{Deserialize, Serialize};
 
-use super::{Piece, Spot};
 use super::rows::{Life, PASSER, RESIDENT, VISIT_GAP_STEPS_MAX, VISITOR, WORKER, row_of_time};
+use super::{Piece, Spot};
 use planning::plan::PrivatePlan;
 
 /// The zones that have each sector.

@@ -59,7 +59,12 @@ pub(super) struct Market<'own> {
 }
 
 impl<'own> Market<'own> {
-    pub(super) fn new(facts: &'own Facts, setting: Setting<'own>, floor: Floor, budget: Rho) -> Self {
+    pub(super) fn new(
+        facts: &'own Facts,
+        setting: Setting<'own>,
+        floor: Floor,
+        budget: Rho,
+    ) -> Self {
         let (floor, budget) = (floor.people().into(), float(budget.nano()));
         Self { facts, setting, floor, budget, tables: BTreeMap::new() }
     }

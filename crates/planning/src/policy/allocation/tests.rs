@@ -70,10 +70,16 @@ fn every_product_but_migration_is_monthly_and_all_fit_whatever_the_size() {
 fn a_small_operator_gets_fewer_and_coarser_tables_but_those_of_the_first_three_products() {
     let policy = catalogue(&[]).1.unwrap();
     let [small, large] = [100_000, 27_000_000].map(|it| policy.allocated(october(), &of_size(it)));
-    let has = |policy: &Policy, product, table: &str| names(policy, product).iter().any(|it| it == table);
-    assert!(has(&large, "trips", "district_flow_day_type") && has(&large, "catchment", "district_home_district"));
+    let has =
+        |policy: &Policy, product, table: &str| names(policy, product).iter().any(|it| it == table);
+    assert!(
+        has(&large, "trips", "district_flow_day_type")
+            && has(&large, "catchment", "district_home_district")
+    );
     assert!(has(&large, "daily_presence", "district_day_segment"));
-    assert!(!has(&small, "trips", "district_flow_day_type") && has(&small, "trips", "purpose_distance"));
+    assert!(
+        !has(&small, "trips", "district_flow_day_type") && has(&small, "trips", "purpose_distance")
+    );
     assert_eq!(names(&small, "daily_presence"), ["lad_day_daypart"]);
     assert!(!has(&small, "visitors", "district_segment"));
 
@@ -111,14 +117,18 @@ fn a_product_that_matters_more_gets_more_and_so_do_all_when_one_is_idle() {
     let facts = of_size(5_000_000);
     let usual = catalogue(&[]).1.unwrap();
     let weighed = catalogue(&[("[importance]\n", "[importance]\ntrips = 10\n")]).1.unwrap();
-    let idle = usual.allocated(october(), &Facts { idle: ["presence"].into(), ..of_size(5_000_000) });
+    let idle =
+        usual.allocated(october(), &Facts { idle: ["presence"].into(), ..of_size(5_000_000) });
     let [usual, weighed] = [usual, weighed].map(|it| it.allocated(october(), &facts));
     assert!(cost(&weighed, "trips").rho.nano() > 2 * cost(&usual, "trips").rho.nano());
     assert!(cost(&weighed, "visitors").rho < cost(&usual, "visitors").rho);
     let without = |it: &Policy| it.cost_of(10).saturating_sub(cost(it, "presence")).rho;
     assert!(without(&idle) > without(&usual));
     for wrong in ["trips = 0", "trips = nan", "trips = 101", "trip = 2"] {
-        assert!(catalogue(&[("[importance]\n", &format!("[importance]\n{wrong}\n"))]).1.is_err(), "{wrong}");
+        assert!(
+            catalogue(&[("[importance]\n", &format!("[importance]\n{wrong}\n"))]).1.is_err(),
+            "{wrong}"
+        );
     }
 }
 
@@ -128,14 +138,16 @@ fn prices_stay_while_products_are_paid_and_shrink_to_what_an_interrupted_run_lef
     let whole = policy.caps.saturating_sub(policy.reserve);
     let first = policy.allocated(october(), &Facts { left: Some(whole), ..of_size(5_000_000) });
     let left = Some(whole.saturating_sub(cost(&first, "residents")));
-    let second = policy.allocated(october(), &Facts { left, paid: ["residents"].into(), ..of_size(5_000_000) });
+    let second = policy
+        .allocated(october(), &Facts { left, paid: ["residents"].into(), ..of_size(5_000_000) });
     assert_eq!(first.cost_of(10), second.cost_of(10));
 
     let half = scaled(whole, 1, 2);
     let after = policy.allocated(october(), &Facts { left: Some(half), ..of_size(5_000_000) });
     assert!(half.checked_sub(after.cost_of(10)).is_some_and(|it| it.rho.nano() < 1_000_000));
 
-    let (paid, spare) = (product::ALL.map(|it| it.name).into(), whole.saturating_sub(first.cost_of(10)));
+    let (paid, spare) =
+        (product::ALL.map(|it| it.name).into(), whole.saturating_sub(first.cost_of(10)));
     let again = Facts { left: Some(spare), paid, again: Some("trips"), ..of_size(5_000_000) };
     assert!(spare.checked_sub(cost(&policy.allocated(october(), &again), "trips")).is_some());
 }
@@ -145,7 +157,8 @@ fn a_series_keeps_its_plan_when_the_month_before_is_published() {
     let policy = catalogue(&[("coverage = []", "coverage = [\"BL\"]")]).1.unwrap();
     let charged = policy.allocated(october(), &of_size(300_000));
     let series = Some((cost(&charged, "daily_presence"), Some(names(&charged, "daily_presence"))));
-    let facts = Facts { series, paid: ["daily_presence"].into(), left: Some(Budget::ZERO), ..of_size(500) };
+    let facts =
+        Facts { series, paid: ["daily_presence"].into(), left: Some(Budget::ZERO), ..of_size(500) };
     let hash = |it: &Policy| it.outline("daily_presence", october(), None).unwrap().hash().unwrap();
     assert_eq!(hash(&policy.allocated(october(), &facts)), hash(&charged));
     assert_ne!(hash(&policy.allocated(october(), &of_size(500))), hash(&charged));
@@ -156,14 +169,22 @@ fn noise_keeps_its_limits_even_with_all_of_a_wide_budget() {
     let (folder, policy) = catalogue(&[("rho = \"0.05\"", "rho = \"0.5\"")]);
     let mut policy = policy.unwrap();
     let kept = ["residents", "daily_presence"];
-    for name in product::ALL.map(|it| it.name).into_iter().filter(|it| !kept.contains(it) && *it != "migration") {
+    for name in product::ALL
+        .map(|it| it.name)
+        .into_iter()
+        .filter(|it| !kept.contains(it) && *it != "migration")
+    {
         policy.without(folder.path(), name).unwrap().write(folder.path()).unwrap();
         policy = read(&folder).unwrap();
     }
     let february = "2027-02".parse().unwrap();
     let month = policy.allocated(february, &of_size(1_000_000));
-    for (product, table, least) in [("residents", "lad", 80.0), ("daily_presence", "district_day_daypart", 50.0)] {
-        let lines = crate::policy::lines(&month.outline(product, february, None).unwrap(), None, None).unwrap();
+    for (product, table, least) in
+        [("residents", "lad", 80.0), ("daily_presence", "district_day_daypart", 50.0)]
+    {
+        let lines =
+            crate::policy::lines(&month.outline(product, february, None).unwrap(), None, None)
+                .unwrap();
         let sigma = lines.iter().find(|it| it.name == table).unwrap().sigma().unwrap();
         assert!(sigma >= least, "{table}: {sigma}");
     }
@@ -173,8 +194,16 @@ fn noise_keeps_its_limits_even_with_all_of_a_wide_budget() {
 fn a_file_has_prices_for_everything_or_for_nothing() {
     for (from, to, part) in [
         ("name = \"flow\"", "name = \"flow\", rows_rho = \"0.001\"", "prices for some things"),
-        ("contribution_bound = ", "delta = \"1e-12\"\ncontribution_bound = ", "prices for some things"),
-        ("contribution_bound = ", "instead_of = \"none\"\ncontribution_bound = ", "no table `none`"),
+        (
+            "contribution_bound = ",
+            "delta = \"1e-12\"\ncontribution_bound = ",
+            "prices for some things",
+        ),
+        (
+            "contribution_bound = ",
+            "instead_of = \"none\"\ncontribution_bound = ",
+            "no table `none`",
+        ),
         ("\"kilometres\"", "\"nights\"", "nights"),
         ("name = \"flow\"", "name = \"ends\"", "same name"),
     ] {
@@ -195,17 +224,26 @@ fn a_product_joins_a_policy_with_prices_and_changes_no_other_plan() {
     shared.write(folder.path()).unwrap();
     let before = Policy { files: shared.policy.files.clone(), ..before };
     for name in ["present_population", "activity"] {
-        read(&folder).unwrap().with(folder.path(), name, None).unwrap().write(folder.path()).unwrap();
+        read(&folder)
+            .unwrap()
+            .with(folder.path(), name, None)
+            .unwrap()
+            .write(folder.path())
+            .unwrap();
     }
     edit(&folder, "presence.toml", ("purpose = \"", "purpose = \"Our own: "));
     let after = read(&folder).unwrap();
-    let is_allocated = ["present_population", "activity"].map(|it| after.product(it).unwrap().is_allocated());
+    let is_allocated =
+        ["present_population", "activity"].map(|it| after.product(it).unwrap().is_allocated());
     assert_eq!(is_allocated, [false, true], "the prices of the first fit");
     let hash = |it: &Policy| it.outline("presence", october(), None).unwrap().hash().unwrap();
     assert_eq!(hash(&before), hash(&after));
     let lines = |it: &Policy| it.files[0].text.lines().count();
     assert_eq!(lines(&after), lines(&before) + 2);
-    assert_eq!(after.with(folder.path(), "presence", 2.0.try_into().ok()).unwrap_err().code(), "P03");
+    assert_eq!(
+        after.with(folder.path(), "presence", 2.0.try_into().ok()).unwrap_err().code(),
+        "P03"
+    );
     assert_eq!(after.with(folder.path(), "migration", None).unwrap_err().code(), "P03");
 }
 
@@ -213,10 +251,13 @@ fn a_product_joins_a_policy_with_prices_and_changes_no_other_plan() {
 fn a_release_that_just_missed_its_cells_draws_more_than_one_that_had_room() {
     let policy = catalogue(&[]).1.unwrap();
     let price = |cells: Vec<f64>| {
-        let shown = Shown { threshold: 300.0, limit: 1.0, hidden: 50_000.0, cells, ..Shown::default() };
+        let shown =
+            Shown { threshold: 300.0, limit: 1.0, hidden: 50_000.0, cells, ..Shown::default() };
         let known = Known { tables: [("home_work".to_owned(), shown)].into(), size: None };
         let earlier = [("commuting", vec![Arc::new(known)])].into();
-        cost(&policy.allocated(october(), &Facts { earlier, ..of_size(1_000_000) }), "commuting").rho.nano()
+        cost(&policy.allocated(october(), &Facts { earlier, ..of_size(1_000_000) }), "commuting")
+            .rho
+            .nano()
     };
     let roomy = [vec![0.0; 10], vec![50.0; 2]].concat();
     assert!(price(vec![400.0, 250.0, 150.0, 80.0]) > 2 * price(roomy));

@@ -63,14 +63,22 @@ fn dayparts_of_the_policy_are_counted_at_their_middles_and_outages_mark_what_the
     assert!(["M1", "LS2"].iter().flat_map(|it| of_day(&rows, it)).all(|it| it["outage"] == "0"));
     check(of_day(&rows, "LS1")[3], "people", PEOPLE.into());
     let folder = fs::read_dir(world.path("data/releases")).unwrap().next().unwrap().unwrap().path();
-    assert!(fs::read_to_string(folder.join("report.html")).unwrap().contains("Masts were out of service."));
+    assert!(
+        fs::read_to_string(folder.join("report.html"))
+            .unwrap()
+            .contains("Masts were out of service.")
+    );
     let sql = "SELECT outage FROM released.daily_presence WHERE present_in = 'LS1' AND outage > 0";
     assert!(world.data(&["query", sql]).to_string().contains("0.5"));
     let is_told = |place: &str| {
-        let sql = format!("SELECT COUNT(DISTINCT subscriber_id) FROM stay WHERE area = '{place}' AND hour = 7");
+        let sql = format!(
+            "SELECT COUNT(DISTINCT subscriber_id) FROM stay WHERE area = '{place}' AND hour = 7"
+        );
         let reply = world.run(&["--config", "data/quorate.toml", "query", &sql]);
         assert!(reply.status.success());
-        String::from_utf8([reply.stdout, reply.stderr].concat()).unwrap().contains("outages took up to 100.0 %")
+        String::from_utf8([reply.stdout, reply.stderr].concat())
+            .unwrap()
+            .contains("outages took up to 100.0 %")
     };
     assert_eq!(["LS1", "M16"].map(is_told), [true, false]);
     let asked = "SELECT daypart, COUNT(DISTINCT subscriber_id) FROM trip GROUP BY daypart";

@@ -85,7 +85,8 @@ fn a_partner_pays_for_the_release_of_its_zones_and_nobody_else_sees_it() {
         let seen = ["arndale", "briggate", "harbour"].into_iter().filter(|it| told.contains(it));
         assert_eq!(seen.collect::<Vec<_>>().join(" "), zones);
         let licence = ["--licence", "own", "--licence-url", "https://example.org"];
-        let export = [&["release", "export", id, "--to", name, "--for", name][..], &licence].concat();
+        let export =
+            [&["release", "export", id, "--to", name, "--for", name][..], &licence].concat();
         if name == "shop" {
             world.data(&export);
         } else {
@@ -101,7 +102,8 @@ fn the_nightly_run_releases_a_partners_zones_once_under_the_default_policy() {
     world.keep_everything();
     world.edit("data/policy/policy.toml", "coverage = []", "coverage = [\"M\"]");
     // The run reads the machine's clock.
-    let month = jiff::Timestamp::now().in_tz("Europe/London").unwrap().date().first_of_month() - 2.months();
+    let month =
+        jiff::Timestamp::now().in_tz("Europe/London").unwrap().date().first_of_month() - 2.months();
     let (period, config) = (month.strftime("%Y-%m").to_string(), world.path("data/quorate.toml"));
     world.agree("shop", "questions = false\nshare = \"1\"");
     world.edit("data/agreements/shop.toml", "products = []", "products = [\"zone_visitors\"]");
@@ -113,8 +115,10 @@ fn the_nightly_run_releases_a_partners_zones_once_under_the_default_policy() {
     let is_other = |it: &&str| it.ends_with(".toml\"") && !it.starts_with("zone_visitors");
     let alone: Vec<&str> = policy.lines().filter(|it| !is_other(it)).collect();
     fs::write(world.path("data/policy/policy.toml"), alone.join("\n")).unwrap();
-    let settings = format!("{}\n[run]\nrelease_from = \"{period}\"\n", fs::read_to_string(&config).unwrap());
-    let run = || String::from_utf8(world.run(&["--config", "data/quorate.toml", "run"]).stdout).unwrap();
+    let settings =
+        format!("{}\n[run]\nrelease_from = \"{period}\"\n", fs::read_to_string(&config).unwrap());
+    let run =
+        || String::from_utf8(world.run(&["--config", "data/quorate.toml", "run"]).stdout).unwrap();
     fs::write(&config, &settings).unwrap();
     assert!(!run().contains("zones of shop"), "the month lacks days");
     fs::write(&config, settings + "skip_days = [\"2000-01-01..2999-12-31\"]\n").unwrap();
@@ -122,5 +126,7 @@ fn the_nightly_run_releases_a_partners_zones_once_under_the_default_policy() {
     assert!(said.contains(&format!("zones of shop {period}: charged rho 0.004")), "{said}");
     assert!(!run().contains("zones of shop"));
     let sql = "SELECT zone FROM released.zone_visitors WHERE level = 'zone' AND people > 2000";
-    assert!(world.data(&["query", "--as", "shop", "--released", sql]).to_string().contains("arndale"));
+    assert!(
+        world.data(&["query", "--as", "shop", "--released", sql]).to_string().contains("arndale")
+    );
 }

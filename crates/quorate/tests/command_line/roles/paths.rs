@@ -87,7 +87,8 @@ const PAGES: &[(&str, &str, Need)] = &[
 ];
 
 /// Routes that only lead elsewhere, or begin and end a session. Only a demo has the last two (`portal/demo.rs`).
-const TURNS: &[&str] = &["/", "/language/{code}", "/sign-in/provider", "/sign-out", "/demo", "/demo/enter"];
+const TURNS: &[&str] =
+    &["/", "/language/{code}", "/sign-in/provider", "/sign-out", "/demo", "/demo/enter"];
 
 /// The same of the HTTP interface, which also has `/v1/query`.
 const ENDPOINTS: &[(&str, Route, Need)] = &[

@@ -207,11 +207,14 @@ fn a_part_stays_beside_its_total_if_another_part_has_a_quorum() {
         let mut plan = plan("web_audience", &["HS"], "0.005", false);
         plan.rules.subtraction = subtraction;
         plan.families.truncate(1);
-        plan.families[0].marginals.retain(|it| !it.rows && it.by.iter().all(|it| *it == GenderPlus));
+        plan.families[0]
+            .marginals
+            .retain(|it| !it.rows && it.by.iter().all(|it| *it == GenderPlus));
         let counts = [vec![9_000 + others], vec![9_000, others]];
         let mut own = drawn(&plan, &counts, 1);
         own[0].cells = vec![(0, 9_000 + u64::from(others))];
-        own[1].cells = [(0, 9_000), (1, u64::from(others))].into_iter().filter(|it| it.1 > 120).collect();
+        own[1].cells =
+            [(0, 9_000), (1, u64::from(others))].into_iter().filter(|it| it.1 > 120).collect();
         tables(&plan, &mut own, &whole_of(&counts), &mut SeededEntropy::new(2)).unwrap();
         own[1].cells.len()
     };
