@@ -82,9 +82,10 @@ impl Brief {
         }
         let first = self.all().flat_map(Panel::origins).next();
         let month = first.map(|it| it.month.as_str());
-        // What happened to the months from the one that is shown up to the one that was asked for.
+        // What happened to the months from that of the answer up to the one that was asked for.
+        let answered = month.filter(|_| !self.figures.is_empty());
         let notices = source.notices.iter().filter(|it| {
-            month.is_none_or(|own| own <= it.period.as_str())
+            answered.is_none_or(|own| own <= it.period.as_str())
                 && shelf.month.as_ref().is_none_or(|own| it.period <= *own)
         });
         let used = |product: &str| releases.iter().any(|it| it.product == product);
