@@ -58,7 +58,7 @@ const PAGES: &[(&str, &str, Need)] = &[
     ("/flows", "/flows", Reader),
     ("/area", "/area", Reader),
     ("/areas", "/areas", Office),
-    ("/map.json", "/map.json?lon=-6.4&lat=58.2", Nothing),
+    ("/map.json", "/map.json?lon=-6.4&lat=58.2", Constant),
     ("/products", "/products", Reader),
     ("/catalogue", "/catalogue", Reader),
     ("/console", "/console", Form),
