@@ -180,7 +180,7 @@ function flowCards({ spot, keys, all }, other, note, isPart) {
   const arrows = flows.filter(([it]) => it.at && spot.at).map(([it, leaves, figure]) => ({ ends: leaves ? [spot.at, it.at] : [it.at, spot.at], leaves, figure }));
   const spots = [...new Set([spot, ...flows.map(([it]) => it)])], point = { x: it => it.at?.[0], y: it => it.at?.[1] };
   const map = arrows.length ? Plot.plot({
-    height: 420, ariaHidden: "true", projection: { type: "mercator", inset: 50, domain: { type: "MultiPoint", coordinates: arrows.flatMap(it => it.ends) } },
+    height: 420, projection: { type: "mercator", inset: 50, domain: { type: "MultiPoint", coordinates: arrows.flatMap(it => it.ends) } },
     marks: [
       Plot.geo({ type: "MultiLineString", coordinates: (data.geography?.districts ?? []).flatMap(it => it.rings) }, { stroke: "var(--line)" }),
       Plot.arrow(arrows, {
@@ -190,7 +190,7 @@ function flowCards({ spot, keys, all }, other, note, isPart) {
       Plot.text(spots, { ...point, text: "name", fontSize: 15, fill: "var(--ink)", stroke: "var(--surface)" }),
     ],
   }) : null;
-  return [barPanel(`Flows to and from ${spot.name}`, `${note}, ${way}`, flows.map(([it, leaves, figure]) => [`${leaves ? "To" : "From"} ${it.name}`, figure]), group, map)];
+  return [barPanel(`Flows to and from ${spot.name}`, `${note}, ${way}`, flows.map(([it, leaves, figure]) => [`${leaves ? "To" : "From"} ${it.name}`, figure]), group, map && h("div", { "aria-hidden": "true" }, map, h("ul", { class: "keys" }, ["From", "To"].map((it, order) => h("li", {}, h("i", { class: `k${order}` }), `${it} ${spot.name}`)))))];
 }
 
 /** The curve of one day with its baseline, the series of all days, and their mean by weekday. */
