@@ -98,10 +98,8 @@ fn release(
 fn check(row: &BTreeMap<String, String>, column: &str, truth: f64) {
     let [value, low, high] =
         ["", "_lo", "_hi"].map(|it| row[&format!("{column}{it}")].parse::<f64>().unwrap());
-    assert!(
-        (value - 3.0 * (value - low)..=value + 3.0 * (high - value)).contains(&truth),
-        "{truth}: {row:?}"
-    );
+    // A sum that was raised to its people lies off the middle of its interval.
+    assert!((2.0 * low - high..=2.0 * high - low).contains(&truth), "{truth}: {row:?}");
     assert!((value - truth).abs() < truth / 2.0, "{truth}: {row:?}");
 }
 
