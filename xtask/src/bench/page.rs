@@ -65,7 +65,7 @@ Written by `cargo xtask bench --page` from the results in [bench](../bench). Do 
 
 The data are simulated. Figures are medians, with their range where a run was repeated. A relative time is Quorate's over the other program's, in the same
 round on the same files. The other programs count exactly and protect nobody. Each result is the newest of its command; compare absolute times only within one
-commit. [limits.md](limits.md) extrapolates from them. All predate [the shared pass](design/scale.md#counting), and WIRES also the relay.
+commit. [limits.md](limits.md) extrapolates from them. None measures [the shared pass](design/scale.md#counting), and WIRES is without the relay.
 
 These targets are missed: the times of W1 and W2 against the query engines, the memory of W3, the slowest new questions, and stored answers over Flight SQL.
 ";

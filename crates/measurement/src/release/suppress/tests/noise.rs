@@ -246,7 +246,7 @@ fn large_groups_are_published_around_birmingham() {
 }
 
 #[test]
-#[ignore = "slow"]
+#[ignore = "takes minutes: cargo xtask check --slow --step large-groups"]
 fn large_groups_are_published_in_the_whole_country() {
     check_large_groups(&[]);
 }
