@@ -333,7 +333,7 @@ fn key(at: usize, dimension: Dimension, rows: &[&Row], land: &Geography) -> Key 
         Some(reference::Level::Area) => Some(Level::Area),
         Some(reference::Level::Region) => Some(Level::Region),
         Some(reference::Level::Lad) => Some(Level::Lad),
-        Some(reference::Level::Country) | None => None,
+        _ => None,
     };
     let (levels, mut title) = (land.levels(), called(dimension));
     if let Some(own) = dimension.level().filter(|_| levels.system() != reference::System::Postcodes)

@@ -30,6 +30,8 @@ struct Declared {
     plural: &'static str,
     parents: &'static [Level],
     above: Option<Level>,
+    /// The code of its zone in the built-in geography, from those of a sector, its authority, region and country.
+    built_in: fn([&str; 4]) -> &str,
 }
 
 /// In the order of the variants. A postcode area may cross regions, so `above` says less than `parents`.
@@ -41,6 +43,7 @@ const GRAPH: &[Declared] = &[
         plural: "sectors",
         parents: &[Level::District, Level::Lad, Level::Region],
         above: Some(Level::District),
+        built_in: |[sector, ..]| sector,
     },
     Declared {
         level: Level::District,
@@ -49,6 +52,7 @@ const GRAPH: &[Declared] = &[
         plural: "districts",
         parents: &[Level::Area],
         above: Some(Level::Area),
+        built_in: |[sector, ..]| sector.split(' ').next().unwrap_or_default(),
     },
     Declared {
         level: Level::Area,
@@ -57,6 +61,7 @@ const GRAPH: &[Declared] = &[
         plural: "areas",
         parents: &[],
         above: Some(Level::Region),
+        built_in: |[sector, ..]| sector.split(char::is_numeric).next().unwrap_or_default(),
     },
     Declared {
         level: Level::Region,
@@ -65,6 +70,7 @@ const GRAPH: &[Declared] = &[
         plural: "regions",
         parents: &[Level::Country],
         above: Some(Level::Country),
+        built_in: |[_, _, region, _]| region,
     },
     Declared {
         level: Level::Country,
@@ -73,6 +79,7 @@ const GRAPH: &[Declared] = &[
         plural: "countries",
         parents: &[],
         above: None,
+        built_in: |[.., country]| country,
     },
     Declared {
         level: Level::Lad,
@@ -81,6 +88,7 @@ const GRAPH: &[Declared] = &[
         plural: "local authorities",
         parents: &[],
         above: Some(Level::Region),
+        built_in: |[_, lad, ..]| lad,
     },
 ];
 
@@ -111,6 +119,11 @@ impl Level {
     /// What people call one of its zones, and several, in such a geography.
     pub(super) const fn words(self) -> [&'static str; 2] {
         [GRAPH[self.position()].label, GRAPH[self.position()].plural]
+    }
+
+    /// The code of its built-in zone that has a sector, from those of the sector, its authority, region and country.
+    pub(super) fn built_in(self, codes: [&str; 4]) -> &str {
+        (GRAPH[self.position()].built_in)(codes)
     }
 
     /// The nearest levels of which one zone contains each of its zones, in every geography.

@@ -37,16 +37,7 @@ impl<'text> Row<'text> {
 
     /// The code of its zone of a level.
     fn code(&self, level: Level) -> &'text str {
-        match level {
-            Level::Sector => self.code,
-            Level::District => self.code.split(' ').next().unwrap_or_default(),
-            Level::Area => {
-                self.code.split(|it: char| it.is_ascii_digit()).next().unwrap_or_default()
-            }
-            Level::Region => self.region,
-            Level::Country => self.country,
-            Level::Lad => self.lad,
-        }
+        level.built_in([self.code, self.lad, self.region, self.country])
     }
 }
 
