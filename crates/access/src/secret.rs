@@ -3,6 +3,9 @@
 //! The store keeps only the salted password of SCRAM-SHA-256 (RFC 5802, `SaltedPassword`; RFC 7677):
 //! PBKDF2-HMAC-SHA-256 over the password after SASLprep (RFC 4013), encrypted with the account key ([`key`]). The
 //! server's half of SCRAM needs it, and anybody who holds it can log in.
+//!
+//! PBKDF2 has 10,000 iterations: clients repeat that work at each connection, and encryption already protects the
+//! store. A separate Argon2 hash for HTTP would be a second secret of the same password.
 
 pub(crate) mod key;
 

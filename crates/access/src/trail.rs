@@ -4,6 +4,8 @@
 //! month is a new file, and a purge removes old ones. No line has a statement, a value of one, a password, a token or
 //! an unknown user name: whatever a stranger types may be a secret or somebody's id. What changes accounts is noted
 //! before it is done, so there is no change without a line. Source: governance §6.
+//!
+//! It is a file and no table, so that logins do not wait for a database.
 
 mod logins;
 mod rules;

@@ -2,6 +2,8 @@
 //!
 //! Stored visits point into the list, so it can only gain what changes none of them: its first brands, and changes of
 //! brand on days that are not loaded yet.
+//!
+//! A change of brand takes a new site number, so a count treats brands like categories and needs no date.
 
 mod own;
 mod table;

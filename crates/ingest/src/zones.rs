@@ -3,6 +3,9 @@
 //! All or nothing: a list with one wrong zone would send that zone's people nowhere. Kept as
 //! `vault/reference/zones-<digest>.csv`; the first batch of a vault freezes it, since stored numbers point
 //! into it.
+//!
+//! Postcodes, countries and a census change nothing that is stored, so of those the newest list counts. New holidays
+//! change answers, and so begin a new snapshot.
 
 use std::collections::BTreeMap;
 use std::path::Path;

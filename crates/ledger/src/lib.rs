@@ -2,6 +2,9 @@
 //!
 //! Append-only and hash-chained; a charge is durable before its [`Receipt`] exists, and without a receipt nothing is
 //! drawn. `verify` names the first invalid byte. The proof is in charge.md.
+//!
+//! Opening the ledger writes its entries again and rebuilds the tree, because after a failed sync entries can be
+//! visible without being on the disk. A ledger has thousands of entries, so this is cheap.
 
 mod anchor;
 mod books;

@@ -3,6 +3,8 @@
 //! In PostgreSQL a sum of integers is `numeric`, so a division that involves one is not truncated. A cast to an integer
 //! rounds. Overflow and division by zero are errors. Here such a quotient is `double precision`, which has 15 digits.
 //! Source: PostgreSQL 16, 9.3 (operators), 9.21 (types of aggregates).
+//!
+//! `DataFusion` would truncate the quotient, and Arrow's decimals would add only four digits.
 
 use std::collections::HashMap;
 use std::sync::{Arc, LazyLock};

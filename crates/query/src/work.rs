@@ -3,6 +3,8 @@
 //! That process receives the SQL text and plans it again: the same text over the same tables gives the same plan, and
 //! the answers replace the questions. We cannot send the plan itself, because `datafusion-proto` does not serialise
 //! EXISTS, IN and correlated subqueries before optimisation.
+//!
+//! Optimising evaluates constants, so the server plans a statement only after a worker has done so within its limits.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,4 +1,6 @@
 //! The command line: one subcommand, one file. Data on standard output, progress on standard error.
+//!
+//! The program sets its own umask, which also covers what libraries write; exports and simulated files keep the user's.
 
 mod ask;
 mod certificate;
