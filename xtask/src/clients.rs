@@ -136,13 +136,7 @@ fn done(command: &mut Command) -> Outcome {
 const INTERFACES: &str = r#"
 ## Which interface to use
 
-| users | interface | set-up |
-|---|---|---|
-| analysts with SQL tools, BI, GIS, ORMs | PostgreSQL, database `quorate`: the published tables | host, port 5432, database `quorate`, user and password from `quorate user add`; TLS is required from other machines |
-| analysts who run charged questions on subscriber data | PostgreSQL, database `protected` | the same, with the start-up option `-c quorate.purpose=transport` |
-| users of Arrow or pandas, and anybody with large results | Flight SQL | `grpc+tls://host:50051`, user and password, call header `database` |
-| scripts and web pages | HTTP | `POST /v1/query` with a token from `quorate token add`; `/docs` describes it |
-| users who need permanent tables of their own next to the published ones | `quorate mirror postgres://…` into your own PostgreSQL server | [serving.md](serving.md) |
+SQL tools, BI, GIS and ORMs use PostgreSQL's protocol. Flight SQL suits Arrow, pandas and large results, and HTTP suits scripts. [Serving](serving.md) has the settings of each.
 
 ```console
 $ psql "host=127.0.0.1 dbname=quorate user=ada"
@@ -152,16 +146,13 @@ $ curl --user ada http://127.0.0.1:8080/v1/query --json '{"sql": "SELECT * FROM 
 
 ## What is refused
 
-If PostgreSQL is installed, it serves both databases. On every protocol it executes all statements on published tables, and the outer query of each question.
-`cargo xtask differential` compares 100,000 statements with a separate PostgreSQL server. Sums of `double precision` may differ in their last digits, as
-they do between any two query plans. These statements are refused:
+`cargo xtask differential` compares 100,000 statements with a separate PostgreSQL server. Sums of `double precision` may differ in their last digits.
+Beyond the [rules for questions](questions.md), these statements are refused:
 
 | statement | SQLSTATE | instead |
 |---|---|---|
 | writing to anything but temporary tables | 42501 | `quorate mirror` |
-| anything that the [rules for questions](questions.md) do not allow | 42501 | follow the hint in the error |
 | a question in `INSERT`, `CREATE VIEW`, `PREPARE` or `SELECT … INTO` | 0A000 | `CREATE TEMP TABLE … AS`; bind parameters (extended query protocol) |
-| an expression over an aggregate that reads the view through a common table expression or a subquery | 0A000 | name the view directly in the aggregate's `FROM` |
 | a question with `WITH NO DATA` or with `EXCLUDE` in a window frame, or in a statement that begins with `VALUES` | 42601 | `LIMIT 0`; make the question a subquery of a `SELECT` |
 | `lo(n)` on a subquery's column, if the statement also uses `*`, a whole-row reference or a column alias list | 42883, 42703 | `lo(COUNT(…))` in the subquery |
 | in a query on `subscriber`, `visit` or `presence`: `ORDER BY … USING`, `BETWEEN SYMMETRIC`, `U&'…'`, `ONLY`, `()` or a position in grouping sets, a column alias list on the view, `pg_catalog.count`, casts and calculations in conditions and aggregates | 42601, 42803, 42883, 42501 or 0A000, depending on the construct | the basic syntax, with literals of the column's own type and no casts |

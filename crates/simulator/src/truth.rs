@@ -2,6 +2,14 @@
 //!
 //! Noted person by person while the files are made, from the same draws. Never read by anything that
 //! releases.
+//!
+//! `stays.csv`, `trips.csv`, `commutes.csv`, `present.csv`, `visit_days.csv` (0 days stands for all), `pairs.csv`,
+//! `metres.csv`, `mobility.csv` and `dwell.csv` count where people really were. So do `lengths.csv` and `radii.csv`,
+//! which round down to 100 m. `place_web.csv` crosses their districts with their sites' categories.
+//! `adults_present.csv` and `adults_trips.csv` count customers and all adults. `visits.csv` has each site's visits,
+//! minutes and seconds, and `records.csv` what counted people's records really are. `abroad.csv` counts people and days
+//! by country, and `visitors.csv` people and nights by country and district. `passers.csv`, the people who cross a
+//! district and never stay there, is empty unless the world is varied.
 
 mod adults;
 mod basis;
