@@ -1,4 +1,10 @@
 //! Data folders of earlier versions are upgraded, whenever the upgrade is killed; those of later versions are refused.
+//!
+//! Raise the format's number whenever the previous program would misread or reject a folder that the new one has
+//! written. (1) Before the change, let the previous program write a small folder of simulated people. Add it to
+//! `crates/quorate/tests/older`, and to the list in this file; a test fails while a format has none. (2) Raise
+//! `CURRENT` in `crates/vault/src/instance/format.rs`, and `format` in `crates/vault/templates/quorate.toml`. (3) Add
+//! its steps to `crates/engine/src/run/upgrade.rs`, and a row to docs/upgrading.md.
 
 use std::collections::BTreeMap;
 use std::fs;

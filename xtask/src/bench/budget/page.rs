@@ -22,20 +22,18 @@ const HEAD: &str = "# What a month's privacy budget pays for
 
 Written by `cargo xtask bench --page` from the results in [bench](../bench). Do not edit.
 
-The default policy reserves ρ = 0.0045 of each month's privacy budget for questions. This page shows what that reserve provides for each of three
-simulated operators, whose customers live all over Great Britain. Each entry is the answer to one question, so noise makes its figures vary a little.
-A *site* is a website, and LS is the postcode area of Leeds.
+The default policy reserves ρ = 0.0045 of each month's privacy budget for questions. The tables show what that buys for three
+simulated operators with customers all over Great Britain. Each entry is one noisy answer. LS is the postcode area of Leeds.
 
 - *Accuracy* is what the question asked for (`quorate.within`). *After a release* means the default ρ, with the noise redistributed from small to
   large groups using a release of the same day's data.
 - *Questions per month* is how many such questions the reserve pays for. Each postcode area has that many for questions about its own residents.
-- An entry has the number of published groups, the smallest published count, and the median half-width of the 95 % confidence intervals, in people ([honesty.md](honesty.md) reports their actual coverage). Near the
+- An entry has the number of published groups, the smallest published count, and the median half-width of the 95 % confidence intervals, in people. Near the
   threshold, intervals are wider than requested. They may also be wider in tables by site or place, because ρ is set from an assumed number of table
   cells per person, whereas the noise is scaled to the measured number.
 
 One day was loaded, with two events and one page view per SIM. Over a full month people visit more sites and places, so tables by site or place would
-have larger groups and more noise than shown here. [Topping up](questions.md#what-it-costs) and [the calendar](policy.md#the-calendar) stretch the
-budget further.
+have larger groups and more noise than shown here.
 ";
 
 /// Writes the page from the committed results.
