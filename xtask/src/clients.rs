@@ -136,7 +136,7 @@ fn done(command: &mut Command) -> Outcome {
 const INTERFACES: &str = r#"
 ## Which interface to use
 
-SQL tools, BI, GIS and ORMs use PostgreSQL's protocol. Flight SQL suits Arrow, pandas and large results, and HTTP suits scripts. [Serving](serving.md) has the settings of each.
+SQL tools, BI, GIS and ORMs use PostgreSQL's protocol. Flight SQL (`grpc+tls://host:50051`) suits Arrow, pandas and large results, and HTTP suits scripts. [Serving](serving.md) has the settings of each.
 
 ```console
 $ psql "host=127.0.0.1 dbname=quorate user=ada"

@@ -2,7 +2,7 @@
 //!
 //! Fits of [`crate::fit`], each from the one before: residents start split as the people of all bases
 //! are, people with any row of a family as the residents, people in a row as those with any row. So
-//! where no table says otherwise every group has the same reach. The whole model: docs/twin.md.
+//! where no table says otherwise every group has the same reach. Its limits: docs/twin.md.
 
 use std::collections::BTreeSet;
 

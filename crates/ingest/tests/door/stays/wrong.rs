@@ -1,4 +1,4 @@
-//! What wrong or extreme input does to stays; docs/place.md has the same cases as a table.
+//! What wrong or extreme input does to stays; docs/place.md lists the cases that operators meet.
 
 use ingest::IngestReport;
 
