@@ -400,8 +400,7 @@ impl Known {
         };
         Err(Error::policy(Code::P40, what)
             .allowed(format!(
-                "{} residents or more on each side, wherever it divides what districts, authorities and earlier zones keep \
-                 together",
+                "{} residents or more on each side, wherever it divides what published places and earlier zones keep together",
                 self.least
             ))
             .remedy(format!("{venue}draw it differently, or repeat with --snap, which {moved}{census}")))
@@ -422,9 +421,13 @@ impl Known {
         known.find(|it| it.sectors == zone.sectors && is_seen(it)).map_or(Ok(()), |same| {
             Err(Error::policy(
                 Code::P40,
-                format!("`{name}` would have the same sectors as `{}`", same.name),
+                format!("`{name}` would have the same parts as `{}`", same.name),
             )
-            .remedy(format!("ask about `{}`: zones cannot be finer than sectors", same.name)))
+            .remedy(format!(
+                "ask about `{}`: zones consist of whole {}",
+                same.name,
+                self.geography.levels().plural(Level::Sector)
+            )))
         })
     }
 

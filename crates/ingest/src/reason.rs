@@ -110,11 +110,13 @@ pub enum Reason {
     BornLater,
     /// An end before the beginning, or before there were mobile phones.
     EndsTooEarly,
+    /// A postcode of a national list that lies outside the geography.
+    PostcodeElsewhere,
 }
 
 impl Reason {
     /// All, in the order of reports.
-    pub const ALL: [Self; 51] = [
+    pub const ALL: [Self; 52] = [
         Self::NullId,
         Self::RoundedId,
         Self::CrowdedAccount,
@@ -166,6 +168,7 @@ impl Reason {
         Self::TwoZones,
         Self::BornLater,
         Self::EndsTooEarly,
+        Self::PostcodeElsewhere,
     ];
 
     /// Why an event has no place though it names a cell.
@@ -218,6 +221,7 @@ impl Reason {
             Self::NoConsent => "no_consent",
             Self::NoObjection => "no_objection",
             Self::UnknownZone => "unknown_zone",
+            Self::PostcodeElsewhere => "postcode_elsewhere",
             Self::UnknownCountry => "unknown_country",
             Self::BadCount => "bad_count",
             Self::UnderAge => "under_age",
@@ -259,6 +263,7 @@ impl Reason {
                 | Self::NoObjection
                 | Self::UnderAge
                 | Self::EmptyRow
+                | Self::PostcodeElsewhere
         )
     }
 

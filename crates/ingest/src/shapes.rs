@@ -54,23 +54,23 @@ impl Features {
     /// # Errors
     /// As [`Self::read`].
     pub fn read_in(path: &Path, layer: Option<&str>, crs: Option<&Crs>) -> Result<Self> {
-        let parsed = match ending(path).as_str() {
-            "geojson" | "json" => whole(path).and_then(|it| simple::geojson(&it)),
-            "wkt" => whole(path).and_then(|it| simple::wkt(&it)),
-            "kml" => whole(path).and_then(|it| Ok((kml::read(&it)?, None))),
-            "shp" => read_shapefile(path),
-            "gpkg" => simple::geopackage(path, layer),
-            _ => Err("its format is not known; unpack a .zip or .kmz first".into()),
-        };
-        Self::in_degrees(parsed, crs).map_err(|it| it.at(path.display()))
+        Self::in_degrees(parse(path, layer), crs, false).map_err(|it| it.at(path.display()))
+    }
+
+    /// The same with the features that are points, as statistical offices publish centroids.
+    pub(crate) fn read_with_points(path: &Path) -> Result<Self> {
+        Self::in_degrees(parse(path, None), None, true).map_err(|it| it.at(path.display()))
     }
 
     /// The polygons that were read, converted from the system `crs`, or else from the one that their file names.
-    fn in_degrees(parsed: Parsed<record::Layer>, crs: Option<&Crs>) -> Result<Self> {
+    fn in_degrees(parsed: Parsed<Layer>, crs: Option<&Crs>, keeps_points: bool) -> Result<Self> {
         let wrong = |what: String| Error::input(Code::I90, what);
         let unread = |it| wrong(format!("the shapes cannot be read: {it}")).allowed(ENDINGS);
         let (mut all, named) = parsed.map_err(unread)?;
-        let others = all.extract_if(.., |it| it.polygons.is_empty()).count();
+        for feature in &mut all {
+            feature.point = feature.point.filter(|_| keeps_points && feature.polygons.is_empty());
+        }
+        let others = all.extract_if(.., |it| it.polygons.is_empty() && it.point.is_none()).count();
         if all.is_empty() {
             return Err(wrong("the file has no polygon".to_owned())
                 .allowed("polygons and multipolygons")
@@ -78,7 +78,10 @@ impl Features {
         }
         let named = || named.map_or_else(|| Ok(Crs::default()), |it| it.parse::<Crs>());
         let crs = crs.cloned().map_or_else(named, Ok)?;
-        for corner in all.iter_mut().flat_map(|it| &mut it.polygons).flatten().flatten() {
+        let corners = all
+            .iter_mut()
+            .flat_map(|it| it.polygons.iter_mut().flatten().flatten().chain(&mut it.point));
+        for corner in corners {
             let (x, y) = corner.x_y();
             let outside = || wrong(format!("the corner ({x}, {y}) lies outside of {}", crs.name()));
             *corner = crs.degrees((x, y)).ok_or_else(outside)?.into();
@@ -96,7 +99,7 @@ impl Features {
             Some('<') => kml::read(text.as_bytes()).map(|it| (it, None)),
             _ => simple::wkt(text.as_bytes()),
         };
-        Self::in_degrees(parsed, None)
+        Self::in_degrees(parsed, None, false)
     }
 
     /// Whether a file has the name of one of shapes.
@@ -172,6 +175,18 @@ impl Features {
     }
 }
 
+/// The features of a file, whose ending names its format.
+fn parse(path: &Path, layer: Option<&str>) -> Parsed<Layer> {
+    match ending(path).as_str() {
+        "geojson" | "json" => whole(path).and_then(|it| simple::geojson(&it)),
+        "wkt" => whole(path).and_then(|it| simple::wkt(&it)),
+        "kml" => whole(path).and_then(|it| Ok((kml::read(&it)?, None))),
+        "shp" => read_shapefile(path),
+        "gpkg" => simple::geopackage(path, layer),
+        _ => Err("its format is not known; unpack a .zip or .kmz first".into()),
+    }
+}
+
 /// The ending of a file in small letters, before any `.gz`.
 fn ending(path: &Path) -> String {
     let name = path.to_string_lossy().to_lowercase();
@@ -212,6 +227,11 @@ fn read_shapefile(path: &Path) -> Parsed<Layer> {
 }
 
 impl Feature {
+    /// The point that it is, if it was read with points.
+    pub(crate) fn point(&self) -> Option<(f64, f64)> {
+        self.point.as_ref().map(Coord::x_y)
+    }
+
     /// The rings of its polygons as the outline of a zone has them, valid or not.
     pub(crate) fn outline(&self) -> Vec<reference::Ring> {
         let rings = self.polygons.iter().flat_map(|it| it.iter().enumerate());

@@ -90,8 +90,14 @@ impl Census {
                             .map(|it| land.districts[usize::from(it)].code.as_str())
                     }
                 };
+                // Small areas without codes differ by their points.
+                let part = match (layout.part, &layout.zone) {
+                    (Some(at), _) => text(at).to_owned(),
+                    (None, Zone::Point([lat, lon])) => format!("{} {}", text(*lat), text(*lon)),
+                    (None, Zone::Code(_)) => String::new(),
+                };
                 let figures = refusal.map_or(zone, Err).and_then(|zone| {
-                    let codes = self.place([zone, layout.part.map_or("", text)], land);
+                    let codes = self.place([zone, part.as_str()], land);
                     layout.figures(codes, self.file, &text)
                 });
                 self.add(*number, figures, &mut tally)?;
@@ -149,8 +155,12 @@ impl Layout {
                 .filter(|it| it.1 > 0)
                 .max_by_key(|it| it.1)
         };
-        let code = called(&["zone"]).or_else(|| Some(best(&|it| land.find(it).is_some())?.0));
         let point = called(&["lat", "latitude"]).zip(called(&["lon", "long", "longitude"]));
+        let is_known = |code: &str| land.find(code).is_some();
+        // Beside points, `zone` may name the small areas themselves.
+        let small = called(&["zone"]).filter(|at| point.is_some() && distinct(*at, &is_known) == 0);
+        let code = called(&["zone"]).filter(|_| small.is_none());
+        let code = code.or_else(|| Some(best(&is_known)?.0));
         let zone = code.map(Zone::Code).or(point.map(|it| Zone::Point(it.into())));
         let remedy = "add a column of such codes, or `lat` and `lon` of each small area; or name the columns under \
                       [columns] of the mapping (docs/mapping.md). Nothing of this batch was loaded";
@@ -168,7 +178,7 @@ impl Layout {
         let is_of_adults = age.is_none() && called(&COUNTS[..2]).is_some();
         Ok(Self {
             zone,
-            part: called(&["part"]).or(part),
+            part: called(&["part"]).or(small).or(part),
             year,
             gender,
             age,

@@ -16,7 +16,7 @@ pub fn each(
     mut take: impl FnMut(&[String], &[&str], Option<&Feature>) -> Result<()>,
 ) -> Result<()> {
     if Features::is_named_so(path) {
-        let features = Features::read(path, None)?;
+        let features = Features::read_with_points(path)?;
         let names: BTreeSet<&String> =
             features.all.iter().flat_map(|it| it.fields.keys()).collect();
         let names: Vec<String> = names.into_iter().cloned().collect();

@@ -99,8 +99,9 @@ impl Tree {
                 match feature {
                     // Authorities and regions are found through their sectors.
                     _ if !is_finest || depth > 1 => {}
+                    Some(feature) if feature.point().is_some() => node.place(feature.point(), grid),
                     Some(feature) => self.corners += node.draw(code, feature, depth == 0)?,
-                    None => node.place(points.map(|(x, y)| [values[x], values[y]]), grid),
+                    None => node.place(points.and_then(|(x, y)| pair(values[x], values[y])), grid),
                 }
                 is_used = true;
             }
@@ -216,16 +217,20 @@ impl Node {
     }
 
     /// Adds a point, if it is one.
-    fn place(&mut self, texts: Option<[&str; 2]>, grid: Option<&Crs>) {
-        let number = |text: &str| text.replace(',', ".").parse::<f64>().ok();
-        let point =
-            texts.and_then(|[x, y]| number(x).zip(number(y))).filter(|it| *it != (0.0, 0.0));
+    fn place(&mut self, point: Option<(f64, f64)>, grid: Option<&Crs>) {
+        let point = point.filter(|it| *it != (0.0, 0.0));
         let is_metres = |it: (f64, f64)| it.0.abs().max(it.1.abs()) > 360.0;
         let point = point.and_then(|it| if is_metres(it) { grid?.degrees(it) } else { Some(it) });
         if let Some((lon, lat)) = point.filter(|it| is_on_globe(*it)) {
             self.points = [self.points[0] + lon, self.points[1] + lat, self.points[2] + 1.0];
         }
     }
+}
+
+/// Two numbers, with a decimal point or comma.
+fn pair(x: &str, y: &str) -> Option<(f64, f64)> {
+    let number = |text: &str| text.replace(',', ".").parse::<f64>().ok();
+    number(x).zip(number(y))
 }
 
 fn is_on_globe((lon, lat): (f64, f64)) -> bool {

@@ -1,13 +1,18 @@
 //! Reads a list of postcodes that its mapping does not describe, by its header, as the ONS publishes its directory.
 //!
-//! A row's sector is its newest code that the geography has, or else that of its latitude and longitude.
+//! A row's sector is its newest code that the geography has, or else that of its latitude and longitude. A code of
+//! a nation that the geography lacks gives none, however near the point is: Ulster's coast is 20 km from Kintyre.
+
+use std::collections::BTreeSet;
 
 use arrow::array::StringArray;
 use error::{Code, Error, Result};
 use reference::{Atlas, Geography, Level};
 
 use super::Postcodes;
+use crate::census::kind_of;
 use crate::geography::records::{called, degrees, newest_first};
+use crate::reason::Reason;
 use crate::rows::{each_as_texts, text_of};
 use crate::source::SourceFile;
 use crate::tally::Tally;
@@ -16,6 +21,8 @@ struct Layout {
     postcode: usize,
     codes: Vec<usize>,
     point: Option<((usize, usize), Atlas)>,
+    /// The nations of the geography's sectors, if they have British codes.
+    nations: BTreeSet<char>,
 }
 
 impl Postcodes {
@@ -39,15 +46,16 @@ impl Postcodes {
                     continue;
                 }
                 let text = |at: usize| text_of(&columns[at], *row).map(str::trim);
-                let placed = || {
-                    let ((lon, lat), atlas) = layout.point.as_ref()?;
-                    atlas.position(text(*lat)?.parse().ok()?, text(*lon)?.parse().ok()?)
-                };
                 let coded = layout
                     .codes
                     .iter()
                     .find_map(|at| self.geography.position(Level::Sector, text(*at)?));
-                self.add(*number, text(layout.postcode), coded.or_else(placed), &mut tally);
+                match coded.map_or_else(|| layout.placed(&text), Ok) {
+                    Err(Reason::PostcodeElsewhere) => {
+                        tally.add::<()>(*number, Err(Reason::PostcodeElsewhere));
+                    }
+                    found => self.add(*number, text(layout.postcode), found.ok(), &mut tally),
+                }
             }
             Ok(())
         })?;
@@ -56,6 +64,20 @@ impl Postcodes {
 }
 
 impl Layout {
+    /// The sector of a row that has no code of the geography.
+    fn placed<'row>(&self, text: &impl Fn(usize) -> Option<&'row str>) -> Result<usize, Reason> {
+        let mut own = self.codes.iter().filter_map(|at| nation(text(*at)?));
+        if !self.nations.is_empty() && own.any(|it| !self.nations.contains(&it)) {
+            return Err(Reason::PostcodeElsewhere);
+        }
+        let ((lon, lat), atlas) = self.point.as_ref().ok_or(Reason::UnknownZone)?;
+        let degrees = |at: usize, most: f64| {
+            let own = text(at).and_then(|it| it.parse::<f64>().ok());
+            own.filter(|it| it.abs() <= most).ok_or(Reason::UnknownZone)
+        };
+        atlas.position(degrees(*lat, 90.0)?, degrees(*lon, 180.0)?).ok_or(Reason::PostcodeElsewhere)
+    }
+
     fn of(names: &[String], columns: &[StringArray], land: &Geography) -> Result<Self> {
         let postcode =
             called(names, &["postcode", "pcds", "pcd", "pcd7", "pcd8", "postal_code", "zip"]);
@@ -70,11 +92,17 @@ impl Layout {
         };
         let codes: Vec<usize> = newest_first(names).into_iter().filter(has_codes).collect();
         let point = degrees(names).map(|it| (it, Atlas::new(land)));
+        let nations = land.sectors.iter().filter_map(|it| nation(&it.code)).collect();
         match postcode.filter(|_| !codes.is_empty() || point.is_some()) {
-            Some(postcode) => Ok(Self { postcode, codes, point }),
+            Some(postcode) => Ok(Self { postcode, codes, point, nations }),
             None => Err(Error::input(Code::I32, "the list does not say where each postcode is")
                 .allowed(format!("a column `postcode` or `pcds`, and `{own}` or `latitude` and `longitude`"))
                 .remedy("name the columns under [columns] of the mapping; nothing of this batch was loaded")),
         }
     }
+}
+
+/// The nation of a British code: `E` of `E01000001`.
+fn nation(code: &str) -> Option<char> {
+    kind_of(code)?.chars().next()
 }

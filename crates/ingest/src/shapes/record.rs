@@ -26,6 +26,8 @@ pub struct Feature {
     pub fields: BTreeMap<String, String>,
     /// The rings of each polygon, the outer one first.
     pub(super) polygons: Vec<Vec<Ring>>,
+    /// Its point, if it has one.
+    pub(super) point: Option<Coord>,
 }
 
 /// Refuses a file with `count` features, if that is too many.

@@ -1,4 +1,4 @@
-//! The polygons of a Shapefile, by the ESRI Shapefile Technical Description (1998).
+//! The polygons and points of a Shapefile, by the ESRI Shapefile Technical Description (1998).
 //!
 //! The index says where each shape lies, since editors leave gaps and append changed shapes. The n-th shape belongs to
 //! the n-th record of the table, deleted records included.
@@ -19,6 +19,9 @@ const RINGS_MOST: usize = 50_000;
 
 /// Polygon, PolygonZ and PolygonM; all begin with the same plane coordinates.
 const POLYGONS: [usize; 3] = [5, 15, 25];
+
+/// Point, PointZ and PointM, likewise.
+const POINTS: [usize; 3] = [1, 11, 21];
 
 /// No shape, points, lines and patches.
 const OTHERS: [usize; 11] = [0, 1, 3, 8, 11, 13, 18, 21, 23, 28, 31];
@@ -55,7 +58,7 @@ pub fn read(Files { shp, shx, dbf, cpg }: Files<'_>) -> Parsed<Vec<Feature>> {
     for ((number, shape), fields) in (1..).zip(shapes).zip(records) {
         let Some(fields) = fields else { continue };
         let rings = rings(shape).map_err(|it| format!("shape {number}: {it}"))?;
-        all.push(Feature { fields, polygons: polygons(rings) });
+        all.push(Feature { fields, polygons: polygons(rings), point: point(shape) });
     }
     Ok(all)
 }
@@ -117,6 +120,13 @@ fn in_order(shp: &[u8]) -> Parsed<Vec<&[u8]>> {
         check_count(shapes.len())?;
     }
     Ok(shapes)
+}
+
+/// The point that a shape is.
+fn point(shape: &[u8]) -> Option<Coord> {
+    let number = |at| bytes_at(shape, at).map(f64::from_le_bytes);
+    let own = Coord { x: number(4)?, y: number(12)? };
+    POINTS.contains(&little(shape, 0)?).then_some(own)
 }
 
 /// The rings of a shape; none if it is no polygon.

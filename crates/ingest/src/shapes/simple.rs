@@ -106,6 +106,8 @@ struct Collected {
     all: Vec<Feature>,
     /// Whether the corners that are being read belong to a polygon.
     is_in_polygon: bool,
+    /// Or whether they are a point.
+    is_in_point: bool,
     /// How many collections are open.
     depth: usize,
 }
@@ -120,6 +122,16 @@ impl Collected {
 }
 
 impl GeomProcessor for Collected {
+    fn point_begin(&mut self, _: usize) -> Processed<()> {
+        self.is_in_point = true;
+        Ok(())
+    }
+
+    fn point_end(&mut self, _: usize) -> Processed<()> {
+        self.is_in_point = false;
+        Ok(())
+    }
+
     fn polygon_begin(&mut self, _: bool, _: usize, _: usize) -> Processed<()> {
         self.is_in_polygon = true;
         self.last().polygons.push(Vec::new());
@@ -159,6 +171,9 @@ impl GeomProcessor for Collected {
     }
 
     fn xy(&mut self, x: f64, y: f64, _: usize) -> Processed<()> {
+        if self.is_in_point {
+            self.last().point = Some(Coord { x, y });
+        }
         let is_ring = self.is_in_polygon;
         let ring = self.last().polygons.last_mut().and_then(|it| it.last_mut());
         if let Some(ring) = ring.filter(|_| is_ring) {

@@ -128,3 +128,16 @@ fn a_census_without_known_zones_or_counts_is_refused_with_its_cause() {
         assert!(refusal.contains(cause), "{refusal}");
     }
 }
+
+#[test]
+fn small_areas_with_points_add_up_in_their_district() {
+    for text in [
+        "lat,lon,people|53.4794,-2.2453,100|53.47941,-2.24531,200",
+        "zone,lat,lon,people|x1,53.4794,-2.2453,100|x2,53.4794,-2.2453,200",
+    ] {
+        let world = World::new();
+        load(&world, text).unwrap();
+        let census = Vault::open(&world.instance).unwrap().population().unwrap().unwrap();
+        assert_eq!(census.groups.into_values().collect::<Vec<_>>(), [300], "{text}");
+    }
+}

@@ -103,7 +103,7 @@ fn the_guard_refuses_or_moves_a_border_and_remembers_earlier_zones() {
     assert!(moved[0].notes[0].starts_with("the guard adds") && moved[0].residents >= 500.0);
     let city = add(&world, "city", circle(5_000.0), false).unwrap();
     assert!(city.covered > Some(0.85), "{city:?}");
-    refused(add(&world, "wider", circle(5_001.0), true), "P40", "the same sectors as `city`");
+    refused(add(&world, "wider", circle(5_001.0), true), "P40", "the same parts as `city`");
     refused(add(&world, "CITY", circle(9_000.0), true), "I91", "already");
     refused(add(&world, "=1", circle(9_000.0), true), "I91", "not a valid name");
     refused(

@@ -7,6 +7,7 @@ use access::Name;
 use clap::{ArgGroup, Args, Subcommand};
 use engine::policy::Policy;
 use engine::run::{Partner, Party, of_access};
+use engine::vault::Vault;
 use engine::{Instance, Result};
 use ingest::own_zones::{self, Adding, Described, Field, Levels, Resolved};
 use ingest::shapes::{Crs, Features, invalid, shape};
@@ -117,19 +118,21 @@ impl Zones {
         match self {
             Self::Add(add) => add.run(&instance, output),
             Self::Geography(geography) => geography.run(&instance, output),
-            Self::Export => Output::raw(&ingest::geography::list(
-                &*engine::vault::Vault::open(&instance)?.geography()?,
-            )?),
+            Self::Export => {
+                Output::raw(&ingest::geography::list(&*Vault::open(&instance)?.geography()?)?)
+            }
             Self::List => {
-                let all = own_zones::list(&instance)?;
+                let (all, levels) =
+                    (own_zones::list(&instance)?, Vault::open(&instance)?.levels()?);
                 output.result(&all, || match &all[..] {
                     [] => "there is no zone: add one with `quorate zones add`".to_owned(),
-                    all => all.iter().map(describe).collect(),
+                    all => all.iter().map(|it| describe(it, &levels)).collect(),
                 })
             }
             Self::Remove { name } => {
                 let removed = own_zones::remove(&instance, &name, &waiting)?;
-                output.result(&removed, || format!("removed {}", describe(&removed)))
+                let levels = Vault::open(&instance)?.levels()?;
+                output.result(&removed, || format!("removed {}", describe(&removed, &levels)))
             }
         }
     }
@@ -145,9 +148,12 @@ impl Add {
         let how = Adding { partner: partner.as_ref(), snaps: self.snap, is_dry_run: self.dry_run };
         let add = if self.venue { own_zones::add_venues } else { own_zones::add };
         let added = add(instance, &self.shapes()?, how)?;
+        let levels = Vault::open(instance)?.levels()?;
         let verb = if self.dry_run { "would add" } else { "added" };
         output.result(&added, || {
-            added.iter().fold(String::new(), |text, it| format!("{text}{verb} {}", describe(it)))
+            added
+                .iter()
+                .fold(String::new(), |text, it| format!("{text}{verb} {}", describe(it, &levels)))
         })
     }
 
@@ -211,10 +217,12 @@ impl Choice {
 /// A count that is off by more than a fifth is poor.
 const OFF_MAX: f64 = 0.2;
 
-fn describe(zone: &Described) -> String {
+fn describe(zone: &Described, levels: &reference::Levels) -> String {
+    let is_renamed = levels.system() != reference::System::Postcodes;
+    let sectors = if is_renamed { levels.plural(reference::Level::Sector) } else { "sectors" };
     let (name, partner) = (&zone.name, zone.partner.as_deref().unwrap_or("everybody"));
     let (first, more) = zone.sectors.split_at(zone.sectors.len().min(12));
-    let mut text = format!("{name}, for {partner}\n  sectors: {}", first.join(", "));
+    let mut text = format!("{name}, for {partner}\n  {sectors}: {}", first.join(", "));
     if !more.is_empty() {
         let _ = write!(text, " and {} more (--json lists all)", more.len());
     }
@@ -222,8 +230,11 @@ fn describe(zone: &Described) -> String {
         let _ = write!(text, "\n  residents by public figures: {:.0}", zone.residents);
     }
     if let Some(covered) = zone.covered {
-        let _ =
-            write!(text, "\n  {:.0} % of the shape's area lies in these sectors", 100.0 * covered);
+        let _ = write!(
+            text,
+            "\n  {:.0} % of the shape's area lies in these {sectors}",
+            100.0 * covered
+        );
     }
     if let Some(Resolved { masts, of_crowd, of_even }) = zone.resolved {
         let _ = write!(

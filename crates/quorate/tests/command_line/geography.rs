@@ -33,7 +33,12 @@ fn grid(centre: (f64, f64), side: i32, step: f64) -> Vec<(f64, f64)> {
 }
 
 /// Loads a day on which each person lives at a postcode of their own and stays at a place, seen by its nearest mast.
-fn load(world: &World, masts: &[(f64, f64)], people: &[[(f64, f64); 2]], more: &[(&str, String)]) {
+fn load(
+    world: &World,
+    masts: &[(f64, f64)],
+    people: &[[(f64, f64); 2]],
+    more: &[(&str, String)],
+) -> serde_json::Value {
     let mut cells = "cell_id,latitude,longitude,valid_date_start,valid_date_end\n".to_owned();
     for (at, (lat, lon)) in masts.iter().enumerate() {
         writeln!(cells, "c{at},{lat},{lon},2019-01-01,").unwrap();
@@ -70,7 +75,7 @@ fn load(world: &World, masts: &[(f64, f64)], people: &[[(f64, f64); 2]], more: &
         fs::write(world.path("raw").join(name), text).unwrap();
     }
     world.keep_everything();
-    world.data(&["ingest", "raw"]);
+    world.data(&["ingest", "raw"])
 }
 
 fn rows(world: &World, sql: &str) -> Vec<Value> {
@@ -254,4 +259,36 @@ fn a_hierarchy_names_its_own_levels_unless_columns_have_those_names() {
         String::from_utf8(world.run(&["--config", "data/quorate.toml", "zones", "export"]).stdout)
             .unwrap();
     assert!(list.contains("35043010503,sector,35043010503,35043,35,35.31,-106.55\n"), "{list}");
+}
+
+#[test]
+fn centroids_may_be_points_and_tables_have_no_role_in_their_names() {
+    let world = World::new();
+    let [lookup, ..] = offices(&world);
+    let points = r#"{"type":"FeatureCollection","crs":{"type":"name","properties":{"name":"EPSG:27700"}},"features":[
+        {"type":"Feature","properties":{"LSOA21CD":"E01000001"},"geometry":{"type":"Point","coordinates":[383819,398052]}},
+        {"type":"Feature","properties":{"LSOA21CD":"E01000002"},"geometry":{"type":"Point","coordinates":[386000,398052]}}]}"#;
+    fs::write(world.path("points.geojson"), points).unwrap();
+    world.json(&["init", "data", "--geography", "census", "--zones", lookup, "points.geojson"]);
+    let instance = engine::Instance::open(&world.path("data")).unwrap();
+    let land = engine::vault::Vault::open(&instance).unwrap().geography().unwrap();
+    assert!(metres((land.sectors[0].lat, land.sectors[0].lon), CENTRE) < 200.0);
+    let catchment = fs::read_to_string(world.path("data/policy/catchment.toml")).unwrap();
+    assert!(catchment.contains(r#"name = "msoa_home_msoa""#), "{catchment}");
+}
+
+#[test]
+fn a_national_list_loads_without_the_postcodes_of_other_regions_and_nations() {
+    let world = World::new();
+    let init = ["init", "data", "--fixed-prices", "--geography", "census", "--zones"];
+    world.json(&[&init[..], &offices(&world)].concat());
+    let mut list = "pcds,lsoa21cd,lat,long\nBT1 1AA,N21000001,55.9,-3.2\n".to_owned();
+    for it in 0..100 {
+        writeln!(list, "TR{it},E01999992,50.26,-5.05").unwrap();
+        // A code of another year leaves it to the point.
+        writeln!(list, "P{it},E01999991,53.4794,-2.2453").unwrap();
+    }
+    let report = load(&world, &[CENTRE], &[[CENTRE; 2]; 100], &[("postcodes.csv", list)]);
+    let rows = &report["rows"]["postcodes"];
+    assert_eq!([&rows["kept"], &rows["dropped"]["postcode_elsewhere"]], [100, 101]);
 }
