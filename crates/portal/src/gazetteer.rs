@@ -6,7 +6,7 @@ use std::sync::Arc;
 use engine::policy::Policy;
 use engine::vault::names::PlaceName;
 use publication::dimension::Dimension;
-use reference::{District, Geography, Level, Place, Town};
+use reference::{District, Geography, Level, Place, Sector};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -20,10 +20,19 @@ pub struct Gazetteer {
     pub edition: String,
     /// In the order of the geography.
     entries: Vec<Entry>,
-    /// Each town with the words of its name, the largest first.
-    towns: Vec<(Town, Vec<String>)>,
+    /// The largest first.
+    pub towns: Vec<Town>,
+    /// The position of the sector around the centre of each British postcode sector.
+    postcodes: Vec<Option<usize>>,
     /// The roads and places that the operator brought, by their plain names.
     roads: BTreeMap<String, Vec<PlaceName>>,
+}
+
+/// A town, and the position of the sector of its centre.
+pub struct Town {
+    pub name: &'static str,
+    words: Vec<String>,
+    pub sector: usize,
 }
 
 /// A result of a search.
@@ -76,8 +85,12 @@ impl Gazetteer {
             *lads.entry(it.district).or_default().entry(it.lad).or_default() += it.postcodes.max(1);
         }
         let mut centres = BTreeMap::new();
-        for town in geography.towns() {
-            let district = geography.sectors.get(usize::from(town.sector)).map(|it| it.district);
+        let postcodes = geography.around_postcodes();
+        let towns = reference::Town::all_in(&postcodes).into_iter();
+        let towns: Vec<Town> =
+            towns.map(|(name, sector)| Town { name, words: words(name), sector }).collect();
+        for town in &towns {
+            let district = geography.sectors.get(town.sector).map(|it| it.district);
             centres.entry(district).or_insert(town.name);
         }
         let entry = |(number, district): (u16, &District)| {
@@ -102,10 +115,16 @@ impl Gazetteer {
             }
         };
         let entries = (0..).zip(&geography.districts).map(entry).collect();
-        let towns = geography.towns().into_iter().map(|it| (it, words(it.name))).collect();
         let edition = format!("{} {coverage:?} {}", geography.hash(), crate::assets::version());
         let edition = blake3::hash(edition.as_bytes()).to_hex().chars().take(12).collect();
-        Self { geography: Arc::clone(geography), edition, entries, towns, roads: BTreeMap::new() }
+        Self {
+            geography: Arc::clone(geography),
+            edition,
+            entries,
+            towns,
+            postcodes,
+            roads: BTreeMap::new(),
+        }
     }
 
     /// Each district with its entry.
@@ -117,22 +136,28 @@ impl Gazetteer {
         self.entries.get(usize::from(self.geography.zone_in(Level::District, code)?))
     }
 
+    /// The sector of a postcode: by the geography's codes, or else around the centre of a British postcode sector.
+    fn sector_of(&self, postcode: &str) -> Option<&Sector> {
+        let british =
+            || *self.postcodes.get(Geography::built_in().position_of_postcode(postcode)?)?;
+        self.geography.sectors.get(self.geography.position_of_postcode(postcode).or_else(british)?)
+    }
+
     /// The covered districts that a text names, the best matches first: a postcode, the centres of towns with that name,
     /// the other districts of that name, those with such a road, and then parts of names.
     pub fn search(&self, text: &str) -> Vec<Found<'_>> {
         let wanted = plain(text);
-        let sector = self.geography.sector_of_postcode(text);
-        let sector = sector.and_then(|it| self.geography.sectors.get(usize::from(it)));
+        let sector = self.sector_of(text);
         // The best town of each district: whether it has another name than the text, and its rank by size.
         let mut towns = BTreeMap::<u16, ((bool, usize), &str)>::new();
         let typed = words(text);
-        for (size, (town, name)) in self.towns.iter().enumerate() {
+        for (size, town @ Town { words: name, .. }) in self.towns.iter().enumerate() {
             // `Hull` finds Kingston upon Hull.
             if typed.is_empty() || name.windows(typed.len()).all(|it| it != typed) {
                 continue;
             }
             let own = ((*name != typed, size), town.name);
-            if let Some(sector) = self.geography.sectors.get(usize::from(town.sector)) {
+            if let Some(sector) = self.geography.sectors.get(town.sector) {
                 towns.entry(sector.district).and_modify(|it| *it = own.min(*it)).or_insert(own);
             }
         }
@@ -193,10 +218,9 @@ impl Gazetteer {
     /// The point of a postcode's sector, of a town's centre, or of the district that a text names best.
     pub fn locate(&self, text: &str) -> Option<Point> {
         let best = self.search(text).into_iter().next()?;
-        let towns =
-            self.towns.iter().filter(|it| Some(it.0.name) == best.town).map(|it| it.0.sector);
-        let sectors = self.geography.sector_of_postcode(text).into_iter().chain(towns);
-        let mut sectors = sectors.filter_map(|it| self.geography.sectors.get(usize::from(it)));
+        let towns = self.towns.iter().filter(|it| Some(it.name) == best.town);
+        let towns = towns.filter_map(|it| self.geography.sectors.get(it.sector));
+        let mut sectors = self.sector_of(text).into_iter().chain(towns);
         let own = self.geography.zone_in(Level::District, &best.entry.code);
         let sector = sectors.find(|it| Some(it.district) == own);
         sector.map(|it| (it.lon, it.lat)).or_else(|| self.centre(Level::District, &best.entry.code))
@@ -258,5 +282,22 @@ mod tests {
             assert_eq!(first(text), district, "{text}");
         }
         assert!(Gazetteer::of(Geography::built_in(), &["M".to_owned()]).search("Leeds").is_empty());
+    }
+
+    #[test]
+    fn british_towns_and_postcodes_are_found_among_hexagons() {
+        let grid = reference::Hexagons::new(&[9]).unwrap();
+        let shape = reference::Shape::circle((53.8, -1.55), 6_000.0).unwrap();
+        let zones = grid.cover(&shape, "Yorkshire").unwrap();
+        let all =
+            Gazetteer::of(&Arc::new(Geography::of_system(grid.levels(), &zones).unwrap()), &[]);
+        for text in ["Leeds", "LS1 4AP"] {
+            let (lon, lat) = all.locate(text).unwrap();
+            assert!(
+                (lon + 1.549).abs() < 0.012 && (lat - 53.797).abs() < 0.007,
+                "{text}: {lon} {lat}"
+            );
+        }
+        assert!(all.search("Sheffield").is_empty() && all.search("M1 1AE").is_empty());
     }
 }

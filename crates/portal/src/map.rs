@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use crate::brief::Panel;
 use crate::cells::Cell;
-use crate::gazetteer::{Entry, Gazetteer, Point};
+use crate::gazetteer::{Entry, Gazetteer, Point, Town};
 use crate::page::{Answer, compressed};
 use crate::visit::Visiting;
 
@@ -158,8 +158,8 @@ pub async fn outlines(Extension(visit): Visiting) -> Answer<Response> {
         let districts = centre.map_or_else(|| gazetteer.districts().collect(), |it| nearest(gazetteer, it));
         let shown: BTreeSet<&str> = districts.iter().map(|it| it.1.code.as_str()).collect();
         let geography = &gazetteer.geography;
-        let town = |it: reference::Town| {
-            let sector = geography.sectors.get(usize::from(it.sector))?;
+        let town = |it: &Town| {
+            let sector = geography.sectors.get(it.sector)?;
             let district = geography.districts.get(usize::from(sector.district))?;
             shown.contains(district.code.as_str()).then_some((it.name, sector.lon, sector.lat))
         };
@@ -177,7 +177,7 @@ pub async fn outlines(Extension(visit): Visiting) -> Answer<Response> {
         };
         let all = json!({
             "districts": districts.iter().map(district).collect::<Vec<_>>(), "names": Value::Object(names.into_iter().collect()),
-            "towns": geography.towns().into_iter().filter_map(town).collect::<Vec<_>>(),
+            "towns": gazetteer.towns.iter().filter_map(town).collect::<Vec<_>>(),
         });
         let headers = [(header::CONTENT_TYPE, "application/json"), (header::CACHE_CONTROL, "public, max-age=86400")];
         let accepted = visit.header(header::ACCEPT_ENCODING.as_str());

@@ -49,12 +49,11 @@ pub(super) fn explorer(
     }));
     let districts: BTreeSet<&str> =
         spots.iter().filter(|it| it.lad.is_some()).map(|it| it.code.as_str()).collect();
-    let towns = land.towns().into_iter().filter_map(|town| {
-        let district = land
-            .districts
-            .get(usize::from(land.sectors.get(usize::from(town.sector))?.district))?;
-        districts.contains(district.code.as_str()).then(|| (town.name, district.code.clone()))
-    });
+    let towns =
+        reference::Town::all_in(&land.around_postcodes()).into_iter().filter_map(|(name, at)| {
+            let district = land.districts.get(usize::from(land.sectors.get(at)?.district))?;
+            districts.contains(district.code.as_str()).then(|| (name, district.code.clone()))
+        });
     let towns = towns.collect();
     let missing =
         own().filter_map(|it| it.sheet.missing.0.get(&Dimension::Day)).flatten().cloned().collect();

@@ -1,6 +1,10 @@
 //! The towns of Great Britain, each with the sector of its centre. They serve searches, and are in no code list.
 
 use super::Geography;
+use super::atlas::Atlas;
+use super::levels::System;
+use super::model::Sector;
+use super::point::Point;
 use crate::pack;
 
 /// Who must be named wherever towns are listed.
@@ -15,7 +19,37 @@ pub struct Town {
     pub sector: u16,
 }
 
+/// 3 km: a centre that is further from that of the nearest zone lies outside the geography.
+const NEAR_M: f64 = 3_000.0;
+
+impl Town {
+    /// The towns of a geography, the largest first, each with the position of its sector; `around` is from
+    /// [`Geography::around_postcodes`].
+    #[must_use]
+    pub fn all_in(around: &[Option<usize>]) -> Vec<(&'static str, usize)> {
+        let towns = Geography::built_in().towns().into_iter();
+        towns.filter_map(|it| Some((it.name, (*around.get(usize::from(it.sector))?)?))).collect()
+    }
+}
+
 impl Geography {
+    /// For each postcode sector of Great Britain, the position of the sector that has its centre, if one has.
+    #[must_use]
+    pub fn around_postcodes(&self) -> Vec<Option<usize>> {
+        let postcodes = &Self::built_in().sectors;
+        if self.is_built_in() {
+            return (0..postcodes.len()).map(Some).collect();
+        }
+        let (atlas, point) = (Atlas::new(self), |it: &Sector| Point::new(it.lat, it.lon));
+        let around = |own: &Sector| {
+            atlas.position(own.lat, own.lon).filter(|at| {
+                self.levels().system() == System::H3
+                    || point(&self.sectors[*at]).distance_m(point(own)) <= NEAR_M
+            })
+        };
+        postcodes.iter().map(around).collect()
+    }
+
     /// Its towns, the largest first; none unless it is the built-in geography.
     #[must_use]
     pub fn towns(&self) -> Vec<Town> {
