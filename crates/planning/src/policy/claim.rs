@@ -47,6 +47,8 @@ pub(super) struct Limits {
     pub shown_from: Option<u32>,
     /// The standard deviation of its noise is no lower.
     pub noise_at_least: Option<u32>,
+    /// It goes with the last table that divides it.
+    pub for_shares: bool,
 }
 
 /// What a product without prices asks of the budget.
@@ -109,8 +111,15 @@ impl Claim {
         let kept: Vec<bool> = family.marginals.iter().map(|it| it.by != table.by).collect();
         let mut families = own.families.clone();
         families[at] = family.only(&kept);
-        families.retain(|it| it.marginals.iter().any(|it| it.rows));
-        families.extend(self.coarser.iter().filter(|it| it.0 == name).map(|it| it.1.clone()));
+        let left = families[at].marginals.iter().filter(|it| it.rows).map(|it| it.name.clone());
+        let mut gone: Vec<String> = left.collect();
+        if gone.iter().all(|it| self.limits.get(it).is_some_and(|it| it.for_shares)) {
+            families.remove(at);
+        } else {
+            gone.clear();
+        }
+        let coarser = self.coarser.iter().filter(|it| it.0 == name || gone.contains(&it.0));
+        families.extend(coarser.map(|it| it.1.clone()));
         let own = ProductPolicy { families, ..own.clone() };
         let is_valid = untied(&own.families).is_none() && own.check_place(Path::new("")).is_ok();
         (is_valid && !own.families.is_empty()).then_some(own.families)

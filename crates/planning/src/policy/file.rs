@@ -191,6 +191,9 @@ struct TablePart {
     shown_from: Option<u32>,
     /// The lowest standard deviation that the allocation gives its noise.
     noise_at_least: Option<u32>,
+    /// Whether it is measured only while a table divides it.
+    #[serde(default)]
+    for_shares: bool,
 }
 
 const fn yes() -> bool {

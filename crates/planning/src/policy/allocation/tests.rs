@@ -100,14 +100,22 @@ fn a_small_operator_gets_fewer_and_coarser_tables_but_those_of_the_first_three_p
 }
 
 #[test]
-fn no_two_products_break_the_same_rows_down_in_the_same_way() {
-    let policy = catalogue(&[]).1.unwrap().allocated(october(), &of_size(27_000_000));
-    let mut seen = BTreeMap::<(String, Vec<Dimension>), &str>::new();
-    for own in &policy.products {
-        for (family, table) in tables(own).filter(|it| !it.1.by.is_empty()) {
-            let key = (format!("{:?}", own.product.view), PrivatePlan::dimensions(family, table));
-            let first = *seen.entry(key).or_insert(own.product.name);
-            assert_eq!(first, own.product.name, "{}", table.name);
+fn no_table_is_measured_for_two_products_whatever_the_size() {
+    let policy = catalogue(&[]).1.unwrap();
+    for people in [3_000, 30_000, 100_000, 1_000_000, 27_000_000] {
+        let (month, mut seen) = (policy.allocated(october(), &of_size(people)), BTreeMap::new());
+        for own in &month.products {
+            // A total is of the people who have every attribute that its product is by.
+            let by = tables(own).flat_map(|it| &it.1.by).filter(|it| it.partitions_people());
+            let known: BTreeSet<Dimension> =
+                by.map(|it| if it.is_home() { Dimension::Sector } else { *it }).collect();
+            for (family, table) in tables(own) {
+                let dimensions = PrivatePlan::dimensions(family, table);
+                let frame = table.by.is_empty().then(|| known.clone());
+                let key = (format!("{:?}", own.product.view), dimensions, frame);
+                let first = *seen.entry(key).or_insert(own.product.name);
+                assert_eq!(first, own.product.name, "{people}: {}", table.name);
+            }
         }
     }
 }

@@ -30,7 +30,8 @@ impl ProductFile {
     /// Refuses what only a file without prices may say.
     pub(super) fn check_priced(&self, path: &Path) -> Result<()> {
         let of_table = |it: &TablePart| {
-            !it.measures.is_empty() || it.other || it.shown_from.or(it.noise_at_least).is_some()
+            let has_limits = it.shown_from.or(it.noise_at_least).is_some();
+            !it.measures.is_empty() || it.other || it.for_shares || has_limits
         };
         let of_family = |it: &FamilyPart| {
             it.quality.is_some() || it.instead_of.is_some() || it.tables.iter().any(of_table)
@@ -60,10 +61,8 @@ impl ProductFile {
         }
         let tables = self.family.iter().flat_map(|it| &it.tables);
         let limits = tables.map(|it| {
-            (
-                it.name.clone(),
-                Limits { shown_from: it.shown_from, noise_at_least: it.noise_at_least },
-            )
+            let TablePart { shown_from, noise_at_least, for_shares, .. } = *it;
+            (it.name.clone(), Limits { shown_from, noise_at_least, for_shares })
         });
         let limits: BTreeMap<String, Limits> = limits.collect();
         if limits.len() < self.family.iter().map(|it| it.tables.len()).sum() {
@@ -154,7 +153,7 @@ fn mixed(path: &Path) -> Error {
         .at(path.display())
         .allowed(
             "rho for each table and delta for each family; or no rho, delta, weight, clip_cells and coarse_totals at \
-             all, and then measures, other, quality, shown_from, noise_at_least, instead_of and keep_tables",
+             all, and then measures, other, quality, shown_from, noise_at_least, for_shares, instead_of and keep_tables",
         )
         .remedy("to give a product more of the budget, use `quorate policy add PRODUCT --importance N`")
 }
