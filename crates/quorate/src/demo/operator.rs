@@ -20,6 +20,9 @@ const ORIGIN: &str = "SG";
 /// 15 % of the customers nearby go to the match: the crowd of a large stadium, which stands out of the daily noise.
 const CROWD: f64 = 0.15;
 
+/// Visitors from abroad for each customer, as in a tourist region: fewer would all be hidden at this size.
+const VISITORS: f64 = 0.06;
+
 /// One month of raw files, with its truth.
 pub struct Month {
     pub world: World,
@@ -112,8 +115,9 @@ fn world(
     crowd: f64,
 ) -> World {
     let (first_day, origin) = (Date::constant(2026, month, 1), ORIGIN.to_owned());
-    let rates = Rates { stadium: 0.0, cup_match: crowd, ..Rates::default() };
     // Only in a varied world does anybody go abroad, which the catalogue counts.
     let is_varied = !demo.fixed_prices;
+    let visitor = if is_varied { VISITORS } else { Rates::default().visitor };
+    let rates = Rates { stadium: 0.0, cup_match: crowd, visitor, ..Rates::default() };
     World { subscribers, days, first_day, seed, origin, is_varied, rates, ..World::default() }
 }
