@@ -126,7 +126,12 @@ pub(crate) fn copy_source(root: &Path, copy: &Path) -> Outcome {
     for name in tracked(root)? {
         let to = copy.join(&name);
         fs::create_dir_all(to.parent().ok_or("a file without a folder")?)?;
-        fs::copy(root.join(name), to)?;
+        let from = root.join(&name);
+        fs::copy(&from, &to)?;
+        // Cargo would take new patches for changed, and build DataFusion again.
+        if name.starts_with("patches/") {
+            fs::File::open(to)?.set_modified(fs::metadata(from)?.modified()?)?;
+        }
     }
     Ok(())
 }

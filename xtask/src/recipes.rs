@@ -11,7 +11,7 @@ use std::process::Stdio;
 use serde::Deserialize;
 
 use crate::Outcome;
-use crate::cargo::plain;
+use crate::cargo::{cargo, plain, succeeds};
 use crate::mutants::copy_source;
 
 /// A worked example.
@@ -20,7 +20,7 @@ use crate::mutants::copy_source;
 struct Example {
     /// The heading of its recipe.
     recipe: String,
-    /// A shell script that runs in the changed copy, and fails unless the addition works.
+    /// A shell script that runs in the changed copy, and fails unless the addition works; `$quorate` is its program.
     check: String,
     edit: Vec<Edit>,
 }
@@ -45,10 +45,14 @@ pub(crate) fn run(root: &Path) -> Outcome {
     // In a shared build folder, cargo would take the changed crates for those of the clone.
     let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
     let target = root.join(target).join("recipes");
+    // With a test, so that the libraries have the features that the checks' tests need.
+    let build = ["build", "--locked", "--workspace", "--bin", "quorate", "--test", "door"];
+    succeeds(cargo(copy.path()).args(build).env("CARGO_TARGET_DIR", &target))?;
     for Example { recipe, check, .. } in &examples {
         let mut shell = plain("bash");
         shell.args(["-euo", "pipefail", "-c", check]).current_dir(copy.path());
         shell.env("CARGO_TARGET_DIR", &target).env("XDG_STATE_HOME", copy.path().join("state"));
+        shell.env("quorate", target.join("debug/quorate"));
         if !shell.stdin(Stdio::null()).stdout(std::io::stderr()).status()?.success() {
             return Err(format!("the example of the recipe \"{recipe}\" does not work").into());
         }
