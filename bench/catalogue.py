@@ -3,6 +3,7 @@
 Usage: catalogue.py EXACT DIR PERIOD [DIR_BEFORE]. Needs pandas. DIR is a data folder of simulated people with
 `synthetic = true`, and EXACT the output of `cargo run --release -p quorate-engine --example exact_counts DIR PERIOD`.
 DIR_BEFORE has the same people under another policy, and is scored too. Flows within one place are left out.
+`lost` is the share of people in hidden cells that reach the threshold: complementary suppression, and bad luck.
 """
 
 import json
@@ -46,6 +47,7 @@ def scores(truth: pd.DataFrame, folder: Path, period: str) -> pd.DataFrame:
             both = cells.merge(shown.dropna(), on="labels", how="left")
             missed = ~((both.value - both.truth).abs() <= 0.1 * both.truth)
             published, between = both.dropna(), ~both.is_inside
+            is_lost = both.value.isna() & (both.truth >= tables[table]["threshold"])
             price = next((it for it in tables[table].get("sums", []) if it["measure"] == measure), tables[table])
             rows.append(
                 {
@@ -59,6 +61,7 @@ def scores(truth: pd.DataFrame, folder: Path, period: str) -> pd.DataFrame:
                     "published": len(published),
                     "held": int(((published.lo <= published.truth) & (published.truth <= published.hi)).sum()),
                     "within": 100 * (1 - both.amount[missed & between].sum() / max(both.amount[between].sum(), 1)),
+                    "lost": 100 * both.amount[is_lost].sum() / both.amount.sum() if measure == "people" else None,
                     "between": both.amount[between].sum(),
                     "missed": both.amount[missed].sum(),
                 }
@@ -84,7 +87,7 @@ def main() -> None:
         found["holds"] = 100 * found.held / found.published
         print(
             found.drop(columns=["held", "between", "missed"])
-            .round({"within": 1, "holds": 1, "sigma": 0})
+            .round({"within": 1, "lost": 1, "holds": 1, "sigma": 0})
             .to_string(index=False)
         )
         print(summary(f"{folder}, the first three products", found[found["product"].isin(FIRST_PRODUCTS)]))
@@ -95,7 +98,7 @@ def main() -> None:
         if "district_flow_day_type" in trips.index:
             fine, pooled = trips.loc["district_flow_day_type"], trips.loc["flow_day_type"]
             # At worst, every trip in an inaccurate pair of authorities is between two districts.
-            least = 100 * (1 - pooled.missed / fine.between)
+            least = 100 * (1 - pooled.missed / fine["between"])
             print(
                 f"trips between districts: {fine.within:.1f} % by district, "
                 f"{least:.1f} % or more in their pair of authorities"

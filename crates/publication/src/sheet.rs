@@ -230,8 +230,11 @@ impl Sheet {
         let behind = first + 3 + 3 * measures.len();
         let (mut rows, mut words) = (Vec::new(), Words::default());
         let (mut missing, mut places) = (Missing::default(), PlaceErrors::default());
-        for (line, record) in (2..).zip(reader.records()) {
-            let record = record.map_err(|_| wrong(line))?;
+        let mut record = csv::StringRecord::new();
+        for line in 2.. {
+            if !reader.read_record(&mut record).map_err(|_| wrong(line))? {
+                break;
+            }
             let field = |at: usize| record.get(at).ok_or_else(|| wrong(line));
             let number = |at: usize| match field(at)? {
                 HIDDEN | MISSING => Ok(None),

@@ -594,8 +594,11 @@ impl Marginal {
 
 fn as_digest<S: Serializer>(cells: &[RelativeWeight], out: S) -> Result<S::Ok, S::Error> {
     let mut hasher = blake3::Hasher::new();
-    for weight in cells {
-        hasher.update(&weight.alpha().to_le_bytes());
+    // A table of pairs has millions of weights, and BLAKE3 is fast only on long inputs.
+    for some in cells.chunks(1 << 14) {
+        hasher.update(
+            some.iter().map(|it| it.alpha().to_le_bytes()).collect::<Vec<_>>().as_flattened(),
+        );
     }
     out.serialize_str(&hasher.finalize().to_hex())
 }
