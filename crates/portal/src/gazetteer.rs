@@ -51,7 +51,7 @@ pub struct Entry {
     pub code: String,
     /// Its own name, or else that of its local authority.
     pub name: String,
-    /// What pages call it: the largest town whose centre it holds, or else its name.
+    /// What pages call it: the largest town whose centre it holds, or else its name; an operator's own name stands.
     pub called: String,
     /// The name of its postcode area.
     pub area: String,
@@ -105,6 +105,7 @@ impl Gazetteer {
                 code: district.code.clone(),
                 called: centres
                     .get(&Some(number))
+                    .filter(|_| own.is_none() || geography.is_built_in())
                     .map_or_else(|| name.clone(), |it| (*it).to_owned()),
                 name,
                 area: area.map(|it| it.name.clone()).unwrap_or_default(),
