@@ -18,7 +18,7 @@ use rusqlite::{Connection, MAIN_DB, params, params_from_iter};
 use crate::error::{Result, Wrong};
 use crate::file::{File, Kind};
 use crate::places;
-use crate::tables::{Cell, Code, Level, Table, Tables, Value};
+use crate::tables::{Cell, Code, Key, Level, Table, Tables, Value};
 use crate::words;
 
 const PATH: &str = "data.gpkg";
@@ -127,8 +127,9 @@ impl Package<'_> {
         let marks = vec!["?"; width].join(", ");
         let mut insert =
             self.connection.prepare(&format!("INSERT INTO \"{values}\" VALUES (NULL, {marks})"))?;
+        let labelled: Vec<bool> = table.keys.iter().map(Key::has_labels).collect();
         for (codes, cell) in table.rows() {
-            insert.execute(params_from_iter(fields(table, &codes, cell)))?;
+            insert.execute(params_from_iter(fields(&labelled, &codes, cell)))?;
         }
         Ok(())
     }
@@ -188,11 +189,11 @@ fn columns(table: &Table) -> Vec<(String, &'static str)> {
     columns
 }
 
-fn fields(table: &Table, codes: &[&Code], cell: &Cell) -> Vec<Sql> {
+fn fields(labelled: &[bool], codes: &[&Code], cell: &Cell) -> Vec<Sql> {
     let mut fields = Vec::new();
-    for (key, code) in table.keys.iter().zip(codes) {
+    for (has_label, code) in labelled.iter().zip(codes) {
         fields.push(Sql::Text(code.code.clone()));
-        if key.has_labels() {
+        if *has_label {
             fields.push(Sql::Text(code.label.clone()));
         }
     }

@@ -204,7 +204,7 @@ impl Table {
 }
 
 impl Key {
-    /// Whether a code is called something else than itself.
+    /// Whether a code is called something else than itself. It reads every code, so ask once for a table.
     pub(crate) fn has_labels(&self) -> bool {
         self.codes.iter().any(|it| it.label != it.code)
     }

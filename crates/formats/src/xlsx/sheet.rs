@@ -66,8 +66,9 @@ pub(super) fn write(
     sheet.set_freeze_panes(FIRST_ROW, 0)?;
     print(sheet, wide).set_repeat_rows(FIRST_ROW - 1, FIRST_ROW - 1)?;
     let formats: Vec<[Format; 2]> = table.measures.iter().map(formats).collect();
+    let keys: Vec<_> = table.keys.iter().map(|it| (is_number(it), it.has_labels())).collect();
     for ((codes, cell), row) in table.rows().zip(FIRST_ROW..) {
-        write_row(sheet, row, table, (&codes, cell), &formats)?;
+        write_row(sheet, row, &keys, (&codes, cell), &formats)?;
     }
     mark(sheet, table, number, &columns)
 }
@@ -85,18 +86,19 @@ fn lines(head: &str, width: usize) -> u8 {
     lines
 }
 
+/// `keys` says of each whether its codes are numbers, and whether they have labels.
 fn write_row(
     sheet: &mut Worksheet,
     row: u32,
-    table: &Table,
+    keys: &[(bool, bool)],
     (codes, cell): (&[&Code], &Cell),
     formats: &[[Format; 2]],
 ) -> Result<(), XlsxError> {
     let mut at = 0;
-    for (key, code) in table.keys.iter().zip(codes) {
+    for (&(is_number, has_labels), code) in keys.iter().zip(codes) {
         // Hours are counted with, and sorted as numbers are.
         match code.code.parse::<u8>() {
-            Ok(number) if is_number(key) => sheet.write_number_with_format(
+            Ok(number) if is_number => sheet.write_number_with_format(
                 row,
                 at,
                 number,
@@ -105,7 +107,7 @@ fn write_row(
             _ => sheet.write_string(row, at, text(&code.code))?,
         };
         at += 1;
-        if key.has_labels() {
+        if has_labels {
             sheet.write_string(row, at, text(&code.label))?;
             at += 1;
         }
