@@ -97,7 +97,7 @@ impl Layout {
             Some(postcode) => Ok(Self { postcode, codes, point, nations }),
             None => Err(Error::input(Code::I32, "the list does not say where each postcode is")
                 .allowed(format!("a column `postcode` or `pcds`, and `{own}` or `latitude` and `longitude`"))
-                .remedy("name the columns under [columns] of the mapping; nothing of this batch was loaded")),
+                .remedy("in the mapping, name the columns under [columns], and any other delimiter than a comma under [csv]; nothing of this batch was loaded")),
         }
     }
 }

@@ -125,10 +125,10 @@ impl Chunk {
 }
 
 /// Why a row with a value that cannot be read is not taken.
-pub(super) const fn reason_of(column: &Column) -> Reason {
+pub(super) fn reason_of(column: &Column) -> Reason {
     match column.kind {
         Kind::Time | Kind::Day => Reason::BadTime,
-        Kind::Real => Reason::BadPlace,
+        Kind::Real if ["latitude", "longitude"].contains(&column.name) => Reason::BadPlace,
         Kind::Length => Reason::BadRadius,
         _ => Reason::UnreadableValue,
     }

@@ -20,7 +20,7 @@ pub fn each_as_texts(
     mut take: impl FnMut(&[String], &[StringArray], &[Numbered]) -> Result<()>,
 ) -> Result<()> {
     let stored = guarded(&file.path, || format::columns(file))?;
-    let names: Vec<String> = stored.names().map(str::to_owned).collect();
+    let names: Vec<String> = stored.names().map(|it| it.trim().to_owned()).collect();
     let all = (0..names.len()).collect();
     let (mut batches, _) = guarded(&file.path, || format::batches(file, stored, all, CHUNK_ROWS))?;
     let wrong = |cause: ArrowError| damaged(&file.path, &cause.to_string());

@@ -282,7 +282,7 @@ fn a_national_list_loads_without_the_postcodes_of_other_regions_and_nations() {
     let world = World::new();
     let init = ["init", "data", "--fixed-prices", "--geography", "census", "--zones"];
     world.json(&[&init[..], &offices(&world)].concat());
-    let mut list = "pcds,lsoa21cd,lat,long\nBT1 1AA,N21000001,55.9,-3.2\n".to_owned();
+    let mut list = "pcds , lsoa21cd, lat, long\nBT1 1AA,N21000001,55.9,-3.2\n".to_owned();
     for it in 0..100 {
         writeln!(list, "TR{it},E01999992,50.26,-5.05").unwrap();
         // A code of another year leaves it to the point.
