@@ -45,8 +45,8 @@ pub(crate) fn run(root: &Path) -> Outcome {
     // In a shared build folder, cargo would take the changed crates for those of the clone.
     let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
     let target = root.join(target).join("recipes");
-    // With a test, so that the libraries have the features that the checks' tests need.
-    let build = ["build", "--locked", "--workspace", "--bin", "quorate", "--test", "door"];
+    // With a test and with xtask, as in the checks: other targets would build the libraries again.
+    let build = ["build", "--locked", "--workspace", "--bins", "--test", "door"];
     succeeds(cargo(copy.path()).args(build).env("CARGO_TARGET_DIR", &target))?;
     for Example { recipe, check, .. } in &examples {
         let mut shell = plain("bash");
