@@ -7,7 +7,7 @@ use super::*;
 
 /// The noise of the tables at fixed prices, and about what a new policy gives them at 27 million people.
 const FIXED: [u64; 11] = [8, 14, 12, 18, 22, 32, 35, 41, 41, 50, 71];
-const ALLOCATED: [u64; 11] = [16, 70, 55, 90, 50, 46, 50, 84, 80, 80, 119];
+const ALLOCATED: [u64; 11] = [16, 90, 55, 90, 90, 42, 46, 71, 80, 80, 119];
 
 /// Residents of real sectors, as many as their postcodes suggest, in the default tables.
 struct World {
