@@ -3,7 +3,6 @@
 //! One pass over rows sorted by person serves any number of plans; nothing here draws noise, and nothing here can print
 //! what it counted.
 
-mod amounts;
 mod blocks;
 mod bound_and_count;
 mod bounded;
@@ -13,8 +12,10 @@ mod derived_row;
 mod homes;
 mod inputs;
 mod joint;
+mod kept;
 mod layout;
 mod list_cells;
+mod marginal;
 mod month;
 mod paged;
 mod person;

@@ -83,6 +83,7 @@ impl Dimension {
 
     /// The role of its places or own zones.
     #[must_use]
+    #[inline]
     pub const fn role(self) -> Option<Role> {
         if let Field::Place(role) = self.field() { Some(role) } else { None }
     }
@@ -101,6 +102,7 @@ impl Dimension {
 
     /// Whether values are places of the home; places of two dimensions need not cross.
     #[must_use]
+    #[inline]
     pub const fn is_home(self) -> bool {
         matches!(self.role(), Some(Role::Home))
     }

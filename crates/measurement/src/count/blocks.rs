@@ -146,7 +146,17 @@ impl Sources {
         if !days.is_empty() {
             self.days = days.into_iter().map(|it| it.0).collect();
         }
-        shared(&mut self.lists, list)
+        // Rows with further columns serve a plan that needs fewer.
+        let widened = |known: &[(usize, RowKind)]| -> Option<Vec<_>> {
+            let each = known.iter().zip(&list).map(|(known, own)| {
+                Some((own.0, own.1.widened(known.1).filter(|_| own.0 == known.0)?))
+            });
+            each.collect::<Option<_>>().filter(|_| known.len() == list.len())
+        };
+        let known = self.lists.iter().enumerate().find_map(|it| Some((it.0, widened(it.1)?)));
+        let Some((at, both)) = known else { return shared(&mut self.lists, list) };
+        self.lists[at] = both;
+        at
     }
 
     /// Opens its files in the vault.

@@ -17,13 +17,7 @@ pub(crate) struct Counts {
     pub(super) sums: Vec<Paged<u64>>,
     /// How many of the same people are in each bin of amounts; none without quantiles.
     pub(super) bins: Vec<Paged<u32>>,
-    /// Buffered increments: cells in which one more person is still to be counted.
-    waiting: Vec<u64>,
 }
-
-/// 1,024 increments are buffered: a large table does not fit in the cache, and a short loop lets the CPU fetch their
-/// counters together. The 8 KB buffer stays in the nearest cache.
-const WAITING_MOST: usize = 1_024;
 
 /// The quality counts of a whole family.
 #[derive(Clone, Default, Serialize, Deserialize)]
@@ -116,7 +110,7 @@ impl Counts {
     pub(super) fn zero(cells: usize, sums: &[usize], bins: usize) -> Self {
         let sums = sums.iter().map(|it| Paged::zero(*it)).collect();
         let bins = (0..bins).map(|_| Paged::zero(cells)).collect();
-        Self { people: Paged::zero(cells), sums, bins, waiting: Vec::new() }
+        Self { people: Paged::zero(cells), sums, bins }
     }
 
     /// Test counts of unclipped people.
@@ -149,18 +143,10 @@ impl Counts {
         self.bins.get_mut(bin).into_iter().for_each(|it| it.add(position(cell), 1));
     }
 
-    /// Counts one more person in each of these cells, at the latest when [`Self::settle`] is called.
+    /// Counts one more person in each of these cells.
     #[inline]
     pub(super) fn count(&mut self, cells: impl Iterator<Item = u64>) {
-        self.waiting.extend(cells);
-        if self.waiting.len() >= WAITING_MOST {
-            self.settle();
-        }
-    }
-
-    /// Flushes the buffered increments.
-    pub(super) fn settle(&mut self) {
-        self.waiting.drain(..).for_each(|it| self.people.add(position(it), 1));
+        cells.for_each(|it| self.people.add(position(it), 1));
     }
 }
 

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 use error::Code;
 use jiff::civil::Date;
-use publication::dimension::Dimension;
+use publication::dimension::{Dimension, NOWHERE};
 use publication::{Filter, View};
 use serde::{Deserialize, Serialize};
 
@@ -38,7 +38,8 @@ pub struct Crossing {
 #[derive(Clone, Serialize, Deserialize)]
 struct Sides {
     stay: DerivedLookups,
-    web: Vec<Term>,
+    /// The cell of each site number among the sites, or [`NOWHERE`].
+    web: Vec<u32>,
     /// How many cells the sites have.
     width: u64,
     /// The cells of any place and of any site, if the lists have them.
@@ -112,7 +113,17 @@ impl Crossing {
 /// Replaces `all` by each of `cells` once, and by `any` too if there is a cell.
 fn distinct(all: &mut Vec<u64>, cells: impl Iterator<Item = u64>, any: Option<u64>) {
     all.clear();
+    // Most cells repeat a recent one, and need not be sorted.
+    let (mut recent, mut new) = ([u64::MAX; 256], 0);
     all.extend(cells);
+    for at in 0..all.len() {
+        let cell = all[at];
+        all[new] = cell;
+        new += usize::from(
+            std::mem::replace(&mut recent[usize::from(cell.to_le_bytes()[0])], cell) != cell,
+        );
+    }
+    all.truncate(new);
     all.sort_unstable();
     all.dedup();
     let any = any.filter(|_| !all.is_empty());
@@ -135,6 +146,9 @@ impl Sides {
         for filter in &on_web {
             web.push(Term::confined(plan, filter)?);
         }
+        let cell = |site| Term::cell(&web, |_| site).and_then(|it| it.try_into().ok());
+        let sites = 0..plan.codes.list(Dimension::Site).positions().len();
+        let web = sites.map(|it| cell(it).unwrap_or(NOWHERE)).collect();
         let stays = PrivatePlan { filters, ..plan.clone() };
         let any = [of_stay, of_web].map(|own| match own {
             [only] => u64::try_from(plan.codes.any(*only)?).ok(),
@@ -145,6 +159,7 @@ impl Sides {
 
     /// The cell of a visit among the sites.
     fn site(&self, visit: u64) -> Option<u64> {
-        Term::cell(&self.web, |it| part(visit, it))
+        let cell = self.web.get(part(visit, Dimension::Site)).filter(|it| **it != NOWHERE);
+        cell.map(|it| u64::from(*it))
     }
 }

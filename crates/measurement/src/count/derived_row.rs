@@ -11,7 +11,7 @@ use publication::model::{Holds, Values};
 use publication::{Filter, Measure, View};
 use serde::{Deserialize, Serialize};
 
-use super::layout::{AMOUNT, DAY, HOUR, PARTS, mask, part, place};
+use super::layout::{AMOUNT, DAY, HOUR, PARTS, find, mask, part, place};
 pub use super::layout::{bits, take};
 use super::terms::Term;
 use error::{Error, Result};
@@ -89,9 +89,9 @@ pub fn no_such(view: View, what: &str) -> Error {
         .allowed(format!("{}, each once", names.join(", ")))
 }
 
-/// What each part of a row adds to its cell, or [`NOWHERE`]; nothing for a part that no term reads.
+/// What each part of a row adds to its cell, or [`NOWHERE`]; empty for a part that no term reads.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct DerivedLookups(Vec<(Range<u32>, Vec<u32>)>);
+pub struct DerivedLookups([Vec<u32>; PARTS.len()]);
 
 impl DerivedLookups {
     /// The tables for a family of `plan` with these rows.
@@ -133,19 +133,42 @@ impl DerivedLookups {
         let table = |part: Range<u32>| {
             let own = terms.iter().filter(|it| part.contains(&bits(it.dimension()).start));
             let own: Vec<Term> = own.cloned().collect();
-            (!own.is_empty()).then(|| (part.clone(), table(&own, &part, &plan.codes)))
+            if own.is_empty() { Vec::new() } else { table(&own, &part, &plan.codes) }
         };
-        Ok(Self(PARTS.into_iter().filter_map(table).collect()))
+        Ok(Self(PARTS.map(table)))
     }
 
     /// The cell of a packed row; `None` when a part of it is not on its code list.
     #[must_use]
     #[inline]
     pub fn cell(&self, row: u64) -> Option<u64> {
-        self.0.iter().try_fold(0, |cell, (part, table)| {
-            let own = table.get(take(row, part)).filter(|it| **it != NOWHERE)?;
-            Some(cell + u64::from(*own))
-        })
+        let add = |at: usize| self.0[at].get(take(row, &PARTS[at])).map_or(0, |it| u64::from(*it));
+        // Every cell is below `NOWHERE`.
+        Some((0..PARTS.len()).map(add).sum()).filter(|it| *it < NOWHERE.into())
+    }
+
+    /// Writes the position and the cell of each row that has one; returns how many have.
+    ///
+    /// One part after another is looked up in the rows that are left. Time comes first, since it drops most.
+    pub fn find(&self, rows: &[u64], room: &mut [(usize, u64)]) -> usize {
+        let mut parts: Vec<_> = PARTS.iter().zip(&self.0).filter(|it| !it.1.is_empty()).collect();
+        parts.sort_by_key(|it| !it.0.contains(&HOUR.start));
+        let Some(((bits, table), later)) = parts.split_first() else {
+            return find(rows, room, |_| Some(0));
+        };
+        let add = |table: &[u32], bits, row| {
+            table.get(take(row, bits)).filter(|it| **it != NOWHERE).map(|it| u64::from(*it))
+        };
+        let mut found = find(rows, room, |row| add(table, bits, row));
+        for (bits, table) in later {
+            for at in 0..std::mem::take(&mut found) {
+                let (row, cell) = room[at];
+                let own = add(table, bits, rows[row]);
+                room[found] = (row, cell + own.unwrap_or_default());
+                found += usize::from(own.is_some());
+            }
+        }
+        found
     }
 }
 

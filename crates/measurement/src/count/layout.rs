@@ -47,6 +47,18 @@ pub fn part(row: u64, dimension: Dimension) -> usize {
     take(row, &bits(dimension))
 }
 
+/// Writes the position and the cell of each packed row that has one, without a branch; returns how many have.
+#[inline]
+pub fn find(rows: &[u64], room: &mut [(usize, u64)], cell: impl Fn(u64) -> Option<u64>) -> usize {
+    let mut found = 0;
+    for (at, row) in rows.iter().enumerate() {
+        let cell = cell(*row);
+        room[found] = (at, cell.unwrap_or_default());
+        found += usize::from(cell.is_some());
+    }
+    found
+}
+
 /// The largest value that fits in some bits.
 #[inline]
 pub const fn mask(bits: &Range<u32>) -> u64 {

@@ -98,11 +98,9 @@ impl ListCells {
             }
             let members = self.lists.bits().iter().map(|it| it.get(site).copied().unwrap_or(0));
             for (own, members) in self.uses.iter_mut().zip(members.chain([1])) {
-                if members != 0 {
-                    own.members |= members;
-                    own.days |= 1 << day;
-                    own.visits += 1;
-                }
+                own.members |= members;
+                own.days |= u32::from(members != 0) << day;
+                own.visits += usize::from(members != 0);
             }
         }
     }

@@ -25,16 +25,16 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use publication::dimension::Dimension;
 use publication::{Measure, View};
-use reference::{Geography, Network};
+use reference::{Geography, Network, Point};
 use serde::{Deserialize, Serialize};
 
 use super::derived_row::DerivedRow;
 use super::person::Person;
 use anchors::Anchors;
 use error::Result;
-use planning::plan::{Family, PrivatePlan};
+use planning::plan::PrivatePlan;
+use rows::Habit;
 pub(super) use rows::PASSER;
 pub(super) use timeline::Seen;
 use timeline::Timeline;
@@ -54,8 +54,6 @@ pub struct Ground {
     /// The loaded days, ascending.
     days: Vec<Day>,
     zones: Zones,
-    /// Whether the rows of the present population say what a place is to a person.
-    has_segments: bool,
 }
 
 /// A loaded day.
@@ -86,7 +84,6 @@ impl Ground {
             geography: Arc::clone(&snapshot.geography),
             days,
             zones: Zones::default(),
-            has_segments: false,
         })
     }
 
@@ -206,7 +203,6 @@ pub struct Derivation {
     view: View,
     /// Whether the length of a trip is its kilometres, and not its minutes.
     in_kilometres: bool,
-    has_segments: bool,
     zones: Zones,
 }
 
@@ -220,10 +216,7 @@ impl Derivation {
             View::StaySite => View::Stay,
             view => view,
         };
-        let is_segment = |it: &Family| it.finest().contains(&Dimension::Segment);
-        let has_segments = view == View::Present
-            && (plan.names(Dimension::Segment) || plan.families.iter().any(is_segment));
-        Self { view, in_kilometres: plan.sums(Measure::Kilometres), has_segments, zones }
+        Self { view, in_kilometres: plan.sums(Measure::Kilometres), zones }
     }
 
     /// Whether its rows are worth keeping: they are few, each has a day, and they are the same for everybody who asks.
@@ -235,15 +228,16 @@ impl Derivation {
     /// Ready to derive rows on some ground.
     #[must_use]
     pub fn on(&self, ground: &Ground) -> Deriver {
-        let ground =
-            Ground { zones: self.zones.clone(), has_segments: self.has_segments, ..ground.clone() };
-        Deriver { view: self.view, in_kilometres: self.in_kilometres, ground }
+        let ground = Ground { zones: self.zones.clone(), ..ground.clone() };
+        let Self { view, in_kilometres, .. } = *self;
+        Deriver { view, is_of_journeys: view.is_of_journeys(), in_kilometres, ground }
     }
 }
 
 /// A derivation with its ground.
 pub struct Deriver {
     pub view: View,
+    is_of_journeys: bool,
     in_kilometres: bool,
     ground: Ground,
 }
@@ -254,13 +248,46 @@ pub struct Month {
     timeline: Timeline,
     /// Masts or districts, each with a number of steps.
     tally: Vec<(u32, u32)>,
-    rows: Vec<u64>,
+    /// The habits and the packed stays that follow from the timeline; empty until they are needed.
+    habits: Vec<Habit>,
+    stays: Vec<u64>,
+    trips: Vec<u64>,
+    /// The middle of each district.
+    middles: Vec<Point>,
 }
 
 impl Month {
     #[must_use]
     pub fn new(ground: Arc<Ground>) -> Self {
-        Self { timeline: Timeline::new(&ground), ground, tally: Vec::new(), rows: Vec::new() }
+        Self {
+            timeline: Timeline::new(&ground),
+            tally: Vec::new(),
+            habits: Vec::new(),
+            stays: Vec::new(),
+            trips: Vec::new(),
+            middles: ground
+                .geography
+                .districts
+                .iter()
+                .map(|it| Point::new(it.lat, it.lon))
+                .collect(),
+            ground,
+        }
+    }
+
+    fn find_habits(&mut self, anchors: Anchors) {
+        if self.habits.is_empty() {
+            let life = rows::Life { pieces: &self.timeline.pieces, anchors, ground: &self.ground };
+            life.find_habits(&self.middles, &mut self.habits);
+        }
+    }
+
+    fn find_stays(&mut self, anchors: Anchors) {
+        self.find_habits(anchors);
+        if self.stays.is_empty() {
+            let life = rows::Life { pieces: &self.timeline.pieces, anchors, ground: &self.ground };
+            life.stays((&self.habits, &self.middles), &mut self.stays);
+        }
     }
 
     /// The month of a person with these stored rows of each loaded day.
@@ -286,7 +313,9 @@ impl Lived<'_> {
         if let Some((_, anchors, seen)) = self.inferred.filter(|it| it.0 == is_thinned) {
             return (anchors, seen);
         }
-        let Month { ground, timeline, .. } = &mut *self.month;
+        let Month { ground, timeline, habits, stays, .. } = &mut *self.month;
+        habits.clear();
+        stays.clear();
         let (anchors, seen) = timeline.infer(self.person, (self.days, is_thinned), ground);
         self.inferred = Some((is_thinned, anchors, seen));
         (anchors, seen)
@@ -305,19 +334,18 @@ impl Lived<'_> {
     /// The packed trips and the packed stays, from all spells or from the thinned half.
     pub fn trips_and_stays(&mut self, is_thinned: bool) -> ([&[u64]; 2], Seen) {
         let (anchors, seen) = self.infer(is_thinned);
-        let Month { ground, timeline, tally, rows } = &mut *self.month;
+        self.month.find_stays(anchors);
+        let Month { ground, timeline, trips, stays, .. } = &mut *self.month;
         let life = rows::Life { pieces: &timeline.pieces, anchors, ground };
-        rows.clear();
-        rows.extend(life.trips().map(DerivedRow::pack));
-        let trips = rows.len();
-        life.stays(tally, rows);
-        (rows.split_at(trips).into(), seen)
+        trips.clear();
+        trips.extend(life.trips().map(DerivedRow::pack));
+        ([trips, stays], seen)
     }
 
     /// Appends the packed rows of a view; that of migration needs the packed homes of `earlier` months.
     pub fn append(&mut self, of: &Deriver, earlier: &[u64], rows: &mut Vec<u64>) {
         let ground = &of.ground;
-        if of.view.is_of_journeys() {
+        if of.is_of_journeys {
             let segments = ground.days.iter().zip(self.days).flat_map(|(day, own)| {
                 own.iter().filter(|it| !it.is_thinned).map(|it| (*day, it.segment))
             });
@@ -330,15 +358,20 @@ impl Lived<'_> {
             };
         }
         let anchors = self.infer(false).0;
-        let Month { timeline, tally, .. } = &mut *self.month;
+        match of.view {
+            View::Present => self.month.find_habits(anchors),
+            View::Stay => self.month.find_stays(anchors),
+            _ => {}
+        }
+        let Month { timeline, tally, habits, stays, .. } = &mut *self.month;
         let life = rows::Life { pieces: &timeline.pieces, anchors, ground };
         match of.view {
-            View::Present => life.snapshots(tally, rows),
+            View::Present => life.snapshots(habits, rows),
             View::Migration => {
                 let earlier = earlier.iter().copied().map(EarlierHome::unpack);
                 rows.extend(migration::row(migration::home(&anchors, ground), earlier, ground));
             }
-            View::Stay => life.stays(tally, rows),
+            View::Stay => rows.extend_from_slice(stays),
             View::LocatedVisit => life.hours_of_stays(rows),
             View::Pair => life.pairs(tally, rows),
             View::Trip if of.in_kilometres => rows.extend(life.trips_in_kilometres()),

@@ -32,6 +32,7 @@ impl Person {
     }
 
     /// The stored value of a dimension that partitions people; of any other, one that is on no list.
+    #[inline]
     pub(super) fn stored(self, dimension: Dimension) -> usize {
         match dimension {
             Dimension::Gender => usize::from(self.gender),

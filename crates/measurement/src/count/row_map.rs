@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use super::derived_row::{DerivedLookups, check_dimensions, no_such};
 pub use super::layout::part;
-use super::layout::{AMOUNT, DAY, HOUR, PLACES, WEEKEND};
+use super::layout::{AMOUNT, DAY, HOUR, PLACES, WEEKEND, find, take};
 use super::terms::Term;
 use error::{Error, Result};
 use planning::plan::{Family, Marginal, PrivatePlan};
@@ -164,12 +164,12 @@ impl Lookups {
     #[inline]
     fn cell(&self, row: u64) -> Option<u64> {
         let part = |list: &[u32], from: u32, to: u32| {
-            let value = usize::try_from(row >> from & ((1 << (to - from)) - 1));
-            value.ok().and_then(|it| list.get(it)).copied().filter(|it| *it != NOWHERE)
+            list.get(take(row, &(from..to))).copied().unwrap_or(NOWHERE)
         };
-        let place = part(&self.place, PLACE_AT, DETAIL_BITS)?;
-        let time = part(&self.time, HOUR_AT, PLACE_AT)?;
-        (row >> DETAIL_BITS & 3 == self.service).then(|| u64::from(place) + u64::from(time))
+        let place = part(&self.place, PLACE_AT, DETAIL_BITS);
+        let time = part(&self.time, HOUR_AT, PLACE_AT);
+        let is_listed = place.max(time) != NOWHERE && row >> DETAIL_BITS & 3 == self.service;
+        is_listed.then_some(u64::from(place) + u64::from(time))
     }
 }
 
@@ -179,9 +179,11 @@ fn too_many() -> Error {
 
 /// What a packed row adds to a sum: at least one unit.
 #[must_use]
+#[inline]
 pub fn amount(row: u64, measure: Measure) -> u64 {
     match measure {
-        Measure::Rows | Measure::AverageDay => 1,
+        // A person has one row a day, place and hour.
+        Measure::Rows | Measure::AverageDay | Measure::Observed => 1,
         _ => (row & u64::from(AMOUNT_MAX)).max(1),
     }
 }
@@ -248,24 +250,52 @@ impl RowMap {
     #[inline]
     pub fn cell(&self, row: u64) -> Option<u64> {
         match self {
-            Self::Dense(lookup) => {
-                let cell = lookup.get(usize::try_from(row).ok()?)?;
-                (*cell != NOWHERE).then(|| u64::from(*cell))
-            }
+            Self::Dense(lookup) => dense_cell(lookup, row),
             Self::Detailed(lookups) => lookups.cell(row),
             Self::Derived(lookups) => lookups.cell(row),
-            Self::Numbered(family) => {
-                (row >> FAMILY_AT == *family).then_some((row & ((1 << FAMILY_AT) - 1)) >> HOUR_AT)
-            }
+            Self::Numbered(family) => numbered_cell(*family, row),
         }
     }
 
-    /// A bit for the day of a row in detail; none for other rows.
+    /// The position and the cell of each row that is in one, in `room`. No cell has more than 45 bits.
+    pub fn cells<'room>(
+        &self,
+        rows: &[u64],
+        room: &'room mut Vec<(usize, u64)>,
+    ) -> &'room mut [(usize, u64)] {
+        room.resize(room.len().max(rows.len()), (0, 0));
+        let found = match self {
+            Self::Dense(lookup) => find(rows, room, |it| dense_cell(lookup, it)),
+            Self::Detailed(lookups) => find(rows, room, |it| lookups.cell(it)),
+            Self::Derived(lookups) => lookups.find(rows, room),
+            Self::Numbered(family) => find(rows, room, |it| numbered_cell(*family, it)),
+        };
+        &mut room[..found]
+    }
+
+    /// Whether its rows are in detail, and so have a [`Self::day`].
+    #[must_use]
+    pub const fn has_days(&self) -> bool {
+        matches!(self, Self::Detailed(_))
+    }
+
+    /// A bit for the day of a row in detail.
     #[must_use]
     #[inline]
-    pub fn day(&self, row: u64) -> u32 {
-        if matches!(self, Self::Detailed(_)) { 1 << part(row, Dimension::Day) } else { 0 }
+    pub fn day(row: u64) -> u32 {
+        1 << take(row, &DAY)
     }
+}
+
+#[inline]
+fn dense_cell(lookup: &[u32], row: u64) -> Option<u64> {
+    let cell = *lookup.get(usize::try_from(row).ok()?)?;
+    (cell != NOWHERE).then_some(cell.into())
+}
+
+#[inline]
+fn numbered_cell(family: u64, row: u64) -> Option<u64> {
+    (row >> FAMILY_AT == family).then_some((row & ((1 << FAMILY_AT) - 1)) >> HOUR_AT)
 }
 
 fn check_measures(plan: &PrivatePlan) -> Result<()> {

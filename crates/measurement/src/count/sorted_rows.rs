@@ -72,6 +72,18 @@ impl RowKind {
         }
     }
 
+    /// The kind whose rows serve both; `None` if they differ in more than the columns that are read.
+    #[must_use]
+    pub fn widened(mut self, mut other: Self) -> Option<Self> {
+        if let (Self::Detailed { columns: own, .. }, Self::Detailed { columns: more, .. }) =
+            (&mut self, &mut other)
+        {
+            *own = Columns { hour: own.hour || more.hour, minutes: own.minutes || more.minutes };
+            *more = *own;
+        }
+        (self == other).then_some(self)
+    }
+
     /// Appends some rows of a batch as `(person - first) << ROW_BITS | cell`.
     ///
     /// # Errors

@@ -79,14 +79,21 @@ impl Term {
         self.dimension
     }
 
+    /// How many cells lie between two of its positions.
+    pub const fn stride(&self) -> u64 {
+        self.stride
+    }
+
+    /// The position of a stored value; `None` when it is not listed.
+    #[inline]
+    pub fn position(&self, value: usize) -> Option<u64> {
+        self.positions.get(value).filter(|&&it| it != NOWHERE).map(|it| u64::from(*it))
+    }
+
     /// The cell for these stored values; `None` when one of them is not listed.
+    #[inline]
     pub fn cell(terms: &[Self], stored: impl Fn(Dimension) -> usize) -> Option<u64> {
-        let mut cell = 0;
-        for term in terms {
-            let value = stored(term.dimension);
-            let position = *term.positions.get(value).filter(|&&it| it != NOWHERE)?;
-            cell += u64::from(position) * term.stride;
-        }
-        Some(cell)
+        let add = |cell, it: &Self| Some(cell + it.position(stored(it.dimension))? * it.stride);
+        terms.iter().try_fold(0, add)
     }
 }

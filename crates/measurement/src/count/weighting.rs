@@ -13,7 +13,6 @@ use serde::{Deserialize, Serialize};
 use super::derived_row::{bits, take};
 use super::month::PASSER;
 use super::person::Person;
-use super::row_map::amount;
 use vault::stay::SPELLS_MAX;
 
 /// The groups of trips: by daypart those under 10 km, and then the longer ones.
@@ -27,6 +26,9 @@ pub const UNSEEN_UNITS: u16 = 4_096;
 
 /// The units of c in one.
 const CONSTANT_UNITS: u16 = 100;
+
+/// The units of a weight in one: those of u times those of c.
+pub const WEIGHT_UNITS: u64 = 409_600;
 
 /// No constant is above 20.
 const CONSTANT_MAX: f64 = 20.0;
@@ -80,6 +82,7 @@ pub(super) fn whole(value: f64) -> i32 {
 
 /// The group of a packed trip or stay; a pass has none.
 #[must_use]
+#[inline]
 pub fn group(row: u64, is_trip: bool) -> Option<usize> {
     let of = |dimension| take(row, &bits(dimension));
     if is_trip {
@@ -105,23 +108,27 @@ impl Weighting {
         view.is_weighted().then_some(Self { constants, of_trips: view == View::Trip })
     }
 
-    /// Adds what a row stands for beside itself, and its length, in units of u times c. Trips get their lengths too; the
-    /// stays that were found fill the day already.
+    /// The weight of a person's row, in its units.
     #[inline]
-    pub fn add(&self, person: Person, row: u64, unseen: &mut [u64; 2]) {
-        let Some(group) = group(row, self.of_trips) else { return };
-        let own = u64::from(self.constants.0[group]) * u64::from(person.unseen);
-        unseen[0] += own;
-        unseen[1] += if self.of_trips { own * amount(row, Measure::Minutes) } else { 0 };
+    pub fn weight(&self, person: Person, row: u64) -> u64 {
+        let constant = group(row, self.of_trips).map_or(0, |it| self.constants.0[it]);
+        WEIGHT_UNITS + u64::from(constant) * u64::from(person.unseen)
     }
 
-    /// Rounds what was added in a cell to whole rows and lengths, by the person's coin.
+    /// Whether weights raise a measure: rows, and the lengths of trips. The stays that were found fill the day already.
+    pub const fn raises(&self, measure: Measure) -> bool {
+        match measure {
+            Measure::Rows => true,
+            Measure::AverageDay | Measure::Observed => false,
+            _ => self.of_trips,
+        }
+    }
+
+    /// The person's coin that rounds a weighted total in a cell: less than one, in the units of a weight.
     #[inline]
-    pub fn round(person: Person, cell: u64, unseen: &mut [u64; 2]) {
-        let one = u64::from(UNSEEN_UNITS) * u64::from(CONSTANT_UNITS);
+    pub fn coin(person: Person, cell: u64) -> u64 {
         // The bit keeps these coins apart from those of sectors and departures.
         let of = u32::try_from(cell % (1 << 29)).unwrap_or_default() | 1 << 29;
-        let coin = coin(person.token, of) % one;
-        *unseen = unseen.map(|it| (it + coin) / one);
+        coin(person.token, of) % WEIGHT_UNITS
     }
 }

@@ -32,10 +32,12 @@ impl NormClass {
 
     /// The class of a person whose kept cells have the squares of weights `norm` = Σα² in all.
     #[must_use]
+    #[inline]
     pub fn of(norm: u64) -> Self {
         Self::holding(u32::try_from(norm.div_ceil(1 << (2 * WEIGHT_BITS))).unwrap_or(u32::MAX))
     }
 
+    #[inline]
     fn holding(cells: u32) -> Self {
         Self(EDGES.partition_point(|it| *it < cells).min(EDGES.len() - 1))
     }
@@ -103,6 +105,7 @@ impl RelativeWeight {
 
     /// α²: what the cell adds to the norm of a person.
     #[must_use]
+    #[inline]
     pub fn square(self) -> u64 {
         u64::from(self.0) * u64::from(self.0)
     }

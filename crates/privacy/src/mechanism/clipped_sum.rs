@@ -72,7 +72,9 @@ impl AmountClass {
                 .fold(0_u128, |all, it| all.saturating_add(weighed(it.0.min(most), it.1)))
         };
         let whole = norm(u64::MAX);
-        let own = EDGES.partition_point(|it| square(*it) < whole);
+        // The square of an edge has 56 bits at most.
+        let short = u64::try_from(whole).unwrap_or(u64::MAX);
+        let own = EDGES.partition_point(|it| it * it * RelativeWeight::FULL.square() < short);
         if own <= last.0 {
             return (Self(own), u64::MAX);
         }

@@ -53,6 +53,7 @@ impl PartSums {
     /// K_c = `cap` of them.
     ///
     /// Guarantee: neither is negative, and together they are at most K_c·2^20.
+    #[inline]
     pub fn add_rows(&mut self, cap: CellLimit, left: u64, rows: u64) {
         let all = rows.min(cap.cells().into()) << LATTICE_BITS;
         let part = u128::from(all) * u128::from(left.min(rows)) / u128::from(rows.max(1));
@@ -61,11 +62,13 @@ impl PartSums {
     }
 
     /// Adds one person to what is left, or to what is lost.
+    #[inline]
     pub fn count(&mut self, is_left: bool) {
         self.add_rows(CellLimit::ONE, u64::from(is_left), 1);
     }
 
     /// The sums of different people together.
+    #[inline]
     pub fn merge(&mut self, other: Self) {
         self.left = self.left.saturating_add(other.left);
         self.lost = self.lost.saturating_add(other.lost);

@@ -9,8 +9,9 @@ pub struct Bands(pub(crate) &'static [(&'static str, u32)]);
 impl Bands {
     /// The position of the band that has a value; `None` below the first.
     #[must_use]
+    #[inline]
     pub fn of(self, value: f64) -> Option<u8> {
-        let reached = self.0.iter().take_while(|it| f64::from(it.1) <= value).count();
+        let reached = self.0.iter().filter(|it| f64::from(it.1) <= value).count();
         u8::try_from(reached.checked_sub(1)?).ok()
     }
 

@@ -138,6 +138,7 @@ impl Network {
 /// Fair bits that follow from two numbers, such as a person's token and a mast: the finaliser of SplitMix64 (Steele,
 /// Lea & Flood 2014).
 #[must_use]
+#[inline]
 pub fn coin(token: u32, of: u32) -> u64 {
     let value = u64::from(token) << 32 | u64::from(of);
     let value = (value ^ (value >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);

@@ -44,6 +44,7 @@ impl Records {
 
     /// What a row counts, under a list of `listed` numbers; `None` for a visit.
     #[must_use]
+    #[inline]
     pub fn of_row(number: u32, listed: usize) -> Option<Self> {
         if usize::try_from(number).is_ok_and(|it| it < listed) {
             return None;

@@ -31,7 +31,6 @@ fn index(number: u32) -> usize {
 }
 
 /// Finds places; a place is known by the position of its leading mast among the person's masts.
-#[derive(Default)]
 pub struct Places {
     /// By ascending mast.
     sites: Vec<Site>,
@@ -39,14 +38,30 @@ pub struct Places {
     order: Vec<usize>,
     /// By the number of a mast, one more than its position among the sites; zero for all other masts.
     positions: Vec<u32>,
+    /// The masts that are two away from each mast, and where those of each begin.
+    around: (Vec<u32>, Vec<usize>),
 }
 
 impl Places {
+    pub fn new(network: &Network) -> Self {
+        let near = |mast: &u32| network.mast(*mast).into_iter().flat_map(|it| &it.near);
+        let (mut around, mut own) = ((Vec::new(), vec![0]), Vec::<u32>::new());
+        for mast in network.masts() {
+            own.extend(mast.near.iter().flat_map(near));
+            own.sort_unstable();
+            own.dedup();
+            around.0.append(&mut own);
+            around.1.push(around.0.len());
+        }
+        let positions = vec![0; network.masts().len()];
+        Self { sites: Vec::new(), order: Vec::new(), positions, around }
+    }
+
     /// Gives each sighting that is not abroad its place.
     pub(super) fn find(&mut self, sightings: &mut [Sighting], network: &Network) {
-        self.gather(sightings, network);
+        self.gather(sightings);
         self.absorb(network);
-        self.join_echoes(network);
+        self.join_echoes();
         for sighting in sightings {
             sighting.place = self.position(sighting.mast).and_then(|it| self.leader(it));
         }
@@ -78,9 +93,8 @@ impl Places {
         usize::try_from(self.positions.get(index(mast))?.checked_sub(1)?).ok()
     }
 
-    fn gather(&mut self, sightings: &[Sighting], network: &Network) {
+    fn gather(&mut self, sightings: &[Sighting]) {
         let Self { sites, positions, .. } = self;
-        positions.resize(network.masts().len(), 0);
         sites.drain(..).for_each(|it| positions[index(it.mast)] = 0);
         for it in sightings.iter().filter(|it| it.kind != SegmentKind::Abroad) {
             let Some(position) = positions.get_mut(index(it.mast)) else { continue };
@@ -123,17 +137,17 @@ impl Places {
         }
     }
 
-    fn join_echoes(&mut self, network: &Network) {
-        let near = |mast: u32| network.mast(mast).into_iter().flat_map(|it| &it.near).copied();
-        for &at in &self.order {
+    fn join_echoes(&mut self) {
+        let (around, firsts) = &self.around;
+        for &at in self.order.iter().skip(1) {
             let own = self.sites[at];
             if own.leader != Some(at) || 5 * own.stays >= own.segments {
                 continue;
             }
-            let around = near(own.mast).flat_map(near).filter_map(|it| self.position(it));
-            let greater = around
-                .filter(|it| self.sites[*it].leader == Some(*it) && self.sites[*it].rank < own.rank)
-                .min_by_key(|it| self.sites[*it].rank);
+            let around = &around[firsts[index(own.mast)]..firsts[index(own.mast) + 1]];
+            let greater = self.order[..own.rank].iter().copied().find(|it| {
+                self.sites[*it].leader == Some(*it) && around.contains(&self.sites[*it].mast)
+            });
             self.sites[at].leader = greater.or(own.leader);
         }
     }

@@ -5,16 +5,12 @@
 use publication::dimension::Dimension;
 
 use super::Piece;
-use super::rows::{Life, row_of};
+use super::rows::{Habit, Life, row_of};
 
 impl Life<'_> {
-    /// Appends the packed rows of each day; `districts` is room for the person's habits.
-    pub fn snapshots(&self, districts: &mut Vec<(u32, u32)>, rows: &mut Vec<u64>) {
-        districts.clear();
-        if self.ground.has_segments {
-            self.find_habits(districts);
-        }
-        let segment = |it: &Piece| self.habit(districts, it).map_or(0, |it| it.segment);
+    /// Appends the packed rows of each day.
+    pub fn snapshots(&self, habits: &[Habit], rows: &mut Vec<u64>) {
+        let segment = |it: &Piece| self.habit(habits, it).map_or(0, |it| it.segment);
         let days = self.pieces.chunk_by(|one, other| one.day.number == other.day.number);
         for day in days {
             append(day, segment, rows);

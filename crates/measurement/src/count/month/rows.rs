@@ -1,5 +1,7 @@
 //! The stays, trips and routine of one person, from the pieces of the month. Proof: ../tally.md. Source: products §10.
 
+use std::cell::LazyCell;
+
 use publication::dimension::bands::{DISTANCES, RINGS, ring};
 use publication::dimension::{Dimension as D, Role};
 use reference::Point;
@@ -38,26 +40,13 @@ const PAIRED_MAX: usize = 128;
 
 /// What a district is to a person, over the whole month.
 #[derive(Clone, Copy)]
-pub(super) struct Habit {
+pub struct Habit {
     district: u16,
     pub(super) segment: u8,
     /// The band of its distance from the home.
     ring: u8,
     /// The days with a stay, as bits.
     days: u32,
-}
-
-impl Habit {
-    /// As two numbers that sort by district, then by segment.
-    const fn pack(self) -> (u32, u32) {
-        let [high, low] = self.district.to_be_bytes();
-        (u32::from_be_bytes([high, low, self.segment, self.ring]), self.days)
-    }
-
-    const fn of((packed, days): (u32, u32)) -> Self {
-        let [high, low, segment, ring] = packed.to_be_bytes();
-        Self { district: u16::from_be_bytes([high, low]), segment, ring, days }
-    }
 }
 
 /// What is known of one person's month.
@@ -72,14 +61,15 @@ pub struct Life<'month> {
 
 impl Life<'_> {
     /// Appends a packed row for each visit to a district, and for each pass through one in which the person never stays.
-    pub fn stays(&self, districts: &mut Vec<(u32, u32)>, rows: &mut Vec<u64>) {
+    pub fn stays(&self, (habits, middles): (&[Habit], &[Point]), rows: &mut Vec<u64>) {
         let continues = |visit: &Piece, next: &Piece| {
             next.day.number == visit.day.number
                 && self.district(next) == self.district(visit)
                 && next.start.saturating_sub(visit.end) <= VISIT_GAP_STEPS_MAX
         };
-        self.find_habits(districts);
-        let habit = |it: &Piece| self.habit(districts, it);
+        let habit = |it: &Piece| self.habit(habits, it);
+        let address = LazyCell::new(|| self.address());
+        let ring = |it: &Piece| ring_of(*address, middles.get(usize::from(self.district(it))));
         let passes = self.pieces.iter().filter(|it| {
             it.kind == SegmentKind::Move && habit(it).is_none() && self.segment(it) == VISITOR
         });
@@ -90,7 +80,7 @@ impl Life<'_> {
                     visit.end = next.end;
                 }
                 let habit = habit(&visit);
-                let ring = habit.map_or_else(|| self.ring(self.district(&visit)), |it| it.ring);
+                let ring = habit.map_or_else(|| ring(&visit), |it| it.ring);
                 let row = row_of_time(&visit)
                     .with(D::Segment, habit.map_or(PASSER, |it| it.segment))
                     .banded(D::VisitFrequency, habit.map_or(0, |it| it.days.count_ones()))
@@ -102,46 +92,36 @@ impl Life<'_> {
         append(&mut passes.into_iter());
     }
 
-    /// The habit of the district of a piece among the packed `districts`; none without a stay there.
-    pub(super) fn habit(&self, districts: &[(u32, u32)], piece: &Piece) -> Option<Habit> {
-        let at =
-            districts.binary_search_by_key(&self.district(piece), |it| Habit::of(*it).district);
-        districts.get(at.ok()?).copied().map(Habit::of)
+    /// The habit of the district of a piece; none without a stay there.
+    pub(super) fn habit(&self, habits: &[Habit], piece: &Piece) -> Option<Habit> {
+        let at = habits.binary_search_by_key(&self.district(piece), |it| it.district);
+        habits.get(at.ok()?).copied()
     }
 
-    /// Replaces `districts` by the packed habit of each district with a stay, ascending.
-    pub(super) fn find_habits(&self, districts: &mut Vec<(u32, u32)>) {
-        let of_stay = |it: &Piece| {
-            let (district, segment) = (self.district(it), self.segment(it));
-            Habit { district, segment, ring: 0, days: 1 << it.day.number }.pack()
-        };
-        districts.clear();
-        for (habit, day) in self.all_stays().map(of_stay) {
-            match districts.iter_mut().find(|it| it.0 == habit) {
-                Some(known) => known.1 |= day,
-                None => districts.push((habit, day)),
+    /// Replaces `habits` by that of each district with a stay, ascending; districts have these `middles`.
+    pub(super) fn find_habits(&self, middles: &[Point], habits: &mut Vec<Habit>) {
+        habits.clear();
+        let address = self.address();
+        for stay in self.all_stays() {
+            let (district, segment) = (self.district(stay), self.segment(stay));
+            let days = 1 << stay.day.number;
+            if let Some(known) = habits.iter_mut().find(|it| it.district == district) {
+                // Resident before worker before visitor.
+                *known = Habit {
+                    segment: known.segment.min(segment),
+                    days: known.days | days,
+                    ..*known
+                };
+            } else {
+                let ring = ring_of(address, middles.get(usize::from(district)));
+                habits.push(Habit { district, segment, ring, days });
             }
         }
-        // The first segment of a district stands: resident before worker before visitor.
-        districts.sort_unstable();
-        districts.dedup_by(|next, kept| {
-            let is_same = Habit::of(*next).district == Habit::of(*kept).district;
-            kept.1 |= if is_same { next.1 } else { 0 };
-            is_same
-        });
-        for packed in districts {
-            let habit = Habit::of(*packed);
-            *packed = Habit { ring: self.ring(habit.district), ..habit }.pack();
-        }
+        habits.sort_unstable_by_key(|it| it.district);
     }
 
-    /// The band of the distance from the address to the middle of a district.
-    fn ring(&self, district: u16) -> u8 {
-        let land = &self.ground.geography;
-        let home = self.ground.sector(self.anchors.address);
-        let ends = home.zip(land.districts.get(usize::from(district)));
-        ends.and_then(|(home, it)| ring(Point::new(home.lat, home.lon), Point::new(it.lat, it.lon)))
-            .unwrap_or(NO_RING)
+    fn address(&self) -> Option<Point> {
+        self.ground.sector(self.anchors.address).map(|it| Point::new(it.lat, it.lon))
     }
 
     /// Appends a packed row for each ordered pair of places with a stay; a place is a district's part in one authority.
@@ -280,6 +260,11 @@ impl Life<'_> {
             VISITOR
         }
     }
+}
+
+/// The band of the distance from the address to the middle of a district.
+fn ring_of(address: Option<Point>, middle: Option<&Point>) -> u8 {
+    address.zip(middle).and_then(|it| ring(it.0, *it.1)).unwrap_or(NO_RING)
 }
 
 fn row_on(day: Day, hour: u8) -> DerivedRow {

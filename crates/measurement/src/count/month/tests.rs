@@ -35,7 +35,6 @@ fn ground(days: impl Iterator<Item = i8>) -> Arc<Ground> {
     };
     let network = Network::new((0..80).map(mast).collect());
     Arc::new(Ground {
-        has_segments: false,
         network: Arc::new(network),
         geography: Arc::clone(Geography::built_in()),
         days: days.map(day).collect(),
@@ -78,7 +77,12 @@ fn derived(
     person: Person,
     days: &[Vec<StayRow>],
 ) -> (Vec<u64>, Seen) {
-    let deriver = Deriver { view, in_kilometres: false, ground: (**ground).clone() };
+    let deriver = Deriver {
+        view,
+        is_of_journeys: view.is_of_journeys(),
+        in_kilometres: false,
+        ground: (**ground).clone(),
+    };
     let (mut month, mut rows) = (Month::new(Arc::clone(ground)), Vec::new());
     // Somebody else first: nothing of one person may remain for the next.
     let other = segments("0:00-9:00@15 >9:05-9:10@12 9:30-24:00@9");
@@ -373,7 +377,12 @@ fn a_ring_is_the_distance_from_the_address_to_the_middle_of_the_district() {
 #[test]
 fn kilometres_are_those_between_the_masts() {
     let (ground, mut found) = (ground(1..2), Vec::new());
-    let deriver = Deriver { view: View::Trip, in_kilometres: true, ground: (*ground).clone() };
+    let deriver = Deriver {
+        view: View::Trip,
+        is_of_journeys: false,
+        in_kilometres: true,
+        ground: (*ground).clone(),
+    };
     let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
     let day = segments(COMMUTE);
     Month::new(ground).of(person, &[&day]).append(&deriver, &[], &mut found);
@@ -397,15 +406,17 @@ fn present(day: u8, runs: &[(std::ops::RangeInclusive<u8>, u16)]) -> Vec<u64> {
 
 #[test]
 fn the_present_population_has_the_segment_of_its_district() {
-    let ground = Ground { has_segments: true, ..Arc::into_inner(ground(1..2)).unwrap() };
     let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
-    let (found, _) = derived(&Arc::new(ground), View::Present, person, &[segments(COMMUTE)]);
+    let (found, _) = derived(&ground(1..2), View::Present, person, &[segments(COMMUTE)]);
     assert_eq!([3, 12, 18, 22].map(|hour| part(found[hour], D::Segment)), [0, 1, 2, 0]);
 }
 
 #[test]
 fn a_person_is_in_one_place_at_each_hour_and_nowhere_while_abroad() {
-    let hours = |day: &str| rows(View::Present, 0, &[day]);
+    let segment = DerivedRow::default().with(D::Segment, u8::MAX).pack();
+    let hours = |day: &str| -> Vec<u64> {
+        rows(View::Present, 0, &[day]).into_iter().map(|it| it & !segment).collect()
+    };
     assert_eq!(hours(COMMUTE), present(1, &[(0..=7, 0), (8..=17, 6), (18..=18, 9), (19..=23, 0)]));
     assert_eq!(hours("?11:35-12:25@4"), present(1, &[(0..=23, 4)]));
     assert_eq!(hours("0:00-10:25@4 *10:30-20:00@208"), present(1, &[(0..=10, 4)]));

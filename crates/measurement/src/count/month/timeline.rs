@@ -46,7 +46,7 @@ impl Timeline {
         Self {
             clock: Clock::new(&ground.days),
             sightings: Vec::new(),
-            places: Places::default(),
+            places: Places::new(&ground.network),
             hours: Vec::new(),
             visits: Vec::new(),
             ways: Ways::default(),

@@ -1,0 +1,238 @@
+//! The distinct cells of some people in one family, and their totals in each.
+//!
+//! A person has few cells, so a loop over each person's own would mostly mispredict its end. These loops run over the
+//! cells of many people instead, and each cell carries its owner.
+//! Guarantee: a person's entries are a function of that person's rows alone, and no two have the same cell. Proof: tally.md.
+
+use std::ops::Range;
+
+use publication::Measure;
+
+use super::person::Person;
+use super::row_map::{OTHER_DAY, RowMap, amount};
+use super::weighting::{WEIGHT_UNITS, Weighting};
+
+/// A cell and its owner, who is known by a position among the people that are counted together.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct Entry(u64);
+
+/// 48: more than a cell of `RowMap` has. A table has fewer cells too, or memory could not address them.
+const CELL_BITS: u32 = 48;
+
+impl Entry {
+    /// Of an owner that nobody is.
+    const NONE: Self = Self(u64::MAX);
+
+    #[inline]
+    pub fn owner(self) -> usize {
+        usize::try_from(self.0 >> CELL_BITS).unwrap_or_default()
+    }
+
+    #[inline]
+    pub const fn cell(self) -> u64 {
+        self.0 & ((1 << CELL_BITS) - 1)
+    }
+
+    /// Of the same owner in another cell.
+    #[inline]
+    const fn moved(self, cell: u64) -> Self {
+        Self(self.0 - self.cell() + Self(cell).cell())
+    }
+}
+
+/// People who wait to be counted together, and their rows.
+#[derive(Default)]
+pub struct Waiting {
+    pub people: Vec<Person>,
+    rows: Vec<u64>,
+    /// The owner of each row, in cell 0.
+    owners: Vec<Entry>,
+    /// Where the rows of each person end.
+    ends: Vec<usize>,
+    /// What each row weighs; empty where rows are not weighted.
+    weights: Vec<u64>,
+    /// The most rows of one person.
+    longest: usize,
+}
+
+/// 4,096 rows or 512 people: their lists stay in the nearest caches while one family after another reads them.
+const WAITING_MOST: (usize, usize) = (4_096, 512);
+
+impl Waiting {
+    /// Adds a person with all their rows.
+    #[inline]
+    pub fn push(&mut self, person: Person, rows: impl Iterator<Item = u64>) {
+        let owner = Entry(u64::try_from(self.people.len()).unwrap_or_default() << CELL_BITS);
+        self.rows.extend(rows);
+        self.longest = self.longest.max(self.rows.len() - self.owners.len());
+        self.owners.resize(self.rows.len(), owner);
+        self.ends.push(self.rows.len());
+        self.people.push(person);
+    }
+
+    pub const fn is_full(&self) -> bool {
+        self.rows.len() >= WAITING_MOST.0 || self.people.len() >= WAITING_MOST.1
+    }
+
+    /// The rows of the person at a position.
+    pub fn rows_of(&self, owner: usize) -> &[u64] {
+        &self.rows[span(&self.ends, owner)]
+    }
+
+    /// Gives each row its weight.
+    pub fn weigh(&mut self, weighting: &Weighting) {
+        let rows = self.rows.iter().zip(&self.owners);
+        self.weights.extend(rows.map(|it| weighting.weight(self.people[it.1.owner()], *it.0)));
+    }
+
+    pub fn clear(&mut self) {
+        self.people.clear();
+        self.rows.clear();
+        self.owners.clear();
+        self.ends.clear();
+        self.weights.clear();
+        self.longest = 0;
+    }
+}
+
+#[inline]
+fn span(ends: &[usize], owner: usize) -> Range<usize> {
+    owner.checked_sub(1).map_or(0, |it| ends[it])..ends[owner]
+}
+
+/// The cells of the waiting people.
+#[derive(Default)]
+pub struct Kept {
+    /// Ascending by owner.
+    pub entries: Vec<Entry>,
+    /// For each measure of the family, the total of each entry before any cap: one unit or more.
+    pub amounts: Vec<Vec<u64>>,
+    /// Where the entries of each person end.
+    ends: Vec<usize>,
+}
+
+/// Room to find distinct cells in.
+#[derive(Default)]
+pub struct Gatherer {
+    /// The position of each row that is in a cell, and that cell; later the position of its entry.
+    found: Vec<(usize, u64)>,
+    /// A hash table of one person's entries with their positions. A slot of an earlier person is free.
+    slots: Vec<(Entry, u64)>,
+}
+
+/// 1,024 slots at least, so that a person's cells seldom collide.
+const SLOTS_MIN: usize = 1_024;
+
+impl Gatherer {
+    /// Replaces `kept` by each cell of each waiting person, once, with its totals.
+    pub fn gather(
+        &mut self,
+        waiting: &Waiting,
+        (map, measures, weighting): (&RowMap, &[Measure], Option<&Weighting>),
+        kept: &mut Kept,
+    ) {
+        let found = map.cells(&waiting.rows, &mut self.found);
+        self.slots.clear();
+        let slots = (2 * waiting.longest).next_power_of_two().max(SLOTS_MIN);
+        self.slots.resize(slots, (Entry::NONE, 0));
+        kept.entries.resize(found.len(), Entry::NONE);
+        let distinct = distinct(found, &waiting.owners, &mut self.slots, &mut kept.entries);
+        kept.entries.truncate(distinct);
+        kept.find_ends(waiting.people.len());
+        kept.amounts.resize(measures.len(), Vec::new());
+        for (&measure, totals) in measures.iter().zip(&mut kept.amounts) {
+            totals.clear();
+            totals.resize(distinct, 0);
+            let rows = found.iter().map(|&(at, entry)| (at, waiting.rows[at], position(entry)));
+            if measure == Measure::AverageDay && map.has_days() {
+                rows.for_each(|(_, row, entry)| totals[entry] |= u64::from(RowMap::day(row)));
+                let days = |it: u64| (it & !(1 << OTHER_DAY)).count_ones().max(1);
+                for total in totals {
+                    *total = days(*total).into();
+                }
+            } else if weighting.is_some_and(|it| it.raises(measure)) {
+                let weighed = |at: usize, row: u64| amount(row, measure) * waiting.weights[at];
+                rows.for_each(|(at, row, entry)| totals[entry] += weighed(at, row));
+                for (total, entry) in totals.iter_mut().zip(&kept.entries) {
+                    let coin = Weighting::coin(waiting.people[entry.owner()], entry.cell());
+                    *total = (*total + coin) / WEIGHT_UNITS;
+                }
+            } else {
+                rows.for_each(|(_, row, entry)| totals[entry] += amount(row, measure));
+            }
+        }
+    }
+}
+
+/// Writes each entry of `found` once, replaces each cell by the position of its entry, and returns how many there are.
+fn distinct(
+    found: &mut [(usize, u64)],
+    owners: &[Entry],
+    slots: &mut [(Entry, u64)],
+    entries: &mut [Entry],
+) -> usize {
+    let (mask, mut distinct) = (slots.len() - 1, 0);
+    let shift = u64::BITS - mask.count_ones();
+    for (row, cell) in found {
+        let own = owners[*row].moved(*cell);
+        let mut slot = position(cell.wrapping_mul(0x9E37_79B9_7F4A_7C15) >> shift) & mask;
+        // One test for both: the same owner, and another cell.
+        while (slots[slot].0.0 ^ own.0).wrapping_sub(1) < (1 << CELL_BITS) - 1 {
+            slot = (slot + 1) & mask;
+        }
+        let is_new = slots[slot].0 != own;
+        *cell = std::hint::select_unpredictable(is_new, distinct, slots[slot].1);
+        (slots[slot], entries[position(distinct)]) = ((own, *cell), own);
+        distinct += u64::from(is_new);
+    }
+    position(distinct)
+}
+
+#[inline]
+fn position(number: u64) -> usize {
+    usize::try_from(number).unwrap_or(usize::MAX)
+}
+
+impl Kept {
+    /// The positions of each person's entries.
+    pub fn spans(&self) -> impl Iterator<Item = Range<usize>> {
+        self.ends.iter().scan(0, |start, end| Some(std::mem::replace(start, *end)..*end))
+    }
+
+    /// Replaces them by those entries of `all` to which `cell` gives a cell; it is called once for each, in order.
+    pub fn select(&mut self, all: &Self, mut cell: impl FnMut(Entry) -> Option<u64>) {
+        self.entries.clear();
+        self.amounts.resize(all.amounts.len(), Vec::new());
+        self.amounts.iter_mut().for_each(Vec::clear);
+        for (at, entry) in all.entries.iter().enumerate() {
+            let Some(cell) = cell(*entry) else { continue };
+            self.entries.push(entry.moved(cell));
+            self.amounts.iter_mut().zip(&all.amounts).for_each(|it| it.0.push(it.1[at]));
+        }
+        self.find_ends(all.ends.len());
+    }
+
+    /// Replaces them by cell 0 for each person who has any entry in `all`, with the totals of all these.
+    pub fn merge(&mut self, all: &Self) {
+        let spans = || all.spans().filter(|it| !it.is_empty());
+        self.entries.clear();
+        self.entries.extend(spans().map(|it| all.entries[it.start].moved(0)));
+        self.amounts.resize(all.amounts.len(), Vec::new());
+        for (own, all) in self.amounts.iter_mut().zip(&all.amounts) {
+            own.clear();
+            own.extend(spans().map(|it| all[it].iter().copied().fold(0, u64::saturating_add)));
+        }
+        self.find_ends(all.ends.len());
+    }
+
+    fn find_ends(&mut self, people: usize) {
+        self.ends.clear();
+        self.ends.resize(people, 0);
+        (1..).zip(&self.entries).for_each(|(end, it)| self.ends[it.owner()] = end);
+        let mut before = 0;
+        for end in &mut self.ends {
+            before = before.max(*end);
+            *end = before;
+        }
+    }
+}
