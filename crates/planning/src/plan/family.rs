@@ -146,6 +146,9 @@ pub struct Weights {
     /// The price of the coarse totals that give the weights after the charge; absent where they are known before it.
     #[serde(serialize_with = "as_texts_if_any", skip_serializing_if = "Option::is_none")]
     pub coarse_totals: Option<Budget>,
+    /// The least standard deviation of a cell, in people, however low L turns out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub noise_at_least: Option<u32>,
 }
 
 /// A cell of this many people or fewer has the full weight: smaller cells rarely pass the threshold.
@@ -155,7 +158,15 @@ impl Weights {
     /// Every cell has a full weight.
     #[must_use]
     pub fn full(limit: CellLimit) -> Self {
-        Self { limit, cells: Arc::default(), coarse_totals: None }
+        Self { limit, cells: Arc::default(), coarse_totals: None, noise_at_least: None }
+    }
+
+    /// What the draws of a table use of its price: σ² is L/2ρ, so a low L may leave a part unused. It is paid all the same.
+    pub(super) fn used_of(&self, price: Rho) -> Rho {
+        let most = self.noise_at_least.map(u64::from).and_then(|sigma| {
+            (500_000_000 * u64::from(self.limit.cells())).checked_div(sigma * sigma)
+        });
+        most.and_then(|it| Rho::from_nano(it.max(1)).ok()).map_or(price, |it| it.min(price))
     }
 
     /// The weight of a product's cell that is expected to have this many people.

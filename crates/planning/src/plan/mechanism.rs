@@ -82,7 +82,7 @@ impl Mechanism {
         let Some(weights) = weights else {
             return Quorum::new(floor, limit, cost.rho, cost.delta).map(Self::Whole);
         };
-        let quorum = WeightedQuorum::new(floor, limit, cost.rho, cost.delta)?;
+        let quorum = WeightedQuorum::new(floor, limit, weights.used_of(cost.rho), cost.delta)?;
         let full = RelativeWeight::FULL.within(weights.limit);
         let mut gates = BTreeMap::from([(full, quorum.gate(full)?)]);
         // Nearly all of a table of pairs has the full weight.

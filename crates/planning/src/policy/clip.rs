@@ -109,7 +109,9 @@ fn family_of(
                 None => weights(plan, family, marginal, it),
             });
             let cells = cells.unwrap_or_default();
-            let weights = Weights { cells: cells.into(), ..Weights::full(supposed) };
+            let noise_at_least = claim.and_then(|it| it.limits.get(&marginal.name)?.noise_at_least);
+            let weights =
+                Weights { cells: cells.into(), noise_at_least, ..Weights::full(supposed) };
             marginals.push(Marginal { weights: Some(weights), ..marginal.clone() });
         } else {
             let (whole, clipped) = twice(marginal);

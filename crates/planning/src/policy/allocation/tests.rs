@@ -270,3 +270,17 @@ fn a_release_that_just_missed_its_cells_draws_more_than_one_that_had_room() {
     let roomy = [vec![0.0; 10], vec![50.0; 2]].concat();
     assert!(price(vec![400.0, 250.0, 150.0, 80.0]) > 2 * price(roomy));
 }
+
+#[test]
+fn the_least_noise_holds_however_low_the_bound_is_measured() {
+    let policy = catalogue(&[]).1.unwrap().allocated(october(), &of_size(27_000_000));
+    let plan = policy.outline("catchment", october(), None).unwrap();
+    let sigma = |limit: u32| {
+        let plan = plan.clone().clipped_at(&[privacy::CellLimit::new(limit).ok()]);
+        let (family, table) =
+            plan.marginals().find(|it| it.1.name == "district_home_area").unwrap();
+        plan.mechanism(family, table).unwrap().ordinary().variance.to_f64().sqrt()
+    };
+    assert!((59.9..60.5).contains(&sigma(1)), "{}", sigma(1));
+    assert!(sigma(4) > 59.9 && sigma(64) > 100.0, "{} {}", sigma(4), sigma(64));
+}
