@@ -23,4 +23,5 @@ pub(crate) use folder::{finish, read_shown};
 pub use measurement::tabulate::{manifest, sheet};
 pub use metrics::{Baselines, derived_from, metrics, on_all_networks};
 pub use page::{Account, overview};
+pub(crate) use weights::page_of;
 pub use weights::{Weigher, overview_weighted};

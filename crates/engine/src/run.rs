@@ -34,6 +34,7 @@ mod series;
 mod standing;
 mod top_up;
 pub mod upgrade;
+mod weighers;
 mod weights;
 mod zones;
 

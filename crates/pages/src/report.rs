@@ -25,6 +25,8 @@ pub use movement::{Explorer, Figures, Key, Movement, MovementCell, Spot};
 pub use number::{bound, scientific, thousands};
 pub use shapes::{MapShapes, Shape};
 
+use std::sync::LazyLock;
+
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use minijinja::value::Serde;
@@ -48,6 +50,10 @@ const SCRIPT: [&str; 4] = [
     include_str!("report/sites.js"),
     include_str!("report/explorer.js"),
 ];
+
+/// The libraries of the charts, as a page carries them.
+static LIBRARIES: LazyLock<String> =
+    LazyLock::new(|| [assets::D3, assets::PLOT].map(|it| STANDARD.encode(it)).join(" "));
 
 /// The page of `report`, complete in itself.
 #[must_use]
@@ -83,7 +89,7 @@ fn rendered(report: &Report) -> Result<String, minijinja::Error> {
         comparable => publication::COMPARABLE,
         towns => reference::TOWNS_ATTRIBUTION,
         style => STYLE.concat(),
-        libraries => [assets::D3, assets::PLOT].map(|it| STANDARD.encode(it)).join(" "),
+        libraries => LIBRARIES.as_str(),
         charts => assets::CHARTS,
         script => SCRIPT.concat(),
         data => script_data(report),

@@ -29,10 +29,11 @@ impl Missing {
     /// Whether the cell with these labels is one of them.
     #[must_use]
     pub fn holds(&self, keys: &[Dimension], labels: &[Word]) -> bool {
-        let of = |(key, label): (&Dimension, &Word)| {
-            self.0.get(key).is_some_and(|it| it.contains(label.as_str()))
+        let of = |(key, missing): (&Dimension, &BTreeSet<String>)| {
+            let label = keys.iter().zip(labels).find(|it| it.0 == key);
+            label.is_some_and(|it| missing.contains(it.1.as_str()))
         };
-        keys.iter().zip(labels).any(of)
+        self.0.iter().any(of)
     }
 }
 

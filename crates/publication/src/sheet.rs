@@ -159,16 +159,12 @@ impl Sheet {
         let more =
             usize::from(self.bias) + usize::from(self.has_places()) + self.range_columns().count();
         let unseen = 3 + 3 * self.measures.len() + ranked + shares + more;
-        let unseen = vec![(); unseen];
+        let mut record = csv::ByteRecord::new();
         for row in &self.rows {
-            let labels = std::iter::once(&row.level).chain(&row.labels);
-            let mut labels = labels.map(|it| for_sheet(it.as_str()));
-            labels.try_for_each(|it| out.write_field(it.as_bytes())).map_err(wrong)?;
+            let status = self.status(row);
+            row.begin(&mut record);
             match row.people {
-                None => {
-                    let mut marks = unseen.iter().map(|()| self.status(row));
-                    marks.try_for_each(|it| out.write_field(it)).map_err(wrong)?;
-                }
+                None => (0..unseen).for_each(|_| record.push_field(status.as_bytes())),
                 Some(it) => {
                     let mut fields = fields_of(Some(it)).to_vec();
                     fields.extend(row.sums.iter().flat_map(|it| fields_of(*it)));
@@ -191,14 +187,14 @@ impl Sheet {
                             own.map(|it| it.map_or_else(|| mark.to_owned(), |it| it.to_string())),
                         );
                     }
-                    fields.iter().try_for_each(|it| out.write_field(it)).map_err(wrong)?;
+                    record.extend(fields);
                 }
             }
             if self.has_outages() {
-                out.write_field(self.outage(row).to_string()).map_err(wrong)?;
+                record.push_field(self.outage(row).to_string().as_bytes());
             }
-            out.write_field(self.status(row)).map_err(wrong)?;
-            out.write_record(None::<&[u8]>).map_err(wrong)?;
+            record.push_field(status.as_bytes());
+            out.write_byte_record(&record).map_err(wrong)?;
         }
         out.into_inner().map_err(|cause| Error::fault_from(Code::F20, cause))
     }
@@ -373,6 +369,14 @@ fn parse_bias(text: &str) -> Option<u8> {
 }
 
 impl Row {
+    /// Replaces `record` by the fields with which its line of a file begins: the table and the labels.
+    pub(crate) fn begin(&self, record: &mut csv::ByteRecord) {
+        record.clear();
+        for label in std::iter::once(&self.level).chain(&self.labels) {
+            record.push_field(for_sheet(label.as_str()).as_bytes());
+        }
+    }
+
     /// The part of its people's interval that is not noise but for clipped people, 0 to 1.
     #[must_use]
     pub fn bias(&self) -> f64 {

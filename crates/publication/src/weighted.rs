@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use error::{Code, Error, Result, io_error};
-use reference::for_sheet;
 
 use crate::estimate::{Estimate, Ratio};
 use crate::manifest::{Manifest, Read, changed};
@@ -106,14 +105,21 @@ impl Weighted {
     /// The sheet with adults in the place of customers; a row without a weight is hidden. Shares stay as they are.
     #[must_use]
     pub fn applied_to(&self, sheet: &Sheet) -> Sheet {
-        let mut sheet = sheet.clone();
-        for (at, row) in sheet.rows.iter_mut().enumerate() {
-            let own = self.rows.get(&at);
-            let near_threshold = row.people.is_some_and(|it| it.near_threshold);
-            row.people = own.and_then(|it| it.people).map(|it| Estimate { near_threshold, ..it });
-            row.sums = sheet.measures.iter().map(|it| self.sum(own?, *it)).collect();
+        let mut adults = sheet.clone();
+        for (at, row) in self.published(sheet) {
+            adults.rows[at] = row;
         }
-        sheet
+        adults
+    }
+
+    /// The rows in which [`Self::applied_to`] differs from the sheet, with their positions: those that are published.
+    pub fn published(&self, sheet: &Sheet) -> impl Iterator<Item = (usize, Row)> {
+        sheet.rows.iter().enumerate().filter_map(|(at, row)| {
+            let (near_threshold, own) = (row.people?.near_threshold, self.rows.get(&at));
+            let people = own.and_then(|it| it.people).map(|it| Estimate { near_threshold, ..it });
+            let sums = sheet.measures.iter().map(|it| self.sum(own?, *it)).collect();
+            Some((at, Row { people, sums, ..row.clone() }))
+        })
     }
 
     /// The file, with a row for each row of the sheet.
@@ -128,17 +134,16 @@ impl Weighted {
         columns.splice(BEFORE_BY..BEFORE_BY, [BY, "status"].map(str::to_owned));
         columns.extend(Self::WEIGHT.map(str::to_owned));
         out.write_record(keys.chain(columns.iter().map(String::as_str))).map_err(wrong)?;
+        let mut record = csv::ByteRecord::new();
         for (at, row) in sheet.rows.iter().enumerate() {
-            for label in std::iter::once(&row.level).chain(&row.labels) {
-                out.write_field(for_sheet(label.as_str()).as_bytes()).map_err(wrong)?;
-            }
+            row.begin(&mut record);
             let marked = |mark| std::iter::repeat_n(mark, columns.len());
             match self.rows.get(&at) {
-                Some(own) if own.people.is_some() => out.write_record(self.fields(at, row, own)),
-                _ if self.is_missing(sheet, (at, row)) => out.write_record(marked(MISSING)),
-                _ => out.write_record(marked(HIDDEN)),
+                Some(own) if own.people.is_some() => record.extend(self.fields(at, row, own)),
+                _ if self.is_missing(sheet, (at, row)) => record.extend(marked(MISSING)),
+                _ => record.extend(marked(HIDDEN)),
             }
-            .map_err(wrong)?;
+            out.write_byte_record(&record).map_err(wrong)?;
         }
         out.into_inner().map_err(|cause| Error::fault_from(Code::F20, cause))
     }

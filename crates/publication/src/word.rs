@@ -11,6 +11,7 @@ pub struct Word(Arc<str>);
 impl Word {
     /// Its letters.
     #[must_use]
+    #[inline]
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -19,6 +20,7 @@ impl Word {
 impl std::ops::Deref for Word {
     type Target = str;
 
+    #[inline]
     fn deref(&self) -> &str {
         self.as_str()
     }
@@ -31,12 +33,14 @@ impl From<&str> for Word {
 }
 
 impl PartialEq<str> for Word {
+    #[inline]
     fn eq(&self, other: &str) -> bool {
         self.as_str() == other
     }
 }
 
 impl PartialEq<&str> for Word {
+    #[inline]
     fn eq(&self, other: &&str) -> bool {
         self.as_str() == *other
     }

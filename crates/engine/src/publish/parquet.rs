@@ -5,7 +5,11 @@
 
 use std::sync::Arc;
 
-use arrow::array::{ArrayRef, Float64Array, Int64Array, RecordBatch, StringArray};
+use arrow::array::{
+    ArrayRef, ArrowPrimitiveType, Float64Array, Int64Array, PrimitiveBuilder, RecordBatch,
+    StringArray,
+};
+use arrow::datatypes::{Float64Type, Int64Type};
 use error::Code;
 use parquet::arrow::ArrowWriter;
 use parquet::arrow::arrow_writer::ArrowWriterOptions;
@@ -14,18 +18,25 @@ use parquet::file::metadata::KeyValue;
 use parquet::file::properties::{EnabledStatistics, WriterProperties};
 use publication::dimension::Dimension;
 use publication::{
-    BIAS, MISSING, Measure, PLACE_ERROR, RANGE_ENDS, Ratio, Row, Sheet, Weighted, Word,
+    BIAS, MISSING, Measure, OUTAGE, PLACE_ERROR, RANGE_ENDS, Ratio, Row, Sheet, Weighted, Word,
 };
 use reference::Levels;
 
 use error::{Error, Result};
 
 const ROW_GROUP_ROWS: usize = 65_536;
-const STATUS: &str = "status";
 
 /// The sheet as Parquet; a hidden measure is null and its status says `[c]`.
 pub(super) fn bytes(sheet: &Sheet, levels: &Levels) -> Result<Vec<u8>> {
-    encoded(columns(sheet), levels)
+    let shown: Vec<_> = sheet.rows.iter().enumerate().filter(|it| it.1.people.is_some()).collect();
+    let mut columns = columns(sheet, &shown);
+    for (at, name) in sheet.range_columns().enumerate() {
+        let ends = shown.iter().map(|it| (it.0, sheet.ranges(it.1).nth(at).flatten()));
+        columns.push((name, figures::<Int64Type>(sheet, ends), true));
+    }
+    columns.extend(outages(sheet));
+    columns.push(statuses(sheet.rows.iter().map(|it| sheet.status(it))));
+    encoded(columns, levels)
 }
 
 /// The same rows with adults in the place of customers, and with the ranges, weights and marks of `weighted.csv`.
@@ -34,30 +45,53 @@ pub(super) fn of_population(
     weighted: &Weighted,
     levels: &Levels,
 ) -> Result<Vec<u8>> {
+    let adults: Vec<(usize, Row)> = weighted.published(sheet).collect();
+    let shown: Vec<_> = adults.iter().map(|it| (it.0, &it.1)).collect();
+    let (mut columns, rows) = (columns(sheet, &shown), || weighted.rows.iter());
+    columns.extend(outages(sheet));
     // The sheet's own ranges would lack the error of the weights.
-    let adults = Sheet { allowance: None, ..weighted.applied_to(sheet) };
-    let (mut columns, rows) = (columns(&adults), || 0..sheet.rows.len());
-    columns.retain(|it| it.0 != STATUS);
     let names =
         std::iter::once("people").chain(weighted.measures.iter().copied().map(Measure::name));
     for (measure, name) in names.enumerate() {
         for (end, suffix) in RANGE_ENDS.into_iter().enumerate() {
-            let ends = rows().map(|at| weighted.rows.get(&at)?.ranges.get(measure)?[end]);
-            columns.push((format!("{name}{suffix}"), Arc::new(ends.collect::<Int64Array>()), true));
+            let ends = rows().map(|it| (*it.0, it.1.ranges.get(measure).and_then(|it| it[end])));
+            columns.push((format!("{name}{suffix}"), figures::<Int64Type>(sheet, ends), true));
         }
     }
     for (which, name) in Weighted::WEIGHT.into_iter().enumerate() {
-        let shares = rows().map(|at| Some(weighted.weight(at)?[which]));
-        columns.push((name.to_owned(), Arc::new(shares.collect::<Float64Array>()), true));
+        let shares = rows().map(|it| (*it.0, it.1.weight.map(|it| it[which])));
+        columns.push((name.to_owned(), figures::<Float64Type>(sheet, shares), true));
     }
-    let status = sheet
-        .rows
-        .iter()
-        .enumerate()
-        .zip(&adults.rows)
-        .map(|(row, own)| if weighted.is_missing(sheet, row) { MISSING } else { own.status() });
-    columns.push((STATUS.to_owned(), Arc::new(StringArray::from_iter_values(status)), false));
+    let mut shown = shown.into_iter().peekable();
+    columns.push(statuses(sheet.rows.iter().enumerate().map(|row| {
+        let own = shown.next_if(|it| it.0 == row.0).unwrap_or(row);
+        if weighted.is_missing(sheet, row) { MISSING } else { own.1.status() }
+    })));
     encoded(columns, levels)
+}
+
+/// A column of a sheet with these values at ascending positions, and null elsewhere: most cells are hidden.
+fn figures<T: ArrowPrimitiveType>(
+    sheet: &Sheet,
+    values: impl Iterator<Item = (usize, Option<T::Native>)>,
+) -> ArrayRef {
+    let (mut column, mut next) = (PrimitiveBuilder::<T>::with_capacity(sheet.rows.len()), 0);
+    for (at, value) in values.take_while(|it| it.0 < sheet.rows.len()) {
+        column.append_nulls(at - next);
+        column.append_option(value);
+        next = at + 1;
+    }
+    column.append_nulls(sheet.rows.len() - next);
+    Arc::new(column.finish())
+}
+
+fn outages(sheet: &Sheet) -> Option<Column> {
+    let shares = || sheet.rows.iter().map(|it| Some(sheet.outage(it))).collect::<Float64Array>();
+    sheet.has_outages().then(|| -> Column { (OUTAGE.to_owned(), Arc::new(shares()), true) })
+}
+
+fn statuses<'text>(all: impl Iterator<Item = &'text str>) -> Column {
+    ("status".to_owned(), Arc::new(StringArray::from_iter_values(all)), false)
 }
 
 /// The file names its levels as the geography does, and says in its metadata which role each has.
@@ -86,24 +120,25 @@ type Column = (String, ArrayRef, bool);
 /// Takes one share of a row.
 type ShareOf<'sheet> = &'sheet dyn Fn(&Row) -> Option<Ratio>;
 
-fn columns(sheet: &Sheet) -> Vec<Column> {
+/// The labels of all rows of a sheet, and the figures of the `shown` ones, which come with their positions.
+fn columns(sheet: &Sheet, shown: &[(usize, &Row)]) -> Vec<Column> {
     let rows = &sheet.rows;
     let text = |of: &dyn Fn(&'_ Row) -> &'_ str| -> ArrayRef {
         Arc::new(StringArray::from_iter_values(rows.iter().map(of)))
     };
     let whole = |of: &dyn Fn(&Row) -> Option<i64>| -> ArrayRef {
-        Arc::new(rows.iter().map(of).collect::<Int64Array>())
+        figures::<Int64Type>(sheet, shown.iter().map(|it| (it.0, of(it.1))))
     };
     let part = |of: &dyn Fn(&Row) -> Option<f64>| -> ArrayRef {
-        Arc::new(rows.iter().map(of).collect::<Float64Array>())
+        figures::<Float64Type>(sheet, shown.iter().map(|it| (it.0, of(it.1))))
     };
     let mut columns: Vec<Column> =
         vec![("level".to_owned(), text(&|row| row.level.as_str()), false)];
     for (at, key) in sheet.keys.iter().enumerate() {
         let label = |row: &Row| row.labels.get(at)?.parse::<i64>().ok();
-        let column = match key {
+        let column: (ArrayRef, bool) = match key {
             // Null where the table is not by it, as in SQL.
-            Dimension::Hour => (whole(&label), true),
+            Dimension::Hour => (Arc::new(rows.iter().map(label).collect::<Int64Array>()), true),
             _ => (text(&|row| row.labels.get(at).map_or("", Word::as_str)), false),
         };
         columns.push((key.name().to_owned(), column.0, column.1));
@@ -156,16 +191,5 @@ fn columns(sheet: &Sheet) -> Vec<Column> {
             |row: &Row| row.people.and_then(|_| sheet.places.share(&sheet.keys, &row.labels));
         columns.push((PLACE_ERROR.to_owned(), part(&place), true));
     }
-    for (at, name) in sheet.range_columns().enumerate() {
-        columns.push((
-            name,
-            whole(&|row| row.people.and_then(|_| sheet.ranges(row).nth(at)?)),
-            true,
-        ));
-    }
-    if sheet.has_outages() {
-        columns.push((publication::OUTAGE.to_owned(), part(&|row| Some(sheet.outage(row))), true));
-    }
-    columns.push((STATUS.to_owned(), text(&|row| sheet.status(row)), false));
     columns
 }

@@ -28,7 +28,8 @@ impl<'page> Tables<'page> {
         let mut found = self.families.iter().flat_map(|family| {
             family.marginals.iter().filter(move |table| is_wanted(family, table))
         });
-        self.sheet.level(found.next().map_or("", |it| &it.name), keys)
+        let rows = found.next().map(|it| self.sheet.level(&it.name, keys));
+        rows.into_iter().flatten()
     }
 
     /// The tables of the family whose rows are grouped by `dimension`.

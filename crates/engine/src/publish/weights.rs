@@ -26,6 +26,7 @@ use publication::{
 use self::cell::{Cell, Role};
 use self::homes::{Homes, Mass, Place};
 pub use self::page::overview_weighted;
+pub(crate) use self::page::page_of;
 use self::ways::{Start, Ways};
 use planning::plan::PrivatePlan;
 use vault::population::Census;

@@ -36,6 +36,15 @@ pub fn priced<'own>(
     if !policy.allocates() {
         return Ok(Cow::Borrowed(policy));
     }
+    Ok(Cow::Owned(policy.allocated(period, &facts((instance, policy, history), period, again)?)))
+}
+
+/// What the prices of a month follow from.
+pub(super) fn facts(
+    (instance, policy, history): (&Instance, &Policy, &History),
+    period: Period,
+    again: Option<&str>,
+) -> Result<Facts> {
     let (vault, charges) = (Vault::open(instance)?, history.charges());
     let (month, before) = (period.to_string(), period.before()?);
     let month_before = before.to_string();
@@ -83,7 +92,7 @@ pub fn priced<'own>(
     if let Some(release) = residents.up_to(before).or(own_month) {
         facts.size = summary(instance, release)?.and_then(|it| it.size.clone());
     }
-    Ok(Cow::Owned(policy.allocated(period, &facts)))
+    Ok(facts)
 }
 
 /// Why a month goes without a product whose prices are allocated; `None` if it has it, or can have it.

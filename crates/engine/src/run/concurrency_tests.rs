@@ -37,6 +37,7 @@ fn release(root: &Path, plan: PrivatePlan, reserve: Budget, seed: u64) -> Result
         allowance: None,
         code_hash: "code",
         census: None,
+        weighers: Arc::default(),
         missing: publication::Missing::default(),
         places: publication::PlaceErrors::default(),
         outages: None,

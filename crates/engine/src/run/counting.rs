@@ -5,18 +5,19 @@
 //! Guarantee: a count that waited is used once, and only for the same plan, key, constants and state of the vault. So each
 //! product is admitted, charged and drawn as if it were alone. What is foreseen follows from policy, ledger and declared days.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::path::Path;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use error::Result;
+use error::{Error, Result};
 use ledger::History;
 use measurement::count::{
     Constants, Counting, Effort, Sealed, count_all, count_all_on, count_with, tables_of,
 };
 use planning::plan::PrivatePlan;
-use planning::policy::{Approval, Policy};
-use privacy::{BoundingKey, Rho};
+use planning::policy::{Approval, Facts, Policy};
+use privacy::{BoundingKey, Budget, Rho};
 use publication::{Period, View};
 use vault::instance::Instance;
 use vault::keys::BoundingSecret;
@@ -25,7 +26,8 @@ use vault::shelf::Shelf;
 use vault::workers::Workers;
 use vault::{Snapshot, Vault};
 
-use super::{Run, incident, priced};
+use super::weighers::Weighers;
+use super::{Run, allocation, incident};
 
 /// Hears how many people a pass has read, and how many there are.
 pub type Progress<'own> = &'own (dyn Fn(u64, u64) + Sync);
@@ -34,6 +36,7 @@ pub type Progress<'own> = &'own (dyn Fn(u64, u64) + Sync);
 pub struct Batch<'own> {
     state: RefCell<State>,
     progress: Progress<'own>,
+    pub(super) weighers: Arc<Weighers>,
 }
 
 #[derive(Default)]
@@ -84,7 +87,8 @@ impl<'own> Batch<'own> {
         progress: Progress<'own>,
     ) -> Self {
         let later = products.into_iter().map(|it| (it.0.to_owned(), it.1)).collect();
-        Self { state: RefCell::new(State { later, ..State::default() }), progress }
+        let state = RefCell::new(State { later, ..State::default() });
+        Self { state, progress, weighers: Arc::default() }
     }
 
     /// How often the vault was read for them so far.
@@ -110,6 +114,8 @@ pub(super) struct Counter<'own> {
     pub snapshot: &'own Snapshot,
     /// The bounding key of its plan.
     pub key: [u8; 16],
+    /// What its plan costs; nothing once it has counted, since the charge follows the first count.
+    pub due: Cell<Budget>,
     /// The price of its calibration, if it measures one.
     pub calibrates: Option<Rho>,
 }
@@ -129,6 +135,12 @@ enum Outlook {
 impl Counter<'_> {
     /// The exact aggregates of a plan; `None` for a question whose count stopped twice.
     pub fn count(&self, plan: &PrivatePlan, counting: Counting) -> Result<Option<Sealed>> {
+        let counted = self.count_or_take(plan, counting);
+        self.due.set(Budget::ZERO);
+        counted
+    }
+
+    fn count_or_take(&self, plan: &PrivatePlan, counting: Counting) -> Result<Option<Sealed>> {
         let (run, own) = (self.run, [(plan.clone(), Name::of(plan, self.key, counting)?)]);
         if let Some(sealed) = self.waiting(&own[0].1) {
             return Ok(Some(sealed));
@@ -198,7 +210,6 @@ impl Counter<'_> {
             return Ok(Vec::new());
         }
         let (history, secret) = (run.history()?, BoundingSecret::of(run.instance, period)?);
-        let policy = priced((run.instance, run.policy, &*history), period, None)?;
         // A release that is held calibrates no other.
         let drawn = self.calibrates.filter(|_| run.policy.approval == Approval::None);
         let mut outlook = match (drawn, counting) {
@@ -207,8 +218,10 @@ impl Counter<'_> {
             (_, own) => Outlook::Drawn(own),
         };
         let mut jobs = Vec::new();
-        for (product, _) in later {
-            let Some(paid) = self.plan_of(&policy, &history, product) else { continue };
+        for paid in self.plans(&history, own, &state.later)? {
+            if later.iter().all(|it| paid.subject != it.0.as_str()) {
+                continue;
+            }
             let (key, first) = (secret.for_plan(&paid.hash()?), self.first(&history, &paid)?);
             let is_served = drawn
                 .zip(paid.calibration_rho())
@@ -233,6 +246,36 @@ impl Counter<'_> {
             }
         }
         Ok(jobs)
+    }
+
+    /// The plans of the `later` products of a month. Prices follow from what is left, so each is planned as if `own` and
+    /// those before it were paid.
+    fn plans(
+        &self,
+        history: &History,
+        own: &PrivatePlan,
+        later: &[(String, Period)],
+    ) -> Result<Vec<PrivatePlan>> {
+        let (policy, period) = (self.run.policy, own.period);
+        let mut facts = allocation::facts((self.run.instance, policy, history), period, None)?;
+        let pay = |facts: &mut Facts, product: &str, cost: Budget| {
+            if facts.paid.insert(policy.product(product)?.product.name) {
+                facts.left = facts.left.map(|it| it.saturating_sub(cost));
+            }
+            Ok::<_, Error>(())
+        };
+        pay(&mut facts, own.subject.name(), self.due.get())?;
+        let mut plans = Vec::new();
+        for (product, _) in later.iter().filter(|it| it.1 == period) {
+            let priced = policy.allocates().then(|| policy.allocated(period, &facts));
+            let Some(plan) = self.plan_of(priced.as_ref().unwrap_or(policy), history, product)
+            else {
+                continue;
+            };
+            pay(&mut facts, product, plan.cost()?)?;
+            plans.push(plan);
+        }
+        Ok(plans)
     }
 
     fn first(&self, history: &History, plan: &PrivatePlan) -> Result<Counting> {

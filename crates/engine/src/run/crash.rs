@@ -135,6 +135,7 @@ impl<'codes> World<'codes> {
             allowance: None,
             code_hash: "code",
             census: None,
+            weighers: Arc::default(),
             missing: publication::Missing::default(),
             places: publication::PlaceErrors::default(),
             outages: None,

@@ -27,6 +27,7 @@ use publication::{
 use super::calibration::Calibrated;
 use super::instalments::Growth;
 use super::published::{PublishedIndex, RESIDENTS};
+use super::weighers::Weighers;
 use super::weights::Lack;
 use super::{Outcome, look_back, series};
 use crate::books::{ledger_error, minute};
@@ -59,6 +60,7 @@ pub(super) struct Executor<'executor> {
     pub code_hash: &'executor str,
     /// What weights compare residents with, and the first period whose residents may be; none without a census.
     pub census: Option<(Census, Period)>,
+    pub weighers: Arc<Weighers>,
     /// What of the code lists was never loaded.
     pub missing: Missing,
     /// How far people of places may be from those who were there.
@@ -85,8 +87,11 @@ pub(super) struct Executor<'executor> {
     pub rules: &'executor dyn Fn(&History) -> Result<Option<Rules>>,
 }
 
-/// Makes the page of a product's release.
-pub(super) type Page<'page> = &'page dyn Fn((&Publication, Option<Weighted>), &History) -> String;
+/// A release, and its figures of the population.
+pub(super) type Figures<'own> = (&'own mut Publication, Option<&'own Weighted>);
+
+/// Makes the page of a product's release, and leaves the release as it was.
+pub(super) type Page<'page> = &'page dyn Fn(Figures<'_>, &History) -> String;
 
 impl Executor<'_> {
     /// [`Self::release_days`] of a plan that is no series.
@@ -141,7 +146,9 @@ impl Executor<'_> {
         let public = releases.with_file_name(RELEASES);
         let public =
             PublishedIndex { releases: if is_private { &public } else { releases }, ..index };
-        let residents = since.map(|it| public.residents(it, plan.period)).transpose()?.flatten();
+        let residents = since.and_then(|it| public.residents(it, plan.period)).zip(census.as_ref());
+        let weigher = residents.map(|it| self.weighers.of((&*disk, it.0), it.1, &plan.codes));
+        let weigher = weigher.transpose()?;
         let name = format!("{}-{}", plan.subject, plan.period);
         let held = self.approval == Approval::Officers && !is_private;
         let folder = if held { self.releases.with_file_name(HELD) } else { self.releases.clone() };
@@ -183,7 +190,7 @@ impl Executor<'_> {
         let (publication, unweighted) = if let Some(page) = page {
             draft.write_data(&sheet, &released.plan.codes, &mut manifest)?;
             self.attached.iter().try_for_each(|it| draft.write(it.0, &it.1, &mut manifest))?;
-            let basis = (census.as_ref(), residents.as_ref());
+            let basis = (census.as_ref(), weigher);
             let (weighted, unweighted) =
                 write_weighted(&draft, (&released.plan, &sheet), basis, &mut manifest)?;
             let mut metrics = publish::metrics(&released.plan, &sheet, &manifest);
@@ -195,7 +202,7 @@ impl Executor<'_> {
                 draft.write(Metrics::FILE, &metrics.to_csv()?, &mut manifest)?;
             }
             let mut publication = Publication { path, manifest, sheet, metrics };
-            let page = page((&publication, weighted), self.ledger.history());
+            let page = page((&mut publication, weighted.as_ref()), self.ledger.history());
             draft.write("report.html", page.as_bytes(), &mut publication.manifest)?;
             (publication, unweighted)
         } else {
@@ -337,9 +344,15 @@ fn check_approved(history: &History, request: &ChargeRequest) -> Result<()> {
     )))
 }
 
-/// The bytes that a release of a plan takes at most, about: 64 kB, and 100 a cell.
+/// 50,000: about the most cells that a table of pairs publishes.
+const PAIRS_MOST: u64 = 50_000;
+
+/// The bytes that a release of a plan takes at most, about: 64 kB, and 100 a row.
 fn disk_space(plan: &PrivatePlan) -> usize {
-    let cells = plan.marginals().map(|(family, marginal)| plan.cells(family, marginal));
+    let cells = plan.marginals().map(|(family, marginal)| {
+        let is_sparse = plan.lists_only_published(family, marginal);
+        plan.cells(family, marginal).min(if is_sparse { PAIRS_MOST } else { u64::MAX })
+    });
     let cells = usize::try_from(cells.sum::<u64>()).unwrap_or(usize::MAX);
     cells.saturating_mul(100).saturating_add(64_000).min(DISK_SPACE_MOST)
 }
@@ -435,16 +448,18 @@ fn afford_year(
 fn write_weighted(
     draft: &Draft<'_>,
     (plan, sheet): (&PrivatePlan, &Sheet),
-    (census, residents): (Option<&Census>, Option<&Publication>),
+    (census, weigher): (Option<&Census>, Option<Arc<Weigher>>),
     manifest: &mut Manifest,
 ) -> Result<(Option<Weighted>, Option<String>)> {
-    let own = (plan.subject == RESIDENTS).then_some((sheet, &*manifest));
-    let weigher = match (census, own.or(residents.map(|it| (&it.sheet, &it.manifest)))) {
+    let weigher = match (census, weigher) {
         // A census says nothing of visitors from abroad.
         _ if plan.view == View::Inbound => return Ok((None, None)),
         (None, _) => return Ok((None, Some(Lack::Census.note()))),
+        (Some(census), _) if plan.subject == RESIDENTS => {
+            Arc::new(Weigher::new(&plan.codes, sheet, manifest, census))
+        }
         (_, None) => return Ok((None, Some(Lack::Residents(plan.period).note()))),
-        (Some(census), Some(it)) => Weigher::new(&plan.codes, it.0, it.1, census),
+        (_, Some(weigher)) => weigher,
     };
     let weighted = weigher.weigh(plan, sheet);
     if weighted.rows.is_empty() && sheet.rows.iter().any(|it| it.people.is_some()) {

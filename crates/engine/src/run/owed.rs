@@ -3,6 +3,9 @@
 //! A month keeps the calendar under which it was finished. The ledger says when each calendar began: `quorate run`
 //! records a changed one on its first night. Reads settings, policies and the ledger alone.
 
+use std::collections::BTreeMap;
+use std::sync::{Mutex, PoisonError};
+
 use jiff::Timestamp;
 use jiff::civil::Date;
 use ledger::{Charged, Entry, History, Record, Subject};
@@ -14,6 +17,9 @@ use error::Result;
 use planning::policy::{Calendar, ProductPolicy, calendar_of, kept};
 use planning::product;
 use vault::instance::{Instance, Retention};
+
+/// The calendars of kept policies, by their digest: each product asks for them once for every other.
+static CALENDARS: Mutex<BTreeMap<String, Option<Calendar>>> = Mutex::new(BTreeMap::new());
 
 /// How a product came onto the calendar of a month.
 struct Arrival<'history> {
@@ -136,7 +142,9 @@ impl Run<'_> {
     }
 
     fn kept_calendar(&self, hash: &str) -> Option<Calendar> {
-        calendar_of(&kept(self.instance, hash)?)
+        let files = kept(self.instance, hash)?;
+        let mut known = CALENDARS.lock().unwrap_or_else(PoisonError::into_inner);
+        known.entry(hash.to_owned()).or_insert_with(|| calendar_of(&files)).clone()
     }
 }
 

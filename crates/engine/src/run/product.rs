@@ -7,13 +7,14 @@ use ledger::{History, Ledger};
 use pages::report;
 use planning::plan::PrivatePlan;
 use planning::policy::{Approval, Policy};
-use publication::{Period, Publication, Weighted};
+use publication::{Period, Publication};
 use vault::instance::Instance;
 use vault::{Snapshot, Vault};
 
 use super::allocation::priced;
 use super::counting::Batch;
 use super::earlier::Earlier;
+use super::executor::Figures;
 use super::instalments::{self, Growth, Next, Series};
 use super::published::PublishedIndex;
 use super::release::Asked;
@@ -21,7 +22,7 @@ use super::{Outcome, Run, grounded, reuse, series};
 use crate::governance::freeze::check_open;
 use crate::governance::partner::Partner;
 use crate::governance::register::write_proofs;
-use crate::publish::{Account, overview_weighted};
+use crate::publish::{Account, page_of};
 
 impl Run<'_> {
     /// Releases `product` for `period`, or holds it where officers approve; an existing release of the same days is
@@ -129,7 +130,7 @@ impl Run<'_> {
         let since = self.residents_since(period);
         let census = vault.population()?.map(|it| (it.census(&snapshot.geography), since));
         let (title, names) = (format!("{product} {}", snapshot.period), vault.names()?);
-        let page = |(release, weighted): (&Publication, Option<Weighted>), history: &History| {
+        let page = |release: Figures<'_>, history: &History| {
             let account = Account {
                 instance: &self.instance.config.name,
                 program: self.program,
@@ -141,12 +142,7 @@ impl Run<'_> {
                 truth: None,
                 names: &names,
             };
-            report::render(&overview_weighted(
-                &title,
-                std::slice::from_ref(release),
-                &[weighted],
-                account,
-            ))
+            report::render(&page_of(&title, release, account))
         };
         let asked = Asked { partner, census, page: Some(&page), reason, growth, batch };
         self.release((vault, snapshot), plan, ledger, asked)

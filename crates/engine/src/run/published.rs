@@ -112,14 +112,9 @@ impl PublishedIndex<'_> {
     }
 
     /// The newest release of residents of a period from `since` to `until`.
-    ///
-    /// # Errors
-    /// A fault when it differs from what was published.
-    pub fn residents(&self, since: Period, until: Period) -> Result<Option<Publication>> {
+    pub fn residents(&self, since: Period, until: Period) -> Option<Folder> {
         let periods = since.to_string()..=until.to_string();
-        let own =
-            self.folders(move |it| it.subject == RESIDENTS && periods.contains(&it.period)).last();
-        own.map(|(path, digest)| publish::read(self.disk, &path, &digest)).transpose()
+        self.folders(move |it| it.subject == RESIDENTS && periods.contains(&it.period)).last()
     }
 
     /// The releases of the plan's product in the calendar year of its period, the oldest first.

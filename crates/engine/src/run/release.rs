@@ -9,13 +9,13 @@ use ledger::{ChargeRequest, History, Ledger, PlanHash};
 use measurement::count::Counting;
 use planning::plan::PrivatePlan;
 use privacy::SystemEntropy;
-use publication::{Period, Publication, Weighted};
+use publication::Period;
 use vault::keys::BoundingSecret;
 use vault::population::Census;
 use vault::{Snapshot, Vault};
 
 use super::counting::{Batch, Counter};
-use super::executor::{Executor, Page};
+use super::executor::{Executor, Figures, Page};
 use super::instalments::Growth;
 use super::{Outcome, Run, outages};
 use crate::governance::partner::Partner;
@@ -57,6 +57,7 @@ impl Run<'_> {
             allowance: asked.partner.allowance,
             code_hash: self.code_hash,
             census: asked.census,
+            weighers: Arc::clone(&asked.batch.weighers),
             missing: snapshot.missing(plan.view),
             places: snapshot.places(plan.view),
             outages: outages::Lost::of(vault, snapshot, &plan)?,
@@ -73,11 +74,12 @@ impl Run<'_> {
         };
         let calibrates =
             plan.calibration_rho().filter(|_| executor.calibrated.first() == Counting::Thinning);
-        let counter = Counter { run: self, batch: asked.batch, vault, snapshot, key, calibrates };
+        let (batch, due) = (asked.batch, request.cost.into());
+        let counter = Counter { run: self, batch, vault, snapshot, key, due, calibrates };
         let count = |plan: &PrivatePlan, counting| counter.count(plan, counting);
         // The page is made last, so that a release is published on a tick too, however long its noise took.
         let begun = Instant::now();
-        let page = |release: (&Publication, Option<Weighted>), history: &History| {
+        let page = |release: Figures<'_>, history: &History| {
             let text = asked.page.map(|it| it(release, history)).unwrap_or_default();
             (self.pace)(begun);
             text

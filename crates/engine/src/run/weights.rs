@@ -7,7 +7,7 @@ use publication::dimension::Codes;
 
 use super::Run;
 use super::published::{PublishedIndex, RESIDENTS};
-use crate::publish::Weigher;
+use crate::publish::{self, Weigher};
 use error::{Error, Result};
 use vault::Vault;
 
@@ -65,8 +65,9 @@ impl Run<'_> {
             Vault::open(self.instance)?.population()?.ok_or_else(|| Lack::Census.error())?;
         let (history, releases) = (self.history()?, self.instance.releases_dir());
         let index = PublishedIndex { disk: &Machine, releases: &releases, history: &history };
-        let residents = index.residents(self.residents_since(period), period)?;
-        let residents = residents.ok_or_else(|| Lack::Residents(period).error())?;
+        let residents = index.residents(self.residents_since(period), period);
+        let (path, digest) = residents.ok_or_else(|| Lack::Residents(period).error())?;
+        let residents = publish::read(&Machine, &path, &digest)?;
         Ok(Weigher::new(
             codes,
             &residents.sheet,

@@ -58,6 +58,7 @@ fn release(
         allowance: None,
         code_hash: "code",
         census: census.map(|it| (it, plan.period)),
+        weighers: Arc::default(),
         missing: publication::Missing::default(),
         places: publication::PlaceErrors::default(),
         outages: None,

@@ -2,11 +2,12 @@
 
 use std::cell::Cell;
 use std::fs;
+use std::num::NonZeroU64;
 use std::path::{Path, PathBuf};
 
 use engine::count::{Constants, Counting, Effort, count_all, count_here, count_with};
 use engine::policy::Policy;
-use engine::run::{Batch, read_ledger};
+use engine::run::{Batch, priced, read_ledger};
 use engine::vault::Vault;
 use engine::vault::shelf::Shelf;
 use engine::{Instance, SystemClock, product};
@@ -86,6 +87,38 @@ fn products_of_stays_take_one_pass_and_one_more_after_each_calibration() {
         assert!(products.iter().all(|it| run.product_in(&again, it, october()).unwrap().existed()));
         assert_eq!(again.passes(), 0);
     }
+}
+
+#[test]
+fn products_share_a_pass_although_each_charge_changes_the_prices_of_the_next() {
+    let mut operator = Operator::fresh();
+    let folder = operator.instance.policy_dir();
+    fs::remove_dir_all(&folder).unwrap();
+    fs::create_dir(&folder).unwrap();
+    product::write_catalogue(&folder, NonZeroU64::MIN).unwrap();
+    let text = fs::read_to_string(folder.join("policy.toml")).unwrap();
+    let head = text.split_once("[products]").unwrap().0;
+    let head = head.replace("coverage = []", "coverage = [\"AB\", \"M\", \"EH\"]");
+    let list = |operator: &mut Operator, products: &[&str]| {
+        let lines: Vec<_> = products.iter().map(|it| format!("{it} = \"{it}.toml\"\n")).collect();
+        fs::write(folder.join("policy.toml"), format!("{head}[products]\n{}", lines.concat()))
+            .unwrap();
+        operator.policy = Policy::read(&operator.instance).unwrap();
+    };
+    // Presence alone takes more than its later share, so the others shrink, each by what the one before has left.
+    list(&mut operator, &["presence"]);
+    engine::run::Run { partial: true, ..operator.run() }.product("presence", october()).unwrap();
+    let products = ["web_audience", "web_usage", "web_reach", "web_overlap"];
+    list(&mut operator, &[&["presence"], &products[..]].concat());
+    let history = read_ledger(&operator.instance).unwrap();
+    let at_first =
+        priced((&operator.instance, &operator.policy, &history), october(), None).unwrap();
+    let run = engine::run::Run { partial: true, ..operator.run() };
+    let batch = Batch::of(products.map(|it| (it, october())), &|_, _| ());
+    let charged = products.map(|it| run.product_in(&batch, it, october()).unwrap().charged);
+    let expected = at_first.outline("web_overlap", october(), None).unwrap().cost().unwrap();
+    assert!(charged[3].unwrap().rho > expected.rho, "{charged:?} {expected:?}");
+    assert_eq!(batch.passes(), 1);
 }
 
 #[test]

@@ -46,12 +46,18 @@ impl Baselines {
 
     fn add_from(&self, is_alike: impl Fn(&&Publication) -> bool, sheet: &Sheet, out: &mut Metrics) {
         let mut known = BTreeMap::<Slot<'_>, BTreeMap<Date, Option<Estimate>>>::new();
+        // Only a published cell is compared, and most places of a small operator have none.
+        let shown = || dated(sheet, |it| it.people.is_some());
+        let labels: BTreeSet<&str> = shown().flat_map(|it| it.0.1).collect();
         for sheet in self.months.iter().filter(is_alike).map(|it| &it.sheet).chain([sheet]) {
-            for (slot, day, row) in dated(sheet).filter(|it| !self.unusual.contains(&it.1)) {
+            let is_compared = |row: &Row| slot_of(sheet, row).all(|it| labels.contains(it));
+            for (slot, day, row) in
+                dated(sheet, is_compared).filter(|it| !self.unusual.contains(&it.1))
+            {
                 known.entry(slot).or_default().insert(day, row.people);
             }
         }
-        for (slot, day, row) in dated(sheet) {
+        for (slot, day, row) in shown() {
             let Some((people, days)) = row.people.zip(known.get(&slot)) else { continue };
             let weeks =
                 (1..=WEEKS_BACK).filter_map(|it| days.get(&day.checked_sub(it.weeks()).ok()?));
@@ -76,12 +82,21 @@ impl Baselines {
     }
 }
 
-/// The rows of loaded days.
-fn dated(sheet: &Sheet) -> impl Iterator<Item = (Slot<'_>, Date, &Row)> {
+/// The labels of a row other than its day.
+fn slot_of<'sheet>(sheet: &Sheet, row: &'sheet Row) -> impl Iterator<Item = &'sheet str> {
+    let labels = sheet.keys.iter().zip(&row.labels);
+    labels.filter(|it| *it.0 != Dimension::Day && *it.1 != ALL).map(|it| it.1.as_str())
+}
+
+/// The wanted rows of loaded days.
+fn dated(
+    sheet: &Sheet,
+    is_wanted: impl Fn(&Row) -> bool,
+) -> impl Iterator<Item = (Slot<'_>, Date, &Row)> {
     let day = sheet.keys.iter().position(|it| *it == Dimension::Day);
-    sheet.rows.iter().filter(|it| !sheet.is_missing(it)).filter_map(move |row| {
-        let others = row.labels.iter().enumerate().filter(|it| Some(it.0) != day && *it.1 != ALL);
-        let slot = (row.level.as_str(), others.map(|it| it.1.as_str()).collect());
+    let rows = sheet.rows.iter().filter(move |it| is_wanted(it) && !sheet.is_missing(it));
+    rows.filter_map(move |row| {
+        let slot = (row.level.as_str(), slot_of(sheet, row).collect());
         Some((slot, row.labels.get(day?)?.parse().ok()?, row))
     })
 }

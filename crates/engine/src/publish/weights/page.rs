@@ -1,8 +1,10 @@
 //! The report page of the population: the same page, drawn from weighted figures.
 
 use std::collections::BTreeMap;
+use std::mem::swap;
+use std::slice::from_ref;
 
-use publication::{ALL, Metric, Publication, Ratio, Weighted};
+use publication::{ALL, Metric, Metrics, Publication, Ratio, Weighted};
 
 use super::homes::Mass;
 use crate::publish::{Account, overview};
@@ -24,7 +26,31 @@ pub fn overview_weighted(
     let Some(own) = own.collect::<Option<Vec<_>>>().filter(|it| it.len() == releases.len()) else {
         return overview(title, releases, account);
     };
-    let mut report = overview(title, &own, account);
+    of_adults(overview(title, &own, account))
+}
+
+/// The same of one release, without a copy of its sheet: it holds the adults meanwhile.
+pub(crate) fn page_of(
+    title: &str,
+    (release, weighted): (&mut Publication, Option<&Weighted>),
+    account: Account<'_>,
+) -> Report {
+    let Some(weighted) = weighted else { return overview(title, from_ref(release), account) };
+    let mut metrics = metrics_of(release, weighted);
+    let mut rows: Vec<_> = weighted.published(&release.sheet).collect();
+    let mut exchange = |release: &mut Publication| {
+        swap(&mut release.metrics, &mut metrics);
+        for (at, row) in &mut rows {
+            swap(&mut release.sheet.rows[*at], row);
+        }
+    };
+    exchange(release);
+    let report = of_adults(overview(title, from_ref(release), account));
+    exchange(release);
+    report
+}
+
+fn of_adults(mut report: Report) -> Report {
     report.weighted = true;
     if let Some((_, files)) = &mut report.source {
         files.insert(0, Weighted::FILE);
@@ -33,7 +59,12 @@ pub fn overview_weighted(
 }
 
 fn of_population(release: &Publication, weighted: &Weighted) -> Publication {
-    let Publication { path, manifest, sheet, metrics } = release;
+    let (sheet, metrics) = (weighted.applied_to(&release.sheet), metrics_of(release, weighted));
+    Publication { path: release.path.clone(), manifest: release.manifest.clone(), sheet, metrics }
+}
+
+fn metrics_of(release: &Publication, weighted: &Weighted) -> Metrics {
+    let Publication { sheet, metrics, .. } = release;
     let (mut metrics, mut known) = (metrics.clone(), BTreeMap::new());
     for metric in
         metrics.rows.iter_mut().filter(|it| AMOUNTS.split(' ').any(|name| it.name == name))
@@ -46,8 +77,7 @@ fn of_population(release: &Publication, weighted: &Weighted) -> Publication {
         let mass = cells.get(&labels.join("\n")).or(cells.get(ALL));
         metric.value = metric.value.zip(mass).map(|it| it.0.times(it.1.weight()).rounded(0));
     }
-    let sheet = weighted.applied_to(sheet);
-    Publication { path: path.clone(), manifest: manifest.clone(), sheet, metrics }
+    metrics
 }
 
 /// The customers and adults of the table of a metric, by the labels of some keys; those of all cells under [`ALL`].
