@@ -1,21 +1,24 @@
 //! Workloads W1 to W3 and W6: web audience through the whole release, and questions; run by `cargo xtask bench`.
 //!
-//! `generate DIR PEOPLE VISITS` writes a vault of that many people with that many visits each,
-//! sites by a power law, and the region of each sector; `release DIR BY…` bounds, gates, noises, charges
+//! `generate DIR PEOPLE VISITS` writes that many people with that many visits each, sites by a power law, as plain and as
+//! encrypted tables, and the region of each sector; `release DIR BY…` bounds, gates, noises, charges
 //! and writes files of a table of sites by these dimensions; `decode DIR` only reads the two columns. Each
 //! of the latter prints seconds and peak memory as JSON.
 
 use std::error::Error;
-use std::fs::{self, File};
+use std::fs::{self, DirBuilder, File};
+use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Instant;
 
 use arrow::array::{ArrayRef, RecordBatch, UInt8Array, UInt16Array, UInt32Array};
 use engine::Instance;
+use engine::keys::TableKeys;
 use engine::policy::Policy;
 use engine::run::{Partner, Program, Run};
 use engine::vault::Vault;
+use engine::vault::table::TableWriter;
 use parquet::arrow::arrow_reader::ParquetRecordBatchReaderBuilder;
 use parquet::arrow::{ArrowWriter, ProjectionMask};
 use parquet::basic::{Compression, ZstdLevel};
@@ -35,6 +38,10 @@ const SITES: u32 = 10_000;
 /// The month, and its day.
 const MONTH: &str = "2026-10";
 const DAY: &str = "2026-10-01";
+
+/// The plain tables, and their names in the vault.
+const TABLES: [(&str, &str); 2] =
+    [("people.parquet", "people-0.parquet.enc"), ("visit.parquet", "2026-10-01.parquet.enc")];
 
 /// People written at a time.
 const CHUNK: u32 = 100_000;
@@ -160,7 +167,25 @@ fn generate(dir: &Path, people: u32, visits: u32) -> Outcome {
     }
     of_people.ok_or("no people")?.close()?;
     of_visits.ok_or("no visits")?.close()?;
-    Ok(())
+    encrypt(dir)
+}
+
+/// Writes the tables again as a load does, and keeps their keys and digests beside them.
+fn encrypt(dir: &Path) -> Outcome {
+    let (keys, mut stored) = (TableKeys::of(&empty(dir, &[])?, MONTH.parse()?)?, Vec::new());
+    for (plain, name) in TABLES {
+        let rows = ParquetRecordBatchReaderBuilder::try_new(File::open(dir.join(plain))?)?;
+        let fields = rows.schema().fields().clone();
+        let columns = fields.iter().map(|it| (it.name().as_str(), it.data_type().clone()));
+        let (file, columns) = (format!("{MONTH}/{name}"), columns.collect::<Vec<_>>());
+        let mut table = TableWriter::with_key(&file, dir.join(name), &columns, Some(&keys))?;
+        for batch in rows.with_batch_size(65_536).build()? {
+            table.write(batch?.columns().to_vec())?;
+        }
+        stored.push(table.finish()?);
+    }
+    fs::write(dir.join("stored.json"), serde_json::to_vec(&stored)?)?;
+    Ok(fs::rename(dir.join("keys"), dir.join("table-keys"))?)
 }
 
 /// A site whose probability falls by a power law of its rank.
@@ -174,8 +199,15 @@ fn power_law(random: &mut fastrand::Rng) -> u32 {
     (random.f64().powi(3) * f64::from(SITES)) as u32 % SITES
 }
 
-/// An instance in `dir` that may release the one table of the workload.
+/// An instance in `dir` that may release the one table of the workload, with its data.
 fn instance(dir: &Path, by: &[&str]) -> Outcome<Instance> {
+    let instance = empty(dir, by)?;
+    fill(&instance, dir)?;
+    Ok(instance)
+}
+
+/// The same without data.
+fn empty(dir: &Path, by: &[&str]) -> Outcome<Instance> {
     let (root, keys) = (dir.join("instance"), fs::canonicalize(dir)?.join("keys"));
     for old in [&root, &keys] {
         if old.exists() {
@@ -195,21 +227,22 @@ fn instance(dir: &Path, by: &[&str]) -> Outcome<Instance> {
             keys.display()
         ),
     )?;
-    let instance = Instance::open(&root)?;
-    fill(&instance, dir)?;
-    Ok(instance)
+    Ok(Instance::open(&root)?)
 }
 
 /// Puts the tables of `dir` into the vault of an instance, as a month of one day; its program looks at their digests as ever.
 fn fill(instance: &Instance, dir: &Path) -> Outcome {
     let vault = instance.vault_dir();
-    fs::create_dir_all(&vault)?;
-    let stored = |name: &str| -> Outcome<Value> {
-        fs::hard_link(dir.join(name), vault.join(name))?;
-        let mut hasher = blake3::Hasher::new();
-        hasher.update_reader(File::open(vault.join(name))?)?;
-        Ok(json!({ "file": name, "hash": hasher.finalize().to_hex().as_str() }))
-    };
+    fs::create_dir_all(vault.join(MONTH))?;
+    for (_, name) in TABLES {
+        fs::hard_link(dir.join(name), vault.join(MONTH).join(name))?;
+    }
+    DirBuilder::new().recursive(true).mode(0o700).create(dir.join("keys"))?;
+    for key in fs::read_dir(dir.join("table-keys"))? {
+        let key = key?;
+        fs::copy(key.path(), dir.join("keys").join(key.file_name()))?;
+    }
+    let stored: Value = serde_json::from_slice(&fs::read(dir.join("stored.json"))?)?;
     let site = |at: u32| Site {
         domain: format!("site-{at}.example"),
         category: "Bench".to_owned(),
@@ -223,12 +256,12 @@ fn fill(instance: &Instance, dir: &Path) -> Outcome {
     let month = json!({
         "snapshot": "bench",
         "persons": fs::read_to_string(dir.join("people"))?.parse::<u32>()?,
-        "people": [stored("people.parquet")?],
+        "people": [stored[0]],
         "pseudonyms": [],
         "suppressed": null,
         "cells": [],
         "sensitive": [],
-        "visit": table(json!({ DAY: stored("visit.parquet")? })),
+        "visit": table(json!({ DAY: stored[1] })),
         "presence": table(json!({})),
         "loaded": [],
         "batches": [],

@@ -21,7 +21,7 @@ pub(super) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     let scratch = arguments.scratch.clone().unwrap_or_else(|| temporary.path().to_owned());
     let (people, visits) = (arguments.subscribers(), arguments.visits);
     let data = scratch.join("w6");
-    check_room(&scratch, u64::from(people) * u64::from(visits) * 10)?;
+    check_room(&scratch, u64::from(people) * u64::from(visits) * 16)?;
     eprintln!("building, generating {people} people");
     web::program(root, &["generate", text(&data)?, &people.to_string(), &visits.to_string()])?;
     eprintln!("asking");

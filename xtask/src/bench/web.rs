@@ -1,7 +1,7 @@
 //! W1 to W3: distinct people of sites through the whole release, compared with engines that count them exactly.
 //!
 //! W1 is by site; W2 by site, gender, age band and region; W3 is W1 with four times the visits, compared with W1. All
-//! read the same files in one run. Plain decoding of the two columns is the lower bound for any answer.
+//! read the same rows in one run, and Quorate decrypts them. Plain decoding of the two columns is the lower bound for any answer.
 
 use std::fs;
 use std::path::Path;
@@ -84,8 +84,8 @@ pub(super) fn run(which: Which, arguments: &Arguments, root: &Path) -> Outcome {
     let subscribers = arguments.subscribers.unwrap_or(SUBSCRIBERS);
     let rows = u64::from(subscribers) * u64::from(arguments.visits);
     let rows = if which == Which::W3 { rows * u64::from(1 + MORE) } else { rows };
-    // A visit takes six bytes, a person eight; what the release writes is small in comparison.
-    super::check_room(&scratch, rows * 7 + u64::from(subscribers) * 10)?;
+    // A visit takes six bytes and a person eight, plain and encrypted; what the release writes is small in comparison.
+    super::check_room(&scratch, rows * 14 + u64::from(subscribers) * 20)?;
     let data = scratch.join("web");
     generate(root, &data, subscribers, arguments.visits)?;
     let rounds = Rounds { root, scratch: &scratch, which, repeats: arguments.repeats };
