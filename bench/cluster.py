@@ -1,4 +1,4 @@
-"""W8: one, two and three workers of one core each, and a simulation of a hundred nodes from their unit costs (docs/cluster.md).
+"""W8: one and two workers of one core each, and a simulation of a hundred nodes from their unit costs (docs/cluster.md).
 
     python cluster.py measure QUORATE SCRATCH > w8.json    # about five minutes and 3 GB; QUORATE is the optimised program
     python cluster.py tables w8.json                       # its tables
@@ -19,7 +19,8 @@ from datetime import datetime
 from pathlib import Path
 from statistics import median
 
-SIMS, DAYS, EVENTS, RANGES, REPEATS, PRODUCT = 1_500_000, 3, 12, 12, 3, "visitors"
+SIMS, DAYS, EVENTS, RANGES, REPEATS = 600_000, 4, 12, 4, 3
+PRODUCTS = "visitors", "catchment", "trips", "commuting", "mobility", "cross_visit", "present_population", "profiles"
 
 # The assumptions of the simulation.
 NODES, CORES = 100, 16
@@ -54,9 +55,9 @@ def measure(program, scratch):
         return run, result
 
     quorate("simulate", "--dir", "operator", "--subscribers", SIMS, "--days", DAYS, "--events", EVENTS, "--pages", 0, "--spread", "gb", cwd=scratch)
-    quorate("init", "data", "--fixed-prices", cwd=scratch)
+    quorate("init", "data", cwd=scratch)
     edit("quorate.toml", "rows = 92, stays = 40, people = 92", "rows = 36500, stays = 36500, people = 36500")
-    edit("policy/policy.toml", f"# {PRODUCT} = ", f"{PRODUCT} = ")
+    edit("policy/policy.toml", "# people = ", "people = ")
     raw = scratch / "operator/raw"
     people = quorate("ingest", "--period", "2026-10", *raw.glob("*.*"))["people"]["new"]
     for role in "scheduler", "worker":
@@ -68,7 +69,7 @@ def measure(program, scratch):
     scheduler = subprocess.Popen([program, "scheduler", "--certificate", scratch / "scheduler.pem", "--listen", "127.0.0.1:0"], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
     nodes, logs, address = [scheduler], [], scheduler.stdout.readline().split()[-1]
     try:
-        for workers in 1, 2, 3:
+        for workers in 1, 2:
             logs.append(scratch / f"worker-{workers}.log")
             nodes.append(subprocess.Popen([program, "worker", "--threads", "1", "--certificate", scratch / "worker.pem", "--scheduler", address], stderr=logs[-1].open("w")))
             for folder in data, scratch / "shared":
@@ -80,13 +81,11 @@ def measure(program, scratch):
                 time.sleep(0.1)
             loaded, counts = timed(logs, *load)[0], []
             for _ in range(REPEATS):
-                run, (compared,) = timed(logs, "cluster", "compare", PRODUCT, "--period", "2026-10")
-                assert compared["equal"]
-                counts.append({"seconds": compared["seconds_on_workers"], "here": compared["seconds_here"], "tasks": run["tasks"]})
+                run, compared = timed(logs, "cluster", "compare", *PRODUCTS, "--period", "2026-10")
+                assert all(it["equal"] for it in compared)
+                (seconds,) = {it["seconds_on_workers"] for it in compared}  # one pass for all
+                counts.append({"seconds": seconds, "tasks": run["tasks"]})
             result["workers"][workers] = {"load": loaded, "counts": counts}
-        # What the machine allows: the same count in one process, on one thread.
-        edit("quorate.toml", 'timezone = ', 'threads = 1\ntimezone = ')
-        result["one_thread"] = [quorate("cluster", "compare", PRODUCT, "--period", "2026-10")[0]["seconds_here"] for _ in range(REPEATS)]
         stored = [it.stat().st_size for it in (scratch / "shared").rglob("*") if it.is_file()]
         result["stored_bytes"] = sum(stored)
         result["stay_bytes"] = sum(it.stat().st_size for it in (data / "vault").glob("*/stay/*"))
@@ -130,8 +129,7 @@ def tables(result):
         counted, loaded = middle(own["counts"])["seconds"], own["load"]["seconds"]
         simulated = serial["count"] + stage(count, "count"), serial["load"] + stage(load, "read") + stage(load, "seal", writing)
         print(f"| {workers} | {counted:.1f} | {count['seconds'] / counted:.2f} | {simulated[0]:.1f} | {loaded:.1f} | {load['seconds'] / loaded:.2f} | {simulated[1]:.1f} |")
-    one, all_cores = median(result["one_thread"]), median(it["here"] for own in runs.values() for it in own["counts"])
-    print(f"| no cluster, 1 thread | {one:.1f} | 1.00 | | | | |\n| no cluster, {result['cores']} threads | {all_cores:.1f} | {one / all_cores:.2f} | | {result['alone']:.1f} | | |")
+    print(f"| no cluster, {result['cores']} threads | | | | {result['alone']:.1f} | | |")
 
     person_days, rows = result["people"] * result["days"], result["rows"]
     counting, reading, sealing = sum(of(count, "count")) / person_days, sum(of(load, "read")) / rows, sum(of(load, "seal")) / rows
