@@ -9,6 +9,7 @@ mod budget;
 mod history;
 mod honesty;
 mod layout;
+mod month;
 mod page;
 mod table;
 mod utility;

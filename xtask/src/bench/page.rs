@@ -15,8 +15,8 @@ const PAGE: &str = "docs/performance.md";
 const WORKLOADS: [(&str, &str, &str); 9] = [
     (
         "w1",
-        "A release of web audience by site, from the vault to the published folder",
-        "at most 1/10 of DuckDB's exact distinct count and 1/6 of ClickHouse's, five times the plain decode of the \
+        "A release of web audience by site, from the encrypted vault to the published folder; the others read the same rows unencrypted",
+        "at most 1/10 of DuckDB's exact distinct count and 1/6 of ClickHouse's, twice the plain decode of the \
          two columns, and 500 MB",
     ),
     (
@@ -31,14 +31,12 @@ const WORKLOADS: [(&str, &str, &str); 9] = [
     ),
     (
         "w4",
-        "A load: raw files are read, pseudonymised, filtered, joined with the customer file, sorted and sealed.\n\
-         These runs stored neither stays nor pseudonyms of accounts. The peak at 27 million SIMs is without [jemalloc](design/scale.md#memory); with it, that load peaked at 1,831 MB",
+        "A load: raw files are read, pseudonymised, filtered, joined with the customer file, sorted and sealed",
         "at most DuckDB's time to read the same files, hash the id and write them sorted by it; 4 GB",
     ),
     (
         "w5",
-        "A load of events alone. Quorate has 500 MB, or 2.5 GB without a peer; DuckDB has 2 GB, and neither hashes nor cleans.\n\
-         Only the run without a peer stores stays and uses [the bucket sort](design/scale.md#sorting). Files in order of time are slower",
+        "A load of events alone. Quorate has 500 MB, or 2.5 GB without a peer; DuckDB has 2 GB, and neither hashes nor cleans",
         "4 million events a second on two cores at 27 million SIMs, in the memory that is given",
     ),
     (
@@ -48,8 +46,9 @@ const WORKLOADS: [(&str, &str, &str); 9] = [
     ),
     (
         "wires",
-        "Questions in SQL over each protocol, timed by one client on loopback. This run used the built-in engine, and no private PostgreSQL",
-        "as W6; new answers and failures arrive at multiples of 250 ms",
+        "Questions in SQL over each protocol, timed by one client on loopback. PostgreSQL's protocol goes through the relay to a private PostgreSQL.\n\
+         `cargo install` does not optimise the server and the planner of SQL; [the packages](design/build.md) do, and were not measured",
+        "a 95th percentile under 20 ms for released tables, 10 ms for a stored answer and 3 s for a new question; new answers and failures arrive at multiples of 250 ms",
     ),
     ("w7", "Exact discrete Gaussian draws, one core, beside OpenDP", "3 million a second"),
     (
@@ -63,11 +62,11 @@ const HEAD: &str = "# Performance
 
 Written by `cargo xtask bench --page` from the results in [bench](../bench). Do not edit.
 
-The data are simulated. Figures are medians, with their range where a run was repeated. A relative time is Quorate's over the other program's, in the same
-round on the same files. The other programs count exactly and protect nobody. Each result is the newest of its command; compare absolute times only within one
-commit. [limits.md](limits.md) extrapolates from them. None measures [the shared pass](design/scale.md#counting), and WIRES is without the relay.
+The data are simulated. A relative time is Quorate's over the other program's, on the same machine and data; below 1, Quorate is faster. DuckDB counts exactly and protects nobody.
+All programs were built as `cargo install` builds them. Each figure is of one run, or a median with its range. The machine was shared, the programs of one row ran at different times, and the same work varied by up to a third.
+[limits.md](limits.md) extrapolates from them.
 
-These targets are missed: the times of W1 and W2 against the query engines, the memory of W3, the slowest new questions, and stored answers over Flight SQL.
+These targets are missed: the month at 27 million SIMs, a tenth of DuckDB's time in the month and in W1, a twentieth for a day where the vault is small or has one day, and the latencies of WIRES.
 ";
 
 /// The names of all results: each workload with its peer, and alone.
@@ -83,6 +82,9 @@ pub(super) fn write(root: &Path) -> Outcome {
 
 fn page(root: &Path) -> Result<String, Box<dyn std::error::Error>> {
     let mut page = HEAD.to_owned();
+    if let Some((month, load)) = read(root, "month")?.zip(read(root, "load")?) {
+        page += &super::month::sections(&month, &load);
+    }
     for (name, what, target) in WORKLOADS {
         // Beside its peer, and alone where the disk holds no peer.
         let results = [name.to_owned(), format!("{name}-alone")];
