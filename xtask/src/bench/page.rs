@@ -63,10 +63,10 @@ const HEAD: &str = "# Performance
 Written by `cargo xtask bench --page` from the results in [bench](../bench). Do not edit.
 
 The data are simulated. A relative time is Quorate's over the other program's, on the same machine and data; below 1, Quorate is faster. DuckDB counts exactly and protects nobody.
-All programs were built as `cargo install` builds them. Each figure is of one run, or a median with its range. The machine was shared, the programs of one row ran at different times, and the same work varied by up to a third.
+All programs were built as `cargo install` builds them. Each figure is of one run, or a median with its range. The machine was shared, the programs of one row ran at different times, and the same work varied by up to a half.
 [limits.md](limits.md) extrapolates from them.
 
-These targets are missed: the month at 27 million SIMs, a tenth of DuckDB's time in the month and in W1, a twentieth for a day where the vault is small or has one day, and the latencies of WIRES.
+These targets are missed: the month at 27 million SIMs, a tenth of DuckDB's time in the month and in W1, those of questions where the vault is small or has one day, and the latencies of WIRES.
 ";
 
 /// The names of all results: each workload with its peer, and alone.
