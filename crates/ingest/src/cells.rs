@@ -25,6 +25,7 @@ use crate::register::ALWAYS;
 use crate::rows::{Chunk, text_of, value_of, without_nought};
 use crate::tally::Tally;
 use engine::vault::manifest::{Stored, damaged};
+use engine::vault::topology::StoredCell;
 use error::{Error, Result, io_error};
 
 /// 1 January 2100, in days since 1970: whatever ends later has no end.
@@ -111,20 +112,6 @@ struct Nowhere {
     is_ambiguous: bool,
 }
 
-/// A deployment as it is stored, or a cell without a valid location.
-#[derive(Serialize, Deserialize)]
-struct Kept {
-    cell: String,
-    first_day: u8,
-    last_day: u8,
-    district: u16,
-    latitude: f64,
-    longitude: f64,
-    /// Absent for a deployment.
-    #[serde(default)]
-    is_ambiguous: Option<bool>,
-}
-
 impl Cells {
     /// Reads stored cells; what it holds overrules what is here.
     ///
@@ -133,7 +120,7 @@ impl Cells {
     pub fn read(&mut self, path: &Path) -> Result<()> {
         let broken = |_| damaged(path, "the cells cannot be read");
         let mut reader = csv::Reader::from_path(path).map_err(broken)?;
-        let kept = reader.deserialize().collect::<std::result::Result<Vec<Kept>, _>>();
+        let kept = reader.deserialize().collect::<std::result::Result<Vec<StoredCell>, _>>();
         self.overrule(&kept.map_err(broken)?);
         Ok(())
     }
@@ -225,7 +212,7 @@ impl Cells {
     }
 
     /// Takes what a topology says of its cells, in their order; it overrules all that was said of them.
-    fn overrule(&mut self, kept: &[Kept]) {
+    fn overrule(&mut self, kept: &[StoredCell]) {
         let number = |at: usize| u32::try_from(at).unwrap_or(u32::MAX);
         for own in kept.chunk_by(|left, right| left.cell == right.cell) {
             let Some(cell) = own.first().map(|it| &*it.cell) else { continue };
@@ -411,13 +398,13 @@ impl<'door> NewCells<'door> {
     /// # Errors
     /// A fault when the file cannot be written.
     pub fn seal(self, file: String, path: &Path, known: &mut Cells) -> Result<Stored> {
-        let mut kept: Vec<Kept> = Vec::new();
+        let mut kept: Vec<StoredCell> = Vec::new();
         for (cell, listed) in self.listed {
             let mut deployments: Vec<Deployment> =
                 listed.into_iter().map(|it| it.deployment).collect();
             deployments.sort_by(|left, right| left.partial_cmp(right).unwrap_or(Ordering::Equal));
             deployments.dedup();
-            kept.extend(deployments.into_iter().map(|it| Kept {
+            kept.extend(deployments.into_iter().map(|it| StoredCell {
                 cell: cell.clone(),
                 first_day: it.first_day,
                 last_day: it.last_day,
@@ -428,7 +415,7 @@ impl<'door> NewCells<'door> {
             }));
         }
         for (cell, nowhere) in self.nowhere {
-            kept.extend(nowhere.into_iter().map(|it| Kept {
+            kept.extend(nowhere.into_iter().map(|it| StoredCell {
                 cell: cell.clone(),
                 first_day: it.first_day,
                 last_day: it.last_day,

@@ -25,7 +25,6 @@ use crate::recent::{Identity, RecentIds};
 use crate::register::{Register, Status};
 use crate::rows::{Chunk, text_of, value_of, without_nought};
 use crate::schema::Class;
-use crate::sensitive::Shut;
 use crate::site::{Hosts, SiteFinder};
 use crate::source::SourceFile;
 use crate::subscriber_id::IdReader;
@@ -53,8 +52,8 @@ pub struct Intake {
     pub calendar: Arc<Calendar>,
     /// Places of cells.
     pub cells: Cells,
-    /// Which of them are disabled by sensitive places.
-    pub shut: Shut,
+    /// Whether each of their deployments is shut for a sensitive place.
+    pub shut: Vec<bool>,
     /// The public list of sites.
     #[serde(with = "crate::wire::sites")]
     pub sites: Arc<SiteList>,
@@ -238,7 +237,7 @@ impl Intake {
             (deployment, _) => deployment?,
         };
         let at = usize::try_from(deployment).unwrap_or(usize::MAX);
-        if self.shut.deployments.get(at).copied().unwrap_or_default() {
+        if self.shut.get(at).copied().unwrap_or_default() {
             return Err(Reason::SensitivePlace);
         }
         let beside = if file.mapping.is_coarse { deployment | COARSE } else { deployment };

@@ -59,7 +59,8 @@ pub mod rights;
 mod rows;
 mod schema;
 mod seal;
-mod sensitive;
+#[doc(hidden)]
+pub mod sensitive;
 pub mod shapes;
 mod shuffle;
 mod site;

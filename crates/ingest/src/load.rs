@@ -3,7 +3,7 @@
 //! Places and cells first; then objections, so that nobody who objected is ever loaded; then people, then what people
 //! did. Each step stages its files and records them in the period's record.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use error::Code;
@@ -31,7 +31,6 @@ use crate::register::Register;
 use crate::report::IngestReport;
 use crate::rows::{Chunk, SourceRows};
 use crate::schema::Class;
-use crate::sensitive::{SensitivePlaces, Shut};
 use crate::site::Hosts;
 use crate::source::SourceFile;
 use crate::subscriber_id::IdReader;
@@ -228,17 +227,18 @@ impl<'door> Load<'door> {
         }
         // After the people are checked: a topology without a usable cell has an error of its own.
         of(Class::Cells).zip(of_cells).for_each(|(file, tally)| self.book.add(file, tally));
-        let has_events = of(Class::Events).next().is_some();
-        let places = self.sensitive_places(of(Class::SensitivePlaces), has_events, report)?;
-        let shut = places.shut(cells.deployments());
-        report.areas_left_out = self.codes_of(&shut.districts);
+        let places = self.sensitive_places(of(Class::SensitivePlaces))?;
         self.check_ready(files, &cells, &report.sims_excluded)?;
         self.guests(of(Class::Events), &cells, &countries)?;
         self.outages(of(Class::Outages), &cells)?;
-        let maps = self.coverage_maps(of(Class::Coverage), &cells)?;
-        let masts = self.masts(&cells, &shut, (built, maps))?;
+        let has_maps = self.coverage_maps(of(Class::Coverage), &cells)?;
+        let build = || Locator::new(&self.geography).network(&cells.mast_sites().0);
+        let tiles = built.or_else(|| has_maps.then(build));
+        let masts = self.masts(&places, tiles, report)?;
+        let (shut, of_stays) = self.shut_cells(&cells, &masts);
         let intake = self.intake(cells, shut, sites, countries.clone())?;
-        self.presence(files, (&intake, masts), report)?;
+        self.presence(files, (&intake, of_stays), report)?;
+        self.store_masts(masts, !places.is_empty(), report)?;
         self.visit(files, &intake, report)?;
         match (self.book.check_shares().and(objections), self.purpose) {
             (Err(refusal), Purpose::Load) => return Err(refusal),
@@ -388,50 +388,6 @@ impl<'door> Load<'door> {
         Ok(network)
     }
 
-    /// All places where nobody is counted, those of earlier batches too; where events come before any list of the month, those of
-    /// the month before.
-    fn sensitive_places<'file>(
-        &mut self,
-        files: impl Iterator<Item = &'file SourceFile>,
-        has_events: bool,
-        report: &mut IngestReport,
-    ) -> Result<SensitivePlaces> {
-        let mut all = SensitivePlaces::default();
-        for file in files {
-            let mut new = SensitivePlaces::default();
-            let geography = Arc::clone(&self.geography);
-            let locator = Locator::new(&geography);
-            let tally = self.read("sensitive places", file, |_, chunk, tally| {
-                new.take(chunk, &locator, tally);
-                Ok(())
-            })?;
-            self.book.add(file, tally);
-            let name = format!("{}/sensitive-{}.csv", self.period, self.record.sensitive.len());
-            let path = self.batch.path(&name)?;
-            self.record.sensitive.push(new.seal(name, &path)?);
-            all.read(&path)?;
-        }
-        let month = self.period.before()?;
-        let before = self.vault.record(month).sensitive;
-        if has_events && self.record.sensitive.is_empty() && !before.is_empty() {
-            before.iter().try_for_each(|it| all.read(&self.vault.present(it)?))?;
-            let name = format!("{}/sensitive-0.csv", self.period);
-            self.record.sensitive.push(all.seal(name.clone(), &self.batch.path(&name)?)?);
-            report.warnings.push(format!(
-                "there is no list of sensitive places for {}; the list of {month} remains in force",
-                self.period
-            ));
-        }
-        let known = self.vault.record(self.period).sensitive;
-        known.iter().try_for_each(|it| all.read(&self.vault.present(it)?))?;
-        Ok(all)
-    }
-
-    fn codes_of(&self, districts: &BTreeSet<u16>) -> Vec<String> {
-        let district = |at: &u16| self.geography.districts.get(usize::from(*at));
-        districts.iter().filter_map(district).map(|it| it.code.clone()).collect()
-    }
-
     /// Rows of people need people, and events need places.
     fn check_ready(&self, files: &[SourceFile], cells: &Cells, out: &Exclusions) -> Result<()> {
         let first = |class| files.iter().find(|it| it.mapping.class == class);
@@ -466,7 +422,7 @@ impl<'door> Load<'door> {
     fn intake(
         &mut self,
         cells: Cells,
-        shut: Shut,
+        shut: Vec<bool>,
         (sites, hosts): (SiteList, BTreeMap<String, Hosts>),
         countries: Countries,
     ) -> Result<Intake> {

@@ -16,17 +16,17 @@ use engine::instance::Instance;
 use engine::keys::random_name;
 use engine::policy::Policy;
 use engine::run::{Partner, hold_ledger, measurement_of, read_ledger};
+use engine::vault::Vault;
 use engine::vault::batch::{Batch, sweep};
+use engine::vault::closures::MonthMasts;
 use engine::vault::lock::{VaultLock, WhileRead};
 use engine::vault::own_zones::{AddedZone, write_with_venues};
-use engine::vault::{Vault, masts};
 use error::{Code, Error, Result};
 use reference::{Atlas, Atoms, Geography, Level, OwnZone, Resolution, Shape, Sliver, System};
 use serde::Serialize;
 use unicode_normalization::UnicodeNormalization;
 
 use crate::letters::{in_plain_letters, plain};
-use crate::sensitive::SensitivePlaces;
 pub use geography::{Field, Levels, set_geography};
 
 /// 10 times the smallest group: an operator is supposed to serve at least one resident in ten.
@@ -129,14 +129,11 @@ fn add_all(
     // A partner's trial must not keep a load from starting.
     let _lock = (!how.is_dry_run).then(|| VaultLock::take(instance)).transpose()?;
     let (vault, policy) = (Vault::open(instance)?, Policy::read(instance)?);
-    let (mut known, mut places) = (Known::of(&vault, &policy)?, SensitivePlaces::default());
-    for stored in vault.manifest().periods.values().flat_map(|it| &it.sensitive) {
-        places.read(&vault.whole(stored)?)?;
-    }
+    let (mut known, places) = (Known::of(&vault, &policy)?, vault.sensitive_places()?);
     let geography = Arc::clone(&known.geography);
     let (atlas, charges_before) = (Atlas::new(&geography), read_ledger(instance)?.charges().len());
     let newest = vault.manifest().periods.values().rev().find_map(|it| it.masts.as_ref());
-    let network = newest.map(|it| masts::read(&vault.whole(it)?)).transpose()?;
+    let masts = MonthMasts::read(newest.map(|it| vault.whole(it)).transpose()?.as_deref())?;
     let mut added = Vec::new();
     for (name, shape) in shapes {
         let name = &as_written(name);
@@ -159,14 +156,14 @@ fn add_all(
             sectors.iter().copied(),
         );
         known.check_use(&zone, how.partner)?;
-        sensitive::check(&zone, (shape, &fit), (&geography, &known.atoms), places.all())?;
-        let resolution = network.as_ref().and_then(|it| Resolution::of(&fit, &sectors, it));
+        sensitive::check(&zone, (shape, &fit), (&geography, &known.atoms), &places)?;
+        let resolution = Resolution::of(&fit, &sectors, &masts.counted);
         if is_venue || geography.levels().system() != System::Postcodes {
             sensitive::check_small(
                 &zone,
                 (shape, &fit),
-                (&geography, resolution.as_ref()),
-                places.all(),
+                (&geography, Resolution::of(&fit, &sectors, &masts.open).as_ref()),
+                &places,
             )?;
         }
         let rounded = |share: f64| (100.0 * share).round() / 100.0;
@@ -185,7 +182,7 @@ fn add_all(
         }
         known.zones.push(AddedZone { zone, charges_before });
     }
-    if let Some(last) = added.last_mut().filter(|_| places.all().is_empty()) {
+    if let Some(last) = added.last_mut().filter(|_| places.is_empty()) {
         last.notes.push("no list of sensitive places is loaded, so none was looked for".to_owned());
     }
     if !how.is_dry_run {

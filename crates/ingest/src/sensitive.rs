@@ -1,123 +1,85 @@
 //! Places where nobody is counted: clinics, worship, refuges, prisons, barracks.
 //!
-//! The operator lists them; a cell within a place's radius is disabled from then on. An area in which most cells are
-//! disabled is left out entirely. Kept per period as `vault/<period>/sensitive-<n>.csv`; lists accumulate and are never
-//! revoked.
+//! Lists that are loaded add up. A place holds for all retained months until [`remove`] takes it off the list.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write;
-use std::fs;
-use std::path::Path;
+use engine::instance::Instance;
+use engine::keys::random_name;
+use engine::vault::Vault;
+use engine::vault::batch::{Batch, sweep};
+use engine::vault::lock::{VaultLock, WhileRead};
+use engine::vault::sensitive::Shutter;
+use error::{Code, Error, Result};
+use reference::{Point, SensitivePlace};
 
-use reference::Point;
-use serde::{Deserialize, Serialize};
-
-use crate::cells::Deployment;
-use crate::fields::sensitive_places;
 use crate::location::Locator;
 use crate::reason::Reason;
-use crate::rows::{Chunk, value_of};
-use crate::tally::Tally;
-use engine::vault::manifest::{Stored, damaged};
-use error::Code;
-use error::{Error, Result, io_error};
 
 /// 300 m: how far a place reaches when its list does not say.
 const RADIUS_M: f64 = 300.0;
 
-/// 10 m to 100 km: a list that says 0.3 is in kilometres, and would disable nothing.
+/// 10 m to 100 km: a list that says 0.3 is in kilometres.
 const RADII: std::ops::Range<f64> = 10.0..1e5;
 
-/// The sensitive places of a period: latitude, longitude, radius in metres.
-#[derive(Clone, Debug, Default)]
-pub struct SensitivePlaces {
-    places: Vec<(f64, f64, f64)>,
+/// 1 m: coordinates with five decimals name a centre this exactly.
+const SAME_CENTRE_M: f64 = 1.0;
+
+/// The place with a latitude, a longitude and a radius, unless they show one of the usual mistakes.
+pub(crate) fn checked(
+    locator: &Locator<'_>,
+    centre: Option<(f64, f64)>,
+    radius_m: Option<f64>,
+) -> Result<SensitivePlace, Reason> {
+    let place = SensitivePlace::new(locator.near(centre)?, radius_m.unwrap_or(RADIUS_M));
+    RADII.contains(&place.radius_m).then_some(place).ok_or(Reason::BadRadius)
 }
 
-/// What the sensitive places disable.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Shut {
-    /// For each deployment of a cell, whether it is disabled.
-    pub deployments: Vec<bool>,
-    /// Districts that are left out entirely.
-    pub districts: BTreeSet<u16>,
+/// Lists one more place; returns what changed in each month.
+///
+/// # Errors
+/// `I90` for an impossible place; `I43` while a load runs.
+pub fn add(instance: &Instance, centre: (f64, f64), radius_m: Option<f64>) -> Result<Vec<String>> {
+    change(instance, |vault, places| {
+        let place = checked(&Locator::new(&*vault.geography()?), Some(centre), radius_m);
+        places.push(place.map_err(|reason| {
+            Error::input(Code::I90, format!("this is no valid place: {}", reason.name()))
+                .allowed("a latitude and then a longitude in degrees, and a radius from 10 m to under 100 km")
+                .remedy("check their order, signs and units; the list is unchanged")
+        })?);
+        Ok(())
+    })
 }
 
-impl SensitivePlaces {
-    /// Adds a stored list.
-    ///
-    /// # Errors
-    /// `F10` when the file is damaged.
-    pub fn read(&mut self, path: &Path) -> Result<()> {
-        let broken = |_| damaged(path, "the sensitive places cannot be read");
-        let mut reader = csv::Reader::from_path(path).map_err(broken)?;
-        for row in reader.deserialize() {
-            self.places.push(row.map_err(broken)?);
+/// Removes the places with this centre; returns what changed in each month.
+///
+/// # Errors
+/// `I91` when there is none; `I43` while a load runs.
+pub fn remove(instance: &Instance, (latitude, longitude): (f64, f64)) -> Result<Vec<String>> {
+    change(instance, |_, places| {
+        let centre = Point::new(latitude, longitude);
+        if places.extract_if(.., |it| it.centre().distance_m(centre) <= SAME_CENTRE_M).count() == 0
+        {
+            return Err(Error::input(
+                Code::I91,
+                format!("no sensitive place has its centre at {latitude},{longitude}"),
+            )
+            .remedy("copy the coordinates from `quorate sensitive list`"));
         }
         Ok(())
-    }
+    })
+}
 
-    /// Takes the rows of a list.
-    pub fn take(&mut self, chunk: &Chunk, locator: &Locator<'_>, tally: &mut Tally) {
-        for (row, number) in chunk.numbered() {
-            let place = value_of(chunk.real(sensitive_places::LATITUDE), row)
-                .zip(value_of(chunk.real(sensitive_places::LONGITUDE), row));
-            let radius = value_of(chunk.real(sensitive_places::RADIUS_M), row).unwrap_or(RADIUS_M);
-            let place = locator.near(place).and_then(|(lat, lon)| {
-                RADII.contains(&radius).then_some((lat, lon, radius)).ok_or(Reason::BadRadius)
-            });
-            self.places.extend(tally.add(number, place));
-        }
-    }
-
-    /// Writes the list.
-    ///
-    /// # Errors
-    /// A fault when the file cannot be written.
-    pub fn seal(&self, file: String, path: &Path) -> Result<Stored> {
-        let mut text = "latitude,longitude,radius_m\n".to_owned();
-        for (lat, lon, radius) in &self.places {
-            writeln!(text, "{lat},{lon},{radius}")
-                .map_err(|it| Error::fault(Code::F11, it.to_string()))?;
-        }
-        fs::write(path, &text)
-            .and_then(|()| fs::File::open(path)?.sync_all())
-            .map_err(|cause| io_error("write", path, &cause))?;
-        Ok(Stored { file, hash: blake3::hash(text.as_bytes()).to_hex().to_string() })
-    }
-
-    /// Each place: latitude and longitude in degrees, and radius in metres.
-    #[must_use]
-    pub fn all(&self) -> &[(f64, f64, f64)] {
-        &self.places
-    }
-
-    /// Which of `deployments` are disabled.
-    #[must_use]
-    pub fn shut(&self, deployments: &[Deployment]) -> Shut {
-        let places: Vec<_> =
-            self.places.iter().map(|it| (it.0, Point::new(it.0, it.1), it.2)).collect();
-        let near = |deployment: &Deployment| {
-            let here = deployment.point();
-            // A degree of latitude is 111 km anywhere: most places are ruled out without a square root.
-            places.iter().any(|(lat, there, radius)| {
-                (lat - deployment.lat).abs() * 111_000.0 <= radius + 1_000.0
-                    && here.distance_m(*there) <= *radius
-            })
-        };
-        let mut shut =
-            Shut { deployments: deployments.iter().map(near).collect(), ..Shut::default() };
-        let mut districts = BTreeMap::<u16, (usize, usize)>::new();
-        for (deployment, shut) in deployments.iter().zip(&shut.deployments) {
-            let counts = districts.entry(deployment.district).or_default();
-            counts.0 += usize::from(*shut);
-            counts.1 += 1;
-        }
-        shut.districts =
-            districts.into_iter().filter(|it| 2 * it.1.0 > it.1.1).map(|it| it.0).collect();
-        for (deployment, is_shut) in deployments.iter().zip(&mut shut.deployments) {
-            *is_shut |= shut.districts.contains(&deployment.district);
-        }
-        shut
-    }
+fn change(
+    instance: &Instance,
+    edit: impl FnOnce(&Vault, &mut Vec<SensitivePlace>) -> Result<()>,
+) -> Result<Vec<String>> {
+    let _lock = VaultLock::take(instance)?;
+    let vault = Vault::open(instance)?;
+    let (mut places, mut manifest) = (vault.sensitive_places()?, vault.manifest().clone());
+    edit(&vault, &mut places)?;
+    let batch = Batch::begin(&instance.vault_dir(), &random_name()?)?;
+    let shutter = Shutter::begin(&vault, &batch, vault.geography()?, places, &mut manifest)?;
+    let changes = shutter.shut_months(&mut manifest, None)?;
+    batch.commit(&manifest)?;
+    sweep(instance, &manifest, WhileRead::Leave)?;
+    Ok(changes)
 }

@@ -29,6 +29,7 @@ mod tally;
 mod terms;
 pub(crate) mod thinning;
 pub(crate) mod weighting;
+mod withheld;
 
 use std::ops::Range;
 use std::path::{Path, PathBuf};
@@ -53,6 +54,8 @@ use recall::Use;
 pub use settings::Counting;
 use settings::Settings;
 pub use weighting::Constants;
+#[doc(hidden)]
+pub use withheld::withheld_districts;
 #[cfg(test)]
 pub(crate) use {person::Person, tally::Tally, tally::TallySpec};
 

@@ -202,7 +202,7 @@ fn outages(sheet: &Sheet, asked: &[Vec<&Row>]) -> Option<String> {
     let lost: Vec<f64> = lost.filter(|it| *it > 0.0).collect();
     let most = lost.iter().copied().reduce(f64::max)?;
     Some(format!(
-        "in {} of {} groups, outages took up to {:.1} % of the masts' time: they may be too low, or hidden",
+        "in {} of {} groups, outages or sensitive places took up to {:.1} % of the masts' time: they may be too low, or hidden",
         lost.len(),
         asked.len(),
         100.0 * most

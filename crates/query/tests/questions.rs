@@ -30,6 +30,7 @@ mod questions {
     mod places;
     mod replay;
     mod reuse;
+    mod sensitive;
     mod stays;
     mod towns;
     mod truth;

@@ -35,6 +35,7 @@ pub mod register;
 pub mod release;
 pub mod restore;
 pub mod run;
+pub mod sensitive;
 pub mod serve;
 pub mod shares;
 pub mod simulate;

@@ -69,6 +69,9 @@ enum Command {
     /// Add, list and remove own zones: circles and polygons to ask about.
     #[command(subcommand)]
     Zones(command::zones::Zones),
+    /// List, add and remove sensitive places, where nobody is counted.
+    #[command(subcommand)]
+    Sensitive(command::sensitive::Sensitive),
     /// List rejected rows, and read them again.
     #[command(subcommand)]
     Quarantine(command::quarantine::Quarantine),
@@ -233,6 +236,7 @@ fn main() -> ExitCode {
         },
         Command::Mapping(mapping) => mapping.run(&folder, &output),
         Command::Vault(vault) => vault.run(&folder, &output),
+        Command::Sensitive(sensitive) => sensitive.run(&folder, &output),
         Command::Zones(zones) => zones.run(&folder, &output),
         Command::Quarantine(quarantine) => match quarantine.run(&folder, &output) {
             Ok(outcome) => return outcome,

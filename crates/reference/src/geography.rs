@@ -3,6 +3,7 @@
 //! Great Britain by postcode is built in; an operator may choose hexagons or a list of zones instead. Every list is sorted
 //! by code, and its order is what the vault's numbers mean; `hash` shows whether two geographies agree.
 
+mod area;
 mod atlas;
 mod cover;
 mod footprint;
@@ -17,6 +18,7 @@ mod parse;
 mod place_error;
 mod point;
 mod resolution;
+mod sensitive;
 mod shape;
 mod sphere;
 mod tiles;
@@ -39,6 +41,7 @@ pub use own_zone::{Atoms, OwnZone, Sliver};
 pub use place_error::place_errors;
 pub use point::Point;
 pub use resolution::Resolution;
+pub use sensitive::{RadioCell, SensitivePlace, serving_masts, shut_whole_districts};
 pub use shape::{Fit, Sample, Shape, ShapeError};
 pub use tiles::MastSites;
 pub use towns::{TOWNS_ATTRIBUTION, Town};

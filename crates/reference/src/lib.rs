@@ -19,6 +19,8 @@ pub use geography::{
     Resolution, Ring, SECTORS_MAX, Sample, Sector, SectorShare, Shape, ShapeError, Sliver, System,
     TOWNS_ATTRIBUTION, Town, Zone, coin, paged, place_errors, ring,
 };
+#[doc(hidden)]
+pub use geography::{RadioCell, SensitivePlace, serving_masts, shut_whole_districts};
 pub use label::{for_sheet, from_sheet};
 pub use numbering::{MobileNumber, Numbering};
 pub use people::{AgeBand, Gender};

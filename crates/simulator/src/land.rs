@@ -4,7 +4,10 @@ mod spots;
 
 use std::collections::BTreeMap;
 
-use reference::{Atlas, Geography, Pyramid};
+use reference::{
+    Atlas, Geography, MastSites, Pyramid, RadioCell, SensitivePlace, serving_masts,
+    shut_whole_districts,
+};
 
 use crate::chance::{self, Purpose, stream, whole};
 use crate::error::SimulateError;
@@ -67,7 +70,7 @@ pub(crate) struct Land {
 }
 
 /// How far a sensitive place reaches, metres.
-pub(crate) const SENSITIVE_RADIUS_M: f64 = 300.0;
+pub(crate) const SENSITIVE_RADIUS_M: f64 = 100.0;
 
 impl Land {
     /// Metres between two homes.
@@ -188,7 +191,7 @@ impl Land {
             near.and_then(|it| it.get(rank).copied()).unwrap_or(home)
         };
         let (centre, stadium) = (neighbour(largest, 1), neighbour(largest, 3));
-        let (sensitive, shut) = sensitive(world, &cells);
+        let (sensitive, shut) = sensitive(world, &cells, &atlas);
         let counted = cells.iter().zip(&shut).map(|(it, shut)| (!shut).then_some(it.district));
         let counted = counted.collect();
         let retired = (0..).zip(&cells).find(|it| it.1.retired).map(|it| it.0);
@@ -316,31 +319,33 @@ fn near(points: &[(f64, f64)]) -> Vec<Vec<u32>> {
 /// 40 homes: where people work and go.
 const NEAR: usize = 40;
 
-/// Sensitive places, each at the position of a cell, and which cells see one.
-fn sensitive(world: &World, cells: &[Cell]) -> (Vec<(f64, f64)>, Vec<bool>) {
+/// Sensitive places, each at the position of a cell, and which cells are shut for them.
+fn sensitive(world: &World, cells: &[Cell], atlas: &Atlas) -> (Vec<(f64, f64)>, Vec<bool>) {
     let chosen = (0_u64..).zip(cells).filter(|(at, _)| {
         let mut rng = stream(world.seed, Purpose::Cell, *at, 1);
         rng.f64() < world.rates.sensitive_place
     });
     let places: Vec<(f64, f64)> = chosen.map(|(_, it)| round(it.lat, it.lon)).collect();
-    let sees = |cell: &Cell| {
-        let here = round(cell.lat, cell.lon);
-        places.iter().any(|there| {
-            (there.0 - here.0).abs() < 0.01 && distance_m(*there, here) <= SENSITIVE_RADIUS_M
-        })
+    let (mut sites, geography) = (MastSites::default(), Geography::built_in());
+    let as_loaded = |cell: &Cell| {
+        let mut own = RadioCell::default();
+        ((own.lat, own.lon), own.district, own.days) =
+            (round(cell.lat, cell.lon), cell.district, u32::MAX);
+        own.mast = (!cell.retired).then(|| sites.add(own.lat, own.lon));
+        own
     };
-    let mut shut: Vec<bool> = cells.iter().map(sees).collect();
-    // An area most of whose cells see a sensitive place is left out whole.
-    let mut districts = BTreeMap::<u16, (u32, u32)>::new();
-    for (cell, shut) in cells.iter().zip(&shut) {
-        let counts = districts.entry(cell.district).or_default();
-        counts.0 += u32::from(*shut);
-        counts.1 += 1;
-    }
-    for (cell, shut) in cells.iter().zip(&mut shut) {
-        *shut |= districts.get(&cell.district).is_some_and(|it| 2 * it.0 > it.1);
-    }
-    (places, shut)
+    let cells: Vec<RadioCell> = cells.iter().map(as_loaded).collect();
+    let listed: Vec<_> =
+        places.iter().map(|it| SensitivePlace::new(*it, SENSITIVE_RADIUS_M)).collect();
+    let mut shut = serving_masts(
+        &listed,
+        &cells,
+        &sites.network(geography, atlas),
+        &BTreeMap::new(),
+        geography,
+    );
+    shut_whole_districts(&cells, &mut shut);
+    (places, cells.iter().map(|it| it.mast.is_some_and(|mast| shut.contains(&mast))).collect())
 }
 
 /// A place as files write it: to a millionth of a degree.

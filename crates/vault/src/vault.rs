@@ -24,6 +24,8 @@ use pages::report::Grounds;
 
 pub mod batch;
 pub mod cipher;
+#[doc(hidden)]
+pub mod closures;
 pub mod compact;
 mod copy;
 mod doubts;
@@ -44,11 +46,15 @@ pub mod population;
 pub mod ranges;
 pub mod scratch;
 pub mod sectors;
+#[doc(hidden)]
+pub mod sensitive;
 pub mod shelf;
 pub mod stay;
 pub mod storage;
 pub mod table;
 mod today;
+#[doc(hidden)]
+pub mod topology;
 pub mod visit;
 mod whole;
 pub mod zones;
@@ -317,7 +323,7 @@ impl Vault {
     pub fn grounds(&self, period: Period) -> Grounds {
         let record = self.record(period);
         let by_consent = record.loaded.iter().any(|it| it.basis.is_consent());
-        Grounds { by_consent, keeps_out: !record.sensitive.is_empty() }
+        Grounds { by_consent, keeps_out: self.manifest.sensitive.is_some() }
     }
 
     /// The attributes of people that the files of a period have; `None` where an earlier version loaded one without

@@ -69,7 +69,7 @@ pub fn overview(title: &str, publications: &[Publication], account: Account<'_>)
         .collect();
     let shapes = (!shown.is_empty()).then(|| shapes(geography, &shown));
     let outages = publications.iter().any(|it| it.sheet.has_outages()).then(|| {
-        "Masts were out of service. The charts of a place mark the figures that this touches with †, and data.csv has \
+        "Masts were out of service, or are shut near sensitive places. The charts of a place mark the figures that this touches with †, and data.csv has \
          the share of time that was lost in the column outage."
             .to_owned()
     });

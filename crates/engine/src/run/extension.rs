@@ -17,6 +17,8 @@ use super::top_up;
 use crate::publish;
 use error::Result;
 use planning::plan::{Family, Marginal, PrivatePlan};
+use vault::Vault;
+use vault::instance::Instance;
 
 /// What remains to be done for a question.
 #[derive(Clone, Debug)]
@@ -35,6 +37,7 @@ pub(super) fn due(
     (plan, records): (&PrivatePlan, &str),
     answers: &[(Arc<Manifest>, Folder)],
     index: &PublishedIndex<'_>,
+    instance: &Instance,
 ) -> Result<Due> {
     let read = |(path, digest): &Folder| publish::read(index.disk, path, digest);
     if let Some(own) = index.newest(plan)? {
@@ -61,9 +64,23 @@ pub(super) fn due(
         None => top_up::plan(plan, same.filter(|it| is_current(&it.0)), index)?,
     };
     let Some(further) = further else { return Ok(Due::Plan(plan.clone().into())) };
+    if masts_have_changed(plan, instance)? {
+        return Ok(Due::Plan(plan.clone().into()));
+    }
     // One whose count stopped stays unanswered.
     let stopped = index.answer(&PlanHash(further.hash()?))?;
     Ok(stopped.map_or_else(|| Due::Plan(further.into()), |it| Due::Nothing(it.into())))
+}
+
+/// Whether an earlier answer may have counted people at a sensitive place that was listed since, or the reverse.
+fn masts_have_changed(plan: &PrivatePlan, instance: &Instance) -> Result<bool> {
+    if !plan.passes().iter().any(|it| it.view.is_of_stays() || it.view.is_of_presence()) {
+        return Ok(false);
+    }
+    let vault = Vault::open(instance)?;
+    let (masts, sealed) =
+        (vault.month_masts(plan.period)?, vault.record(plan.period).presence.days);
+    Ok(sealed.keys().filter_map(|it| it.parse().ok()).any(|day| masts.has_changed_since(day)))
 }
 
 /// Whether an answer counted the groups of `plan`.

@@ -1,4 +1,4 @@
-//! Marks the cells of a release or an answer that outages touch.
+//! Marks the cells of a release or an answer that outages touch, or masts that are shut for sensitive places.
 //!
 //! A cell's mark is the lost share of the hours of the masts that serve its place, each weighted by its share there. It
 //! is taken over the loaded hours that have the cell's labels; of a pair of places, it is the larger. Reads the
@@ -14,12 +14,17 @@ use publication::{ALL, ANY, OTHER, Outages, Partition, Sheet, View, Word};
 use reference::{Atlas, MastSites};
 
 use error::Result;
+use measurement::count::withheld_districts;
 use planning::plan::PrivatePlan;
+use vault::closures::MonthMasts;
 use vault::outages::Outage;
-use vault::{Snapshot, Vault, masts};
+use vault::{Snapshot, Vault};
 
 /// A quarter of an hour in milliseconds: no time zone has a finer offset.
 const QUARTER_MS: i64 = 900_000;
+
+/// A twentieth: a figure of no particular place is near no shut mast, and is marked only if it loses this much.
+const SHUT_SHARE_MARKED: f64 = 0.05;
 
 /// A local day and hour.
 type Hour = (Date, u8);
@@ -31,6 +36,8 @@ struct Service {
     masts: f64,
     /// How many of them were out of service, in the mean of each hour.
     lost: BTreeMap<Hour, f64>,
+    /// How many of them are not counted on each day, because of a sensitive place.
+    shut: BTreeMap<Date, f64>,
 }
 
 /// The outages of a month, for one view.
@@ -42,7 +49,7 @@ pub(super) struct Lost<'own> {
 }
 
 impl<'own> Lost<'own> {
-    /// The outages that touch a plan; `None` if there is none, or its rows have no radio cell.
+    /// The outages and closures that touch a plan; `None` if there is none, or its rows have no radio cell.
     pub fn of(vault: &Vault, snapshot: &'own Snapshot, plan: &PrivatePlan) -> Result<Option<Self>> {
         let is_located = !matches!(plan.view, View::Subscriber | View::Visit);
         let Some(path) = snapshot.stays.masts.as_ref().filter(|_| is_located) else {
@@ -51,10 +58,14 @@ impl<'own> Lost<'own> {
         let (zone, mut outages) = (&snapshot.stays.zone, vault.outages()?);
         let (from, to) = snapshot.period.bounds_ms(zone)?;
         outages.retain(|it| it.start < to && it.end.is_none_or(|end| end > from));
-        if outages.is_empty() {
+        let masts = MonthMasts::read(Some(path))?;
+        if outages.is_empty() && masts.closures.is_empty() {
             return Ok(None);
         }
-        let (network, atlas) = (masts::read(path)?, Atlas::new(&snapshot.geography));
+        let (network, atlas) = (&masts.open, Atlas::new(&snapshot.geography));
+        let days: Vec<Date> = snapshot.days(plan.view).into_iter().collect();
+        let left_out = masts.districts_left_out();
+        let withheld = withheld_districts(plan, snapshot, &masts);
         let (mut sites, mut sectors) = (MastSites::default(), BTreeMap::<usize, Service>::new());
         for mast in network.masts() {
             sites.add(mast.lat, mast.lon);
@@ -82,12 +93,24 @@ impl<'own> Lost<'own> {
             } else {
                 atlas.position(mast.lat, mast.lon).map(|it| (it, 1.0)).into_iter().collect()
             };
-            let own = Service { masts: 1.0, lost: by_mast.remove(&number).unwrap_or_default() };
+            let (lost, closure) =
+                (by_mast.remove(&number).unwrap_or_default(), masts.closures.get(&number));
             for (sector, share) in shares {
+                let district = snapshot.geography.sectors.get(sector).map(|it| it.district);
+                let is_shut = |day: &Date| {
+                    closure.is_some_and(|it| it.is_shut || it.days_dropped.contains(*day))
+                        || district.is_some_and(|it| {
+                            left_out.contains(&it)
+                                || withheld.get(day).is_some_and(|all| all.contains(&it))
+                        })
+                };
+                let shut = days.iter().copied().filter(is_shut).map(|day| (day, 1.0)).collect();
+                let mut own = Service { masts: 1.0, lost: lost.clone(), shut };
+                own.lost.retain(|(day, _), _| !is_shut(day));
                 sectors.entry(sector).or_default().add(&own, share);
             }
         }
-        Ok(Some(Self { snapshot, days: snapshot.days(plan.view).into_iter().collect(), sectors }))
+        Ok(Some(Self { snapshot, days, sectors }))
     }
 
     /// The marks of a sheet of `plan`.
@@ -116,7 +139,8 @@ impl<'own> Lost<'own> {
             let others = confined.iter().enumerate().filter(|it| is_own(it.1.0));
             let all = named.chain(others.map(|(at, it)| ((at, None), &it.1)));
             let mut share = 0.0_f64;
-            for (place, service) in all.filter(|it| !it.1.lost.is_empty()) {
+            for (place, service) in all.filter(|(_, it)| !it.lost.is_empty() || !it.shut.is_empty())
+            {
                 let time: Vec<_> =
                     times.iter().filter_map(|(at, key)| Some((*key, label(*at)?))).collect();
                 let hours = hours.entry(time.clone()).or_insert_with(|| self.hours(plan, &time));
@@ -139,7 +163,9 @@ impl<'own> Lost<'own> {
             ));
         }
         if all.is_empty() {
-            all.push((None, Service::of(self.sectors.values())));
+            let mut whole = Service::of(self.sectors.values());
+            whole.shut.retain(|_, shut| *shut >= SHUT_SHARE_MARKED * whole.masts);
+            all.push((None, whole));
         }
         all
     }
@@ -213,6 +239,9 @@ impl Service {
 
     fn add(&mut self, other: &Self, share: f64) {
         self.masts += share * other.masts;
+        for (day, shut) in &other.shut {
+            *self.shut.entry(*day).or_default() += share * shut;
+        }
         for (hour, lost) in &other.lost {
             *self.lost.entry(*hour).or_default() += share * lost;
         }
@@ -220,7 +249,8 @@ impl Service {
 
     /// The share of some hours that was lost.
     fn share(&self, hours: &[Hour]) -> f64 {
-        let lost: f64 = hours.iter().filter_map(|it| self.lost.get(it)).sum();
+        let shut = hours.iter().filter_map(|(day, _)| self.shut.get(day));
+        let lost: f64 = hours.iter().filter_map(|it| self.lost.get(it)).chain(shut).sum();
         if lost > 0.0 { lost / hours.iter().map(|_| self.masts).sum::<f64>() } else { 0.0 }
     }
 }

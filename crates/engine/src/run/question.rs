@@ -71,7 +71,7 @@ impl Run<'_> {
         } else {
             // Under the writer's lock, so that two questions at once do not both measure the same sum.
             let answers = self.answers_in(&index, plan)?;
-            match extension::due((plan, &snapshot.homes), &answers, &index)? {
+            match extension::due((plan, &snapshot.homes), &answers, &index, self.instance)? {
                 Due::Plan(plan) => *plan,
                 Due::Nothing(publication) => {
                     return Ok(Outcome::stored(*publication));
@@ -123,7 +123,7 @@ impl Run<'_> {
     pub fn due(&self, plan: &PrivatePlan, records: &str) -> Result<Due> {
         let (history, folder) = (self.history()?, self.instance.answers_dir());
         let index = PublishedIndex { disk: &Machine, releases: &folder, history: &history };
-        extension::due((plan, records), &self.answers_in(&index, plan)?, &index)
+        extension::due((plan, records), &self.answers_in(&index, plan)?, &index, self.instance)
     }
 
     /// Refuses questions of a period that would together cost anybody more than its reserve or the partner has left.

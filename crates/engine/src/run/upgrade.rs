@@ -1,7 +1,7 @@
 //! Moves a data folder forward to this program's format, in place.
 //!
 //! Each step replaces whole files atomically, may be repeated, and leaves a folder that the earlier program still reads
-//! (except for encrypted tables, which it refuses as damaged). The new number is written last. So a crash leaves the old format, and the next attempt starts again.
+//! (except for encrypted tables and the joined sensitive places, which it refuses as damaged). The new number is written last. So a crash leaves the old format, and the next attempt starts again.
 //! No step changes a charge, a released number, a stored answer or a policy: the ledger holds their digests.
 
 use std::fs;
@@ -38,7 +38,7 @@ struct Step {
 }
 
 /// The steps of all formats, in order. The caller holds the vault's lock.
-const STEPS: [Step; 6] = [
+const STEPS: [Step; 7] = [
     Step {
         to: 4,
         what: "write the ledger's anchor and checkpoint again, with the sums that a restore needs",
@@ -69,6 +69,12 @@ const STEPS: [Step; 6] = [
         run: |instance| encrypt_months(instance, &[Kept::People, Kept::Rows]),
     },
     Step { to: 6, what: "encrypt the list of objectors", run: encrypt_objectors },
+    Step {
+        to: 7,
+        what: "join the months' lists of sensitive places, and shut every mast that serves one; `quorate sensitive list` \
+               shows the result",
+        run: vault::sensitive::join_monthly_lists,
+    },
 ];
 
 /// What [`run`] would do; checks that this program reads the folder's ledger and manifest.

@@ -1,11 +1,10 @@
 //! Coverage maps: shares, rasters or polygons become the sectors that each cell serves, and these replace its tile.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use geo::Geometry;
-use reference::{Footprint, Footprints, Network};
-use serde::{Deserialize, Serialize};
+use reference::{Footprint, Footprints};
 use wkt::TryFromWkt;
 
 use super::Load;
@@ -15,31 +14,23 @@ use crate::reason::Reason;
 use crate::rows::{Chunk, text_of, value_of, without_nought};
 use crate::source::SourceFile;
 use engine::vault::facts;
+use engine::vault::topology::{StoredCoverage, read_maps};
 use error::Result;
 
-/// The footprint of each cell that has a map.
-pub(super) type Maps = BTreeMap<String, Footprint>;
-
-/// A part of a footprint as it is stored.
-#[derive(Serialize, Deserialize)]
-struct Kept {
-    cell: String,
-    sector: usize,
-    weight: f64,
-}
-
 impl Load<'_> {
-    /// Takes new maps, each of which replaces the earlier one of its cell; returns all maps, if there are new ones.
+    /// Takes new maps, each of which replaces the earlier one of its cell; returns whether there are any.
     pub(super) fn coverage_maps<'file>(
         &mut self,
         files: impl Iterator<Item = &'file SourceFile>,
         cells: &Cells,
-    ) -> Result<Option<Maps>> {
+    ) -> Result<bool> {
         let files: Vec<&SourceFile> = files.collect();
         if files.is_empty() {
-            return Ok(None);
+            return Ok(false);
         }
-        let (mut all, geography) = (self.stored_maps()?, Arc::clone(&self.geography));
+        let stored =
+            self.manifest.reference.coverage.as_ref().map(|it| self.vault.whole(it)).transpose()?;
+        let (mut all, geography) = (read_maps(stored.as_deref())?, Arc::clone(&self.geography));
         let (mut places, mut seen) = (Footprints::new(&geography), BTreeSet::new());
         for file in files {
             let tally = self.read("coverage", file, |_, chunk, tally| {
@@ -69,29 +60,15 @@ impl Load<'_> {
         );
         self.book.note((lacking > 0).then_some(note).into_iter().collect());
         let kept = all.iter().flat_map(|(cell, own)| {
-            own.iter().map(|(&sector, &weight)| Kept { cell: cell.clone(), sector, weight })
+            own.iter().map(|(&sector, &weight)| StoredCoverage {
+                cell: cell.clone(),
+                sector,
+                weight,
+            })
         });
         self.manifest.reference.coverage = Some(facts::write(self.batch, "coverage", kept)?);
-        Ok(Some(all))
+        Ok(true)
     }
-
-    /// The maps of earlier batches.
-    pub(super) fn stored_maps(&self) -> Result<Maps> {
-        let (mut all, stored) = (Maps::new(), self.vault.manifest().reference.coverage.as_ref());
-        for it in stored.map_or(Ok(Vec::<Kept>::new()), |it| facts::read(&self.vault.whole(it)?))? {
-            all.entry(it.cell).or_default().insert(it.sector, it.weight);
-        }
-        Ok(all)
-    }
-}
-
-/// A network of tiles with the maps of its cells in their place.
-pub(super) fn mapped(tiles: Network, cells: &Cells, maps: &Maps) -> Network {
-    if maps.is_empty() {
-        return tiles;
-    }
-    let masts = cells.by_mast();
-    tiles.mapped(|mast| masts.get(&mast).into_iter().flatten().map(|it| maps.get(*it)).collect())
 }
 
 /// The cell of a row, and what the row adds to its footprint.

@@ -65,6 +65,7 @@ impl Load<'_> {
             masts.map(|it| StayGround::new(it, days, &self.instance.zone())).transpose()?;
         let of = Of::Events(Box::new(Places::new(
             intake.cells.deployments(),
+            &intake.shut,
             intake.guests.clone(),
             ground,
         )));

@@ -5,7 +5,7 @@
 //! Among small sectors, a clinic may lie in an empty one beside full ones; there each share is taken of the area too.
 
 use error::{Code, Error, Result};
-use reference::{Atoms, Fit, Geography, OwnZone, Point, Resolution, Shape};
+use reference::{Atoms, Fit, Geography, OwnZone, Point, Resolution, SensitivePlace, Shape};
 
 /// A half: the most of a zone's mass that may lie on all sensitive places together.
 const ALL_MAX: f64 = 0.5;
@@ -16,15 +16,12 @@ const ONE_MAX: f64 = 0.1;
 /// 500 m: how far beyond a zone a place may be, for its mast to count as the place's.
 const BESIDE_M: f64 = 500.0;
 
-/// A latitude, a longitude and a radius in metres.
-type Place = (f64, f64, f64);
-
 /// Checks a zone against places by its residents.
 pub(super) fn check(
     zone: &OwnZone,
     drawn: (&Shape, &Fit<usize>),
     (geography, atoms): (&Geography, &Atoms<usize>),
-    places: &[Place],
+    places: &[SensitivePlace],
 ) -> Result<()> {
     check_by(zone, drawn, (geography, &|sector| atoms.residents(&[sector]).max(1.0)), places)
 }
@@ -35,7 +32,7 @@ pub(super) fn check_small(
     zone: &OwnZone,
     (shape, fit): (&Shape, &Fit<usize>),
     (geography, resolution): (&Geography, Option<&Resolution>),
-    places: &[Place],
+    places: &[SensitivePlace],
 ) -> Result<()> {
     let areas = fit.areas();
     check_by(
@@ -45,7 +42,7 @@ pub(super) fn check_small(
         places,
     )?;
     let Some(resolution) = resolution else { return Ok(()) };
-    for &(lat, lon, radius) in places {
+    for &SensitivePlace { latitude: lat, longitude: lon, radius_m: radius, .. } in places {
         let centre = Point::new(lat, lon);
         let own = resolution.share_from([centre]);
         if own > ALL_MAX
@@ -73,7 +70,7 @@ fn check_by(
     zone: &OwnZone,
     (shape, fit): (&Shape, &Fit<usize>),
     (geography, mass): (&Geography, &dyn Fn(usize) -> f64),
-    places: &[Place],
+    places: &[SensitivePlace],
 ) -> Result<()> {
     let (areas, sectors) = (fit.areas(), zone.members().collect::<Vec<_>>());
     let drawn = fit.samples.iter().filter_map(|it| {
@@ -89,7 +86,7 @@ fn check_by(
     let counted: Vec<(Point, f64)> = counted.collect();
     let Some(&(middle, _)) = counted.first() else { return Ok(()) };
     let reach = drawn.iter().chain(&counted).map(|it| it.0.distance_m(middle)).fold(0.0, f64::max);
-    let near = places.iter().map(|it| (Point::new(it.0, it.1), it.2, (it.0, it.1)));
+    let near = places.iter().map(|it| (it.centre(), it.radius_m, (it.latitude, it.longitude)));
     let near: Vec<_> = near.filter(|it| it.0.distance_m(middle) <= reach + it.1).collect();
     for &(centre, radius, (lat, lon)) in &near {
         let own = share(&drawn, |it| it.distance_m(centre) <= radius);

@@ -89,7 +89,8 @@ impl DayTable for PresenceTable {
 #[derive(Serialize, Deserialize)]
 pub struct Places {
     /// By the number of the deployment; apart from the rest of it, so that they fit the cache.
-    districts: Vec<u16>,
+    /// None at a shut mast: rows that waited for their day may have been read while it was open.
+    districts: Vec<Option<u16>>,
     points: Vec<Point>,
     /// Visitors from abroad have stays, but no presence.
     guests: RoaringBitmap,
@@ -101,10 +102,15 @@ impl Places {
     #[must_use]
     pub fn new(
         deployments: &[Deployment],
+        shut: &[bool],
         guests: RoaringBitmap,
         stays: Option<StayGround>,
     ) -> Self {
-        let districts = deployments.iter().map(|it| it.district).collect();
+        let districts = deployments
+            .iter()
+            .zip(shut)
+            .map(|(it, is_shut)| (!is_shut).then_some(it.district))
+            .collect();
         Self {
             districts,
             points: deployments.iter().map(Deployment::point).collect(),
@@ -135,7 +141,7 @@ impl Places {
                 }
                 let at = |(second, deployment): (u32, u32), used| {
                     let district =
-                        *self.districts.get(usize::try_from(deployment & !COARSE).ok()?)?;
+                        (*self.districts.get(usize::try_from(deployment & !COARSE).ok()?)?)?;
                     Some(Presence { person, district, hour: calendar.hour(out.day, second), used })
                 };
                 hours.extend(events.iter().filter_map(|it| at(*it, [0; 3])));

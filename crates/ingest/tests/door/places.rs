@@ -3,6 +3,10 @@
 use std::collections::BTreeMap;
 
 use super::fixture::{CELLS, CUSTOMERS, EVENTS, World, adult, cell, district, event};
+use engine::SystemClock;
+use engine::vault::Vault;
+use ingest::{IngestOptions, ingest, sensitive};
+use jiff::civil::date;
 use reference::Geography;
 
 /// Two sectors over 50 km apart.
@@ -151,7 +155,73 @@ fn a_clinic_is_one_in_the_next_month_too_and_one_that_lost_its_sign_is_refused()
     let report = world.ingest_as("2026-11", None).unwrap();
     assert_eq!(report.rows["events"].dropped["sensitive_place"], 1);
     assert!(
-        report.warnings.iter().any(|it| it.contains("the list of 2026-10 remains in force")),
+        report.warnings.iter().any(|it| it.contains("shut 1 of 2 masts in 2026-11, 50.0 %")),
         "{report:?}"
     );
+}
+
+/// Loads a day on which one person is at the far cell at these instants.
+fn load_far(world: &World, day: &str, instants: &[&str]) {
+    let rows: Vec<_> = instants.iter().map(|it| event("test-000001", it, "far")).collect();
+    world.write(&format!("events/{day}.csv"), EVENTS, &rows);
+    world.ingest_as(&day[..7], None).unwrap();
+}
+
+fn far_centre() -> (f64, f64) {
+    let far = &Geography::built_in().sectors[FAR];
+    (far.lat + 0.004, far.lon)
+}
+
+#[test]
+fn a_later_sensitive_place_withholds_the_days_that_hold_its_rows_until_they_are_replaced() {
+    for stays in [0, 40] {
+        let mut world = world();
+        world.instance.config.retention.stays = stays;
+        let withheld = || {
+            let masts = Vault::open(&world.instance)
+                .unwrap()
+                .month_masts("2026-10".parse().unwrap())
+                .unwrap();
+            [2, 3].map(|day| masts.withheld_districts(date(2026, 10, day)).contains(&district(FAR)))
+        };
+        // The second event waits for its day, and was read before the place was listed.
+        load_far(&world, "2026-10-02", &["2026-10-02T12:00:00Z", "2026-10-02T23:10:00Z"]);
+        let told = sensitive::add(&world.instance, far_centre(), None).unwrap().concat();
+        assert!(told.contains("withheld on 2026-10-02"), "{told}");
+        load_far(&world, "2026-10-03", &["2026-10-03T12:00:00Z"]);
+        assert_eq!((withheld(), world.presence().len()), ([true, false], 1));
+
+        sensitive::remove(&world.instance, far_centre()).unwrap();
+        assert_eq!(withheld(), [false; 2]);
+        assert_eq!(sensitive::remove(&world.instance, far_centre()).unwrap_err().code(), "I91");
+        sensitive::add(&world.instance, far_centre(), None).unwrap();
+        assert_eq!(withheld(), [true, false]);
+
+        let options = IngestOptions {
+            replace: "2026-10-02..2026-10-02".parse().ok(),
+            ..IngestOptions::default()
+        };
+        ingest(
+            &world.instance,
+            std::slice::from_ref(&world.raw),
+            &options,
+            &SystemClock,
+            &mut |_| (),
+        )
+        .unwrap();
+        assert_eq!((withheld(), world.presence().len()), ([false; 2], 0));
+    }
+}
+
+#[test]
+fn a_new_mast_nearer_to_a_sensitive_place_does_not_open_the_rows_of_the_old_one() {
+    let world = world();
+    load_far(&world, "2026-10-02", &["2026-10-02T12:00:00Z"]);
+    let (lat, lon) = far_centre();
+    sensitive::add(&world.instance, (lat, lon), Some(20.0)).unwrap();
+    world.write("cells.csv", CELLS, &[format!("new,{lat},{lon},4G,,")]);
+    world.ingest().unwrap();
+    let masts =
+        Vault::open(&world.instance).unwrap().month_masts("2026-10".parse().unwrap()).unwrap();
+    assert_eq!(masts.shut().count(), 2);
 }

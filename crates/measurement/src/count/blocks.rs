@@ -13,6 +13,7 @@ use super::person::Person;
 use super::row_map::ROW_BITS;
 use super::scan::VaultFile;
 use super::sorted_rows::{RowCursor, RowKind, people_of};
+use super::withheld::{WithheldPlaces, WithheldTables};
 use vault::Snapshot;
 use vault::stay::StayRow;
 
@@ -31,7 +32,16 @@ pub struct Sources {
     /// The table of each day of stays, if any is read.
     days: Vec<usize>,
     /// The tables of each list of packed rows, and how they are read.
-    lists: Vec<Vec<(usize, RowKind)>>,
+    lists: Vec<Vec<TableReading>>,
+}
+
+/// How one list reads one table.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+struct TableReading {
+    /// The position of the table among the paths.
+    table: usize,
+    kind: RowKind,
+    withheld: WithheldPlaces,
 }
 
 /// The position of `item` in `all`, to which it is added if it is new.
@@ -140,16 +150,24 @@ pub struct Files {
 
 impl Sources {
     /// Adds the tables of one view; returns the position of the list of those that are no stays.
-    pub fn add(&mut self, inputs: &[Input<'_>]) -> usize {
-        let tables = inputs.iter().map(|it| (shared(&mut self.paths, it.path.to_owned()), it.kind));
-        let (days, list): (Vec<_>, Vec<_>) = tables.partition(|it| it.1 == RowKind::Stay);
+    pub fn add(&mut self, inputs: &[Input<'_>], withheld: &WithheldTables) -> usize {
+        let tables = inputs.iter().map(|it| TableReading {
+            table: shared(&mut self.paths, it.path.to_owned()),
+            kind: it.kind,
+            withheld: withheld.get(it.path).cloned().unwrap_or_default(),
+        });
+        let (days, list): (Vec<_>, Vec<_>) = tables.partition(|it| it.kind == RowKind::Stay);
         if !days.is_empty() {
-            self.days = days.into_iter().map(|it| it.0).collect();
+            self.days = days.into_iter().map(|it| it.table).collect();
         }
         // Rows with further columns serve a plan that needs fewer.
-        let widened = |known: &[(usize, RowKind)]| -> Option<Vec<_>> {
+        let widened = |known: &[TableReading]| -> Option<Vec<_>> {
             let each = known.iter().zip(&list).map(|(known, own)| {
-                Some((own.0, own.1.widened(known.1).filter(|_| own.0 == known.0)?))
+                let has_same_rows = own.table == known.table && own.withheld == known.withheld;
+                Some(TableReading {
+                    kind: own.kind.widened(known.kind).filter(|_| has_same_rows)?,
+                    ..own.clone()
+                })
             });
             each.collect::<Option<_>>().filter(|_| known.len() == list.len())
         };
@@ -183,7 +201,7 @@ impl Sources {
         let mut tables = Vec::new();
         for (table, file) in files.tables.iter().enumerate() {
             let (day, lists) = (self.days.iter().position(|it| *it == table), self.lists_of(table));
-            let kinds = lists.iter().map(|it| it.1).chain(day.map(|_| RowKind::Stay));
+            let kinds = lists.iter().map(|(_, it)| it.kind).chain(day.map(|_| RowKind::Stay));
             let mut columns: Vec<&str> = kinds.flat_map(RowKind::columns).collect();
             columns.sort_unstable();
             columns.dedup();
@@ -205,8 +223,8 @@ impl Sources {
                     if let Some(day) = *day {
                         block.days[day].extend(StayRow::rows(batch, rows.clone(), Path::new(""))?);
                     }
-                    lists.iter().try_for_each(|(list, kind)| {
-                        kind.pack((batch, rows.clone()), own.start, &mut packed[*list])
+                    lists.iter().try_for_each(|(list, TableReading { kind, withheld, .. })| {
+                        withheld.pack(*kind, batch, rows.clone(), own.start, &mut packed[*list])
                     })
                 })?;
             }
@@ -221,8 +239,10 @@ impl Sources {
     }
 
     /// The lists that a table is in, and how each reads it.
-    fn lists_of(&self, table: usize) -> Vec<(usize, RowKind)> {
+    fn lists_of(&self, table: usize) -> Vec<(usize, &TableReading)> {
         let lists = self.lists.iter().enumerate();
-        lists.filter_map(|(at, list)| Some((at, list.iter().find(|it| it.0 == table)?.1))).collect()
+        lists
+            .filter_map(|(at, list)| Some((at, list.iter().find(|it| it.table == table)?)))
+            .collect()
     }
 }

@@ -23,7 +23,8 @@ pub fn homes_for_next_month(
         return Ok(());
     }
     let mut sources = Sources::default();
-    let earlier = sources.add(&inputs::of_stays(snapshot, true));
+    let earlier = sources
+        .add(&inputs::of_stays(snapshot, true), &super::withheld::of_earlier_homes(snapshot)?);
     let mut month = Month::new(Arc::new(Ground::of(snapshot)?));
     sources.read(&sources.open(snapshot)?, &(0..snapshot.persons), |block| {
         block.each_month(|(at, ordinal), person, days| {

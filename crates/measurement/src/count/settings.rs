@@ -133,7 +133,7 @@ impl Settings {
         let (mut spec, mut derived) = (TallySpec::of(plan)?, None);
         let mut inputs = inputs::of(plan, snapshot)?;
         inputs.retain(|it| !self.is_recalled || it.kind != RowKind::Stay);
-        let stored = self.sources.add(&inputs);
+        let stored = self.sources.add(&inputs, &super::withheld::of_plan(plan, snapshot)?);
         if view.is_of_stays() && self.ground.is_none() {
             self.ground = Some(Arc::new(Ground::of(snapshot)?));
         }

@@ -9,7 +9,7 @@ const weekdayOf = date => (new Date(date).getUTCDay() + 6) % 7;
 const middleOf = part => { const [from, to] = part.split("-").map(Number); return clock((from + Math.floor((to - from + 24) % 24 / 2)) % 24); };
 const dayparts = explorer.figures?.flatMap(it => it.keys).find(it => it.name === "daypart")?.labels ?? ["00-06", "06-10", "10-16", "16-20", "20-24"];
 const titles = {
-  outage_share: "Masts’ time lost to outages",
+  outage_share: "Masts’ time lost to outages or sensitive places",
   segment: "Who is there", zone_segment: "Who is there", zone_arrivals: "Who arrives", dwell: "How long they stay", visit_frequency: "How often they come", home_distance: "How far they live",
   area: "Where they live", lad: "Where they live", district: "Where they live", also_in: "Where else they stay", also_in_lad: "Where else they stay",
   unique_visitors: "People who stayed, residents too", visits: "Stays", visits_per_person: "Stays per person", median_dwell: "Median stay, minutes", returning_share: "Came on several days", visitor_to_resident_ratio: "Others per resident", move: "People who moved house", outflow: "Trips that begin here", inflow: "Trips that end here",
@@ -96,7 +96,7 @@ function drawCards() {
 function withOutages(card, lost) {
   if (!lost) return card;
   const most = lost.cells.reduce((most, [, it]) => Math.max(most, it[0]), 0);
-  card.append(h("p", { class: "note" }, `† Outages took up to ${writer("share")(most)} of the masts’ time from figures of this table: they may be too low, or hidden.`));
+  card.append(h("p", { class: "note" }, `† Outages or sensitive places took up to ${writer("share")(most)} of the masts’ time from figures of this table: they may be too low, or hidden.`));
   return card;
 }
 

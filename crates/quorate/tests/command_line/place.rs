@@ -153,6 +153,10 @@ fn migration_counts_who_moved_between_two_half_years_and_charges_all_twelve_mont
     if testkit::has("strace") {
         a_restored_look_back_pays_for_no_second_release(&world);
     }
+    // The homes that they left turn out to be a prison.
+    world.data(&["sensitive", "add", TOWNS[0].1]);
+    world.data(&[&arguments[..], &["--correct", "--reason", "a prison"]].concat());
+    assert!(published(release(&world, ("migration", "2026-06"), "data.csv")).is_empty());
 }
 
 /// A run is killed among its look-back charges, backed up and finished; then the backup is restored, and it runs again.

@@ -30,7 +30,7 @@ const WEIGHTS: u16 = 1_000;
 const STEPS_MAX: u8 = 16;
 
 /// Kilometres east and north of a mast.
-type Offset = [f64; 2];
+pub(super) type Offset = [f64; 2];
 
 /// The positions of masts, gathered from those of cells.
 #[derive(Default)]
@@ -143,7 +143,7 @@ pub(super) fn density(geography: &Geography, atlas: &Atlas, sector: usize) -> f6
 }
 
 /// Degrees of longitude from -180 to 180.
-fn turn(degrees: f64) -> f64 {
+pub(super) fn turn(degrees: f64) -> f64 {
     degrees - 360.0 * (degrees / 360.0).round()
 }
 
@@ -162,7 +162,7 @@ fn tile(neighbours: &[Offset]) -> Vec<Offset> {
 }
 
 /// The part of a convex polygon that is nearer to the origin than to `other` (Sutherland & Hodgman 1974).
-fn nearer(corners: &[Offset], other: Offset) -> Vec<Offset> {
+pub(super) fn nearer(corners: &[Offset], other: Offset) -> Vec<Offset> {
     let beyond =
         |it: Offset| (it[0] - other[0] / 2.0) * other[0] + (it[1] - other[1] / 2.0) * other[1];
     let mut kept = Vec::with_capacity(corners.len() + 1);

@@ -103,29 +103,45 @@ pub fn cells(raw: &Path) -> BTreeMap<String, Cell> {
         .iter()
         .map(|it| (place(it), it["radius_m"].parse::<f64>().unwrap()))
         .collect();
-    let mut all = Vec::new();
-    for row in rows(&raw.join("cells.csv")) {
-        let at = place(&row);
+    // A cell belongs to the first mast within 100 m.
+    let (mut masts, mut all) = (Vec::new(), Vec::new());
+    for row in rows(&raw.join("cells.csv")).iter().filter(|it| it["valid_date_end"].is_empty()) {
+        let at = place(row);
         let sector = &land.sectors[usize::from(atlas.sector(at.0, at.1).unwrap())];
         let district = land.districts[usize::from(sector.district)].code.clone();
-        let sees = sensitive.iter().any(|it| metres(it.0, at) <= it.1);
-        all.push((
-            row["cell_id"].clone(),
-            row["valid_date_end"].is_empty(),
-            sees,
-            Cell { at, district },
-        ));
+        let mast = masts.iter().position(|it| metres(*it, at) <= 100.0).unwrap_or(masts.len());
+        masts.extend((mast == masts.len()).then_some(at));
+        all.push((row["cell_id"].clone(), mast, Cell { at, district }));
     }
-    let mut counts = BTreeMap::<String, (usize, usize)>::new();
-    for (_, _, sees, cell) in &all {
-        let count = counts.entry(cell.district.clone()).or_default();
-        *count = (count.0 + usize::from(*sees), count.1 + 1);
+    // A mast is shut if it has a cell in a place, or is the nearest for a phone on the place's rim.
+    let mut shut = Vec::new();
+    for &((lat, lon), radius) in &sensitive {
+        shut.extend(
+            all.iter()
+                .filter(|(.., cell)| metres((lat, lon), cell.at) <= radius)
+                .map(|(_, mast, _)| *mast),
+        );
+        for step in 0..720 {
+            let (north, east) = (f64::from(step) / 2.0).to_radians().sin_cos();
+            let degrees = radius / 111_200.0;
+            let phone = (lat + degrees * north, lon + degrees * east / lat.to_radians().cos());
+            shut.extend((0..masts.len()).min_by_key(|it| metres(masts[*it], phone).to_bits()));
+        }
     }
-    let open = all.into_iter().filter(|(_, is_deployed, sees, cell)| {
-        let (shut, cells) = counts[&cell.district];
-        *is_deployed && !sees && 2 * shut <= cells
-    });
-    open.map(|(id, _, _, cell)| (id, cell)).collect()
+    let mut shut_minus_open = BTreeMap::<String, i32>::new();
+    for (_, mast, cell) in &all {
+        *shut_minus_open.entry(cell.district.clone()).or_default() +=
+            if shut.contains(mast) { 1 } else { -1 };
+    }
+    shut.extend(
+        all.iter()
+            .filter(|(.., cell)| shut_minus_open[&cell.district] > 0)
+            .map(|(_, mast, _)| *mast),
+    );
+    all.into_iter()
+        .filter(|(_, mast, _)| !shut.contains(mast))
+        .map(|(id, _, cell)| (id, cell))
+        .collect()
 }
 
 /// An event: its instant in whole seconds, its local hour, its cell.

@@ -44,6 +44,9 @@ pub struct Manifest {
     pub contracts: BTreeMap<String, BTreeSet<String>>,
     /// Who objected for good.
     pub objectors: Option<Stored>,
+    /// The places where nobody is counted, in any month.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) sensitive: Option<Stored>,
     /// Public facts that the operator brought.
     #[serde(default)]
     pub reference: Reference,
@@ -280,7 +283,7 @@ pub struct PeriodRecord {
     /// The location error of each place, given these cells.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub places: Option<Stored>,
-    /// Places where nobody is counted; the lists add up.
+    /// The lists of sensitive places that formats up to 6 kept for each month; the upgrade joins them.
     pub sensitive: Vec<Stored>,
     /// Public holidays, ISO dates, as they were known when its last batch came.
     #[serde(default)]
@@ -430,6 +433,7 @@ impl Manifest {
             numbering: None,
             contracts: BTreeMap::new(),
             objectors: None,
+            sensitive: None,
             reference: Reference::default(),
             periods: BTreeMap::new(),
         }
@@ -468,7 +472,11 @@ impl Manifest {
             let lists = lists.chain(&record.sensitive).chain(&record.places).chain(&record.masts);
             lists.chain(tables).chain(&record.excluded).chain(&record.guests).chain(&record.holders)
         });
-        periods.chain(&self.sites).chain(&self.objectors).chain(self.reference.files())
+        periods
+            .chain(&self.sites)
+            .chain(&self.objectors)
+            .chain(&self.sensitive)
+            .chain(self.reference.files())
     }
 
     /// Checks that the geography is the one that the vault was loaded with.

@@ -2,6 +2,7 @@
 //!
 //! A row's number is the mast's. Nothing here is about people.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
 use publication::Period;
@@ -9,48 +10,103 @@ use reference::{Mast, Network, SectorShare};
 use serde::{Deserialize, Serialize};
 
 use super::batch::Batch;
+use super::closures::MonthMasts;
 use super::facts;
 use super::manifest::{Stored, damaged};
-use error::Result;
+use error::{Code, Error, Result};
 
 #[derive(Serialize, Deserialize)]
-struct Kept {
+struct StoredMast {
     latitude: f64,
     longitude: f64,
     /// Numbers of masts, with spaces between them.
     near: String,
     /// `sector:weight`, with spaces between them.
     shares: String,
+    /// The shares without sensitive places, where they are others.
+    #[serde(default)]
+    open_shares: Option<String>,
+    /// Its closure, as JSON.
+    #[serde(default)]
+    closure: Option<String>,
 }
 
-/// Writes a network into a batch.
+/// Writes a network without closures into a batch.
 ///
 /// # Errors
 /// A fault when the file cannot be written.
 pub fn write(batch: &Batch, period: Period, network: &Network) -> Result<Stored> {
-    let kept = network.masts().iter().map(|it| {
-        let near: Vec<String> = it.near.iter().map(u32::to_string).collect();
-        let shares: Vec<String> =
-            it.shares.iter().map(|it| format!("{}:{}", it.sector, it.weight)).collect();
-        Kept { latitude: it.lat, longitude: it.lon, near: near.join(" "), shares: shares.join(" ") }
-    });
-    facts::write_as(batch, |digest| format!("{period}/masts-{digest}.csv"), kept)
+    MonthMasts { open: network.clone(), counted: network.clone(), closures: BTreeMap::new() }
+        .write(batch, period)
 }
 
-/// Reads what [`write()`] wrote.
+/// Reads the network that is counted.
 ///
 /// # Errors
 /// `F10` when the file is damaged.
 pub fn read(path: &Path) -> Result<Network> {
-    let share = |text: &str| {
-        let (sector, weight) = text.split_once(':')?;
-        Some(SectorShare { sector: sector.parse().ok()?, weight: weight.parse().ok()? })
-    };
-    let mast = |it: Kept| {
-        let near = it.near.split_whitespace().map(|it| it.parse().ok()).collect::<Option<_>>()?;
-        let shares = it.shares.split_whitespace().map(share).collect::<Option<_>>()?;
-        Some(Mast { lat: it.latitude, lon: it.longitude, near, shares })
-    };
-    let masts = facts::read(path)?.into_iter().map(mast).collect::<Option<_>>();
-    masts.map(Network::new).ok_or_else(|| damaged(path, "the masts cannot be read"))
+    MonthMasts::read(Some(path)).map(|it| it.counted)
+}
+
+impl MonthMasts {
+    /// Writes them into a batch.
+    ///
+    /// # Errors
+    /// A fault when the file cannot be written.
+    pub fn write(&self, batch: &Batch, period: Period) -> Result<Stored> {
+        let shares = |mast: &Mast| {
+            mast.shares
+                .iter()
+                .map(|it| format!("{}:{}", it.sector, it.weight))
+                .collect::<Vec<_>>()
+                .join(" ")
+        };
+        let mut rows = Vec::new();
+        for (number, (mast, open)) in (0..).zip(self.counted.masts().iter().zip(self.open.masts()))
+        {
+            let closure = self.closures.get(&number).map(serde_json::to_string).transpose();
+            rows.push(StoredMast {
+                latitude: mast.lat,
+                longitude: mast.lon,
+                near: mast.near.iter().map(u32::to_string).collect::<Vec<_>>().join(" "),
+                shares: shares(mast),
+                open_shares: (open.shares != mast.shares).then(|| shares(open)),
+                closure: closure.map_err(|cause| Error::fault_from(Code::F11, cause))?,
+            });
+        }
+        facts::write_as(batch, |digest| format!("{period}/masts-{digest}.csv"), rows.into_iter())
+    }
+
+    /// Reads the masts of a month; there are none without a file.
+    ///
+    /// # Errors
+    /// `F10` when the file is damaged.
+    pub fn read(path: Option<&Path>) -> Result<Self> {
+        let Some(path) = path else { return Ok(Self::default()) };
+        Self::of_rows(&facts::read(path)?).ok_or_else(|| damaged(path, "the masts cannot be read"))
+    }
+
+    fn of_rows(rows: &[StoredMast]) -> Option<Self> {
+        let share = |text: &str| {
+            let (sector, weight) = text.split_once(':')?;
+            Some(SectorShare { sector: sector.parse().ok()?, weight: weight.parse().ok()? })
+        };
+        let shares = |text: &str| text.split_whitespace().map(share).collect::<Option<Vec<_>>>();
+        let (mut open, mut counted, mut closures) = (Vec::new(), Vec::new(), BTreeMap::new());
+        for (number, row) in (0..).zip(rows) {
+            let near =
+                row.near.split_whitespace().map(|it| it.parse().ok()).collect::<Option<_>>()?;
+            let mut mast =
+                Mast { lat: row.latitude, lon: row.longitude, near, shares: shares(&row.shares)? };
+            counted.push(mast.clone());
+            if let Some(text) = &row.open_shares {
+                mast.shares = shares(text)?;
+            }
+            open.push(mast);
+            if let Some(text) = &row.closure {
+                closures.insert(number, serde_json::from_str(text).ok()?);
+            }
+        }
+        Some(Self { open: Network::new(open), counted: Network::new(counted), closures })
+    }
 }

@@ -73,7 +73,8 @@ pub(super) fn row(
 
 /// The home of some months, the latest first.
 fn usual(months: &[Home]) -> Option<Home> {
-    let known = || months.iter().filter(|it| **it != NO_HOME);
+    // A home whose first sector is withheld for a sensitive place is none.
+    let known = || months.iter().filter(|it| it[0] != NO_SECTOR);
     let best =
         known().min_by_key(|own| Reverse(known().filter(|it| are_one_place(*own, *it)).count()));
     best.copied().filter(|_| known().count() >= MONTHS_WITH_HOME_MIN)

@@ -66,7 +66,7 @@ fn dayparts_of_the_policy_are_counted_at_their_middles_and_outages_mark_what_the
     assert!(
         fs::read_to_string(folder.join("report.html"))
             .unwrap()
-            .contains("Masts were out of service.")
+            .contains("Masts were out of service")
     );
     let sql = "SELECT outage FROM released.daily_presence WHERE present_in = 'LS1' AND outage > 0";
     assert!(world.data(&["query", sql]).to_string().contains("0.5"));
@@ -78,7 +78,7 @@ fn dayparts_of_the_policy_are_counted_at_their_middles_and_outages_mark_what_the
         assert!(reply.status.success());
         String::from_utf8([reply.stdout, reply.stderr].concat())
             .unwrap()
-            .contains("outages took up to 100.0 %")
+            .contains("sensitive places took up to 100.0 %")
     };
     assert_eq!(["LS1", "M16"].map(is_told), [true, false]);
     let asked = "SELECT daypart, COUNT(DISTINCT subscriber_id) FROM trip GROUP BY daypart";
@@ -110,4 +110,24 @@ fn shares_and_projected_polygons_replace_the_tiles_of_masts() {
     fs::write(world.path("coverage.geojson"), square).unwrap();
     world.data(&["ingest", "coverage.geojson", "--period", "2026-10"]);
     people(&world, &[("M20", 3_000.0)]);
+}
+
+#[test]
+fn a_later_sensitive_place_is_marked_and_no_new_answer_builds_on_one_that_counted_it() {
+    let world = loaded("", &[SHARES]);
+    let ask = |columns: &str| {
+        let sql = format!("SELECT {columns} FROM stay WHERE district = 'LS1'");
+        world.data(&["query", &sql])["rows"].as_array().unwrap().len()
+    };
+    let people = "COUNT(DISTINCT subscriber_id)";
+    assert_eq!(ask(people), 1);
+    world.data(&["sensitive", "add", "53.8,-1.5478"]);
+    assert!(world.data(&["sensitive", "list"]).to_string().contains("shut 1 of 3 masts"));
+    assert_eq!([ask(people), ask(&format!("{people}, SUM(minutes)"))], [1, 0]);
+    let rows = release(&world, SERIES, "data.csv");
+    let told = |district| {
+        of_day(&rows, district).iter().map(|it| it["outage"].as_str()).collect::<String>()
+    };
+    assert!(told("LS1").starts_with("111") && told("M16").starts_with("000"));
+    assert!(of_day(&rows, "LS1").iter().all(|it| it["people"] == "[c]"));
 }
