@@ -5,6 +5,7 @@
 //! NULL and its status `[c]`. The numbers of `weighted.csv` follow. After `period`, `_all` has `release`, its id, and `superseded`, whether a later release
 //! of the month replaced it.
 
+mod authority;
 mod cache;
 mod levels;
 mod metrics;
@@ -20,7 +21,6 @@ use std::sync::Arc;
 use arrow::array::{ArrayRef, BooleanArray, Float64Array, Int64Array, RecordBatch, StringArray};
 use arrow::compute::cast;
 use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
-use engine::instance::Instance;
 use engine::run::{Notice, OWN_PRODUCT, Partner, Places, Run, lives, notices, own_releases};
 use engine::{product, publish};
 use error::Code;
@@ -28,10 +28,12 @@ use ledger::disk::Machine;
 use ledger::{BOTH, History, State};
 use publication::dimension::{self, Dimension};
 use publication::{
-    ALL, BIAS, Days, Estimate, Manifest, Measure, Metric, Metrics, PLACE_ERROR, Period,
-    Publication, RANGE_ENDS, Row, SHARE_COLUMNS, Sheet, Weighted, Word,
+    BIAS, Days, Estimate, Manifest, Measure, Metric, Metrics, PLACE_ERROR, Period, Publication,
+    RANGE_ENDS, Row, SHARE_COLUMNS, Sheet, Weighted, Word,
 };
+use reference::Geography;
 
+use self::authority::AuthorityLimit;
 use self::cache::Of;
 pub use self::cache::Tables;
 pub use self::outlook::{Outlook, Prospect, outlook};
@@ -69,6 +71,7 @@ pub struct Released {
     places: Option<Places>,
     /// Whether it is for a public authority: coarse tables of releases that two officers approved.
     coarse: bool,
+    geography: Arc<Geography>,
     /// The products that a partner may not read: nothing is forecast or suggested from them.
     closed: BTreeSet<&'static str>,
     /// The corrections and withdrawals since the newest release of each product.
@@ -86,6 +89,7 @@ pub struct Current {
     /// The facts of each release, the oldest month first.
     pub manifests: Vec<Manifest>,
     of: Of,
+    geography: Arc<Geography>,
     /// The rows that a twin has in the place of the release's, as Parquet.
     twin: Option<Arc<[u8]>>,
 }
@@ -116,7 +120,8 @@ impl Current {
             None => manifest.file(&|it| std::fs::read(it), folder, name)?,
         };
         let (_, places, coarse) = &self.of;
-        Table::all(file, (places.as_ref(), *coarse))
+        let limit = coarse.then(|| AuthorityLimit::new(&self.geography, &manifest.coverage));
+        Table::all(file, places.as_ref(), limit)
     }
 
     /// The rows of `released.<product>_metrics` of a month.
@@ -127,7 +132,8 @@ impl Current {
         let Some((folder, manifest)) = self.release(month) else { return Ok(Vec::new()) };
         let mut rows = Metrics::read(&|it| std::fs::read(it), folder, manifest)?.rows;
         let (_, places, coarse) = &self.of;
-        rows.retain(|it| metrics::is_open(it, places.as_ref(), *coarse));
+        let limit = coarse.then(|| AuthorityLimit::new(&self.geography, &manifest.coverage));
+        rows.retain(|it| metrics::is_open(it, places.as_ref(), limit.as_ref()));
         Ok(rows)
     }
 
@@ -187,7 +193,7 @@ impl Released {
     /// officers approved.
     #[must_use]
     pub(super) fn of(
-        instance: &Instance,
+        run: &Run<'_>,
         history: &History,
         partner: &Partner,
         (tables, names): (&Arc<Tables>, &Arc<[Placed]>),
@@ -204,7 +210,7 @@ impl Released {
             if is_open && is_approved && product::named(charged.charge.subject.name()).is_ok() {
                 let charge = charged.charge;
                 let own = Listed {
-                    folder: instance.releases_dir().join(of.release),
+                    folder: run.instance.releases_dir().join(of.release),
                     digest: of.manifest_hash,
                     period: charge.period,
                     snapshot: charge.snapshot,
@@ -219,7 +225,8 @@ impl Released {
             if !coarse
                 && partner.months.is_none_or(|it| month.is_ok_and(|month| it.contains(month)))
             {
-                let (folder, digest) = (instance.answers_dir().join(of.release), of.manifest_hash);
+                let (folder, digest) =
+                    (run.instance.answers_dir().join(of.release), of.manifest_hash);
                 let (period, snapshot) = (charge.period, charge.snapshot);
                 let own =
                     Listed { folder, digest, period, snapshot, superseded: None, is_own: true };
@@ -232,6 +239,7 @@ impl Released {
             published,
             places,
             coarse,
+            geography: Arc::clone(&run.policy.geography),
             closed,
             notices,
             tables: Arc::clone(tables),
@@ -241,7 +249,7 @@ impl Released {
 
     /// The same outside a session, without a cache.
     fn of_run(run: &Run<'_>, partner: &Partner) -> Result<Self> {
-        Ok(Self::of(run.instance, &*run.history()?, partner, (&Arc::default(), &Arc::default())))
+        Ok(Self::of(run, &*run.history()?, partner, (&Arc::default(), &Arc::default())))
     }
 
     /// Restricts the releases to the products that `is_open` accepts.
@@ -266,6 +274,7 @@ impl Released {
             published,
             places: None,
             coarse: false,
+            geography: Arc::clone(Geography::built_in()),
             closed,
             notices: Vec::new(),
             tables: Arc::default(),
@@ -383,13 +392,17 @@ impl Released {
         }
         if name.ends_with(metrics::SUFFIX) {
             let of = (below(current(all), Metrics::FILE), self.places.clone(), self.coarse);
-            return metrics::exist(all).then(|| self.tables.table(of, metrics::read)).transpose();
+            return metrics::exist(all)
+                .then(|| self.tables.table(of, |of| metrics::read(of, &self.geography)))
+                .transpose();
         }
         let marked =
             |(later, it): (bool, &Listed)| Listed { superseded: Some(later), ..it.clone() };
         let releases =
             if product == name { current(all) } else { superseded(all).map(marked).collect() };
-        self.tables.table((releases, self.places.clone(), self.coarse), read).map(Some)
+        self.tables
+            .table((releases, self.places.clone(), self.coarse), |of| read(of, &self.geography))
+            .map(Some)
     }
 
     /// The current releases of a product; `None` if it has none, or may not be read.
@@ -405,7 +418,13 @@ impl Released {
         let mut manifests = releases.iter().map(read).collect::<Result<Vec<_>>>()?;
         manifests.sort_by(|one, other| one.period.cmp(&other.period));
         let of = (releases, self.places.clone(), self.coarse);
-        Ok((!manifests.is_empty()).then_some(Current { product, manifests, of, twin: None }))
+        Ok((!manifests.is_empty()).then_some(Current {
+            product,
+            manifests,
+            of,
+            geography: Arc::clone(&self.geography),
+            twin: None,
+        }))
     }
 }
 
@@ -441,12 +460,19 @@ fn recent(history: &History, partner: &Partner) -> Vec<Notice> {
 }
 
 /// A table of published folders, and its size in bytes.
-fn read((listed, places, coarse): &Of) -> Result<(Fixed, usize)> {
+fn read((listed, places, coarse): &Of, geography: &Geography) -> Result<(Fixed, usize)> {
     let read = |it: &Listed| Ok((publish::read(&Machine, &it.folder, &it.digest)?, it.superseded));
     let releases = listed.iter().map(read).collect::<Result<Vec<_>>>()?;
-    let is_open = |of: &Sheet, row: &Row| {
-        places.as_ref().is_none_or(|it| is_of(it, &of.keys, row))
-            && (!coarse || is_coarse(&of.keys, row))
+    let coverages: BTreeSet<_> =
+        releases.iter().filter(|_| *coarse).map(|(it, _)| &it.manifest.coverage).collect();
+    let limits: BTreeMap<_, _> =
+        coverages.into_iter().map(|it| (it, AuthorityLimit::new(geography, it))).collect();
+    let is_open = |of: &Publication, row: &Row| {
+        let mut labels = of.sheet.keys.iter().zip(&row.labels);
+        places.as_ref().is_none_or(|it| is_of(it, &of.sheet.keys, row))
+            && limits
+                .get(&of.manifest.coverage)
+                .is_none_or(|limit| labels.all(|(key, label)| limit.allows(*key, label.as_str())))
     };
     let weighted = weighted::columns(releases.iter().map(|it| &it.0), &is_open)?;
     fixed(batch(&releases, (places.as_ref(), &is_open), weighted))
@@ -463,15 +489,6 @@ fn fixed(
 /// Whether a row is about any of these places: it counts people who live or were there.
 fn is_of(places: &Places, keys: &[Dimension], row: &Row) -> bool {
     keys.iter().zip(&row.labels).any(|(key, label)| places.hold(*key, label.as_str()))
-}
-
-/// Whether a row belongs to a table that a public authority may read.
-fn is_coarse(keys: &[Dimension], row: &Row) -> bool {
-    keys.iter().zip(&row.labels).all(|(key, label)| !is_fine(*key, label))
-}
-
-fn is_fine(key: Dimension, label: &str) -> bool {
-    key.is_fine() && label != ALL
 }
 
 /// Whether a column is hidden from a reader of some places: a group's share of a site's people would reveal the site's
@@ -501,7 +518,7 @@ pub fn summary(column: &str) -> &'static str {
             "the part of people_lo to people_hi, 0 to 1, that is not due to noise but allows for people in many cells"
         }
         "outage" => {
-            "the share of radio cells' hours that outages took at this place and time, 0 to 1"
+            "the share of radio cells' hours that outages or sensitive places took at this place and time, 0 to 1"
         }
         "place_error" => {
             "how far the count may differ from the number of people who were there, as a share: phones are counted \
@@ -535,8 +552,8 @@ pub fn summary(column: &str) -> &'static str {
     }
 }
 
-/// Whether a partner may see a row of a sheet.
-type IsOpen<'own> = &'own dyn Fn(&Sheet, &Row) -> bool;
+/// Whether a partner may see a row of a release.
+type IsOpen<'own> = &'own dyn Fn(&Publication, &Row) -> bool;
 
 fn batch(
     releases: &[(Publication, Option<bool>)],
@@ -547,7 +564,7 @@ fn batch(
     let used: BTreeSet<Dimension> = sheets().flat_map(|it| it.keys.iter().copied()).collect();
     let rows = || {
         let all = releases.iter().flat_map(|it| it.0.sheet.rows.iter().map(move |row| (it, row)));
-        all.filter(move |(of, row)| is_open(&of.0.sheet, row))
+        all.filter(move |(of, row)| is_open(&of.0, row))
     };
     let text = |of: &dyn Fn(&Publication, &Row) -> Option<String>| -> ArrayRef {
         Arc::new(rows().map(|(release, row)| of(&release.0, row)).collect::<StringArray>())

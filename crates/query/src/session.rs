@@ -148,12 +148,8 @@ impl<'run> QuerySession<'run> {
         let reads = |product: &str| {
             run.allow(&partner, &Use { products: &[product], ..Use::default() }).is_ok()
         };
-        let released = Released::of(
-            run.instance,
-            &*run.history()?,
-            &partner,
-            (&cache.tables, &context.lists.places),
-        );
+        let released =
+            Released::of(run, &*run.history()?, &partner, (&cache.tables, &context.lists.places));
         let released = released.closed_to(reads);
         let released = (database, &Arc::new(released));
         let context = context.seen_by(&partner);

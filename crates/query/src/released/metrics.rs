@@ -9,9 +9,10 @@ use error::Code;
 use ledger::disk::Machine;
 use publication::dimension::Dimension;
 use publication::{Metric, Metrics, Ratio};
+use reference::Geography;
 
-use super::Listed;
 use super::cache::Of;
+use super::{AuthorityLimit, Listed};
 use crate::error::{Error, Result};
 use crate::fixed::Fixed;
 
@@ -24,7 +25,7 @@ pub(super) fn exist(releases: &[Listed]) -> bool {
 }
 
 /// The table of these files of releases, and its size in bytes.
-pub(super) fn read((listed, places, coarse): &Of) -> Result<(Fixed, usize)> {
+pub(super) fn read((listed, places, coarse): &Of, geography: &Geography) -> Result<(Fixed, usize)> {
     let (mut all, mut periods) = (Metrics::default(), Vec::new());
     let mut levels = reference::Levels::default();
     for release in listed {
@@ -33,11 +34,12 @@ pub(super) fn read((listed, places, coarse): &Of) -> Result<(Fixed, usize)> {
         let own = Metrics::read(&|it| std::fs::read(it), folder, &manifest)?;
         levels = manifest.level_names();
         all.columns.extend(own.columns);
-        all.rows.extend(own.rows);
+        let limit = coarse.then(|| AuthorityLimit::new(geography, &manifest.coverage));
+        all.rows
+            .extend(own.rows.into_iter().filter(|it| is_open(it, places.as_ref(), limit.as_ref())));
         periods.resize(all.rows.len(), release.period.as_str());
     }
-    let rows = periods.into_iter().zip(&all.rows);
-    let rows: Vec<_> = rows.filter(|it| is_open(it.1, places.as_ref(), *coarse)).collect();
+    let rows: Vec<_> = periods.into_iter().zip(&all.rows).collect();
     let text = |of: &dyn Fn(&Metric) -> &str| -> ArrayRef {
         Arc::new(StringArray::from_iter_values(rows.iter().map(|it| of(it.1))))
     };
@@ -67,7 +69,11 @@ pub(super) fn read((listed, places, coarse): &Of) -> Result<(Fixed, usize)> {
 
 /// Whether a partner may read a metric, by the rules of cells. A composition or an index would reveal a total over all
 /// places, and a share of a place reveals that place's total.
-pub(super) fn is_open(metric: &Metric, places: Option<&Places>, coarse: bool) -> bool {
+pub(super) fn is_open(
+    metric: &Metric,
+    places: Option<&Places>,
+    limit: Option<&AuthorityLimit>,
+) -> bool {
     let keys = || metric.labels.iter().map(|(key, label)| (Dimension::named(key), label.as_str()));
     let is_of_all = metric.name == "composition" || metric.name.ends_with("index");
     let decides = |key: Dimension| match metric.name.as_str() {
@@ -80,15 +86,14 @@ pub(super) fn is_open(metric: &Metric, places: Option<&Places>, coarse: bool) ->
     let is_within = |places: &Places| {
         keys().any(|it| it.0.is_some_and(|key| decides(key) && places.hold(key, it.1)))
     };
-    let is_coarse = |key: Option<Dimension>| key.is_some_and(|it| !it.is_fine());
-    places.is_none_or(|it| !is_of_all && is_within(it))
-        && (!coarse || keys().all(|it| is_coarse(it.0)))
+    let is_allowed = |limit: &AuthorityLimit| {
+        keys().all(|(key, label)| key.is_some_and(|key| !key.is_fine() && limit.allows(key, label)))
+    };
+    places.is_none_or(|it| !is_of_all && is_within(it)) && limit.is_none_or(is_allowed)
 }
 
 #[cfg(test)]
 mod tests {
-    use reference::Geography;
-
     use super::*;
 
     #[test]
@@ -96,7 +101,7 @@ mod tests {
         let leeds = Places::new(Geography::built_in(), &["LS".to_owned()]).unwrap();
         let open = |name: &str, place: &str, other: (&str, &str)| {
             let metric = Metric::new(name, "table", [("present_in", place), other], None, "people");
-            is_open(&metric, Some(&leeds), false)
+            is_open(&metric, Some(&leeds), None)
         };
         assert!(open("catchment_share", "LS1", ("area", "M")));
         assert!(!open("catchment_share", "M1", ("area", "LS")));

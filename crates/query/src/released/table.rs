@@ -28,7 +28,7 @@ use publication::ALL;
 use publication::dimension::{self, Dimension};
 use reference::Levels;
 
-use super::{is_fine, is_of_all_places};
+use super::{AuthorityLimit, is_of_all_places};
 use crate::error::{Error, Result};
 
 const LEVEL: &str = "level";
@@ -57,7 +57,7 @@ struct File {
     columns: SchemaRef,
     keys: Vec<Dimension>,
     places: Option<Places>,
-    coarse: bool,
+    limit: Option<AuthorityLimit>,
 }
 
 /// Some rows of one row group.
@@ -78,7 +78,8 @@ impl Table {
     /// The tables of a file, cut to some places, or to coarse tables.
     pub(super) fn all(
         file: Vec<u8>,
-        (places, coarse): (Option<&Places>, bool),
+        places: Option<&Places>,
+        limit: Option<AuthorityLimit>,
     ) -> Result<Vec<Self>> {
         let bytes = Bytes::from(file);
         let plain = ArrowReaderMetadata::load(&bytes, ArrowReaderOptions::new()).map_err(broken)?;
@@ -95,7 +96,7 @@ impl Table {
         let is_key = |it: &Dimension| columns.index_of(it.name()).is_ok();
         let keys = dimension::ALL.into_iter().filter(is_key).collect();
         let places = places.cloned();
-        let file = Arc::new(File { bytes, metadata, columns, keys, places, coarse });
+        let file = Arc::new(File { bytes, metadata, columns, keys, places, limit });
         let mut tables: Vec<Self> = Vec::new();
         for group in 0..plain.metadata().num_row_groups() {
             let levels = file.select(group, 0..file.length(group)).labels(LEVEL)?;
@@ -238,8 +239,9 @@ impl Selected<'_> {
     /// Keeps the rows that the partner may see; returns whether any is left.
     fn admit(&mut self) -> Result<bool> {
         let file = self.file;
-        for &key in file.keys.iter().filter(|_| file.coarse) {
-            if !self.keep(self.labels(key.name())?.are(|it| !is_fine(key, it))) {
+        for &key in &file.keys {
+            let Some(limit) = &file.limit else { break };
+            if !self.keep(self.labels(key.name())?.are(|it| limit.allows(key, it))) {
                 return Ok(false);
             }
         }

@@ -61,6 +61,7 @@ impl Current {
                 ..manifest.clone()
             }],
             of: (real.of.0.clone(), None, true),
+            geography: Arc::clone(&real.geography),
             twin: Some(file.map_err(unread)?.into()),
         }))
     }

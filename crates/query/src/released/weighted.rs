@@ -24,7 +24,7 @@ pub(super) fn columns<'own>(
     is_open: IsOpen<'_>,
 ) -> Result<Vec<(String, ArrayRef)>> {
     let read = |it: &'own Publication| {
-        Ok((&it.sheet, Weighted::read(&|it| std::fs::read(it), &it.path, &it.manifest)?))
+        Ok((it, Weighted::read(&|it| std::fs::read(it), &it.path, &it.manifest)?))
     };
     let all = releases.map(read).collect::<Result<Vec<_>>>()?;
     let known = || all.iter().filter_map(|it| it.1.as_ref());
@@ -36,9 +36,9 @@ pub(super) fn columns<'own>(
     let mut whole: Vec<_> = Weighted::columns(&measures).map(|_| Int64Array::builder(0)).collect();
     let mut shares = Weighted::WEIGHT.map(|_| Float64Array::builder(0));
     let none = Weighted::default();
-    for (sheet, own) in &all {
+    for (release, own) in &all {
         let own = own.as_ref().unwrap_or(&none);
-        for (at, _) in sheet.rows.iter().enumerate().filter(|it| is_open(sheet, it.1)) {
+        for (at, _) in release.sheet.rows.iter().enumerate().filter(|it| is_open(release, it.1)) {
             for (column, value) in whole.iter_mut().zip(own.values(at, &measures)) {
                 column.append_option(value);
             }

@@ -27,7 +27,12 @@ fn tables(places: &[&str], coarse: bool) -> Vec<Table> {
     writer.write(&rows).unwrap();
     let codes: Vec<String> = places.iter().map(|&it| it.to_owned()).collect();
     let places = (!codes.is_empty()).then(|| Places::new(Geography::built_in(), &codes).unwrap());
-    Table::all(writer.into_inner().unwrap(), (places.as_ref(), coarse)).unwrap()
+    Table::all(
+        writer.into_inner().unwrap(),
+        places.as_ref(),
+        coarse.then(|| AuthorityLimit::new(Geography::built_in(), &[])),
+    )
+    .unwrap()
 }
 
 fn people(table: &Table, wanted: &Wanted<'_>) -> Vec<i64> {
