@@ -12,7 +12,7 @@ use reference::{
 use crate::chance::{self, Purpose, stream, whole};
 use crate::error::SimulateError;
 use crate::settings::{Spread, World};
-pub(crate) use spots::Serving;
+pub(crate) use spots::{SPOTS, Serving};
 
 /// The operator's share of residents.
 pub(crate) const MARKET_SHARE: f64 = 0.4;
@@ -67,6 +67,8 @@ pub(crate) struct Land {
     pub retired: Option<u32>,
     /// Sensitive places: latitude, longitude.
     pub sensitive: Vec<(f64, f64)>,
+    /// Whether a postcode names the spot of a home, and not only its sector.
+    pub has_addresses: bool,
 }
 
 /// How far a sensitive place reaches, metres.
@@ -112,10 +114,14 @@ impl Land {
 
     /// A usual cell of the spot that an account has at a place, all month.
     pub fn cell_at(&self, seed: u64, (account, place): (u32, u32), serving: Serving) -> u32 {
-        let spot =
-            chance::number(seed, Purpose::Spot, account.into(), place.into()).to_le_bytes()[0];
+        let spot = spot_draw(seed, account, place);
         let spots = usize::try_from(place).ok().and_then(|at| self.spots.get(at));
         spots.map_or(0, |it| serving.cell(it, spot))
+    }
+
+    /// The latitude and longitude of all spots, [`SPOTS`] for each home.
+    pub fn spot_positions(&self) -> impl Iterator<Item = (f64, f64)> {
+        self.spots.iter().flatten().map(|spot| spot.position)
     }
 
     /// A live cell over 10 km from all that serve the place of another; none when the land is too small, or nobody is counted there.
@@ -209,9 +215,26 @@ impl Land {
             counted,
             retired,
             sensitive,
+            has_addresses: false,
         };
         Ok(Self { spots: spots::of(&land, world.seed, &atlas), ..land })
     }
+}
+
+fn spot_draw(seed: u64, account: u32, place: u32) -> u8 {
+    chance::number(seed, Purpose::Spot, account.into(), place.into()).to_le_bytes()[0]
+}
+
+/// The spot that an account has at a place, by its position in [`Land::spot_positions`].
+pub(crate) fn spot_of(seed: u64, account: u32, place: u32) -> usize {
+    let first = usize::try_from(place).unwrap_or_default() * SPOTS;
+    first + usize::from(spot_draw(seed, account, place)) % SPOTS
+}
+
+/// The last two letters of a spot's postcode, in a land that has addresses.
+pub(crate) const fn postcode_unit(spot: usize) -> [u8; 2] {
+    const LETTERS: &[u8; SPOTS] = b"ABDEFGHJLNPQRSTU";
+    [b'A', LETTERS[spot % SPOTS]]
 }
 
 /// Areas by distance from the origin area's middle.

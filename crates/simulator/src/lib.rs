@@ -1,18 +1,21 @@
 //! A generated mobile operator: raw files as a real one has them, and its true counts.
 //!
 //! Nobody in it exists. The same [`World`] gives the same bytes, on any number of threads. Only a
-//! simulation knows the truth, so nothing but tests and the demo may read it.
+//! simulation knows the truth, so nothing but tests, the rehearsal and the demo may read it.
 
 mod blocks;
 mod chance;
 mod customers;
 mod day;
+mod diary;
 mod error;
 mod land;
 mod life;
 mod phone;
 mod place;
 mod rates;
+#[doc(hidden)]
+pub mod score;
 mod settings;
 mod sites;
 mod table;
@@ -24,4 +27,6 @@ pub use error::SimulateError;
 pub use rates::{RATES, Rate, Rates};
 pub use settings::{Format, Spread, World};
 pub use truth::Truth;
+#[doc(hidden)]
+pub use world::simulate_with_addresses;
 pub use world::{Progress, Summary, simulate, stadium};

@@ -64,8 +64,15 @@ pub fn simulate(
     dir: &Path,
     progress: &(dyn Fn(Progress) + Sync),
 ) -> Result<Summary, SimulateError> {
-    let workers = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
-    simulate_with(world, dir, &Pace { workers, block_rows: BLOCK_ROWS }, progress)
+    simulate_with(world, dir, &Manner::usual(), progress)
+}
+
+/// As [`simulate`], but each postcode names one position, as geographies finer than postcode sectors need.
+///
+/// # Errors
+/// As [`simulate`].
+pub fn simulate_with_addresses(world: &World, dir: &Path) -> Result<Summary, SimulateError> {
+    simulate_with(world, dir, &Manner { has_addresses: true, ..Manner::usual() }, &|_| ())
 }
 
 /// The sector to which a world's people go for Wednesday's match.
@@ -81,27 +88,33 @@ pub fn stadium(world: &World) -> Result<&'static Sector, SimulateError> {
 }
 
 /// How a world is made; changes nothing about who does what.
-struct Pace {
+struct Manner {
     workers: usize,
     /// Rows of one table and day in a block, about.
     block_rows: u32,
+    has_addresses: bool,
+}
+
+impl Manner {
+    fn usual() -> Self {
+        let workers = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
+        Self { workers, block_rows: BLOCK_ROWS, has_addresses: false }
+    }
 }
 
 fn simulate_with(
     world: &World,
     dir: &Path,
-    pace: &Pace,
+    manner: &Manner,
     progress: &(dyn Fn(Progress) + Sync),
 ) -> Result<Summary, SimulateError> {
     if world.subscribers < SUBSCRIBERS_MIN {
         return Err(SimulateError::TooFew(world.subscribers));
     }
-    let dates = dates(world)?;
-    let zone = TimeZone::get("Europe/London")
-        .map_err(|cause| SimulateError::Calendar(cause.to_string()))?;
-    let days = day::days(&dates, &zone)?;
+    let days = days_of(world)?;
     let (geography, sites) = (Geography::built_in(), SiteList::built_in());
-    let land = Land::new(world, geography)?;
+    let mut land = Land::new(world, geography)?;
+    land.has_addresses = manner.has_addresses;
     let raw = dir.join("raw");
     if raw.exists() {
         return Err(SimulateError::NotEmpty(raw));
@@ -116,8 +129,8 @@ fn simulate_with(
     let (population, basis) =
         (Population::new(world, &land), Basis::new(world, &land, geography, sites));
     let tables = Tables::new(world.format)?;
-    let blocks = blocks(world, &land, pace.block_rows);
-    let hand_over = HandOver::new(Files::create(&tables, &raw, &days)?, &blocks, pace.workers);
+    let blocks = blocks(world, &land, manner.block_rows);
+    let hand_over = HandOver::new(Files::create(&tables, &raw, &days)?, &blocks, manner.workers);
     let maker = || Maker::new(&life, &population, &basis, &tables, &days);
     let (files, made) = hand_over.run(maker, progress)?;
     files.close()?;
@@ -150,6 +163,13 @@ fn simulate_with(
         areas: land.areas.clone(),
         planted,
     })
+}
+
+/// The local days of a world.
+pub(crate) fn days_of(world: &World) -> Result<Vec<day::Day>, SimulateError> {
+    let zone = TimeZone::get("Europe/London")
+        .map_err(|cause| SimulateError::Calendar(cause.to_string()))?;
+    day::days(&dates(world)?, &zone)
 }
 
 fn dates(world: &World) -> Result<Vec<Date>, SimulateError> {

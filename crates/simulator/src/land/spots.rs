@@ -12,10 +12,18 @@ use super::{Land, distance_m};
 use crate::chance::{Purpose, normal, stream};
 
 /// The spots of a sector.
-const SPOTS: usize = 16;
+pub(crate) const SPOTS: usize = 16;
 
-/// The usual cells of each spot of a sector.
-pub(super) type Spots = [[u32; USUAL.len()]; SPOTS];
+/// A position at which people live, work and visit.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Spot {
+    /// Latitude and longitude.
+    pub position: (f64, f64),
+    usual_cells: [u32; USUAL.len()],
+}
+
+/// The spots of a sector.
+pub(super) type Spots = [Spot; SPOTS];
 
 /// For each usual cell: the thousandths of sessions that it and the earlier ones serve, and by how much its point misses,
 /// in distances between masts.
@@ -46,7 +54,7 @@ impl Serving {
     pub(super) fn cell(self, spots: &Spots, spot: u8) -> u32 {
         let rank = USUAL.iter().take_while(|it| it.0 <= self.0).count();
         let further = if rank + 1 == USUAL.len() { self.0.to_le_bytes()[0] } else { 0 };
-        spots[usize::from(spot.wrapping_add(further)) % SPOTS][rank]
+        spots[usize::from(spot.wrapping_add(further)) % SPOTS].usual_cells[rank]
     }
 }
 
@@ -82,7 +90,7 @@ pub(super) fn of(land: &Land, seed: u64, atlas: &Atlas) -> Vec<Spots> {
             };
             let spot = (0..20).map(draw).find(|it| atlas.sector(it.0, it.1) == Some(sector));
             let spot = spot.unwrap_or(centre);
-            USUAL.map(|(_, spacings)| {
+            let usual_cells = USUAL.map(|(_, spacings)| {
                 let miss = MISS_M.hypot(spacings * spacing_m) / DEGREE_M;
                 let (north, east) = (miss * normal(&mut rng), miss * normal(&mut rng));
                 let away = |&(cell, (lat, lon)): &(u32, (f64, f64))| {
@@ -91,7 +99,8 @@ pub(super) fn of(land: &Land, seed: u64, atlas: &Atlas) -> Vec<Spots> {
                 };
                 let nearest = cells.iter().map(away).min_by(|one, other| one.0.total_cmp(&other.0));
                 nearest.map_or(0, |it| it.1)
-            })
+            });
+            Spot { position: spot, usual_cells }
         })
     });
     spots.collect()

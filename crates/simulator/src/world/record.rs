@@ -7,7 +7,7 @@ use reference::Geography;
 use crate::chance::{Purpose, stream};
 use crate::customers::{Contract, Customer, Objection};
 use crate::error::SimulateError;
-use crate::land::Land;
+use crate::land::{Land, postcode_unit, spot_of};
 use crate::settings::World;
 use crate::table::{Column, Columns, Kind, Numbers, Part, Table, Texts, push_digits};
 
@@ -72,7 +72,10 @@ impl Record {
             Some(year) => self.born.push(year),
             None => self.born.push_none(),
         }
-        let unit = [(); 2].map(|()| b"ABDEFGHJLNPQRSTUWXYZ"[rng.usize(0..20)]);
+        let mut unit = [(); 2].map(|()| b"ABDEFGHJLNPQRSTUWXYZ"[rng.usize(0..20)]);
+        if land.has_addresses {
+            unit = postcode_unit(spot_of(world.seed, row.account, row.home));
+        }
         postcode.push_new(|out| {
             out.extend_from_slice(sector.as_bytes());
             out.extend_from_slice(&unit);

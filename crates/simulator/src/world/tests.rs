@@ -17,7 +17,13 @@ fn small() -> World {
 /// All files of a world that is made with `workers` in blocks of about `block_rows`.
 fn made(world: &World, workers: usize, block_rows: u32) -> BTreeMap<PathBuf, Vec<u8>> {
     let folder = TempDir::new().unwrap();
-    simulate_with(world, folder.path(), &Pace { workers, block_rows }, &|_| ()).unwrap();
+    simulate_with(
+        world,
+        folder.path(),
+        &Manner { workers, block_rows, ..Manner::usual() },
+        &|_| (),
+    )
+    .unwrap();
     let mut files = BTreeMap::new();
     for part in ["raw", "raw/events", "raw/web", "truth"] {
         for entry in fs::read_dir(folder.path().join(part)).into_iter().flatten() {
