@@ -20,6 +20,7 @@ mod proofs;
 mod questions;
 mod recipes;
 mod refdata;
+mod rehearsal;
 mod sim;
 mod tools;
 #[cfg(test)]
@@ -44,6 +45,8 @@ enum Command {
     Check(check::Arguments),
     /// Run a workload and its peer in one run, and print the ratio.
     Bench(bench::Arguments),
+    /// Take the program through an operator's life in each geography, and print its scoreboard.
+    Rehearsal(rehearsal::Arguments),
     /// Switch each protection off in a copy of the source: a test must catch each.
     Mutants(mutants::Arguments),
     /// Kill a load at each of its system calls: the vault stays whole, and the next load resumes.
@@ -92,6 +95,7 @@ fn main() -> ExitCode {
     let outcome = match Arguments::parse().command {
         Command::Check(arguments) => check::run(&arguments, &root()),
         Command::Bench(arguments) => bench::run(&arguments, &root()),
+        Command::Rehearsal(arguments) => rehearsal::run(&arguments, &root()),
         Command::Mutants(arguments) => mutants::run(&arguments, &root()),
         Command::Crash(arguments) => crash::run(&arguments, &root()),
         Command::Sim(arguments) => sim::run(&arguments, &root()),

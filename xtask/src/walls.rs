@@ -24,8 +24,8 @@ const QUICK: [&str; 18] = [
     "witness",
 ];
 
-/// What a shipped crate never depends on: our crates, then libraries.
-const NEVER: [(&str, &str); 23] = [
+/// What a crate never depends on: our crates, then libraries.
+const NEVER: [(&str, &str); 24] = [
     ("error", "quorate- arrow datafusion tokio"),
     ("privacy", "quorate- arrow datafusion tokio jiff"),
     ("reference", "quorate- arrow datafusion tokio"),
@@ -42,6 +42,7 @@ const NEVER: [(&str, &str); 23] = [
     ("twin", "quorate-privacy quorate-ledger quorate-engine datafusion tokio"),
     ("validation", "quorate-privacy quorate-ledger quorate-engine arrow datafusion tokio"),
     ("simulator", "quorate-engine quorate-ledger quorate-privacy datafusion tokio"),
+    ("rehearsal", "quorate-vault quorate-publication quorate-privacy datafusion tokio"),
     ("pages", "quorate-vault quorate-ledger quorate-privacy arrow tokio"),
     ("vault", "quorate-planning quorate-measurement quorate-engine datafusion"),
     ("planning", "quorate-measurement quorate-engine datafusion"),

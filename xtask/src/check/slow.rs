@@ -51,6 +51,11 @@ const STEPS: &[Step] = &[
         command: "test --locked --quiet --workspace --bin quorate -- --ignored --nocapture nightly::tests::quarter",
     },
     Step {
+        name: "rehearsal",
+        title: "An operator's life with the default settings, in each geography",
+        command: "xtask rehearsal",
+    },
+    Step {
         name: "cluster",
         title: "A load, a release and a question on a cluster, under a hundred schedules of faults",
         command: "test --locked --quiet --workspace --test command_line -- --ignored --nocapture cluster::",
