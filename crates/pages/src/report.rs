@@ -58,15 +58,22 @@ static LIBRARIES: LazyLock<String> =
 /// The page of `report`, complete in itself.
 #[must_use]
 pub fn render(report: &Report) -> String {
+    render_with_scores(report, &serde_json::Value::Null)
+}
+
+/// The same page for the demo, with each product's scores as the simulator serialises them.
+#[doc(hidden)]
+#[must_use]
+pub fn render_with_scores(report: &Report, scores: &serde_json::Value) -> String {
     // A release that was paid for is published even without its page.
-    rendered(report).unwrap_or_else(|cause| {
+    rendered(report, scores).unwrap_or_else(|cause| {
         let page =
             html::Html::of("<!doctype html><title>No page</title><p>The figures are in data.csv. ");
         page.text(&format!("This page could not be written: {cause}")).as_str().to_owned()
     })
 }
 
-fn rendered(report: &Report) -> Result<String, minijinja::Error> {
+fn rendered(report: &Report, scores: &serde_json::Value) -> Result<String, minijinja::Error> {
     let mut renderer = crate::renderer(&TEMPLATES)?;
     renderer.add_filter("n", thousands);
     renderer.add_filter("decimal", number::decimal);
@@ -78,6 +85,7 @@ fn rendered(report: &Report) -> Result<String, minijinja::Error> {
         shapes.map(|it| (it.code.as_str(), (&it.name, &it.region))).collect();
     let values = context! {
         it => Value::from(Serde(report)),
+        scores => Value::from(Serde(scores)),
         shapes => Value::from(Serde(&shapes)),
         grounds => Value::from(Serde((report.grounds.by_consent, report.grounds.keeps_out))),
         omissions => report.omissions.join(" "),

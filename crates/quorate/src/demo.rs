@@ -24,7 +24,7 @@ use ingest::own_zones::{self, Adding};
 use publication::dimension::Dimension;
 use publication::{Publication, Weighted};
 use reference::{Sector, Shape};
-use simulator::Truth;
+use simulator::score::ProductScore;
 
 use crate::command::ingest::ingest;
 use crate::command::plan::on_calendar;
@@ -67,17 +67,15 @@ pub fn prepare(demo: &Settings) -> Result<Shown> {
     }
     let (loaded, publications) = publish(&instance, &october)?;
     let policy = Policy::read(&instance)?;
-    let truth = Truth::read(&october.folder.join("truth"))
-        .map_err(|cause| Error::fault_from(Code::F01, cause))?;
-    let distances = distance::of(&publications, &truth);
-    let page = write_page(&instance, &policy, &publications, &distances)?;
+    let scores = distance::scores(&instance, &october, &publications)?;
+    let page = write_page(&instance, &policy, &publications, &scores)?;
     let summary = Summary::new(&summary::Parts {
         world: &october.world,
         months: earlier.iter().chain([&october]).map(|it| it.period().to_string()).collect(),
         simulated: &october.simulated,
         loaded: &loaded,
         publications: &publications,
-        distances: &distances,
+        scores: &scores,
         policy: &policy,
         spent: read_ledger(&instance)?.spent(&october.period().to_string()),
         seconds: started.elapsed().as_secs(),
@@ -126,15 +124,15 @@ fn draw_zone(instance: &Instance, stadium: &Sector) -> Result<()> {
     Ok(())
 }
 
-/// Writes the page of the releases whose truth is known.
+/// Writes the page of three releases, with the scores of all.
 fn write_page(
     instance: &Instance,
     policy: &Policy,
     publications: &[Publication],
-    distances: &[report::TruthRow],
+    scores: &[ProductScore],
 ) -> Result<PathBuf> {
-    let known = publications.iter().filter(|it| distance::is_known(&it.manifest.product));
-    let publications: Vec<Publication> = known.cloned().collect();
+    let shown = publications.iter().filter(|it| distance::is_shown(&it.manifest.product));
+    let publications: Vec<Publication> = shown.cloned().collect();
     let history = read_ledger(instance)?;
     let sites = reference::SiteList::built_in();
     let account = Account {
@@ -150,17 +148,13 @@ fn write_page(
             .map(|it| Ok::<_, Error>(Vault::open(instance)?.grounds(it.manifest.period.parse()?)))
             .transpose()?
             .unwrap_or_default(),
-        truth: Some(distances.to_vec()),
+        truth: Some(distance::of_shown_tables(scores)),
     };
     let page = instance.reports_dir().join("demo.html");
     let read = |it: &Publication| Weighted::read(&|it| fs::read(it), &it.path, &it.manifest);
     let weighted = publications.iter().map(read).collect::<Result<Vec<_>>>()?;
-    let html = report::render(&overview_weighted(
-        "What the network may say",
-        &publications,
-        &weighted,
-        account,
-    ));
+    let overview = overview_weighted("What the network may say", &publications, &weighted, account);
+    let html = report::render_with_scores(&overview, &serde_json::json!(scores));
     fs::write(&page, html).map_err(|cause| io_error("write", &page, &cause))?;
     Ok(page)
 }

@@ -165,7 +165,7 @@ fn figures(page: &str) -> Vec<&str> {
 
 #[test]
 fn a_hostile_name_stays_a_name() {
-    rendered(&report(HOSTILE, Some(estimate(312)))).unwrap();
+    rendered(&report(HOSTILE, Some(estimate(312))), &serde_json::Value::Null).unwrap();
     let page = render(&report(HOSTILE, Some(estimate(312))));
     assert_eq!(page.matches("</script>").count(), 2, "the data and the code, nothing else");
     assert!(!page.contains("<img"), "markup of a name was kept");

@@ -10,7 +10,9 @@ use publication::{Manifest, Publication};
 use serde::Serialize;
 use serde_json::Value;
 use simulator::World;
+use simulator::score::ProductScore;
 
+use super::distance;
 use crate::command::thousands;
 
 /// Everything that happened, for people and machines.
@@ -29,8 +31,10 @@ pub struct Summary {
     /// What the period has cost.
     spent: Cost,
     left: Cost,
-    /// How far the published cells are from the truth.
+    /// How far the people of residents, presence and web audience are from the truth.
     distance: Vec<TruthRow>,
+    /// The scores of all products, as the rehearsal has them.
+    scores: Vec<ProductScore>,
     seconds: u64,
 }
 
@@ -49,7 +53,7 @@ pub struct Parts<'demo> {
     pub simulated: &'demo simulator::Summary,
     pub loaded: &'demo Value,
     pub publications: &'demo [Publication],
-    pub distances: &'demo [TruthRow],
+    pub scores: &'demo [ProductScore],
     pub policy: &'demo Policy,
     pub spent: Budget,
     pub seconds: u64,
@@ -79,7 +83,8 @@ impl Summary {
             releases: parts.publications.iter().map(|it| it.manifest.clone()).collect(),
             spent: Cost::of(parts.spent),
             left: Cost::of(left),
-            distance: parts.distances.to_vec(),
+            distance: distance::of_shown_tables(parts.scores),
+            scores: parts.scores.to_vec(),
             seconds: parts.seconds,
         }
     }
@@ -151,7 +156,7 @@ impl Summary {
         let [all, covered] = TruthRow::intervals(&self.distance);
         let _ = writeln!(
             text,
-            "  Of {} intervals whose true value the simulation knows, {} contain it. The target is 95 in 100.",
+            "  Of {} intervals of residents, presence and web audience, {} contain the true value. The target is 95 in 100.",
             thousands(all),
             thousands(covered)
         );
