@@ -4,6 +4,7 @@
 //! pseudonym key makes its period unlinkable ([`life`]). No key here can be printed, compared or serialised.
 
 pub mod life;
+mod marks;
 mod tables;
 mod today;
 
@@ -19,7 +20,9 @@ use publication::Period;
 
 use crate::instance::Instance;
 use error::{Error, Result, io_error};
+use marks::Mark;
 
+pub use marks::check_folder;
 pub use tables::{Kept, StayKey, TableKeys};
 pub use today::Today;
 
@@ -47,7 +50,7 @@ impl PseudonymKey {
         let folder = instance.keys_dir()?;
         life::check_not_destroyed(&folder, period)?;
         let name = format!("pseudonym-{period}.key");
-        let is_made = folder.join(&name).exists() || mark(instance, &name)?.is_some();
+        let is_made = folder.join(&name).exists() || Mark::of(instance, &name)? == Mark::KeyLost;
         if is_made { Self::of(instance, period) } else { Ok(Self(fresh()?)) }
     }
 
@@ -113,7 +116,12 @@ const CHECKPOINT: &str = "checkpoint.key";
 /// # Errors
 /// A fault when that cannot be recorded.
 pub fn give_up_checkpoint(instance: &Instance) -> Result<()> {
-    give_up(instance, CHECKPOINT)
+    if instance.keys_dir()?.join(CHECKPOINT).exists() {
+        return Ok(());
+    }
+    give_up(instance, CHECKPOINT)?;
+    // All keys may be lost, so this one is made even in a folder that the data do not recognise.
+    marks::write(instance, CHECKPOINT, &read_or_make(instance, CHECKPOINT)?)
 }
 
 /// Lets a new key pseudonymise `period` where the old one is lost; the vault must hold nothing of that period.
@@ -128,8 +136,7 @@ fn give_up(instance: &Instance, name: &str) -> Result<()> {
     if instance.keys_dir()?.join(name).exists() {
         return Ok(());
     }
-    let path = instance.key_marks_dir().join(name);
-    fs::remove_file(&path).or_else(absent_is_fine).map_err(|it| io_error("remove", &path, &it))
+    marks::remove(&instance.key_marks_dir().join(name))
 }
 
 /// The key that signs the ledger's checkpoints, made when it is not there; the log is named after the instance.
@@ -152,45 +159,14 @@ pub fn unique_name(instance: &Instance) -> Result<String> {
 }
 
 /// A key that identifies people or signs the ledger. It must never change, or one person would count as two.
-///
-/// The data folder keeps a digest of it, since folders are moved and keys are elsewhere.
 fn marked(instance: &Instance, name: &str) -> Result<[u8; 32]> {
-    let path = instance.keys_dir()?.join(name);
-    let known = mark(instance, name)?;
-    let other = |what: &str| {
-        let of =
-            if name == CHECKPOINT { "that signs the ledger" } else { "that pseudonymises people" };
-        Error::fault(Code::F19, format!("the key {of} {what}"))
-            .at(path.display())
-            .allowed("the key with which the data were loaded")
-            .remedy(
-                "restore the old folder of keys, or name it in quorate.toml (keys_dir). It may be in another place \
-                 because the data were moved, or because HOME or XDG_STATE_HOME changed. With a new key every person \
-                 would be loaded a second time, and the ledger could not be verified. If the old keys are lost: \
-                 docs/audit.md, restoring a backup",
-            )
-    };
-    if known.is_some() && !path.exists() {
-        return Err(other("is missing"));
-    }
-    let bytes = key(instance, name)?;
-    let own = blake3::keyed_hash(&bytes, b"quorate key mark").to_hex();
-    match known {
-        Some(known) if known.trim() == own.as_str() => Ok(bytes),
-        Some(_) => Err(other("has been replaced")),
-        None => {
-            let folder = instance.key_marks_dir();
-            let write = || {
-                fs::create_dir_all(&folder)?;
-                let draft = folder.join(format!("{name}.{}", std::process::id()));
-                let mut file = File::create(&draft)?;
-                writeln!(file, "{own}")?;
-                file.sync_all()?;
-                fs::rename(&draft, folder.join(name))?;
-                File::open(&folder)?.sync_all()
-            };
-            write().map_err(|cause| io_error("write in", &folder, &cause))?;
-            Ok(bytes)
+    match Mark::of(instance, name)? {
+        Mark::Matches => read(&instance.keys_dir()?.join(name)),
+        Mark::KeyLost => Err(marks::lost(instance, name)),
+        Mark::Absent | Mark::Unused => {
+            check_folder(instance)?;
+            let bytes = read_or_make(instance, name)?;
+            marks::write(instance, name, &bytes).map(|()| bytes)
         }
     }
 }
@@ -200,39 +176,23 @@ fn marked(instance: &Instance, name: &str) -> Result<[u8; 32]> {
 /// # Errors
 /// `F19` for a key that is missing or different.
 pub fn check(instance: &Instance) -> Result<()> {
-    let folder = instance.key_marks_dir();
-    let listed = match fs::read_dir(&folder) {
-        Ok(listed) => listed,
-        Err(cause) if cause.kind() == io::ErrorKind::NotFound => return Ok(()),
-        Err(cause) => return Err(io_error("list", &folder, &cause)),
-    };
-    for entry in listed {
-        let name = entry.map_err(|cause| io_error("list", &folder, &cause))?.file_name();
-        let is_key = Path::new(&name).extension().is_some_and(|it| it == "key");
-        let Some(name) = name.to_str().filter(|_| is_key) else { continue };
-        let buried = instance.keys_dir()?.join(name).with_extension("destroyed");
-        if !buried.exists() {
-            marked(instance, name)?;
-        }
-    }
-    Ok(())
+    let lost = marks::all(instance)?.into_iter().find(|(_, mark)| *mark == Mark::KeyLost);
+    lost.map_or(Ok(()), |(name, _)| Err(marks::lost(instance, &name)))
 }
 
-/// The digest of a key that the data folder was loaded with.
-fn mark(instance: &Instance, name: &str) -> Result<Option<String>> {
-    let path = instance.key_marks_dir().join(name);
-    match fs::read_to_string(&path) {
-        Ok(known) => Ok(Some(known)),
-        Err(cause) if cause.kind() == io::ErrorKind::NotFound => Ok(None),
-        Err(cause) => Err(io_error("read", &path, &cause)),
+/// A key without a mark; it is made only beside the instance's other keys.
+fn key(instance: &Instance, name: &str) -> Result<[u8; 32]> {
+    if !instance.keys_dir()?.join(name).exists() {
+        check_folder(instance)?;
     }
+    read_or_make(instance, name)
 }
 
 /// Reads a key of 32 bytes, or makes it.
 ///
 /// The file appears complete or not at all: it is written under another name, made durable and
 /// linked, so that two processes that start at once end with the same key.
-fn key(instance: &Instance, name: &str) -> Result<[u8; 32]> {
+fn read_or_make(instance: &Instance, name: &str) -> Result<[u8; 32]> {
     let folder = instance.keys_dir()?;
     let path = folder.join(name);
     if !path.exists() {

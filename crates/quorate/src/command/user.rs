@@ -124,6 +124,9 @@ impl User {
 
 /// The accounts of an instance.
 pub fn accounts(instance: &Instance) -> Result<Accounts> {
+    if !instance.config.keys_dir.join("accounts.key").exists() {
+        engine::keys::check_folder(instance)?;
+    }
     Accounts::open(&instance.root, &instance.config.keys_dir).map_err(of_access)
 }
 
