@@ -5,6 +5,7 @@
 //! charge is durable. Only a plan with coarse totals or a calibration is counted a second time, after its charge.
 
 mod allocation;
+mod allocation_basis;
 mod answers;
 mod calendar;
 mod calibration;
@@ -65,7 +66,7 @@ pub use crate::governance::recipients::{Notice, notices};
 pub use crate::governance::register::{RegisterReader, keep_witnessed, write_proofs};
 pub use crate::governance::rules::PolicyDifference;
 pub use access::Use;
-pub use allocation::{absence, priced};
+pub use allocation::{MonthPrices, absence, priced};
 pub use answers::Answers;
 pub use calendar::{DueProducts, due_products};
 pub use clock::check_not_behind;

@@ -3,26 +3,81 @@
 //! Reads the ledger, published releases, and which days and columns are loaded; never a row.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
 
 use error::{Code, Error, Kind, Result};
-use ledger::disk::Machine;
 use ledger::{History, State};
-use planning::policy::{Approval, Facts, Known, Policy, ProductPolicy};
+use planning::policy::{Approval, Facts, Policy, ProductPolicy};
+use privacy::Budget;
 use publication::{Period, View};
 use vault::Vault;
 use vault::instance::Instance;
 
+use super::allocation_basis::{AllocationBasis, manifest, size};
 use super::published::RESIDENTS;
 use super::{Earlier, Series, grounded, left_for_products};
-use crate::publish;
 
-/// A table that gave way is judged by its last release for a year, so that it does not come and go.
-const REMEMBERED: usize = 12;
+/// The prices of a month, while its products are paid one after another. Nothing is charged.
+#[doc(hidden)]
+pub struct MonthPrices<'own> {
+    policy: &'own Policy,
+    period: Period,
+    facts: Facts,
+    /// Whether the month's own residents will give the operator's size.
+    awaits_size: bool,
+}
 
-/// The summaries of releases, by the digest of their manifest: each product's plan needs those of all products.
-static SUMMARIES: Mutex<BTreeMap<String, Arc<Known>>> = Mutex::new(BTreeMap::new());
+impl<'own> MonthPrices<'own> {
+    /// The prices as the ledger stands.
+    ///
+    /// # Errors
+    /// As [`priced`].
+    pub fn of(
+        instance: &Instance,
+        policy: &'own Policy,
+        history: &History,
+        period: Period,
+    ) -> Result<Self> {
+        if !policy.allocates() {
+            return Ok(Self { policy, period, facts: Facts::default(), awaits_size: false });
+        }
+        let facts = facts((instance, policy, history), period, None)?;
+        let awaits_size = policy.approval == Approval::None
+            && AllocationBasis::of(instance, history, period)?.summaries(RESIDENTS)?.is_empty();
+        Ok(Self { policy, period, facts, awaits_size })
+    }
+
+    /// The policy with the prices that the next product gets.
+    #[must_use]
+    pub fn policy(&self) -> Cow<'own, Policy> {
+        if self.policy.allocates() {
+            Cow::Owned(self.policy.allocated(self.period, &self.facts))
+        } else {
+            Cow::Borrowed(self.policy)
+        }
+    }
+
+    /// Goes on as if a product had been charged.
+    pub fn pay(&mut self, product: &'static str, cost: Budget) {
+        self.facts.paid.insert(product);
+        self.facts.left = self.facts.left.map(|left| left.saturating_sub(cost));
+    }
+
+    /// Whether the figures that this product publishes will change the prices of those after it.
+    #[must_use]
+    pub fn depend_on(&self, product: &str) -> bool {
+        self.awaits_size && product == RESIDENTS
+    }
+
+    /// Why the month keeps no budget for a product, if it keeps none.
+    #[must_use]
+    pub fn why_no_share(&self, own: &ProductPolicy) -> Option<&'static str> {
+        if own.schedule.is_due(self.period.month()) {
+            self.facts.idle.contains(own.product.name).then_some("no data")
+        } else {
+            Some("not due")
+        }
+    }
+}
 
 /// The policy with the tables and prices of `period`; `again` is a product that is measured once more.
 ///
@@ -58,12 +113,18 @@ pub(super) fn facts(
         .collect();
     let mut facts =
         Facts { left: Some(left_for_products(history, period, policy)), ..Facts::default() };
+    let basis = AllocationBasis::of(instance, history, period)?;
+    // A month that has not begun is expected to bring the data of the last one.
+    let loaded = vault.periods()?.into_iter().filter(|it| *it <= period).max().unwrap_or(period);
     for own in &policy.products {
         let name = own.product.name;
         let mut of_month =
             charges.iter().filter(|it| it.charge.subject == name && it.charge.period == month);
         let series = Series::of(history, name, period);
-        if series.is_some() || of_month.any(|it| it.state != State::Abandoned) {
+        // A series that a restore ended pays again for further days, so it shares what is left with the others.
+        let begins_again = own.is_allocated()
+            && series.as_ref().is_some_and(|it| !it.is_open && has_days_left(it, &vault, period));
+        if !begins_again && (series.is_some() || of_month.any(|it| it.state != State::Abandoned)) {
             facts.paid.insert(name);
         }
         if !own.is_allocated() {
@@ -73,26 +134,48 @@ pub(super) fn facts(
             let manifest = series.newest().map(|it| manifest(instance, it)).transpose()?.flatten();
             let tables = manifest.map(|it| it.marginals.into_iter().map(|it| it.name).collect());
             facts.series = series.charge.cost().map(|it| (it, tables));
+        } else if own.product.is_series() && basis.planned_last_series(name)? {
+            // Its days are compared with those of the month before, so it keeps that plan while the policy stays.
+            let first = charges
+                .iter()
+                .find(|it| it.charge.subject == name && it.charge.period == month_before);
+            if let Some(first) = first
+                && let State::Published(release) = &first.state
+                && let Some(manifest) = manifest(instance, release)?
+                && manifest.policy_hash == policy.hash
+            {
+                let tables = manifest.marginals.into_iter().map(|it| it.name).collect();
+                facts.series = first.charge.cost().map(|cost| (cost, Some(tables)));
+            }
         }
         let is_new = !charged_before.is_empty() && !charged_before.contains(&name);
         if is_new
             && !facts.paid.contains(name)
-            && lacks((instance, policy, &vault), own, period)?.is_some()
+            && lacks((instance, policy, &vault), own, loaded)?.is_some()
         {
             facts.idle.insert(name);
         }
         facts.again = facts.again.or(Some(name).filter(|it| Some(*it) == again));
-        facts
-            .earlier
-            .insert(name, summaries(instance, &Earlier::of(instance, history, name), before)?);
+        facts.earlier.insert(name, basis.summaries(name)?);
     }
+    facts.size = basis.summaries(RESIDENTS)?.first().and_then(|it| it.size.clone());
     // A proposal that officers approved must not change when the residents of its month are published.
-    let residents = Earlier::of(instance, history, RESIDENTS);
-    let own_month = residents.up_to(period).filter(|_| policy.approval == Approval::None);
-    if let Some(release) = residents.up_to(before).or(own_month) {
-        facts.size = summary(instance, release)?.and_then(|it| it.size.clone());
+    if facts.size.is_none()
+        && policy.approval == Approval::None
+        && let Some(release) = Earlier::of(instance, history, RESIDENTS).up_to(period)
+    {
+        facts.size = size(instance, release)?;
     }
     Ok(facts)
+}
+
+/// Whether a series lacks a loaded day, or the last of its month.
+fn has_days_left(series: &Series, vault: &Vault, period: Period) -> bool {
+    let record = vault.record(period);
+    let undrawn = series.undrawn(period.days());
+    undrawn
+        .iter()
+        .any(|day| *day == day.last_of_month() || record.stay.days.contains_key(&day.to_string()))
 }
 
 /// Why a month goes without a product whose prices are allocated; `None` if it has it, or can have it.
@@ -148,50 +231,5 @@ fn lacks(
             Ok(Some(Error::input(Code::I53, what)))
         }
         Ok(()) => Ok(None),
-    }
-}
-
-/// The summaries of a product's newest release up to `period`, and of older ones that have further tables.
-fn summaries(
-    instance: &Instance,
-    earlier: &Earlier<'_>,
-    period: Period,
-) -> Result<Vec<Arc<Known>>> {
-    let mut all: Vec<Arc<Known>> = Vec::new();
-    for release in earlier.newest_first(period).take(REMEMBERED) {
-        let Some(manifest) = manifest(instance, release)? else { continue };
-        let is_known = |name: &String| all.iter().any(|it| it.tables.contains_key(name));
-        if !manifest.marginals.iter().all(|it| is_known(&it.name)) {
-            all.extend(summary(instance, release)?);
-        }
-    }
-    Ok(all)
-}
-
-fn summary(instance: &Instance, release: &ledger::Publication) -> Result<Option<Arc<Known>>> {
-    let held = || SUMMARIES.lock().unwrap_or_else(PoisonError::into_inner);
-    if let Some(known) = held().get(&release.manifest_hash) {
-        return Ok(Some(Arc::clone(known)));
-    }
-    let path = instance.releases_dir().join(&release.release);
-    let read = unless_lost(publish::read(&Machine, &path, &release.manifest_hash))?;
-    let known = read.map(|it| Arc::new(Known::of(&it)));
-    held().extend(known.clone().map(|it| (release.manifest_hash.clone(), it)));
-    Ok(known)
-}
-
-fn manifest(
-    instance: &Instance,
-    release: &ledger::Publication,
-) -> Result<Option<publication::Manifest>> {
-    let path = instance.releases_dir().join(&release.release);
-    unless_lost(publish::read_manifest(&Machine, &path, &release.manifest_hash))
-}
-
-/// A lost release holds up no other product.
-fn unless_lost<T>(read: Result<T>) -> Result<Option<T>> {
-    match read {
-        Err(cause) if cause.code() == Code::F21 => Ok(None),
-        read => read.map(Some),
     }
 }

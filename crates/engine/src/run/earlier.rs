@@ -1,5 +1,7 @@
 //! Releases of earlier periods, as the ledger has them: what a plan may know beforehand.
 
+use std::collections::BTreeMap;
+
 use ledger::disk::Machine;
 use ledger::{Charge, History, State};
 use publication::{Period, Publication};
@@ -43,14 +45,10 @@ impl<'run> Earlier<'run> {
         self.releases.iter().filter(|it| it.1 <= period).max_by_key(|it| it.1).map(|it| &it.2)
     }
 
-    /// The releases of periods up to `period`, the newest first.
-    pub(super) fn newest_first(
-        &self,
-        period: Period,
-    ) -> impl Iterator<Item = &ledger::Publication> {
-        let mut all: Vec<_> = self.releases.iter().filter(|it| it.1 <= period).collect();
-        all.sort_by_key(|it| it.1);
-        all.into_iter().rev().map(|it| &it.2)
+    /// The newest release of each period up to `until`.
+    pub(super) fn by_month(&self, until: Period) -> BTreeMap<Period, &ledger::Publication> {
+        let all = self.releases.iter().map(|(_, period, release)| (*period, release));
+        all.filter(|(period, _)| *period <= until).collect()
     }
 
     /// The release whose numbers weight the cells of a snapshot of `period`; without one, people are not clipped.

@@ -24,6 +24,7 @@ use publication::{
     Manifest, Metrics, Missing, Period, PlaceErrors, Publication, Sheet, View, Weighted,
 };
 
+use super::allocation_basis::unless_lost;
 use super::calibration::Calibrated;
 use super::instalments::Growth;
 use super::published::{PublishedIndex, RESIDENTS};
@@ -148,7 +149,9 @@ impl Executor<'_> {
             PublishedIndex { releases: if is_private { &public } else { releases }, ..index };
         let residents = since.and_then(|it| public.residents(it, plan.period)).zip(census.as_ref());
         let weigher = residents.map(|it| self.weighers.of((&*disk, it.0), it.1, &plan.codes));
-        let weigher = weigher.transpose()?;
+        let weigher = weigher.transpose();
+        // The loss of an earlier month's residents stops no series.
+        let weigher = if plan.is_series() { unless_lost(weigher)?.flatten() } else { weigher? };
         let name = format!("{}-{}", plan.subject, plan.period);
         let held = self.approval == Approval::Officers && !is_private;
         let folder = if held { self.releases.with_file_name(HELD) } else { self.releases.clone() };

@@ -115,7 +115,8 @@ impl Run<'_> {
     }
 
     /// What the release costs: the partner's share, or half of it if the partner also asks questions.
-    fn own_budget(&self, partner: &Partner, period: Period) -> Result<Budget> {
+    #[doc(hidden)]
+    pub fn own_budget(&self, partner: &Partner, period: Period) -> Result<Budget> {
         self.allow(
             partner,
             &Use { products: &[OWN_PRODUCT], periods: &[&period.to_string()], ..Use::default() },

@@ -127,7 +127,12 @@ impl Run<'_> {
         (partner, reason, batch): (&Partner, &str, &Batch<'_>),
     ) -> Result<Outcome> {
         let (product, period) = (&plan.subject, plan.period);
-        let since = self.residents_since(period);
+        // The residents of a month are published after it, so its series takes the newest of the 13 months before.
+        let since = if plan.is_series() {
+            (0..13).try_fold(period, |month, _| month.before())?
+        } else {
+            self.residents_since(period)
+        };
         let census = vault.population()?.map(|it| (it.census(&snapshot.geography), since));
         let (title, names) = (format!("{product} {}", snapshot.period), vault.names()?);
         let page = |release: Figures<'_>, history: &History| {

@@ -3,7 +3,7 @@
 //! Guarantee: a release is due only if (1) the calendar has its product in a month from `[run] release_from` on, and had
 //! it while that month was open, (2) the ledger has no charge for the product in that month or in the rest of its calendar
 //! span, and the operator does not do without it, (3) the month ended `[run] release_after_days` ago, (4) each of its days
-//! is loaded or skipped, and none has further files, (5) no delivery is refused, and (6) nothing is frozen, the approvals
+//! is loaded, skipped or before the first delivery, and none has further files, (5) no delivery is refused, and (6) nothing is frozen, the approvals
 //! are there and the budget allows it. A series needs neither (3) nor (4), and its own charge does not count in (2): it is
 //! due whenever a day is loaded, not doubtful and not drawn.
 
@@ -35,7 +35,7 @@ pub struct Release {
     pub product: &'static str,
     /// The month, `2026-10`.
     pub period: String,
-    /// The most that it costs each person in ρ.
+    /// The most that it costs each person in ρ, if it is the next release.
     pub rho: String,
     /// The last day on which its data are kept; none once it needs them no more.
     pub deadline: Option<Date>,
@@ -406,7 +406,7 @@ impl Judge<'_> {
 
     /// The state of a product that is measured once for its month.
     fn of_month(&self, own: &ProductPolicy, period: Period) -> Result<ReleaseState> {
-        if let Some(state) = paid(self.history, own, period) {
+        if let Some(state) = paid(self.run, self.history, own, period) {
             return Ok(state);
         }
         self.of_days(own, period, &|is_coming| self.ready(own, period, is_coming))
@@ -444,7 +444,12 @@ impl Judge<'_> {
         let is_loaded = |day: &Date| record.presence.days.contains_key(&day.to_string());
         let is_lost = |day: &Date| is_loaded(day) && absent(*day).any(|it| it.0 == "events");
         let is_purged = lacking.iter().any(is_lost) || lacking.len() == period.days().count();
-        lacking.retain(|it| !settings.skips(*it));
+        let starts: BTreeMap<&str, Option<Date>> = tables
+            .iter()
+            .map(|(class, _)| (*class, self.start_within(own, period, class)))
+            .collect();
+        let is_awaited = |day: Date| absent(day).any(|(class, _)| Some(day) >= starts[class]);
+        lacking.retain(|it| !settings.skips(*it) && is_awaited(*it));
         if let Some(expired) =
             self.expired(own, period)?.filter(|_| is_purged || !lacking.is_empty())
         {
@@ -469,6 +474,19 @@ impl Judge<'_> {
         ready(!coming.is_empty() || record.batches.is_empty())
     }
 
+    /// The first day that was ever delivered of a class, if it lies in this month: no earlier day is waited for.
+    fn start_within(&self, own: &ProductPolicy, period: Period, class: &str) -> Option<Date> {
+        let records = self.vault.manifest().periods.values();
+        let tables = records.map(|it| if class == "web" { &it.visit } else { &it.presence });
+        let loaded = tables.filter_map(|it| it.days.keys().next()?.parse::<Date>().ok());
+        let coming = self.loads.coming.get(class).and_then(|days| days.first().copied());
+        let first = loaded.chain(coming).min().filter(|day| period.contains(*day))?;
+        // The ledger remembers months that were purged from the vault.
+        let (charges, month) = (self.history.charges(), period.to_string());
+        let mut earlier = charges.iter().filter(|it| it.charge.period < month);
+        (!earlier.any(|it| it.charge.subject == own.product.name)).then_some(first)
+    }
+
     /// The state of a series, which waits for no day that is missing.
     fn of_series(&self, own: &ProductPolicy, period: Period) -> Result<ReleaseState> {
         let (record, today) = (self.vault.record(period), self.timetable.today);
@@ -476,8 +494,10 @@ impl Judge<'_> {
         let is_coming =
             |day: &Date| self.loads.coming.get("events").is_some_and(|it| it.contains(day));
         let sealed = period.days().filter(|it| *it != today && (is_loaded(it) || is_coming(it)));
-        let (paid, series) =
-            (paid(self.history, own, period), Series::of(self.history, own.product.name, period));
+        let (paid, series) = (
+            paid(self.run, self.history, own, period),
+            Series::of(self.history, own.product.name, period),
+        );
         let undrawn = match &series {
             Some(series) => series.undrawn(sealed),
             None => sealed.collect(),
@@ -549,7 +569,12 @@ impl Judge<'_> {
 }
 
 /// What became of the newest charge for a product in the calendar span that begins with `period`, if there may be one.
-fn paid(history: &History, own: &ProductPolicy, period: Period) -> Option<ReleaseState> {
+fn paid(
+    run: &Run<'_>,
+    history: &History,
+    own: &ProductPolicy,
+    period: Period,
+) -> Option<ReleaseState> {
     let is_in_span = |it: &str| it.parse().is_ok_and(|it| own.schedule.since(it) == period);
     let charges = charges_in_span(history, own, period);
     let published = charges.iter().rev().find_map(|it| match &it.state {
@@ -564,11 +589,20 @@ fn paid(history: &History, own: &ProductPolicy, period: Period) -> Option<Releas
             ReleaseState::Withdrawn
         }
     });
-    // Lost entries that cost less than the product, such as a question, did not pay for it.
-    let covers = |lost: &Paid| lost.cost().is_none_or(|it| it.rho >= own.fixed_cost().rho);
-    let is_unknown = history.entries().iter().any(|it| match &it.record {
+    // Lost entries that cost less than the product, such as a question, did not pay for it. An allocated product
+    // need not wait either: what was lost counts as spent, and it takes only its share of the rest.
+    let covers = |lost: &Paid| {
+        !own.is_allocated() && lost.cost().is_none_or(|it| it.rho >= own.fixed_cost().rho)
+    };
+    // Nor did a run pay for a product before it was due.
+    let due = run.instance.config.run.release_day(period).ok().filter(|_| !own.product.is_series());
+    let was_early = |at: &str| {
+        at.parse().is_ok_and(|at| Some(run.instance.zone().to_datetime(at).date()) < due)
+    };
+    let is_unknown = history.entries().iter().any(|entry| match &entry.record {
         Record::Restoration(it) => {
-            it.lost.iter().any(|(month, lost)| is_in_span(month) && covers(lost))
+            !was_early(&entry.at)
+                && it.lost.iter().any(|(month, lost)| is_in_span(month) && covers(lost))
                 || it.closed.as_ref().is_some_and(|it| period.to_string() <= *it)
         }
         _ => false,

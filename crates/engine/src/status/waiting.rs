@@ -6,7 +6,7 @@ use jiff::civil::Date;
 use serde::Serialize;
 
 use super::{DayState, Journal, Release, ReleaseState, Status};
-use crate::run::{Inbox, Life, Run};
+use crate::run::{Inbox, Life, Run, priced};
 use error::Result;
 use vault::manifest::Further;
 use vault::{Vault, spans};
@@ -168,7 +168,10 @@ fn of_release(run: &Run<'_>, release: &Release, today: Date) -> Result<Option<Wa
     let without =
         format!("`quorate release acknowledge {product} --period {period} --reason TEXT`");
     let again = |flags: &str| -> Result<String> {
-        let rho = run.policy.product(product)?.cost().unwrap_or_default().rho;
+        let corrected = (!flags.is_empty()).then_some(*product);
+        let policy =
+            priced((run.instance, run.policy, &*run.history()?), period.parse()?, corrected)?;
+        let rho = policy.product(product)?.cost().unwrap_or_default().rho;
         let how = match run.shortfall(product, period.parse()?)? {
             Some(shortfall) => format!("a new measurement, at rho {rho}, {shortfall}"),
             None if deadline.is_some_and(|it| it < today) => {

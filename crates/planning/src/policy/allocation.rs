@@ -2,7 +2,7 @@
 //!
 //! (1) The sizes of each table's cells are forecast (`demand.rs`). (2) Each count and sum gets the ρ at which one more
 //! unit buys as much as anywhere else, times the importance of its product. (3) A table that would be nearly empty gives
-//! way (`claim.rs`), and step 2 is repeated. (4) If earlier charges of the month took more than their share, all that is
+//! way (`claim.rs`), and step 2 is repeated; one that cannot give way gets a least price. (4) If earlier charges of the month took more than their share, all that is
 //! still to be paid shrinks alike.
 //! Guarantee: a function of the policy, public lists, published figures and the ledger; the ledger enforces the caps
 //! whatever comes out. Source: privacy model §13.
@@ -39,6 +39,9 @@ const PEOPLE_A_DISTRICT: f64 = 3_000.0;
 const FRACTIONS: u64 = 64;
 const FRACTION_LEAST: u64 = 4;
 
+/// A series keeps the price of the month before, unless its share is over four times that: it would have half the noise.
+const SERIES_SHORTFALL_MAX: u64 = 4;
+
 /// What is public when a month is planned.
 #[derive(Debug, Default)]
 pub struct Facts {
@@ -50,7 +53,7 @@ pub struct Facts {
     pub idle: BTreeSet<&'static str>,
     /// Products that have a release of the month.
     pub paid: BTreeSet<&'static str>,
-    /// The charge of a series that goes on, and its tables if a release names them.
+    /// The charge of a series that goes on, and its tables if a release names them; until it is paid, those of the month before.
     pub series: Option<(Budget, Option<Vec<String>>)>,
     /// The product that is measured once more.
     pub again: Option<&'static str>,
@@ -76,6 +79,16 @@ impl Policy {
         own.allocate(self.pool(month), facts, &takes_part);
         let Some(left) = facts.left else { return own };
         let is_unpaid = |it: &ProductPolicy| !facts.paid.contains(it.product.name);
+        if let Some(before @ (cost_before, _)) = &facts.series {
+            let begins =
+                |it: &&mut ProductPolicy| it.product.is_series() && takes_part(it) && is_unpaid(it);
+            for series in own.products.iter_mut().filter(begins) {
+                let share = series.cost().unwrap_or_default().rho;
+                if share.nano() <= SERIES_SHORTFALL_MAX * cost_before.rho.nano() {
+                    series.go_on(before);
+                }
+            }
+        }
         let fixed = self.paid_by(month).filter(|it| is_unpaid(it)).map(ProductPolicy::fixed_cost);
         let free = fixed.fold(left, Budget::saturating_sub);
         let waits = |it: &ProductPolicy| takes_part(it) && is_unpaid(it);
@@ -146,6 +159,8 @@ impl Policy {
             own.families = own.claim.iter().flat_map(|it| it.usual.clone()).collect();
             market.value(own);
         }
+        let claims = products.iter().filter(|it| takes_part(it)).filter_map(|it| it.claim.as_ref());
+        let importance_of_all: f64 = claims.map(|it| it.importance.get()).sum();
         let (rate, level) = loop {
             let taking: Vec<&ProductPolicy> =
                 products.iter().map(|it| &**it).filter(|it| takes_part(it)).collect();
@@ -157,6 +172,11 @@ impl Policy {
                 {
                     (own.families, is_settled) = (families, false);
                     market.value(own);
+                }
+            }
+            if is_settled {
+                for own in &products {
+                    is_settled &= !market.support(own, importance_of_all, (rate, level));
                 }
             }
             if is_settled {

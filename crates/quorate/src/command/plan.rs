@@ -5,10 +5,10 @@ use std::sync::Arc;
 
 use clap::Args;
 use engine::plan::PrivatePlan;
-use engine::policy::{self, Expected, Forecast, ForecastBasis, Line, Policy, ProductPolicy};
+use engine::policy::{self, Expected, Forecast, ForecastBasis, Line, Policy};
 use engine::run::{
-    DueProducts, Earlier, absence, check_grounded, check_series, due_products, left_for_products,
-    priced, read_ledger, stands,
+    DueProducts, Earlier, MonthPrices, absence, check_grounded, check_series, due_products,
+    left_for_products, read_ledger, stands,
 };
 use engine::vault::Vault;
 use engine::{Instance, Kind, Result};
@@ -19,6 +19,7 @@ use serde_json::{Value, json};
 
 use crate::command::calendar::Loss;
 use crate::command::current_period;
+use crate::command::decide::with_run;
 use crate::command::local_day;
 use crate::output::Output;
 
@@ -36,6 +37,10 @@ pub struct PlanArguments {
 struct Part {
     product: &'static str,
     cost: Budget,
+    /// Whether its tables and price will follow from figures that the same run publishes before it.
+    is_estimate: bool,
+    /// The price of each of its mechanisms.
+    mechanisms: Vec<Budget>,
     lines: Vec<Line>,
     /// Why a release would be refused.
     recut: Option<String>,
@@ -51,6 +56,54 @@ pub struct Scope<'land> {
     /// How many people are likely to be in a cell, where the policy says how many there are.
     pub expected: Option<Expected<'land>>,
     pub history: Arc<History>,
+}
+
+impl Scope<'_> {
+    /// Plans each product as a run would: with what those before it leave.
+    fn parts(&self, instance: &Instance, policy: &Policy) -> Result<Vec<Part>> {
+        let Self { period, products, vault, expected, history } = self;
+        let mut prices = MonthPrices::of(instance, policy, history, *period)?;
+        let (mut parts, mut prices_may_change) = (Vec::new(), false);
+        for &product in products {
+            let policy = prices.policy();
+            let (plan, earlier, recut) =
+                match outline(instance, &policy, (vault, history), (product, *period)) {
+                    Err(cause) if products.len() > 1 && cause.kind() != Kind::Fault => {
+                        Output::note(&format!(
+                            "{product} would be refused, and costs nothing: {cause}"
+                        ));
+                        continue;
+                    }
+                    outlined => outlined?,
+                };
+            let lines = policy::lines(&plan, earlier.as_ref(), expected.as_ref())?;
+            let (cost, published_id) = (plan.cost()?, stands(instance, history, &plan)?);
+            let own = policy.product(product)?;
+            let is_estimate = prices_may_change && own.is_allocated() && published_id.is_none();
+            if published_id.is_none() && recut.is_none() {
+                prices.pay(product, cost);
+                prices_may_change |= prices.depend_on(product);
+            }
+            let mechanisms = own.parts().collect();
+            parts.push(Part { product, cost, is_estimate, mechanisms, lines, recut, published_id });
+        }
+        Ok(parts)
+    }
+}
+
+/// The most that `release run --all` takes from the reserve for the zones of partners.
+fn cost_of_partners(instance: &Instance, policy: &Policy, period: Period) -> Result<Budget> {
+    if policy.zones.iter().all(|it| it.partner.is_none()) {
+        return Ok(Budget::ZERO);
+    }
+    with_run(instance, policy, |run| {
+        let shares =
+            run.partners_with_zones(period).iter().try_fold(Budget::ZERO, |sum, partner| {
+                run.own_budget(partner, period).map(|share| sum.saturating_add(share))
+            })?;
+        let spent = run.history()?.spent_on_questions(&period.to_string());
+        Ok(shares.least(policy.reserve.saturating_sub(spent)))
+    })
 }
 
 impl PlanArguments {
@@ -74,37 +127,30 @@ impl PlanArguments {
     }
 
     pub fn run(self, instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
-        let Scope { period, mut products, vault, expected, history } =
-            self.scope(instance, policy)?;
+        let mut scope = self.scope(instance, policy)?;
+        let (period, history) = (scope.period, Arc::clone(&scope.history));
+        let mut of_partners = Budget::ZERO;
         if self.product.is_none() {
-            products = present(
-                (instance, policy, &history),
-                &on_calendar(&history, policy, period),
-                period,
-            )?;
+            let due = on_calendar(&history, policy, period);
+            scope.products = present((instance, policy, &history), &due, period)?;
+            of_partners = cost_of_partners(instance, policy, period)?;
         }
-        let policy = &*priced((instance, policy, &history), period, None)?;
-        let parts = products.into_iter().map(|product| {
-            let (plan, earlier, recut) =
-                outline(instance, policy, (&vault, &history), (product, period))?;
-            let lines = policy::lines(&plan, earlier.as_ref(), expected.as_ref())?;
-            let published_id = stands(instance, &history, &plan)?;
-            Ok(Part { product, cost: plan.cost()?, lines, recut, published_id })
-        });
-        let parts = parts.collect::<Result<Vec<Part>>>()?;
+        let parts = scope.parts(instance, policy)?;
         let left = left_for_products(&history, period, policy);
         let mut due = parts.iter().filter(|it| it.published_id.is_none());
         let sum = due.try_fold(Budget::ZERO, |sum, it| sum.checked_add(it.cost));
         let fits = sum.is_some_and(|sum| left.checked_sub(sum).is_some());
-        let sum = sum.unwrap_or(Budget::MAX);
-        let own = policy
-            .products
-            .iter()
-            .filter(|of| parts.iter().any(|it| it.product == of.product.name));
-        let loss = Loss::of(&own.flat_map(ProductPolicy::parts).collect::<Vec<_>>(), Budget::ZERO);
+        let planned = sum.unwrap_or(Budget::MAX);
+        let has_estimates = parts.iter().any(|it| it.is_estimate);
+        // Whatever is published first, the ledger lets the products take no more than is left.
+        let sum = if has_estimates { planned.greatest(left) } else { planned };
+        let mechanisms = parts.iter().flat_map(|it| it.mechanisms.iter().copied());
+        let margin = Some(sum.saturating_sub(planned)).filter(|it| *it != Budget::ZERO);
+        let loss = Loss::of(&mechanisms.chain(margin).collect::<Vec<_>>(), Budget::ZERO);
         let value = json!({
             "period": period.to_string(),
             "cost": amount(sum),
+            "cost_of_partners": amount(of_partners),
             "left": amount(left),
             "caps": amount(policy.caps),
             "reserve": amount(policy.reserve),
@@ -114,7 +160,8 @@ impl PlanArguments {
         });
         output.result(&value, || {
             let mut text = String::new();
-            for Part { product, cost, lines, recut, published_id } in &parts {
+            for Part { product, cost, is_estimate, lines, recut, published_id, .. } in &parts {
+                let about = if *is_estimate { "about " } else { "" };
                 if let Some(id) = published_id {
                     let _ = writeln!(
                         text,
@@ -123,7 +170,7 @@ impl PlanArguments {
                 }
                 let _ = writeln!(
                     text,
-                    "{product} {period}: cost for each person rho {}, delta {}\n{}",
+                    "{product} {period}: cost for each person {about}rho {}, delta {}\n{}",
                     cost.rho,
                     cost.delta,
                     policy::figures(lines)
@@ -137,15 +184,22 @@ impl PlanArguments {
                     let _ = writeln!(text, "the release would be refused:\n{recut}\n");
                 }
             }
+            if has_estimates {
+                text.push_str("The first release of residents sets the other prices; release it alone to see them exactly.\n");
+            }
+            let at_most = if has_estimates { "at most " } else { "" };
             let verdict =
                 if fits { "it fits" } else { "it exceeds the budget, and would be refused" };
             let _ = writeln!(
                 text,
-                "Total rho {}, delta {}; left of {period} for releases rho {}, delta {}, excluding the reserve of rho {} for \
+                "Total {at_most}rho {}, delta {}; left of {period} for releases rho {}, delta {}, excluding the reserve of rho {} for \
                  questions: {verdict}",
                 sum.rho, sum.delta, left.rho, left.delta, policy.reserve.rho
             );
             let _ = writeln!(text, "These products together: {}.", loss.of_products());
+            if of_partners != Budget::ZERO {
+                let _ = writeln!(text, "The zones of partners take at most rho {} of the reserve.", of_partners.rho);
+            }
             text.push_str(&forecast_basis(&parts));
             text
         })
@@ -289,6 +343,7 @@ fn product(part: &Part) -> Value {
     json!({
         "product": part.product,
         "cost": amount(part.cost),
+        "is_estimate": part.is_estimate,
         "refused": part.recut,
         "published": part.published_id,
         "tables": part.lines.iter().map(line).collect::<Vec<_>>(),

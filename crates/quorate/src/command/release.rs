@@ -2,6 +2,7 @@
 //! approved it, doing it, taking it back, and the files
 //! that other programs open.
 
+mod attempts;
 mod partners;
 
 use std::fmt::Write;
@@ -32,6 +33,7 @@ use crate::command::validate::Validate;
 use crate::command::{PROGRAM, code_hash, thousands, waiting};
 use crate::output::Output;
 use crate::progress::Bar;
+use attempts::Attempts;
 
 /// What to do about releases.
 #[derive(Subcommand)]
@@ -182,14 +184,18 @@ impl Release {
                     drops_rows: true,
                 };
                 let partner = arguments.partner.as_deref();
-                let mut outcomes = Vec::new();
+                let mut attempts = Attempts::default();
                 if partner.is_none() {
-                    outcomes = run(&instance, &policy, &products, (period, how))?;
+                    attempts = attempt(&instance, &policy, &products, period, how)?;
                 }
                 if arguments.all || partner.is_some() {
                     let named = partner.zip(arguments.product.as_deref());
-                    outcomes.extend(partners::run(&instance, &policy, named, (period, how))?);
+                    match partners::run(&instance, &policy, named, (period, how)) {
+                        Ok(outcomes) => attempts.outcomes.extend(outcomes),
+                        Err(cause) => attempts.failed("the zones of partners", cause),
+                    }
                 }
+                let outcomes = attempts.finish()?;
                 let manifests: Vec<_> = outcomes.iter().map(Told::of).collect();
                 output.result(&manifests, || match &outcomes[..] {
                     [] => format!("the calendar has no product in {period}"),
@@ -360,6 +366,17 @@ pub fn run(
     products: &[&str],
     (period, how): (Period, How<'_>),
 ) -> Result<Vec<Outcome>> {
+    attempt(instance, policy, products, period, how)?.finish()
+}
+
+/// Tries each product, whatever became of those before it.
+fn attempt(
+    instance: &Instance,
+    policy: &Policy,
+    products: &[&str],
+    period: Period,
+    how: How<'_>,
+) -> Result<Attempts> {
     let say = |text: &str| {
         if !how.is_quiet {
             Output::note(text);
@@ -383,7 +400,7 @@ pub fn run(
     let total = u64::try_from(products.len()).unwrap_or(u64::MAX);
     let progress = |done, total| bar.step("counting", done, total);
     let batch = Batch::of(products.iter().map(|it| (*it, period)), &progress);
-    let mut outcomes = Vec::new();
+    let mut attempts = Attempts::default();
     for (done, product) in (0..).zip(products) {
         bar.at(done, total);
         // A product that the policy lacks is refused below.
@@ -392,15 +409,17 @@ pub fn run(
             Some(reason) => run.correct(product, period, reason),
             None => run.product_in(&batch, product, period),
         };
-        if let Some(cause) = outcome.as_ref().err().filter(|it| it.code() == Code::P16 && done > 0)
-        {
-            say(&format!("{product} was not run: {cause}"));
-            continue;
-        }
-        let mut outcome = outcome.map_err(|cause| match done {
-            0 => cause,
-            _ => cause.at(format!("{product}, after {done} products were released")),
-        })?;
+        let mut outcome = match outcome {
+            Ok(outcome) => outcome,
+            Err(cause) if cause.code() == Code::P16 && done > 0 => {
+                say(&format!("{product} was not run: {cause}"));
+                continue;
+            }
+            Err(cause) => {
+                attempts.failed(product, cause);
+                continue;
+            }
+        };
         if !outcome.existed() {
             let manifest = &outcome.publication.manifest;
             let notes = series_notes(manifest).into_iter().chain(publication::omissions(manifest));
@@ -439,12 +458,12 @@ pub fn run(
         if how.drops_rows {
             outcome.publication.sheet.rows = Vec::new();
         }
-        outcomes.push(outcome);
+        attempts.outcomes.push(outcome);
     }
     if policy.products.is_empty() {
         return Err(Error::policy(Code::P03, "the policy has no product"));
     }
-    Ok(outcomes)
+    Ok(attempts)
 }
 
 /// What the release of a series adds and lacks; nothing for another release.

@@ -4,9 +4,10 @@ use std::fmt::Write;
 
 use clap::Args;
 use engine::policy::{Approval, Draft, Importance, Policy, ProductPolicy};
-use engine::run::{priced, read_ledger};
+use engine::run::{MonthPrices, read_ledger};
 use engine::{Instance, Result};
 use ledger::{History, Subject};
+use privacy::Budget;
 use publication::Period;
 use serde_json::{Value, json};
 
@@ -63,8 +64,8 @@ impl Named {
         while draft.policy.product(product).is_ok_and(|it| !it.schedule.is_due(period.month())) {
             period = Period::of(period.days_after(1)?);
         }
-        let before = priced((instance, policy, &history), period, None)?;
-        let after = priced((instance, &draft.policy, &history), period, None)?;
+        let before = shares(instance, policy, &history, period)?;
+        let after = shares(instance, &draft.policy, &history, period)?;
         if !self.dry_run {
             draft.write(&instance.policy_dir())?;
         }
@@ -72,13 +73,13 @@ impl Named {
             "product": product,
             "written": !self.dry_run,
             "from": period.to_string(),
-            "before": before.products.iter().map(value).collect::<Vec<_>>(),
-            "after": after.products.iter().map(value).collect::<Vec<_>>(),
+            "before": before.iter().map(value).collect::<Vec<_>>(),
+            "after": after.iter().map(value).collect::<Vec<_>>(),
         });
         output.result(&value, || {
             let mut text = format!("{:<20} {:>23} {:>17} {:>10}\n", "product", "rho", "within ±10 %", "tables");
             for name in engine::product::ALL.map(|it| it.name) {
-                let both = [&before, &after].map(|it| it.product(name).ok());
+                let both = [&before, &after].map(|it| it.iter().find(|share| share.own.product.name == name));
                 let [one, other] = both.map(|it| it.map_or_else(|| ["-"; 3].map(str::to_owned), figures));
                 if both.iter().any(Option::is_some) {
                     let _ = writeln!(
@@ -107,29 +108,64 @@ const FORECAST: &str = "\"within ±10 %\" forecasts the share of people in such 
 pub fn show(instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
     let history = read_ledger(instance)?;
     let period = first_open(&history)?.unwrap_or_else(|| current_period(instance));
-    let policy = priced((instance, policy, &history), period, None)?;
-    let products: Vec<Value> = policy.products.iter().map(value).collect();
-    output.result(&json!({ "period": period.to_string(), "products": products }), || {
-        let mut text = format!(
-            "{period:<20} {:>10} {:>10} {:>12} {:>6}\n",
-            "importance",
-            "rho",
-            "within ±10 %",
-            "tables",
-            period = period.to_string()
-        );
-        for own in &policy.products {
-            let importance =
-                own.claim.as_ref().map_or("fixed".to_owned(), |it| it.importance.get().to_string());
-            let [rho, within, tables] = figures(own);
+    let shares = shares(instance, policy, &history, period)?;
+    let total = shares.iter().map(Share::cost).fold(Budget::ZERO, Budget::saturating_add).rho;
+    let products: Vec<Value> = shares.iter().map(value).collect();
+    output.result(
+        &json!({ "period": period.to_string(), "products": products, "rho": total.to_string() }),
+        || {
+            let mut text = format!(
+                "{period:<20} {:>10} {:>10} {:>12} {:>6}\n",
+                "importance",
+                "rho",
+                "within ±10 %",
+                "tables",
+                period = period.to_string()
+            );
+            for share @ Share { own, .. } in &shares {
+                let importance = own
+                    .claim
+                    .as_ref()
+                    .map_or("fixed".to_owned(), |it| it.importance.get().to_string());
+                let [rho, within, tables] = figures(share);
+                let _ = writeln!(
+                    text,
+                    "{:<20} {importance:>10} {rho:>10} {within:>12} {tables:>6}",
+                    own.product.name
+                );
+            }
+            let most = policy.caps.saturating_sub(policy.reserve).rho;
             let _ = writeln!(
                 text,
-                "{:<20} {importance:>10} {rho:>10} {within:>12} {tables:>6}",
-                own.product.name
+                "Together they take rho {total} of the {most} that products may spend."
             );
-        }
-        text + FORECAST + "\n`quorate release plan` shows each table."
-    })
+            text + FORECAST + "\n`quorate release plan` shows each table."
+        },
+    )
+}
+
+/// A product with the tables and prices of a month.
+struct Share {
+    own: ProductPolicy,
+    /// Why the month keeps nothing for it.
+    left_out: Option<&'static str>,
+}
+
+impl Share {
+    fn cost(&self) -> Budget {
+        self.own.cost().filter(|_| self.left_out.is_none()).unwrap_or_default()
+    }
+}
+
+fn shares(
+    instance: &Instance,
+    policy: &Policy,
+    history: &History,
+    period: Period,
+) -> Result<Vec<Share>> {
+    let prices = MonthPrices::of(instance, policy, history, period)?;
+    let products = prices.policy().into_owned().products.into_iter();
+    Ok(products.map(|own| Share { left_out: prices.why_no_share(&own), own }).collect())
 }
 
 /// The month after the last one for which a product was released whole; `None` before the first.
@@ -147,7 +183,10 @@ fn within(own: &ProductPolicy) -> Option<f64> {
     own.claim.as_ref().map(|_| each().sum::<f64>() / each().map(|_| 1.0).sum::<f64>())
 }
 
-fn figures(own: &ProductPolicy) -> [String; 3] {
+fn figures(Share { own, left_out }: &Share) -> [String; 3] {
+    if let Some(why) = *left_out {
+        return ["0", why, "-"].map(str::to_owned);
+    }
     [
         own.cost().unwrap_or_default().rho.to_string(),
         within(own).map_or("-".to_owned(), |it| format!("{:.0} %", 100.0 * it)),
@@ -155,11 +194,13 @@ fn figures(own: &ProductPolicy) -> [String; 3] {
     ]
 }
 
-fn value(own: &ProductPolicy) -> Value {
+fn value(share: &Share) -> Value {
+    let own = &share.own;
     json!({
         "product": own.product.name,
         "importance": own.claim.as_ref().map(|it| it.importance.get()),
-        "rho": own.cost().map(|it| it.rho.to_string()),
+        "rho": share.cost().rho.to_string(),
+        "left_out": share.left_out,
         "within_10_percent": within(own),
         "tables": own.claim.as_ref().map(|it| &it.outlook),
     })

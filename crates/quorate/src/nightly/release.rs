@@ -2,7 +2,7 @@
 
 use access::{Happened, Trail};
 use engine::Result;
-use engine::run::{Batch, Partner, Program, Run, of_access};
+use engine::run::{Batch, Partner, Program, Run, left_for_products, of_access};
 use engine::status::{Loads, Release, ReleaseState, partners_due, releases};
 use error::Code;
 use privacy::Budget;
@@ -89,6 +89,13 @@ impl Night<'_> {
         let (product, rho) = (release.product, &release.rho);
         let period: Period = release.period.parse()?;
         match (&release.state, self.mode) {
+            // An allocated price follows from the loads and releases that come before it in the same night.
+            (ReleaseState::Due, Mode::Plan)
+                if rho != "0" && run.policy.product(product)?.is_allocated() =>
+            {
+                let left = left_for_products(&*run.history()?, period, run.policy).rho;
+                Ok(self.did(format!("would charge about rho {rho} and release; all products of the month together at most rho {left}")))
+            }
             (ReleaseState::Due, Mode::Plan) => {
                 Ok(self.did(format!("would charge at most rho {rho} and release")))
             }

@@ -1,5 +1,6 @@
 //! Nights of a small operator, on a clock of the test. 29 October 2026 is a Thursday.
 
+mod catalogue;
 mod decisions;
 mod quarter;
 #[path = "../../tests/command_line/site.rs"]

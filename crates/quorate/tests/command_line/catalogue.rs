@@ -2,6 +2,10 @@
 
 use super::World;
 
+fn rho(of: &serde_json::Value) -> f64 {
+    of["rho"].as_str().unwrap().parse().unwrap()
+}
+
 #[test]
 fn a_new_folder_releases_what_its_data_allows_each_month_and_says_what_it_leaves_out() {
     let world = World::new();
@@ -24,6 +28,7 @@ fn a_new_folder_releases_what_its_data_allows_each_month_and_says_what_it_leaves
             month,
             "--json",
         ];
+        let planned = rho(&world.data(&["release", "plan", "--period", month])["cost"]);
         let output = world.run(&all);
         let notes = String::from_utf8(output.stderr).unwrap();
         assert_eq!(output.status.code(), Some(0), "{notes}");
@@ -37,8 +42,12 @@ fn a_new_folder_releases_what_its_data_allows_each_month_and_says_what_it_leaves
         for name in ["inbound", "activity", "zone_visitors"] {
             assert_eq!(notes.lines().filter(|it| it.contains(name)).count(), 1, "{name}: {notes}");
         }
-        let rho = manifests.iter().map(|it| it["rho"].as_str().unwrap().parse::<f64>().unwrap());
-        spent.push(rho.sum::<f64>());
+        let charged: f64 = manifests.iter().map(rho).sum();
+        // Only the prices of the first month depend on a step of the same run.
+        let as_planned =
+            if spent.is_empty() { charged <= planned } else { (charged - planned).abs() < 1e-10 };
+        assert!(as_planned, "{month}: {charged} for {planned}");
+        spent.push(charged);
         let charges = || world.data(&["ledger", "list"]);
         let before = charges();
         assert_eq!(world.run(&all).status.code(), Some(0));
@@ -68,4 +77,42 @@ fn a_new_folder_releases_what_its_data_allows_each_month_and_says_what_it_leaves
     let trips =
         shares["products"].as_array().unwrap().iter().find(|it| it["product"] == "trips").unwrap();
     assert_eq!(trips["importance"], 5.0);
+    let total: f64 = shares["products"].as_array().unwrap().iter().map(rho).sum();
+    assert!(total <= 0.0455 && (total - rho(&shares)).abs() < 1e-10, "{shares}");
+}
+
+#[test]
+fn a_refused_product_stops_no_later_one() {
+    let world = World::loaded();
+    world.edit("data/policy/policy.toml", "coverage = []", "coverage = [\"BL\"]");
+    world.edit("data/policy/presence.toml", "product = ", "days_at_least = 20\nproduct = ");
+    let said = world.refused(&["release", "run", "--all", "--period", "2026-10"], 1, "I53");
+    assert!(said.contains("for presence, ") && said.contains("web_audience-2026-10-"), "{said}");
+    assert_eq!(world.data(&["ledger", "list"]).as_array().unwrap().len(), 2);
+}
+
+#[test]
+fn a_command_that_fails_under_another_home_ties_the_folder_to_no_key() {
+    let world = World::operator();
+    world.keep_everything();
+    world.edit("data/policy/policy.toml", "coverage = []", "coverage = [\"BL\"]");
+    let fails_under = |home: &str, arguments: &[&str]| {
+        let mut command = world.command(&[&["--config", "data/quorate.toml"], arguments].concat());
+        let output = command.env("XDG_STATE_HOME", world.path(home)).output().unwrap();
+        assert!(!output.status.success(), "{arguments:?}");
+    };
+    let release = ["release", "run", "residents", "--period", "2026-10"];
+    let add_user = ["user", "add", "ada", "--role", "analyst", "--partner", "uni"];
+    fails_under("state", &release);
+    fails_under("early", &release);
+    world.data(&["ingest", "operator/raw"]);
+    for arguments in [&release[..], &add_user, &["backup", "copy"], &["ingest", "operator/raw"]] {
+        fails_under("early", arguments);
+        fails_under("late", arguments);
+    }
+    let entries = |folder| std::fs::read_dir(folder).unwrap().map(|it| it.unwrap().path());
+    let left: Vec<_> = entries(world.path("late/quorate")).flat_map(entries).collect();
+    assert!(left.iter().all(|it| it.extension().is_none_or(|it| it != "key")), "{left:?}");
+    world.data(&release);
+    world.data(&add_user);
 }

@@ -1,6 +1,6 @@
 //! How large the cells of a table are likely to be, and so what a price buys there.
 //!
-//! From the table's last release, continued below its threshold; without one, from the operator's size and the public
+//! From the table's earlier release, continued below its threshold; without one, from the operator's size and the public
 //! lists. A wrong guess costs accuracy and never privacy. Source: privacy model §13.
 
 use publication::dimension::{Codes, Dimension};
@@ -52,7 +52,7 @@ pub(super) struct Setting<'own> {
 }
 
 impl Demand {
-    /// Of a table of `view`; `shown` is its last release.
+    /// Of a table of `view`; `shown` is its earlier release.
     pub(super) fn of(
         (view, family, table): (View, &Family, &Marginal),
         setting: &Setting<'_>,
@@ -158,6 +158,15 @@ fn continued(shown: &Shown, all: f64) -> Vec<Bin> {
 }
 
 impl Setting<'_> {
+    /// Whether a plan keeps this family: the geography has its levels, and its rows have more than one value.
+    pub(super) fn can_measure(&self, family: &Family) -> bool {
+        let exists =
+            |it: &Dimension| it.level().is_none() || !self.codes.list(*it).labels().is_empty();
+        family.rows.iter().all(exists)
+            && (matches!(family.rows[..], [] | [Dimension::PresentIn])
+                || family.rows.iter().any(|it| self.listed(*it) > 1.0))
+    }
+
     /// The values on the code list of a dimension; lists that a month or a product brings have a usual length.
     fn listed(&self, dimension: Dimension) -> f64 {
         match dimension {

@@ -17,6 +17,9 @@ const STEPS: i32 = 45;
 /// A table gives way if less than a fifth of its people are expected in accurate cells.
 const WORTH_MEASURING: f64 = 0.2;
 
+/// A product whose tables are all nearly empty gets a third of what a division by importance alone would give it.
+const LEAST_OF_EVEN_SHARE: f64 = 1.0 / 3.0;
+
 /// A table of more cells is measured only once the operator's size is known.
 const CELLS_UNSEEN_MAX: f64 = 2e6;
 
@@ -30,6 +33,12 @@ struct Figure {
 }
 
 impl Figure {
+    /// Drops the offers below a price, except the dearest of all; says whether there were any.
+    fn drop_offers_below(&mut self, least: f64) -> bool {
+        let cheaper = self.offers.partition_point(|(price, _)| *price < least);
+        self.offers.drain(..cheaper.min(self.offers.len().saturating_sub(1))).count() > 0
+    }
+
     /// The price at which more would buy less than `rate` for each unit.
     fn price(&self, rate: f64) -> f64 {
         let gain = |it: &(f64, f64)| it.1 - rate * it.0;
@@ -46,6 +55,8 @@ struct Valued {
     figures: Vec<Figure>,
     /// The most that its people may cost, in billionths.
     most: f64,
+    /// Whether its earlier release published no cell.
+    was_empty: bool,
 }
 
 /// One month's allocation.
@@ -105,7 +116,8 @@ impl<'own> Market<'own> {
                 })
             });
             let figures = std::iter::once(people).chain(sums).collect();
-            self.tables.insert(key, Valued { demand, figures, most });
+            let was_empty = shown.is_some_and(|it| it.cells.is_empty());
+            self.tables.insert(key, Valued { demand, figures, most, was_empty });
         }
     }
 
@@ -172,14 +184,47 @@ impl<'own> Market<'own> {
         let claim = own.claim.as_ref().filter(|it| !it.keeps_tables)?;
         let each = tables(own).map(|(_, it)| (it, self.valued(own, it)));
         let mut poor: Vec<(f64, &str)> = each
-            .map(|(table, valued)| {
-                (self.outlook(valued, at), table.name.as_str(), valued.demand.cells)
+            .filter(|(_, valued)| {
+                if is_known || valued.was_empty {
+                    self.outlook(valued, at) < WORTH_MEASURING
+                } else {
+                    valued.demand.cells > CELLS_UNSEEN_MAX
+                }
             })
-            .filter(|it| if is_known { it.0 < WORTH_MEASURING } else { it.2 > CELLS_UNSEEN_MAX })
-            .map(|it| (it.0, it.1))
+            .map(|(table, valued)| (self.outlook(valued, at), table.name.as_str()))
             .collect();
         poor.sort_by(|one, other| one.0.total_cmp(&other.0));
-        poor.into_iter().find_map(|it| claim.without(own, it.1))
+        // Within one authority, tables by authority alone would leave nothing to release.
+        poor.into_iter()
+            .filter_map(|(_, table)| claim.without(own, table))
+            .find(|families| families.iter().any(|it| self.setting.can_measure(it)))
+    }
+
+    /// Sets a least price for the nearly empty tables that a product keeps, and says whether that changed anything.
+    ///
+    /// Such a table buys little at any price, so it would get the lowest, and a threshold that no cell can reach.
+    pub(super) fn support(
+        &mut self,
+        own: &ProductPolicy,
+        importance_of_all: f64,
+        at: (f64, f64),
+    ) -> bool {
+        let Some(importance) = own.claim.as_ref().map(|it| it.importance.get()) else {
+            return false;
+        };
+        let even_share = self.budget * importance / importance_of_all.max(importance);
+        let measured: Vec<_> =
+            tables(own).filter(|(family, _)| self.setting.can_measure(family)).collect();
+        let least = LEAST_OF_EVEN_SHARE * even_share / float(measured.len());
+        let mut is_changed = false;
+        for (_, table) in measured {
+            let is_poor = self.outlook(self.valued(own, table), at) < WORTH_MEASURING;
+            let valued = self.tables.get_mut(&(own.product.name, table.name.clone()));
+            if let Some(valued) = valued.filter(|_| is_poor) {
+                is_changed |= valued.figures[0].drop_offers_below(least);
+            }
+        }
+        is_changed
     }
 
     /// Writes the ρ of everything that a product measures.

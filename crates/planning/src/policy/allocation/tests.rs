@@ -284,3 +284,30 @@ fn the_least_noise_holds_however_low_the_bound_is_measured() {
     assert!((59.9..60.5).contains(&sigma(1)), "{}", sigma(1));
     assert!(sigma(4) > 59.9 && sigma(64) > 100.0, "{} {}", sigma(4), sigma(64));
 }
+
+#[test]
+fn a_series_that_showed_nothing_gets_coarser_and_a_threshold_within_reach() {
+    let policy = catalogue(&[("coverage = []", "coverage = [\"HX\"]")]).1.unwrap();
+    let empty = |limit| Shown { threshold: 1_500.0, limit, hidden: 900.0, ..Shown::default() };
+    let tables = [("district_day_daypart", 155.0), ("district_day_segment", 31.0)];
+    let tables = tables.map(|(name, limit)| (name.to_owned(), empty(limit))).into();
+    let known = Arc::new(Known { tables, size: None });
+    for size in [None, Some(Size::stated(4_000))] {
+        let earlier = [("daily_presence", vec![Arc::clone(&known)])].into();
+        let month = policy.allocated(october(), &Facts { earlier, size, ..Facts::default() });
+        assert_eq!(names(&month, "daily_presence"), ["lad_day_daypart"]);
+        let plan = month.outline("daily_presence", october(), None).unwrap();
+        let threshold = crate::policy::lines(&plan, None, None).unwrap()[0].threshold().unwrap();
+        assert!(threshold < 3_500, "{threshold}");
+    }
+}
+
+#[test]
+fn no_product_gives_way_to_tables_that_one_authority_cannot_have() {
+    let policy = catalogue(&[("coverage = []", "coverage = [\"ZE\"]")]).1.unwrap();
+    let month = policy.allocated(october(), &of_size(400));
+    assert!(month.checked_outline("commuting", october()).is_err(), "Shetland is one authority");
+    for product in ["visitors", "catchment", "profiles", "trips", "daily_presence"] {
+        month.checked_outline(product, october()).unwrap();
+    }
+}

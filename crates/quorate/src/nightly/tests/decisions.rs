@@ -102,11 +102,11 @@ impl Site {
         );
     }
 
-    /// Restores a backup that lacks one question about a month.
-    pub(super) fn loses_a_question(&self, period: Period, clock: &At) {
+    /// Restores a backup that lacks one charge for a month.
+    pub(super) fn loses_a_charge(&self, period: Period, rho: &str, clock: &At) {
         let [data, backup, keys] = ["data", "backup", "keys"].map(|it| self.0.join(it));
         backup::make(&self.instance(), &backup, clock, &|| ()).unwrap();
-        self.abandons("question", period, "0.0005", clock);
+        self.abandons("question", period, rho, clock);
         fs::remove_dir_all(&data).unwrap();
         let request = backup::Request { backup: &backup, keys: &keys, without: &[] };
         backup::restore(request, &data, (backup::Spent::ByAnchor, "a disk"), clock).unwrap();
@@ -298,7 +298,7 @@ fn after_a_restore_a_series_takes_no_budget_of_a_scheduled_product() {
     site.lists(&["presence", "daily_presence", "present_population"]);
     site.arrives("10-31", &["10-30"], 0);
     site.night("10-31", 0, &["load done", "release done"]);
-    site.loses_a_question(october(), &at("10-31"));
+    site.loses_a_charge(october(), "0.0005", &at("10-31"));
     site.arrives("11-01", &["10-31"], 0);
     let status = site.night("11-01", 5, &["load done", "release waiting"]);
     let [matter] = &status.waiting[..] else { panic!("{:?}", status.waiting) };

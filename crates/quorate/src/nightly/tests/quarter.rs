@@ -169,7 +169,7 @@ impl Script {
             }
             assert!(entries().iter().all(|it| it.at <= clock.0.to_string()), "{night}");
             if self.restore == Some(night) {
-                site.loses_a_question(Period::of(night), &clock);
+                site.loses_a_charge(Period::of(night), "0.0005", &clock);
             }
         }
         let all = self.first.series(1.day()).take_while(|it| *it < self.end);

@@ -1,0 +1,150 @@
+//! Which earlier releases a month's allocation is based on.
+//!
+//! If each month followed the one before, noise would make tables come and go, and a table that got little would get less.
+//! So months share a basis, and with it their tables and prices. The first month is the basis. A later one takes its place
+//! (1) for all products after twelve months, or when the residents have changed by a third, and (2) for one product when
+//! its edition is new, or when it has two weeks and over twice the days.
+//!
+//! For an operator who starts on 10 October, October is the basis from November until the next October. After a start on
+//! 29 October, November takes its place from December on.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use error::{Code, Result};
+use ledger::disk::Machine;
+use ledger::{History, State};
+use planning::policy::{Known, Size};
+use publication::{Manifest, Period};
+use vault::instance::Instance;
+
+use super::Earlier;
+use super::published::RESIDENTS;
+use crate::publish;
+
+/// The months after which a basis is renewed, and for which a table that gave way is remembered.
+const YEAR: u8 = 12;
+
+/// The factor by which the residents must have grown or shrunk.
+const SIZE_CHANGE: f64 = 4.0 / 3.0;
+
+/// Smaller estimates of an operator's size follow thresholds more than people.
+const SIZE_LEAST: f64 = 5_000.0;
+
+/// Fewer days say too little more about a whole month to be worth a change.
+const DAYS_LEAST: usize = 14;
+
+/// The summaries of releases, by the digest of their manifest: each product's plan needs those of all products.
+static SUMMARIES: Mutex<BTreeMap<String, Arc<Known>>> = Mutex::new(BTreeMap::new());
+
+/// The basis of one month's allocation.
+pub(super) struct AllocationBasis<'own> {
+    instance: &'own Instance,
+    history: &'own History,
+    /// The last month that may be used: the one before the allocated month.
+    until: Period,
+    /// The month that last took the place of the first one, for all products.
+    renewed: Option<Period>,
+}
+
+impl<'own> AllocationBasis<'own> {
+    pub fn of(instance: &'own Instance, history: &'own History, period: Period) -> Result<Self> {
+        let until = period.before()?;
+        let published = history.charges().into_iter().filter(|it| {
+            matches!(it.state, State::Published(_)) && !it.charge.subject.is_question()
+        });
+        let first = published.filter_map(|it| it.charge.period.parse::<Period>().ok()).min();
+        let mut last_year =
+            std::iter::successors(Some(until), |it| it.before().ok()).take(YEAR.into());
+        let mut renewed =
+            first.and_then(|first| last_year.find(|it| *it > first && it.month() == first.month()));
+        let mut people_of_basis: Option<f64> = None;
+        for (month, release) in Earlier::of(instance, history, RESIDENTS).by_month(until) {
+            if Some(month) < renewed {
+                continue;
+            }
+            let Some(size) = size(instance, release)? else { continue };
+            let people = size.people.max(SIZE_LEAST);
+            let before = *people_of_basis.get_or_insert(people);
+            if people.max(before) > SIZE_CHANGE * people.min(before) {
+                (renewed, people_of_basis) = (Some(month), Some(people));
+            }
+        }
+        Ok(Self { instance, history, until, renewed })
+    }
+
+    /// The summary of a product's release of the basis, then those of older ones that have further tables.
+    pub fn summaries(&self, product: &str) -> Result<Vec<Arc<Known>>> {
+        let earlier = Earlier::of(self.instance, self.history, product);
+        let mut all: Vec<Arc<Known>> = Vec::new();
+        for release in earlier.by_month(self.month(&earlier)?).into_values().rev().take(YEAR.into())
+        {
+            let Some(manifest) = manifest(self.instance, release)? else { continue };
+            let is_known = |name: &String| all.iter().any(|it| it.tables.contains_key(name));
+            if !manifest.marginals.iter().all(|it| is_known(&it.name)) {
+                all.extend(summary(self.instance, release)?);
+            }
+        }
+        Ok(all)
+    }
+
+    /// Whether the series of the month before was planned on this basis already.
+    pub fn planned_last_series(&self, product: &str) -> Result<bool> {
+        // A series is planned on the first night of its month, before the residents that renew a basis are published.
+        Ok(self.month(&Earlier::of(self.instance, self.history, product))? < self.until
+            && self.renewed < Some(self.until.before()?))
+    }
+
+    /// The month of a product's basis; the last possible one, if it has no release since the renewal.
+    fn month(&self, earlier: &Earlier<'_>) -> Result<Period> {
+        let mut basis: Option<(Period, Manifest)> = None;
+        for (month, release) in earlier.by_month(self.until) {
+            if Some(month) < self.renewed {
+                continue;
+            }
+            let Some(later) = manifest(self.instance, release)? else { continue };
+            if basis.as_ref().is_none_or(|(_, before)| replaces(&later, before)) {
+                basis = Some((month, later));
+            }
+        }
+        Ok(basis.map_or(self.until, |(month, _)| month))
+    }
+}
+
+fn replaces(later: &Manifest, basis: &Manifest) -> bool {
+    let [days, days_before] = [later, basis].map(|it| it.days_loaded.unwrap_or_default());
+    later.edition != basis.edition || days >= DAYS_LEAST && days > 2 * days_before
+}
+
+/// The operator's size by a release of residents.
+pub(super) fn size(instance: &Instance, residents: &ledger::Publication) -> Result<Option<Size>> {
+    Ok(summary(instance, residents)?.and_then(|it| it.size.clone()))
+}
+
+fn summary(instance: &Instance, release: &ledger::Publication) -> Result<Option<Arc<Known>>> {
+    let held = || SUMMARIES.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some(known) = held().get(&release.manifest_hash) {
+        return Ok(Some(Arc::clone(known)));
+    }
+    let path = instance.releases_dir().join(&release.release);
+    let read = unless_lost(publish::read(&Machine, &path, &release.manifest_hash))?;
+    let known = read.map(|it| Arc::new(Known::of(&it)));
+    held().extend(known.clone().map(|it| (release.manifest_hash.clone(), it)));
+    Ok(known)
+}
+
+pub(super) fn manifest(
+    instance: &Instance,
+    release: &ledger::Publication,
+) -> Result<Option<Manifest>> {
+    let path = instance.releases_dir().join(&release.release);
+    unless_lost(publish::read_manifest(&Machine, &path, &release.manifest_hash))
+}
+
+/// A lost or damaged release holds up no other product.
+pub(super) fn unless_lost<T>(read: Result<T>) -> Result<Option<T>> {
+    match read {
+        Err(cause) if [Code::F21, Code::F08].contains(&cause.code()) => Ok(None),
+        read => read.map(Some),
+    }
+}
