@@ -160,9 +160,10 @@ fn a_clinic_is_one_in_the_next_month_too_and_one_that_lost_its_sign_is_refused()
     );
 }
 
-/// Loads a day on which one person is at the far cell at these instants.
+/// Loads a day on which one person is at the far cell at these instants, and another stays away from it.
 fn load_far(world: &World, day: &str, instants: &[&str]) {
-    let rows: Vec<_> = instants.iter().map(|it| event("test-000001", it, "far")).collect();
+    let mut rows: Vec<_> = instants.iter().map(|it| event("test-000001", it, "far")).collect();
+    rows.push(event("test-000002", instants[0], "here"));
     world.write(&format!("events/{day}.csv"), EVENTS, &rows);
     world.ingest_as(&day[..7], None).unwrap();
 }
@@ -189,7 +190,7 @@ fn a_later_sensitive_place_withholds_the_days_that_hold_its_rows_until_they_are_
         let told = sensitive::add(&world.instance, far_centre(), None).unwrap().concat();
         assert!(told.contains("withheld on 2026-10-02"), "{told}");
         load_far(&world, "2026-10-03", &["2026-10-03T12:00:00Z"]);
-        assert_eq!((withheld(), world.presence().len()), ([true, false], 1));
+        assert_eq!((withheld(), world.presence().len()), ([true, false], 3));
 
         sensitive::remove(&world.instance, far_centre()).unwrap();
         assert_eq!(withheld(), [false; 2]);
@@ -209,7 +210,7 @@ fn a_later_sensitive_place_withholds_the_days_that_hold_its_rows_until_they_are_
             &mut |_| (),
         )
         .unwrap();
-        assert_eq!((withheld(), world.presence().len()), ([false; 2], 0));
+        assert_eq!((withheld(), world.presence().len()), ([false; 2], 2));
     }
 }
 

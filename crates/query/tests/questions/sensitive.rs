@@ -211,10 +211,12 @@ fn differences(worlds: &[World; 2], month: &str) -> BTreeMap<String, bool> {
             });
             one != other
         } else {
-            view.dimensions().filter(|it| is_place(*it) || *it == Dimension::Day).any(|by| {
-                let [one, other] = snapshots.each_ref().map(|it| count(it, &codes, view, by));
-                !one.equals(&other)
-            })
+            view.dimensions()
+                .filter(|it| is_place(*it) || view.is_of_presence() && *it == Dimension::Day)
+                .any(|by| {
+                    let [one, other] = snapshots.each_ref().map(|it| count(it, &codes, view, by));
+                    !one.equals(&other)
+                })
         };
         found.insert(format!("{view:?}"), differs);
     }
