@@ -28,6 +28,19 @@ pub struct Feature {
     pub(super) polygons: Vec<Vec<Ring>>,
     /// Its point, if it has one.
     pub(super) point: Option<Coord>,
+    /// Where `geozero` is within it.
+    pub(super) reading: Reading,
+}
+
+/// The part of a feature's geometry that is being read.
+#[derive(Clone, Debug, Default)]
+pub struct Reading {
+    /// Whether the next corners belong to a polygon.
+    pub is_in_polygon: bool,
+    /// Or whether they are a point.
+    pub is_in_point: bool,
+    /// How many collections are open.
+    pub depth: usize,
 }
 
 /// Refuses a file with `count` features, if that is too many.

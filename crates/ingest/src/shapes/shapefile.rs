@@ -58,7 +58,12 @@ pub fn read(Files { shp, shx, dbf, cpg }: Files<'_>) -> Parsed<Vec<Feature>> {
     for ((number, shape), fields) in (1..).zip(shapes).zip(records) {
         let Some(fields) = fields else { continue };
         let rings = rings(shape).map_err(|it| format!("shape {number}: {it}"))?;
-        all.push(Feature { fields, polygons: polygons(rings), point: point(shape) });
+        all.push(Feature {
+            fields,
+            polygons: polygons(rings),
+            point: point(shape),
+            ..Feature::default()
+        });
     }
     Ok(all)
 }

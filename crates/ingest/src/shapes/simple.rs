@@ -11,12 +11,12 @@ use geozero::{
 use rusqlite::types::ValueRef;
 use rusqlite::{Connection, OpenFlags, OptionalExtension};
 
-use super::Crs;
 use super::record::{DEPTH_MOST, Feature, Layer, Parsed, check_count};
+use super::{Crs, Features};
 
 /// The features of GeoJSON; `serde_json` refuses more than 128 levels.
 pub fn geojson(bytes: &[u8]) -> Parsed<Layer> {
-    let mut read = Collected::default();
+    let mut read = Features::default();
     geozero::geojson::GeoJson(text(bytes)?).process(&mut read)?;
     let system = serde_json::from_str::<Head>(text(bytes)?)?.crs.map(|it| {
         let own = &it["properties"];
@@ -45,7 +45,7 @@ pub fn wkt(bytes: &[u8]) -> Parsed<Layer> {
         return Err("it has several geometries; write them as one MULTIPOLYGON".into());
     }
     let named = text.trim_start().strip_prefix("SRID=").and_then(|it| it.split_once(';'));
-    let mut read = Collected::default();
+    let mut read = Features::default();
     geozero::wkt::Wkt(named.map_or(&*text, |it| it.1)).process_geom(&mut read)?;
     Ok((read.all, named.filter(|it| it.0 != "0").map(|it| format!("EPSG:{}", it.0))))
 }
@@ -67,7 +67,7 @@ pub fn geopackage(path: &Path, layer: Option<&str>) -> Parsed<Layer> {
     };
     let mut all = file.prepare(&format!("SELECT * FROM \"{}\"", table.replace('"', "\"\"")))?;
     let names: Vec<String> = all.column_names().map(str::to_owned).collect();
-    let (mut rows, mut read) = (all.query([])?, Collected::default());
+    let (mut rows, mut read) = (all.query([])?, Features::default());
     while let Some(row) = rows.next()? {
         read.feature_begin(0)?;
         for (at, name) in names.iter().enumerate() {
@@ -100,19 +100,7 @@ fn system(file: &Connection, table: &str) -> Parsed<Option<String>> {
     }))
 }
 
-/// The features so far.
-#[derive(Default)]
-struct Collected {
-    all: Vec<Feature>,
-    /// Whether the corners that are being read belong to a polygon.
-    is_in_polygon: bool,
-    /// Or whether they are a point.
-    is_in_point: bool,
-    /// How many collections are open.
-    depth: usize,
-}
-
-impl Collected {
+impl Features {
     /// The feature that is being read; a bare geometry begins one.
     fn last(&mut self) -> &mut Feature {
         let last = self.all.len().max(1) - 1;
@@ -121,25 +109,25 @@ impl Collected {
     }
 }
 
-impl GeomProcessor for Collected {
+impl GeomProcessor for Features {
     fn point_begin(&mut self, _: usize) -> Processed<()> {
-        self.is_in_point = true;
+        self.last().reading.is_in_point = true;
         Ok(())
     }
 
     fn point_end(&mut self, _: usize) -> Processed<()> {
-        self.is_in_point = false;
+        self.last().reading.is_in_point = false;
         Ok(())
     }
 
     fn polygon_begin(&mut self, _: bool, _: usize, _: usize) -> Processed<()> {
-        self.is_in_polygon = true;
+        self.last().reading.is_in_polygon = true;
         self.last().polygons.push(Vec::new());
         Ok(())
     }
 
     fn polygon_end(&mut self, _: bool, _: usize) -> Processed<()> {
-        self.is_in_polygon = false;
+        self.last().reading.is_in_polygon = false;
         Ok(())
     }
 
@@ -149,8 +137,8 @@ impl GeomProcessor for Collected {
     }
 
     fn geometrycollection_begin(&mut self, _: usize, _: usize) -> Processed<()> {
-        self.depth += 1;
-        if self.depth > DEPTH_MOST {
+        self.last().reading.depth += 1;
+        if self.last().reading.depth > DEPTH_MOST {
             let what = format!("its collections are nested more than {DEPTH_MOST} deep");
             return Err(GeozeroError::Geometry(what));
         }
@@ -158,12 +146,13 @@ impl GeomProcessor for Collected {
     }
 
     fn geometrycollection_end(&mut self, _: usize) -> Processed<()> {
-        self.depth -= 1;
+        let reading = &mut self.last().reading;
+        reading.depth = reading.depth.saturating_sub(1);
         Ok(())
     }
 
     fn linestring_begin(&mut self, _: bool, _: usize, _: usize) -> Processed<()> {
-        let is_ring = self.is_in_polygon;
+        let is_ring = self.last().reading.is_in_polygon;
         if let Some(rings) = self.last().polygons.last_mut().filter(|_| is_ring) {
             rings.push(Vec::new());
         }
@@ -171,10 +160,10 @@ impl GeomProcessor for Collected {
     }
 
     fn xy(&mut self, x: f64, y: f64, _: usize) -> Processed<()> {
-        if self.is_in_point {
+        if self.last().reading.is_in_point {
             self.last().point = Some(Coord { x, y });
         }
-        let is_ring = self.is_in_polygon;
+        let is_ring = self.last().reading.is_in_polygon;
         let ring = self.last().polygons.last_mut().and_then(|it| it.last_mut());
         if let Some(ring) = ring.filter(|_| is_ring) {
             ring.push(Coord { x, y });
@@ -183,14 +172,14 @@ impl GeomProcessor for Collected {
     }
 }
 
-impl PropertyProcessor for Collected {
+impl PropertyProcessor for Features {
     fn property(&mut self, _: usize, name: &str, value: &ColumnValue<'_>) -> Processed<bool> {
         self.last().fields.insert(name.to_owned(), value.to_string());
         Ok(false)
     }
 }
 
-impl FeatureProcessor for Collected {
+impl FeatureProcessor for Features {
     fn feature_begin(&mut self, _: u64) -> Processed<()> {
         self.all.push(Feature::default());
         check_count(self.all.len()).map_err(|it| GeozeroError::Feature(it.to_string()))

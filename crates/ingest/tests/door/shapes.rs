@@ -194,3 +194,15 @@ fn deep_curved_and_huge_files_are_refused() {
     fs::File::create(folder.path().join("z.kml")).unwrap().set_len(1_000_000_001).unwrap();
     assert!(error("z.kml").contains("larger than 1 GB"));
 }
+
+#[test]
+fn another_program_fills_features_through_geozero() {
+    use geozero::GeozeroDatasource;
+
+    let text = r#"{"type": "Feature", "properties": {"name": "square"},
+        "geometry": {"type": "Polygon", "coordinates": [[[0, 0], [2, 0], [2, 2], [0, 2], [0, 0]]]}}"#;
+    let mut features = Features::default();
+    geozero::geojson::GeoJson(text).process(&mut features).unwrap();
+    let square = shape("square", features.by("name").unwrap()["square"].clone()).unwrap();
+    assert!(square.holds((1.0, 1.0)) && !square.holds((1.0, 3.0)));
+}
