@@ -4,6 +4,7 @@
 //! guess covers is named. Guarantee: no proposal holds an id, and none is used until somebody puts it among the mappings.
 
 mod draft;
+pub mod headings;
 mod profile;
 mod words;
 mod written;

@@ -23,6 +23,8 @@ mod formats;
 pub mod geography;
 mod held;
 mod holders;
+mod id_check;
+mod id_patterns;
 mod infer;
 mod intake;
 mod key;
@@ -289,21 +291,21 @@ fn take_in(
         let (vault_dir, memory) = (instance.vault_dir(), instance.config.memory);
         disk_space::check(&new, memory, &vault_dir, free(&vault_dir))?;
         let batch = Batch::begin(&vault_dir, &report.name())?;
-        let purpose = options.purpose;
         let mut contracts = vault.manifest().contracts.clone();
         contract::hold(&mut new, &mut contracts)?;
+        id_check::check(&new)?;
         let setting = Setting {
             instance,
             vault: &vault,
             batch: &batch,
             declaration,
             contracts,
-            purpose,
+            purpose: options.purpose,
             as_of,
             waiting: waiting.as_ref().map(|it| it.batch.clone()),
         };
         let (manifest, book) = Load::begin(setting, progress)?.run(&new, &mut report)?;
-        if purpose == Purpose::Load {
+        if options.purpose == Purpose::Load {
             // Before the commit: a crash in between leaves row locations that the next load writes again.
             let folder = instance.quarantine_dir().join(report.name());
             let month = waiting.as_ref().map_or(&report.period, |it| &it.period);

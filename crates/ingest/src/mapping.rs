@@ -25,6 +25,7 @@ use error::{Error, Result, io_error};
 mod accounts;
 mod contract_mode;
 mod csv_options;
+mod meanings;
 mod month_names;
 mod pattern;
 mod piece;
@@ -105,6 +106,8 @@ pub struct Mapping {
     pub csv: CsvOptions,
     /// Whether every id of the rows is a person without a customer record.
     pub people_from_rows: bool,
+    /// Who attests that ids are people, although they behave like numbers of rows.
+    pub ids_are_people: Option<String>,
     /// The list that sites are looked up in, when it is not the built-in one.
     pub sites: Option<SitesFrom>,
     /// Which web records are visits.
@@ -177,6 +180,7 @@ struct Keys {
     #[serde(default)]
     csv: CsvOptions,
     people: Option<PeopleKeys>,
+    ids_are_people: Option<String>,
     sites: Option<SitesFrom>,
     visits: Option<VisitRules>,
     accounts: Option<Accounts>,
@@ -306,6 +310,9 @@ impl Mapping {
             toml::Value::String(text) => text,
             other => other.to_string(),
         };
+        let columns =
+            keys.columns.into_iter().map(|(key, it)| (key, Piece::columns(it.all()))).collect();
+        meanings::check(keys.class, &columns)?;
         Ok(Self {
             name: path.file_stem().unwrap_or_default().to_string_lossy().into_owned(),
             path: path.to_owned(),
@@ -318,11 +325,7 @@ impl Mapping {
             files: keys.files.iter().map(|it| Pattern::new(it)).collect(),
             format: keys.format,
             sheet: keys.sheet,
-            columns: keys
-                .columns
-                .into_iter()
-                .map(|(key, it)| (key, Piece::columns(it.all())))
-                .collect(),
+            columns,
             constants: keys.constants.into_iter().map(|(key, it)| (key, constant(it))).collect(),
             spelling: spelling.read(keys.class, home)?,
             encoding,
@@ -340,6 +343,7 @@ impl Mapping {
             },
             csv: keys.csv,
             people_from_rows: keys.people.is_some(),
+            ids_are_people: keys.ids_are_people,
             sites: keys.sites,
             visits: keys.visits.unwrap_or_default(),
             accounts: keys.accounts.unwrap_or_default(),
@@ -468,6 +472,14 @@ fn check_digits_and_cut(keys: &Keys) -> Result<()> {
             "visitors and resolution apply only to events and web records".to_owned(),
         )
         .allowed("visitors and resolution with class \"events\" or \"web\""));
+    }
+    if keys
+        .ids_are_people
+        .as_ref()
+        .is_some_and(|it| !keys.class.is_of_days() || it.trim().is_empty())
+    {
+        return Err(wrong("ids_are_people cannot be used".to_owned())
+            .allowed("a statement of who attests it, with class \"events\" or \"web\""));
     }
     if keys.keep_visitors && keys.home_mcc.is_none() {
         return Err(wrong("keep_visitors needs the country of each row".to_owned())

@@ -114,7 +114,8 @@ impl<'file> SourceRows<'file> {
         Self::open_with(file, CHUNK_ROWS)
     }
 
-    fn open_with(file: &'file SourceFile, chunk_rows: usize) -> Result<Self> {
+    /// The same, for chunks of at most `chunk_rows` rows.
+    pub fn open_with(file: &'file SourceFile, chunk_rows: usize) -> Result<Self> {
         let stored = guarded(&file.path, || format::columns(file))?;
         let mapping = &file.mapping;
         let mut wanted: Vec<usize> = Vec::new();

@@ -29,6 +29,7 @@ mod door {
     mod mapping;
     mod memory;
     mod objections;
+    mod one_phone;
     mod own_zones;
     mod people;
     mod places;

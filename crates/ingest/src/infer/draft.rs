@@ -17,6 +17,7 @@ pub mod doubts;
 mod objections;
 mod parted;
 mod recognition;
+mod subscriber;
 mod values;
 
 /// Files that are alike, and what their columns hold.
@@ -243,6 +244,7 @@ impl Draft {
             self.as_documented(column)
         } else if class == Class::Zones && self.zone(column, lines)
             || self.parted(column, lines)
+            || self.doubt_subscriber(column, lines)
             || self.doubt(column, lines)
         {
             return;

@@ -4,6 +4,7 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use arrow::array::{Array, StringArray};
+use jiff::tz::TimeZone;
 
 use super::words;
 use crate::letters::in_plain_letters;
@@ -221,6 +222,17 @@ impl Profile {
             }
         }
         None
+    }
+
+    /// Its instants in milliseconds since 1970; those without a zone are read as UTC.
+    pub fn milliseconds(&self) -> Option<Vec<i64>> {
+        let format: TimeFormat = toml::Value::String(self.instants()?.format).try_into().ok()?;
+        let instant = |text: &String| match format.read(text, '.')? {
+            Written::Instant(at) => Some(at),
+            Written::Clock(at) => TimeZone::UTC.to_timestamp(at).ok(),
+            Written::Day(_) => None,
+        };
+        self.values.iter().map(|it| Some(instant(it)?.as_millisecond())).collect()
     }
 
     /// Whether its instants are cut to the hour: of twenty or more, at several hours.

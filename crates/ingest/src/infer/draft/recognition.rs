@@ -78,7 +78,9 @@ impl Draft {
         }
         // Without a known name, only one column may have such values.
         let mut own = self.columns.iter().filter(|it| match column.name {
-            "subscriber_id" => it.all(is_subscriber) && !self.is_of_other_party(it),
+            "subscriber_id" => {
+                it.all(is_subscriber) && !self.is_of_other_party(it) && !self.is_named_for_rows(it)
+            }
             // Phone numbers can look like seconds since 1970.
             "time" => {
                 it.instants().is_some()
