@@ -15,6 +15,7 @@ use axum::middleware::{Next, from_fn};
 use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::{get, post};
 use axum::{Extension, Router};
+use engine::run::read_ledger;
 use engine::vault::Vault;
 use engine::{Error, Instance, Result};
 use error::Code;
@@ -65,13 +66,21 @@ impl Simulated {
     /// `I62` in that case; a fault when the vault cannot be read.
     pub fn check(&self, instance: &Instance) -> Result<()> {
         let vault = Vault::open(instance)?;
-        let mut loaded = vault.manifest().periods.values().flat_map(|it| &it.loaded);
-        if instance.config.synthetic && loaded.all(|it| self.0.contains(&it.hash)) {
+        let months = &vault.manifest().periods;
+        let mut loaded = months.values().flat_map(|it| &it.loaded);
+        // Releases and answers outlive a purged month, of whose files no record is left.
+        let history = read_ledger(instance)?;
+        let is_on_record =
+            history.charges().iter().all(|it| months.contains_key(&it.charge.period));
+        if instance.config.synthetic && is_on_record && loaded.all(|it| self.0.contains(&it.hash)) {
             return Ok(());
         }
-        Err(Error::input(Code::I62, "the data folder holds files that the demo did not simulate")
-            .at(instance.root.display())
-            .remedy("use `quorate serve`, which asks for passwords, or choose another --dir"))
+        Err(Error::input(
+            Code::I62,
+            "the data folder holds files or figures that this demo did not simulate",
+        )
+        .at(instance.root.display())
+        .remedy("use `quorate serve`, which asks for passwords, or choose another --dir"))
     }
 }
 

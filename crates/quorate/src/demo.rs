@@ -7,6 +7,7 @@ mod distance;
 mod folder;
 mod guests;
 mod operator;
+mod provenance;
 mod summary;
 
 use std::fs;
@@ -103,6 +104,7 @@ fn load(instance: &Instance, month: &Month) -> Result<serde_json::Value> {
     if let Ok(Ok(first)) = fs::read(&path).map(|bytes| serde_json::from_slice(&bytes)) {
         return Ok(first);
     }
+    provenance::check(&month.raw(), &month.digests(instance)?)?;
     Output::note(&format!("{}: loading the raw files", month.period()));
     let options = IngestOptions { period: Some(month.period()), ..IngestOptions::default() };
     let report = serde_json::to_value(ingest(instance, &[month.raw()], options)?);
@@ -162,7 +164,7 @@ fn write_page(
 /// Serves the portal with its door, and SQL, on loopback until the user stops it.
 pub fn serve(shown: Shown, port: u16, output: &Output) -> Result<()> {
     let Shown { page, dir, instance, earlier, october, publications, .. } = shown;
-    let files = earlier.iter().chain([&october]).map(Month::digests);
+    let files = earlier.iter().chain([&october]).map(|it| it.digests(&instance));
     let simulated = portal::Simulated::new(files.collect::<Result<Vec<_>>>()?.concat());
     // No account with a printed password is made for other data.
     simulated.check(&instance)?;

@@ -3,7 +3,8 @@
 use std::fs;
 use std::path::PathBuf;
 
-use engine::{Error, Result};
+use engine::vault::Vault;
+use engine::{Error, Instance, Result};
 use error::{Code, io_error};
 use jiff::civil::{Date, Weekday};
 use publication::Period;
@@ -11,6 +12,7 @@ use reference::{Geography, Sector};
 use simulator::{Rates, World};
 
 use super::folder::{Settings, Size};
+use super::provenance;
 use crate::command::simulate::simulate;
 use crate::output::Output;
 
@@ -53,6 +55,7 @@ impl Month {
         }
         Output::note(&format!("{}: simulating an operator", Period::of(world.first_day)));
         let simulated = simulate(&world, &folder)?;
+        provenance::record(&folder)?;
         let text = serde_json::to_vec_pretty(&simulated)
             .map_err(|cause| Error::fault_from(Code::F20, cause))?;
         fs::write(&noted, text).map_err(|cause| io_error("write", &noted, &cause))?;
@@ -88,22 +91,14 @@ impl Month {
             .find(|it| it.weekday() == Weekday::Wednesday)
     }
 
-    /// The digests of the raw files, as a vault notes them.
-    pub fn digests(&self) -> Result<Vec<String>> {
-        let (mut waiting, mut digests) = (vec![self.raw()], Vec::new());
-        while let Some(path) = waiting.pop() {
-            let unread = |cause| io_error("read", &path, &cause);
-            if path.is_dir() {
-                for entry in fs::read_dir(&path).map_err(unread)? {
-                    waiting.push(entry.map_err(unread)?.path());
-                }
-            } else {
-                let mut hasher = blake3::Hasher::new();
-                hasher.update_reader(fs::File::open(&path).map_err(unread)?).map_err(unread)?;
-                digests.push(hasher.finalize().to_hex().to_string());
-            }
+    /// The digests of the raw files that the simulator wrote.
+    pub fn digests(&self, instance: &Instance) -> Result<Vec<String>> {
+        if let Some(recorded) = provenance::recorded(&self.folder) {
+            return Ok(recorded);
         }
-        Ok(digests)
+        let report = instance.reports_dir().join(self.report);
+        let month = Vault::open(instance)?.record(self.period());
+        Ok(provenance::of_first_load(&report, &self.simulated, &month).unwrap_or_default())
     }
 }
 

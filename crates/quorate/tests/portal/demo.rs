@@ -35,6 +35,44 @@ fn the_demo_ends_in_the_portal_and_its_door_opens_nowhere_else() {
     other_data_closes_the_door(served, &root);
 }
 
+#[test]
+fn only_what_the_simulator_wrote_is_loaded_and_served() {
+    const SMALL: &str = "demo --dir demo --subscribers 1000 --days 1 --months 1 --fixed-prices";
+    let folder = TempDir::new().unwrap();
+    let (root, demo) = (folder.path(), folder.path().join("demo"));
+    run(root, &format!("{SMALL} --no-serve"), "");
+    // The guests' password cannot be written, so a demo that passes its check ends before it listens.
+    fs::create_dir(demo.join("password")).unwrap();
+    let record = demo.join("operator/digests.json");
+    let recorded = fs::read(&record).unwrap();
+    // As an earlier version left the folder.
+    fs::remove_file(&record).unwrap();
+    assert_refused(root, SMALL, "F01");
+
+    let other = "--subscribers 1000 --days 1 --first-day 2020-03-02 --origin SG --pages 0";
+    run(root, &format!("simulate --dir demo/operator/raw/own {other}"), "");
+    let data = demo.join("data");
+    run(&data, "ingest ../operator/raw/own/raw", "");
+    assert_refused(root, SMALL, "I62");
+    fs::write(&record, recorded).unwrap();
+    assert_refused(root, SMALL, "I62");
+
+    // Their release stays when their month is purged.
+    run(&data, "release run residents --period 2020-03", "");
+    let manifest = data.join("vault/manifest.json");
+    run(&data, "purge --clock-is-right", "");
+    assert!(!fs::read_to_string(manifest).unwrap().contains("\"2020-03\""));
+    assert_refused(root, SMALL, "I62");
+
+    // Nor does a demo that begins again load them, under the name of a simulated file.
+    let raw = demo.join("operator/raw");
+    fs::rename(raw.join("own/raw/customers.parquet"), raw.join("customers.parquet")).unwrap();
+    for gone in [raw.join("own"), data, demo.join("keys")] {
+        fs::remove_dir_all(gone).unwrap();
+    }
+    assert_refused(root, &format!("{SMALL} --no-serve"), "I62");
+}
+
 fn json(folder: &Path, command: &str) -> Value {
     serde_json::from_str(&run(folder, &format!("{command} --json"), "")).unwrap()
 }
