@@ -1,0 +1,20 @@
+//! An outside program that uses every public item of each release, and so compiles only while they all hold.
+//!
+//! If it fails, a change broke docs/compatibility.md. Leave the generated files alone, and keep the item: re-export what
+//! moved, add a function beside one whose arguments must change, and put new fields or variants into a new type.
+//! `generator/generate.py` writes the module of a release.
+
+#![allow(warnings, clippy::all, reason = "generated code that is never called")]
+
+#[rustfmt::skip]
+mod release_deb6cd6b;
+
+/// A value of whichever type is wanted.
+const fn any<T>() -> T {
+    unreachable!()
+}
+
+/// Shows a value's exact type: `&Box<u8>` would pass for `&u8`, but `&[Box<u8>]` does not pass for `&[u8]`.
+fn typed<T>(_: &T) -> &[T] {
+    &[]
+}

@@ -1,0 +1,3 @@
+//! The released interface of `allocator`. Generated; never edit it.
+
+use crate::{any, typed};
