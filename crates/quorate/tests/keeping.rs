@@ -81,7 +81,8 @@ impl World {
         let world = Self { root: TempDir::new().unwrap() };
         let older = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/older");
         let mut tar = Command::new("tar");
-        tar.args(["--no-same-owner", "-xzf"]).arg(older.join(format!("{archive}.tar.gz")));
+        let packed = ["gz", "xz"].map(|it| older.join(format!("{archive}.tar.{it}")));
+        tar.args(["--no-same-owner", "-xf"]).arg(packed.iter().find(|it| it.exists()).unwrap());
         assert!(tar.current_dir(world.root.path()).status().unwrap().success());
         world
     }

@@ -101,6 +101,10 @@ fn a_copy_is_what_was_published_and_each_partner_sees_its_own() {
     let (code, reply) = run(&[]);
     assert_eq!(code, Some(0), "{reply}");
     assert_eq!(run(&["check"]).0, Some(0));
+    let (_, json) = run(&["check", "--json"]);
+    for key in ["table", "rows", "written", "state"] {
+        assert!(json.contains(&format!("\"{key}\":")), "{json}");
+    }
     // As the files have it, row by row.
     let released = quorate(
         &data,

@@ -258,6 +258,9 @@ fn a_monitor_follows_a_register_and_reports_what_is_wrong_with_it() {
     assert_eq!(site.monitor(Files::default(), &[]).unwrap_err(), "1 W02");
     assert_eq!(monitor("abc").unwrap()["since"], Value::Null);
     let said = monitor("abcde").unwrap();
+    for key in ["holds", "origin", "size", "root", "since", "witnesses", "new"] {
+        assert!(said.get(key).is_some(), "{key}");
+    }
     assert_eq!(
         (&said["since"], &said["size"], &said["new"][0]["index"]),
         (&json!(3), &json!(5), &json!(3))

@@ -47,6 +47,8 @@ fn each_mistake_breaks_its_own_rule() {
     world.edit("data/quorate.toml", "# memory =", "synthetic = true\n# memory =");
     found(&world);
     assert_eq!(broken(&world), "");
+    let findings = world.data(&["check", "law"]);
+    assert!(["code", "title", "source", "wrong"].iter().all(|it| findings[0].get(it).is_some()));
     for (file, from, to, expected) in [
         ("data/quorate.toml", "synthetic = true", "synthetic = false", "G4 G5"),
         (POLICY, "evidence = \"optional\"", "evidence = \"required\"", "G5"),

@@ -7,12 +7,12 @@ use serde_json::Value;
 use super::World;
 use super::surface::keys;
 
-/// The first two hold statements `q1.sql`, … with what that version printed for them.
-pub const ARCHIVES: [&str; 3] = ["6ff8d8f", "684ce8d6", "684ce8d6-mixed-days"];
+/// The first three hold statements `q1.sql`, … with what that version printed for them.
+pub const ARCHIVES: [&str; 4] = ["6ff8d8f", "684ce8d6", "deb6cd6b", "684ce8d6-mixed-days"];
 
 #[test]
 fn answers_and_releases_of_released_versions_are_repeated_for_nothing() {
-    for (archive, statements) in ARCHIVES.into_iter().zip([2, 4]) {
+    for (archive, statements) in ARCHIVES.into_iter().zip([2, 4, 6]) {
         let world = World::older(archive);
         world.data(&["upgrade"]);
         let spent = world.spent();
@@ -37,7 +37,7 @@ fn answers_and_releases_of_released_versions_are_repeated_for_nothing() {
 /// The folder has an answer about 1 October, and one about the month that was topped up from it.
 #[test]
 fn a_stored_answer_with_numbers_of_another_day_is_not_served_again() {
-    let world = World::older(ARCHIVES[2]);
+    let world = World::older("684ce8d6-mixed-days");
     world.data(&["upgrade"]);
     let is_charged = |days: &str, within: &str| {
         let sql = format!("SELECT COUNT(DISTINCT subscriber_id) FROM stay_site {days}");

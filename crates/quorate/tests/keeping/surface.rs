@@ -17,14 +17,40 @@ use super::{World, below};
 /// Names, by what has them.
 type Surface = BTreeMap<String, BTreeSet<String>>;
 
-/// Commands whose JSON is held.
-const COMMANDS: &str = "upgrade; config check; vault show; zones list; quarantine list; release list; release inbox; \
-    release plan --all --period 2026-10; release run --all --period 2026-10; release show presence-2026-10-c000003; \
-    release notices; user add ada --role engineer; user list; officer list; token list; agreement list; ledger budget; \
-    ledger list; ledger key; ledger verify; ledger show 1; register key; register list; keys list; subject requests; \
-    policy check; policy explain; policy calendar; doctor; status; trail; backup ../copy; init ../new; \
-    simulate --dir ../operator --subscribers 200 --days 1; mapping infer ../operator/raw/customers.csv; \
-    --config ../new/quorate.toml ingest ../operator/raw; release show none";
+/// The stories of `surface.sh`, each with the archive in which it starts.
+const STORIES: &[(&str, &str)] = &[
+    ("upgraded", "684ce8d6"),
+    ("operated", "deb6cd6b"),
+    ("governed", "deb6cd6b"),
+    ("unattended", "deb6cd6b"),
+    ("clustered", "deb6cd6b"),
+];
+
+/// The commands that no story runs.
+const UNRECORDED: [&str; 12] = [
+    // These print no JSON, or a schema that is recorded as `settings`.
+    "completion",
+    "config-schema",
+    "man",
+    "mapping-columns",
+    "serve",
+    "worker",
+    "zones-export",
+    // These need a setting that their own tests have, which check the keys.
+    "check-law",
+    "mirror-check",
+    "witness-monitor",
+    // These need a run of every attack.
+    "lab-evidence",
+    "lab-status",
+];
+
+/// The one command that is run for its error.
+const FAILING: &str = "release show none";
+
+/// Keys whose own keys are data: what a simulation happens to contain.
+const TALLIES: [&str; 7] =
+    ["dropped", "examples", "planted", "quarantined", "sims_excluded", "sorted_out", "visitors"];
 
 /// The documented programs in Rust. Other tests compile and run them, so their code must stay as it is.
 const EXAMPLES: [&str; 3] = [
@@ -76,27 +102,68 @@ fn open_api(world: &World) -> Value {
     serde_json::from_str(reply.split_once("\r\n\r\n").unwrap().1).unwrap()
 }
 
+/// The keys of each command's result in a story, and the names in the releases that it writes.
+fn of_story(story: &str, archive: &str) -> Surface {
+    let world = World::older(archive);
+    let mut bash = Command::new("bash");
+    bash.arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/keeping/surface.sh"));
+    bash.arg(program(&world).get_program()).arg(story).current_dir(world.root.path());
+    let output = bash.output().unwrap();
+    assert!(output.status.success(), "{story}: {}", String::from_utf8_lossy(&output.stderr));
+    let printed = String::from_utf8(output.stdout).unwrap();
+    let mut all = Surface::new();
+    for [command, json] in printed.split('\0').collect::<Vec<_>>().as_chunks().0 {
+        let keys = keys(&serde_json::from_str(json).unwrap_or_default());
+        let is_expected = !keys.is_empty() && keys.contains("error") == (*command == FAILING);
+        assert!(is_expected, "`{command}` shows no result: {json}");
+        all.entry(format!("JSON of {command}")).or_default().extend(keys);
+    }
+    if story == "operated" {
+        for release in fs::read_dir(world.path("new/releases")).unwrap() {
+            of_folder(&release.unwrap().path(), &mut all);
+        }
+        of_folder(&world.path("export"), &mut all);
+    }
+    all
+}
+
+/// The files of a release or an export, their columns, and the keys of its manifest.
+fn of_folder(folder: &Path, all: &mut Surface) {
+    let name_of = |path: &Path| path.file_name().unwrap().to_str().unwrap().to_owned();
+    let product = name_of(folder).split('-').next().unwrap().to_owned();
+    for file in fs::read_dir(folder).unwrap().map(|it| it.unwrap().path()) {
+        let name = name_of(&file);
+        if name == "manifest.json" {
+            let manifest = serde_json::from_slice(&fs::read(&file).unwrap()).unwrap();
+            all.entry("keys of manifest.json".to_owned()).or_default().extend(keys(&manifest));
+        } else if file.extension().is_some_and(|it| it == "csv") {
+            let mut table = csv::Reader::from_path(&file).unwrap();
+            let columns = table.headers().unwrap().iter().map(str::to_owned).collect();
+            all.insert(format!("columns of {product}/{name}"), columns);
+        }
+        all.entry(format!("files of {product}")).or_default().insert(name);
+    }
+}
+
+fn json(world: &World, arguments: &[&str]) -> Value {
+    let output = program(world).arg("--json").args(arguments).output().unwrap();
+    assert!(output.status.success(), "{arguments:?}: {output:?}");
+    serde_json::from_slice(&output.stdout).unwrap()
+}
+
 fn of_program(all: &mut Surface) {
-    let world = World::older("684ce8d6");
-    let json = |arguments: &[&str]| -> Value {
-        let output = program(&world).arg("--json").args(arguments).output().unwrap();
-        let read = serde_json::from_slice(&output.stdout)
-            .or_else(|_| serde_json::from_slice(&output.stderr));
-        assert!(read.is_ok(), "{arguments:?}: {output:?}");
-        read.unwrap()
-    };
-    for command in COMMANDS.split("; ") {
-        all.insert(
-            format!("JSON of {command}"),
-            keys(&json(&command.split(' ').collect::<Vec<_>>())),
-        );
-    }
-    all.insert("settings".to_owned(), properties(&json(&["config", "schema"])));
+    let worlds = ["684ce8d6", "deb6cd6b"].map(World::older);
     let sql = "SELECT table_schema || '.' || table_name AS t, column_name AS c FROM information_schema.columns";
-    for row in json(&["query", sql])["rows"].as_array().unwrap() {
-        let [table, column] = ["t", "c"].map(|it| row[it].as_str().unwrap());
-        all.entry(format!("columns of {table}")).or_default().insert(column.to_owned());
+    for world in &worlds {
+        json(world, &["upgrade"]);
+        for row in json(world, &["query", sql])["rows"].as_array().unwrap() {
+            let [table, column] = ["t", "c"].map(|it| row[it].as_str().unwrap());
+            all.entry(format!("columns of {table}")).or_default().insert(column.to_owned());
+        }
     }
+    let [world, _] = worlds;
+    json(&world, &["user", "add", "ada", "--role", "engineer"]);
+    all.insert("settings".to_owned(), properties(&json(&world, &["config", "schema"])));
     assert!(program(&world).args(["man", "../man"]).output().unwrap().status.success());
     for page in &below(&world.path("man"))[1..] {
         let text = fs::read_to_string(page).unwrap().replace("\\-", "-");
@@ -140,16 +207,38 @@ fn of_source(all: &mut Surface) {
     }
 }
 
+/// Writes a record, unless it would lack the JSON of a command.
+fn record(all: &Surface, file: &Path) {
+    let named = |prefix| all.keys().filter_map(move |it| it.strip_prefix::<&str>(prefix));
+    for command in named("flags of quorate-").filter(|it| !UNRECORDED.contains(it)) {
+        let is_run =
+            |line: &str| format!("{}-", line.replace(' ', "-")).starts_with(&format!("{command}-"));
+        let is_group = named("flags of quorate-").any(|it| it.starts_with(&format!("{command}-")));
+        assert!(is_group || named("JSON of ").any(is_run), "surface.sh does not run `{command}`");
+    }
+    let is_data = |path: &str| path.rsplit('.').skip(1).any(|it| TALLIES.contains(&it));
+    let line = |(what, names): (&String, &BTreeSet<String>)| {
+        names.iter().filter(|it| !is_data(it)).fold(what.clone(), |line, it| line + "\t" + it)
+            + "\n"
+    };
+    fs::write(file, all.iter().map(line).collect::<String>()).unwrap();
+}
+
 #[test]
 fn every_name_of_a_released_version_is_still_there() {
     let mut now = Surface::new();
-    of_program(&mut now);
+    std::thread::scope(|scope| {
+        let stories =
+            STORIES.iter().map(|(story, archive)| scope.spawn(|| of_story(story, archive)));
+        let stories: Vec<_> = stories.collect();
+        of_program(&mut now);
+        for (what, names) in stories.into_iter().flat_map(|it| it.join().unwrap()) {
+            now.entry(what).or_default().extend(names);
+        }
+    });
     of_source(&mut now);
     if let Some(file) = env::var_os("QUORATE_SURFACE") {
-        let line = |(what, names): (&String, &BTreeSet<String>)| {
-            names.iter().fold(what.clone(), |line, it| line + "\t" + it) + "\n"
-        };
-        fs::write(file, now.iter().map(line).collect::<String>()).unwrap();
+        record(&now, Path::new(&file));
     }
     let (mut held, mut lost) = (0, Vec::new());
     for file in &below(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/surface"))[1..] {

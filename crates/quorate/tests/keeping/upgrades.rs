@@ -1,7 +1,7 @@
 //! Data folders of earlier versions are upgraded, whenever the upgrade is killed; those of later versions are refused.
 //!
 //! Raise the format's number whenever the previous program would misread or reject a folder that the new one has
-//! written. (1) Before the change, let the previous program write a small folder of simulated people. Add it to
+//! written. (1) Before the change, let the previous program write a small folder (`archive.sh`). Add it to
 //! `crates/quorate/tests/older`, and to the list in this file; a test fails while a format has none. (2) Raise
 //! `CURRENT` in `crates/vault/src/instance/format.rs`, and `format` in `crates/vault/templates/quorate.toml`. (3) Add
 //! its steps to `crates/engine/src/run/upgrade.rs`, and a row to docs/upgrading.md.
@@ -80,10 +80,11 @@ fn opened(world: &World) -> (BTreeMap<PathBuf, Vec<u8>>, BTreeMap<String, Vec<u8
 fn every_format_before_this_one_has_an_instance_to_test_with() {
     let older = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/older");
     assert_eq!(fs::read_dir(older).unwrap().count(), OLDER.len() + ARCHIVES.len());
-    let released = World::older(ARCHIVES[1]).data(&["upgrade", "--plan"]);
+    let released = ARCHIVES.map(|it| World::older(it).data(&["upgrade", "--plan"])["from"].clone());
     assert!(
-        (3..CURRENT)
-            .all(|format| released["from"] == format || OLDER.iter().any(|it| it.1 == format))
+        (3..CURRENT).all(
+            |format| released.contains(&format.into()) || OLDER.iter().any(|it| it.1 == format)
+        )
     );
 }
 
