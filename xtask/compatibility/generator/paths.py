@@ -22,6 +22,7 @@ OFFERED_BY = {
     "datafusion_expr": "datafusion::logical_expr",
     "datafusion_session": "datafusion::catalog",
     "geo_types": "geo",
+    "geozero": "geozero",
     "http": "axum::http",
     "jiff::civil": "jiff::civil",
     "jiff::tz": "jiff::tz",
