@@ -17,6 +17,8 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
+#[path = "postgresql/certificates.rs"]
+mod certificates;
 #[path = "postgresql/database.rs"]
 mod database;
 #[path = "postgresql/differential.rs"]

@@ -1,6 +1,7 @@
 //! Copies released tables into a PostgreSQL, with places on the map where it has PostGIS.
 
 mod address;
+mod host_name;
 mod locks;
 mod maps;
 mod recall;

@@ -1,8 +1,8 @@
-//! Connects to the database of a copy, with `sslmode` and `sslrootcert` as libpq has them.
+//! Connects to the database of a copy, with `sslmode`, `sslrootcert`, `sslcrl` and `sslcrldir` as libpq has them.
 //!
-//! Two things differ, both towards safety. Without `sslmode`, another machine needs `verify-full`. Where libpq refuses
-//! for lack of a root file, the system's roots are used, and the name is then always checked. Source: PostgreSQL 16,
-//! 34.1.2 and 34.19.
+//! Three things differ. Without `sslmode`, another machine needs `verify-full`. Where libpq refuses for lack of a root
+//! file, the system's roots are used, and the name is then always checked. A file that is named must be readable.
+//! Source: PostgreSQL 16, 34.1.2 and 34.19.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -12,10 +12,9 @@ use error::Code;
 use percent_encoding::percent_decode_str;
 use tokio_postgres::config::{Host, SslMode};
 use tokio_postgres::{Client, Config};
-use tokio_postgres_rustls::MakeRustlsConnect;
 
 use super::chain;
-use super::trust::Trust;
+use super::trust::{Trust, refusal};
 
 /// 30 s: for a connection and its login, unless the address has `connect_timeout`.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -48,6 +47,8 @@ struct Address {
     config: Config,
     mode: Option<Mode>,
     roots: Option<String>,
+    revocation_file: Option<PathBuf>,
+    revocation_folder: Option<PathBuf>,
 }
 
 /// Connects to a URL, or to a list of keywords and values.
@@ -56,8 +57,7 @@ struct Address {
 /// `I69` when the address is invalid, or the database does not answer or is not trusted.
 pub async fn connect(address: &str) -> Result<Client> {
     let address = Address::read(address, |name| std::env::var(name).ok()).map_err(unusable)?;
-    let (mode, trust) = (address.mode(), address.trust().map_err(unusable)?);
-    let tls = MakeRustlsConnect::new(trust.into_config().map_err(|it| unusable(chain(&it)))?);
+    let (mode, tls) = (address.mode(), address.trust().connector().map_err(unusable)?);
     let mut config = address.config;
     if config.get_password().is_none()
         && let Some(password) = std::env::var_os("PGPASSWORD")
@@ -82,7 +82,7 @@ pub async fn connect(address: &str) -> Result<Client> {
                 tokio::spawn(connection);
                 return Ok(client);
             }
-            Ok(Err(cause)) => causes.push(chain(&cause)),
+            Ok(Err(cause)) => causes.push(refusal(&cause).unwrap_or_else(|| chain(&cause))),
             Err(_) => {
                 causes.push(format!("it did not answer in {} seconds", patience.as_secs()));
                 break;
@@ -113,10 +113,13 @@ impl Address {
     fn read(text: &str, variable: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
         let (mut rest, parameters) = parameters(text);
         let (mut mode, mut roots) = (variable("PGSSLMODE"), variable("PGSSLROOTCERT"));
+        let (mut list, mut lists) = (variable("PGSSLCRL"), variable("PGSSLCRLDIR"));
         for Parameter { key, value, text } in parameters {
             match key.as_str() {
                 "sslmode" => mode = Some(value),
                 "sslrootcert" => roots = Some(value),
+                "sslcrl" => list = Some(value),
+                "sslcrldir" => lists = Some(value),
                 _ => rest += text,
             }
         }
@@ -137,7 +140,9 @@ impl Address {
         if roots.as_deref() == Some(SYSTEM) && mode.is_some_and(|it| it < Mode::VerifyFull) {
             return Err("sslrootcert=system needs sslmode=verify-full".to_owned());
         }
-        Ok(Self { config, mode, roots })
+        let [revocation_file, revocation_folder] =
+            [list, lists].map(|path| path.filter(|it| !it.is_empty()).map(PathBuf::from));
+        Ok(Self { config, mode, roots, revocation_file, revocation_folder })
     }
 
     /// The mode that applies.
@@ -157,21 +162,29 @@ impl Address {
     }
 
     /// The certificates that are accepted.
-    fn trust(&self) -> Result<Trust, String> {
-        let usual = std::env::home_dir().map(|it| it.join(".postgresql/root.crt"));
-        let (mode, usual) = (self.mode(), usual.filter(|it| it.exists()));
-        let of_file = |file: PathBuf| Trust::of_file(&file, mode == Mode::VerifyFull);
-        match (self.roots.as_deref(), usual) {
-            _ if mode == Mode::Disable => Ok(Trust::anybody()),
-            (Some(SYSTEM), _) => Trust::of_system(),
-            (Some(file), _) => of_file(file.into()),
+    fn trust(&self) -> Trust {
+        let in_home = |name: &str| {
+            Some(std::env::home_dir()?.join(".postgresql").join(name)).filter(|it| it.exists())
+        };
+        let mode = self.mode();
+        let (root_file, has_system_roots) = match (self.roots.as_deref(), in_home("root.crt")) {
+            _ if mode == Mode::Disable => return Trust::default(),
+            (Some(SYSTEM), _) => (None, true),
+            (Some(file), _) => (Some(file.into()), false),
             // An address that says nothing of TLS is valid with the system's roots, whatever else is trusted.
-            (None, Some(file)) if self.mode.is_none() && mode == Mode::VerifyFull => {
-                Ok(of_file(file)?.and_system())
-            }
-            (None, Some(file)) => of_file(file),
-            (None, None) if mode >= Mode::VerifyCa => Trust::of_system(),
-            (None, None) => Ok(Trust::anybody()),
+            (None, Some(file)) => (Some(file), self.mode.is_none() && mode == Mode::VerifyFull),
+            (None, None) => (None, mode >= Mode::VerifyCa),
+        };
+        // The list in the home folder goes with a root file: it says nothing of the system's authorities.
+        let usual_list =
+            in_home("root.crl").filter(|_| root_file.is_some() && self.revocation_folder.is_none());
+        Trust {
+            root_file,
+            has_system_roots,
+            revocation_file: self.revocation_file.clone().or(usual_list),
+            revocation_folder: self.revocation_folder.clone(),
+            // The system's authorities sign for anybody's own name.
+            checks_name: mode == Mode::VerifyFull || has_system_roots,
         }
     }
 }
