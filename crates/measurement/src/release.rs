@@ -160,7 +160,7 @@ pub fn release(
     drawn(plan, sealed, charge, entropy)
 }
 
-/// Draws the cells of some days of a series; its tables have no totals, so nothing is suppressed.
+/// Draws the cells of some days of a series. Its sums lie within one day, so the new days are suppressed by themselves.
 fn drawn_on(
     plan: PrivatePlan,
     sealed: Sealed,
@@ -175,6 +175,10 @@ fn drawn_on(
         let due = (0..).take(counts.len()).filter(|it| is_due(*it));
         tables.push(draw_some(mechanism, counts, due, entropy)?.0);
     }
+    let mut outcome = suppress::Outcome::default();
+    if !cell_index::CellIndex::new(&plan).sums_of_series().is_empty() {
+        outcome = suppress::tables(&plan, &mut tables, &counts, entropy)?;
+    }
     figures::add(&plan, &mut tables, &mut [])?;
     let (others, quality) = (Vec::new(), plan.families.iter().map(|_| None).collect());
     Ok(Released {
@@ -182,8 +186,8 @@ fn drawn_on(
         tables,
         others,
         quality,
-        suppressed: 0,
-        left_alone: None,
+        suppressed: outcome.suppressed,
+        left_alone: outcome.left_alone,
         draws: None,
         charge,
         unanswered: false,

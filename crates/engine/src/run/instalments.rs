@@ -266,6 +266,13 @@ impl Growth {
             table.cells_released = u64::try_from(rows.count()).unwrap_or(u64::MAX);
         }
         manifest.cells_released = manifest.marginals.iter().map(|it| it.cells_released).sum();
+        if let Some(Publication { manifest: earlier, .. }) = &self.earlier {
+            manifest.cells_withdrawn += earlier.cells_withdrawn;
+            let before = earlier.least_standard_error.as_ref().and_then(|it| it.left_alone);
+            if let Some(least) = &mut manifest.least_standard_error {
+                least.left_alone = least.left_alone.into_iter().chain(before).reduce(f64::min);
+            }
+        }
         manifest.snapshot = self.about(period);
         manifest.days_loaded = Days::of(&manifest.snapshot, &manifest.period).map(|it| it.loaded);
         let drawn = self.series.as_ref().map(|it| days_of(&it.instalments)).unwrap_or_default();

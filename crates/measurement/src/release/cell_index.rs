@@ -6,9 +6,9 @@
 use std::ops::Range;
 
 use privacy::residual::CellId;
-use publication::dimension::{Dimension, NOWHERE, bands};
+use publication::dimension::{Dimension, Field, NOWHERE, bands};
 
-use planning::plan::{Family, Marginal, PrivatePlan};
+use planning::plan::{Family, Marginal, PrivatePlan, snapshot_hours_in};
 
 /// All cells of a plan.
 pub(super) struct CellIndex<'plan> {
@@ -57,14 +57,33 @@ impl<'plan> CellIndex<'plan> {
         (table, wide(cell.0 - self.ids[table].start))
     }
 
+    /// The hour at which a series counts its segments; `None` for any other plan.
+    pub(super) fn hour_of_segments(&self) -> Option<u8> {
+        let family = self.plan.families.iter().find(|it| it.rows.contains(&Dimension::Segment))?;
+        snapshot_hours_in(&family.rows, &self.plan.codes.dayparts())
+            .pop()
+            .filter(|_| self.plan.is_series())
+    }
+
     pub(super) fn nesting(&self, whole: usize, parts: usize) -> Nesting {
         let [coarse, fine] =
             [whole, parts].map(|it| PrivatePlan::dimensions(self.tables[it].0, self.tables[it].1));
+        // The tables of a series meet at one hour only: this is its position in a list of hours or of dayparts.
+        let hour = self.hour_of_segments();
+        let shared_time = |of: Dimension| {
+            let hour = hour.filter(|_| of.field() == Field::Hour)?;
+            self.plan.codes.list(of).positions().get(usize::from(hour)).copied().map(u64::from)
+        };
         let axis = |own: Dimension| {
             let list = self.plan.codes.list(own);
             let mut around = vec![Some(0); list.labels().len()];
             let Some(at) = coarse.iter().position(|it| own.is_within(*it)) else {
-                if own == Dimension::Segment && self.tables[parts].1.by.contains(&own) {
+                if let Some(time) = shared_time(own) {
+                    around = (0..wide(around.len())).map(|it| (it == time).then_some(0)).collect();
+                }
+                if own == Dimension::Segment
+                    && (hour.is_some() || self.tables[parts].1.by.contains(&own))
+                {
                     around.iter_mut().skip(bands::STAYERS.len()).take(1).for_each(|it| *it = None);
                 }
                 return Axis::new(1, 1, around);
@@ -79,7 +98,13 @@ impl<'plan> CellIndex<'plan> {
             }
             Axis::new(self.plan.cells_of(&coarse[at + 1..]), of.labels().len(), around)
         };
-        Nesting(fine.into_iter().map(axis).collect())
+        // An axis with a single value puts all parts into the total of that hour.
+        let time_of_total = coarse.iter().enumerate().find_map(|(at, &of)| {
+            let (stride, times) =
+                (self.plan.cells_of(&coarse[at + 1..]), self.plan.cells_of(&[of]));
+            Some(Axis::new(stride, narrow(times), vec![Some(shared_time(of)?)]))
+        });
+        Nesting(fine.into_iter().map(axis).chain(time_of_total).collect())
     }
 }
 

@@ -12,7 +12,7 @@ use publication::dimension::Dimension;
 
 use super::Table;
 use super::cell_index::{CellIndex, Nesting, narrow, wide};
-use planning::plan::{Family, Marginal, Subtraction};
+use planning::plan::{Family, Marginal, Subtraction, snapshot_hours_in};
 
 /// What can be done about a sum.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -92,7 +92,25 @@ impl CellIndex<'_> {
         });
         let repeated = repeated.filter(|it| it[0] < it[1]);
         let repeated = repeated.map(|it| self.partition(it, Kind::Nested));
-        self.refinements().into_iter().chain(repeated).collect()
+        self.refinements().into_iter().chain(repeated).chain(self.sums_of_series()).collect()
+    }
+
+    /// In a series by segment: residents, workers and visitors add up to the people whom another table counts at the same
+    /// hour, such as the daypart 10-16 at 13:00. Any further table of that hour repeats the total.
+    pub(super) fn sums_of_series(&self) -> Vec<Partition> {
+        let Some(hour) = self.hour_of_segments() else { return Vec::new() };
+        let (dayparts, rows) =
+            (self.plan.codes.dayparts(), |at: usize| &self.plan.families[at].rows);
+        let of_hour = (0..self.tables.len())
+            .filter(|at| snapshot_hours_in(rows(*at), &dayparts).contains(&hour));
+        let Some(total) = of_hour.clone().find(|at| !rows(*at).contains(&Dimension::Segment))
+        else {
+            return Vec::new();
+        };
+        of_hour
+            .filter(|at| *at != total)
+            .map(|at| self.partition([total, at], Kind::Nested))
+            .collect()
     }
 
     /// Tables of clipped people, each with the table of the same people unclipped.

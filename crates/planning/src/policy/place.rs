@@ -48,7 +48,7 @@ impl ProductPolicy {
         })
     }
 
-    /// The most that a table may cost, in billionths, in a series whose segments add up to another table: it suppresses nothing.
+    /// The most that a table may cost, in billionths, in a series whose segments add up to another table: its noise then protects a hidden segment.
     pub(super) fn series_rho_max(&self) -> Option<u64> {
         let has_segments = self.families.iter().any(|it| it.rows.contains(&Dimension::Segment));
         (self.product.is_series() && has_segments && self.families.len() > 1)

@@ -4,6 +4,7 @@ mod attacker;
 mod bands;
 mod noise;
 pub(in crate::release) mod products;
+mod series;
 
 use std::collections::BTreeSet;
 
