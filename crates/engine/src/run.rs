@@ -56,7 +56,7 @@ pub use crate::governance::effect::{ChangedLimit, PolicyEffect};
 pub use crate::governance::freeze::{Frozen, check_open, freeze, record_freezes};
 pub use crate::governance::held::{Compared, Review};
 pub use crate::governance::inbox::Inbox;
-pub use crate::governance::life::{Life, Stage, Taken, lives};
+pub use crate::governance::life::{Life, Stage, Taken, all_lives, lives, own_lives};
 pub use crate::governance::loss::{give_up, go_on, lost};
 pub use crate::governance::officers::{Nominee, Roster, Seat};
 pub use crate::governance::own_releases::{OWN_PRODUCT, own_releases, releases_of_partners};

@@ -18,7 +18,7 @@ use engine::plan::{Family, Marginal, PrivatePlan};
 use engine::policy::{Expected, Policy, Within, prior};
 use engine::run::Places;
 use engine::vault::population::Population;
-use error::Code;
+use error::{Code, Condition};
 use publication::dimension::Dimension;
 use publication::{Cohort, Period, View};
 
@@ -311,6 +311,17 @@ impl<'run> Planner<'run> {
             let found = self.runtime.block_on(schema.table(reference.table())).map_err(wrong)?;
             let schema = reference.schema().unwrap_or(self.database.default_schema()).to_owned();
             let name = reference.table().to_owned();
+            if found.is_none()
+                && schema == RELEASED
+                && let Some(notice) = self.released.gone_in(&name).pop()
+            {
+                return Err(refuse(
+                    &unknown::RULE,
+                    format!("there is no table `{name}`: {notice}"),
+                )
+                .with_condition(Condition::UndefinedTable)
+                .remedy("wait for its next release"));
+            }
             let rows = found.as_ref().and_then(fixed_rows);
             tables.extend(rows.map(|rows| Named { schema, name, rows }));
         }

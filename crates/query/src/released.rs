@@ -21,7 +21,9 @@ use std::sync::Arc;
 use arrow::array::{ArrayRef, BooleanArray, Float64Array, Int64Array, RecordBatch, StringArray};
 use arrow::compute::cast;
 use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
-use engine::run::{Notice, OWN_PRODUCT, Partner, Places, Run, lives, notices, own_releases};
+use engine::run::{
+    Life, Notice, OWN_PRODUCT, Partner, Places, Run, lives, notices, own_lives, own_releases,
+};
 use engine::{product, publish};
 use error::Code;
 use ledger::disk::Machine;
@@ -234,7 +236,8 @@ impl Released {
             }
         }
         let (places, closed) = (partner.places.clone(), BTreeSet::new());
-        let notices = recent(history, partner);
+        let notices =
+            [lives(history), own_lives(history, partner)].map(|it| recent(&it, partner)).concat();
         Self {
             published,
             places,
@@ -368,7 +371,16 @@ impl Released {
     #[must_use]
     pub fn warnings_in(&self, sql: &str) -> Vec<String> {
         let named = self.published.keys().filter(|it| sql.contains(it.as_str()));
-        named.flat_map(|it| self.warnings(it, sql)).collect()
+        named.flat_map(|it| self.warnings(it, sql)).chain(self.gone_in(sql)).collect()
+    }
+
+    /// The notices about products that a text names, and whose tables went with their last release.
+    pub(super) fn gone_in(&self, text: &str) -> Vec<String> {
+        let is_gone =
+            |product: &str| self.is_open(product) && !self.published.contains_key(product);
+        let named =
+            self.notices.iter().filter(|it| is_gone(&it.product) && text.contains(&it.product));
+        named.map(ToString::to_string).collect()
     }
 
     /// The table of that name; `None` if its product has no release.
@@ -447,8 +459,7 @@ fn below(releases: Vec<Listed>, name: &str) -> Vec<Listed> {
 }
 
 /// The notices about a partner's months that no later release of their product has followed.
-fn recent(history: &History, partner: &Partner) -> Vec<Notice> {
-    let all = lives(history);
+fn recent(all: &[Life], partner: &Partner) -> Vec<Notice> {
     let is_recent = |notice: &Notice| {
         let own = all.iter().filter(|it| it.product == notice.product);
         own.filter_map(|it| it.step("published")).all(|it| it.entry <= notice.entry)
@@ -456,7 +467,7 @@ fn recent(history: &History, partner: &Partner) -> Vec<Notice> {
     let is_own = |it: &Notice| {
         partner.months.is_none_or(|own| it.period.parse().is_ok_and(|it| own.contains(it)))
     };
-    notices(&all).into_iter().filter(|it| is_recent(it) && is_own(it)).collect()
+    notices(all).into_iter().filter(|it| is_recent(it) && is_own(it)).collect()
 }
 
 /// A table of published folders, and its size in bytes.

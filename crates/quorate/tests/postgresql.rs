@@ -31,6 +31,8 @@ mod logs;
 mod mirror;
 #[path = "postgresql/statements.rs"]
 mod statements;
+#[path = "postgresql/withdrawal.rs"]
+mod withdrawal;
 
 use database::{Postgres, programs};
 use statements::Statements;

@@ -438,7 +438,12 @@ struct Own {
     released: Option<Arc<Released>>,
     /// The agreement under which its user could read them.
     agreed: Agreed,
+    /// How many withdrawals the ledger had before they were read.
+    withdrawals: usize,
 }
+
+/// The sessions that can still see deleted rows, in an open cursor or under `REPEATABLE READ`.
+const WITH_SNAPSHOT: &str = "backend_xmin IS NOT NULL AND datname = current_database()";
 
 impl Own {
     async fn connect(
@@ -449,23 +454,30 @@ impl Own {
         // Do not wait for a session of its user.
         let begun = "SET lock_timeout = '1s'; REVOKE CREATE ON SCHEMA public FROM PUBLIC";
         client.batch_execute(begun).await?;
-        Ok(Self { client, looked: None, has: BTreeMap::new(), released: None, agreed: None })
+        Ok(Self {
+            client,
+            looked: None,
+            has: BTreeMap::new(),
+            released: None,
+            agreed: None,
+            withdrawals: 0,
+        })
     }
 
-    /// Ends the sessions of a role except that of `process`, and gives them a second to go.
+    /// Ends the sessions of a role that meet a condition on `pg_stat_activity`, and gives them a second to go.
     async fn end_sessions(
         &self,
         role: &str,
-        process: i32,
+        condition: &str,
     ) -> std::result::Result<(), tokio_postgres::Error> {
         // Only from version 14 on can the function itself wait.
-        let others = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = $1 AND pid <> $2 \
-                      AND backend_start < $3::text::timestamptz";
+        let others = format!(
+            "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = $1 AND {condition} \
+                      AND backend_start < $2::text::timestamptz"
+        );
         let now: String = self.client.query_one("SELECT now()::text", &[]).await?.get(0);
         let begun = Instant::now();
-        while self.client.execute(others, &[&role, &process, &now]).await? > 0
-            && begun.elapsed() < LOOK
-        {
+        while self.client.execute(&others, &[&role, &now]).await? > 0 && begun.elapsed() < LOOK {
             tokio::time::sleep(ASK).await;
         }
         Ok(())
@@ -571,7 +583,8 @@ impl Postmaster {
     }
 
     /// Updates it to what its user may read now, as `read` returns it, and returns the releases behind that. Sessions
-    /// that block the update are ended, except that of `process`.
+    /// that block the update are ended, except that of `process`. When the number of `withdrawals` has changed, it is
+    /// updated at once, and every session ends that could still read the old rows.
     ///
     /// # Errors
     /// Any error from `read`; `M02` when the copy is refused.
@@ -579,6 +592,7 @@ impl Postmaster {
         &self,
         (user, agreed, process): (&str, &Agreed, i32),
         (database, read): (Database, impl Future<Output = Result<Free>>),
+        withdrawals: usize,
     ) -> Result<Arc<Released>> {
         self.touch();
         let mut all = self.own.lock().await;
@@ -591,6 +605,7 @@ impl Postmaster {
         };
         if own.looked.is_some_and(|it| it.elapsed() < AGE)
             && own.agreed == *agreed
+            && own.withdrawals == withdrawals
             && let Some(released) = &own.released
         {
             return Ok(Arc::clone(released));
@@ -621,12 +636,17 @@ impl Postmaster {
                 let cause = copied.err().map_or_else(|| "a view".to_owned(), |it| it.to_string());
                 // An open transaction, or a view of somebody's own.
                 tracing::warn!(what = %cause, "ending sessions that block the update of a user's released tables");
-                own.end_sessions(&role(user), process).await.map_err(|it| unstarted(&it))?;
+                own.end_sessions(&role(user), &format!("pid <> {process}"))
+                    .await
+                    .map_err(|it| unstarted(&it))?;
                 let copied = copy(&mut own.client, &schemas, false).await?;
                 // The session of `process` holds a table; another attempt follows.
                 if copied.iter().any(|it| it.state == State::Emptied && it.differs) {
                     has.clear();
                 }
+            }
+            if own.withdrawals != withdrawals {
+                own.end_sessions(&role(user), WITH_SNAPSHOT).await.map_err(|it| unstarted(&it))?;
             }
             if !views.is_empty() {
                 own.show(&views, &role(user)).await.map_err(|it| unstarted(&it))?;
@@ -645,6 +665,7 @@ impl Postmaster {
         }
         own.looked = Some(Instant::now());
         own.agreed.clone_from(agreed);
+        own.withdrawals = withdrawals;
         own.released = Some(Arc::clone(&released));
         Ok(released)
     }

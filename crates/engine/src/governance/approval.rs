@@ -11,9 +11,11 @@ use publication::Period;
 
 use super::life::lives;
 use super::officers::{approval, check_appointed, sign};
+use super::own_releases::versions;
 use super::reason::checked;
 use super::rules::operator;
 use crate::books::ledger_error;
+use crate::publish::read_manifest;
 use crate::run::Run;
 use error::{Error, Result, io_error};
 use planning::plan::PrivatePlan;
@@ -149,7 +151,8 @@ impl Run<'_> {
     /// Takes a published or held release back: its files are removed, its charge stays. Returns what was withdrawn.
     ///
     /// Guarantee: no superseded release becomes current again. The current release of a month takes those that it
-    /// superseded with it, the oldest first, so that this also holds after a crash.
+    /// superseded with it, the oldest first, so that this also holds after a crash. An answer takes those that repeat
+    /// its figures.
     ///
     /// # Errors
     /// `I64` when it is neither; `I80` for an invalid reason; `A08` for an officer who is not appointed; a fault when its
@@ -170,7 +173,8 @@ impl Run<'_> {
                 .remedy("`quorate ledger list` shows them")
         })?;
         crate::run::instalments::check_withdrawable(ledger.history(), &own)?;
-        let mut all = superseded_by(ledger.history(), &own);
+        let mut all = superseded_by(ledger.history(), &own, release);
+        all.extend(answers_built_on(self.instance, ledger.history(), &own, release));
         all.push((own.id, release.to_owned()));
         for (charge, release) in all.clone() {
             let [by, reason] = [officer.id(), reason].map(str::to_owned);
@@ -185,18 +189,13 @@ impl Run<'_> {
 /// The published releases that would come back if the release of this charge went, with their charges; the oldest first.
 ///
 /// There are none while its month has a later release, or its series an earlier instalment, whose figures it only repeats.
-pub(crate) fn superseded_by(history: &History, own: &Charge) -> Vec<(ChargeId, String)> {
-    let of_month = history.charges().into_iter().filter_map(|it| match it.state {
-        State::Published(published)
-            if it.charge.subject == own.subject && it.charge.period == own.period =>
-        {
-            Some((it.charge, published.release))
-        }
-        _ => None,
-    });
-    let mut earlier: Vec<(Charge, String)> = of_month.collect();
-    let is_current =
-        earlier.pop().is_some_and(|it| it.0.id == own.id) && !own.subject.is_question();
+pub(crate) fn superseded_by(
+    history: &History,
+    own: &Charge,
+    release: &str,
+) -> Vec<(ChargeId, String)> {
+    let mut earlier = versions(history, own, release);
+    let is_current = earlier.pop().is_some_and(|(newest, _)| newest.id == own.id);
     let series = |it: &Charge| it.instalment.as_ref().map(|it| it.of.clone());
     let is_repeated =
         |it: &(Charge, String)| own.instalment.is_some() && series(&it.0) == series(own);
@@ -204,6 +203,36 @@ pub(crate) fn superseded_by(history: &History, own: &Charge) -> Vec<(ChargeId, S
         return Vec::new();
     }
     earlier.into_iter().map(|it| (it.0.id, it.1)).collect()
+}
+
+/// The later answers that repeat or pool the figures of an answer, with their charges; the newest first, so that a crash
+/// leaves none without the answer through which it is found.
+fn answers_built_on(
+    instance: &Instance,
+    history: &History,
+    own: &Charge,
+    answer: &str,
+) -> Vec<(ChargeId, String)> {
+    let mut found: Vec<(ChargeId, String)> = Vec::new();
+    if !own.subject.is_question() {
+        return found;
+    }
+    let later = history.charges().into_iter().skip_while(|it| it.charge.id != own.id);
+    for charged in
+        later.filter(|it| it.charge.subject.is_question() && it.charge.period == own.period)
+    {
+        let State::Published(published) = charged.state else { continue };
+        let folder = instance.answers_dir().join(&published.release);
+        // An answer that is lost or damaged is served to nobody, and must not hold up a withdrawal.
+        let Ok(manifest) = read_manifest(&Machine, &folder, &published.manifest_hash) else {
+            continue;
+        };
+        let mut sources = manifest.extends.iter().chain(&manifest.tops_up);
+        if sources.any(|source| source == answer || found.iter().any(|(_, id)| id == source)) {
+            found.insert(0, (charged.charge.id, published.release));
+        }
+    }
+    found
 }
 
 /// Refuses to approve an agreement that holds already, or one of a public authority that has not tried the twin.

@@ -9,8 +9,9 @@ use ledger::{BOTH, Charge, ChargeId, Done, Entry, History, Record, State, Step};
 use publication::Days;
 use serde::Serialize;
 
-use super::own_releases::{OWN_PRODUCT, own_releases};
+use super::own_releases::{OWN_PRODUCT, ever_published};
 use super::partner::Partner;
+use super::party::{Party, Who};
 
 /// How far a release has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -167,13 +168,36 @@ pub fn lives(history: &History) -> Vec<Life> {
     lives_of(history, None)
 }
 
-/// The releases of a partner's own zones.
-pub(crate) fn own_lives(history: &History, partner: &Partner) -> Vec<Life> {
-    let own: BTreeSet<ChargeId> =
-        own_releases(history, partner).into_iter().map(|it| it.0.id).collect();
-    let mut all = if own.is_empty() { Vec::new() } else { lives_of(history, Some(own)) };
-    all.retain(Life::is_readable);
-    all.into_iter().map(|it| Life { product: OWN_PRODUCT.to_owned(), ..it }).collect()
+/// [`lives`], and then the releases of every partner's own zones: for the operator alone.
+#[doc(hidden)]
+#[must_use]
+pub fn all_lives(history: &History) -> Vec<Life> {
+    let of_partners = own_charges(history).into_values().flat_map(|it| lives_of_zones(history, it));
+    lives(history).into_iter().chain(of_partners).collect()
+}
+
+/// The releases of a partner's own zones that were ever published; none for anybody who is not of a partner.
+#[doc(hidden)]
+#[must_use]
+pub fn own_lives(history: &History, partner: &Partner) -> Vec<Life> {
+    let Who::Party(Party { partner: Some(name), .. }) = &partner.who else { return Vec::new() };
+    let charges = own_charges(history).remove(name.as_str());
+    charges.map(|it| lives_of_zones(history, it)).unwrap_or_default()
+}
+
+/// The charges of each partner's own releases.
+fn own_charges(history: &History) -> BTreeMap<&str, BTreeSet<ChargeId>> {
+    let mut all = BTreeMap::<_, BTreeSet<_>>::new();
+    for (charge, _) in ever_published(history) {
+        all.entry(charge.partner.as_str()).or_default().insert(charge.id.clone());
+    }
+    all
+}
+
+/// The lives of one partner's own releases, which the ledger has as questions.
+fn lives_of_zones(history: &History, charges: BTreeSet<ChargeId>) -> Vec<Life> {
+    let runs = lives_of(history, Some(charges)).into_iter().filter(|it| !it.is_proposal());
+    runs.map(|it| Life { product: OWN_PRODUCT.to_owned(), ..it }).collect()
 }
 
 /// The lives of `only` some charges, or else of all products.

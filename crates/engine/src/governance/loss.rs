@@ -73,7 +73,7 @@ pub fn give_up(run: &Run<'_>, release: &str, reason: &str) -> Result<()> {
                 .remedy("restore it from a backup if it was changed; nothing was recorded"));
         }
     }
-    if let Some((_, earlier)) = superseded_by(ledger.history(), &charge).pop() {
+    if let Some((_, earlier)) = superseded_by(ledger.history(), &charge, release).pop() {
         let what = format!("{earlier}, which {release} superseded, would become current again");
         return Err(Error::input(Code::I81, what).remedy(format!(
             "an officer withdraws both with `quorate release withdraw {release}`; nothing was recorded"

@@ -1,6 +1,6 @@
-//! Which releases are a partner's own.
+//! Which releases are a partner's own, and which releases supersede each other.
 
-use ledger::{Charge, History, State};
+use ledger::{Charge, History, Record, State};
 
 use super::partner::Partner;
 use super::party::{Party, Who};
@@ -30,4 +30,36 @@ pub fn releases_of_partners(history: &History) -> Vec<(Charge, ledger::Publicati
         _ => None,
     });
     own.collect()
+}
+
+/// The charges and ids of all partners' own releases, also of those that were withdrawn or lost since.
+pub(crate) fn ever_published(history: &History) -> impl Iterator<Item = (&Charge, &str)> {
+    let entries = history.entries();
+    entries.iter().enumerate().filter_map(|(at, entry)| {
+        let Record::Publication(published) = &entry.record else { return None };
+        // A charge nearly always comes just before its publication.
+        let charge = entries[..at].iter().rev().find_map(|earlier| match &earlier.record {
+            Record::Charge(charge) if charge.id == published.charge => Some(charge),
+            _ => None,
+        })?;
+        is_own(charge, &published.release).then_some((charge, published.release.as_str()))
+    })
+}
+
+/// The published versions of a release, the oldest first: those of its product and month, and of its partner if it is a
+/// partner's own. Each supersedes those before it. An answer to a question has none.
+pub(crate) fn versions(history: &History, own: &Charge, release: &str) -> Vec<(Charge, String)> {
+    let is_version = |other: &Charge, id: &str| {
+        let is_of_partner =
+            is_own(own, release) && is_own(other, id) && other.partner == own.partner;
+        (&other.subject, &other.period) == (&own.subject, &own.period)
+            && (!own.subject.is_question() || is_of_partner)
+    };
+    let all = history.charges().into_iter().filter_map(|it| match it.state {
+        State::Published(of) if is_version(&it.charge, &of.release) => {
+            Some((it.charge, of.release))
+        }
+        _ => None,
+    });
+    all.collect()
 }

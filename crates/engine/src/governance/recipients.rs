@@ -11,6 +11,7 @@ use serde::Serialize;
 
 use super::life::own_lives;
 use super::life::{Life, lives};
+use super::own_releases::ever_published;
 use super::partner::Partner;
 use crate::books::ledger_error;
 use crate::run::{Run, Use};
@@ -95,7 +96,7 @@ impl Run<'_> {
             .collect())
     }
 
-    /// The notices about releases that a caller's agreement covers, or that it has downloaded.
+    /// The notices about releases that a caller's agreement covers, that it has downloaded, or that are of its own zones.
     ///
     /// # Errors
     /// As [`Self::offered`].
@@ -107,17 +108,24 @@ impl Run<'_> {
                 || downloads(&history, "")
                     .any(|of| of.partner == partner.name && of.release == it.release)
         };
-        Ok(notices(&lives(&history)).into_iter().filter(is_own).collect())
+        let mut all = notices(&own_lives(&history, partner));
+        all.extend(notices(&lives(&history)).into_iter().filter(is_own));
+        all.sort_by_key(|it| it.entry);
+        Ok(all)
     }
 
     /// The partners who are owed a notice: those whose agreement names its product and month, and all who downloaded it.
     ///
     /// Reads in SQL are not recorded, so a partner whose agreement has changed since the release is owed one too.
+    /// Of a partner's own release nobody else is told.
     ///
     /// # Errors
     /// A fault when agreements or ledger cannot be read.
     pub fn owed(&self, notice: &Notice) -> Result<Vec<String>> {
         let history = self.history()?;
+        if let Some((charge, _)) = ever_published(&history).find(|(_, id)| *id == notice.release) {
+            return Ok(vec![charge.partner.clone()]);
+        }
         let all = super::agreements::agreements(self.instance, self.policy)?.into_iter();
         let agreed = all.filter_map(|it| it.agreement.ok());
         let agreed = agreed.filter(|it| {

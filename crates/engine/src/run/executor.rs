@@ -16,9 +16,7 @@ use std::sync::Arc;
 
 use error::Code;
 use ledger::disk::Disk;
-use ledger::{
-    ChargeError, ChargeId, ChargeRequest, Correction, History, Ledger, Rules, State, Subject,
-};
+use ledger::{ChargeError, ChargeId, ChargeRequest, Correction, History, Ledger, Rules, Subject};
 use privacy::{Accountant, Budget, Entropy, Overspent, Spending, Strata};
 use publication::{
     Manifest, Metrics, Missing, Period, PlaceErrors, Publication, Sheet, View, Weighted,
@@ -32,6 +30,7 @@ use super::weighers::Weighers;
 use super::weights::Lack;
 use super::{Outcome, look_back, series};
 use crate::books::{ledger_error, minute};
+use crate::governance::own_releases::versions;
 use crate::publish;
 use crate::publish::{Draft, Weigher, recover};
 use error::{Error, Result};
@@ -216,8 +215,7 @@ impl Executor<'_> {
             (Publication { path, manifest, sheet, metrics: Metrics::default() }, None)
         };
         let digest = draft.seal(&publication.manifest)?;
-        let mut entry = self.entry(&released.charge, &publication.manifest, digest);
-        entry.supersedes.take_if(|_| is_private);
+        let entry = self.entry(&released.charge, &publication.manifest, digest);
         let record = if held { Ledger::hold } else { Ledger::announce };
         record(&mut self.ledger, entry, &now).map_err(|cause| ledger_error(&cause))?;
         draft.publish(&id)?;
@@ -263,16 +261,11 @@ impl Executor<'_> {
         receipt.map_err(charge_refused)
     }
 
-    /// The entry of a new release; that of a product supersedes the current one of its month.
+    /// The entry of a new release; unless it answers a question, it supersedes the current one of its month.
     fn entry(&self, charge: &ChargeId, own: &Manifest, digest: String) -> ledger::Publication {
-        let same = self.ledger.history().charges().into_iter().rev().filter(|it| {
-            let (subject, period) = (&it.charge.subject, &it.charge.period);
-            !subject.is_question() && *subject == own.product.as_str() && *period == own.period
-        });
-        let mut published = same.filter_map(|it| match it.state {
-            State::Published(it) => Some(it.release),
-            State::Held(_) | State::Abandoned => None,
-        });
+        let history = self.ledger.history();
+        let paid = history.charges().into_iter().rfind(|it| it.charge.id == *charge);
+        let current = paid.and_then(|it| versions(history, &it.charge, &own.id).pop());
         let reason = match (self.reason, own.days()) {
             ("", Some(days)) => format!("other days were loaded: it covers {days}"),
             ("", None) => "it was measured again".to_owned(),
@@ -281,7 +274,7 @@ impl Executor<'_> {
         // A later instalment changes no figure, so nobody is owed a notice.
         let only_adds = own.series.as_ref().is_some_and(|it| it.charge != own.ledger_entry);
         let supersedes =
-            published.next().filter(|_| !only_adds).map(|release| Correction { release, reason });
+            current.filter(|_| !only_adds).map(|(_, release)| Correction { release, reason });
         let (charge, release) = (charge.clone(), own.id.clone());
         ledger::Publication { charge, release, manifest_hash: digest, supersedes }
     }

@@ -6,7 +6,8 @@ use access::{Accounts, Happened, Officer};
 use clap::Args;
 use engine::policy::{Policy, figures, lines};
 use engine::run::{
-    PolicyDifference, PolicyEffect, Program, Proposal, Run, lives, notices, of_access, read_ledger,
+    PolicyDifference, PolicyEffect, Program, Proposal, Run, all_lives, notices, of_access,
+    read_ledger,
 };
 use engine::{Instance, Result};
 use publication::{Days, Period};
@@ -111,11 +112,17 @@ impl Named {
         let recalled = recall(instance);
         note(&accounts, Happened::Withdrawn, &officer, &all.join(", "))?;
         let earlier: Vec<&String> = all.iter().filter(|it| **it != self.id).collect();
+        let is_answer = all_lives(&*read_ledger(instance)?).iter().all(|it| it.id != self.id);
         output.result(&json!({ "withdrawn": self.id, "with": earlier }), || {
             let own = format!("{}: withdrawn; its files are removed, its charge stays", self.id);
-            earlier.iter().fold(own, |text, it| {
-                format!("{text}\n{it}: withdrawn too, because it was superseded and must not become current again")
-            })
+            let why = if is_answer {
+                "it repeats these figures"
+            } else {
+                "it was superseded and must not become current again"
+            };
+            earlier
+                .iter()
+                .fold(own, |text, it| format!("{text}\n{it}: withdrawn too, because {why}"))
         })?;
         all.iter().try_for_each(|it| owed(instance, policy, it))?;
         recalled.map(drop)
@@ -189,7 +196,7 @@ fn note(accounts: &Accounts, happened: Happened, officer: &Officer, what: &str) 
 
 /// Says which notice the publication or withdrawal of a release has caused, if any.
 pub fn owed(instance: &Instance, policy: &Policy, id: &str) -> Result<()> {
-    let all = notices(&lives(&*read_ledger(instance)?));
+    let all = notices(&all_lives(&*read_ledger(instance)?));
     let Some(notice) =
         all.iter().rfind(|it| it.superseded_by.as_deref().unwrap_or(&it.release) == id)
     else {

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use clap::Args;
 use engine::policy::Policy;
-use engine::run::{Compared, Inbox, Life, Stage, lives, notices, read_ledger};
+use engine::run::{Compared, Inbox, Life, Stage, all_lives, notices, read_ledger};
 use engine::{Error, Instance, Result};
 use error::Code;
 use publication::ALL;
@@ -115,11 +115,12 @@ pub fn inbox(instance: &Instance, policy: &Policy, output: &Output) -> Result<()
 
 /// Shows the steps of a release.
 pub fn show(instance: &Instance, id: &str, output: &Output) -> Result<()> {
-    let life =
-        lives(&*read_ledger(instance)?).into_iter().find(|it| it.id == id).ok_or_else(|| {
+    let life = all_lives(&*read_ledger(instance)?).into_iter().find(|it| it.id == id).ok_or_else(
+        || {
             Error::input(Code::I64, format!("there is no proposal or release `{id}`"))
                 .remedy("`quorate release inbox` and `quorate ledger list` show them")
-        })?;
+        },
+    )?;
     output.result(&life, || {
         let mut text = headline(&life) + "\n";
         for it in &life.steps {
@@ -141,7 +142,7 @@ pub fn show(instance: &Instance, id: &str, output: &Output) -> Result<()> {
 pub fn list_notices(instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
     let (value, text) = with_run(instance, policy, |run| {
         let (recipients, mut value, mut text) = (run.recipients()?, Vec::new(), String::new());
-        for notice in notices(&lives(&*run.history()?)) {
+        for notice in notices(&all_lives(&*run.history()?)) {
             let _ = writeln!(text, "{notice}");
             let mut to = Vec::new();
             for partner in run.owed(&notice)? {

@@ -11,7 +11,7 @@ use tokio::runtime::Runtime;
 use super::{Postgres, operator, quorate};
 
 /// Makes an owner who is no superuser, and names its database in the settings; returns its address.
-fn owned(database: &Postgres, data: &Path) -> String {
+pub fn owned(database: &Postgres, data: &Path) -> String {
     database.ask("CREATE ROLE owner LOGIN CREATEROLE; GRANT CREATE ON DATABASE postgres TO owner");
     let address = database.address().replace("//quorate@", "//owner@");
     let settings = fs::read_to_string(data.join("quorate.toml")).unwrap();
@@ -20,7 +20,7 @@ fn owned(database: &Postgres, data: &Path) -> String {
     address
 }
 
-fn succeeds(data: &Path, arguments: &[&str]) -> String {
+pub fn succeeds(data: &Path, arguments: &[&str]) -> String {
     let reply = quorate(data, arguments);
     assert!(reply.status.success(), "{arguments:?}: {reply:?}");
     String::from_utf8(reply.stdout).unwrap()

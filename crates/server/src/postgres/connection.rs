@@ -196,7 +196,9 @@ pub async fn found(
                 // Clients read the catalog before they ask anything.
                 let reader = service.reader(&wanted);
                 let free = (wanted.database, service.free_to(&wanted));
-                postmaster.follow((user, reader.agreed(), 0), free).await?;
+                postmaster
+                    .follow((user, reader.agreed(), 0), free, service.withdrawals().await?)
+                    .await?;
             }
             Ok(Some(kept))
         });

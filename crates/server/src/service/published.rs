@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use engine::Result;
 use engine::run::{Life, Notice};
+use ledger::Record;
 use register::{MANIFEST, PROOF, proof_of};
 
 use super::{Asker, Service, stopped, told_of_trail};
@@ -28,6 +29,13 @@ impl Service {
         let partner = self.partner(&self.still(asker)?)?;
         let listed = tokio::task::spawn_blocking(move || self.run.notices(&partner));
         listed.await.map_err(|_| stopped())?
+    }
+
+    /// How many releases were ever withdrawn: a cache of released rows is stale when this changes.
+    pub(crate) async fn withdrawals(&'static self) -> Result<usize> {
+        let history = tokio::task::spawn_blocking(|| self.run.history());
+        let history = history.await.map_err(|_| stopped())??;
+        Ok(history.entries().iter().filter(|it| matches!(it.record, Record::Withdrawal(_))).count())
     }
 
     /// Records that a user receives a file: the ledger names the partner, and the audit log the user.

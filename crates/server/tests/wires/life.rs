@@ -193,6 +193,24 @@ fn a_release_is_held_published_superseded_and_withdrawn_and_its_recipients_are_t
 }
 
 #[test]
+fn a_withdrawn_answer_takes_the_answers_that_repeat_its_figures() {
+    let serving = Serving::new();
+    let ask = |numbers: &str, view: &str| {
+        let sql = format!("SELECT COUNT(DISTINCT subscriber_id){numbers} FROM {view}");
+        serving
+            .operator
+            .in_session(|it| it.answer(&it.decide(&sql).unwrap()).unwrap().paid.remove(0).id)
+    };
+    let (count, extended, other) =
+        (ask("", "visit"), ask(", COUNT(*)", "visit"), ask("", "presence"));
+    let officer = serving.accounts().officer("officer", PASSWORD).unwrap();
+    let gone = serving.operator.run().withdraw(&count, (&officer, "wrong")).unwrap();
+    assert_eq!(gone, [extended, count]);
+    assert!(!gone.contains(&ask("", "visit")));
+    assert_eq!(ask("", "presence"), other);
+}
+
+#[test]
 fn an_officer_signs_the_agreement_that_was_shown_and_no_policy_twice() {
     let (serving, officers) = governed();
     let run = serving.operator.run();

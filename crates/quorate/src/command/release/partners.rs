@@ -8,6 +8,7 @@ use error::{Code, Kind};
 use publication::Period;
 
 use super::How;
+use crate::command::decide::owed;
 use crate::command::{PROGRAM, code_hash, waiting};
 use crate::output::Output;
 
@@ -51,6 +52,7 @@ pub(super) fn run(
                     Trail::of(&instance.root)
                         .note(Happened::Charged, None, None, Some(id))
                         .map_err(of_access)?;
+                    owed(instance, policy, id)?;
                 }
                 Output::note(&format!(
                     "{id} has the zones of {}, who alone can read it",

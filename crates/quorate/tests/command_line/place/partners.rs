@@ -130,3 +130,43 @@ fn the_nightly_run_releases_a_partners_zones_once_under_the_default_policy() {
         world.data(&["query", "--as", "shop", "--released", sql]).to_string().contains("arndale")
     );
 }
+
+#[test]
+fn withdrawing_a_partners_correction_takes_the_wrong_release_and_tells_that_partner_alone() {
+    let world = world("zone_visitors");
+    world.edit("data/policy/policy.toml", "rho = \"0.0045\"", "rho = \"0.04\"");
+    load(&world, date(2026, 10, 5), 600, (0..600).flat_map(|it| night(it, usize::from(it >= 300))));
+    for (partner, circle) in [("shop", "53.4808,-2.2374,5000"), ("bank", "53.7965,-1.5478,5000")] {
+        world.agree(partner, "questions = true\nshare = \"0.25\"");
+        let agreement = format!("data/agreements/{partner}.toml");
+        world.edit(&agreement, "products = []", "products = [\"zone_visitors\"]");
+        world.data(&["zones", "add", partner, "--circle", circle, "--snap", "--partner", partner]);
+    }
+    let [wrong, correction, of_bank] =
+        [&["shop"][..], &["shop", "--correct", "--reason", "late rows"], &["bank"]].map(|rest| {
+            let run = ["release", "run", "zone_visitors", "--period", "2026-10", "--for"];
+            world.data(&[&run, rest].concat())[0]["id"].as_str().unwrap().to_owned()
+        });
+    for words in [
+        &["user", "add", "olga", "--role", "officer", "--password-stdin"][..],
+        &["release", "withdraw", &correction, "--by", "olga", "--reason", "a misplaced mast"],
+    ] {
+        assert_eq!(world.decide(words, "one that nobody guesses").0, Some(0));
+    }
+
+    let read = |partner| {
+        ["query", "--as", partner, "SELECT DISTINCT release FROM released.zone_visitors_all"]
+    };
+    assert!(world.refused(&read("shop"), 3, "Q02").contains("a misplaced mast"));
+    let told = world.data(&read("bank")).to_string();
+    assert!(told.contains(&of_bank) && !told.contains(&correction), "{told}");
+    let notices = world.data(&["release", "notices"]);
+    let expected =
+        [(&wrong, "late rows"), (&wrong, "a misplaced mast"), (&correction, "a misplaced mast")];
+    assert_eq!(notices.as_array().unwrap().len(), expected.len());
+    for (at, (release, reason)) in expected.into_iter().enumerate() {
+        let (notice, to) = (&notices[at]["notice"], &notices[at]["to"]);
+        assert!(notice["release"] == **release && notice["reason"] == reason, "{notice}");
+        assert!(to[0]["partner"] == "shop" && to[1].is_null(), "{to}");
+    }
+}

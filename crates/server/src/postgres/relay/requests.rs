@@ -228,7 +228,7 @@ impl Relay {
         let postmaster = self.postmaster.get().filter(|it| it.lives()).ok_or_else(ended)?;
         let whose = (user, self.reader.agreed(), self.process.0);
         let free = (self.asker.database, self.service.free_to(&self.asker));
-        let released = postmaster.follow(whose, free).await?;
+        let released = postmaster.follow(whose, free, self.service.withdrawals().await?).await?;
         // Without a turn it is like one that sleeps: whatever follows it needs a slot to compute.
         let (now, waited) = (Instant::now(), turn.is_none());
         self.asked().busy = Some(Busy {
