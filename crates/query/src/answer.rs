@@ -27,19 +27,38 @@ pub struct Rows {
     columns: Vec<Vec<ScalarValue>>,
     /// The row of each group, where several questions have numbers of it.
     known: HashMap<Vec<ScalarValue>, usize>,
+    /// The rows of which every number was hidden afterwards.
+    emptied: BTreeSet<usize>,
     /// Whether the bounds of inferred numbers are those of their ranges.
     pub in_ranges: bool,
+}
+
+/// A cell that shares a row of the aggregate with the cells of other questions.
+pub struct Placement {
+    pub row: usize,
+    /// The position of its grouping set in the question's layout.
+    pub set: usize,
+    /// The position of its table among the readings, and its own among the [`groups`] of that table.
+    pub table: usize,
+    pub group: usize,
 }
 
 impl Rows {
     /// No rows yet, with the columns of a slot.
     pub fn new(schema: &SchemaRef) -> Self {
         let columns = vec![Vec::new(); schema.fields().len()];
-        Self { schema: Arc::clone(schema), columns, known: HashMap::new(), in_ranges: false }
+        Self {
+            schema: Arc::clone(schema),
+            columns,
+            known: HashMap::new(),
+            emptied: BTreeSet::new(),
+            in_ranges: false,
+        }
     }
 
     /// Adds the published answer of a question. A number that no answer has for a group stays NULL.
-    pub fn add(&mut self, asked: &Asked, sheet: &Sheet, readings: &Readings) {
+    pub fn add(&mut self, asked: &Asked, sheet: &Sheet, readings: &Readings) -> Vec<Placement> {
+        let (mut placements, shares_rows) = (Vec::new(), asked.outputs.contains(&Output::Absent));
         let (question, layout) = (&asked.question, &asked.layout);
         // Any bin of a merged cell gives its keys.
         let merged = question.selection.merges.iter().flat_map(|merge| {
@@ -48,11 +67,17 @@ impl Rows {
         });
         let merged: BTreeMap<_, _> = merged.collect();
         let keys: Vec<_> = layout.keys.iter().map(finder).collect();
-        for (set, reading) in readings {
+        for (table, (set, reading)) in readings.iter().enumerate() {
             // The only table may lack a dimension that has one bin.
-            let sets = || layout.sets.iter().filter(|it| readings.len() == 1 || it.1 == *set);
-            for group in groups(sheet, set, reading) {
-                let Some(mut cell) = Cell::of(&group, sheet) else { continue };
+            let sets = || {
+                layout
+                    .sets
+                    .iter()
+                    .enumerate()
+                    .filter(|(_, (_, dimensions))| readings.len() == 1 || dimensions == set)
+            };
+            for (group, rows) in groups(sheet, set, reading).iter().enumerate() {
+                let Some(mut cell) = Cell::of(rows, sheet) else { continue };
                 let labels = sheet.keys.iter().zip(&cell.row.labels).map(|(dimension, label)| {
                     let bin = merged.get(&(*dimension, label.as_str().to_owned()));
                     (*dimension, bin.map_or(label.as_str(), |it| it.as_str()))
@@ -66,21 +91,23 @@ impl Rows {
                     known.retain(|dimension, _| question.selection.merge(*dimension).is_none());
                     cell.widen(allowance, &known);
                 }
-                for (own, _) in sets() {
+                for (set, (own, _)) in sets() {
                     let key = |at: usize| own.contains(&at).then(|| keys[at](&bins));
-                    self.add_row(&asked.outputs, &key, &cell);
+                    let row = self.add_row(&asked.outputs, &key, &cell);
+                    placements.extend(shares_rows.then_some(Placement { row, set, table, group }));
                 }
             }
         }
+        placements
     }
 
-    /// Adds a cell; `key` has no value for a key that it is not grouped by.
+    /// Adds a cell, and returns its row; `key` has no value for a key that it is not grouped by.
     fn add_row(
         &mut self,
         outputs: &[Output],
         key: &dyn Fn(usize) -> Option<ScalarValue>,
         cell: &Cell<'_>,
-    ) {
+    ) -> usize {
         let (mut values, mut edges, mut group) = (Vec::new(), Vec::new(), Vec::new());
         for output in outputs {
             let bit = |bits: u64, at: &usize| bits << 1 | u64::from(key(*at).is_none());
@@ -108,18 +135,68 @@ impl Rows {
                 None => column.push(value),
             }
         }
+        row
+    }
+
+    /// The value of a key in a row.
+    pub fn key(&self, row: usize, key: usize) -> &ScalarValue {
+        &self.columns[key][row]
+    }
+
+    /// Takes the numbers that a question with these `outputs` gave out of a row.
+    pub fn hide(&mut self, row: usize, outputs: &[Output]) {
+        for number in (0..outputs.len()).filter(|at| matches!(outputs[*at], Output::Answer(_))) {
+            for column in with_interval(outputs, number) {
+                self.columns[column][row] = NULL;
+            }
+        }
+        if outputs
+            .iter()
+            .zip(&self.columns)
+            .all(|(output, column)| !output.is_number() || column[row].is_null())
+        {
+            self.emptied.insert(row);
+        }
+    }
+
+    /// Prints a number of a row, with its interval, in another column too.
+    pub fn repeat(&mut self, row: usize, outputs: &[Output], from: usize, to: usize) {
+        for (from, to) in with_interval(outputs, from).into_iter().zip(with_interval(outputs, to)) {
+            self.columns[to][row] = self.columns[from][row].clone();
+        }
+    }
+
+    /// Lowers the number in the column `part` to that in `whole`, if it is larger; its interval still holds it.
+    pub fn cap(&mut self, row: usize, outputs: &[Output], part: usize, whole: usize) {
+        let ScalarValue::Int64(Some(most)) = self.columns[whole][row] else { return };
+        let [value, low, _] = with_interval(outputs, part);
+        for column in [value, low] {
+            if let ScalarValue::Int64(Some(own)) = &mut self.columns[column][row] {
+                *own = most.min(*own);
+            }
+        }
     }
 
     /// The rows that were added.
     ///
     /// # Errors
     /// A fault when an answer does not belong to the slot.
-    pub fn finish(self) -> Result<RecordBatch> {
+    pub fn finish(mut self) -> Result<RecordBatch> {
+        for column in self.columns.iter_mut().filter(|_| !self.emptied.is_empty()) {
+            let mut rows = 0..;
+            column.retain(|_| rows.next().is_some_and(|row| !self.emptied.contains(&row)));
+        }
         let columns = self.columns.into_iter().zip(self.schema.fields());
         let columns = columns.map(|(own, it)| array(own, it.data_type())).collect::<Result<_>>()?;
         RecordBatch::try_new(self.schema, columns)
             .map_err(|cause| Error::fault_from(Code::F03, cause))
     }
+}
+
+/// The column of a number, and those of the ends of its interval, which follow all outputs.
+fn with_interval(outputs: &[Output], number: usize) -> [usize; 3] {
+    let low = outputs.len() + 2 * outputs[..number].iter().filter(|it| it.is_number()).count();
+    [number, low, low + 1]
 }
 
 const NULL: ScalarValue = ScalarValue::Null;
@@ -283,6 +360,6 @@ fn middle(edge: i64) -> f64 {
 }
 
 #[expect(clippy::as_conversions, clippy::cast_precision_loss, reason = "counts are far below 2^53")]
-const fn float(number: i64) -> f64 {
+pub const fn float(number: i64) -> f64 {
     number as f64
 }

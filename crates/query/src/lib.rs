@@ -55,6 +55,7 @@ mod snapshot_cache;
 mod spelling;
 pub mod split;
 mod statement;
+mod subtraction;
 mod synonyms;
 mod tables;
 mod total;

@@ -1,7 +1,7 @@
 //! Turns an aggregate over people into its questions: one for each condition of its numbers and each month, and several
 //! where one table cannot have all groups.
 //!
-//! Each is priced, charged and gated by itself. The answers only stand beside each other: no number adds up two.
+//! Each is priced, charged and gated by itself. No number adds up two answers, and `subtraction.rs` guards their differences.
 //! Proof: parts.md.
 
 use std::collections::BTreeSet;
@@ -189,7 +189,14 @@ impl Parts {
         let room = PARTS_MAX - self.questions.len();
         match case.groups.apply(question, asking)? {
             Grouped::Whole(question, layout) if room > 0 => {
-                self.questions.push(Asked { question: *question, layout, outputs, shares: 1 });
+                let is_total = numbers.conditions.is_empty() && case.relation.decisions.is_empty();
+                self.questions.push(Asked {
+                    question: *question,
+                    layout,
+                    outputs,
+                    shares: 1,
+                    is_total,
+                });
             }
             Grouped::ByValue { at, values, has_rest } if values.len() <= room => {
                 let mut add = |groups: Groups, condition: &Expr| {

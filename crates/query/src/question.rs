@@ -70,6 +70,8 @@ pub struct Asked {
     pub outputs: Vec<Output>,
     /// How many questions of its month share the groups of its numbers, and so the default price of one.
     pub shares: usize,
+    /// Whether its numbers have no condition of their own, so that every other number of a group is a part of them.
+    pub is_total: bool,
 }
 
 /// Refuses a question without any sealed day: it would charge everybody and return nothing.

@@ -3,7 +3,8 @@
 //! 1. It reuses stored answers unchanged.
 //! 2. It checks that the remaining cost fits the reserve as a whole; otherwise it charges nothing.
 //! 3. It sends each remaining question to the release executor.
-//! 4. It computes the free part over the answers.
+//! 4. It hides the parts that would give a small group by subtraction.
+//! 5. It computes the free part over the answers.
 
 mod format_3;
 mod quote;
@@ -37,6 +38,7 @@ use super::price::{Priced, Readings};
 use super::released::{Current, Released, product_of};
 use super::snapshot_cache::{QueryContext, SnapshotCache};
 use super::statement::{Parsed, parse};
+use super::subtraction::{HIDDEN_PARTS, SubtractionGuard};
 use super::work::Work;
 use crate::error::{Error, Result};
 
@@ -396,6 +398,8 @@ impl<'run> QuerySession<'run> {
         let (mut paid, mut anew) = (Vec::new(), Anew::new());
         self.affords(std::slice::from_ref(decision))?;
         let weighers = self.weighers(decision)?;
+        let mut guards: Vec<SubtractionGuard<'_>> =
+            answers.iter().map(|_| SubtractionGuard::default()).collect();
         let mut stopped = None;
         for planned in &decision.questions {
             let (published, charged) = self.publication(planned, (&mut paid, &mut anew))?;
@@ -405,15 +409,23 @@ impl<'run> QuerySession<'run> {
                 continue;
             }
             if let Some((publication, readings)) = published {
-                let (plan, mut sheet) = (&planned.priced.plan, publication.sheet);
-                if let Some(weigher) = weighers.get(&plan.period) {
-                    sheet = weigher.weigh(plan, &sheet).applied_to(&sheet);
-                }
-                answers[planned.slot].add(&planned.asked, &sheet, &readings);
+                let (plan, sheet) = (&planned.priced.plan, &publication.sheet);
+                let weighted =
+                    weighers.get(&plan.period).map(|it| it.weigh(plan, sheet).applied_to(sheet));
+                let printed = weighted.as_ref().unwrap_or(sheet);
+                let placements = answers[planned.slot].add(&planned.asked, printed, &readings);
+                guards[planned.slot].add(&planned.asked, &publication, &readings, &placements);
             }
         }
         if let Some(charged) = stopped {
             return Err(unanswered(charged));
+        }
+        let mut has_hidden = false;
+        for (guard, rows) in guards.into_iter().zip(&mut answers) {
+            has_hidden |= guard.apply(rows, &self.context, self.run.policy.floor);
+        }
+        if let Some(last) = paid.last_mut().filter(|_| has_hidden) {
+            last.notes.push(HIDDEN_PARTS.to_owned());
         }
         let answers = answers.into_iter().map(Rows::finish).collect::<Result<_>>()?;
         Ok(Paying::Left(self.free(decision, answers)?, paid))

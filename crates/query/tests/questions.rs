@@ -32,6 +32,7 @@ mod questions {
     mod reuse;
     mod sensitive;
     mod stays;
+    mod subtraction;
     mod towns;
     mod truth;
     mod visits;

@@ -35,6 +35,10 @@ On the result you can use almost all of SQL; [clients.md](clients.md) lists the 
 They are evaluated on the public lists, up to 16 million combinations, before a row is read.
 Each `FILTER` has its own price; `AVG(CASE WHEN … THEN 1 ELSE 0 END)` has two. A view can be joined with `VALUES` that have each code once.
 
+**Parts beside their total.** The counts and sums in one row of a `SELECT` are guarded like those of a `ROLLUP`. A `FILTER` is NULL if the total, less it and other parts, could be
+fewer than 50 people; so is the share of `AVG(CASE …)`. No part exceeds its total. Few customers have the gender X, so of a total, `gender = 'F'` and `gender = 'M'`
+the smaller part is often hidden; `gender <> 'F'` in place of the last leaves nobody out. [Separate `SELECT`s](promise.md#not-promised) are not compared.
+
 **Cohorts.** `IN`, `EXISTS`, `JOIN` or `LEFT JOIN` on `subscriber_id` select or group the people who have, or lack, some row in the same month. Up to 8 combine by `AND`,
 at no extra price. A subquery may total each person's rows or minutes for `SUM` and `AVG`, but not for a condition.
 
