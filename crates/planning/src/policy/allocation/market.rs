@@ -218,7 +218,9 @@ impl<'own> Market<'own> {
         let least = LEAST_OF_EVEN_SHARE * even_share / float(measured.len());
         let mut is_changed = false;
         for (_, table) in measured {
-            let is_poor = self.outlook(self.valued(own, table), at) < WORTH_MEASURING;
+            // A series is planned before the operator's size is known, so its outlook may be far too good.
+            let is_poor = own.product.is_series()
+                || self.outlook(self.valued(own, table), at) < WORTH_MEASURING;
             let valued = self.tables.get_mut(&(own.product.name, table.name.clone()));
             if let Some(valued) = valued.filter(|_| is_poor) {
                 is_changed |= valued.figures[0].drop_offers_below(least);
