@@ -157,9 +157,11 @@ impl Life {
         let finished = self.program.attempt(&format!("--json release plan --period {period}"))?;
         if self.board.record("release plan", &finished) {
             let plan: Plan = serde_json::from_str(&finished.stdout)?;
-            let mut rho = 0.0;
-            for planned in plan.products.iter().filter(|planned| planned.product != SERIES) {
-                rho += planned.cost.rho.parse::<f64>()?;
+            let mut rho: f64 = plan.cost.rho.parse()?;
+            for planned in &plan.products {
+                if planned.product == SERIES && planned.published.is_none() {
+                    rho -= planned.cost.rho.parse::<f64>()?;
+                }
             }
             self.board.month(&period).rho_planned = Some(rho);
         }

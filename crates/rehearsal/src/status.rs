@@ -62,12 +62,15 @@ pub(crate) struct Matter {
 /// The result of `quorate release plan`.
 #[derive(Deserialize)]
 pub(crate) struct Plan {
+    /// The most that all products which are not published yet can cost.
+    pub cost: Cost,
     pub products: Vec<PlannedProduct>,
 }
 
 #[derive(Deserialize)]
 pub(crate) struct PlannedProduct {
     pub product: String,
+    pub published: Option<String>,
     pub cost: Cost,
 }
 

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use simulator::score::Overall;
 
 use crate::scoreboard::{Month, Scoreboard};
+use crate::status::SERIES;
 
 /// Stands where there is no figure.
 const NONE: &str = "-";
@@ -119,10 +120,10 @@ fn budget(board: &Scoreboard) -> Table {
             Some(month.rho_spent),
             Some(month.rho_cap),
         ];
-        let series = month.products.iter().filter(|own| own.product == crate::status::SERIES);
+        let series = month.products.iter().filter(|own| own.product == SERIES);
         let threshold = series.flat_map(|own| &own.figures).map(|figure| figure.threshold).min();
         let cells = amounts
-            .map(|rho| decimal(rho, 4))
+            .map(|rho| decimal(rho, 5))
             .into_iter()
             .chain([decimal(threshold.map(f64::from), 0)]);
         table.push(row(&month.period, cells));

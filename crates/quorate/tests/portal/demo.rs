@@ -102,6 +102,7 @@ fn it_releases_the_default_policy_and_goes_on_where_it_stopped(root: &Path, firs
     let default: BTreeSet<String> =
         names(&json(root, "--config default/quorate.toml release list"));
     assert_eq!(names(&first["releases"]), default);
+    assert_eq!(names(&first["scores"]), default);
     // Without flags it goes on with the folder's size.
     let second = json(root, "demo --no-serve");
     assert_eq!([&first["releases"], &first["loaded"]], [&second["releases"], &second["loaded"]]);
@@ -127,7 +128,8 @@ fn each_role_enters(served: &Served) {
         "/transparency"
     );
     assert_eq!(buyer.get("/places").status, 303);
-    assert!(buyer.get("/demo/truth").body.contains("Simulated people"));
+    let truth = buyer.get("/demo/truth").body;
+    assert!(truth.contains("Simulated people") && truth.contains("<th scope=row>trips<td"));
     assert_eq!(buyer.get("/releases/../vault/manifest.json").status, 404);
     served.run("user add eve --role engineer", "");
     assert_eq!(buyer.submit("/demo/enter", &[("as", "eve")]).status, 404);

@@ -25,7 +25,8 @@ pub(super) enum Source {
     Foreigners(fn(&Scene, u32, &Visit, &mut Counter)),
 }
 
-/// None for a product without a truth, such as `migration`: no simulated person moves house.
+/// None for a product without a truth: no simulated person moves house for `migration`, and `home_agreement`
+/// describes the inference itself.
 pub(super) fn source_of(product: &str) -> Option<Source> {
     use Source::{Consenting, Customers, Foreigners};
     Some(match product {
@@ -38,7 +39,7 @@ pub(super) fn source_of(product: &str) -> Option<Source> {
         "present_population" | "daily_presence" => Customers(stays::at_full_hours),
         "trips" => Customers(trips::each_trip),
         "commuting" => Customers(trips::commute),
-        "mobility" | "home_agreement" => Customers(trips::routine),
+        "mobility" => Customers(trips::routine),
         "outbound" => Customers(journeys::abroad),
         "inbound" => Foreigners(journeys::from_abroad),
         "web_audience" => Consenting(web::audiences),

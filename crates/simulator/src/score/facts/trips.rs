@@ -79,8 +79,6 @@ pub(super) fn routine(scene: &Scene, diary: &Diary, table: &mut Counter) {
     table.add_person(&[
         ("trips_a_day", TRIPS_A_DAY.label((trips / days).round())),
         ("radius", RADIUS_BY_KM.label(gyration_km(scene, diary))),
-        // Everybody lives at the address of the customer record.
-        ("home_agreement", "same sector"),
     ]);
 }
 
