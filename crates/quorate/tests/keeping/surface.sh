@@ -117,7 +117,6 @@ governed() {
     json token list
     id=$(field id) json token revoke @
     for command in password disable enable; do json user $command lab; done
-    quietly release export residents-2026-10-c000001 --for lab --to ../export --licence none --licence-url https://example.org
     as ada release withdraw residents-2026-10-c000001
     json release notices
     json freeze --reason test
