@@ -53,6 +53,10 @@ upgraded() {
 
 # A new folder, from raw files to the end of their retention.
 operated() {
+    quietly upgrade
+    # Stored releases have the same keys in every run; new ones lack a few, depending on their noise.
+    json release run --all --period 2026-10
+    json release validate --period 2026-10
     json simulate --dir ../operator --subscribers 2500 --days 2 --origin HX --seed 7 --varied --format csv
     json mapping infer ../operator/raw/customers.csv
     json init ../new --keys ../new-keys --preset wide
