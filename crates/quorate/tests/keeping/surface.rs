@@ -2,7 +2,7 @@
 //!
 //! Each file in `tests/surface` lists those of one version. To add one, run this test at that version with
 //! `QUORATE_SURFACE` set to the new file; `QUORATE_PROGRAM` may name its program. Before committing it, take out the keys
-//! that a new release has only with some noise, such as `left_alone` and those below `quality`.
+//! that a new release has only with some noise, such as `left_alone`, those below `quality`, and most of `metrics.csv`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{BufRead, BufReader, Read, Write};
