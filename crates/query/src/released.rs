@@ -236,8 +236,9 @@ impl Released {
             }
         }
         let (places, closed) = (partner.places.clone(), BTreeSet::new());
-        let notices =
+        let mut notices =
             [lives(history), own_lives(history, partner)].map(|it| recent(&it, partner)).concat();
+        notices.sort_by_key(|it| it.entry);
         Self {
             published,
             places,
