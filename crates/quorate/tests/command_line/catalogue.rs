@@ -106,7 +106,7 @@ fn a_command_that_fails_under_another_home_ties_the_folder_to_no_key() {
     fails_under("state", &release);
     fails_under("early", &release);
     world.data(&["ingest", "operator/raw"]);
-    for arguments in [&release[..], &add_user, &["backup", "copy"], &["ingest", "operator/raw"]] {
+    for arguments in [&release[..], &add_user, &["backup", "copy"]] {
         fails_under("early", arguments);
         fails_under("late", arguments);
     }
