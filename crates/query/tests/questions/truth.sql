@@ -52,7 +52,7 @@ SELECT CAST(round(SUM(visits) / 10.0) AS bigint) AS n FROM (SELECT subscriber_id
 SELECT b, i, COUNT(*) AS n FROM (SELECT subscriber_id, MAX(CASE WHEN site = 'bbc.co.uk' THEN 1 ELSE 0 END) AS b, MAX(CASE WHEN hour > 9 THEN 1 ELSE 0 END) AS i FROM visit GROUP BY 1) x GROUP BY 1, 2
 SELECT SUM(b) AS n, COUNT(*) AS m FROM (SELECT subscriber_id, MAX(CASE WHEN site = 'itpro.co.uk' THEN 1 ELSE 0 END) AS b FROM visit WHERE hour < 9 GROUP BY 1) x
 -- Shares, written lists, and lists from answers.
-SELECT district, CAST(round(1000 * AVG(CASE WHEN gender = 'F' THEN 1.0 ELSE 0 END)) AS bigint) AS n, SUM((gender <> 'F')::int) AS m FROM subscriber WHERE district <> 'PE28' GROUP BY 1
+SELECT district, CAST(round(1000 * AVG(CASE WHEN gender = 'F' THEN 1.0 ELSE 0 END)) AS bigint) AS n, SUM((gender = 'F')::int) AS m FROM subscriber WHERE district <> 'PE28' GROUP BY 1
 SELECT CAST(round(1000 * AVG(CASE WHEN subscriber_id IN (SELECT subscriber_id FROM visit WHERE site = 'bbc.co.uk') THEN 1 ELSE 0 END)) AS bigint) AS n FROM subscriber
 SELECT k.kind, COUNT(DISTINCT subscriber_id) AS n FROM visit v JOIN (VALUES ('itpro.co.uk', 'trade'), ('theregister.co.uk', 'trade'), ('gov.uk', 'state')) k (site, kind) ON k.site = v.site GROUP BY 1
 SELECT k.kind, COUNT(DISTINCT subscriber_id) AS n FROM presence p LEFT JOIN (SELECT 'MK44' AS code, 'work' AS kind UNION ALL SELECT 'PE28', 'shop') k ON p.district = k.code GROUP BY 1
