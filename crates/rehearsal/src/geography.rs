@@ -48,6 +48,14 @@ impl Geography {
         }
     }
 
+    /// What its tables call the coarsest level.
+    pub(crate) const fn region_level(self) -> &'static str {
+        match self {
+            Self::Postcodes | Self::Census => "region",
+            Self::H3 => "h3_4",
+        }
+    }
+
     /// Writes to `dir` any file that the flags name.
     pub(crate) fn map(self, town: &Town, dir: &Path) -> Result<Map> {
         let map = |init_flags: String, zones_at: &dyn Fn(&Position) -> Option<Zones>| {

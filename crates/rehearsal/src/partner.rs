@@ -45,7 +45,8 @@ impl Visit<'_> {
     /// Reads a month that was released while the server ran; returns its published residents.
     pub fn read_with_psql(&mut self, period: &str) -> Result<Option<f64>> {
         self.psql("first connection after a release", "quorate", "SELECT 1")?;
-        let table = format!("released.residents__region WHERE period = '{period}'");
+        let level = self.board.geography.region_level();
+        let table = format!("released.residents__{level} WHERE period = '{period}'");
         let residents =
             self.psql("released table", "quorate", &format!("SELECT SUM(people) FROM {table}"))?;
         // Only a private PostgreSQL can do this; without one, the built-in engine answers.
