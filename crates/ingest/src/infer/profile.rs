@@ -60,6 +60,8 @@ pub struct Profile {
     pub rows: usize,
     /// Those with a value.
     pub values: Vec<String>,
+    /// The row of each value.
+    pub value_rows: Vec<usize>,
     /// The source's month names, if they are not English.
     pub months: Option<&'static [String]>,
     instants: OnceCell<Option<Instants>>,
@@ -81,12 +83,13 @@ impl Profile {
     /// The profile of a column.
     #[must_use]
     pub fn new(name: String, column: &StringArray) -> Self {
-        let values = column.iter().flatten().map(in_plain_letters);
-        let values = values.map(|it| it.trim().to_owned()).filter(|it| !it.is_empty());
+        let values = column.iter().map(|it| in_plain_letters(it.unwrap_or_default()));
+        let values =
+            values.map(|it| it.trim().to_owned()).enumerate().filter(|(_, it)| !it.is_empty());
         let (instants, dates) = (OnceCell::new(), OnceCell::new());
-        let values: Vec<String> = values.collect();
+        let (value_rows, values): (Vec<usize>, Vec<String>) = values.unzip();
         let months = month_words(&values).and_then(|it| words::months_of(&it));
-        Self { name, rows: column.len(), values, months, instants, dates }
+        Self { name, rows: column.len(), values, value_rows, months, instants, dates }
     }
 
     /// Whether it has values, all of which `are` so.
@@ -224,15 +227,16 @@ impl Profile {
         None
     }
 
-    /// Its instants in milliseconds since 1970; those without a zone are read as UTC.
-    pub fn milliseconds(&self) -> Option<Vec<i64>> {
+    /// Its instants by row, in milliseconds since 1970; those without a zone are read as UTC.
+    pub fn milliseconds(&self) -> Option<BTreeMap<usize, i64>> {
         let format: TimeFormat = toml::Value::String(self.instants()?.format).try_into().ok()?;
         let instant = |text: &String| match format.read(text, '.')? {
             Written::Instant(at) => Some(at),
             Written::Clock(at) => TimeZone::UTC.to_timestamp(at).ok(),
             Written::Day(_) => None,
         };
-        self.values.iter().map(|it| Some(instant(it)?.as_millisecond())).collect()
+        let rows = self.value_rows.iter().zip(&self.values);
+        rows.map(|(row, text)| Some((*row, instant(text)?.as_millisecond()))).collect()
     }
 
     /// Whether its instants are cut to the hour: of twenty or more, at several hours.

@@ -190,12 +190,13 @@ fn a_column_has_one_meaning() {
 
 #[test]
 fn neither_a_time_nor_a_row_number_is_proposed_as_the_subscriber() {
-    let cases: [(&str, &str, Ids, bool); 7] = [
+    let cases: [(&str, &str, Ids, bool); 8] = [
         ("person", "time", |_| "7".to_owned(), false),
         ("person", "xyz", |_| "7".to_owned(), false),
         ("xyz", "time", |row| format!("{}000", in_order(row) + 5), false),
         ("xyz", "time", |row| number(700_000_000 + row), false),
         ("line", "time", number, false),
+        ("line", "time", |row| if row == 1 { String::new() } else { number(row) }, false),
         ("event_id", "time", hash, false),
         ("xyz", "time", |row| number(447_700_900_000 + row % 70), true),
     ];

@@ -37,15 +37,14 @@ impl Draft {
         if time.is_some_and(|it| it.name == ids.name) && self.two_part_time().is_none() {
             return Some(Suspicion::Times);
         }
-        // Profiles leave out empty values. Unless both columns are whole, only the order of the rows is known.
+        // Without a column of instants, the ids and their heading alone decide.
         let times = time.and_then(Profile::milliseconds);
-        let times = times.filter(|it| it.len() == ids.rows && ids.values.len() == ids.rows);
-        let sighting = |(row, id): (usize, &String)| Sighting {
-            id: id.clone(),
-            time_ms: times.as_ref().map_or(0, |it| it[row]),
-            place: row.to_string(),
+        let sighting = |(row, id): (&usize, &String)| {
+            let time_ms = times.as_ref().map_or(Some(0), |it| it.get(row).copied())?;
+            Some(Sighting { id: id.clone(), time_ms, place: row.to_string() })
         };
-        let rows: Vec<Sighting> = ids.values.iter().enumerate().map(sighting).collect();
+        let rows: Vec<Sighting> =
+            ids.value_rows.iter().zip(&ids.values).filter_map(sighting).collect();
         Suspicion::of(&rows, heading).filter(|it| !Returns::new(*it).clear(rows))
     }
 }
