@@ -19,7 +19,8 @@ mod text;
 
 pub use geography::Geography;
 pub use life::rehearse;
-pub use scoreboard::{Intervention, Month, Scoreboard, Timing};
+pub use meter::Timing;
+pub use scoreboard::{Intervention, Month, Scoreboard};
 pub use script::Settings;
 pub use text::render;
 

@@ -8,12 +8,30 @@ use std::time::{Duration, Instant};
 
 use nix::sys::resource::{UsageWho, getrusage};
 use nix::sys::time::TimeValLike;
+use serde::{Deserialize, Serialize};
 
 use crate::Result;
-use crate::scoreboard::Timing;
 
 /// How often a command's memory is read. The kernel keeps the peak, so only growth in its last moments is missed.
 const SAMPLE_EVERY: Duration = Duration::from_millis(50);
+
+/// What a step took.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Timing {
+    /// From start to end.
+    pub seconds: f64,
+    /// Of a command of the program; a busy machine changes these least.
+    pub processor_seconds: Option<f64>,
+    /// The most memory that such a command held.
+    pub peak_mb: Option<u64>,
+}
+
+impl Timing {
+    pub(crate) const fn waited(seconds: f64) -> Self {
+        Self { seconds, processor_seconds: None, peak_mb: None }
+    }
+}
 
 /// A command that has ended.
 pub(crate) struct Finished {

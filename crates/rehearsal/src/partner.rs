@@ -6,8 +6,9 @@ use std::process::Command;
 use serde::Deserialize;
 use simulator::score::Zones;
 
+use crate::meter::Timing;
 use crate::program::Program;
-use crate::scoreboard::{Scoreboard, Timing};
+use crate::scoreboard::Scoreboard;
 use crate::script::{FIRST_DAY, period_of};
 use crate::server::Server;
 use crate::{Result, meter};

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use simulator::score::ProductScore;
 
 use crate::geography::Geography;
-use crate::meter::Finished;
+use crate::meter::{Finished, Timing};
 use crate::script::Settings;
 
 /// The scoreboard of one geography.
@@ -72,24 +72,6 @@ pub struct Intervention {
     pub cause: String,
     /// What the person did.
     pub action: String,
-}
-
-/// What a step took.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct Timing {
-    /// From start to end.
-    pub seconds: f64,
-    /// Of a command of the program; a busy machine changes these least.
-    pub processor_seconds: Option<f64>,
-    /// The most memory that such a command held.
-    pub peak_mb: Option<u64>,
-}
-
-impl Timing {
-    pub(crate) const fn waited(seconds: f64) -> Self {
-        Self { seconds, processor_seconds: None, peak_mb: None }
-    }
 }
 
 impl Scoreboard {

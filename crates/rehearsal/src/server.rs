@@ -7,8 +7,9 @@ use std::time::Instant;
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
+use crate::meter::Timing;
 use crate::program::Program;
-use crate::scoreboard::{Scoreboard, Timing};
+use crate::scoreboard::Scoreboard;
 use crate::{Result, clock, meter};
 
 pub(crate) struct Server {
