@@ -6,6 +6,8 @@
 mod backups;
 #[path = "keeping/released.rs"]
 mod released;
+#[path = "keeping/sensitive.rs"]
+mod sensitive;
 #[path = "keeping/surface.rs"]
 mod surface;
 #[path = "keeping/upgrades.rs"]

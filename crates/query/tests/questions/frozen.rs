@@ -29,6 +29,9 @@ pub fn unpacked() -> TempDir {
     let archive = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/questions/frozen.tar.gz");
     let (folder, mut tar) = (TempDir::new().unwrap(), Command::new("tar"));
     assert!(tar.arg("-xzf").arg(archive).current_dir(&folder).status().unwrap().success());
+    // Frozen figures need frozen masts, and the upgrade to format 7 would shut further ones.
+    let instance = Instance::open_older(&folder.path().join("data")).unwrap();
+    engine::instance::format::state_current(&instance).unwrap();
     folder
 }
 

@@ -79,7 +79,8 @@ fn opened(world: &World) -> (BTreeMap<PathBuf, Vec<u8>>, BTreeMap<String, Vec<u8
 #[test]
 fn every_format_before_this_one_has_an_instance_to_test_with() {
     let older = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/older");
-    assert_eq!(fs::read_dir(older).unwrap().count(), OLDER.len() + ARCHIVES.len());
+    // One more is that of `sensitive.rs`.
+    assert_eq!(fs::read_dir(older).unwrap().count(), OLDER.len() + ARCHIVES.len() + 1);
     let released = ARCHIVES.map(|it| World::older(it).data(&["upgrade", "--plan"])["from"].clone());
     assert!(
         (3..CURRENT).all(
