@@ -148,6 +148,13 @@ impl Town {
 
 /// The people of a view by one dimension of its rows.
 fn count(snapshot: &Snapshot, codes: &Codes, view: View, by: Dimension) -> Sealed {
+    let calls = engine::plan::Sum {
+        measure: publication::Measure::Calls,
+        cap: Some(50),
+        most: None,
+        rho: "0.005".parse().unwrap(),
+        days: None,
+    };
     let table = Marginal {
         name: "table".to_owned(),
         rows: true,
@@ -155,7 +162,7 @@ fn count(snapshot: &Snapshot, codes: &Codes, view: View, by: Dimension) -> Seale
         rho: "0.005".parse().unwrap(),
         delta: "1e-12".parse().unwrap(),
         weights: None,
-        sums: Vec::new(),
+        sums: if view == View::Activity { vec![calls] } else { Vec::new() },
         quantiles: None,
     };
     let limit = CellLimit::new(8).unwrap();
