@@ -18,7 +18,7 @@ fn read_all(column: &str, values: &ArrayRef) -> Vec<String> {
 /// The same under a mapping with more `keys`.
 fn read_with(keys: &str, column: &str, values: &ArrayRef) -> Vec<String> {
     let text = "class = \"customers\"\nfiles = [\"*\"]\nlawful_basis = \"contract\"\ndocument = \"d\"\nnotice = \"n\"\n\
-                columns = { subscriber_id = \"a\", account_id = \"a\", user_is_holder = \"a\", sim_role = \"a\", birth_year = \"a\", opt_out = \"a\" }";
+                columns = { subscriber_id = \"a\", account_id = \"b\", user_is_holder = \"c\", sim_role = \"d\", birth_year = \"e\", opt_out = \"f\" }";
     let madrid = TimeZone::get("Europe/Madrid").unwrap();
     let text = format!("{keys}{text}");
     let mapping = Mapping::parse(&text, Path::new("m.toml"), &madrid).unwrap();
