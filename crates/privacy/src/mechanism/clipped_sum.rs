@@ -124,6 +124,9 @@ const SEEN: f64 = 4.0;
 /// Two classes above the heaviest one that is seen have people too, where amounts have a tail.
 const TAIL: usize = 2;
 
+/// A bound may clip most people only if what it takes is known to a tenth of the sum.
+const UNSURE_MOST: f64 = 0.1;
+
 /// People beyond the last class may have three times its edge: intervals allow for two edges that were cut.
 const CUT: f64 = 2.0;
 
@@ -242,10 +245,13 @@ impl ClippedSum {
         let noise = self.sigma(AmountClass(0)).map_or(0.0, |it| Z95 * it);
         // Whoever is in a class has somewhat less than its edge.
         let amount = |it: usize| 0.85 * whole(EDGES[it]);
-        let heaviest = people.iter().rposition(|it| *it > SEEN * sigma).unwrap_or_default();
+        // Where noise hides what people have, any smaller bound might take nearly all of it.
+        let bulk = end_of_bulk(people, sigma).unwrap_or(self.last.0);
+        let heaviest =
+            people.iter().rposition(|it| *it > SEEN * sigma).unwrap_or_default().max(bulk);
         let seen = || people.iter().enumerate().take(heaviest + 1 + TAIL);
         let published = part * seen().map(|it| (it.1 - sigma).max(0.0) * amount(it.0)).sum::<f64>();
-        let bounds = (0..=self.last.0).map(|at| {
+        let bounds = (0..=self.last.0).filter_map(|at| {
             let class = AmountClass(at);
             // Everybody in a class is scaled alike, so those below its edge end below the bound.
             let left = |it: usize| amount(it.min(at));
@@ -268,7 +274,8 @@ impl ClippedSum {
                 Some(loss) => (likely > loss * kept, whole(class.edge())),
                 None => (is_hidden, error),
             };
-            (rank, AmountBound { class, likely: likely / kept, most: most / kept, kept })
+            let bound = AmountBound { class, likely: likely / kept, most: most / kept, kept };
+            (at >= bulk || unsure < UNSURE_MOST * (kept + taken)).then_some((rank, bound))
         });
         let order = |one: &(bool, f64), other: &(bool, f64)| {
             one.0.cmp(&other.0).then(one.1.total_cmp(&other.1))
@@ -412,6 +419,21 @@ fn whole(amount: u64) -> f64 {
 )]
 fn rounded(amount: f64) -> u64 {
     amount.round().max(0.0) as u64
+}
+
+/// The lightest class up to which people are seen, and above which no more than a fifth of them are.
+///
+/// Classes are taken together, since each alone may drown in noise: with σ = 100, six classes of 300 people show
+/// nobody, but their 1,800 are seven standard deviations of the sum.
+fn end_of_bulk(people: &[f64], sigma: f64) -> Option<usize> {
+    let sum = |classes: &[f64]| classes.iter().sum::<f64>();
+    let noise = |classes: &[f64]| SEEN * classes.iter().map(|_| sigma * sigma).sum::<f64>().sqrt();
+    (0..people.len()).find(|at| {
+        let (below, above) = people.split_at(at + 1);
+        let is_seen = (0..=*at).any(|first| sum(&below[first..]) > noise(&below[first..]));
+        let is_few = |next: &[f64]| sum(next) <= sum(below).max(0.0) / 4.0 + noise(next);
+        is_seen && (1..=above.len()).all(|classes| is_few(&above[..classes]))
+    })
 }
 
 #[cfg(test)]
@@ -663,6 +685,37 @@ mod tests {
         let figure = sums.figures(bound, &[(drawn, 1_500)])[0];
         assert!(bound.class.edge() < 200, "{bound:?}");
         assert!(figure.value.abs_diff(300_000) < 15_000, "{figure:?}");
+    }
+
+    #[test]
+    fn a_sum_is_near_the_truth_or_hidden_although_no_class_stands_out_of_the_noise() {
+        // Equally many people have about 40, 55, 80, 110, 160 and 220 minutes; the noise of a class is 350 or 700.
+        let (rho, mut entropy) = ("0.000008".parse().unwrap(), SeededEntropy::new(7));
+        let mut published = 0;
+        for sums in
+            [ClippedSum::new(rho, 44_640).unwrap(), ClippedSum::tight(rho, 44_640, 0.02).unwrap()]
+        {
+            for each in [300, 700, 1_500, 3_000, 10_000].repeat(20) {
+                let people =
+                    AmountClass::all().map(|it| each * u64::from((48..=256).contains(&it.edge())));
+                let people: Vec<u64> = people.collect();
+                let amounts = || {
+                    AmountClass::all()
+                        .zip(&people)
+                        .map(|(class, people)| people * class.edge() * 85 / 100)
+                };
+                let bound = sums.bound(&gate(), &people, 1.0, &mut entropy).unwrap();
+                let drawn = sums.release(&gate(), bound, amounts(), &mut entropy).unwrap();
+                let figure = sums.figures(bound, &[(drawn, 6 * each)])[0];
+                let ratio = whole(figure.value) / whole(amounts().sum());
+                published += usize::from(figure.edges.is_some());
+                assert!(
+                    figure.edges.is_none() || (0.5..2.0).contains(&ratio),
+                    "{each}: {ratio} {bound:?}"
+                );
+            }
+        }
+        assert!(published > 80, "{published}");
     }
 
     #[test]
