@@ -1,6 +1,7 @@
 //! `quorate init DIR`: a data folder with a policy and mappings to edit.
 
 mod geography;
+mod nightly;
 
 use std::num::NonZeroU64;
 use std::path::PathBuf;
@@ -28,6 +29,8 @@ pub struct Init {
     /// The folder for secret keys, outside the data folder; by default in the user's state folder.
     #[arg(long, value_name = "FOLDER")]
     keys: Option<PathBuf>,
+    #[command(flatten)]
+    nightly: nightly::NightlyRun,
     #[command(flatten)]
     geography: geography::Choice,
 }
@@ -78,14 +81,16 @@ impl Init {
             &engine::vault::Vault::open(&instance)?.levels()?,
         )?;
         let policy = Policy::read(&instance)?;
+        self.nightly.write(&instance)?;
         output.result(&json!({ "dir": instance.root, "keys": instance.config.keys_dir }), || {
             format!(
                 "made {}\n  policy/   what may be released (for the data protection officer)\n  \
-                 mapping/  what the source files and columns contain (for the engineer)\nkeys are kept separately, in {}\n{zones}{}\nnext: quorate --config {} ingest SOURCE",
+                 mapping/  what the source files and columns contain (for the engineer)\nkeys are kept separately, in {}\n{zones}{}\nnext: quorate --config {} {}",
                 instance.root.display(),
                 instance.config.keys_dir.display(),
                 buys(&policy),
-                self.dir.join("quorate.toml").display()
+                self.dir.join("quorate.toml").display(),
+                self.nightly.next()
             )
         })
     }
