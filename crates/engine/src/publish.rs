@@ -11,6 +11,8 @@ mod extension;
 mod finest;
 mod folder;
 mod metrics;
+#[doc(hidden)]
+pub mod month;
 mod movement;
 mod page;
 mod parquet;

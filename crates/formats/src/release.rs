@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use ::error::{Error, Result};
 use publication::dimension::{self, Dimension};
+use publication::grid::Grid;
 use publication::{ALL, BIAS, Manifest, PLACE_ERROR, Publication, Ratio, Row, Sheet, Weighted};
 use reference::Geography;
 
@@ -68,10 +69,13 @@ pub fn files(
     );
     given.extend(flows);
     let mut made = crate::every_file(&tables, &given).map_err(|cause| fault(&cause))?;
-    // Catalogues list neither the evidence nor the proofs of single files.
+    // Catalogues list neither the evidence, the code lists nor the proofs of single files.
     let listed = publication.manifest.files.keys().map(String::as_str);
     for name in listed.clone().filter(|it| it.starts_with("evidence.")) {
         made.push(read((name, Kind::Evidence))?);
+    }
+    if publication.manifest.files.contains_key(Grid::FILE) {
+        made.push(read((Grid::FILE, Kind::Manifest))?);
     }
     let proofs = listed.chain(["manifest.json"]).map(|it| format!("{it}.tlog-proof"));
     for name in proofs.filter(|it| publication.path.join(it).exists()) {

@@ -6,4 +6,4 @@ mod shares;
 mod sheet;
 
 pub use manifest::manifest;
-pub use sheet::sheet;
+pub use sheet::{published_sheet, sheet};

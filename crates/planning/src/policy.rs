@@ -172,6 +172,17 @@ impl Policy {
         .chain(self.products.iter().filter_map(ProductPolicy::unused_bases))
     }
 
+    /// Whether the files of a release have a line for each hidden cell, as they do without `list_cells = "published"`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn lists_hidden_cells(&self) -> bool {
+        let main = self
+            .files
+            .first()
+            .and_then(|it| file::PolicyFile::parse(Path::new(&it.name), &it.text).ok());
+        main.is_none_or(|it| it.list_cells == crate::plan::ListPairs::All)
+    }
+
     /// Reads and checks the policy of a data folder.
     ///
     /// # Errors

@@ -163,7 +163,8 @@ fn read(
 /// # Errors
 /// As [`usual`].
 pub fn amounts(table: &Table, measure: &str, wanted: &query::Wanted<'_>) -> Result<Vec<f64>> {
-    let (numbers, scale) = (numbers(&table.rows(wanted, &[measure])?, measure)?, scale(measure));
+    let (numbers, scale) =
+        (numbers(&table.listed_rows(wanted, &[measure])?, measure)?, scale(measure));
     Ok(numbers.iter().flatten().map(|it| it * scale).collect())
 }
 

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use error::Result;
 
+use crate::grid::Grid;
 use crate::manifest::{Manifest, Read, changed};
 use crate::metrics::Metrics;
 use crate::range::Allowance;
@@ -45,7 +46,11 @@ impl Publication {
             }
         }
         let sheet = sheet.ok_or_else(|| changed(path, "data.csv"))?;
-        let sheet = Sheet { allowance: manifest.inference.as_ref().map(Allowance::of), ..sheet };
+        let mut sheet =
+            Sheet { allowance: manifest.inference.as_ref().map(Allowance::of), ..sheet };
+        if let Some(grid) = Grid::read(read, path, &manifest)? {
+            grid.complete(&mut sheet);
+        }
         let metrics = Metrics::read(read, path, &manifest)?;
         Ok(Self { path: path.to_owned(), manifest, sheet, metrics })
     }

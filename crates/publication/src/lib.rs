@@ -7,6 +7,8 @@
 pub mod dimension;
 mod estimate;
 mod folder;
+#[doc(hidden)]
+pub mod grid;
 mod inference;
 mod manifest;
 mod marker;
@@ -19,6 +21,8 @@ mod period;
 mod places;
 mod quality;
 mod range;
+#[doc(hidden)]
+pub mod scan;
 mod selection;
 mod shares;
 mod sheet;

@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 use super::bins::Lists;
 use super::fixed::Fixed;
 use super::refusal::carry;
-use super::released::{Released, product_of};
+use super::released::{FreeTable, Released, product_of};
 use super::tables::{ListTable, PublicList, View};
 use super::view::{self, ViewSpec};
 use crate::described::{Described, RELEASED};
@@ -95,7 +95,7 @@ pub fn catalog(
     Ok(Arc::new(whole))
 }
 
-/// Released tables, read when a statement names them.
+/// Released tables without their rows: planning needs only columns, and PostgreSQL may compute the statement.
 #[derive(Debug)]
 struct ReleasedSchema {
     released: Arc<Released>,
@@ -108,7 +108,8 @@ impl SchemaProvider for ReleasedSchema {
     }
 
     async fn table(&self, name: &str) -> Result<Option<Arc<dyn TableProvider>>> {
-        let table = self.released.table(name).map_err(carry)?;
+        let table = self.released.free_table(name).map_err(carry)?;
+        let table = table.map(|it| Fixed::new(RecordBatch::new_empty(it.about.columns)));
         Ok(table.map(|it| -> Arc<dyn TableProvider> { Arc::new(it) }))
     }
 
@@ -159,6 +160,14 @@ pub struct Free {
     pub views: Vec<Described>,
     /// The releases behind these tables.
     pub released: Arc<Released>,
+}
+
+/// [`Free`] without any row in memory.
+pub struct FreeCatalog {
+    /// Released tables and public lists.
+    pub tables: Vec<FreeTable>,
+    /// Views of people.
+    pub views: Vec<Described>,
 }
 
 #[async_trait]
@@ -213,13 +222,8 @@ pub fn views(database: Database, lists: &Lists) -> Vec<Described> {
 /// # Errors
 /// A wrapped fault when a release differs from what was published.
 pub fn described(views: &[Described], released: &Released) -> Result<Vec<Described>> {
-    let mut all = Vec::new();
-    for name in released.names() {
-        let Some(table) = released.table(&name).map_err(carry)? else { continue };
-        all.push(Described::released(name, table.rows().schema()));
-    }
-    all.extend_from_slice(views);
-    Ok(all)
+    let tables = released.free_tables(|_| true).map_err(carry)?;
+    Ok(tables.into_iter().map(|it| it.about).chain(views.iter().cloned()).collect())
 }
 
 /// The SQL name of a type.

@@ -8,17 +8,16 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use arrow::array::{Array, AsArray, Int64Array, StringArray};
+use arrow::array::{Array, AsArray, Int64Array, RecordBatch, StringArray};
 use arrow::compute::cast;
-use arrow::datatypes::{DataType, Int64Type};
+use arrow::datatypes::{DataType, Int64Type, Schema};
 use engine::plan::PrivatePlan;
 use engine::policy::{Expected, chance};
 use engine::product;
 use publication::ALL;
 use publication::dimension::{self, Dimension};
 
-use super::fixed::Fixed;
-use super::released::Released;
+use super::released::{Released, Slice};
 use crate::error::Result;
 
 /// The public data that a forecast may use.
@@ -56,7 +55,7 @@ impl Forecast {
         let newest = product::ALL
             .iter()
             .filter(|it| it.view == plan.view && public.released.is_open(it.name));
-        let newest = newest.map(|it| Ok((it.name, public.released.table(it.name)?)));
+        let newest = newest.map(|it| Ok((it.name, newest_month(public.released, it.name)?)));
         let newest = newest.collect::<Result<Vec<_>>>()?;
         let newest: Vec<Newest> =
             newest.into_iter().filter_map(|it| Newest::of(it.0, &it.1?)).collect();
@@ -105,6 +104,15 @@ impl Forecast {
     }
 }
 
+/// The keys and the people of a product's newest month.
+fn newest_month(released: &Released, product: &str) -> Result<Option<RecordBatch>> {
+    let Some(table) = released.free_table(product)? else { return Ok(None) };
+    let columns = table.about.columns.fields().iter().take_while(|it| it.name() != "people_lo");
+    let columns = Schema::new(columns.cloned().collect::<Vec<_>>());
+    let month = table.months()?.into_keys().next_back().flatten();
+    table.batch(&Slice { month, ..Slice::default() }, &columns.into()).map(Some)
+}
+
 /// The population share of each combination of those bins of `rest` that form separate groups.
 fn shares(
     plan: &PrivatePlan,
@@ -146,9 +154,9 @@ struct Newest {
 }
 
 impl Newest {
-    fn of(product: &'static str, table: &Fixed) -> Option<Self> {
+    fn of(product: &'static str, table: &RecordBatch) -> Option<Self> {
         let text = |name: &str| {
-            let column = cast(table.rows().column_by_name(name)?, &DataType::Utf8).ok()?;
+            let column = cast(table.column_by_name(name)?, &DataType::Utf8).ok()?;
             column.as_string_opt::<i32>().cloned()
         };
         let (periods, levels) = (text("period")?, text("level")?);
@@ -166,8 +174,7 @@ impl Newest {
             own.map(|it| it.0).collect()
         };
         let levels = rows.into_values().map(|it| (by(it[0]), it)).collect();
-        let people =
-            table.rows().column_by_name("people")?.as_primitive_opt::<Int64Type>()?.clone();
+        let people = table.column_by_name("people")?.as_primitive_opt::<Int64Type>()?.clone();
         Some(Self { product, period, keys, people, levels })
     }
 

@@ -91,3 +91,9 @@ pub use spelling::{Unsupported, elements, spell};
 pub use statement::{Parsed, Text, parse, read};
 pub use walk::{walk, walk_mut};
 pub use work::{Named, Taking, Work};
+#[doc(hidden)]
+pub use {
+    catalog::FreeCatalog,
+    publication::scan::Cells,
+    released::{FreeTable, Slice, TableMonth},
+};

@@ -11,6 +11,7 @@ use arrow::datatypes::{DataType, SchemaRef};
 use datafusion::common::DataFusionError;
 use datafusion::common::tree_node::TreeNodeRecursion;
 use datafusion::datasource::TableProvider;
+use datafusion::datasource::source_as_provider;
 use datafusion::execution::session_state::SessionState;
 use datafusion::logical_expr::LogicalPlan;
 use datafusion::sql::parser::Statement;
@@ -25,7 +26,7 @@ use publication::{Cohort, Period, View};
 use super::asking::Asking;
 use super::bins::Lists;
 use super::canonical::canonical;
-use super::catalog::{self, Database, Free, catalog};
+use super::catalog::{self, Database, FreeCatalog, catalog};
 use super::explain::{self, Menu, Offer};
 use super::expression::Effort;
 use super::forecast::{Forecast, Public};
@@ -41,7 +42,7 @@ use super::planning::{planned, session_state, shared_runtime};
 use super::price::{Priced, price};
 use super::question::{Question, check_loaded};
 use super::refusal::{refuse, uncarry};
-use super::released::{Released, product_of};
+use super::released::{FreeTable, Released, product_of};
 use super::rule::{size, unknown};
 use super::snapshot_cache::QueryContext;
 use super::split::{slot, split};
@@ -274,6 +275,25 @@ impl<'run> Planner<'run> {
     /// # Errors
     /// `Q02` for an invalid table name; a fault when a released table cannot be read.
     pub fn drafts(&self, parsed: &Parsed) -> Result<Vec<Work>> {
+        let drafts = self.drafts_to_plan(parsed)?.into_iter();
+        drafts.map(|it| Ok(Work { tables: self.with_rows(&it.tables)?, ..it })).collect()
+    }
+
+    /// The tables of a statement with the rows of the released ones, which the catalog leaves out.
+    pub(super) fn with_rows(&self, tables: &[Named]) -> Result<Vec<Named>> {
+        let filled = |it: &Named| {
+            let rows = self.released.table(&it.name)?.unwrap_or_else(|| it.rows.clone());
+            Ok(Named { rows, ..it.clone() })
+        };
+        tables.iter().map(filled).collect()
+    }
+
+    /// [`Self::drafts`] for [`Work::plan`] alone: released tables have no rows.
+    ///
+    /// # Errors
+    /// As [`Self::drafts`].
+    #[doc(hidden)]
+    pub fn drafts_to_plan(&self, parsed: &Parsed) -> Result<Vec<Work>> {
         let draft = |it: &Parsed| {
             let tables = self.tables_of(&it.query)?;
             Ok(self.work((it.sql.clone(), tables), Vec::new(), Values::default()))
@@ -381,7 +401,10 @@ impl<'run> Planner<'run> {
         let mut products = BTreeSet::new();
         let walked = free.apply_with_subqueries(|plan| {
             if let LogicalPlan::TableScan(scan) = plan
-                && scan.table_name.schema().unwrap_or(default) == RELEASED
+                // The search path finds a released table without its schema too.
+                && (scan.table_name.schema().unwrap_or(default) == RELEASED
+                    || engine::product::named(product_of(scan.table_name.table())).is_ok()
+                        && source_as_provider(&scan.source).is_ok_and(|it| fixed_rows(&it).is_some()))
             {
                 products.insert(product_of(scan.table_name.table()).to_owned());
             }
@@ -410,21 +433,18 @@ impl<'run> Planner<'run> {
     ///
     /// # Errors
     /// A fault when a release differs from what was published.
-    pub(super) fn free(&self) -> Result<Free> {
-        let (mut tables, mut views) = (Vec::new(), Vec::new());
-        for it in self.described()? {
-            let rows = if it.is_released() {
-                self.released.table(&it.name)?
-            } else {
-                catalog::list(&it.name, &self.context.lists).map_err(|cause| uncarry(&cause))?
-            };
-            match rows {
-                Some(rows) => tables.push((it, rows)),
-                None if it.is_released() => {}
-                None => views.push(it),
+    pub(super) fn free(&self) -> Result<FreeCatalog> {
+        let (mut tables, mut views) =
+            (self.released.free_tables(|it| self.released.is_open(it))?, Vec::new());
+        for about in self.views() {
+            match catalog::list(&about.name, &self.context.lists)
+                .map_err(|cause| uncarry(&cause))?
+            {
+                Some(rows) => tables.push(FreeTable::of_list(about, rows)),
+                None => views.push(about),
             }
         }
-        Ok(Free { tables, views, released: Arc::clone(&self.released) })
+        Ok(FreeCatalog { tables, views })
     }
 
     /// The releases that are visible here.

@@ -6,45 +6,47 @@
 //! of the month replaced it.
 
 mod authority;
+mod batches;
 mod cache;
+mod columns;
+mod current;
+mod free_table;
 mod levels;
 mod metrics;
 mod outlook;
+mod part;
 mod table;
 mod twin;
-mod weighted;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::Arc;
 
-use arrow::array::{ArrayRef, BooleanArray, Float64Array, Int64Array, RecordBatch, StringArray};
-use arrow::compute::cast;
-use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
+use arrow::datatypes::SchemaRef;
+use engine::product;
+use engine::publish::month::{joined_manifest, joined_snapshot, standing_parts};
 use engine::run::{
     Life, Notice, OWN_PRODUCT, Partner, Places, Run, lives, notices, own_lives, own_releases,
 };
-use engine::{product, publish};
-use error::Code;
-use ledger::disk::Machine;
-use ledger::{BOTH, History, State};
-use publication::dimension::{self, Dimension};
-use publication::{
-    BIAS, Days, Estimate, Manifest, Measure, Metric, Metrics, PLACE_ERROR, Period, Publication,
-    RANGE_ENDS, Row, SHARE_COLUMNS, Sheet, Weighted, Word,
-};
+use ledger::{BOTH, Charge, History, State};
+use publication::dimension::Dimension;
+use publication::{Days, Period};
 use reference::Geography;
 
 use self::authority::AuthorityLimit;
-use self::cache::Of;
 pub use self::cache::Tables;
+use self::columns::{Columns, summary};
+pub use self::current::Current;
+use self::free_table::{Contents, Reader, levels_of};
+pub use self::free_table::{FreeTable, Slice, TableMonth};
 pub use self::outlook::{Outlook, Prospect, outlook};
+use self::part::{Part, Sight, share_days};
 pub use self::table::{Table, Wanted};
 pub use self::twin::TwinTable;
 use super::fixed::Fixed;
 use super::places::Placed;
 use crate::described::{Described, RELEASED};
-use crate::error::{Error, Result};
+use crate::error::Result;
 
 /// The suffix of the table that also contains superseded releases.
 const WHOLE: &str = "_all";
@@ -68,9 +70,9 @@ pub fn level_of(table: &str) -> Option<&str> {
 /// The published releases of every product, as far as a partner may see them.
 #[derive(Debug)]
 pub struct Released {
-    /// By product: the releases, the oldest first.
+    /// By product: the releases by month, and then the oldest first.
     published: BTreeMap<String, Vec<Listed>>,
-    places: Option<Places>,
+    places: Option<Arc<Places>>,
     /// Whether it is for a public authority: coarse tables of releases that two officers approved.
     coarse: bool,
     geography: Arc<Geography>,
@@ -83,88 +85,6 @@ pub struct Released {
     names: Arc<[Placed]>,
 }
 
-/// The current release of each month of a product, as far as a partner may see it.
-#[derive(Clone, Debug)]
-pub struct Current {
-    /// The product.
-    pub product: &'static str,
-    /// The facts of each release, the oldest month first.
-    pub manifests: Vec<Manifest>,
-    of: Of,
-    geography: Arc<Geography>,
-    /// The rows that a twin has in the place of the release's, as Parquet.
-    twin: Option<Arc<[u8]>>,
-}
-
-impl Current {
-    /// The tables of a month's release, whose rows are read on demand; none if the month has no release.
-    ///
-    /// # Errors
-    /// A fault when its `data.parquet` differs from what was published.
-    pub fn tables(&self, month: &str) -> Result<Vec<Table>> {
-        self.tables_in(month, "data.parquet")
-    }
-
-    /// The same tables and rows with adults in the place of customers; none if the release has no `weighted.parquet`.
-    ///
-    /// # Errors
-    /// A fault when that file differs from what was published.
-    pub fn weighted_tables(&self, month: &str) -> Result<Vec<Table>> {
-        let has_file =
-            self.release(month).is_some_and(|it| it.1.files.contains_key(Weighted::PARQUET));
-        if has_file { self.tables_in(month, Weighted::PARQUET) } else { Ok(Vec::new()) }
-    }
-
-    fn tables_in(&self, month: &str, name: &str) -> Result<Vec<Table>> {
-        let Some((folder, manifest)) = self.release(month) else { return Ok(Vec::new()) };
-        let file = match &self.twin {
-            Some(file) => file.to_vec(),
-            None => manifest.file(&|it| std::fs::read(it), folder, name)?,
-        };
-        let (_, places, coarse) = &self.of;
-        let limit = coarse.then(|| AuthorityLimit::new(&self.geography, &manifest.coverage));
-        Table::all(file, places.as_ref(), limit)
-    }
-
-    /// The rows of `released.<product>_metrics` of a month.
-    ///
-    /// # Errors
-    /// A fault when its `metrics.csv` differs from what was published.
-    pub fn metrics(&self, month: &str) -> Result<Vec<Metric>> {
-        let Some((folder, manifest)) = self.release(month) else { return Ok(Vec::new()) };
-        let mut rows = Metrics::read(&|it| std::fs::read(it), folder, manifest)?.rows;
-        let (_, places, coarse) = &self.of;
-        let limit = coarse.then(|| AuthorityLimit::new(&self.geography, &manifest.coverage));
-        rows.retain(|it| metrics::is_open(it, places.as_ref(), limit.as_ref()));
-        Ok(rows)
-    }
-
-    fn release(&self, month: &str) -> Option<(&Path, &Manifest)> {
-        let listed = self.of.0.iter().find(|it| it.period == month)?;
-        Some((&listed.folder, self.manifests.iter().find(|it| it.period == month)?))
-    }
-
-    /// The columns that the newest release gives `released.<product>`, without reading its rows.
-    ///
-    /// # Errors
-    /// As [`Self::tables`].
-    pub fn described(&self) -> Result<Described> {
-        let tables = self.tables(self.manifests.last().map_or("", |it| &it.period))?;
-        let own = tables.first().map(|it| it.columns().fields().to_vec()).unwrap_or_default();
-        let levels = self.manifests.last().map(Manifest::level_names).unwrap_or_default();
-        let own = own
-            .iter()
-            .map(|it| Arc::new(Field::clone(it).with_name(levels.own(it.name()))))
-            .collect();
-        let period = Arc::new(Field::new("period", DataType::Utf8, true));
-        let newest = self.manifests.last().and_then(|it| self.release(&it.period));
-        let measures = newest.map(|it| Weighted::measures_in(it.0, it.1)).transpose()?.flatten();
-        let weighted = measures.iter().flat_map(|it| weighted::fields(it)).map(Arc::new).collect();
-        let columns = Schema::new([vec![period], own, weighted].concat());
-        Ok(Described::released(self.product.to_owned(), Arc::new(columns)))
-    }
-}
-
 /// A release as the ledger records it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Listed {
@@ -174,8 +94,8 @@ pub struct Listed {
     period: String,
     /// What was measured, and over which days.
     snapshot: String,
-    /// Whether a later release of the same month exists; set only in the table of all releases.
-    superseded: Option<bool>,
+    /// Whether a later release of its month replaces it.
+    is_superseded: bool,
     /// Whether it is of the partner's own zones: it stands beside the public release of its month.
     is_own: bool,
 }
@@ -186,7 +106,7 @@ impl Listed {
     pub fn named(name: &str) -> Self {
         let (folder, period) = (PathBuf::from(name), "2026-10".to_owned());
         let (digest, snapshot) = ("digest".to_owned(), String::new());
-        Self { folder, digest, period, snapshot, superseded: None, is_own: false }
+        Self { folder, digest, period, snapshot, is_superseded: false, is_own: false }
     }
 }
 
@@ -200,42 +120,41 @@ impl Released {
         partner: &Partner,
         (tables, names): (&Arc<Tables>, &Arc<[Placed]>),
     ) -> Self {
-        let mut published: BTreeMap<String, Vec<Listed>> = BTreeMap::new();
         let coarse = partner.authority.is_some();
-        for charged in history.charges() {
-            let State::Published(of) = charged.state else { continue };
-            let month = charged.charge.period.parse::<Period>();
-            let is_open =
-                partner.months.is_none_or(|it| month.is_ok_and(|month| it.contains(month)));
+        let public = history.charges().into_iter().filter_map(|it| {
+            let State::Published(release) = it.state else { return None };
             let is_approved =
-                !coarse || history.decisions().approvals(&charged.charge.plan_hash) >= BOTH;
-            if is_open && is_approved && product::named(charged.charge.subject.name()).is_ok() {
-                let charge = charged.charge;
-                let own = Listed {
-                    folder: run.instance.releases_dir().join(of.release),
-                    digest: of.manifest_hash,
-                    period: charge.period,
-                    snapshot: charge.snapshot,
-                    superseded: None,
-                    is_own: false,
-                };
-                published.entry(charge.subject.into()).or_default().push(own);
-            }
-        }
-        for (charge, of) in own_releases(history, partner) {
+                !coarse || history.decisions().approvals(&it.charge.plan_hash) >= BOTH;
+            (is_approved && product::named(it.charge.subject.name()).is_ok())
+                .then_some((it.charge, release))
+        });
+        let own = own_releases(history, partner).into_iter().filter(|_| !coarse);
+        let mut months = BTreeMap::<_, Vec<(Charge, ledger::Publication)>>::new();
+        for (charge, release) in public.chain(own) {
             let month = charge.period.parse::<Period>();
-            if !coarse
-                && partner.months.is_none_or(|it| month.is_ok_and(|month| it.contains(month)))
-            {
-                let (folder, digest) =
-                    (run.instance.answers_dir().join(of.release), of.manifest_hash);
-                let (period, snapshot) = (charge.period, charge.snapshot);
-                let own =
-                    Listed { folder, digest, period, snapshot, superseded: None, is_own: true };
-                published.entry(OWN_PRODUCT.to_owned()).or_default().push(own);
+            if partner.months.is_none_or(|it| month.is_ok_and(|month| it.contains(month))) {
+                let is_own = charge.subject.is_question();
+                let product = if is_own { OWN_PRODUCT } else { charge.subject.name() };
+                months
+                    .entry((product.to_owned(), is_own, charge.period.clone()))
+                    .or_default()
+                    .push((charge, release));
             }
         }
-        let (places, closed) = (partner.places.clone(), BTreeSet::new());
+        let mut published: BTreeMap<String, Vec<Listed>> = BTreeMap::new();
+        for ((product, is_own, _), releases) in months {
+            let superseded = releases.len() - standing_parts(&releases, |(charge, _)| charge).len();
+            let listed = releases.into_iter().enumerate().map(|(at, (charge, release))| Listed {
+                folder: run.instance.published_dir(&charge.subject).join(release.release),
+                digest: release.manifest_hash,
+                period: charge.period,
+                snapshot: charge.snapshot,
+                is_superseded: at < superseded,
+                is_own,
+            });
+            published.entry(product).or_default().extend(listed);
+        }
+        let (places, closed) = (partner.places.clone().map(Arc::new), BTreeSet::new());
         let mut notices =
             [lives(history), own_lives(history, partner)].map(|it| recent(&it, partner)).concat();
         notices.sort_by_key(|it| it.entry);
@@ -290,7 +209,7 @@ impl Released {
     #[must_use]
     pub fn names(&self) -> Vec<String> {
         let names = |(product, all): (&String, &Vec<Listed>)| {
-            let derived = metrics::exist(all).then(|| format!("{product}{}", metrics::SUFFIX));
+            let derived = self.has_metrics(all).then(|| format!("{product}{}", metrics::SUFFIX));
             [product.clone(), format!("{product}{WHOLE}")]
                 .into_iter()
                 .chain(derived)
@@ -299,10 +218,27 @@ impl Released {
         self.published.iter().flat_map(names).collect()
     }
 
-    /// The names of the tables of a product's levels.
+    fn has_metrics(&self, releases: &[Listed]) -> bool {
+        releases
+            .iter()
+            .rev()
+            .any(|it| self.tables.files(it).is_ok_and(|it| it.metric_keys().is_some()))
+    }
+
+    /// The current releases of a product, month by month; a series may have several in one.
+    fn months(&self, product: &str) -> impl Iterator<Item = &[Listed]> {
+        let all = self.published.get(product).map_or(&[][..], Vec::as_slice);
+        let months =
+            all.chunk_by(|one, other| (&one.period, one.is_own) == (&other.period, other.is_own));
+        months.map(|month| &month[month.partition_point(|it| it.is_superseded)..])
+    }
+
+    /// The names of the tables of a product's levels. A manifest that cannot be read is reported with the product's table.
     fn levels(&self, product: &str) -> Vec<String> {
-        let releases = self.published.get(product).map(|it| current(it)).unwrap_or_default();
-        let all: BTreeSet<String> = releases.iter().flat_map(|it| self.tables.levels(it)).collect();
+        let newest: Vec<_> =
+            self.months(product).filter_map(|it| self.tables.files(it.last()?).ok()).collect();
+        let all: BTreeSet<&String> =
+            newest.iter().flat_map(|it| &it.manifest.marginals).map(|it| &it.name).collect();
         let all = all.into_iter().map(|it| format!("{product}{}{it}", levels::SEPARATOR));
         all.filter(|it| it.len() <= levels::NAME_MAX).collect()
     }
@@ -330,12 +266,12 @@ impl Released {
     /// `None` if the statement names one of the months, or if all were loaded alike.
     #[must_use]
     pub fn uneven(&self, product: &str, sql: &str) -> Option<String> {
-        let all: BTreeMap<&str, Days> = self
-            .published
-            .get(product)?
-            .iter()
-            .filter_map(|it| Some((it.period.as_str(), Days::of(&it.snapshot, &it.period)?)))
-            .collect();
+        let all = self.months(product).filter_map(|month| {
+            let period = month.last()?.period.as_str();
+            let snapshots: Vec<&str> = month.iter().map(|it| it.snapshot.as_str()).collect();
+            Some((period, Days::of(&joined_snapshot(&snapshots, period), period)?))
+        });
+        let all: BTreeMap<&str, Days> = all.collect();
         let named: Vec<_> = all.iter().filter(|it| sql.contains(*it.0)).collect();
         let months = if named.is_empty() { all.iter().collect() } else { named };
         let whole = months.iter().all(|it| it.1.loaded == it.1.of);
@@ -359,8 +295,7 @@ impl Released {
         let own = self.notices.iter().filter(|it| it.product == product && self.is_open(product));
         let last = self.published.get(product).and_then(|it| it.last());
         let last = last.filter(|it| publication::caveat(&it.snapshot).is_some());
-        let caveat = last
-            .and_then(|it| publish::read_manifest(&Machine, &it.folder, &it.digest).ok()?.caveat());
+        let caveat = last.and_then(|it| self.tables.files(it).ok()?.manifest.caveat());
         own.map(ToString::to_string)
             .chain(self.uneven(product, sql))
             .chain(self.summed(product, sql))
@@ -389,74 +324,118 @@ impl Released {
     /// # Errors
     /// A fault when a folder differs from what was published.
     pub fn table(&self, name: &str) -> Result<Option<Fixed>> {
-        let product = product_of(name);
-        let Some(all) = self.published.get(product) else { return Ok(None) };
-        if let Some(level) = level_of(name) {
-            let is_known = self.levels(product).iter().any(|it| it == name);
-            let Some(whole) = self.table(product)?.filter(|_| is_known) else { return Ok(None) };
-            let of = (below(current(all), name), self.places.clone(), self.coarse);
-            let own = |_: &Of| {
-                let last =
-                    all.last().map(|it| publish::read_manifest(&Machine, &it.folder, &it.digest));
-                let names = last.transpose()?.map(|it| it.level_names()).unwrap_or_default();
-                fixed(levels::table(whole.rows(), level, (&self.names, &names)))
+        self.free_table(name)?.map(|it| it.packed(&self.tables)).transpose()
+    }
+
+    /// The same without its rows.
+    pub(super) fn free_table(&self, name: &str) -> Result<Option<FreeTable>> {
+        Ok(self
+            .free_tables(|it| it == product_of(name))?
+            .into_iter()
+            .find(|it| it.about.name == name))
+    }
+
+    /// The tables of some products, in the order of [`Self::names`]; no row is read.
+    pub(super) fn free_tables(&self, is_wanted: impl Fn(&str) -> bool) -> Result<Vec<FreeTable>> {
+        let limits = format!("{:?} {}", self.places, self.coarse);
+        let limits = blake3::hash(limits.as_bytes()).to_hex().to_string();
+        let reader =
+            Arc::new(Reader { limits, places: Arc::clone(&self.names), ..Reader::default() });
+        let mut tables = Vec::new();
+        for (product, releases) in self.published.iter().filter(|(it, _)| is_wanted(it)) {
+            let mut add = |name, columns, has_primary_key, contents, parts: &Arc<[Part]>| {
+                let (parts, reader) = (Arc::clone(parts), Arc::clone(&reader));
+                tables.push(FreeTable {
+                    about: Described::released(name, columns),
+                    has_primary_key,
+                    contents,
+                    parts,
+                    reader,
+                });
             };
-            return self.tables.table(of, own).map(Some);
+            let current: Arc<[Part]> = self.current_parts(product)?.into();
+            let mut all = self.parts(releases)?;
+            all.iter_mut()
+                .filter(|it| it.files.manifest.series.is_some() && it.has_grid())
+                .for_each(Part::keep_own_days);
+            for (suffix, parts) in [("", &current), (WHOLE, &all.into())] {
+                let (columns, (_, lacks_hour)) = (Columns::of(parts), levels_of(parts)?);
+                let is_whole = parts.iter().all(|it| it.files.keys() == columns.keys)
+                    && !(lacks_hour && columns.keys.contains(&Dimension::Hour));
+                add(
+                    format!("{product}{suffix}"),
+                    columns.of_product(suffix == WHOLE),
+                    is_whole,
+                    Contents::Cells,
+                    parts,
+                );
+            }
+            if self.has_metrics(releases) {
+                add(
+                    format!("{product}{}", metrics::SUFFIX),
+                    columns::of_metrics(&current),
+                    false,
+                    Contents::Metrics,
+                    &current,
+                );
+            }
+            let (columns, (levels, _)) = (Columns::of(&current), levels_of(&current)?);
+            for name in self.levels(product) {
+                let level = level_of(&name).unwrap_or_default().to_owned();
+                let own = columns.of_level(levels.get(level.as_str()).unwrap_or(&columns.keys));
+                add(name, own, true, Contents::Level(level), &current);
+            }
         }
-        if name.ends_with(metrics::SUFFIX) {
-            let of = (below(current(all), Metrics::FILE), self.places.clone(), self.coarse);
-            return metrics::exist(all)
-                .then(|| self.tables.table(of, |of| metrics::read(of, &self.geography)))
-                .transpose();
+        Ok(tables)
+    }
+
+    /// Whether another state of the ledger and the agreement gives the same tables and rows.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_tables_of(&self, other: &Self) -> bool {
+        (&self.published, &self.places, self.coarse, &self.closed)
+            == (&other.published, &other.places, other.coarse, &other.closed)
+            && Arc::ptr_eq(&self.names, &other.names)
+    }
+
+    fn parts(&self, releases: &[Listed]) -> Result<Vec<Part>> {
+        let part = |listed: &Listed| {
+            let files = self.tables.files(listed)?;
+            let limit =
+                self.coarse.then(|| self.tables.limit(&self.geography, &files.manifest.coverage));
+            let sight = Sight { places: self.places.clone(), limit, ..Sight::default() };
+            Ok(Part { listed: listed.clone(), files, sight })
+        };
+        releases.iter().map(part).collect()
+    }
+
+    fn current_parts(&self, product: &str) -> Result<Vec<Part>> {
+        let mut all = Vec::new();
+        for month in self.months(product) {
+            let mut parts = self.parts(month)?;
+            share_days(&mut parts);
+            all.extend(parts);
         }
-        let marked =
-            |(later, it): (bool, &Listed)| Listed { superseded: Some(later), ..it.clone() };
-        let releases =
-            if product == name { current(all) } else { superseded(all).map(marked).collect() };
-        self.tables
-            .table((releases, self.places.clone(), self.coarse), |of| read(of, &self.geography))
-            .map(Some)
+        Ok(all)
     }
 
     /// The current releases of a product; `None` if it has none, or may not be read.
     ///
     /// They are the public ones or, with `is_own` or where there is no public one, those of the partner's own zones.
     pub(super) fn current(&self, product: &'static str, is_own: bool) -> Result<Option<Current>> {
-        let Some(all) = self.published.get(product).filter(|_| self.is_open(product)) else {
+        if !self.is_open(product) {
             return Ok(None);
-        };
-        let (mut releases, is_own) = (current(all), is_own || all.iter().all(|it| it.is_own));
-        releases.retain(|it| it.is_own == is_own);
-        let read = |it: &Listed| publish::read_manifest(&Machine, &it.folder, &it.digest);
-        let mut manifests = releases.iter().map(read).collect::<Result<Vec<_>>>()?;
-        manifests.sort_by(|one, other| one.period.cmp(&other.period));
-        let of = (releases, self.places.clone(), self.coarse);
-        Ok((!manifests.is_empty()).then_some(Current {
-            product,
-            manifests,
-            of,
-            geography: Arc::clone(&self.geography),
-            twin: None,
-        }))
+        }
+        let mut parts = self.current_parts(product)?;
+        let is_own = is_own || parts.iter().all(|it| it.listed.is_own);
+        parts.retain(|it| it.listed.is_own == is_own);
+        let months = parts.chunk_by(|one, other| one.listed.period == other.listed.period);
+        let manifests = months.filter_map(|month| {
+            joined_manifest(&month.iter().map(|it| &it.files.manifest).collect::<Vec<_>>())
+        });
+        let manifests: Vec<_> = manifests.collect();
+        Ok((!parts.is_empty()).then_some(Current { product, manifests, parts, twin: None }))
     }
-}
-
-/// Each release, and whether a later one of its month replaced it.
-fn superseded(all: &[Listed]) -> impl Iterator<Item = (bool, &Listed)> {
-    let later = |at: usize, of: &Listed| {
-        all.iter().skip(at + 1).any(|it| (&it.period, it.is_own) == (&of.period, of.is_own))
-    };
-    all.iter().enumerate().map(move |(at, it)| (later(at, it), it))
-}
-
-/// The releases that no later one replaced.
-fn current(all: &[Listed]) -> Vec<Listed> {
-    superseded(all).filter(|it| !it.0).map(|it| it.1.clone()).collect()
-}
-
-/// The releases with a name below their folder, so that the cache tells another table of theirs from their cells.
-fn below(releases: Vec<Listed>, name: &str) -> Vec<Listed> {
-    releases.into_iter().map(|it| Listed { folder: it.folder.join(name), ..it }).collect()
 }
 
 /// The notices about a partner's months that no later release of their product has followed.
@@ -469,198 +448,6 @@ fn recent(all: &[Life], partner: &Partner) -> Vec<Notice> {
         partner.months.is_none_or(|own| it.period.parse().is_ok_and(|it| own.contains(it)))
     };
     notices(all).into_iter().filter(|it| is_recent(it) && is_own(it)).collect()
-}
-
-/// A table of published folders, and its size in bytes.
-fn read((listed, places, coarse): &Of, geography: &Geography) -> Result<(Fixed, usize)> {
-    let read = |it: &Listed| Ok((publish::read(&Machine, &it.folder, &it.digest)?, it.superseded));
-    let releases = listed.iter().map(read).collect::<Result<Vec<_>>>()?;
-    let coverages: BTreeSet<_> =
-        releases.iter().filter(|_| *coarse).map(|(it, _)| &it.manifest.coverage).collect();
-    let limits: BTreeMap<_, _> =
-        coverages.into_iter().map(|it| (it, AuthorityLimit::new(geography, it))).collect();
-    let is_open = |of: &Publication, row: &Row| {
-        let mut labels = of.sheet.keys.iter().zip(&row.labels);
-        places.as_ref().is_none_or(|it| is_of(it, &of.sheet.keys, row))
-            && limits
-                .get(&of.manifest.coverage)
-                .is_none_or(|limit| labels.all(|(key, label)| limit.allows(*key, label.as_str())))
-    };
-    let weighted = weighted::columns(releases.iter().map(|it| &it.0), &is_open)?;
-    fixed(batch(&releases, (places.as_ref(), &is_open), weighted))
-}
-
-fn fixed(
-    batch: std::result::Result<RecordBatch, arrow::error::ArrowError>,
-) -> Result<(Fixed, usize)> {
-    let batch = batch.map_err(|cause| Error::fault_from(Code::F03, cause))?;
-    let bytes = batch.get_array_memory_size();
-    Ok((Fixed::new(batch), bytes))
-}
-
-/// Whether a row is about any of these places: it counts people who live or were there.
-fn is_of(places: &Places, keys: &[Dimension], row: &Row) -> bool {
-    keys.iter().zip(&row.labels).any(|(key, label)| places.hold(*key, label.as_str()))
-}
-
-/// Whether a column is hidden from a reader of some places: a group's share of a site's people would reveal the site's
-/// total over all places.
-fn is_of_all_places(column: &str) -> bool {
-    SHARE_COLUMNS.contains(&column) && !column.starts_with("reach")
-}
-
-/// What a column of a released table holds.
-#[must_use]
-pub fn summary(column: &str) -> &'static str {
-    if let Some(measure) = Measure::named(column) {
-        return measure.facts().summary;
-    }
-    match column {
-        "period" => "calendar month, e.g. 2026-10",
-        "release" => "id of the release",
-        "superseded" => "whether a later release of the month replaced it",
-        "level" => "the table of the release that the row belongs to",
-        "people" => "distinct people, with noise, 50 or more; NULL where not published",
-        "metric" => "what the value is, e.g. net_reach",
-        "value" => {
-            "computed from published cells; shares are 0 to 1; NULL where a cell that it needs is hidden"
-        }
-        "base" => "the denominator or unit of the value",
-        "bias" => {
-            "the part of people_lo to people_hi, 0 to 1, that is not due to noise but allows for people in many cells"
-        }
-        "outage" => {
-            "the share of radio cells' hours that outages or sensitive places took at this place and time, 0 to 1"
-        }
-        "place_error" => {
-            "how far the count may differ from the number of people who were there, as a share: phones are counted \
-             at the location of their mast"
-        }
-        "status" => {
-            "A, near_threshold, bounded (bias above 0.5), partial (a metric with hidden parts), [c] where hidden, or [x] where nothing was loaded"
-        }
-        "weight" => "adults of the population for each customer of the row",
-        "weight_error" => {
-            "how far the weight may be off, as a share, because the homes of the row's people are assumed"
-        }
-        _ if column.ends_with("_weighted") => {
-            "the same measure of the adult population, by the census"
-        }
-        _ if column.ends_with("_name") => "name of the place, or its code if it has none",
-        _ if column.ends_with(RANGE_ENDS[0]) => {
-            "lower end of the range that includes the method's error"
-        }
-        _ if column.ends_with(RANGE_ENDS[1]) => {
-            "upper end of that range; NULL where the figure is a lower bound"
-        }
-        _ if column.ends_with("_lo") => "lower end of the 95% interval",
-        _ if column.ends_with("_hi") => "upper end of the 95% interval",
-        "reach_of" | "composition_of" => "the number of people on which the share is based",
-        "reach" => "share of the group's people with any listed site, or with any stay",
-        "composition" => "the group's share of the people of the site, category or place",
-        "index" => "100 times composition, divided by the group's share of the base",
-        "hour" => "local hour, 0 to 23; NULL if the table is not by hour",
-        _ => "value of the public list; `all` if the table is not split by this column",
-    }
-}
-
-/// Whether a partner may see a row of a release.
-type IsOpen<'own> = &'own dyn Fn(&Publication, &Row) -> bool;
-
-fn batch(
-    releases: &[(Publication, Option<bool>)],
-    (places, is_open): (Option<&Places>, IsOpen<'_>),
-    weighted: Vec<(String, ArrayRef)>,
-) -> std::result::Result<RecordBatch, arrow::error::ArrowError> {
-    let sheets = || releases.iter().map(|it| &it.0.sheet);
-    let used: BTreeSet<Dimension> = sheets().flat_map(|it| it.keys.iter().copied()).collect();
-    let rows = || {
-        let all = releases.iter().flat_map(|it| it.0.sheet.rows.iter().map(move |row| (it, row)));
-        all.filter(move |(of, row)| is_open(&of.0, row))
-    };
-    let text = |of: &dyn Fn(&Publication, &Row) -> Option<String>| -> ArrayRef {
-        Arc::new(rows().map(|(release, row)| of(&release.0, row)).collect::<StringArray>())
-    };
-    let whole = |of: &dyn Fn(&Publication, &Row) -> Option<i64>| -> ArrayRef {
-        Arc::new(rows().map(|(release, row)| of(&release.0, row)).collect::<Int64Array>())
-    };
-    let mut columns: Vec<(String, ArrayRef)> =
-        vec![("period".to_owned(), text(&|it, _| Some(it.manifest.period.clone())))];
-    if releases.iter().any(|it| it.1.is_some()) {
-        let superseded = rows().map(|it| it.0.1).collect::<BooleanArray>();
-        columns.push(("release".to_owned(), text(&|it, _| Some(it.manifest.id.clone()))));
-        columns.push(("superseded".to_owned(), Arc::new(superseded)));
-    }
-    columns.push(("level".to_owned(), text(&|_, row| Some(row.level.as_str().to_owned()))));
-    let levels = releases.last().map(|it| it.0.manifest.level_names()).unwrap_or_default();
-    for key in dimension::ALL.into_iter().filter(|it| used.contains(it)) {
-        let label = |release: &Publication, row: &Row| {
-            let at = release.sheet.keys.iter().position(|it| *it == key)?;
-            row.labels.get(at).map(Word::as_str).map(str::to_owned)
-        };
-        let column = match key {
-            // NULL if the level has no hour dimension.
-            Dimension::Hour => whole(&|of, row| label(of, row)?.parse().ok()),
-            _ => text(&label),
-        };
-        columns.push((levels.own(key.name()).into_owned(), column));
-    }
-    columns.push(("people".to_owned(), whole(&|_, row| row.people.map(|it| it.value))));
-    columns.push(("people_lo".to_owned(), whole(&|_, row| row.people.map(|it| it.lo))));
-    columns.push(("people_hi".to_owned(), whole(&|_, row| row.people.map(|it| it.hi))));
-    for measure in Measure::ALL.into_iter().filter(|it| sheets().any(|of| of.measures.contains(it)))
-    {
-        let estimate = |of: &Publication, row: &Row| -> Option<Estimate> {
-            let at = of.sheet.measures.iter().position(|it| *it == measure)?;
-            row.sums.get(at).copied().flatten()
-        };
-        let name = measure.name();
-        columns.push((name.to_owned(), whole(&|of, row| estimate(of, row).map(|it| it.value))));
-        columns.push((format!("{name}_lo"), whole(&|of, row| estimate(of, row).map(|it| it.lo))));
-        columns.push((format!("{name}_hi"), whole(&|of, row| estimate(of, row).map(|it| it.hi))));
-    }
-    if sheets().any(|it| it.shares) {
-        for (at, name) in SHARE_COLUMNS.into_iter().enumerate() {
-            let is_of_all = places.is_some() && is_of_all_places(name);
-            let number = |row: &Row| row.shares.numbers().get(at).copied().flatten();
-            let numbers = rows().map(|it| number(it.1).filter(|_| !is_of_all));
-            let numbers: ArrayRef = Arc::new(numbers.collect::<Float64Array>());
-            // Counts of people are integers.
-            let kind = if name.ends_with("_of") { DataType::Int64 } else { DataType::Float64 };
-            columns.push((name.to_owned(), cast(&numbers, &kind)?));
-        }
-    }
-    if sheets().any(|it| it.bias) {
-        let bias = |(of, row): (&(Publication, _), &Row)| {
-            row.people.filter(|_| of.0.sheet.bias).map(|_| row.bias())
-        };
-        columns.push((BIAS.to_owned(), Arc::new(rows().map(bias).collect::<Float64Array>())));
-    }
-    if sheets().any(Sheet::has_places) {
-        let place = |(of, row): (&(Publication, _), &Row)| {
-            let sheet = &of.0.sheet;
-            row.people.filter(|_| sheet.has_places())?;
-            sheet.places.share(&sheet.keys, &row.labels)
-        };
-        let places = rows().map(place).collect::<Float64Array>();
-        columns.push((PLACE_ERROR.to_owned(), Arc::new(places)));
-    }
-    if sheets().any(Sheet::has_outages) {
-        let lost = rows().map(|(of, row)| of.0.sheet.outage(row)).collect::<Float64Array>();
-        columns.push((publication::OUTAGE.to_owned(), Arc::new(lost)));
-    }
-    columns.push(("status".to_owned(), text(&|of, row| Some(of.sheet.status(row).to_owned()))));
-    let ranged = || sheets().filter(|it| it.allowance.is_some());
-    let summed = Measure::ALL.into_iter().filter(|it| ranged().any(|of| of.measures.contains(it)));
-    for measure in ranged().take(1).map(|_| None).chain(summed.map(Some)) {
-        for (at, end) in RANGE_ENDS.into_iter().enumerate() {
-            let name = format!("{}{end}", measure.map_or("people", Measure::name));
-            columns.push((name, whole(&|of, row| of.sheet.range(row, measure)[at])));
-        }
-    }
-    RecordBatch::try_from_iter_with_nullable(
-        columns.into_iter().chain(weighted).map(|(name, column)| (name, column, true)),
-    )
 }
 
 impl Described {

@@ -23,19 +23,21 @@ use engine::vault::Vault;
 use error::Code;
 use ledger::disk::Machine;
 use privacy::{Budget, Strata};
+use publication::scan::Cells;
 use publication::{Period, Publication};
 
 pub use self::quote::{Price, Quote, Remaining};
 use super::answer::Rows;
-use super::catalog::{Database, Free};
+use super::catalog::{Database, Free, FreeCatalog};
 use super::cube;
 use super::explain::{self, Menu};
+use super::fixed::Fixed;
 use super::functions::{self, Told};
 use super::hidden::{Beside, beside};
 use super::planned::Planned;
 use super::planner::{Decision, Planner};
 use super::price::{Priced, Readings};
-use super::released::{Current, Released, product_of};
+use super::released::{Current, Released, Slice};
 use super::snapshot_cache::{QueryContext, SnapshotCache};
 use super::statement::{Parsed, parse};
 use super::subtraction::{HIDDEN_PARTS, SubtractionGuard};
@@ -147,12 +149,10 @@ impl<'run> QuerySession<'run> {
         (database, period): (Database, Option<Period>),
         partner: Partner,
     ) -> Result<Self> {
-        let reads = |product: &str| {
-            run.allow(&partner, &Use { products: &[product], ..Use::default() }).is_ok()
-        };
+        let readable = run.readable_products(&partner);
         let released =
             Released::of(run, &*run.history()?, &partner, (&cache.tables, &context.lists.places));
-        let released = released.closed_to(reads);
+        let released = released.closed_to(|product| readable.contains(&product));
         let released = (database, &Arc::new(released));
         let context = context.seen_by(&partner);
         let planner = Planner::new(run.policy, &context, released, period)?;
@@ -228,18 +228,32 @@ impl<'run> QuerySession<'run> {
         Ok(None)
     }
 
-    /// What the partner may read at no cost, and the releases behind it.
+    /// What the partner may read at no cost, with the rows that the files list, and the releases behind it.
     ///
     /// # Errors
     /// `A…` as [`Run::allow`]; a fault when a release differs from what was published.
     pub fn readable(&self) -> Result<Free> {
+        let FreeCatalog { tables, views } = self.free_catalog()?;
+        let listed = Slice { cells: Cells::Listed, ..Slice::default() };
+        let tables = tables.into_iter().map(|it| {
+            let rows = it.batch(&listed, &it.about.columns)?;
+            Ok((it.about, Fixed::new(rows)))
+        });
+        Ok(Free {
+            tables: tables.collect::<Result<_>>()?,
+            views,
+            released: Arc::clone(&self.planner.released),
+        })
+    }
+
+    /// The same tables, whose rows are read when they are needed.
+    ///
+    /// # Errors
+    /// As [`Self::readable`].
+    #[doc(hidden)]
+    pub fn free_catalog(&self) -> Result<FreeCatalog> {
         self.run.allow(&self.partner, &Use::default())?;
-        let reads = |product: &str| {
-            self.run.allow(&self.partner, &Use { products: &[product], ..Use::default() }).is_ok()
-        };
-        let mut free = self.planner.free()?;
-        free.tables.retain(|it| !it.0.is_released() || reads(product_of(&it.0.name)));
-        Ok(free)
+        self.planner.free()
     }
 
     /// The current releases of each product that the partner may read; of one product, if `only` names it.
@@ -391,6 +405,8 @@ impl<'run> QuerySession<'run> {
             let schema = rows.schema();
             return Ok(Paying::Told(Answer { schema, rows: vec![rows], paid: Vec::new() }));
         }
+        // A damaged release must fail the statement before anything is charged.
+        let tables = self.planner.with_rows(&decision.tables)?;
         let mut answers: Vec<Rows> = decision.slots.iter().map(Rows::new).collect();
         for rows in &mut answers {
             rows.in_ranges = self.ranges;
@@ -428,7 +444,7 @@ impl<'run> QuerySession<'run> {
             last.notes.push(HIDDEN_PARTS.to_owned());
         }
         let answers = answers.into_iter().map(Rows::finish).collect::<Result<_>>()?;
-        Ok(Paying::Left(self.free(decision, answers)?, paid))
+        Ok(Paying::Left(Work { tables, ..self.free(decision, answers)? }, paid))
     }
 
     /// The stored answer to a question, either its own or that of another question that contains it.

@@ -27,8 +27,9 @@ fn an_operator_lives_through_two_month_ends_with_the_default_settings() {
     assert_eq!(board.broken_promises(), [""; 0]);
     // On a busy machine, the built-in engine answers until the partner's PostgreSQL has started.
     assert!(board.failures.iter().all(|failure| failure.starts_with("psql: temporary table")));
-    // One edit sets up the nightly run, and one decision follows the restore.
-    assert!(board.interventions.len() <= 2);
+    // One decision follows the restore, and no file is edited.
+    assert!(board.interventions.len() <= 1);
+    assert!(board.interventions.iter().all(|it| it.action.starts_with("quorate ")));
     assert!(board.alerts.values().flatten().any(|matter| matter.contains("missing: 2026-11-09")));
     for step in ["restore", "export", "psql: charged question", "portal: flows"] {
         assert!(board.timings.contains_key(step), "{step}");

@@ -10,7 +10,7 @@ use simulator::score::{Choices, Town, score};
 
 use crate::Result;
 use crate::engineer::Engineer;
-use crate::feed::Feed;
+use crate::feed::{Feed, INBOX};
 use crate::geography::{Geography, Map};
 use crate::meter::disk_mb;
 use crate::partner::{LICENCE, Partner, Visit};
@@ -96,8 +96,16 @@ impl Life {
             keys: std::path::PathBuf,
         }
         self.program.clock.set(self.today)?;
-        let made: Made = self.program.json(&format!("init {DATA} {}", self.map.init_flags))?;
-        self.engineer().set_up_nightly_run()?;
+        let mut init = format!("init {DATA} {}", self.map.init_flags);
+        // An older program, which is rehearsed for comparison, lacks these flags.
+        let has_flags = self.program.attempt("init --help")?.stdout.contains("--release-from");
+        if has_flags {
+            init += &format!(" --source {INBOX} --release-from {}", period_of(FIRST_DAY));
+        }
+        let made: Made = self.program.json(&init)?;
+        if !has_flags {
+            self.engineer().set_up_nightly_run()?;
+        }
         Ok(made.keys.strip_prefix(&self.program.dir)?.display().to_string())
     }
 
@@ -218,6 +226,7 @@ impl Life {
 
     fn score_month(&mut self, world: &World, status: &Status) -> Result<()> {
         let (period, data) = (period_of(world.first_day), self.program.dir.join(DATA));
+        let days = self.releases_of_series(&period)?;
         let month = self.board.month(&period);
         month.days = world.days;
         if let Some(budget) = status.budgets.iter().find(|budget| budget.period == period) {
@@ -227,7 +236,8 @@ impl Life {
         for release in status.releases.iter().filter(|release| release.period == period) {
             let is_monthly = release.product != SERIES;
             if let Some(id) = release.published_id() {
-                folders.push(data.join("releases").join(id));
+                let ids = if is_monthly { vec![id.to_owned()] } else { days.clone() };
+                folders.extend(ids.iter().map(|id| data.join("releases").join(id)));
                 month.rho_charged += if is_monthly { release.rho.parse()? } else { 0.0 };
             } else if !is_monthly || period <= period_due(self.today) {
                 let why = release.why.as_ref().unwrap_or(&release.state);
@@ -242,6 +252,28 @@ impl Life {
         };
         month.products = score(&Town::new(world)?, &choices, &folders)?;
         Ok(())
+    }
+
+    /// The releases that together hold the days of a month.
+    fn releases_of_series(&self, period: &str) -> Result<Vec<String>> {
+        #[derive(Deserialize)]
+        struct Product {
+            published: Vec<String>,
+        }
+        #[derive(Deserialize)]
+        struct Release {
+            stage: String,
+        }
+        let products: Vec<Product> = self.program.json("release list")?;
+        let mut standing = Vec::new();
+        for id in products.into_iter().flat_map(|it| it.published) {
+            if id.starts_with(&format!("{SERIES}-{period}"))
+                && self.program.json::<Release>(&format!("release show {id}"))?.stage == "published"
+            {
+                standing.push(id);
+            }
+        }
+        Ok(standing)
     }
 
     /// A command of the script whose failure the operator would live with.

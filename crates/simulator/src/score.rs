@@ -81,8 +81,8 @@ pub fn score(
     folders: &[PathBuf],
 ) -> Result<Vec<ProductScore>, ScoreError> {
     let mut products = Vec::new();
-    for folder in folders {
-        products.push(Scoring::begin(Release::read(folder)?, town, choices)?);
+    for release in Release::read_all(folders)? {
+        products.push(Scoring::begin(release, town, choices)?);
     }
     let mut number = 0;
     town.replay(|diary| {

@@ -7,6 +7,8 @@ use std::collections::BTreeMap;
 use std::path::{Component, Path, PathBuf};
 
 use error::Code;
+use publication::Publication;
+use publication::grid::{Grid, LabelFilter};
 use serde::Deserialize;
 
 use crate::error::{Error, Result};
@@ -142,9 +144,21 @@ impl Release {
         }
         let (data, data_digest) =
             data.ok_or_else(|| none(format!("not a release folder: {MANIFEST} lists no {DATA}")))?;
-        let data = reference::Levels::of_roles(&manifest.levels).plain_header(&data).into_owned();
+        let data = if manifest.files.contains_key(Grid::FILE) {
+            with_hidden_cells(folder)
+                .map_err(|cause| none(format!("not a release folder: {cause}")))?
+        } else {
+            reference::Levels::of_roles(&manifest.levels).plain_header(&data).into_owned()
+        };
         Ok(Self { manifest, manifest_digest: digest_of(&bytes), data_digest, data })
     }
+}
+
+/// `data.csv` with a line for each hidden cell: the twin puts people there whom only a total shows.
+fn with_hidden_cells(folder: &Path) -> ::error::Result<Vec<u8>> {
+    let Publication { manifest, sheet, .. } = Publication::read(folder)?;
+    let grid = Grid::read(&|it| std::fs::read(it), folder, &manifest)?.unwrap_or_default();
+    grid.with_hidden(&sheet, &manifest, LabelFilter::default()).to_csv()
 }
 
 #[cfg(test)]

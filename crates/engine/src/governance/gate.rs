@@ -6,7 +6,7 @@
 //! the partner, as it is written now, names what is wanted. (4) It is the one in the ledger, or has the approvals to become
 //! that, and so are those of its sellers. A refusal follows from these, the ledger and the date, never from rows. Source: governance §1, §2.
 
-use access::{Agreements, Use};
+use access::{Agreement, Agreements, Use};
 use error::Code;
 use ledger::Ledger;
 
@@ -24,12 +24,17 @@ impl Run<'_> {
     /// `P14` while answers are stopped; `A08` by login or role, `A07` by agreement; `A06` when the agreement is invalid; a
     /// fault when it cannot be read.
     pub fn allow(&self, partner: &Partner, wanted: &Use<'_>) -> Result<()> {
+        self.admitted_under(partner, wanted).map(drop)
+    }
+
+    /// [`Self::allow`], and the agreement that binds the caller, if one does.
+    fn admitted_under(&self, partner: &Partner, wanted: &Use<'_>) -> Result<Option<Agreement>> {
         self.check_open(&partner.name)?;
         let party = match &partner.who {
             Who::Operator if wanted.question && self.policy.approval == Approval::Officers => {
                 return Err(without_login());
             }
-            Who::Operator => return Ok(()),
+            Who::Operator => return Ok(None),
             Who::Nobody => return Err(Error::policy(Code::A08, "nobody has logged in")),
             Who::Party(party) => party,
         };
@@ -39,7 +44,24 @@ impl Run<'_> {
         let wanted = Use { purpose: &party.purpose, ..*wanted };
         let agreements = Agreements::of(&self.instance.root);
         let agreed = agreements.check((party.role, party.partner.as_ref()), &wanted, self.today());
-        agreed.map_err(of_access)?.map_or(Ok(()), |it| self.check_in_force(&it))
+        agreed.map_err(of_access)?.map(|it| self.check_in_force(&it).map(|()| it)).transpose()
+    }
+
+    /// The products for which [`Self::allow`] lets the caller read releases; the agreement is not read again for each.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn readable_products(&self, partner: &Partner) -> Vec<&'static str> {
+        let all = planning::product::ALL.iter().map(|it| it.name);
+        let Ok(agreement) = self.admitted_under(partner, &Use::default()) else {
+            return Vec::new();
+        };
+        let today = self.today();
+        let is_agreed = |product: &&str| {
+            agreement.as_ref().is_none_or(|it| {
+                it.check(&Use { products: &[product], ..Use::default() }, today).is_ok()
+            })
+        };
+        all.filter(is_agreed).collect()
     }
 
     /// Opens the ledger for a caller who has passed the gate: checks again what may have changed during the wait, and

@@ -12,6 +12,7 @@ use serde::Serialize;
 use super::own_releases::{OWN_PRODUCT, ever_published};
 use super::partner::Partner;
 use super::party::{Party, Who};
+use crate::publish::month::standing_parts;
 
 /// How far a release has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -204,14 +205,21 @@ fn lives_of_zones(history: &History, charges: BTreeSet<ChargeId>) -> Vec<Life> {
 fn lives_of(history: &History, only: Option<BTreeSet<ChargeId>>) -> Vec<Life> {
     let mut all = Lives { only, ..Lives::default() };
     history.entries().iter().for_each(|it| all.enter(it));
-    let Lives { mut runs, mut proposals, .. } = all;
-    let mut current = BTreeMap::new();
-    for life in runs.iter_mut().rev().filter(|it| it.stage == Stage::Published) {
-        let newest = current
-            .entry((life.product.clone(), life.period.clone()))
-            .or_insert_with(|| life.id.clone());
-        if *newest != life.id {
-            (life.stage, life.superseded_by) = (Stage::Superseded, Some(newest.clone()));
+    let Lives { mut runs, mut proposals, charges, .. } = all;
+    let mut months = BTreeMap::<_, Vec<(&Charge, usize)>>::new();
+    for entry in history.entries() {
+        if let Record::Charge(charge) = &entry.record
+            && let Some(&at) =
+                charges.get(&charge.id).filter(|at| runs[**at].stage == Stage::Published)
+        {
+            months.entry((charge.subject.name(), &charge.period)).or_default().push((charge, at));
+        }
+    }
+    for releases in months.values() {
+        let standing = standing_parts(releases, |(charge, _)| charge);
+        let successor = standing.first().map(|(_, at)| runs[*at].id.clone());
+        for (_, at) in &releases[..releases.len() - standing.len()] {
+            (runs[*at].stage, runs[*at].superseded_by) = (Stage::Superseded, successor.clone());
         }
     }
     for life in &mut runs {

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use error::Code;
 use publication::dimension::{Codes, Dimension, NOWHERE};
+use publication::grid::Grid;
 use publication::{ALL, HIDDEN, OTHER, Row, Sheet, Word};
 use reference::for_sheet;
 
@@ -26,6 +27,15 @@ type Published<'sheet> = BTreeMap<(Dimension, &'sheet str, Vec<&'sheet str>), &'
 /// # Errors
 /// A fault when a row cannot be written.
 pub fn csv(codes: &Codes, sheet: &Sheet) -> Result<Option<Vec<u8>>> {
+    written(codes, sheet, None)
+}
+
+/// The same of a sheet without hidden cells; a sector and group around which nothing is published has no line.
+pub fn of_published(codes: &Codes, sheet: &Sheet, grid: &Grid) -> Result<Option<Vec<u8>>> {
+    written(codes, sheet, Some(grid))
+}
+
+fn written(codes: &Codes, sheet: &Sheet, grid: Option<&Grid>) -> Result<Option<Vec<u8>>> {
     let place = |key: &Dimension| UNITS.contains(key);
     let others: Vec<usize> = (0..sheet.keys.len())
         .filter(|at| sheet.keys.get(*at).is_some_and(|it| !place(it)))
@@ -46,6 +56,18 @@ pub fn csv(codes: &Codes, sheet: &Sheet) -> Result<Option<Vec<u8>>> {
             published.insert((*unit, label, group), row);
         }
     }
+    let sector = sheet.keys.iter().position(|it| *it == Dimension::Sector);
+    if let Some((grid, at)) = grid.zip(sector) {
+        // All sectors have the same groups, so those of the first are enough.
+        let first = grid.codes(Dimension::Sector).first().map(String::as_str);
+        for mut cells in grid.loaded_cells(&sheet.keys) {
+            while cells.advance() && ![ALL, OTHER].contains(&cells.labels()[at]) {
+                if Some(cells.labels()[at]) == first && !cells.labels().contains(&OTHER) {
+                    groups.insert(others.iter().map(|at| cells.labels()[*at]).collect());
+                }
+            }
+        }
+    }
     if groups.is_empty() {
         return Ok(None);
     }
@@ -62,6 +84,9 @@ pub fn csv(codes: &Codes, sheet: &Sheet) -> Result<Option<Vec<u8>>> {
                 let row = published.get(&(*unit, label, group.clone()))?;
                 Some((unit.name(), *label, row.people?, row.status()))
             });
+            if found.is_none() && grid.is_some() {
+                continue;
+            }
             let mut fields = vec![for_sheet(sector).into_owned()];
             fields.extend(group.iter().map(|it| for_sheet(it).into_owned()));
             fields.extend(match found {

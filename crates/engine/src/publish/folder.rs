@@ -9,6 +9,7 @@ use jiff::Timestamp;
 use ledger::disk::{Disk, durable_folder};
 use ledger::{History, State};
 use publication::dimension::Codes;
+use publication::grid::Grid;
 use publication::{HIDDEN, MISSING, Manifest, Publication, Sheet, Weighted};
 
 use super::csvw;
@@ -59,11 +60,27 @@ impl<'disk> Draft<'disk> {
         Ok(Self { path, ..self })
     }
 
+    /// Where its files are until it is published.
+    pub(crate) fn path(&self) -> &Path {
+        &self.path
+    }
+
     /// Writes the data files and notes their digests in `manifest`.
     ///
     /// # Errors
     /// A fault when one cannot be written.
     pub fn write_data(&self, sheet: &Sheet, codes: &Codes, manifest: &mut Manifest) -> Result<()> {
+        self.write_cells(sheet, None, codes, manifest)
+    }
+
+    /// The same, with the grid of a sheet that lacks its hidden cells.
+    pub(crate) fn write_cells(
+        &self,
+        sheet: &Sheet,
+        grid: Option<&Grid>,
+        codes: &Codes,
+        manifest: &mut Manifest,
+    ) -> Result<()> {
         manifest.levels = codes.levels().by_role();
         let metadata = serde_json::to_vec_pretty(&csvw::metadata(sheet, manifest))
             .map_err(|cause| Error::fault_from(Code::F20, cause))?;
@@ -76,7 +93,13 @@ impl<'disk> Draft<'disk> {
         self.write("data.csv", &table?, manifest)?;
         self.write("data.csv-metadata.json", &metadata, manifest)?;
         self.write("data.parquet", &columns.map_err(stopped)??, manifest)?;
-        let finest = finest::csv(codes, sheet)?;
+        let finest = match grid {
+            Some(grid) => {
+                self.write(Grid::FILE, &grid.to_json()?, manifest)?;
+                finest::of_published(codes, sheet, grid)?
+            }
+            None => finest::csv(codes, sheet)?,
+        };
         finest.map_or(Ok(()), |bytes| self.write("finest.csv", &bytes, manifest))
     }
 

@@ -1,12 +1,14 @@
 //! Fills the report page from published folders, the policy and the ledger: nothing else.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use ledger::{History, State};
 use privacy::{Budget, conversion};
 use publication::dimension::{DAY_TYPES, Dimension};
+use publication::grid::Grid;
 use publication::{Manifest, MarginalRecord, Publication, Row, Share};
-use publication::{Measure, Ratio};
+use publication::{Measure, Ratio, Sheet};
 use reference::{Geography, Level, SiteList};
 
 use pages::report::{
@@ -43,6 +45,7 @@ pub struct Account<'page> {
 /// The page of one release or of several of one period.
 #[must_use]
 pub fn overview(title: &str, publications: &[Publication], account: Account<'_>) -> Report {
+    let publications = &*with_hidden_neighbours(publications);
     let tables = |product: &str| {
         let sheet = &publications.iter().find(|it| it.manifest.product == product)?.sheet;
         Some(Tables { sheet, families: &account.policy.product(product).ok()?.families })
@@ -111,6 +114,28 @@ pub fn overview(title: &str, publications: &[Publication], account: Account<'_>)
         provenance: provenance(&manifests),
         period,
     }
+}
+
+/// The releases with the hidden cells that their charts show as gaps.
+fn with_hidden_neighbours(releases: &[Publication]) -> Cow<'_, [Publication]> {
+    if releases.iter().all(|it| !it.manifest.files.contains_key(Grid::FILE)) {
+        return Cow::Borrowed(releases);
+    }
+    let completed = releases.iter().map(|Publication { path, manifest, sheet, metrics }| {
+        let sheet = match Grid::read(&|it| std::fs::read(it), path, manifest) {
+            Ok(Some(grid)) => grid.with_hidden_neighbours(sheet, manifest),
+            Ok(None) => sheet.clone(),
+            // A chart without its gaps would put figures in the wrong places.
+            Err(_) => Sheet { rows: Vec::new(), ..sheet.clone() },
+        };
+        Publication {
+            path: path.clone(),
+            manifest: manifest.clone(),
+            sheet,
+            metrics: metrics.clone(),
+        }
+    });
+    Cow::Owned(completed.collect())
 }
 
 /// The citation of a single release, and its files of figures.

@@ -15,7 +15,7 @@ use error::{Code, Result};
 use ledger::disk::Machine;
 use ledger::{History, State};
 use planning::policy::{Known, Size};
-use publication::{Manifest, Period};
+use publication::{Manifest, Period, Publication};
 use vault::instance::Instance;
 
 use super::Earlier;
@@ -82,7 +82,7 @@ impl<'own> AllocationBasis<'own> {
             let Some(manifest) = manifest(self.instance, release)? else { continue };
             let is_known = |name: &String| all.iter().any(|it| it.tables.contains_key(name));
             if !manifest.marginals.iter().all(|it| is_known(&it.name)) {
-                all.extend(summary(self.instance, release)?);
+                all.extend(summary(release, || earlier.read(release))?);
             }
         }
         Ok(all)
@@ -102,7 +102,7 @@ impl<'own> AllocationBasis<'own> {
             if Some(month) < self.renewed {
                 continue;
             }
-            let Some(later) = manifest(self.instance, release)? else { continue };
+            let Some(later) = unless_lost(earlier.manifest(release))? else { continue };
             if basis.as_ref().is_none_or(|(_, before)| replaces(&later, before)) {
                 basis = Some((month, later));
             }
@@ -118,17 +118,20 @@ fn replaces(later: &Manifest, basis: &Manifest) -> bool {
 
 /// The operator's size by a release of residents.
 pub(super) fn size(instance: &Instance, residents: &ledger::Publication) -> Result<Option<Size>> {
-    Ok(summary(instance, residents)?.and_then(|it| it.size.clone()))
+    let path = instance.releases_dir().join(&residents.release);
+    let read = || publish::read(&Machine, &path, &residents.manifest_hash);
+    Ok(summary(residents, read)?.and_then(|it| it.size.clone()))
 }
 
-fn summary(instance: &Instance, release: &ledger::Publication) -> Result<Option<Arc<Known>>> {
+fn summary(
+    release: &ledger::Publication,
+    read: impl FnOnce() -> Result<Publication>,
+) -> Result<Option<Arc<Known>>> {
     let held = || SUMMARIES.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some(known) = held().get(&release.manifest_hash) {
         return Ok(Some(Arc::clone(known)));
     }
-    let path = instance.releases_dir().join(&release.release);
-    let read = unless_lost(publish::read(&Machine, &path, &release.manifest_hash))?;
-    let known = read.map(|it| Arc::new(Known::of(&it)));
+    let known = unless_lost(read())?.map(|it| Arc::new(Known::of(&it)));
     held().extend(known.clone().map(|it| (release.manifest_hash.clone(), it)));
     Ok(known)
 }

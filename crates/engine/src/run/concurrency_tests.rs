@@ -41,6 +41,7 @@ fn release(root: &Path, plan: PrivatePlan, reserve: Budget, seed: u64) -> Result
         missing: publication::Missing::default(),
         places: publication::PlaceErrors::default(),
         outages: None,
+        lists_hidden: true,
         calibrated: super::calibration::Calibrated::Before(None),
         synthetic: false,
         records: String::new(),

@@ -139,6 +139,7 @@ impl<'codes> World<'codes> {
             missing: publication::Missing::default(),
             places: publication::PlaceErrors::default(),
             outages: None,
+            lists_hidden: true,
             calibrated: super::calibration::Calibrated::Before(None),
             synthetic: false,
             records: String::new(),

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use ledger::disk::Machine;
 use ledger::{Charge, History, State};
-use publication::{Period, Publication};
+use publication::{Manifest, Period, Publication};
 
-use crate::publish;
+use crate::publish::{self, month};
 use error::Result;
 use planning::policy::Every;
 use vault::instance::Instance;
@@ -102,9 +102,39 @@ impl<'run> Earlier<'run> {
         Ok(manifest.quality.into_iter().find_map(|it| it.weighed_by))
     }
 
-    fn read(&self, published: &ledger::Publication) -> Result<Publication> {
-        let path = self.instance.releases_dir().join(&published.release);
-        publish::read(&Machine, &path, &published.manifest_hash)
+    /// A release, after those of earlier days that it adds to.
+    fn parts(&self, newest: &ledger::Publication) -> Vec<&ledger::Publication> {
+        let Some(end) = self.releases.iter().position(|it| it.2.release == newest.release) else {
+            return Vec::new();
+        };
+        let (_, month, _) = self.releases[end];
+        let of_month: Vec<_> =
+            self.releases[..=end].iter().filter(|(_, period, _)| *period == month).collect();
+        month::standing_parts(&of_month, |(charge, ..)| charge)
+            .iter()
+            .map(|(.., release)| release)
+            .collect()
+    }
+
+    /// The facts of a release together with the earlier days that it adds to.
+    pub(super) fn manifest(&self, newest: &ledger::Publication) -> Result<Manifest> {
+        let read = |it: &ledger::Publication| {
+            publish::read_manifest(
+                &Machine,
+                &self.instance.releases_dir().join(&it.release),
+                &it.manifest_hash,
+            )
+        };
+        let parts = self.parts(newest).into_iter().map(read).collect::<Result<Vec<_>>>()?;
+        month::joined_manifest(&parts.iter().collect::<Vec<_>>()).map_or_else(|| read(newest), Ok)
+    }
+
+    /// The same with their cells.
+    pub(super) fn read(&self, newest: &ledger::Publication) -> Result<Publication> {
+        let releases = self.instance.releases_dir();
+        let alone =
+            || publish::read(&Machine, &releases.join(&newest.release), &newest.manifest_hash);
+        month::read_month(&Machine, &releases, self.parts(newest))?.map_or_else(alone, Ok)
     }
 }
 

@@ -8,7 +8,7 @@
 //! Where officers approve, (9) records a hold instead, and the folder of a product appears among the held ones.
 //! A process that dies before (6) has cost nothing; before (9) it leaves an abandoned charge and no
 //! release; after (9) the next command makes the release visible. Tested by run/crash.rs.
-//! An instalment of a series records its days in (6), draws only these, and repeats the earlier ones in (8).
+//! An instalment of a series records its days in (6), draws only these, and may repeat the earlier ones in (8).
 //! Products and questions come the same way; a question belongs to no series, spends only the reserve and has no page.
 
 use std::path::PathBuf;
@@ -18,6 +18,7 @@ use error::Code;
 use ledger::disk::Disk;
 use ledger::{ChargeError, ChargeId, ChargeRequest, Correction, History, Ledger, Rules, Subject};
 use privacy::{Accountant, Budget, Entropy, Overspent, Spending, Strata};
+use publication::grid::Grid;
 use publication::{
     Manifest, Metrics, Missing, Period, PlaceErrors, Publication, Sheet, View, Weighted,
 };
@@ -38,6 +39,7 @@ use measurement::count::{Counting, STOPPED, Sealed};
 use measurement::release::{
     Released, release, release_after_totals, release_calibrated, unanswered,
 };
+use measurement::tabulate::published_sheet;
 use planning::plan::{DRAWS, PrivatePlan};
 use planning::policy::{Approval, MarketShares};
 use vault::clock::Clock;
@@ -69,6 +71,8 @@ pub(super) struct Executor<'executor> {
     pub outages: Option<super::outages::Lost<'executor>>,
     /// Where the weights of stays and trips come from.
     pub calibrated: Calibrated,
+    /// Whether hidden cells get a line in the files.
+    pub lists_hidden: bool,
     /// Whether the people were simulated.
     pub synthetic: bool,
     /// The version of the customer records.
@@ -124,8 +128,7 @@ impl Executor<'_> {
         recover(&*disk, &self.releases, self.ledger.history())?;
         let (releases, history) = (&self.releases, self.ledger.history());
         let index = PublishedIndex { disk: &*disk, releases, history };
-        if let Some(growth) = growth {
-            request.snapshot = growth.about(plan.period);
+        if growth.is_some() {
             if history.open_series(&request.plan.to_string()).is_some() {
                 request.cost = Budget::ZERO;
             }
@@ -151,10 +154,16 @@ impl Executor<'_> {
         let weigher = weigher.transpose();
         // The loss of an earlier month's residents stops no series.
         let weigher = if plan.is_series() { unless_lost(weigher)?.flatten() } else { weigher? };
+        let repeats =
+            self.lists_hidden || weigher.is_some() && growth.is_some_and(Growth::lacks_weights);
+        if let Some(growth) = growth {
+            request.snapshot = growth.about(plan.period, repeats);
+        }
         let name = format!("{}-{}", plan.subject, plan.period);
         let held = self.approval == Approval::Officers && !is_private;
         let folder = if held { self.releases.with_file_name(HELD) } else { self.releases.clone() };
-        let space = disk_space(&plan) + self.attached.iter().map(|it| it.1.len()).sum::<usize>();
+        let space = disk_space(&plan, self.lists_hidden)
+            + self.attached.iter().map(|it| it.1.len()).sum::<usize>();
         let draft = Draft::start(&*disk, &folder, &name, space)?;
         // To the minute, and before a row is read: how long a count takes depends on the rows.
         let now = minute(self.clock).to_string();
@@ -170,32 +179,23 @@ impl Executor<'_> {
         let released = self.draw((plan, sealed), receipt, count)?;
         let id = format!("{name}-{}", released.charge);
         let draft = draft.named(&id)?;
-        let mut sheet = publish::sheet(&released);
-        sheet.missing = std::mem::take(&mut self.missing);
-        sheet.places = std::mem::take(&mut self.places);
         let mut manifest = publish::manifest(&released, &id, self.code_hash, &now)?;
-        self.calibrated.complete(&mut sheet, &mut manifest);
-        if let Some(earlier) = released.plan.extends.as_ref().filter(|_| !released.unanswered) {
-            publish::repeat(earlier, &mut sheet, &mut manifest);
-        }
-        if let Some(growth) = growth {
-            growth.complete(released.plan.period, &mut sheet, &mut manifest);
-        }
-        sheet.outages =
-            self.outages.as_ref().map(|it| it.marks(&released.plan, &sheet)).unwrap_or_default();
-        manifest.note_missing(&sheet);
-        manifest.synthetic = self.synthetic;
-        if let Some(question) = &mut manifest.question {
-            question.records.clone_from(&self.records);
-        }
+        let (sheet, grid) = self.tabulate(&released, growth, repeats, &mut manifest);
         let path = folder.join(&id);
         let (publication, unweighted) = if let Some(page) = page {
-            draft.write_data(&sheet, &released.plan.codes, &mut manifest)?;
+            draft.write_cells(&sheet, grid.as_ref(), &released.plan.codes, &mut manifest)?;
             self.attached.iter().try_for_each(|it| draft.write(it.0, &it.1, &mut manifest))?;
             let basis = (census.as_ref(), weigher);
             let (weighted, unweighted) =
                 write_weighted(&draft, (&released.plan, &sheet), basis, &mut manifest)?;
-            let mut metrics = publish::metrics(&released.plan, &sheet, &manifest);
+            let mut metrics = match grid {
+                Some(grid) => publish::metrics(
+                    &released.plan,
+                    &grid.with_hidden_neighbours(&sheet, &manifest),
+                    &manifest,
+                ),
+                None => publish::metrics(&released.plan, &sheet, &manifest),
+            };
             if let Some(growth) = growth {
                 growth.baselines.add_of_method(manifest.method, &sheet, &mut metrics);
             }
@@ -203,10 +203,11 @@ impl Executor<'_> {
             if metrics != Metrics::default() {
                 draft.write(Metrics::FILE, &metrics.to_csv()?, &mut manifest)?;
             }
-            let mut publication = Publication { path, manifest, sheet, metrics };
+            let mut publication =
+                Publication { path: draft.path().to_owned(), manifest, sheet, metrics };
             let page = page((&mut publication, weighted.as_ref()), self.ledger.history());
             draft.write("report.html", page.as_bytes(), &mut publication.manifest)?;
-            (publication, unweighted)
+            (Publication { path, ..publication }, unweighted)
         } else {
             draft.write_answer(&sheet, &mut manifest)?;
             if let Some(draws) = &released.draws {
@@ -220,6 +221,46 @@ impl Executor<'_> {
         record(&mut self.ledger, entry, &now).map_err(|cause| ledger_error(&cause))?;
         draft.publish(&id)?;
         Ok(Outcome { publication, charged, unweighted, held })
+    }
+
+    /// Lays out what was drawn, and completes its manifest. A sheet that lacks its hidden cells comes with their grid.
+    fn tabulate(
+        &mut self,
+        released: &Released,
+        growth: Option<&Growth>,
+        repeats: bool,
+        manifest: &mut Manifest,
+    ) -> (Sheet, Option<Grid>) {
+        let (mut sheet, mut grid) = if self.lists_hidden {
+            (publish::sheet(released), None)
+        } else {
+            let (sheet, grid) = published_sheet(released);
+            (sheet, Some(grid))
+        };
+        sheet.missing = std::mem::take(&mut self.missing);
+        sheet.places = std::mem::take(&mut self.places);
+        self.calibrated.complete(&mut sheet, manifest);
+        if let Some(earlier) = released.plan.extends.as_ref().filter(|_| !released.unanswered) {
+            publish::repeat(earlier, &mut sheet, manifest);
+        }
+        if let Some(growth) = growth {
+            growth.complete(released.plan.period, repeats, grid.as_ref(), &mut sheet, manifest);
+        }
+        if let Some(grid) = &mut grid {
+            grid.describe(&sheet.missing, manifest);
+        }
+        if let Some(lost) = &self.outages {
+            sheet.outages = lost.marks(&released.plan, &sheet, grid.as_ref());
+        }
+        if let Some(grid) = &mut grid {
+            grid.note_outages(&sheet);
+        }
+        manifest.note_missing(&sheet);
+        manifest.synthetic = self.synthetic;
+        if let Some(question) = &mut manifest.question {
+            question.records.clone_from(&self.records);
+        }
+        (sheet, grid)
     }
 
     /// Draws what was counted; where that is the first of two steps, `count` has the second.
@@ -340,14 +381,14 @@ fn check_approved(history: &History, request: &ChargeRequest) -> Result<()> {
     )))
 }
 
-/// 50,000: about the most cells that a table of pairs publishes.
-const PAIRS_MOST: u64 = 50_000;
+/// 50,000: about the most cells that a table publishes.
+const PUBLISHED_MOST: u64 = 50_000;
 
 /// The bytes that a release of a plan takes at most, about: 64 kB, and 100 a row.
-fn disk_space(plan: &PrivatePlan) -> usize {
+fn disk_space(plan: &PrivatePlan, lists_hidden: bool) -> usize {
     let cells = plan.marginals().map(|(family, marginal)| {
-        let is_sparse = plan.lists_only_published(family, marginal);
-        plan.cells(family, marginal).min(if is_sparse { PAIRS_MOST } else { u64::MAX })
+        let is_sparse = !lists_hidden || plan.lists_only_published(family, marginal);
+        plan.cells(family, marginal).min(if is_sparse { PUBLISHED_MOST } else { u64::MAX })
     });
     let cells = usize::try_from(cells.sum::<u64>()).unwrap_or(usize::MAX);
     cells.saturating_mul(100).saturating_add(64_000).min(DISK_SPACE_MOST)

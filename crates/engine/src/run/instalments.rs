@@ -1,21 +1,23 @@
 //! Series that grow day by day: one charge for the month, and one release for each instalment of days.
 //!
 //! (1) The plan names every day of the month, so its digest stays the same. (2) The ledger says which days were drawn.
-//! (3) The loaded days that were not drawn are counted, recorded and drawn. (4) The new release repeats the cells of the
-//! newest published one. A day that is late is drawn when it comes. A day whose run was interrupted after its entry, or
+//! (3) The loaded days that were not drawn are counted, recorded and drawn. (4) The new release holds these days, and
+//! repeats the earlier ones if the policy lists all cells.
+//! A day that is late is drawn when it comes. A day whose run was interrupted after its entry, or
 //! whose release is gone, stays missing. A drawn day stays for good, so a doubtful one waits for the operator. Source: privacy model §7, §8.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use error::Code;
 use jiff::civil::Date;
 use ledger::{Charge, Charged, History, PlanHash, State};
 use publication::dimension::Dimension;
+use publication::grid::Grid;
 use publication::{Days, Manifest, Missing, Period, Publication, SeriesRecord, Sheet, View};
 
 use super::Run;
 use super::published::PublishedIndex;
-use crate::publish::{self, Baselines};
+use crate::publish::{self, Baselines, month};
 use error::{Error, Result};
 use planning::plan::PrivatePlan;
 use planning::policy::ProductPolicy;
@@ -40,7 +42,7 @@ pub(crate) struct Growth {
     pub days: BTreeSet<u8>,
     /// The series that it goes on with; none if it begins one.
     pub series: Option<Series>,
-    /// The newest published release of that series.
+    /// The published days of that series.
     pub earlier: Option<Publication>,
     /// What its days are compared with.
     pub baselines: Baselines,
@@ -111,6 +113,18 @@ impl Series {
         })
     }
 
+    /// All its published days.
+    fn read_month(&self, index: &PublishedIndex<'_>) -> Option<Result<Publication>> {
+        let published = self.instalments.iter().filter_map(|it| match &it.state {
+            State::Published(release) => Some((&it.charge, release)),
+            State::Held(_) | State::Abandoned => None,
+        });
+        let published: Vec<_> = published.collect();
+        let parts = month::standing_parts(&published, |(charge, _)| charge);
+        month::read_month(index.disk, index.releases, parts.iter().map(|(_, release)| *release))
+            .transpose()
+    }
+
     /// Its newest release that can be read.
     pub(crate) fn newest(&self) -> Option<&ledger::Publication> {
         self.instalments.iter().rev().find_map(|it| match &it.state {
@@ -173,7 +187,7 @@ pub(crate) fn baselines(
     let before = [period.before()?.before()?, period.before()?];
     let months = before
         .iter()
-        .filter_map(|it| Series::of(index.history, own.product.name, *it)?.read(index));
+        .filter_map(|it| Series::of(index.history, own.product.name, *it)?.read_month(index));
     // A lost release blocks no later month.
     let months = months.filter(|it| it.as_ref().err().is_none_or(|it| it.code() != Code::F21));
     let holidays = before.into_iter().chain([period]).flat_map(|it| vault.record(it).holidays);
@@ -188,6 +202,7 @@ pub(crate) fn baselines(
 pub(crate) fn check_withdrawable(history: &History, own: &Charge) -> Result<()> {
     let Some(series) = own.instalment.as_ref().map(|it| &it.of) else { return Ok(()) };
     let later = history.charges().into_iter().rev().take_while(|it| it.charge.id != own.id);
+    let later = later.filter(|it| !month::adds_to(&it.charge, own));
     let mut repeats =
         later.filter(|it| it.charge.paid_under() == Some(series)).filter_map(|it| match it.state {
             State::Published(it) | State::Held(it) => Some(it.release),
@@ -215,8 +230,8 @@ pub(crate) fn next(
     let series = series.filter(|it| !fresh && (it.is_open || undrawn(it).is_empty()));
     let days: BTreeSet<u8> =
         series.as_ref().map_or_else(|| sealed.to_vec(), undrawn).into_iter().map(number).collect();
-    let earlier = series.as_ref().and_then(|it| it.read(index)).transpose()?;
     if !days.is_empty() {
+        let earlier = series.as_ref().and_then(|it| it.read_month(index)).transpose()?;
         return Ok(Next::Grow(Box::new(Growth {
             days,
             series,
@@ -224,7 +239,8 @@ pub(crate) fn next(
             baselines: Baselines::default(),
         })));
     }
-    earlier.map(|it| Next::Stands(Box::new(it))).ok_or_else(|| {
+    let newest = series.and_then(|it| it.read(index)).transpose()?;
+    newest.map(|it| Next::Stands(Box::new(it))).ok_or_else(|| {
         Error::input(Code::I53, format!("no loaded day of {period} is left to draw for {product}"))
             .allowed("a day before today that was not drawn, is not partial and has no further files")
             .remedy("load another day, accept doubtful days with --partial, or measure the month again with --correct --reason TEXT; nothing was charged")
@@ -232,15 +248,21 @@ pub(crate) fn next(
 }
 
 impl Growth {
+    /// Whether days were published before there were weights. The first release with weights repeats those days, so
+    /// that the whole month has population figures.
+    pub fn lacks_weights(&self) -> bool {
+        self.earlier.as_ref().is_some_and(|it| it.manifest.weights.is_none())
+    }
+
     /// What the release is about, e.g. `stays 1-7 9`.
-    pub fn about(&self, period: Period) -> String {
-        let shown = self.shown();
+    pub fn about(&self, period: Period, repeats: bool) -> String {
+        let shown = self.shown(repeats);
         about_days(View::Present, period.days().filter(|it| shown.contains(&number(*it))))
     }
 
-    /// The days that the release has: the new ones, and those of the release that it repeats.
-    fn shown(&self) -> BTreeSet<u8> {
-        let before = self.earlier.iter().flat_map(|it| {
+    /// The days that the release has: the new ones, and the earlier ones if it `repeats` them.
+    fn shown(&self, repeats: bool) -> BTreeSet<u8> {
+        let before = self.earlier.iter().filter(|_| repeats).flat_map(|it| {
             let missing = it.sheet.missing.0.get(&Dimension::Day);
             let days = it.manifest.period.parse::<Period>().into_iter().flat_map(Period::days);
             days.filter(move |day| missing.is_none_or(|it| !it.contains(&day.to_string())))
@@ -249,14 +271,34 @@ impl Growth {
         before.chain(self.days.iter().copied()).collect()
     }
 
-    /// Adds the cells of the earlier days to a release of the new ones, and makes its facts those of all these days.
-    pub fn complete(&self, period: Period, sheet: &mut Sheet, manifest: &mut Manifest) {
-        // Both are of one plan, so they have the same rows in the same order.
-        let before = self.earlier.iter().flat_map(|it| &it.sheet.rows);
-        for (row, before) in sheet.rows.iter_mut().zip(before) {
-            row.people = row.people.or(before.people);
+    /// Adds the cells of the earlier days to a release that `repeats` them, and makes its facts those of its days.
+    pub fn complete(
+        &self,
+        period: Period,
+        repeats: bool,
+        grid: Option<&Grid>,
+        sheet: &mut Sheet,
+        manifest: &mut Manifest,
+    ) {
+        let repeated = self.earlier.as_ref().filter(|_| repeats);
+        let before = repeated.iter().flat_map(|it| &it.sheet.rows).filter(|it| it.people.is_some());
+        match grid {
+            _ if repeated.is_none() => {}
+            Some(grid) => {
+                // The grid puts the rows in the order of the codes.
+                sheet.rows.extend(before.cloned());
+                *sheet = grid.with_hidden_neighbours(sheet, manifest);
+                sheet.rows.retain(|it| it.people.is_some());
+            }
+            None => {
+                let before: BTreeMap<_, _> =
+                    before.map(|it| ((&it.level, &it.labels), it.people)).collect();
+                for row in &mut sheet.rows {
+                    row.people = row.people.or_else(|| *before.get(&(&row.level, &row.labels))?);
+                }
+            }
         }
-        let shown = self.shown();
+        let shown = self.shown(repeats);
         let missing = period.days().filter(|it| !shown.contains(&number(*it)));
         sheet.missing =
             Missing([(Dimension::Day, missing.map(|it| it.to_string()).collect())].into());
@@ -266,14 +308,14 @@ impl Growth {
             table.cells_released = u64::try_from(rows.count()).unwrap_or(u64::MAX);
         }
         manifest.cells_released = manifest.marginals.iter().map(|it| it.cells_released).sum();
-        if let Some(Publication { manifest: earlier, .. }) = &self.earlier {
+        if let Some(Publication { manifest: earlier, .. }) = repeated {
             manifest.cells_withdrawn += earlier.cells_withdrawn;
             let before = earlier.least_standard_error.as_ref().and_then(|it| it.left_alone);
             if let Some(least) = &mut manifest.least_standard_error {
                 least.left_alone = least.left_alone.into_iter().chain(before).reduce(f64::min);
             }
         }
-        manifest.snapshot = self.about(period);
+        manifest.snapshot = self.about(period, repeats);
         manifest.days_loaded = Days::of(&manifest.snapshot, &manifest.period).map(|it| it.loaded);
         let drawn = self.series.as_ref().map(|it| days_of(&it.instalments)).unwrap_or_default();
         manifest.series = Some(SeriesRecord {
@@ -285,7 +327,7 @@ impl Growth {
             rho: manifest.rho.clone(),
             delta: manifest.delta.clone(),
             added: self.days.iter().copied().collect(),
-            lost: drawn.difference(&shown).copied().collect(),
+            lost: drawn.difference(&self.shown(true)).copied().collect(),
         });
         if self.series.is_some() {
             (manifest.rho, manifest.delta) =

@@ -10,7 +10,8 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use publication::dimension::{DAY_TYPES, Dimension, dayparts};
-use publication::{ALL, ANY, OTHER, Outages, Partition, Sheet, View, Word};
+use publication::grid::Grid;
+use publication::{ALL, ANY, OTHER, Outages, Partition, Sheet, View, Word, Words};
 use reference::{Atlas, MastSites};
 
 use error::Result;
@@ -113,8 +114,13 @@ impl<'own> Lost<'own> {
         Ok(Some(Self { snapshot, days, sectors }))
     }
 
-    /// The marks of a sheet of `plan`.
-    pub fn marks(&self, plan: &PrivatePlan, sheet: &Sheet) -> Outages {
+    /// The marks of a sheet of `plan`, and of the cells that only its grid has.
+    pub fn marks<'sheet>(
+        &self,
+        plan: &PrivatePlan,
+        sheet: &'sheet Sheet,
+        grid: Option<&'sheet Grid>,
+    ) -> Outages {
         let keys = || sheet.keys.iter().copied().enumerate();
         let places: Vec<_> = keys()
             .filter(|it| is_place(it.1))
@@ -124,9 +130,10 @@ impl<'own> Lost<'own> {
         let (mut marks, mut hours, mut known) =
             (Outages::default(), BTreeMap::new(), BTreeMap::new());
         let confined = self.confined(plan);
-        for row in &sheet.rows {
-            let is_named = |it: &&Word| ![ALL, OTHER, ANY].contains(&it.as_str());
-            let label = |at: usize| row.labels.get(at).filter(is_named).map(Word::as_str);
+        let mut words = Words::default();
+        let mut mark = |labels: &[&'sheet str]| {
+            let label =
+                |at: usize| labels.get(at).copied().filter(|it| ![ALL, OTHER, ANY].contains(it));
             let named = places.iter().filter_map(|(at, own)| Some((*at, label(*at)?, own)));
             let has_place = named.clone().next().is_some();
             let named =
@@ -147,7 +154,17 @@ impl<'own> Lost<'own> {
                 share =
                     share.max(*known.entry((place, time)).or_insert_with(|| service.share(hours)));
             }
-            marks.note(&row.labels, share);
+            if share > 0.0 {
+                marks.note(&labels.iter().map(|it| words.of(it)).collect::<Vec<_>>(), share);
+            }
+        };
+        for row in &sheet.rows {
+            mark(&row.labels.iter().map(Word::as_str).collect::<Vec<_>>());
+        }
+        for mut cells in grid.into_iter().flat_map(|it| it.loaded_cells(&sheet.keys)) {
+            while cells.advance() {
+                mark(cells.labels());
+            }
         }
         marks
     }

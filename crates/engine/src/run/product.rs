@@ -93,11 +93,14 @@ impl Run<'_> {
         let growth = match next.transpose()? {
             Some(Next::Stands(publication)) => return Ok(Outcome::stored(*publication)),
             Some(Next::Grow(growth)) => {
-                let baselines = instalments::baselines(
+                let mut baselines = instalments::baselines(
                     &index,
                     &vault,
                     (self.policy.product(product)?, period),
                 )?;
+                if !self.policy.lists_hidden_cells() {
+                    baselines.months.extend(growth.earlier.clone());
+                }
                 Some(Box::new(Growth { baselines, ..*growth }))
             }
             None => None,

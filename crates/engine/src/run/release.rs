@@ -61,6 +61,8 @@ impl Run<'_> {
             missing: snapshot.missing(plan.view),
             places: snapshot.places(plan.view),
             outages: outages::Lost::of(vault, snapshot, &plan)?,
+            // Later questions refer to the cells of an answer by their positions.
+            lists_hidden: plan.is_question() || self.policy.lists_hidden_cells(),
             synthetic: self.instance.config.synthetic,
             records: snapshot.homes.clone(),
             clock: self.clock,

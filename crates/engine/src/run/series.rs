@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use error::Code;
 use publication::dimension::Dimension;
+use publication::grid::Grid;
 use publication::{ALL, Manifest, OTHER, Publication, Word};
 
 use super::published::PublishedIndex;
@@ -26,7 +27,8 @@ pub(super) fn check(plan: &PrivatePlan, index: &PublishedIndex<'_>) -> Result<()
         let manifest = publish::read_manifest(index.disk, &path, &digest)?;
         if manifest.edition == plan.edition && !changed(&now, &manifest).is_empty() {
             let before = publish::read(index.disk, &path, &digest)?;
-            return Err(refusal(plan, &changed(&now, &manifest), &before));
+            let grid = Grid::read(&|it| index.disk.read(it), &path, &manifest)?.unwrap_or_default();
+            return Err(refusal(plan, &changed(&now, &manifest), &before, &grid));
         }
     }
     Ok(())
@@ -43,8 +45,8 @@ fn changed(now: &BTreeMap<String, String>, earlier: &Manifest) -> Vec<Dimension>
     publication::dimension::ALL.into_iter().filter(differs).collect()
 }
 
-fn refusal(plan: &PrivatePlan, changed: &[Dimension], before: &Publication) -> Error {
-    let lists: Vec<String> = changed.iter().map(|it| in_words(plan, *it, before)).collect();
+fn refusal(plan: &PrivatePlan, changed: &[Dimension], before: &Publication, grid: &Grid) -> Error {
+    let lists: Vec<String> = changed.iter().map(|it| in_words(plan, *it, before, grid)).collect();
     let (product, id) = (&plan.subject, &before.manifest.id);
     let next = plan.edition.saturating_add(1);
     let what = format!(
@@ -61,10 +63,11 @@ fn refusal(plan: &PrivatePlan, changed: &[Dimension], before: &Publication) -> E
 }
 
 /// What became of one list.
-fn in_words(plan: &PrivatePlan, list: Dimension, before: &Publication) -> String {
+fn in_words(plan: &PrivatePlan, list: Dimension, before: &Publication, grid: &Grid) -> String {
     let sheet = &before.sheet;
     let at = sheet.keys.iter().position(|it| *it == list);
     let labels = sheet.rows.iter().filter_map(|row| row.labels.get(at?)).map(Word::as_str);
+    let labels = labels.chain(grid.codes(list).iter().map(String::as_str));
     let before: BTreeSet<&str> = labels.filter(|it| ![ALL, OTHER].contains(it)).collect();
     let now: BTreeSet<&str> = plan.codes.list(list).labels().iter().map(String::as_str).collect();
     let (went, came) = (before.difference(&now).count(), now.difference(&before).count());

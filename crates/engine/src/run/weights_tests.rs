@@ -62,6 +62,7 @@ fn release(
         missing: publication::Missing::default(),
         places: publication::PlaceErrors::default(),
         outages: None,
+        lists_hidden: true,
         calibrated: super::calibration::Calibrated::Before(None),
         synthetic: true,
         records: String::new(),

@@ -1,11 +1,12 @@
 //! Lays out what was released as one table: a row for every cell of the public code lists, hidden ones included.
-//! A policy may leave out the hidden cells of tables of pairs.
+//! A policy may leave out the hidden cells of tables of pairs, or of all tables.
 
 use std::collections::BTreeMap;
 
 use privacy::Percent;
 use privacy::consistency::Figure;
 use publication::dimension::{self, Dimension};
+use publication::grid::Grid;
 use publication::{
     ALL, Estimate, Measure, Missing, OTHER, PERCENTS, PlaceErrors, Row, Shares, Sheet, View, Word,
     Words,
@@ -28,6 +29,28 @@ const _: () = {
 /// Lays out what was released.
 #[must_use]
 pub fn sheet(released: &Released) -> Sheet {
+    laid_out(released, true)
+}
+
+/// Lays out only the published cells; the others follow from the grid.
+#[doc(hidden)]
+#[must_use]
+pub fn published_sheet(released: &Released) -> (Sheet, Grid) {
+    let (plan, mut grid) = (&released.plan, Grid::default());
+    for (family, table) in plan.marginals() {
+        if !family.is_twin(table) && !plan.lists_only_published(family, table) {
+            grid.add(&table.name, PrivatePlan::dimensions(family, table), Vec::new(), &plan.codes);
+        }
+    }
+    for (family, remainder) in plan.remainders() {
+        let [whole, mut parts] = dimensions_of(family, remainder);
+        parts.retain(|it| !whole.contains(it));
+        grid.add(&remainder.name, whole, parts, &plan.codes);
+    }
+    (laid_out(released, false), grid)
+}
+
+fn laid_out(released: &Released, lists_hidden: bool) -> Sheet {
     let plan = &released.plan;
     let used = |wanted: &Dimension| {
         plan.marginals().any(|(family, it)| PrivatePlan::dimensions(family, it).contains(wanted))
@@ -52,7 +75,7 @@ pub fn sheet(released: &Released) -> Sheet {
         let labels = Labels::new(plan, &keys, &dimensions, &mut words);
         let shares = shares::of(released, family, marginal);
         let mut shown = table.cells.iter().map(|it| it.0).peekable();
-        let listed: Vec<u64> = if plan.lists_only_published(family, marginal) {
+        let listed: Vec<u64> = if !lists_hidden || plan.lists_only_published(family, marginal) {
             shown.clone().collect()
         } else {
             (0..plan.cells(family, marginal)).collect()
@@ -76,6 +99,7 @@ pub fn sheet(released: &Released) -> Sheet {
     }
     for ((family, other), table) in plan.remainders().zip(&released.others) {
         let others = rest(plan, family, other, table, &keys, &mut words);
+        let others = others.filter(|it| lists_hidden || it.people.is_some());
         rows.extend(others.map(|it| Row { sums: vec![None; measures.len()].into(), ..it }));
     }
     let has_base = |it: &Family| !it.rows.is_empty() && it.marginals.iter().any(|it| !it.rows);
@@ -129,6 +153,13 @@ impl Labels {
     }
 }
 
+/// The dimensions of the coarser table of a remainder, and those of the finer one.
+fn dimensions_of(family: &Family, remainder: &Remainder) -> [Vec<Dimension>; 2] {
+    [remainder.refinement.whole, remainder.refinement.parts].map(|at| {
+        family.marginals.get(at).map_or_else(Vec::new, |it| PrivatePlan::dimensions(family, it))
+    })
+}
+
 /// The rows of a remainder: a cell of the coarser table each, whose parts are taken together.
 fn rest<'plan>(
     plan: &'plan PrivatePlan,
@@ -138,11 +169,7 @@ fn rest<'plan>(
     keys: &'plan [Dimension],
     words: &'plan mut Words,
 ) -> impl Iterator<Item = Row> + 'plan {
-    let dimensions = |at: usize| {
-        let marginal = family.marginals.get(at);
-        marginal.map_or_else(Vec::new, |it| PrivatePlan::dimensions(family, it))
-    };
-    let (whole, parts) = (dimensions(other.refinement.whole), dimensions(other.refinement.parts));
+    let [whole, parts] = dimensions_of(family, other);
     let cells = family.marginals.get(other.refinement.whole);
     let cells = cells.map_or(0, |it| plan.cells(family, it));
     let level = words.of(&other.name);

@@ -42,6 +42,8 @@ pub(super) struct PolicyFile {
     pub subtraction: crate::plan::Subtraction,
     #[serde(default)]
     pub list_pairs: crate::plan::ListPairs,
+    #[serde(default)]
+    pub list_cells: crate::plan::ListPairs,
     pub dpia: String,
     #[serde(default)]
     pub approval: Approval,

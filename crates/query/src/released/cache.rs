@@ -1,111 +1,92 @@
-//! Caches released tables by the digests of their releases, and evicts the least recently used.
+//! What is kept of releases between statements. A release never changes, so nothing here is ever stale.
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
+use std::path::PathBuf;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use bytes::Bytes;
 use engine::publish;
-use engine::run::Places;
 use ledger::disk::Machine;
+use publication::scan::ReleaseFiles;
+use reference::Geography;
 
 use super::Listed;
+use super::authority::AuthorityLimit;
 use crate::error::Result;
-use crate::fixed::Fixed;
 
-/// 1 GB: the size of the released tables that are cached in addition to the newest.
-const TABLES_MOST: usize = 1_000_000_000;
+/// 200 MB: the size of the packed months that are cached. A national year of all products takes about as much.
+const PACKED_MOST: usize = 200_000_000;
 
-/// Released tables, the newest first; and the levels of each release, by its digest.
+/// The cache of released tables.
 #[derive(Debug, Default)]
-pub struct Tables(Mutex<Vec<Kept>>, Mutex<BTreeMap<String, Vec<String>>>);
-
-#[derive(Debug)]
-struct Kept {
-    of: Of,
-    table: Fixed,
-    bytes: usize,
+pub struct Tables {
+    /// By folder and digest.
+    files: Mutex<BTreeMap<(PathBuf, String), Arc<ReleaseFiles>>>,
+    /// By coverage.
+    limits: Mutex<BTreeMap<Vec<String>, Arc<AuthorityLimit>>>,
+    /// Months of tables by their versions, the last used first.
+    packed: Mutex<Vec<(String, Bytes)>>,
 }
 
-/// The cache key: the releases, the places that they are restricted to, and whether only coarse tables are included.
-pub type Of = (Vec<Listed>, Option<Places>, bool);
-
 impl Tables {
-    /// The levels of a release; none if its manifest cannot be read, which reading the product's table reports.
-    pub fn levels(&self, release: &Listed) -> Vec<String> {
-        let mut known = self.1.lock().unwrap_or_else(PoisonError::into_inner);
-        if !known.contains_key(&release.digest)
-            && let Ok(own) = publish::read_manifest(&Machine, &release.folder, &release.digest)
-        {
-            known.insert(
-                release.digest.clone(),
-                own.marginals.into_iter().map(|it| it.name).collect(),
-            );
+    /// The manifest and the headers of a release.
+    pub(super) fn files(&self, release: &Listed) -> Result<Arc<ReleaseFiles>> {
+        let key = (release.folder.clone(), release.digest.clone());
+        if let Some(known) = locked(&self.files).get(&key) {
+            return Ok(Arc::clone(known));
         }
-        known.get(&release.digest).cloned().unwrap_or_default()
+        let manifest = publish::read_manifest(&Machine, &release.folder, &release.digest)?;
+        let files = Arc::new(ReleaseFiles::open(&release.folder, manifest)?);
+        Ok(Arc::clone(locked(&self.files).entry(key).or_insert(files)))
     }
 
-    /// The table for these folders, built if it is not cached.
-    ///
-    /// # Errors
-    /// Any error from `make`.
-    pub fn table(&self, of: Of, make: impl FnOnce(&Of) -> Result<(Fixed, usize)>) -> Result<Fixed> {
-        let found = |all: &mut Vec<Kept>| {
-            let at = all.iter().position(|it| it.of == of)?;
-            let own = all.remove(at);
-            let table = own.table.clone();
-            all.insert(0, own);
-            Some(table)
-        };
-        if let Some(table) = found(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner)) {
-            return Ok(table);
-        }
-        // Two callers may read the same table at once, so that neither waits for the other.
-        let (table, bytes) = make(&of)?;
-        let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        all.insert(0, Kept { of, table: table.clone(), bytes });
-        let mut sum = 0_usize;
-        let few = all.iter().position(|it| {
-            sum = sum.saturating_add(it.bytes);
-            sum > TABLES_MOST
-        });
-        if let Some(few) = few {
-            all.truncate(few.max(1));
-        }
-        Ok(table)
+    pub(super) fn limit(&self, geography: &Geography, coverage: &[String]) -> Arc<AuthorityLimit> {
+        let new = || Arc::new(AuthorityLimit::new(geography, coverage));
+        Arc::clone(locked(&self.limits).entry(coverage.to_vec()).or_insert_with(new))
     }
+
+    /// The rows of a version, packed now unless they are cached.
+    pub(super) fn packed(
+        &self,
+        version: &str,
+        pack: impl FnOnce() -> Result<Bytes>,
+    ) -> Result<Bytes> {
+        let known = locked(&self.packed)
+            .iter()
+            .find(|(own, _)| own == version)
+            .map(|(_, rows)| rows.clone());
+        // Two callers may pack the same rows at once, so that neither waits for the other.
+        let rows = known.map_or_else(pack, Ok)?;
+        let (mut all, mut bytes) = (locked(&self.packed), rows.len());
+        all.retain(|(own, _)| own != version);
+        all.retain(|(_, other)| {
+            bytes += other.len();
+            bytes <= PACKED_MOST
+        });
+        all.insert(0, (version.to_owned(), rows.clone()));
+        Ok(rows)
+    }
+}
+
+fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 #[cfg(test)]
 mod tests {
-    use std::sync::Arc;
-
-    use arrow::array::RecordBatch;
-    use arrow::datatypes::Schema;
-
     use super::*;
 
     #[test]
-    fn a_table_is_read_once_and_let_go_when_there_are_others() {
-        let tables = Tables::default();
-        let mut read = Vec::new();
-        let half = TABLES_MOST / 2;
-        for (name, bytes) in [
-            ("a", half),
-            ("b", half),
-            ("a", half),
-            ("c", half),
-            ("a", half),
-            ("b", half),
-            ("d", 2 * TABLES_MOST),
-            ("d", 1),
-        ] {
-            let of = (vec![Listed::named(name)], None, false);
-            let table = tables.table(of, |_| {
-                read.push(name);
-                let none = RecordBatch::new_empty(Arc::new(Schema::empty()));
-                Ok((Fixed::new(none), bytes))
+    fn a_month_is_packed_once_and_let_go_when_there_are_others() {
+        let (tables, mut packed) = (Tables::default(), Vec::new());
+        let half = Bytes::from(vec![0; PACKED_MOST / 2]);
+        for version in ["a", "b", "a", "c", "a", "b"] {
+            let rows = tables.packed(version, || {
+                packed.push(version);
+                Ok(half.clone())
             });
-            table.unwrap();
+            rows.unwrap();
         }
-        assert_eq!(read, ["a", "b", "c", "b", "d"]);
+        assert_eq!(packed, ["a", "b", "c", "b"]);
     }
 }

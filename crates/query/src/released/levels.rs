@@ -3,59 +3,14 @@
 //! The table of a product holds all its levels, which count the same people again. One of a level has the published
 //! rows of that level, and only the keys that it is by.
 
-use std::collections::BTreeMap;
-use std::sync::Arc;
-
-use arrow::array::{Array, ArrayRef, AsArray, RecordBatch, StringArray};
-use arrow::compute::kernels::cmp::eq;
-use arrow::compute::{and, filter_record_batch, is_not_null};
-use arrow::error::ArrowError;
 use datafusion::sql::sqlparser::dialect::PostgreSqlDialect;
 use datafusion::sql::sqlparser::tokenizer::{Token, Tokenizer};
-use publication::{ALL, dimension};
-
-use crate::places::Placed;
 
 /// What stands between product and level in a name.
 pub(super) const SEPARATOR: &str = "__";
 
 /// The longest name of a table in PostgreSQL.
 pub(super) const NAME_MAX: usize = 63;
-
-/// The table of a level, from that of its product.
-pub(super) fn table(
-    whole: &RecordBatch,
-    level: &str,
-    (places, levels): (&[Placed], &reference::Levels),
-) -> Result<RecordBatch, ArrowError> {
-    let column = |name| whole.schema_ref().index_of(name).map(|at| whole.column(at));
-    let is_own = eq(column("level")?, &StringArray::new_scalar(level))?;
-    let rows = filter_record_batch(whole, &and(&is_own, &is_not_null(column("people")?)?)?)?;
-    let first = is_own.values().set_indices().next();
-    let names: BTreeMap<&str, &str> =
-        places.iter().map(|it| (it.code.as_str(), it.name.as_str())).collect();
-    let mut columns: Vec<(String, ArrayRef, bool)> = Vec::new();
-    for (at, field) in whole.schema_ref().fields().iter().enumerate() {
-        let key = dimension::Dimension::named(&levels.plain(field.name()));
-        let (all, own) = (whole.column(at), rows.column(at));
-        let is_total = |row: usize| {
-            all.is_null(row) || all.as_string_opt::<i32>().is_some_and(|it| it.value(row) == ALL)
-        };
-        if field.name() == "level" || key.is_some() && first.is_some_and(is_total) {
-            continue;
-        }
-        columns.push((field.name().clone(), Arc::clone(own), true));
-        if key.is_some_and(|it| it.level().is_some()) {
-            let own = own.as_string::<i32>().iter().map(|it| names.get(it?).copied().or(it));
-            columns.push((
-                format!("{}_name", field.name()),
-                Arc::new(own.collect::<StringArray>()),
-                true,
-            ));
-        }
-    }
-    RecordBatch::try_from_iter_with_nullable(columns)
-}
 
 /// Whether a text sums over the table of a product, and neither chooses one level nor keeps the levels apart.
 pub(super) fn are_summed(product: &str, sql: &str) -> bool {

@@ -3,10 +3,11 @@
 //! It reads the same tables through the same filters as the partner's pages and statements would.
 
 use std::fmt;
+use std::sync::Arc;
 
 use access::{Agreement, Use};
 use engine::product;
-use engine::run::{Partner, Run};
+use engine::run::{Partner, Places, Run};
 use serde::Serialize;
 
 use super::{Current, Released};
@@ -105,8 +106,14 @@ pub fn outlook(run: &Run<'_>, agreement: &Agreement) -> Result<Outlook> {
             return Ok(Prospect::Shown);
         }
         all.manifests.retain(|it| agreement.periods.contains(&it.period));
-        let within = |places, coarse| {
-            has_numbers(&Current { of: (all.of.0.clone(), places, coarse), ..all.clone() })
+        let within = |places: Option<Places>, coarse: bool| {
+            let (mut limited, places) = (all.clone(), places.map(Arc::new));
+            for part in &mut limited.parts {
+                part.sight.places.clone_from(&places);
+                part.sight.limit =
+                    coarse.then(|| own.tables.limit(&own.geography, &part.files.manifest.coverage));
+            }
+            has_numbers(&limited)
         };
         Ok(if all.manifests.is_empty() {
             Prospect::OtherMonths

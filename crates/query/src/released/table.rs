@@ -1,4 +1,4 @@
-//! One table of one release, read from its `data.parquet` or `weighted.parquet` by rows and columns: what a page needs.
+//! One table of one month, read from `data.parquet` or `weighted.parquet` by rows and columns: what a page needs.
 //!
 //! Nothing is cached or built ahead. A read decodes the keys that it selects by, within one table, and then the wanted
 //! columns of the selected rows. So the first page is as fast as any other, however many months are kept.
@@ -6,19 +6,20 @@
 //! Guarantee: the file has the digest that its manifest lists, and a read returns only rows and numbers that
 //! `released.<product>` has for the same partner.
 
+mod hidden;
+
 use std::collections::HashSet;
 use std::ops::Range;
 use std::sync::Arc;
 
 use arrow::array::{
     Array, ArrayRef, AsArray, BooleanArray, DictionaryArray, Int32Array, RecordBatch, StringArray,
-    new_null_array,
+    UInt64Array, new_null_array,
 };
 use arrow::buffer::BooleanBuffer;
-use arrow::compute::{cast, concat_batches, max};
+use arrow::compute::{cast, concat_batches, max, take_record_batch};
 use arrow::datatypes::{DataType, Field, Int32Type, Int64Type, Schema, SchemaRef};
 use bytes::Bytes;
-use engine::run::Places;
 use error::Code;
 use parquet::arrow::ProjectionMask;
 use parquet::arrow::arrow_reader::{
@@ -26,9 +27,10 @@ use parquet::arrow::arrow_reader::{
 };
 use publication::ALL;
 use publication::dimension::{self, Dimension};
+use publication::grid::{Grid, GridCells, LabelFilter};
 use reference::Levels;
 
-use super::{AuthorityLimit, is_of_all_places};
+use super::part::Sight;
 use crate::error::{Error, Result};
 
 const LEVEL: &str = "level";
@@ -44,25 +46,36 @@ pub struct Table {
     pub name: String,
     /// The dimensions that it is split by.
     pub keys: Vec<Dimension>,
-    file: Arc<File>,
-    /// The row groups that it has rows in, and the positions of those rows.
-    parts: Vec<(usize, Range<usize>)>,
+    columns: SchemaRef,
+    /// One for each release of the month.
+    files: Arc<[TableFile]>,
 }
 
+/// The rows that one table has in one row group.
 #[derive(Debug)]
-struct File {
+struct Run {
+    table: String,
+    group: usize,
+    rows: Range<usize>,
+}
+
+/// `data.parquet` or `weighted.parquet` of one release.
+#[derive(Debug)]
+pub(super) struct TableFile {
     bytes: Bytes,
     /// It reads texts as dictionaries, so a label is compared once and not in every row.
     metadata: ArrowReaderMetadata,
     columns: SchemaRef,
     keys: Vec<Dimension>,
-    places: Option<Places>,
-    limit: Option<AuthorityLimit>,
+    runs: Vec<Run>,
+    /// Its hidden cells, if it has no rows for them.
+    grid: Option<Grid>,
+    sight: Sight,
 }
 
 /// Some rows of one row group.
 struct Selected<'file> {
-    file: &'file File,
+    file: &'file TableFile,
     group: usize,
     rows: RowSelection,
 }
@@ -75,40 +88,38 @@ struct Labels {
 }
 
 impl Table {
-    /// The tables of a file, cut to some places, or to coarse tables.
+    /// The tables of a month's files. Those that are `declared` exist even without a row, unless they are of pairs.
     pub(super) fn all(
-        file: Vec<u8>,
-        places: Option<&Places>,
-        limit: Option<AuthorityLimit>,
+        files: Vec<TableFile>,
+        declared: Vec<(&str, Vec<Dimension>)>,
     ) -> Result<Vec<Self>> {
-        let bytes = Bytes::from(file);
-        let plain = ArrowReaderMetadata::load(&bytes, ArrowReaderOptions::new()).map_err(broken)?;
-        let options = ArrowReaderOptions::new().with_schema(coded(plain.schema()));
-        let metadata =
-            ArrowReaderMetadata::try_new(Arc::clone(plain.metadata()), options).map_err(broken)?;
-        let roles = plain.metadata().file_metadata().key_value_metadata().into_iter().flatten();
-        let levels = Levels::of_roles(
-            &roles.filter_map(|it| Some((it.key.clone(), it.value.clone()?))).collect(),
-        );
-        let field = |it: &Arc<Field>| Field::clone(it).with_name(levels.plain(it.name()));
-        let columns =
-            Arc::new(Schema::new(plain.schema().fields().iter().map(field).collect::<Vec<_>>()));
-        let is_key = |it: &Dimension| columns.index_of(it.name()).is_ok();
-        let keys = dimension::ALL.into_iter().filter(is_key).collect();
-        let places = places.cloned();
-        let file = Arc::new(File { bytes, metadata, columns, keys, places, limit });
-        let mut tables: Vec<Self> = Vec::new();
-        for group in 0..plain.metadata().num_row_groups() {
-            let levels = file.select(group, 0..file.length(group)).labels(LEVEL)?;
-            for (name, rows) in levels.runs() {
-                if let Some(last) = tables.last_mut().filter(|it| it.name == name) {
-                    last.parts.push((group, rows));
-                    continue;
-                }
-                let first = file.select(group, rows.start..rows.start + 1).first(&file.keys)?;
-                let keys = first.into_iter().filter(|it| it.1 != ALL).map(|it| it.0).collect();
-                let (name, parts) = (name.to_owned(), vec![(group, rows)]);
-                tables.push(Self { name, keys, file: Arc::clone(&file), parts });
+        let files: Arc<[TableFile]> = files.into();
+        // Only the days with an outage have its column.
+        let Some(widest) = files.iter().max_by_key(|it| it.columns.fields().len()) else {
+            return Ok(Vec::new());
+        };
+        let table = |name: &str, keys| Self {
+            name: name.to_owned(),
+            keys,
+            columns: Arc::clone(&widest.columns),
+            files: Arc::clone(&files),
+        };
+        let has_cells = |name: &str| {
+            files.iter().any(|file| {
+                file.runs.iter().any(|it| it.table == name)
+                    || file.grid.as_ref().is_some_and(|it| it.has(name))
+            })
+        };
+        let declared = declared.into_iter().filter(|(name, _)| has_cells(name));
+        let mut tables: Vec<Self> = declared.map(|(name, keys)| table(name, keys)).collect();
+        for Run { table: name, group, rows } in &widest.runs {
+            if tables.iter().all(|it| it.name != *name) {
+                let first =
+                    widest.select(*group, rows.start..rows.start + 1).first(&widest.keys)?;
+                tables.push(table(
+                    name,
+                    first.into_iter().filter(|it| it.1 != ALL).map(|it| it.0).collect(),
+                ));
             }
         }
         Ok(tables)
@@ -117,7 +128,7 @@ impl Table {
     /// The columns of the release, as `released.<product>` has them after `period`, but with the roles of levels.
     #[must_use]
     pub fn columns(&self) -> SchemaRef {
-        Arc::clone(&self.file.columns)
+        Arc::clone(&self.columns)
     }
 
     /// Some columns of the wanted rows, in the order of the file; a column that the release lacks is left out.
@@ -125,17 +136,88 @@ impl Table {
     /// # Errors
     /// A fault when the file cannot be decoded.
     pub fn rows(&self, wanted: &Wanted<'_>, columns: &[&str]) -> Result<RecordBatch> {
-        let schema = self.columns().project(&self.file.positions(columns)).map_err(broken)?;
-        let schema = Arc::new(schema);
-        let read = |part: Result<Selected<'_>>| {
-            let coded = part?.read(columns)?;
-            let columns = coded.columns().iter().zip(schema.fields());
-            let columns = columns.map(|(column, field)| cast(column, field.data_type()));
-            let columns = columns.collect::<std::result::Result<Vec<_>, _>>().map_err(broken)?;
-            RecordBatch::try_new(Arc::clone(&schema), columns).map_err(broken)
+        let (schema, day) = (self.schema(columns)?, Dimension::Day.name());
+        // Each release of a series has other days, and a day may have come late.
+        let is_unordered = self.files.len() > 1 && self.keys.contains(&Dimension::Day);
+        let read = if is_unordered {
+            self.schema(&[columns, &[day]].concat())?
+        } else {
+            Arc::clone(&schema)
         };
-        let parts = self.selected(wanted).map(read).collect::<Result<Vec<_>>>()?;
-        concat_batches(&schema, &parts).map_err(broken)
+        let of_file = |file: &TableFile| {
+            let Some(cells) = self.cells(file, wanted) else {
+                return self.listed(file, wanted, &read);
+            };
+            let keys = file.keys.iter().map(|it| it.name());
+            let with_keys =
+                self.schema(&columns.iter().copied().chain(keys).collect::<Vec<_>>())?;
+            hidden::filled(&self.listed(file, wanted, &with_keys)?, cells, &file.keys, &read)
+                .map_err(broken)
+        };
+        let parts = self.files_with(wanted).map(of_file).collect::<Result<Vec<_>>>()?;
+        let rows = concat_batches(&read, &parts).map_err(broken)?;
+        let Some(days) = rows.column_by_name(day).filter(|_| is_unordered) else { return Ok(rows) };
+        let mut order: Vec<(Option<&str>, u64)> = days.as_string::<i32>().iter().zip(0..).collect();
+        order.sort_unstable();
+        let order = UInt64Array::from_iter_values(order.into_iter().map(|(_, row)| row));
+        conformed(&take_record_batch(&rows, &order).map_err(broken)?, &schema)
+    }
+
+    /// The same, but hidden rows may be left out, and days may come in any order.
+    ///
+    /// # Errors
+    /// As [`Self::rows`].
+    #[doc(hidden)]
+    pub fn listed_rows(&self, wanted: &Wanted<'_>, columns: &[&str]) -> Result<RecordBatch> {
+        let schema = self.schema(columns)?;
+        let parts = self.files_with(wanted).map(|file| self.listed(file, wanted, &schema));
+        concat_batches(&schema, &parts.collect::<Result<Vec<_>>>()?).map_err(broken)
+    }
+
+    fn schema(&self, columns: &[&str]) -> Result<SchemaRef> {
+        Ok(Arc::new(self.columns.project(&positions(&self.columns, columns)).map_err(broken)?))
+    }
+
+    fn listed(
+        &self,
+        file: &TableFile,
+        wanted: &Wanted<'_>,
+        schema: &SchemaRef,
+    ) -> Result<RecordBatch> {
+        let names: Vec<&str> = schema.fields().iter().map(|it| it.name().as_str()).collect();
+        let parts =
+            self.selected_in(file, wanted).map(|part| conformed(&part?.read(&names)?, schema));
+        concat_batches(schema, &parts.collect::<Result<Vec<_>>>()?).map_err(broken)
+    }
+
+    /// The wanted cells that the partner may see, if a file has no rows for hidden ones.
+    fn cells<'own>(&self, file: &'own TableFile, wanted: &Wanted<'_>) -> Option<GridCells<'own>> {
+        let is_wanted = |key: Dimension, label: &str| {
+            wanted.iter().all(|(own, labels)| {
+                *own != key || labels.contains(&label) || !self.keys.contains(own)
+            }) && file.sight.allows(key, label)
+        };
+        let grid = file.grid.as_ref()?;
+        file.sight.filtered(|filter| {
+            grid.cells(
+                &self.name,
+                &file.keys,
+                LabelFilter { every: Some(&is_wanted), any: filter.any },
+            )
+        })
+    }
+
+    /// The files that have a wanted day.
+    fn files_with<'own>(
+        &'own self,
+        wanted: &'own Wanted<'own>,
+    ) -> impl Iterator<Item = &'own TableFile> {
+        let days = wanted.iter().find(|(key, _)| *key == Dimension::Day && self.keys.contains(key));
+        self.files.iter().filter(move |file| {
+            days.is_none_or(|(_, days)| {
+                days.iter().any(|day| !file.sight.other_days.contains(*day))
+            })
+        })
     }
 
     /// Whether a column has a value in any row.
@@ -143,7 +225,7 @@ impl Table {
     /// # Errors
     /// As [`Self::rows`].
     pub fn has(&self, column: &str) -> Result<bool> {
-        if self.file.positions(&[column]).is_empty() {
+        if positions(&self.columns, &[column]).is_empty() {
             return Ok(false);
         }
         for part in self.selected(&[]) {
@@ -160,7 +242,16 @@ impl Table {
     /// As [`Self::rows`].
     pub fn values(&self, key: Dimension) -> Result<Vec<String>> {
         let (mut values, mut known) = (Vec::new(), HashSet::new());
-        for part in self.selected(&[]) {
+        let mut listing = Vec::new();
+        // The files of a series differ only in their days.
+        for file in self.files.iter().rev().take(if key == Dimension::Day { usize::MAX } else { 1 })
+        {
+            match self.cells(file, &[]) {
+                Some(cells) => values.extend(cells.values(key).into_iter().map(str::to_owned)),
+                None => listing.push(file),
+            }
+        }
+        for part in listing.into_iter().flat_map(|file| self.selected_in(file, &[])) {
             let labels = part?.labels(key.name())?;
             let mut is_seen = vec![false; labels.texts.len()];
             for &code in labels.codes.values() {
@@ -171,6 +262,10 @@ impl Table {
                     values.push(labels.text(code).to_owned());
                 }
             }
+        }
+        if key == Dimension::Day && self.files.len() > 1 {
+            values.sort_unstable();
+            values.dedup();
         }
         Ok(values)
     }
@@ -199,8 +294,16 @@ impl Table {
         &'own self,
         wanted: &'own Wanted<'own>,
     ) -> impl Iterator<Item = Result<Selected<'own>>> {
-        let narrowed = move |(group, rows): &(usize, Range<usize>)| {
-            let mut part = self.file.select(*group, rows.clone());
+        self.files_with(wanted).flat_map(|file| self.selected_in(file, wanted))
+    }
+
+    fn selected_in<'own>(
+        &'own self,
+        file: &'own TableFile,
+        wanted: &'own Wanted<'own>,
+    ) -> impl Iterator<Item = Result<Selected<'own>>> {
+        let narrowed = move |Run { group, rows, .. }: &Run| {
+            let mut part = file.select(*group, rows.clone());
             for (key, labels) in wanted.iter().filter(|it| self.keys.contains(&it.0)) {
                 if !part.keep(part.labels(key.name())?.are(|it| labels.contains(&it))) {
                     return Ok(None);
@@ -208,11 +311,42 @@ impl Table {
             }
             Ok(part.admit()?.then_some(part))
         };
-        self.parts.iter().map(narrowed).filter_map(Result::transpose)
+        file.runs
+            .iter()
+            .filter(|it| it.table == self.name)
+            .map(narrowed)
+            .filter_map(Result::transpose)
     }
 }
 
-impl File {
+impl TableFile {
+    pub(super) fn open(file: Vec<u8>, grid: Option<Grid>, sight: Sight) -> Result<Self> {
+        let bytes = Bytes::from(file);
+        let plain = ArrowReaderMetadata::load(&bytes, ArrowReaderOptions::new()).map_err(broken)?;
+        let options = ArrowReaderOptions::new().with_schema(coded(plain.schema()));
+        let metadata =
+            ArrowReaderMetadata::try_new(Arc::clone(plain.metadata()), options).map_err(broken)?;
+        let roles = plain.metadata().file_metadata().key_value_metadata().into_iter().flatten();
+        let levels = Levels::of_roles(
+            &roles.filter_map(|it| Some((it.key.clone(), it.value.clone()?))).collect(),
+        );
+        let field = |it: &Arc<Field>| Field::clone(it).with_name(levels.plain(it.name()));
+        let columns =
+            Arc::new(Schema::new(plain.schema().fields().iter().map(field).collect::<Vec<_>>()));
+        let is_key = |it: &Dimension| columns.index_of(it.name()).is_ok();
+        let keys = dimension::ALL.into_iter().filter(is_key).collect();
+        let mut file = Self { bytes, metadata, columns, keys, runs: Vec::new(), grid, sight };
+        for group in 0..plain.metadata().num_row_groups() {
+            let levels = file.select(group, 0..file.length(group)).labels(LEVEL)?;
+            file.runs.extend(levels.runs().into_iter().map(|(table, rows)| Run {
+                table: table.to_owned(),
+                group,
+                rows,
+            }));
+        }
+        Ok(file)
+    }
+
     fn length(&self, group: usize) -> usize {
         usize::try_from(self.metadata.metadata().row_group(group).num_rows()).unwrap_or_default()
     }
@@ -220,11 +354,6 @@ impl File {
     fn select(&self, group: usize, rows: Range<usize>) -> Selected<'_> {
         let rows = RowSelection::from_consecutive_ranges(std::iter::once(rows), self.length(group));
         Selected { file: self, group, rows }
-    }
-
-    fn positions(&self, columns: &[&str]) -> Vec<usize> {
-        let fields = self.columns.fields().iter().enumerate();
-        fields.filter(|it| columns.contains(&it.1.name().as_str())).map(|it| it.0).collect()
     }
 }
 
@@ -239,13 +368,14 @@ impl Selected<'_> {
     /// Keeps the rows that the partner may see; returns whether any is left.
     fn admit(&mut self) -> Result<bool> {
         let file = self.file;
-        for &key in &file.keys {
-            let Some(limit) = &file.limit else { break };
-            if !self.keep(self.labels(key.name())?.are(|it| limit.allows(key, it))) {
+        // A file without hidden rows has only its own days.
+        let has_other_days = file.grid.is_none() && !file.sight.other_days.is_empty();
+        for &key in file.keys.iter().filter(|_| file.sight.limit.is_some() || has_other_days) {
+            if !self.keep(self.labels(key.name())?.are(|it| file.sight.allows(key, it))) {
                 return Ok(false);
             }
         }
-        let Some(places) = &file.places else { return Ok(true) };
+        let Some(places) = &file.sight.places else { return Ok(true) };
         let mut is_own = BooleanBuffer::new_unset(self.rows.row_count());
         for &key in file.keys.iter().filter(|it| it.level().is_some() || it.is_zone()) {
             is_own = &is_own | &self.labels(key.name())?.are(|it| places.hold(key, it));
@@ -254,8 +384,8 @@ impl Selected<'_> {
     }
 
     fn read(&self, columns: &[&str]) -> Result<RecordBatch> {
-        let File { bytes, metadata, places, .. } = self.file;
-        let positions = self.file.positions(columns);
+        let TableFile { bytes, metadata, sight, .. } = self.file;
+        let positions = positions(&self.file.columns, columns);
         let schema = coded(&self.file.columns.project(&positions).map_err(broken)?);
         let reader =
             ParquetRecordBatchReaderBuilder::new_with_metadata(bytes.clone(), metadata.clone())
@@ -267,7 +397,7 @@ impl Selected<'_> {
         let batches = reader.map_err(broken)?.collect::<std::result::Result<Vec<_>, _>>();
         let batch = batches.and_then(|it| concat_batches(&schema, &it)).map_err(broken)?;
         let shown = batch.columns().iter().zip(schema.fields()).map(|(column, field)| {
-            if places.is_some() && is_of_all_places(field.name()) {
+            if sight.hides(field.name()) {
                 new_null_array(column.data_type(), column.len())
             } else {
                 Arc::clone(column)
@@ -334,6 +464,20 @@ impl Labels {
         }
         runs
     }
+}
+
+fn positions(schema: &Schema, columns: &[&str]) -> Vec<usize> {
+    let fields = schema.fields().iter().enumerate();
+    fields.filter(|(_, field)| columns.contains(&field.name().as_str())).map(|(at, _)| at).collect()
+}
+
+/// The rows with the columns and types of a schema; a column that they lack is NULL.
+fn conformed(rows: &RecordBatch, schema: &SchemaRef) -> Result<RecordBatch> {
+    let columns = schema.fields().iter().map(|field| match rows.column_by_name(field.name()) {
+        Some(column) => cast(column, field.data_type()).map_err(broken),
+        None => Ok(new_null_array(field.data_type(), rows.num_rows())),
+    });
+    RecordBatch::try_new(Arc::clone(schema), columns.collect::<Result<_>>()?).map_err(broken)
 }
 
 /// The schema with dictionaries in place of texts.

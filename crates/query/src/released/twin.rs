@@ -17,6 +17,7 @@ use error::Code;
 use parquet::arrow::ArrowWriter;
 use publication::{HIDDEN, Manifest};
 
+use super::part::{Part, Sight};
 use super::{Current, Released, Table};
 use crate::error::{Error, Result};
 
@@ -53,6 +54,9 @@ impl Current {
             return Ok(None);
         }
         let file = parquet(&columns, |column| rows.column(column, manifest, twin.stands_for));
+        let limit = Some(all.tables.limit(&all.geography, &manifest.coverage));
+        let part = real.parts.iter().find(|it| it.files.manifest.id == manifest.id);
+        let part = part.map(|it| Part { sight: Sight { limit, ..Sight::default() }, ..it.clone() });
         Ok(Some(Self {
             product: real.product,
             manifests: vec![Manifest {
@@ -60,8 +64,7 @@ impl Current {
                 files: BTreeMap::new(),
                 ..manifest.clone()
             }],
-            of: (real.of.0.clone(), None, true),
-            geography: Arc::clone(&real.geography),
+            parts: part.into_iter().collect(),
             twin: Some(file.map_err(unread)?.into()),
         }))
     }
@@ -69,7 +72,11 @@ impl Current {
     /// The same product with only the rows of a partner's places.
     #[must_use]
     pub fn within(mut self, partner: &Partner) -> Self {
-        self.of.1 = partner.places.clone().or(self.of.1);
+        if let Some(places) = partner.places.clone().map(Arc::new) {
+            for part in &mut self.parts {
+                part.sight.places = Some(Arc::clone(&places));
+            }
+        }
         self
     }
 }

@@ -471,7 +471,7 @@ pub fn series_notes(manifest: &Manifest) -> Vec<String> {
     let (Some(series), Some(days)) = (&manifest.series, manifest.days()) else { return Vec::new() };
     let listed = |days: &[u8]| days.iter().map(u8::to_string).collect::<Vec<_>>().join(", ");
     let mut notes = vec![format!(
-        "new days: {}; it now covers {days}, and charge {} paid rho {} for the whole month",
+        "new days: {}; the release covers {days}, and charge {} paid rho {} for the whole month",
         listed(&series.added),
         series.charge,
         series.rho

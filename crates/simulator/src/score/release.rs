@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use csv::StringRecord;
 use reference::Levels;
@@ -81,6 +81,26 @@ struct ManifestSum {
 }
 
 impl Release {
+    /// Consecutive folders of one product are the days of a series, and make one release.
+    pub fn read_all(folders: &[PathBuf]) -> Result<Vec<Self>, ScoreError> {
+        let mut all: Vec<Self> = Vec::new();
+        for folder in folders {
+            let mut release = Self::read(folder)?;
+            let earlier =
+                all.pop_if(|it| it.product == release.product).into_iter().flat_map(|it| it.tables);
+            for (table, earlier) in
+                release.tables.iter_mut().zip(earlier).filter(|(_, it)| it.publishes())
+            {
+                table.columns = earlier.columns;
+                for (figure, earlier) in table.figures.iter_mut().zip(earlier.figures) {
+                    figure.cells.extend(earlier.cells);
+                }
+            }
+            all.push(release);
+        }
+        Ok(all)
+    }
+
     pub fn read(folder: &Path) -> Result<Self, ScoreError> {
         let manifest: Manifest = parse(&folder.join("manifest.json"), |path| {
             Ok(serde_json::from_slice(&std::fs::read(path)?)?)

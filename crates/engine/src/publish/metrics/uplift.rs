@@ -24,7 +24,7 @@ const WEEKS_BACK: i8 = 8;
 /// What the days of a series are compared with, beyond its own month.
 #[derive(Default)]
 pub struct Baselines {
-    /// The newest releases of the series in the two months before.
+    /// The series in the two months before, and its earlier days of this month.
     pub months: Vec<Publication>,
     /// Holidays and days of known events, which are in no baseline.
     pub unusual: BTreeSet<Date>,
@@ -45,24 +45,20 @@ impl Baselines {
     }
 
     fn add_from(&self, is_alike: impl Fn(&&Publication) -> bool, sheet: &Sheet, out: &mut Metrics) {
-        let mut known = BTreeMap::<Slot<'_>, BTreeMap<Date, Option<Estimate>>>::new();
-        // Only a published cell is compared, and most places of a small operator have none.
-        let shown = || dated(sheet, |it| it.people.is_some());
-        let labels: BTreeSet<&str> = shown().flat_map(|it| it.0.1).collect();
+        let mut known = BTreeMap::<Slot<'_>, BTreeMap<Date, Estimate>>::new();
+        let mut loaded = BTreeSet::<Date>::new();
         for sheet in self.months.iter().filter(is_alike).map(|it| &it.sheet).chain([sheet]) {
-            let is_compared = |row: &Row| slot_of(sheet, row).all(|it| labels.contains(it));
-            for (slot, day, row) in
-                dated(sheet, is_compared).filter(|it| !self.unusual.contains(&it.1))
-            {
-                known.entry(slot).or_default().insert(day, row.people);
+            loaded.extend(loaded_days(sheet).difference(&self.unusual));
+            for (slot, day, row) in published(sheet) {
+                known.entry(slot).or_default().extend(row.people.map(|it| (day, it)));
             }
         }
-        for (slot, day, row) in shown() {
+        for (slot, day, row) in published(sheet) {
             let Some((people, days)) = row.people.zip(known.get(&slot)) else { continue };
-            let weeks =
-                (1..=WEEKS_BACK).filter_map(|it| days.get(&day.checked_sub(it.weeks()).ok()?));
+            let weeks = (1..=WEEKS_BACK).filter_map(|it| day.checked_sub(it.weeks()).ok());
+            let weeks = weeks.filter(|it: &Date| loaded.contains(it)).take(WEEKS);
             // A hidden week is not skipped, since that would raise the baseline.
-            let weeks: Option<Vec<Estimate>> = weeks.take(WEEKS).copied().collect();
+            let weeks: Option<Vec<Estimate>> = weeks.map(|it| days.get(&it).copied()).collect();
             let Some(Ok(weeks)) = weeks.map(<[Estimate; WEEKS]>::try_from) else { continue };
             let Some((baseline, uplift)) = uplift(people, weeks) else { continue };
             let labels =
@@ -88,13 +84,30 @@ fn slot_of<'sheet>(sheet: &Sheet, row: &'sheet Row) -> impl Iterator<Item = &'sh
     labels.filter(|it| *it.0 != Dimension::Day && *it.1 != ALL).map(|it| it.1.as_str())
 }
 
-/// The wanted rows of loaded days.
-fn dated(
-    sheet: &Sheet,
-    is_wanted: impl Fn(&Row) -> bool,
-) -> impl Iterator<Item = (Slot<'_>, Date, &Row)> {
+/// The days that a sheet has measured. A day may have no row, if only published cells are listed.
+fn loaded_days(sheet: &Sheet) -> BTreeSet<Date> {
+    let at = sheet.keys.iter().position(|it| *it == Dimension::Day);
+    let listed: BTreeSet<&str> =
+        sheet.rows.iter().filter_map(|row| Some(row.labels.get(at?)?.as_str())).collect();
+    let mut days: BTreeSet<Date> = listed.into_iter().filter_map(|it| it.parse().ok()).collect();
+    if let Some(missing) = sheet.missing.0.get(&Dimension::Day) {
+        let missing: BTreeSet<Date> = missing.iter().filter_map(|it| it.parse().ok()).collect();
+        if sheet.rows.iter().all(|row| row.people.is_some())
+            && let Some(&any) = days.first().or(missing.first())
+        {
+            days.extend(
+                any.first_of_month().series(1.day()).take_while(|it| it.month() == any.month()),
+            );
+        }
+        days.retain(|it| !missing.contains(it));
+    }
+    days
+}
+
+/// The published rows, with their days.
+fn published(sheet: &Sheet) -> impl Iterator<Item = (Slot<'_>, Date, &Row)> {
     let day = sheet.keys.iter().position(|it| *it == Dimension::Day);
-    let rows = sheet.rows.iter().filter(move |it| is_wanted(it) && !sheet.is_missing(it));
+    let rows = sheet.rows.iter().filter(|it| it.people.is_some());
     rows.filter_map(move |row| {
         let slot = (row.level.as_str(), slot_of(sheet, row).collect());
         Some((slot, row.labels.get(day?)?.parse().ok()?, row))

@@ -1,11 +1,13 @@
 //! A file of two tables whose rows lie in row groups of three.
 
 use arrow::array::Int64Array;
+use engine::run::Places;
 use parquet::arrow::ArrowWriter;
 use parquet::file::properties::WriterProperties;
 use reference::Geography;
 
 use super::*;
+use crate::released::AuthorityLimit;
 
 fn tables(places: &[&str], coarse: bool) -> Vec<Table> {
     let texts =
@@ -27,12 +29,10 @@ fn tables(places: &[&str], coarse: bool) -> Vec<Table> {
     writer.write(&rows).unwrap();
     let codes: Vec<String> = places.iter().map(|&it| it.to_owned()).collect();
     let places = (!codes.is_empty()).then(|| Places::new(Geography::built_in(), &codes).unwrap());
-    Table::all(
-        writer.into_inner().unwrap(),
-        places.as_ref(),
-        coarse.then(|| AuthorityLimit::new(Geography::built_in(), &[])),
-    )
-    .unwrap()
+    let limit = coarse.then(|| Arc::new(AuthorityLimit::new(Geography::built_in(), &[])));
+    let sight = Sight { places: places.map(Arc::new), limit, ..Sight::default() };
+    let file = TableFile::open(writer.into_inner().unwrap(), None, sight).unwrap();
+    Table::all(vec![file], Vec::new()).unwrap()
 }
 
 fn people(table: &Table, wanted: &Wanted<'_>) -> Vec<i64> {

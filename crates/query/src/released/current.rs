@@ -1,0 +1,114 @@
+//! The current releases of one product, as pages read them.
+
+use std::sync::Arc;
+
+use arrow::datatypes::{DataType, Field, Schema};
+use publication::grid::Grid;
+use publication::{Manifest, Metric, Metrics, Weighted};
+
+use super::part::Part;
+use super::table::{Table, TableFile};
+use super::{columns, metrics};
+use crate::described::Described;
+use crate::error::Result;
+
+/// The current release of each month of a product, as far as a partner may see it.
+#[derive(Clone, Debug)]
+pub struct Current {
+    /// The product.
+    pub product: &'static str,
+    /// The facts of each release, the oldest month first; those of a series cover all its days.
+    pub manifests: Vec<Manifest>,
+    pub(super) parts: Vec<Part>,
+    /// The rows that a twin has in the place of the release's, as Parquet.
+    pub(super) twin: Option<Arc<[u8]>>,
+}
+
+impl Current {
+    /// The tables of a month's release, whose rows are read on demand; none if the month has no release.
+    ///
+    /// # Errors
+    /// A fault when its `data.parquet` differs from what was published.
+    pub fn tables(&self, month: &str) -> Result<Vec<Table>> {
+        self.tables_in(month, "data.parquet")
+    }
+
+    /// The same tables and rows with adults in the place of customers; none if the release has no `weighted.parquet`.
+    ///
+    /// # Errors
+    /// A fault when that file differs from what was published.
+    pub fn weighted_tables(&self, month: &str) -> Result<Vec<Table>> {
+        let has_file =
+            self.manifest(month).is_some_and(|it| it.files.contains_key(Weighted::PARQUET));
+        if has_file { self.tables_in(month, Weighted::PARQUET) } else { Ok(Vec::new()) }
+    }
+
+    fn tables_in(&self, month: &str, name: &str) -> Result<Vec<Table>> {
+        let (mut files, mut unlisted) = (Vec::new(), Vec::new());
+        for part in self.parts_of(month) {
+            let (folder, manifest) = (&part.files.folder, &part.files.manifest);
+            let (bytes, grid) = match &self.twin {
+                Some(file) => (file.to_vec(), None),
+                None => (
+                    manifest.file(&|it| std::fs::read(it), folder, name)?,
+                    Grid::read(&|it| std::fs::read(it), folder, manifest)?,
+                ),
+            };
+            if grid.is_some() {
+                unlisted = part.files.tables()?;
+            }
+            files.push(TableFile::open(bytes, grid, part.sight.clone())?);
+        }
+        Table::all(files, unlisted)
+    }
+
+    /// The rows of `released.<product>_metrics` of a month.
+    ///
+    /// # Errors
+    /// A fault when its `metrics.csv` differs from what was published.
+    pub fn metrics(&self, month: &str) -> Result<Vec<Metric>> {
+        let mut rows = Vec::new();
+        for Part { files, sight, .. } in self.parts_of(month).filter(|_| self.twin.is_none()) {
+            let own = Metrics::read(&|it| std::fs::read(it), &files.folder, &files.manifest)?.rows;
+            rows.extend(own.into_iter().filter(|it| {
+                metrics::is_open(it, sight.places.as_deref(), sight.limit.as_deref())
+            }));
+        }
+        Ok(rows)
+    }
+
+    fn manifest(&self, month: &str) -> Option<&Manifest> {
+        self.manifests.iter().find(|it| it.period == month)
+    }
+
+    fn parts_of(&self, month: &str) -> impl Iterator<Item = &Part> {
+        let is_shown = self.manifest(month).is_some();
+        self.parts.iter().filter(move |it| is_shown && it.listed.period == month)
+    }
+
+    /// The columns that the newest release gives `released.<product>`, without reading its rows.
+    ///
+    /// # Errors
+    /// As [`Self::tables`].
+    pub fn described(&self) -> Result<Described> {
+        let newest = self.manifests.last();
+        let month = newest.map_or("", |it| &it.period);
+        let levels = newest.map(Manifest::level_names).unwrap_or_default();
+        let mut fields = vec![Field::new("period", DataType::Utf8, true)];
+        if let Some(table) = self.tables(month)?.first() {
+            fields.extend(
+                table
+                    .columns()
+                    .fields()
+                    .iter()
+                    .map(|it| Field::clone(it).with_name(levels.own(it.name()))),
+            );
+        }
+        if let Some((part, manifest)) = self.parts_of(month).last().zip(newest)
+            && let Some(measures) = Weighted::measures_in(&part.files.folder, manifest)?
+        {
+            fields.extend(columns::of_population(&measures));
+        }
+        Ok(Described::released(self.product.to_owned(), Arc::new(Schema::new(fields))))
+    }
+}

@@ -1,0 +1,259 @@
+//! A table that is free to read. It holds no rows: each scan reads them from the files of its releases.
+//!
+//! Claim: a scan returns only what the reader's agreement covers. Every row passes [`super::part::Sight`], and a cached
+//! month is found only by a version that includes the reader's limits.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::io::Write;
+use std::sync::{Arc, OnceLock};
+
+use arrow::array::{Array, AsArray, RecordBatch};
+use arrow::datatypes::{Schema, SchemaRef};
+use bytes::Bytes;
+use error::Code;
+use publication::Metric;
+use publication::dimension::Dimension;
+use publication::scan::{Cells, Column, TakeRow, push_csv_line};
+
+use super::batches::BatchBuilder;
+use super::cache::Tables;
+use super::columns::{NAME_SUFFIX, level_names};
+use super::metrics;
+use super::part::Part;
+use crate::described::Described;
+use crate::error::{Error, Result};
+use crate::fixed::{Fixed, packed};
+use crate::places::Placed;
+
+/// 64 kB: what a pipe holds.
+const CSV_CHUNK: usize = 65_536;
+
+/// A released table, or a public list.
+#[derive(Clone, Debug)]
+pub struct FreeTable {
+    /// Its name and columns.
+    pub about: Described,
+    /// Whether none of the columns before its figures is ever NULL.
+    pub has_primary_key: bool,
+    pub(super) contents: Contents,
+    pub(super) parts: Arc<[Part]>,
+    pub(super) reader: Arc<Reader>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) enum Contents {
+    Cells,
+    /// The published cells of one level.
+    Level(String),
+    Metrics,
+    List(Fixed),
+}
+
+/// What the tables of one reader share.
+#[derive(Debug, Default)]
+pub(super) struct Reader {
+    /// A digest of the reader's limits.
+    pub limits: String,
+    pub places: Arc<[Placed]>,
+    pub names: OnceLock<HashMap<String, String>>,
+}
+
+/// Some rows of a table; all by default.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Slice {
+    /// Their `period`.
+    pub month: Option<String>,
+    /// Their `level`.
+    pub level: Option<String>,
+    /// Published or hidden ones; metrics and the rows of lists count as published.
+    pub cells: Cells,
+}
+
+/// What a table has of one month.
+#[derive(Clone, Debug, Default)]
+pub struct TableMonth {
+    /// It changes whenever the rows do.
+    pub version: String,
+    /// About how many rows are published, before the reader's limits.
+    pub published: u64,
+    /// The levels by which it can be sliced, and whether each may have hidden rows.
+    pub levels: BTreeMap<String, bool>,
+}
+
+impl FreeTable {
+    pub(crate) fn of_list(about: Described, rows: Fixed) -> Self {
+        let has_primary_key = rows.rows().columns().iter().all(|it| it.null_count() == 0);
+        Self {
+            about,
+            has_primary_key,
+            contents: Contents::List(rows),
+            parts: Arc::default(),
+            reader: Arc::default(),
+        }
+    }
+
+    /// Its months; a list has one without a name.
+    ///
+    /// # Errors
+    /// None known.
+    pub fn months(&self) -> Result<BTreeMap<Option<String>, TableMonth>> {
+        let mut months = BTreeMap::<_, TableMonth>::new();
+        if let Contents::List(list) = &self.contents {
+            let month = months.entry(None).or_default();
+            month.version += list.digest().map_err(unwritten)?;
+            month.published = u64::try_from(list.rows().num_rows()).unwrap_or(u64::MAX);
+        }
+        for Part { listed, files, .. } in self.parts.iter() {
+            let month = months.entry(Some(listed.period.clone())).or_default();
+            month.version += &format!("{} {} ", listed.digest, listed.is_superseded);
+            let tables = files.manifest.marginals.iter().filter(|it| it.cells_in_code_list > 0);
+            month.published += match &self.contents {
+                Contents::Level(level) => {
+                    tables.filter(|it| it.name == *level).map(|it| it.cells_released).sum()
+                }
+                Contents::Cells => {
+                    for table in tables {
+                        *month.levels.entry(table.name.clone()).or_default() |=
+                            table.cells_released < table.cells_in_code_list;
+                    }
+                    files.manifest.cells_released
+                }
+                Contents::Metrics | Contents::List(_) => files.metrics_estimate(),
+            };
+        }
+        let columns: Vec<&String> =
+            self.about.columns.fields().iter().map(|it| it.name()).collect();
+        let shape = format!("{} {columns:?} {}", self.about.name, self.reader.limits);
+        for month in months.values_mut() {
+            month.version =
+                blake3::hash(format!("{shape} {}", month.version).as_bytes()).to_hex().to_string();
+        }
+        Ok(months)
+    }
+
+    /// Writes some rows as CSV without a header, in whole lines; a column that the table lacks is NULL.
+    ///
+    /// # Errors
+    /// A fault when a release differs from what was published; `F20` when `out` fails.
+    pub fn write_csv(&self, slice: &Slice, columns: &Schema, out: &mut dyn Write) -> Result<()> {
+        let mut lines = Vec::new();
+        self.scan(slice, columns, &mut |row| {
+            push_csv_line(row, &mut lines);
+            if lines.len() >= CSV_CHUNK {
+                out.write_all(&lines).map_err(unwritten)?;
+                lines.clear();
+            }
+            Ok(())
+        })?;
+        out.write_all(&lines).map_err(unwritten)
+    }
+
+    /// Some rows and columns, in memory.
+    ///
+    /// # Errors
+    /// A fault when a release differs from what was published.
+    pub fn batch(&self, slice: &Slice, columns: &SchemaRef) -> Result<RecordBatch> {
+        let mut batch = BatchBuilder::new(columns);
+        self.scan(slice, columns, &mut |row| batch.push(row))?;
+        batch.finish()
+    }
+
+    /// All rows, packed month by month for the built-in engine.
+    pub(super) fn packed(&self, cache: &Tables) -> Result<Fixed> {
+        let (mut segments, mut digest) = (Vec::new(), blake3::Hasher::new());
+        for (month, TableMonth { version, .. }) in self.months()? {
+            segments
+                .push(cache.packed(&version, || self.pack(&Slice { month, ..Slice::default() }))?);
+            digest.update(version.as_bytes());
+        }
+        Ok(Fixed::packed(
+            Arc::clone(&self.about.columns),
+            segments,
+            digest.finalize().to_hex().to_string(),
+        ))
+    }
+
+    fn pack(&self, slice: &Slice) -> Result<Bytes> {
+        let columns = &self.about.columns;
+        let (mut batch, mut writer) =
+            (BatchBuilder::new(columns), packed::writer(columns).map_err(unwritten)?);
+        self.scan(slice, columns, &mut |row| {
+            if batch.rows == packed::BATCH_ROWS {
+                writer.write(&batch.finish()?).map_err(unwritten)?;
+            }
+            batch.push(row)
+        })?;
+        writer.write(&batch.finish()?).map_err(unwritten)?;
+        Ok(writer.into_inner().map_err(unwritten)?.into())
+    }
+
+    fn scan(&self, slice: &Slice, columns: &Schema, take: TakeRow<'_>) -> Result<()> {
+        let (level, cells) = match &self.contents {
+            Contents::Cells => (slice.level.as_deref(), slice.cells),
+            _ if slice.cells == Cells::Hidden => return Ok(()),
+            Contents::List(list) => return scan_list(list.rows(), columns, take),
+            Contents::Level(level) => (Some(level.as_str()), Cells::Published),
+            Contents::Metrics => (None, Cells::Published),
+        };
+        let levels = level_names(&self.parts);
+        let names: Vec<_> = columns.fields().iter().map(|it| levels.plain(it.name())).collect();
+        let of_month =
+            |it: &&Part| slice.month.as_ref().is_none_or(|month| *month == it.listed.period);
+        for part in self.parts.iter().filter(of_month) {
+            let Part { files, sight, .. } = part;
+            let columns: Vec<Column<'_>> = names.iter().map(|it| self.column(part, it)).collect();
+            if matches!(self.contents, Contents::Metrics) {
+                let is_open: &dyn Fn(&Metric) -> bool =
+                    &|it| metrics::is_open(it, sight.places.as_deref(), sight.limit.as_deref());
+                let is_limited = sight.places.is_some() || sight.limit.is_some();
+                files.scan_metrics(is_limited.then_some(is_open), &columns, take)?;
+            } else {
+                sight.filtered(|filter| files.scan(level, cells, filter, &columns, take))?;
+            }
+        }
+        Ok(())
+    }
+
+    fn column<'own>(&'own self, part: &'own Part, name: &str) -> Column<'own> {
+        if let Some(key) = name.strip_suffix(NAME_SUFFIX).and_then(Dimension::named) {
+            let named = self.reader.places.iter().filter(|it| it.name != it.code);
+            let names = || named.map(|it| (it.code.clone(), it.name.clone())).collect();
+            return Column::PlaceName(key, self.reader.names.get_or_init(names));
+        }
+        match name {
+            "period" => Column::Constant(Some(&part.listed.period)),
+            "release" => Column::Constant(Some(&part.files.manifest.id)),
+            "superseded" => {
+                Column::Constant(Some(if part.listed.is_superseded { "true" } else { "false" }))
+            }
+            _ if part.sight.hides(name) => Column::Constant(None),
+            _ => Column::Named(name.to_owned()),
+        }
+    }
+}
+
+/// The dimensions of each level, as the first release that has it splits it; and whether some level lacks the hour.
+pub(super) fn levels_of(parts: &[Part]) -> Result<(BTreeMap<&str, Vec<Dimension>>, bool)> {
+    let (mut levels, mut plans, mut lacks_hour) = (BTreeMap::new(), BTreeSet::new(), false);
+    // The releases of a series have one plan, and so the same tables.
+    for part in parts.iter().rev().filter(|it| plans.insert(&it.files.manifest.plan_hash)) {
+        for (name, by) in part.files.tables()? {
+            lacks_hour |= !by.contains(&Dimension::Hour);
+            levels.insert(name, by);
+        }
+    }
+    Ok((levels, lacks_hour))
+}
+
+/// The columns of public lists are all texts.
+fn scan_list(list: &RecordBatch, columns: &Schema, take: TakeRow<'_>) -> Result<()> {
+    let texts = |name: &String| Some(list.column_by_name(name)?.as_string_opt::<i32>()?.iter());
+    let mut columns: Vec<_> = columns.fields().iter().map(|it| texts(it.name())).collect();
+    (0..list.num_rows()).try_for_each(|_| {
+        take(&columns.iter_mut().map(|it| it.as_mut()?.next()?).collect::<Vec<_>>())
+    })
+}
+
+fn unwritten(cause: impl std::error::Error + Send + Sync + 'static) -> Error {
+    Error::fault_from(Code::F20, cause)
+}
