@@ -23,6 +23,8 @@ mod certificates;
 mod database;
 #[path = "postgresql/differential.rs"]
 mod differential;
+#[path = "postgresql/hidden_cells.rs"]
+mod hidden_cells;
 #[path = "postgresql/limits.rs"]
 mod limits;
 #[path = "../../server/tests/wires/logs.rs"]

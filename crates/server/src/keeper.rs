@@ -1,7 +1,7 @@
 //! A process that supervises one user's PostgreSQL. It creates the data folder and starts the database, and removes
 //! both when the server is gone or when the database uses too much disk space.
 //!
-//! The folder contains the published tables that this user may read. Source: PostgreSQL 15, chapters 19 and 20.
+//! The folder contains nothing that this user may not read. Source: PostgreSQL 15, chapters 19 and 20.
 
 use std::fs::{self, DirBuilder};
 use std::io::{self, Write};
@@ -34,7 +34,7 @@ const TOGETHER: u64 = 1_000_000_000;
 /// 1 GiB: the maximum size of one file. PostgreSQL begins another file there, and takes a lower limit for a damaged disk.
 const FILE: u64 = 1 << 30;
 
-/// 2 GB: the maximum size of its folder, which starts at 17 MB plus the published tables.
+/// 2 GB: the maximum size of its folder, which starts at about 25 MB.
 const FOLDER: u64 = 2_000_000_000;
 
 /// 1 GB stays free on the disk: a database that has grown over 200 MB is stopped first.

@@ -4,6 +4,10 @@
 //! A statement there can affect only its own user. A spare instance waits for the next user; an instance that stays
 //! unused for a while ends. Each has its own supervising process (`keeper.rs`). docs/design/sql.md.
 
+mod database;
+mod feed;
+mod table;
+
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::fs;
@@ -17,13 +21,13 @@ use std::time::{Duration, Instant};
 
 use engine::{Error, Result};
 use error::Code;
-use query::{Database, Described, Fixed, Free, PROTECTED, RELEASED, Released, sql_type};
+use query::{Database, Released};
 use tokio::sync::{OnceCell, Semaphore, SemaphorePermit};
-use tokio_postgres::{Client, Config, NoTls};
 
-use crate::agreed::Agreed;
-use crate::keeper::{OWNER, READY, Share, children};
-use crate::mirror::{Schema, State, Table, copy, literal, quoted};
+use self::database::{PrivateDatabase, connect, failed};
+pub use self::database::{Readable, Reading};
+use crate::keeper::{READY, Share, children};
+use crate::mirror::quoted;
 use crate::workers::Launch;
 
 /// The oldest version that supports all the start-up settings.
@@ -32,8 +36,8 @@ const OLDEST: u32 = 13;
 /// 30 s: for one to start, unless its user waits longer.
 const START: Duration = Duration::from_secs(30);
 
-/// 5 s: how long a user waits for an instance when many connect at once.
-const PATIENCE: Duration = Duration::from_secs(5);
+/// 20 s: how long a user waits for an instance when many connect at once; two cores set up about thirty meanwhile.
+const PATIENCE: Duration = Duration::from_secs(20);
 
 /// 20 ms: how often it is polled while it starts.
 const ASK: Duration = Duration::from_millis(20);
@@ -66,9 +70,6 @@ const LOOK: Duration = Duration::from_secs(1);
 /// The number of instances that start at a time, until their user can read. If many started at once, each would take as
 /// long as all together, and they would starve other work.
 const STARTS: usize = 2;
-
-/// 2 s: the maximum age of an instance's contents.
-const AGE: Duration = Duration::from_secs(2);
 
 /// The templates that instances are copied from, by the folder of their programs. They never run, so all servers of a
 /// process share them.
@@ -333,7 +334,7 @@ impl Postmasters {
     async fn start(&self) -> Result<Postmaster> {
         let first = self.first().await?;
         let (folder, mut keeper) = self.keeper(Some(&first))?;
-        let own = |it: PathBuf| async move { Own::connect(&it, Database::Released).await.ok() };
+        let own = |it: PathBuf| async move { connect(&it, Database::Released).await.ok() };
         let own = match self.until((&folder, &mut keeper), own).await {
             Ok(own) => own,
             Err(cause) => {
@@ -342,10 +343,11 @@ impl Postmasters {
                 return Err(cause);
             }
         };
+        let own = PrivateDatabase::new(own, &folder, Database::Released).await?;
         Ok(Postmaster {
             folder,
             keeper: Mutex::new(keeper),
-            own: tokio::sync::Mutex::new([(Database::Released.name(), own)].into()),
+            own: Arc::new(tokio::sync::Mutex::new([(Database::Released.name(), own)].into())),
             used: Mutex::new(Instant::now()),
         })
     }
@@ -374,17 +376,6 @@ fn clear() {
             drop(fs::remove_dir_all(entry.path()));
         }
     }
-}
-
-async fn connect(
-    folder: &Path,
-    database: &str,
-) -> std::result::Result<Client, tokio_postgres::Error> {
-    let mut config = Config::new();
-    config.host_path(folder).user(OWNER).dbname(database).application_name("quorate");
-    let (client, connection) = config.connect(NoTls).await?;
-    tokio::spawn(connection);
-    Ok(client)
 }
 
 fn unstarted(cause: &dyn std::fmt::Display) -> Error {
@@ -425,113 +416,9 @@ pub struct Postmaster {
     folder: PathBuf,
     keeper: Mutex<Keeper>,
     /// By database name; each entry is created on the first read.
-    own: tokio::sync::Mutex<BTreeMap<&'static str, Own>>,
+    own: Arc<tokio::sync::Mutex<BTreeMap<&'static str, PrivateDatabase>>>,
     used: Mutex<Instant>,
 }
-
-/// What the server has in one of its databases.
-struct Own {
-    client: Client,
-    looked: Option<Instant>,
-    /// Digests of the tables that it has.
-    has: BTreeMap<String, String>,
-    released: Option<Arc<Released>>,
-    /// The agreement under which its user could read them.
-    agreed: Agreed,
-    /// How many withdrawals the ledger had before they were read.
-    withdrawals: usize,
-}
-
-/// The sessions that can still see deleted rows, in an open cursor or under `REPEATABLE READ`.
-const WITH_SNAPSHOT: &str = "backend_xmin IS NOT NULL AND datname = current_database()";
-
-impl Own {
-    async fn connect(
-        folder: &Path,
-        database: Database,
-    ) -> std::result::Result<Self, tokio_postgres::Error> {
-        let client = connect(folder, database.name()).await?;
-        // Do not wait for a session of its user.
-        let begun = "SET lock_timeout = '1s'; REVOKE CREATE ON SCHEMA public FROM PUBLIC";
-        client.batch_execute(begun).await?;
-        Ok(Self {
-            client,
-            looked: None,
-            has: BTreeMap::new(),
-            released: None,
-            agreed: None,
-            withdrawals: 0,
-        })
-    }
-
-    /// Ends the sessions of a role that meet a condition on `pg_stat_activity`, and gives them a second to go.
-    async fn end_sessions(
-        &self,
-        role: &str,
-        condition: &str,
-    ) -> std::result::Result<(), tokio_postgres::Error> {
-        // Only from version 14 on can the function itself wait.
-        let others = format!(
-            "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = $1 AND {condition} \
-                      AND backend_start < $2::text::timestamptz"
-        );
-        let now: String = self.client.query_one("SELECT now()::text", &[]).await?.get(0);
-        let begun = Instant::now();
-        while self.client.execute(&others, &[&role, &now]).await? > 0 && begun.elapsed() < LOOK {
-            tokio::time::sleep(ASK).await;
-        }
-        Ok(())
-    }
-
-    /// Creates the views of people, whose rows nobody reads: questions on them never reach this database.
-    async fn show(
-        &self,
-        views: &[Described],
-        reader: &str,
-    ) -> std::result::Result<(), tokio_postgres::Error> {
-        let mut made = PEOPLE.to_owned();
-        for view in views {
-            let name = format!("{}.{}", quoted(view.schema), quoted(&view.name));
-            let fields = || view.columns.fields().iter();
-            let columns: Vec<String> = fields()
-                .map(|it| format!("{} {}", quoted(it.name()), sql_type(it.data_type())))
-                .collect();
-            let rows = format!("people.{}", quoted(&view.name));
-            let comments = fields().zip(&view.comments).map(|(it, of)| {
-                let column = quoted(it.name());
-                format!("COMMENT ON COLUMN {name}.{column} IS {};", literal(of))
-            });
-            let comments: String = comments.collect();
-            let about = literal(&view.summary);
-            made += &format!(
-                "CREATE OR REPLACE FUNCTION {rows}() RETURNS TABLE ({}) LANGUAGE plpgsql AS $$ \
-                 BEGIN PERFORM people.rows(); END $$; CREATE OR REPLACE VIEW {name} AS SELECT * FROM {rows}(); \
-                 COMMENT ON VIEW {name} IS {about}; {comments} GRANT SELECT ON {name} TO {};",
-                columns.join(", "),
-                quoted(reader)
-            );
-        }
-        self.client.batch_execute(&made).await
-    }
-}
-
-/// A function that raises an error when rows of people are read, and one that parses a text without executing it.
-const PEOPLE: &str = "CREATE SCHEMA IF NOT EXISTS people; GRANT USAGE ON SCHEMA people TO PUBLIC;
-CREATE OR REPLACE FUNCTION people.rows() RETURNS SETOF integer LANGUAGE plpgsql AS $$
-BEGIN
-    RAISE EXCEPTION USING ERRCODE = '42501', MESSAGE = 'rows of people cannot be returned',
-        HINT = 'ask for a count, and name the view directly: SELECT COUNT(DISTINCT subscriber_id) FROM visit; a question \
-     has at most 65536 bytes';
-END $$;
-CREATE OR REPLACE FUNCTION people.read(said text) RETURNS text LANGUAGE plpgsql AS $$
-BEGIN
-    -- All of a text is parsed before the first statement of it fails.
-    EXECUTE 'SELECT \"no column\";' || said;
-    RETURN NULL;
-EXCEPTION
-    WHEN undefined_column THEN RETURN NULL;
-    WHEN OTHERS THEN RAISE EXCEPTION USING ERRCODE = SQLSTATE, MESSAGE = SQLERRM;
-END $$;";
 
 /// The name of a user's role; PostgreSQL reserves some names.
 #[must_use]
@@ -582,91 +469,50 @@ impl Postmaster {
         any.client.batch_execute(&made).await.map_err(|cause| unstarted(&cause))
     }
 
-    /// Updates it to what its user may read now, as `read` returns it, and returns the releases behind that. Sessions
-    /// that block the update are ended, except that of `process`. When the number of `withdrawals` has changed, it is
-    /// updated at once, and every session ends that could still read the old rows.
+    /// Updates a database to what its user may read now, as `read` returns it, and returns the releases behind that.
     ///
     /// # Errors
-    /// Any error from `read`; `M02` when the copy is refused.
-    pub async fn follow(
+    /// Any error from `read`; `F18` when PostgreSQL refuses.
+    pub async fn follow<F: Future<Output = Result<Readable>> + Send>(
         &self,
-        (user, agreed, process): (&str, &Agreed, i32),
-        (database, read): (Database, impl Future<Output = Result<Free>>),
-        withdrawals: usize,
+        database: Database,
+        reading: Reading,
+        read: impl FnOnce(Option<Arc<Released>>) -> F + Send + 'static,
     ) -> Result<Arc<Released>> {
         self.touch();
-        let mut all = self.own.lock().await;
-        let own = match all.entry(database.name()) {
-            Entry::Occupied(own) => own.into_mut(),
-            Entry::Vacant(none) => {
-                let own = Own::connect(&self.folder, database).await;
-                none.insert(own.map_err(|cause| unstarted(&cause))?)
-            }
-        };
-        if own.looked.is_some_and(|it| it.elapsed() < AGE)
-            && own.agreed == *agreed
-            && own.withdrawals == withdrawals
-            && let Some(released) = &own.released
-        {
-            return Ok(Arc::clone(released));
-        }
-        let Free { tables, views, released } = read.await?;
-        let unwritten = |cause: arrow::error::ArrowError| Error::fault_from(Code::F20, cause);
-        let digest = |it: &(Described, Fixed)| Ok((it.0.name.clone(), it.1.digest()?.to_owned()));
-        let mut has: BTreeMap<_, _> =
-            tables.iter().map(digest).collect::<std::result::Result<_, _>>().map_err(unwritten)?;
-        if own.looked.is_none() || own.has != has {
-            let table = |(about, rows): (Described, Fixed)| Table {
-                about,
-                rows: vec![rows.rows().clone()],
-            };
-            let tables = tables.into_iter().map(table);
-            let (released, lists): (Vec<Table>, Vec<Table>) =
-                tables.partition(|it| it.about.is_released());
-            let schema = |name: &str, tables| {
-                let (name, reader) = (name.to_owned(), Some(role(user)));
-                Schema { name, reader, tables }
-            };
-            let mut schemas = vec![schema(RELEASED, released)];
-            if !views.is_empty() {
-                schemas.push(schema(PROTECTED, lists));
-            }
-            let copied = copy(&mut own.client, &schemas, false).await;
-            if !copied.as_ref().is_ok_and(|all| all.iter().all(|it| it.state != State::Emptied)) {
-                let cause = copied.err().map_or_else(|| "a view".to_owned(), |it| it.to_string());
-                // An open transaction, or a view of somebody's own.
-                tracing::warn!(what = %cause, "ending sessions that block the update of a user's released tables");
-                own.end_sessions(&role(user), &format!("pid <> {process}"))
-                    .await
-                    .map_err(|it| unstarted(&it))?;
-                let copied = copy(&mut own.client, &schemas, false).await?;
-                // The session of `process` holds a table; another attempt follows.
-                if copied.iter().any(|it| it.state == State::Emptied && it.differs) {
-                    has.clear();
+        let (mut all, folder) = (Arc::clone(&self.own).lock_owned().await, self.folder.clone());
+        to_the_end(async move {
+            let own = match all.entry(database.name()) {
+                Entry::Occupied(own) => own.into_mut(),
+                Entry::Vacant(none) => {
+                    let client = connect(&folder, database).await.map_err(failed)?;
+                    none.insert(PrivateDatabase::new(client, &folder, database).await?)
                 }
-            }
-            if own.withdrawals != withdrawals {
-                own.end_sessions(&role(user), WITH_SNAPSHOT).await.map_err(|it| unstarted(&it))?;
-            }
-            if !views.is_empty() {
-                own.show(&views, &role(user)).await.map_err(|it| unstarted(&it))?;
-            }
-            // It has enough statistics on the catalog's own tables, which are the majority.
-            let names = schemas.iter().flat_map(|schema| {
-                let of = quoted(&schema.name);
-                schema
-                    .tables
-                    .iter()
-                    .map(move |it| format!("ANALYZE {of}.{};", quoted(&it.about.name)))
-            });
-            let analysed = names.collect::<String>();
-            own.client.batch_execute(&analysed).await.map_err(|it| unstarted(&it))?;
-            own.has = has;
-        }
-        own.looked = Some(Instant::now());
-        own.agreed.clone_from(agreed);
-        own.withdrawals = withdrawals;
-        own.released = Some(Arc::clone(&released));
-        Ok(released)
+            };
+            own.follow(&reading, read).await
+        })
+        .await
     }
+
+    /// Gets the tables ready that a statement names.
+    ///
+    /// # Errors
+    /// None known.
+    pub async fn prepare(&self, database: Database, text: String) -> Result<()> {
+        let mut all = Arc::clone(&self.own).lock_owned().await;
+        to_the_end(async move {
+            match all.get_mut(database.name()) {
+                Some(own) => own.prepare(&text).await,
+                None => Ok(()),
+            }
+        })
+        .await
+    }
+}
+
+/// Finishes a change even if its client leaves: otherwise a database would differ from what is noted of it.
+async fn to_the_end<T: Send + 'static>(
+    change: impl Future<Output = Result<T>> + Send + 'static,
+) -> Result<T> {
+    tokio::spawn(change).await.map_err(|cause| Error::fault_from(Code::F03, cause))?
 }

@@ -28,8 +28,8 @@ use engine::{Error, Kind, Result};
 use error::Code;
 use privacy::Budget;
 use query::{
-    Answer, Database, Decision, Described, Free, Parsed, Paying, QuerySession, SnapshotCache, Text,
-    check_text,
+    Answer, Database, Decision, Described, Free, Parsed, Paying, QuerySession, Released,
+    SnapshotCache, Text, check_text,
 };
 use tokio::sync::Semaphore;
 use tracing::field::Empty;
@@ -40,7 +40,7 @@ pub use self::ticks::pace;
 use crate::catalog::{FRESH, INTERVALS, RANGES, SETTINGS, Shown, Surroundings, WEIGHTED, WITHIN};
 use crate::limits::{Limits, Reading};
 use crate::metrics::Metrics;
-use crate::postmasters::{Postmasters, Programs};
+use crate::postmasters::{self, Postmaster, Postmasters, Programs, Readable};
 use crate::route::is_of_catalog;
 use crate::workers::{Launch, Look, Said, Task, Workers};
 
@@ -184,6 +184,8 @@ impl Service {
         if let Some(postmasters) = &service.postmasters {
             postmasters.run().await;
         }
+        // The first user need not wait for the manifests. A release that cannot be read is reported to those who ask for it.
+        drop(service.tables(Database::Released).await);
         // A rule that is changed while nobody asks is noted too.
         std::thread::spawn(|| {
             loop {
@@ -250,6 +252,43 @@ impl Service {
         // It is kept for all sessions of a user, whatever purpose each declares.
         let asker = Asker { purpose: String::new(), ..asker };
         self.in_session(asker.database, self.partner(&asker)?, |session| session.readable()).await
+    }
+
+    /// Brings a user's PostgreSQL up to what the user may read, before `session` reads there.
+    pub(crate) async fn follow(
+        &'static self,
+        postmaster: &Postmaster,
+        asker: &Asker,
+        reader: &Reader,
+        session: i32,
+    ) -> Result<Arc<Released>> {
+        let reading = postmasters::Reading {
+            role: postmasters::role(asker.user.name.as_str()),
+            agreed: reader.agreed().clone(),
+            session,
+            withdrawals: self.withdrawals().await?,
+        };
+        // It is kept for all sessions of a user, whatever purpose each declares.
+        let asker = Asker { purpose: String::new(), ..asker.clone() };
+        postmaster.follow(asker.database, reading, move |known| self.readable(asker, known)).await
+    }
+
+    async fn readable(
+        &'static self,
+        asker: Asker,
+        known: Option<Arc<Released>>,
+    ) -> Result<Readable> {
+        let partner = self.partner(&self.still(&asker)?)?;
+        self.in_session(asker.database, partner.clone(), move |session| {
+            self.run.allow(&partner, &access::Use::default())?;
+            let released = Arc::clone(session.planner.released());
+            let is_known = known.is_some_and(|it| it.has_tables_of(&released));
+            Ok(Readable {
+                released,
+                catalog: (!is_known).then(|| session.free_catalog()).transpose()?,
+            })
+        })
+        .await
     }
 
     /// The columns that a statement would have, and the types of its parameters; nothing is charged.
@@ -364,7 +403,7 @@ impl Service {
     async fn plan(&'static self, asker: Asker, text: Text) -> Result<Checked> {
         let drafts = self.in_session(asker.database, self.partner(&asker)?, move |session| {
             let parsed = Arc::new(text.parse()?);
-            let drafts = session.planner.drafts(&parsed)?;
+            let drafts = session.planner.drafts_to_plan(&parsed)?;
             for table in drafts.iter().flat_map(|it| &it.tables) {
                 table.rows.digest().map_err(unwritten)?;
             }

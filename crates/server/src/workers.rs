@@ -366,7 +366,7 @@ impl Worker {
             let own = if let Some(at) = known {
                 self.tables.remove(at)
             } else {
-                let written = tokio::task::spawn_blocking(move || table.written()).await;
+                let written = tokio::task::spawn_blocking(move || table.for_worker()).await;
                 let written = written.map_err(io::Error::other)??;
                 new.push((digest.clone(), written));
                 (digest, new.last().map_or(0, |it| it.1.len()))

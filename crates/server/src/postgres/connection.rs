@@ -194,11 +194,7 @@ pub async fn found(
             let Some(kept) = postmasters.of(user).await else { return Ok(None) };
             if let Some(postmaster) = kept.get() {
                 // Clients read the catalog before they ask anything.
-                let reader = service.reader(&wanted);
-                let free = (wanted.database, service.free_to(&wanted));
-                postmaster
-                    .follow((user, reader.agreed(), 0), free, service.withdrawals().await?)
-                    .await?;
+                service.follow(postmaster, &wanted, &service.reader(&wanted), 0).await?;
             }
             Ok(Some(kept))
         });

@@ -107,7 +107,7 @@ impl Relay {
                 }
             }
             self.asked().waits = true;
-            let (released, is_cancelled) = match self.begins(kind).await {
+            let (released, is_cancelled) = match self.begins(kind, &message).await {
                 Ok(begun) => begun,
                 Err(cause) => return self.end(wrong::last(&cause)).await,
             };
@@ -208,11 +208,12 @@ impl Relay {
 
     /// Waits for the turn of a new statement, then adds what has been published by then; also says whether its client
     /// has cancelled it meanwhile.
-    async fn begins(&self, kind: u8) -> Result<(Option<Arc<Released>>, bool)> {
+    async fn begins(&self, kind: u8, message: &Bytes) -> Result<(Option<Arc<Released>>, bool)> {
         if self.asked().busy.is_some() {
             if matches!(kind, b'Q' | b'E') {
                 self.reader.check()?;
             }
+            self.prepare(kind, message).await?;
             return Ok((None, false));
         }
         let (user, limits) = (self.asker.user.name.as_str(), &self.service.limits);
@@ -226,9 +227,9 @@ impl Relay {
             Error::fault(Code::F18, "your PostgreSQL instance has ended").remedy("connect again")
         };
         let postmaster = self.postmaster.get().filter(|it| it.lives()).ok_or_else(ended)?;
-        let whose = (user, self.reader.agreed(), self.process.0);
-        let free = (self.asker.database, self.service.free_to(&self.asker));
-        let released = postmaster.follow(whose, free, self.service.withdrawals().await?).await?;
+        let released =
+            self.service.follow(postmaster, &self.asker, &self.reader, self.process.0).await?;
+        self.prepare(kind, message).await?;
         // Without a turn it is like one that sleeps: whatever follows it needs a slot to compute.
         let (now, waited) = (Instant::now(), turn.is_none());
         self.asked().busy = Some(Busy {
@@ -245,6 +246,16 @@ impl Relay {
             cancelled: None,
         });
         Ok((Some(released), waited || cancelled.enable()))
+    }
+
+    /// Gets the released tables ready that a message names.
+    async fn prepare(&self, kind: u8, message: &Bytes) -> Result<()> {
+        let Some(postmaster) = self.postmaster.get().filter(|_| matches!(kind, b'Q' | b'P')) else {
+            return Ok(());
+        };
+        // Its kind and its length come first.
+        let text = String::from_utf8_lossy(message.get(5..).unwrap_or_default());
+        postmaster.prepare(self.asker.database, text.into_owned()).await
     }
 
     /// Records a client's message, and any warning about comparing months of the products that it names.
