@@ -220,7 +220,12 @@ fn a_release_is_one_table_in_its_files_in_sql_and_over_http() {
             cells.map(|(at, it)| if at == status { it.to_owned() } else { plain(it) }).collect()
         })
         .collect();
-    assert_eq!(told, expected, "HTTP");
+    // Without ORDER BY, PostgreSQL returns the published rows first.
+    let sorted = |mut rows: Vec<Vec<String>>| {
+        rows.sort();
+        rows
+    };
+    assert_eq!(sorted(told), sorted(expected.clone()), "HTTP");
     let texts = |bytes: Vec<u8>| -> Vec<Vec<String>> {
         let reader =
             ParquetRecordBatchReaderBuilder::try_new(Bytes::from(bytes)).unwrap().build().unwrap();
@@ -244,5 +249,9 @@ fn a_release_is_one_table_in_its_files_in_sql_and_over_http() {
     };
     let file = std::fs::read(released.publication.path.join("data.parquet")).unwrap();
     assert_eq!(texts(file), expected, "data.parquet");
-    assert_eq!(texts(get("application/vnd.apache.parquet", &sql)), expected, "SQL as Parquet");
+    assert_eq!(
+        sorted(texts(get("application/vnd.apache.parquet", &sql))),
+        sorted(expected),
+        "SQL as Parquet"
+    );
 }
