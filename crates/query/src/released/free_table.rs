@@ -76,6 +76,8 @@ pub struct TableMonth {
     pub version: String,
     /// About how many rows are published, before the reader's limits.
     pub published: u64,
+    /// The cells of its code lists; 0 in a table that cannot be sliced by level.
+    pub cells: u64,
     /// The levels by which it can be sliced, and whether each may have hidden rows.
     pub levels: BTreeMap<String, bool>,
 }
@@ -116,6 +118,7 @@ impl FreeTable {
                         *month.levels.entry(table.name.clone()).or_default() |=
                             table.cells_released < table.cells_in_code_list;
                     }
+                    month.cells += files.manifest.cells_in_code_list;
                     files.manifest.cells_released
                 }
                 Contents::Metrics | Contents::List(_) => files.metrics_estimate(),

@@ -31,7 +31,7 @@ const OPENING: Duration = Duration::from_secs(20);
 const RETRY: Duration = Duration::from_micros(500);
 
 /// Scans yield to logins and pages, as the sessions that ask for them do.
-const NICENESS: i32 = 10;
+const NICENESS: i32 = 5;
 
 /// The feed of one database; it ends when this value is dropped.
 pub(super) struct Feed {
@@ -96,7 +96,7 @@ impl Feed {
 
     /// The command that prints a stream, as a literal; it runs in the instance's data folder.
     pub fn program(&self, stream: usize) -> String {
-        format!("'exec sh ../{SCRIPT} {} {stream} $PPID'", self.database)
+        format!("'set {} {stream}; . ../{SCRIPT}'", self.database)
     }
 }
 

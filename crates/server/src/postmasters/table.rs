@@ -19,6 +19,9 @@ use crate::mirror::{literal, quoted};
 /// The schema of the foreign tables, which no user may enter; their server has the same name.
 pub(super) const STREAMS: &str = "quorate_streams";
 
+/// Reading so many cells takes less time than starting a stream for each of their levels.
+const FEW_CELLS: u64 = 10_000;
+
 /// Where the rows of a table are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Layout {
@@ -154,9 +157,8 @@ impl PrivateTable {
             };
             let levels =
                 about.levels.iter().filter(|(_, has_hidden)| cells == Cells::All || **has_hidden);
-            let is_by_level = !about.levels.is_empty()
-                && (months.keys().next_back() == Some(month)
-                    || self.streams.keys().any(|it| it.month == *month));
+            let is_by_level = about.cells > FEW_CELLS && months.keys().next_back() == Some(month)
+                || self.streams.keys().any(|it| it.month == *month);
             if is_by_level {
                 for (level, _) in levels {
                     self.add_stream(
