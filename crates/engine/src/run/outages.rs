@@ -18,7 +18,6 @@ use error::Result;
 use measurement::count::withheld_districts;
 use planning::plan::PrivatePlan;
 use vault::closures::MonthMasts;
-use vault::outages::Outage;
 use vault::{Snapshot, Vault};
 
 /// A quarter of an hour in milliseconds: no time zone has a finer offset.
@@ -45,6 +44,8 @@ struct Service {
 pub(super) struct Lost<'own> {
     snapshot: &'own Snapshot,
     days: Vec<Date>,
+    /// How long each local hour lasted: two hours when clocks went back. One that they skipped is absent.
+    lengths: BTreeMap<Hour, f64>,
     /// By the number of the sector.
     sectors: BTreeMap<usize, Service>,
 }
@@ -79,7 +80,7 @@ impl<'own> Lost<'own> {
                 let (start, end) = (it.start.max(counted), it.end.map_or(to, |end| end.min(to)));
                 add_hours(
                     by_mast.entry(sites.add(it.latitude, it.longitude)).or_default(),
-                    it,
+                    f64::from(it.cells.max(1)).recip(),
                     (start, end),
                     zone,
                 );
@@ -111,7 +112,9 @@ impl<'own> Lost<'own> {
                 sectors.entry(sector).or_default().add(&own, share);
             }
         }
-        Ok(Some(Self { snapshot, days, sectors }))
+        let mut lengths = BTreeMap::new();
+        add_hours(&mut lengths, 1.0, (from, to), zone);
+        Ok(Some(Self { snapshot, days, lengths, sectors }))
     }
 
     /// The marks of a sheet of `plan`, and of the cells that only its grid has.
@@ -151,8 +154,11 @@ impl<'own> Lost<'own> {
                 let time: Vec<_> =
                     times.iter().filter_map(|(at, key)| Some((*key, label(*at)?))).collect();
                 let hours = hours.entry(time.clone()).or_insert_with(|| self.hours(plan, &time));
-                share =
-                    share.max(*known.entry((place, time)).or_insert_with(|| service.share(hours)));
+                share = share.max(
+                    *known
+                        .entry((place, time))
+                        .or_insert_with(|| service.share(hours, &self.lengths)),
+                );
             }
             if share > 0.0 {
                 marks.note(&labels.iter().map(|it| words.of(it)).collect::<Vec<_>>(), share);
@@ -265,25 +271,56 @@ impl Service {
     }
 
     /// The share of some hours that was lost.
-    fn share(&self, hours: &[Hour]) -> f64 {
-        let shut = hours.iter().filter_map(|(day, _)| self.shut.get(day));
-        let lost: f64 = hours.iter().filter_map(|it| self.lost.get(it)).chain(shut).sum();
-        if lost > 0.0 { lost / hours.iter().map(|_| self.masts).sum::<f64>() } else { 0.0 }
+    fn share(&self, hours: &[Hour], lengths: &BTreeMap<Hour, f64>) -> f64 {
+        let (mut lost, mut all) = (0.0, 0.0);
+        for hour @ (day, _) in hours {
+            let length = lengths.get(hour).unwrap_or(&0.0);
+            lost +=
+                self.lost.get(hour).unwrap_or(&0.0) + length * self.shut.get(day).unwrap_or(&0.0);
+            all += length * self.masts;
+        }
+        if lost > 0.0 { lost / all } else { 0.0 }
     }
 }
 
-/// Adds the part of a mast that a cell's outage takes from each local hour between two instants.
+/// Adds the time between two instants to its local hours, for a `share` of a mast.
 fn add_hours(
     hours: &mut BTreeMap<Hour, f64>,
-    outage: &Outage,
+    share: f64,
     (mut at, end): (i64, i64),
     zone: &TimeZone,
 ) {
     while let Some(now) = Timestamp::from_millisecond(at).ok().filter(|_| at < end) {
         let (local, next) = (zone.to_datetime(now), end.min((at / QUARTER_MS + 1) * QUARTER_MS));
         let part = f64::from(i32::try_from(next - at).unwrap_or_default()) / 3_600_000.0;
-        *hours.entry((local.date(), local.hour().unsigned_abs())).or_default() +=
-            part / f64::from(outage.cells.max(1));
+        *hours.entry((local.date(), local.hour().unsigned_abs())).or_default() += part * share;
         at = next;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_share_is_of_the_hours_as_long_as_they_lasted() {
+        let zone = TimeZone::get("Europe/London").unwrap();
+        // The first hour of UTC is lost.
+        let share = |day: &str, asked: std::ops::Range<u8>| {
+            let start = format!("{day}T00:00:00Z").parse::<Timestamp>().unwrap().as_millisecond();
+            let (mut lengths, mut mast) =
+                (BTreeMap::new(), Service { masts: 1.0, ..Service::default() });
+            add_hours(&mut lengths, 1.0, (start - 8 * QUARTER_MS, start + 104 * QUARTER_MS), &zone);
+            add_hours(&mut mast.lost, 1.0, (start, start + 4 * QUARTER_MS), &zone);
+            mast.share(
+                &asked.map(|hour| (day.parse().unwrap(), hour)).collect::<Vec<_>>(),
+                &lengths,
+            )
+        };
+        for (day, asked, hours) in
+            [("2026-10-25", 1..2, 2.0), ("2026-10-25", 0..24, 25.0), ("2026-03-29", 0..24, 23.0)]
+        {
+            assert!((share(day, asked) * hours - 1.0).abs() < 1e-9, "{day}, {hours} hours");
+        }
     }
 }
