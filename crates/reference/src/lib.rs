@@ -20,7 +20,9 @@ pub use geography::{
     TOWNS_ATTRIBUTION, Town, Zone, coin, paged, place_errors, ring,
 };
 #[doc(hidden)]
-pub use geography::{RadioCell, SensitivePlace, serving_masts, shut_whole_districts};
+pub use geography::{
+    Margin, RadioCell, SensitivePlace, Territory, serving_masts, shut_whole_districts,
+};
 pub use label::{for_sheet, from_sheet};
 pub use numbering::{MobileNumber, Numbering};
 pub use people::{AgeBand, Gender};

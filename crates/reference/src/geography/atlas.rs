@@ -50,6 +50,14 @@ struct Shape {
     extent: Extent,
 }
 
+/// The way from a place to the nearest zone.
+pub(super) struct Gap {
+    /// Zero within an outline.
+    pub km: f64,
+    /// If that zone is only a centre, its mean distance to the three nearest others.
+    pub spacing_km: Option<f64>,
+}
+
 enum Extent {
     Centre(Coord),
     Outline(Vec<LineString>),
@@ -119,6 +127,29 @@ impl Atlas {
         nearest(place, sectors).map(|it| it.1.number)
     }
 
+    /// How far a place is from the nearest zone within reach.
+    pub(super) fn gap(&self, place: Coord) -> Option<Gap> {
+        if self.around(place).next().is_some() {
+            return Some(Gap { km: 0.0, spacing_km: None });
+        }
+        let zone = self.near(place)?;
+        let spacing_km = match zone.extent {
+            Extent::Outline(_) => None,
+            Extent::Centre(centre) => {
+                let others = self
+                    .centres
+                    .nearest_neighbor_iter_with_distance_2(&on_sphere(centre.y, centre.x));
+                let (mut km, mut count) = (0.0, 0.0_f64);
+                for (_, square) in others.skip(1).take(3) {
+                    km += RADIUS_KM * square.sqrt();
+                    count += 1.0;
+                }
+                Some(km / count.max(1.0))
+            }
+        };
+        Some(Gap { km: zone.distance_km(place), spacing_km })
+    }
+
     /// The mean distance in kilometres from a sector's point to the three nearest other ones.
     pub(super) fn spacing_km(&self, sector: &Sector) -> f64 {
         let here = on_sphere(sector.lat, sector.lon);
@@ -134,6 +165,34 @@ impl Atlas {
         let degrees: f64 =
             rings.iter().map(|it| Polygon::new(it.clone(), Vec::new()).signed_area()).sum();
         degrees * DEGREE_KM.powi(2) * sector.lat.to_radians().cos()
+    }
+
+    /// The latitudes and longitudes of a square lattice within a sector, around its centre, which comes first. The sector is
+    /// about `steps` wide, unless points would then be closer than `least_km`. A hexagon has only its centre.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn lattice(
+        &self,
+        number: usize,
+        sector: &Sector,
+        steps: i8,
+        least_km: f64,
+    ) -> Vec<(f64, f64)> {
+        let width_km = self.area_km2(number, sector).abs().sqrt();
+        let step_km = (width_km / f64::from(steps)).max(least_km);
+        let offsets = || {
+            (-steps..=steps)
+                .map(|it| f64::from(it) * step_km)
+                .filter(|it| it.abs() <= SLACK * width_km)
+        };
+        let east_km = DEGREE_KM * sector.lat.to_radians().cos();
+        let around = offsets()
+            .flat_map(|north| offsets().map(move |east| (north, east)))
+            .filter(|it| *it != (0.0, 0.0));
+        let around = around
+            .map(|(north, east)| (sector.lat + north / DEGREE_KM, sector.lon + east / east_km));
+        let within = around.filter(|(lat, lon)| self.position(*lat, *lon) == Some(number));
+        std::iter::once((sector.lat, sector.lon)).chain(within).collect()
     }
 
     /// Two zones of `level` that both hold the centre of a sector, the sector's own first.

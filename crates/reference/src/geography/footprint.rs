@@ -11,7 +11,7 @@ use super::atlas::Atlas;
 use super::level::Level;
 use super::model::Geography;
 use super::network::Network;
-use super::tiles::{density, shares};
+use super::tiles::{density, shares_of_map};
 
 /// The people of a cell by the number of their sector, up to a factor.
 pub type Footprint = BTreeMap<usize, f64>;
@@ -45,9 +45,14 @@ impl<'land> Footprints<'land> {
 
     /// One person in the zone with this code, of any level; its sectors share by their postcodes, or else equally.
     pub fn of_zone(&mut self, code: &str) -> Option<Footprint> {
+        let (level, at) = self.geography.find(code)?;
+        self.of_zone_at(level, at)
+    }
+
+    /// The same of the zone at a position among those of a level.
+    #[doc(hidden)]
+    pub fn of_zone_at(&mut self, level: Level, at: usize) -> Option<Footprint> {
         let land = self.geography;
-        let (level, at) =
-            Level::ALL.into_iter().find_map(|it| Some((it, land.position(it, code)?)))?;
         let sectors = self.members.entry(level).or_insert_with(|| land.members(level)).get(at)?;
         let own = sectors.iter().map(|it| (*it, f64::from(land.sectors[*it].postcodes.max(1))));
         Some(as_shares(&own.collect()).collect())
@@ -127,7 +132,7 @@ impl Network {
             for (sector, own) in cells.iter().flat_map(|it| it.unwrap_or(&usual)) {
                 *people.entry(*sector).or_default() += own;
             }
-            mast.shares = shares(&people);
+            mast.shares = shares_of_map(&people);
         }
         Self::new(masts)
     }
@@ -149,5 +154,10 @@ mod tests {
         assert_eq!(of(&[Some(&maps[0]), Some(&maps[1])]), [(1, 250), (2, 750)]);
         assert_eq!(of(&[Some(&maps[1]), None]), [(2, 500), (9, 500)]);
         assert_eq!(of(&[None]), [(9, 1_000)]);
+        // 1,200 faint sectors have a twentieth together, and no more.
+        let tailed: Footprint =
+            (0..=1_200).map(|it| (it, if it == 0 { 0.95 } else { 0.05 / 1_200.0 })).collect();
+        let found = of(&[Some(&tailed)]);
+        assert_eq!((found[0], found.iter().map(|it| it.1).sum::<u16>()), ((0, 950), 1_000));
     }
 }

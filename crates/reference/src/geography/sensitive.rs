@@ -29,6 +29,9 @@ const REACH_M: f64 = 10_000.0;
 /// A hundredth: a smaller part of a cell's people, or of a sector's service, is the faint tail of a radio model.
 const FAINT_SHARE: f64 = 0.01;
 
+/// 2 km: how far from a place the masts that serve it are taken to stand, where no list says where masts are.
+const UNLISTED_REACH_M: f64 = 2_000.0;
+
 /// A place where nobody is counted.
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -92,6 +95,11 @@ pub struct RadioCell {
     pub is_superseded: bool,
 }
 
+impl RadioCell {
+    /// How the name of a point begins that stands in for the unlisted masts around it.
+    pub const STAND_IN: &str = "masts near ";
+}
+
 /// The days of a mast.
 #[derive(Clone, Copy, Default)]
 struct MastDays {
@@ -125,7 +133,10 @@ pub fn serving_masts(
     let tiles = Tiles::new(cells, network);
     let coverage = (!maps.is_empty()).then(|| Coverage::new(cells, network, maps, geography));
     let mut serving = BTreeSet::new();
+    let has_stand_ins = cells.iter().any(|it| it.name.starts_with(RadioCell::STAND_IN));
+    let margin_m = if has_stand_ins { UNLISTED_REACH_M } else { 0.0 };
     for place in places {
+        let place = &SensitivePlace { radius_m: place.radius_m + margin_m, ..*place };
         serving.extend(inside(&standing, place));
         let mut by_tile = tiles.serving(place);
         if let Some(coverage) = &coverage {

@@ -229,6 +229,27 @@ pub(super) fn shares(people: &BTreeMap<usize, f64>) -> Vec<SectorShare> {
     SectorShare::list(people.iter().map(|(&sector, &own)| (sector, weight(own))))
 }
 
+/// The same for a coverage map, whose many faint sectors would outweigh its centre with one each.
+///
+/// The running sum is rounded, so neighbours in the list keep their share together: 998.4, 0.8, 0.8 become 998, 1, 1,
+/// and 999.2, 0.4, 0.4 become 999, 1, 0.
+#[expect(
+    clippy::as_conversions,
+    clippy::cast_possible_truncation,
+    clippy::cast_sign_loss,
+    reason = "from 0 to WEIGHTS"
+)]
+pub(super) fn shares_of_map(people: &BTreeMap<usize, f64>) -> Vec<SectorShare> {
+    let all: f64 = people.values().sum();
+    let (mut passed, mut given) = (0.0, 0);
+    SectorShare::list(people.iter().filter_map(|(&sector, own)| {
+        passed += own;
+        let weight = ((f64::from(WEIGHTS) * passed / all).round() as u16).saturating_sub(given);
+        given += weight;
+        (weight > 0).then_some((sector, weight))
+    }))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
