@@ -223,8 +223,9 @@ pub fn count_with(
     };
     let recalling =
         Derivation::of(plan).is_kept().then(|| Settings::recalling((plan, counting), snapshot));
-    let recalling =
-        recalling.transpose()?.filter(|it| it.derived.len() == 1 && counting != Counting::Thinning);
+    let recalling = recalling.transpose()?.filter(|it| {
+        it.derived.len() == 1 && !it.reads_night_homes() && counting != Counting::Thinning
+    });
     if let Some(recalling) = &recalling {
         // A cohort has days of its own.
         let of_cohort =

@@ -37,7 +37,7 @@ use privacy::{Budget, CellLimit, Floor};
 use publication::dimension::dayparts::Dayparts;
 use publication::dimension::lists::NamedList;
 use publication::dimension::{Codes, Dimension};
-use publication::{Period, Publication};
+use publication::{Period, Publication, View};
 use reference::{Geography, OwnZone, SiteList};
 
 use crate::plan::{BiasAtMost, Family, Marginal, PrivatePlan};
@@ -58,6 +58,7 @@ pub use names::name_levels;
 pub use place::MarketShares;
 pub use questions::{QuestionPolicy, questions};
 pub use safeguards::{Purpose, Safeguards};
+use vault::home_source::HomeSource;
 use vault::instance::Instance;
 use vault::{Snapshot, Vault, about_days};
 pub use within::Within;
@@ -297,7 +298,11 @@ impl Policy {
             own.codes((&snapshot.geography, &snapshot.sites), &self.coverage, snapshot.period);
         let codes = own.zoned(codes.with_dayparts(&self.dayparts), &snapshot.zones)?;
         lists::check_known(product, &codes)?;
-        let families = own.families_in(snapshot.period, &codes);
+        let mut families = own.families_in(snapshot.period, &codes);
+        if own.product.view == View::Subscriber && snapshot.home_source() == HomeSource::NightsAlone
+        {
+            families = families.into_iter().map(by_homes_alone).collect();
+        }
         lists::check_apart(product, &families, &codes)?;
         let families = families.iter().zip(&own.weighings);
         let told_apart = families.filter(|it| tells_rows_apart(it.0, &codes));
@@ -503,6 +508,13 @@ fn weighed(
 fn of_known_places(family: &Family, codes: &Codes) -> Family {
     let known = |it: &Marginal| it.by.iter().all(|it| !codes.list(*it).labels().is_empty());
     family.only(&family.marginals.iter().map(known).collect::<Vec<_>>())
+}
+
+/// The tables of a family that need neither age nor gender, if it has any.
+fn by_homes_alone(family: Family) -> Family {
+    let kept: Vec<bool> =
+        family.marginals.iter().map(|table| table.by.iter().all(|it| it.is_home())).collect();
+    if kept.contains(&true) { family.only(&kept) } else { family }
 }
 
 /// The family with its average day taken over the loaded days, and its other sums limited by them.

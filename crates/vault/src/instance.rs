@@ -23,6 +23,8 @@ mod rights;
 pub use config::{Cluster, Config, Delivers, Nightly, Retention};
 pub use disk::{free, size};
 pub use edit::set_keys_dir;
+#[doc(hidden)]
+pub use edit::set_locale;
 pub use rights::private_folder;
 
 /// The folder of releases that wait for an officer, next to that of the published ones.

@@ -33,6 +33,8 @@ mod encrypted;
 pub mod facts;
 pub mod guests;
 mod holdings;
+#[doc(hidden)]
+pub mod home_source;
 pub mod homes;
 pub mod lock;
 pub mod manifest;
@@ -341,7 +343,8 @@ impl Vault {
     /// `F10` when the stored table is damaged.
     pub fn population(&self) -> Result<Option<Population>> {
         let stored = self.manifest.reference.population.as_ref();
-        stored.map(|it| Population::read(&self.whole(it)?, &it.hash)).transpose()
+        let census = stored.map(|it| Population::read(&self.whole(it)?, &it.hash)).transpose()?;
+        Ok(census.map(|it| it.beside(self.manifest.reference.postcodes.as_ref())))
     }
 
     /// The frozen site list, or the built-in one while no web record was ever loaded.

@@ -218,8 +218,11 @@ fn lacks(
         grounded::check(instance, &ProductPolicy { days: None, ..own.clone() }, (&plan, &snapshot))
     });
     // Loads of earlier versions name neither of these columns.
-    let has_countries =
-        || vault.attributes(period).is_none_or(|it| it.contains("mcc") || !it.contains("cell_id"));
+    let has_countries = || {
+        vault.attributes(period).is_none_or(|it| {
+            it.contains("mcc") || !(it.contains("cell_id") || it.contains("latitude"))
+        })
+    };
     match checked {
         Err(cause) if cause.kind() == Kind::Fault => Err(cause),
         Err(cause) => Ok(Some(cause)),

@@ -76,8 +76,9 @@ pub fn check(
             .remedy("set it, and load the days again with `quorate ingest --replace DAYS`; nothing was charged"));
     }
     let by: BTreeSet<Dimension> = plan.marginals().flat_map(|it| it.1.by.clone()).collect();
+    let is_by_home = by.iter().any(|it| it.is_home() || *it == Dimension::HomeDistance);
     let needs = [
-        ("home", by.iter().any(|it| it.is_home() || *it == Dimension::HomeDistance), &HOME[..]),
+        ("home", is_by_home && !snapshot.has_night_homes(), &HOME[..]),
         ("age", by.contains(&Dimension::AgeBand), &AGE[..]),
     ];
     if needs.iter().all(|it| !it.1) {

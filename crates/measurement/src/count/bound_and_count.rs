@@ -95,6 +95,21 @@ struct Derived {
     lists: Vec<Rows>,
     /// How much of each person's days went unseen; empty if no stays are read.
     unseen: Vec<u16>,
+    /// The sector of each person's night home, if a count needs them.
+    night_homes: Option<Vec<u32>>,
+}
+
+impl Derived {
+    /// The person at a position in a block, with the home that a feed reads.
+    #[inline]
+    fn person(&self, block: &Block, at: usize, feed: &Feed) -> Person {
+        match &self.night_homes {
+            Some(homes) if feed.reads_night_homes => {
+                Person { sector: homes[at], ..block.people[at] }
+            }
+            _ => block.people[at],
+        }
+    }
 }
 
 /// A feed with room for the rows of one person.
@@ -118,7 +133,7 @@ impl<'feed> Tap<'feed> {
     /// The rows of the person at a position in a block that pass the joint filter.
     #[inline]
     fn rows<'own>(&'own mut self, block: &'own Block, of: &'own Derived, at: usize) -> &'own [u64] {
-        let (feed, person) = (self.feed, block.people[at]);
+        let (feed, person) = (self.feed, of.person(block, at, self.feed));
         let stored = block.lists[feed.stored].of(at);
         let rows = match (feed.derived, &mut self.crossing, &mut self.lists) {
             (Some(list), Some(crossing), _) => crossing.rows(person, of.lists[list].of(at), stored),
@@ -155,7 +170,7 @@ impl<'count> Counter<'count> {
     fn add(&mut self, block: &Block, derived: &Derived) {
         let Self::Cells(cohorts, own) = self else { return };
         let (own, tally) = &mut **own;
-        for (at, (&person, role)) in block.people.iter().zip(&derived.roles).enumerate() {
+        for (at, role) in derived.roles.iter().enumerate() {
             if !role.is_in(own.feed.view) {
                 continue;
             }
@@ -163,8 +178,10 @@ impl<'count> Counter<'count> {
             let mut is_outside = false;
             for (tap, negated) in &mut *cohorts {
                 let (feed, rows) = (tap.feed, tap.rows(block, derived, at));
+                let person = derived.person(block, at, feed);
                 is_outside |= feed.spec.has_cell(person, rows.iter().copied()) == *negated;
             }
+            let person = derived.person(block, at, own.feed);
             let rows = own.rows(block, derived, at);
             if !is_outside {
                 let unseen = derived.unseen.get(at).copied().unwrap_or_default();
@@ -212,7 +229,8 @@ pub fn count(
         let derivers = settings.derived.iter().map(|it| (it.0.on(ground), it.1));
         (Month::new(Arc::clone(ground)), derivers.collect::<Vec<_>>())
     });
-    let mut derived = Derived::default();
+    let mut derived =
+        Derived { night_homes: settings.reads_night_homes().then(Vec::new), ..Derived::default() };
     derived.lists.resize(settings.derived.len(), Rows::default());
     settings.sources.read(files, range, |block| {
         whom.roles(block, &mut derived.roles);
@@ -241,11 +259,12 @@ pub fn count(
 fn derive(
     (block, month): (&Block, &mut Month),
     derivers: &[(Deriver, Option<usize>)],
-    Derived { roles, lists, unseen }: &mut Derived,
+    Derived { roles, lists, unseen, night_homes }: &mut Derived,
     counters: &mut [Counter<'_>],
 ) {
     lists.iter_mut().for_each(Rows::clear);
     unseen.clear();
+    night_homes.iter_mut().for_each(Vec::clear);
     block.each_month(|(at, _), person, days| {
         let (role, mut lived) = (roles[at], month.of(person, days));
         for ((deriver, homes), list) in derivers.iter().zip(&mut *lists) {
@@ -261,10 +280,15 @@ fn derive(
             });
         }
         unseen.push(weighting::unseen(lived.spells()));
+        let mut housed = person;
+        if let Some(homes) = night_homes {
+            housed.sector = lived.night_home();
+            homes.push(housed.sector);
+        }
         let mut vectors = None;
         for counter in counters.iter_mut().filter(|_| role == Role::Customer) {
             if let Counter::Thinning(own, counters) = counter
-                && own.spec.admits(person)
+                && own.spec.admits(if own.reads_night_homes { housed } else { person })
                 && let Some(own) = vectors.get_or_insert_with(|| thinning::vectors(&mut lived))
             {
                 thinning::add(own.clone(), counters);

@@ -6,6 +6,7 @@ use jiff::civil::Date;
 use publication::View;
 use publication::dimension::Dimension;
 
+use super::joint::Joint;
 use super::row_map::{Columns, OTHER_DAY, in_detail};
 use super::sorted_rows::RowKind;
 use super::terms::Term;
@@ -26,7 +27,7 @@ pub struct Input<'snapshot> {
 /// # Errors
 /// `P03` for a day that is not on the list.
 pub fn of<'own>(plan: &PrivatePlan, snapshot: &'own Snapshot) -> Result<Vec<Input<'own>>> {
-    let mut inputs = if plan.view.is_of_stays() {
+    let mut inputs = if plan.view.is_of_stays() || reads_night_homes(plan, snapshot) {
         of_stays(snapshot, plan.view == View::Migration)
     } else {
         Vec::new()
@@ -46,6 +47,13 @@ pub fn of<'own>(plan: &PrivatePlan, snapshot: &'own Snapshot) -> Result<Vec<Inpu
         own.map(|(day, path)| Input { path, kind: kind(plan, *day, snapshot.is_free(*day)) }),
     );
     Ok(inputs)
+}
+
+/// Whether a plan may look at homes in a month without addresses, so that they must be found in the stays.
+pub fn reads_night_homes(plan: &PrivatePlan, snapshot: &Snapshot) -> bool {
+    let grouped = plan.marginals().flat_map(|(_, table)| table.by.iter().copied());
+    let mut named = grouped.chain(plan.filters.iter().map(|it| it.dimension));
+    snapshot.has_night_homes() && (named.any(Dimension::is_home) || Joint::of(plan).is_some())
 }
 
 /// The filters on days, if the stored rows of other days change no counter.

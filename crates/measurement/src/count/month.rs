@@ -54,6 +54,8 @@ pub struct Ground {
     /// The loaded days, ascending.
     days: Vec<Day>,
     zones: Zones,
+    /// Whether night homes take the place of addresses.
+    has_night_homes: bool,
 }
 
 /// A loaded day.
@@ -84,6 +86,7 @@ impl Ground {
             geography: Arc::clone(&snapshot.geography),
             days,
             zones: Zones::default(),
+            has_night_homes: snapshot.has_night_homes(),
         })
     }
 
@@ -324,6 +327,11 @@ impl Lived<'_> {
     /// The spells of an average day, as the last rows were inferred from; none if none were.
     pub fn spells(&self) -> f64 {
         self.inferred.map_or(0.0, |it| it.2.spells)
+    }
+
+    /// The position of the night home's sector, or one beyond all sectors.
+    pub fn night_home(&mut self) -> u32 {
+        self.infer(false).0.home.map_or(vault::sectors::NONE, |it| it.sector.position)
     }
 
     /// The night home.

@@ -75,6 +75,8 @@ pub struct Feed {
     pub crossing: Option<Crossing>,
     /// The joint filter, unless the crossing applies it.
     pub joint: Option<Joint>,
+    /// Whether a person's night home takes the place of the address.
+    pub reads_night_homes: bool,
 }
 
 impl Settings {
@@ -116,6 +118,13 @@ impl Settings {
         Ok(self)
     }
 
+    /// Whether any count needs night homes.
+    pub fn reads_night_homes(&self) -> bool {
+        self.counts.iter().any(|it| {
+            it.own.reads_night_homes || it.cohorts.iter().any(|(feed, _)| feed.reads_night_homes)
+        })
+    }
+
     /// The counters of each count, at zero.
     ///
     /// # Errors
@@ -134,7 +143,8 @@ impl Settings {
         let mut inputs = inputs::of(plan, snapshot)?;
         inputs.retain(|it| !self.is_recalled || it.kind != RowKind::Stay);
         let stored = self.sources.add(&inputs, &super::withheld::of_plan(plan, snapshot)?);
-        if view.is_of_stays() && self.ground.is_none() {
+        let reads_night_homes = inputs::reads_night_homes(plan, snapshot);
+        if (view.is_of_stays() || reads_night_homes) && self.ground.is_none() {
             self.ground = Some(Arc::new(Ground::of(snapshot)?));
         }
         if let Counting::Cells(constants) = how {
@@ -150,6 +160,7 @@ impl Settings {
             lists: ListCells::of(plan, &days),
             crossing: view.is_crossed().then(|| Crossing::of(plan, &days)).transpose()?,
             joint: Joint::of(plan).filter(|_| !view.is_crossed()),
+            reads_night_homes,
         })
     }
 }

@@ -25,7 +25,8 @@ impl PrivatePlan {
         let codes: BTreeSet<String> = codes.into_iter().map(str::to_owned).collect();
         let is_confined = (1..=snapshot.geography.areas.len()).contains(&codes.len());
         // Vaults of earlier versions have no name for their homes, so two copies could differ under it.
-        (is_confined && !snapshot.homes.is_empty())
+        // A night home may change without a load, as when a mast is shut.
+        (is_confined && !snapshot.homes.is_empty() && !snapshot.has_night_homes())
             .then(|| Strata { homes: snapshot.homes.clone(), codes })
     }
 }

@@ -18,6 +18,20 @@ pub fn set_keys_dir(root: &Path, keys: &Path) -> Result<()> {
     rewrite(root, |text| with_keys_dir(text, keys))
 }
 
+/// Sets the time zone of a new folder, and the country of its phone numbers if that is known.
+///
+/// # Errors
+/// As [`set_keys_dir`].
+pub fn set_locale(root: &Path, timezone: &str, country: Option<&str>) -> Result<()> {
+    rewrite(root, |text| {
+        let text = with(text, "timezone", timezone.into())?;
+        match country {
+            Some(code) => with(&text, "numbers", Value::from_iter([("country", code)])),
+            None => Ok(text),
+        }
+    })
+}
+
 pub(super) fn with_keys_dir(text: &str, keys: &Path) -> Result<String> {
     let keys = std::path::absolute(keys).map_err(|cause| io_error("resolve", keys, &cause))?;
     let path = keys.to_str().ok_or_else(|| {

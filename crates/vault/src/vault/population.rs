@@ -14,6 +14,10 @@ use super::facts;
 use super::manifest::Stored;
 use error::Result;
 
+/// What a stored list of postcodes is called if much of it lies outside the geography.
+#[doc(hidden)]
+pub const WIDER_POSTCODES: &str = "wider-postcodes";
+
 /// Residents of a zone as the vault keeps them.
 #[derive(Serialize, Deserialize)]
 struct Kept {
@@ -38,6 +42,8 @@ pub struct Population {
     pub groups: BTreeMap<Group, u64>,
     /// Digest of the stored table; empty while rows are taken.
     hash: String,
+    /// Whether the operator also has customers outside the geography.
+    is_regional: bool,
 }
 
 /// A census by sector.
@@ -45,7 +51,7 @@ pub struct Population {
 pub struct Census {
     /// Digest of the stored table.
     pub hash: String,
-    /// Its zones.
+    /// Its zones. One without sectors and groups stands for the rest of the country.
     pub zones: Vec<Zone>,
 }
 
@@ -57,6 +63,15 @@ pub struct Zone {
     pub sectors: Vec<(u16, f64)>,
     /// Adult residents of each group; an attribute that the census lacks is `None`.
     pub groups: Vec<(Option<Gender>, Option<AgeBand>, f64)>,
+}
+
+impl Census {
+    /// Whether the geography is only a part of the country in which customers live.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_regional(&self) -> bool {
+        self.zones.last().is_some_and(|it| it.sectors.is_empty() && it.groups.is_empty())
+    }
 }
 
 impl Zone {
@@ -88,7 +103,17 @@ impl Population {
         let kept: Vec<Kept> = facts::read(path)?;
         let named = kept.first().and_then(|it| it.level.as_deref());
         let level = Level::ALL.into_iter().find(|it| Some(it.name()) == named);
-        Ok(Self { level, groups: kept.into_iter().map(group).collect(), hash: hash.to_owned() })
+        Ok(Self {
+            level,
+            groups: kept.into_iter().map(group).collect(),
+            hash: hash.to_owned(),
+            is_regional: false,
+        })
+    }
+
+    /// The same for customers whose homes come from this list.
+    pub(super) fn beside(self, postcodes: Option<&Stored>) -> Self {
+        Self { is_regional: postcodes.is_some_and(|it| it.file.contains(WIDER_POSTCODES)), ..self }
     }
 
     /// Each code of its zones with their sectors; levels may share a code.
@@ -119,7 +144,8 @@ impl Population {
                 zone.groups.push((*gender, *band, float(*people)));
             }
         }
-        Census { hash: self.hash.clone(), zones: zones.into_values().collect() }
+        let elsewhere = self.is_regional.then(|| Zone::of(std::iter::empty()));
+        Census { hash: self.hash.clone(), zones: zones.into_values().chain(elsewhere).collect() }
     }
 
     /// Adult residents of each sector, by its number, spread over the sectors of a zone as its postcodes are.

@@ -121,7 +121,12 @@ impl Life<'_> {
     }
 
     fn address(&self) -> Option<Point> {
-        self.ground.sector(self.anchors.address).map(|it| Point::new(it.lat, it.lon))
+        let home = if self.ground.has_night_homes {
+            self.anchors.home_sector()
+        } else {
+            self.anchors.address
+        };
+        self.ground.sector(home).map(|it| Point::new(it.lat, it.lon))
     }
 
     /// Appends a packed row for each ordered pair of places with a stay; a place is a district's part in one authority.

@@ -38,6 +38,7 @@ fn ground(days: impl Iterator<Item = i8>) -> Arc<Ground> {
         network: Arc::new(network),
         geography: Arc::clone(Geography::built_in()),
         days: days.map(day).collect(),
+        has_night_homes: false,
         zones: Zones::default(),
     })
 }
