@@ -73,7 +73,7 @@ impl Weigher {
     pub fn new(codes: &Codes, residents: &Sheet, manifest: &Manifest, census: &Census) -> Self {
         // Where only some areas are covered, most customers outside the tables have a home elsewhere.
         let outside = manifest.quality.iter().find_map(|it| it.outside);
-        let outside = outside.filter(|_| codes.coverage().is_empty());
+        let outside = outside.filter(|_| codes.coverage().is_empty() && !census.is_regional());
         Self {
             homes: Homes::of(codes, residents, census),
             housed: outside.map_or(1.0, |it| (1.0 - it.value).clamp(0.0, 1.0)),
@@ -263,6 +263,19 @@ impl<'plan> Work<'plan> {
         let base = home.or(at).or(from).or(to).unwrap_or_else(|| self.place(None));
         let (group, noise) = self.places.all[base].weight(cell.groups())?;
         let own = self.places.all[base].mass;
+        if self.plan.subject == "residents"
+            && let Some(people) = row.people.map(Ratio::from)
+        {
+            // Where the cell and its sectors differ by noise alone, they are the same customers, and stand for the same adults.
+            let customers = self.places.all[base].customers(cell.groups());
+            if (people.value - customers).abs() <= people.hi - people.lo + 2.0 * noise * customers {
+                return Some(Weight {
+                    value: group * customers / people.value,
+                    noise,
+                    spread: own.spread(),
+                });
+            }
+        }
         // Both places of a pair are ends of a way.
         let (at, from) = if to.is_some() { (None, from.or(at)) } else { (at, from) };
         let mass = match (home, at, from, to) {

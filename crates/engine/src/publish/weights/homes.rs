@@ -3,6 +3,9 @@
 //! A sector's customers are its published cell, or its part of what the smallest published place around it leaves
 //! over. They are raked to the published cells by gender and age band. Each group of a census zone is then spread as the
 //! customers of that group are, so a weight varies only as finely as both sources do.
+//!
+//! A census omits zones where nobody lives, so an omitted sector has no customers unless a published cell shows some.
+//! In an authority that the census covers, their adults are among those of its other zones. Elsewhere they have no weight.
 
 use std::collections::BTreeMap;
 use std::ops::{Add, AddAssign, Mul};
@@ -68,6 +71,8 @@ struct Table<'sheet> {
     place: Option<usize>,
     sectors: BTreeMap<&'sheet str, Vec<usize>>,
     rows: &'sheet [Row],
+    /// How many cells a place has, hidden ones included.
+    cells_a_place: usize,
 }
 
 impl Homes {
@@ -93,8 +98,20 @@ impl Homes {
             }
         }
         homes.spread(census);
-        for (home, expected) in homes.all.iter_mut().zip(&expected) {
-            home.take_if(|_| expected.is_none());
+        let mut is_covered = vec![false; expected.len()];
+        for sectors in sectors_by_label(codes, Dimension::Lad).into_values() {
+            if sectors.iter().any(|it| expected[*it].is_some()) {
+                for sector in sectors {
+                    is_covered[sector] = true;
+                }
+            }
+        }
+        for (at, home) in homes.all.iter_mut().enumerate().filter(|(at, _)| expected[*at].is_none())
+        {
+            *home = home
+                .take()
+                .filter(|_| is_covered[at])
+                .map(|it| Home { adults: [0.0; GROUPS], ..it });
         }
         homes
     }
@@ -178,16 +195,38 @@ impl Home {
 }
 
 impl Place {
+    /// The customers of some groups.
+    pub fn customers(&self, groups: Groups) -> f64 {
+        sum(&self.sum.customers, groups)
+    }
+
     /// The weight of some groups of its residents, and half of its 95 % interval as a share of it.
     pub fn weight(&self, groups: Groups) -> Option<(f64, f64)> {
         let Home { customers, adults, squares, square, .. } = &self.sum;
-        let customers = Some(sum(customers, groups)).filter(|it| *it > 0.0)?;
+        let customers =
+            Some(sum(customers, groups)).filter(|it| *it > 0.0 && self.mass.adults > 0.0)?;
         let square = if groups == [true; GROUPS] { *square } else { sum(squares, groups) };
         Some((sum(adults, groups) / customers, square.sqrt() / customers))
     }
 }
 
 impl Table<'_> {
+    /// The sectors and the people of each place whose cells are all published.
+    fn whole_places(&self) -> Vec<(&[usize], Ratio)> {
+        let mut cells = BTreeMap::<&str, Vec<Ratio>>::new();
+        for row in self.rows {
+            let label = self.place.map_or("", |it| &row.labels[it]);
+            if let Some(people) = row.people {
+                cells.entry(label).or_default().push(people.into());
+            }
+        }
+        cells.retain(|_, own| own.len() >= self.cells_a_place);
+        cells
+            .into_iter()
+            .filter_map(|(label, own)| Some((self.sectors.get(label)?.as_slice(), Ratio::sum(own))))
+            .collect()
+    }
+
     fn sectors_of(&self, row: &Row) -> &[usize] {
         let label = self.place.map_or("", |it| row.labels[it].as_str());
         self.sectors.get(label).map_or(&[], Vec::as_slice)
@@ -226,16 +265,17 @@ fn tables<'sheet>(codes: &'sheet Codes, sheet: &'sheet Sheet) -> Vec<Table<'shee
             Some(_) => sectors,
             None => BTreeMap::from([("", sectors.into_values().flatten().collect())]),
         };
-        Table { by, place: place.map(|it| it.0), sectors, rows }
+        let attributes = by.iter().map(|(_, dimension)| *dimension).filter(|it| !it.is_home());
+        let values =
+            |of: Dimension| codes.list(of).labels().iter().filter(|it| *it != UNKNOWN).count();
+        let cells_a_place = attributes.map(values).product();
+        Table { by, place: place.map(|it| it.0), sectors, rows, cells_a_place }
     };
     let levels = sheet.rows.chunk_by(|one, other| one.level == other.level);
     let whole = levels.filter(|it| !it[0].labels.iter().any(|it| *it == OTHER));
     let mut tables: Vec<Table<'_>> = whole.map(table).collect();
-    tables.sort_by_key(|table| {
-        let places = Dimension::homes();
-        let rank = places.iter().position(|it| table.by.iter().any(|own| own.1 == *it));
-        (rank.unwrap_or(places.len()), table.by.len())
-    });
+    // Which level is finer depends on the geography: authorities of hexagons lie within its areas.
+    tables.sort_by_key(|table| (std::cmp::Reverse(table.sectors.len()), table.by.len()));
     tables
 }
 
@@ -266,27 +306,45 @@ fn expected(codes: &Codes, census: &Census) -> Vec<Option<ByGroup>> {
 
 /// The customers of each sector with the square of half their interval; `None` where no place around it is published.
 fn totals(tables: &[Table<'_>], expected: &[Option<ByGroup>]) -> Vec<Option<(f64, f64)>> {
-    let sizes: Vec<Option<f64>> = expected.iter().map(|it| Some((*it)?.iter().sum())).collect();
-    let (sum, count) = sizes.iter().flatten().fold((1.0, 1.0), |all, it| (all.0 + it, all.1 + 1.0));
-    let size = |at: usize| sizes[at].unwrap_or(sum / count);
+    let places: Vec<(&[usize], Ratio)> = tables.iter().flat_map(Table::whole_places).collect();
+    let size = |at: &usize| expected[*at].map_or(1.0, |adults| adults.iter().sum::<f64>());
     let mut totals: Vec<Option<(f64, f64)>> = vec![None; expected.len()];
-    for table in tables {
-        let mut places = BTreeMap::<&str, Vec<&Row>>::new();
-        for row in table.rows {
-            places.entry(table.place.map_or("", |it| &row.labels[it])).or_default().push(row);
+    let mut is_settled = vec![false; expected.len()];
+    for (sectors, people) in &places {
+        let half = (people.hi - people.lo) / 2.0;
+        let (mut rest, mut square) = (people.value, half * half);
+        for (customers, own_square) in sectors.iter().filter_map(|it| totals[*it]) {
+            rest -= customers;
+            square += own_square;
         }
-        for rows in places.into_values() {
-            let cells = rows.iter().map(|it| it.people.map(Ratio::from));
-            let Some(people) = cells.collect::<Option<Vec<_>>>().map(Ratio::sum) else { continue };
-            let sectors = table.sectors_of(rows[0]);
-            let known: f64 = sectors.iter().filter_map(|it| totals[*it]).map(|it| it.0).sum();
-            let open: Vec<usize> =
-                sectors.iter().copied().filter(|it| totals[*it].is_none()).collect();
-            let whole: f64 = open.iter().map(|it| size(*it)).sum();
-            let (rest, half) = ((people.value - known).max(1.0), (people.hi - people.lo) / 2.0);
-            for at in open {
-                let share = size(at) / whole;
-                totals[at] = Some((rest * share, half * half * share));
+        let open =
+            sectors.iter().copied().filter(|it| !std::mem::replace(&mut is_settled[*it], true));
+        let (listed, omitted): (Vec<usize>, Vec<usize>) =
+            open.partition(|it| expected[*it].is_some());
+        let takers = if !listed.is_empty() {
+            // Noise may leave nothing over. Within it, hidden sectors have customers as the whole place has.
+            let adults: f64 = sectors.iter().filter(|it| expected[**it].is_some()).map(size).sum();
+            let usual = people.value * listed.iter().map(size).sum::<f64>() / adults;
+            rest = rest.max(usual.min(square.sqrt()));
+            listed
+        } else if rest > square.sqrt() {
+            omitted
+        } else {
+            continue;
+        };
+        let whole: f64 = takers.iter().map(size).sum();
+        for at in takers {
+            let share = size(&at) / whole;
+            totals[at] = Some((rest.max(1.0) * share, half * half * share));
+        }
+    }
+    // Levels may cut across each other, and the first to reach a sector knew nothing of the others.
+    for (sectors, people) in (0..ROUNDS).flat_map(|_| places.iter().rev()) {
+        let found: f64 =
+            sectors.iter().filter_map(|it| totals[*it]).map(|(customers, _)| customers).sum();
+        for at in *sectors {
+            if let Some((customers, _)) = &mut totals[*at] {
+                *customers *= people.value.max(1.0) / found;
             }
         }
     }

@@ -1,5 +1,7 @@
 //! Weighted totals of small releases of one postcode area.
 
+mod sums;
+
 use privacy::{CellLimit, Floor};
 use publication::{Estimate, Filter, Missing, Shares};
 use reference::{AgeBand, Gender, Geography, Level, Site, SiteList};
@@ -118,7 +120,7 @@ fn uneven() -> Vec<Zone> {
 }
 
 /// Of residents of whom a share has no home.
-fn weigher(codes: &Codes, residents: Vec<Row>, zones: Vec<Zone>, outside: f64) -> Weigher {
+fn manifest(outside: f64) -> Manifest {
     let manifest = serde_json::json!({
         "id": "residents-1", "product": "residents", "period": "2026-10", "snapshot": "", "unit": "",
         "floor": 50, "rho": "", "delta": "", "epsilon": 0.0, "epsilon_delta": 0.0, "marginals": [],
@@ -129,13 +131,12 @@ fn weigher(codes: &Codes, residents: Vec<Row>, zones: Vec<Zone>, outside: f64) -
             "outside": { "value": outside, "lo": outside, "hi": outside },
         }],
     });
+    serde_json::from_value(manifest).unwrap()
+}
+
+fn weigher(codes: &Codes, residents: Vec<Row>, zones: Vec<Zone>, outside: f64) -> Weigher {
     let census = Census { hash: "census".to_owned(), zones };
-    Weigher::new(
-        codes,
-        &sheet(&RESIDENT_KEYS, residents),
-        &serde_json::from_value(manifest).unwrap(),
-        &census,
-    )
+    Weigher::new(codes, &sheet(&RESIDENT_KEYS, residents), &manifest(outside), &census)
 }
 
 /// The first row of `weighted.csv` for rows of sites, from its people to its status.

@@ -1,0 +1,110 @@
+//! The population figures of residents add up to the census, whatever the geography and whichever zones it omits.
+
+use reference::{Hexagons, Levels, Shape, System};
+use vault::population::Population;
+
+use super::*;
+
+const HOMES: [Dimension; 5] =
+    [Dimension::Sector, Dimension::District, Dimension::Lad, Dimension::Area, Dimension::Region];
+/// The smallest cell that is published.
+const SHOWN_FROM: u32 = 600;
+
+/// Each geography with its covered areas.
+fn geographies() -> Vec<(std::sync::Arc<Geography>, Vec<String>)> {
+    let town = Shape::circle((53.7, -1.9), 5_000.0).unwrap();
+    let mut all = vec![(Geography::built_in().clone(), vec!["SG".to_owned()])];
+    let grid = Hexagons::new(&[9]).unwrap();
+    for (levels, zones) in [
+        (grid.levels(), grid.cover(&town, "Land").unwrap()),
+        (Levels::new(System::Census, []), tree(5)),
+        (Levels::new(System::Hierarchy, []), tree(20)),
+    ] {
+        all.push((Geography::of_system(levels, &zones).unwrap().into(), Vec::new()));
+    }
+    all
+}
+
+/// 240 sectors in districts of a size, four authorities and one region.
+fn tree(district: u8) -> Vec<reference::Zone> {
+    let sizes = [
+        (Level::Sector, 1),
+        (Level::District, district),
+        (Level::Area, 60),
+        (Level::Region, 240),
+        (Level::Country, 240),
+    ];
+    let code = |(level, size): (Level, u8), sector: u8| format!("{level}{}", sector / size);
+    let mut zones = Vec::new();
+    for (depth, own @ (level, size)) in sizes.into_iter().chain([(Level::Lad, 60)]).enumerate() {
+        for sector in (0..240).step_by(size.into()) {
+            let mut zone = reference::Zone::new(level, code(own, sector));
+            zone.parent = sizes.get(depth + 1).map(|it| code(*it, sector));
+            if level == Level::Sector {
+                zone.lad = Some(code((Level::Lad, 60), sector));
+                zone.point = Some((9.0, 45.0 + f64::from(sector) / 100.0));
+            }
+            zones.push(zone);
+        }
+    }
+    zones
+}
+
+#[test]
+fn the_residents_of_every_published_place_weigh_as_much_as_its_census() {
+    for (land, coverage) in geographies() {
+        let codes = Codes::new(&land, SiteList::built_in(), &coverage);
+        let plan = PrivatePlan {
+            subject: "residents".into(),
+            view: View::Subscriber,
+            codes: codes.clone(),
+            ..plan()
+        };
+        let places = HOMES.map(|it| homes::sectors_by_label(&codes, it));
+        for seed in 0..12 {
+            let mut random = fastrand::Rng::with_seed(seed);
+            let (mut customers, mut adults) =
+                (vec![0_u32; land.sectors.len()], vec![0_u32; land.sectors.len()]);
+            let (inhabited, mut census) = (0.1 + 0.9 * random.f64(), Population::default());
+            for authority in places[2].values() {
+                let mut last = None;
+                for &sector in authority {
+                    if random.f64() > inhabited {
+                        continue;
+                    }
+                    customers[sector] = random.u32(50..900);
+                    // A census by points counts some people in the zone next door.
+                    let counted = last.filter(|_| random.u8(..10) == 0).unwrap_or(sector);
+                    adults[counted] += customers[sector] * random.u32(2..6);
+                    last = Some(counted);
+                }
+            }
+            for (sector, own) in land.sectors.iter().zip(&adults).filter(|(_, own)| **own > 0) {
+                census.groups.insert((sector.code.clone(), None, None), u64::from(*own));
+            }
+            let (mut rows, mut expected) = (Vec::new(), Vec::new());
+            for (at, (dimension, zones)) in HOMES.iter().zip(&places).enumerate() {
+                for (code, sectors) in zones {
+                    let sum = |of: &[u32]| sectors.iter().map(|it| of[*it]).sum::<u32>();
+                    let (mut labels, people) = ([ALL; 5], sum(&customers) + random.u32(..9));
+                    labels[at] = code;
+                    if people >= SHOWN_FROM {
+                        rows.push(row(dimension.name(), &labels, Some(people.into())));
+                        expected.push((code, f64::from(people), f64::from(sum(&adults))));
+                    }
+                }
+            }
+            let residents = sheet(&HOMES, rows);
+            let weighted = Weigher::new(&codes, &residents, &manifest(0.0), &census.census(&land))
+                .weigh(&plan, &residents);
+            assert!(expected.len() > 2, "seed {seed}");
+            for (at, (code, people, adults)) in expected.into_iter().enumerate() {
+                let found = weighted.weight(at).map_or(0.0, |it| it[0] * people);
+                assert!(
+                    (found - adults).abs() <= 0.001 * adults,
+                    "seed {seed}, {code}: {found} for {adults}"
+                );
+            }
+        }
+    }
+}
