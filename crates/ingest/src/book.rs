@@ -41,6 +41,12 @@ impl Book {
         self.files.push((file.clone(), tally));
     }
 
+    /// Adds the files and warnings of another book.
+    pub fn append(&mut self, other: Self) {
+        self.files.extend(other.files);
+        self.notes.extend(other.notes);
+    }
+
     /// How many rows were read of each file of a table, by digest.
     pub fn rows_of_tables(&self) -> BTreeMap<&str, u64> {
         let own = self.files.iter().filter(|it| !it.0.mapping.origin.columns.is_empty());
@@ -461,6 +467,10 @@ fn warnings(file: &SourceFile, tally: &Tally) -> Vec<String> {
         all.push(format!("{label}: {malformed} lines are not valid rows: {why}"));
     }
     all.extend(unread_objections(file, tally));
+    let unused: u64 = tally.counts(true).values().sum();
+    if file.mapping.class == Class::Outages && unused > 0 {
+        all.push(format!("{label}: {unused} of {} outages are in quarantine, and mark no figure until they are loaded", tally.read));
+    }
     if tally.without_zone > 0 {
         all.push(format!(
             "{label}: {} times have no time zone and were read as UTC; if they are local times, set zone = \"local\" \

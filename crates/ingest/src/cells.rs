@@ -12,7 +12,7 @@ use std::path::Path;
 
 use error::Code;
 use hashbrown::HashMap;
-use reference::{Geography, MAST_M, MastSites, Point};
+use reference::{Geography, MAST_M, MastSites, Point, RadioCell};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
@@ -23,6 +23,7 @@ use crate::location::Locator;
 use crate::reason::Reason;
 use crate::register::ALWAYS;
 use crate::rows::{Chunk, text_of, value_of, without_nought};
+use crate::stand_ins::StandIn;
 use crate::tally::Tally;
 use engine::vault::manifest::{Stored, damaged};
 use engine::vault::topology::StoredCell;
@@ -104,12 +105,14 @@ impl FirstDeployment {
 }
 
 /// Days on which a cell has no valid location, although a topology lists it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 struct Nowhere {
     first_day: u8,
     last_day: u8,
     /// Whether it is at two places at once; otherwise its location is impossible.
     is_ambiguous: bool,
+    /// Its latitude and longitude, if it merely stands beside a regional geography.
+    elsewhere: Option<(f64, f64)>,
 }
 
 impl Cells {
@@ -129,6 +132,12 @@ impl Cells {
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.deployments.is_empty()
+    }
+
+    /// Whether they stand in for masts that no list names.
+    #[must_use]
+    pub fn are_stand_ins(&self) -> bool {
+        self.by_cell.keys().any(|it| it.starts_with(RadioCell::STAND_IN.as_bytes()))
     }
 
     /// Every deployment, by number.
@@ -202,6 +211,7 @@ impl Cells {
             let then = nowhere.into_iter().flatten();
             match then.clone().find(|it| (it.first_day..=it.last_day).contains(&day)) {
                 Some(Nowhere { is_ambiguous: true, .. }) => Reason::AmbiguousCell,
+                Some(Nowhere { elsewhere: Some(_), .. }) => Reason::Elsewhere,
                 Some(_) => Reason::MisplacedCell,
                 None if nowhere.is_some() || self.by_cell.contains_key(cell.as_bytes()) => {
                     Reason::CellNotValid
@@ -219,7 +229,13 @@ impl Cells {
             let first = self.deployments.len();
             let nowhere = own.iter().filter_map(|it| {
                 let (first_day, last_day) = (it.first_day, it.last_day);
-                it.is_ambiguous.map(|is_ambiguous| Nowhere { first_day, last_day, is_ambiguous })
+                let elsewhere = Some((it.latitude, it.longitude)).filter(|it| *it != (0.0, 0.0));
+                it.is_ambiguous.map(|is_ambiguous| Nowhere {
+                    first_day,
+                    last_day,
+                    is_ambiguous,
+                    elsewhere,
+                })
             });
             let nowhere: Vec<Nowhere> = nowhere.collect();
             let deployments = own.iter().filter(|it| it.is_ambiguous.is_none());
@@ -282,19 +298,19 @@ impl<'door> NewCells<'door> {
     /// one.
     pub fn take(&mut self, chunk: &Chunk, tally: &mut Tally, (file, since): (usize, Option<i32>)) {
         let name = |row: usize| text_of(chunk.text(cells::CELL_ID), row).map(without_nought);
-        let mut lose = |cell: &str| {
+        let mut lose = |cell: &str, elsewhere| {
             let (first_day, last_day) = ALWAYS;
-            let nowhere = Nowhere { first_day, last_day, is_ambiguous: false };
+            let nowhere = Nowhere { first_day, last_day, is_ambiguous: false, elsewhere };
             self.nowhere.entry(cell.to_owned()).or_default().push(nowhere);
         };
-        chunk.refused().filter_map(name).for_each(&mut lose);
+        chunk.refused().filter_map(name).for_each(|cell| lose(cell, None));
         for (row, number) in chunk.numbered() {
             let cell = name(row).ok_or(Reason::UnknownCell);
             let listed = cell.and_then(|cell| {
                 let listed = listed(chunk, row, since, (self.calendar, &self.locator));
                 let listed = listed.map(|it| Listed { file, row: number, ..it });
-                if listed.is_err() {
-                    lose(cell);
+                if let Err(reason) = listed {
+                    lose(cell, place(chunk, row).filter(|_| reason == Reason::Elsewhere));
                 }
                 Ok((cell, listed?))
             });
@@ -302,6 +318,22 @@ impl<'door> NewCells<'door> {
                 self.listed.entry(cell.to_owned()).or_default().push(listed);
             }
         }
+    }
+
+    /// Adds a point as a cell that always stands there.
+    pub fn add_stand_in(&mut self, point: &StandIn) {
+        let (first_day, last_day) = ALWAYS;
+        let deployment = Deployment {
+            first_day,
+            last_day,
+            district: point.district,
+            lat: point.lat,
+            lon: point.lon,
+        };
+        self.listed.insert(
+            point.name.to_string(),
+            vec![Listed { file: 0, row: 0, dates: (None, None), deployment }],
+        );
     }
 
     /// Reconciles cells that are listed more than once. An entry without an end, or whose last day is the first of a
@@ -329,7 +361,8 @@ impl<'door> NewCells<'door> {
                         tally.withdraw(it.row, Reason::AmbiguousCell);
                     }
                     let Deployment { first_day, last_day, .. } = it.deployment;
-                    let nowhere = Nowhere { first_day, last_day, is_ambiguous: true };
+                    let nowhere =
+                        Nowhere { first_day, last_day, is_ambiguous: true, elsewhere: None };
                     self.nowhere.entry(cell.clone()).or_default().push(nowhere);
                 }
                 is_sure
@@ -420,8 +453,8 @@ impl<'door> NewCells<'door> {
                 first_day: it.first_day,
                 last_day: it.last_day,
                 district: 0,
-                latitude: 0.0,
-                longitude: 0.0,
+                latitude: it.elsewhere.map_or(0.0, |(lat, _)| lat),
+                longitude: it.elsewhere.map_or(0.0, |(_, lon)| lon),
                 is_ambiguous: Some(it.is_ambiguous),
             }));
         }
@@ -444,8 +477,7 @@ fn listed(
     since: Option<i32>,
     (calendar, locator): (&Calendar, &Locator<'_>),
 ) -> Result<Listed, Reason> {
-    let place =
-        value_of(chunk.real(cells::LATITUDE), row).zip(value_of(chunk.real(cells::LONGITUDE), row));
+    let place = place(chunk, row);
     let district = locator.district(place)?;
     let (lat, lon) = place.ok_or(Reason::BadPlace)?;
     // The last day of the calendar means no end.
@@ -455,6 +487,11 @@ fn listed(
     // A cell that was not deployed in the period is known all the same.
     let deployment = Deployment { first_day, last_day, district, lat, lon };
     Ok(Listed { file: 0, row: 0, dates, deployment })
+}
+
+/// The latitude and the longitude of a row.
+fn place(chunk: &Chunk, row: usize) -> Option<(f64, f64)> {
+    value_of(chunk.real(cells::LATITUDE), row).zip(value_of(chunk.real(cells::LONGITUDE), row))
 }
 
 fn fault(cause: impl std::fmt::Display) -> Error {

@@ -1,12 +1,16 @@
 //! Reads a census into adult residents by zone, gender and age band.
 //!
 //! All rows are read first, by the mapping's columns or by the file's own header (`layout`). They are then settled
-//! together: one level (`level`), each zone's newest year, and no total beside its parts (`ages`).
+//! together: one level (`level`), each zone's newest year, and no total beside its parts (`ages`). The parts must add up to
+//! their totals (`totals`).
 //! Guarantee: nobody is counted twice; a group that two rows describe is refused.
 
 mod ages;
+mod heading;
 mod layout;
 mod level;
+mod table;
+mod totals;
 mod words;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,15 +20,18 @@ use error::{Code, Error, Result};
 use reference::{Gender, Geography, Level};
 
 use self::ages::Ages;
-pub use self::level::kind_of;
+use self::heading::{Unit, year_in};
+pub use self::level::{kind_of, level_named};
+pub use self::table::find_table;
 use crate::fields::population;
-use crate::letters::as_name;
-use crate::mapping::{Mapping, Piece};
+use crate::letters::{as_heading, as_name};
+use crate::mapping::{Mapping, Piece, together};
 use crate::reason::Reason;
 use crate::rows::{Chunk, column_names, text_of, value_of};
 use crate::schema::Class;
 use crate::source::SourceFile;
 use crate::tally::Tally;
+use crate::zone_codes::ZoneCodes;
 
 /// 20 million figures, 1 GB: every output area of England by sex and five-year band is half of it.
 const FIGURES_MAX: usize = 20_000_000;
@@ -60,8 +67,12 @@ struct Row {
 }
 
 /// The rows of the files of one census.
-#[derive(Default)]
 pub struct Census {
+    forms: ZoneCodes,
+    /// The code that each field of a zone means.
+    meant: BTreeMap<String, String>,
+    /// What was assumed.
+    notes: Vec<String>,
     /// The number of each code.
     codes: BTreeMap<String, usize>,
     figures: Vec<Figure>,
@@ -73,6 +84,20 @@ pub struct Census {
 }
 
 impl Census {
+    /// Without a row yet.
+    pub fn new(land: &Geography) -> Self {
+        Self {
+            forms: ZoneCodes::new(land, &Level::ALL),
+            meant: BTreeMap::new(),
+            notes: Vec::new(),
+            codes: BTreeMap::new(),
+            figures: Vec::new(),
+            rows: Vec::new(),
+            level: None,
+            file: 0,
+        }
+    }
+
     fn number(&mut self, code: &str) -> usize {
         let next = self.codes.len();
         *self.codes.entry(as_name(code)).or_insert(next)
@@ -80,21 +105,32 @@ impl Census {
 
     /// The numbers of a zone and of its part; an authority of another year is a part of the one that has its area.
     fn place(&mut self, [zone, part]: [&str; 2], land: &Geography) -> [usize; 2] {
+        let zone = &self
+            .meant
+            .entry(zone.to_owned())
+            .or_insert_with(|| self.forms.code_in(zone, land))
+            .clone();
         match level::successor(zone, land) {
             Some(new) => [self.number(new), self.number(&format!("{zone} {part}"))],
             None => [self.number(zone), self.number(part)],
         }
     }
 
-    /// Takes rows whose columns the mapping names; those that cannot be read are counted at once.
+    /// Takes rows whose columns the mapping names, in which 1 is `unit` people; those that cannot be read are counted at once.
     ///
     /// # Errors
     /// `I33` for an unknown level, or too many figures.
-    pub fn take(&mut self, chunk: &Chunk, land: &Geography, tally: &mut Tally) -> Result<()> {
+    pub fn take(
+        &mut self,
+        chunk: &Chunk,
+        unit: f64,
+        land: &Geography,
+        tally: &mut Tally,
+    ) -> Result<()> {
         for (row, number) in chunk.numbered() {
             let text = |field| text_of(chunk.text(field), row);
             if let Some(name) = text(population::LEVEL) {
-                self.level = Some(level::named(name, land)?);
+                self.level = Some(level_named(name, land)?);
             }
             let codes = [population::ZONE, population::PART].map(|it| text(it).unwrap_or_default());
             let [zone, part] = self.place(codes, land);
@@ -103,9 +139,9 @@ impl Census {
             let ages = years.as_deref().or(text(population::AGE_BAND));
             let figure = || {
                 let ages = ages.map_or(Some(Ages::ADULTS), Ages::of)?;
-                let people = u32::try_from(whole(population::PEOPLE)?).ok()?.into();
+                let people = unit * f64::from(u32::try_from(whole(population::PEOPLE)?).ok()?);
                 let gender = text(population::GENDER).and_then(Gender::parse);
-                let year = text(population::YEAR).and_then(layout::year_in);
+                let year = text(population::YEAR).and_then(year_in);
                 Some(vec![Figure {
                     key: Key { zone, part, year, gender, ages },
                     people,
@@ -147,7 +183,7 @@ impl Census {
     /// Of each zone it takes the newest year up to `today`, or else the first.
     ///
     /// # Errors
-    /// `I33` when the codes fit two levels, or two rows describe one group.
+    /// `I33` when the codes fit two levels, two rows describe one group, or the figures do not add up.
     pub fn settle(
         mut self,
         population: &mut Population,
@@ -159,7 +195,8 @@ impl Census {
             codes[*at] = code;
         }
         let zones: BTreeSet<&str> = self.rows.iter().map(|it| codes[it.zone]).collect();
-        let (level, left_out) = level::of(&zones, self.level.or(population.level), geography)?;
+        let (level, left_out) =
+            level::of(&zones, self.level.or(population.level), geography, &self.forms)?;
         population.level = level;
         let mut years = BTreeMap::<usize, Option<i16>>::new();
         let rank =
@@ -175,12 +212,27 @@ impl Census {
             let reason = reason.or((!has_adults).then_some(Reason::UnderAge));
             tallies[file].add(number, reason.map_or(Ok(()), Err));
         }
-        let mut notes = Vec::new();
+        let mut notes = self.notes;
         let is_taken = |it: &Key| years.get(&it.zone) == Some(&it.year);
         if !self.figures.iter().all(|it| is_taken(&it.key)) {
             let taken: BTreeSet<String> = years.values().flatten().map(i16::to_string).collect();
             let taken = Vec::from_iter(taken).join(", ");
             notes.push(format!("the census has several years; that of {taken} is used"));
+        }
+        let is_total = |zone: usize| {
+            left_out.get(codes[zone]) == Some(&Reason::Duplicate) && level::names_total(codes[zone])
+        };
+        let total = self
+            .figures
+            .iter()
+            .filter(|it| is_total(it.key.zone))
+            .max_by(|a, b| a.people.total_cmp(&b.people));
+        if let Some(total) = total.filter(|_| left_out.values().all(|it| *it != Reason::Elsewhere))
+        {
+            notes.extend(totals::of_zones(
+                total,
+                self.figures.iter().filter(|it| !left_out.contains_key(codes[it.key.zone])),
+            ));
         }
         self.figures.retain(|it| is_taken(&it.key) && !left_out.contains_key(codes[it.key.zone]));
         self.figures.sort_by_key(|it| it.key);
@@ -191,6 +243,7 @@ impl Census {
         if let Some([twice, _]) = self.figures.array_windows().find(|[a, b]| a.key == b.key) {
             return Err(repeated(twice.key, codes[twice.key.zone]));
         }
+        totals::check(&self.figures)?;
         if !self.figures.is_empty() && self.figures.iter().all(|it| it.key.ages == Ages::ALL) {
             notes.push(
                 "the census has no ages; adults are taken to be 79 % of it, as in Great Britain"
@@ -209,8 +262,33 @@ impl Census {
                 *population.groups.entry(group).or_default() += whole(people);
             }
         }
+        if population.groups.is_empty() && tallies.iter().all(|it| it.counts(true).is_empty()) {
+            return Err(Error::input(Code::I33, "no row of the census counts adults in the geography")
+                .remedy("check its places, and that it has numbers of people and not only percentages; nothing of this batch was loaded"));
+        }
         Ok(notes)
     }
+}
+
+/// How many people a 1 is in the column that a mapping names, by its name and the titles above it.
+///
+/// # Errors
+/// `I33` for percentages.
+pub fn unit_of(file: &SourceFile) -> Result<f64> {
+    match file.mapping.columns.get("people").map(|it| Unit::of(&together(it))) {
+        Some(Unit::PerCent) => Err(totals::per_cents().at(file.path.display())),
+        unit if unit == Some(Unit::Thousands) || table::is_in_thousands(file) => Ok(1_000.0),
+        _ => Ok(1.0),
+    }
+}
+
+/// Whether the mapping of a census or a list of postcodes renames no column.
+pub fn has_plain_mapping(file: &SourceFile) -> bool {
+    let Mapping { class, columns, constants, .. } = &*file.mapping;
+    let is_plain = |(name, own): (&String, &Vec<Piece>)| matches!(&own[..], [Piece::Column(it)] if as_heading(it) == as_heading(name));
+    [Class::Population, Class::Postcodes].contains(class)
+        && columns.iter().all(is_plain)
+        && constants.keys().all(|it| it == "level")
 }
 
 /// Whether a census or a list of postcodes is read by its own header: its mapping renames no column, and does not describe the file.
@@ -218,18 +296,15 @@ impl Census {
 /// # Errors
 /// `I24` when the file is damaged.
 pub fn is_by_header(file: &SourceFile) -> Result<bool> {
-    let Mapping { class, columns, constants, .. } = &*file.mapping;
-    let is_plain =
-        |(name, own): (&String, &Vec<Piece>)| matches!(&own[..], [Piece::Column(it)] if it == name);
-    if ![Class::Population, Class::Postcodes].contains(class)
-        || !columns.iter().all(is_plain)
-        || constants.keys().any(|it| it != "level")
-    {
+    if !has_plain_mapping(file) {
         return Ok(false);
     }
-    let names = column_names(file)?;
-    let is_unmapped = |it: &String| class.column(it).is_some() && !columns.contains_key(it);
-    Ok(columns.keys().any(|it| !names.contains(it)) || names.iter().any(is_unmapped))
+    let Mapping { class, columns, .. } = &*file.mapping;
+    let names: Vec<String> = column_names(file)?.iter().map(|it| as_heading(it)).collect();
+    Ok(class
+        .columns()
+        .iter()
+        .any(|it| names.contains(&as_heading(it.name)) != columns.contains_key(it.name)))
 }
 
 fn repeated(key: Key, zone: &str) -> Error {

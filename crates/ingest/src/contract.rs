@@ -6,8 +6,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::letters::as_heading;
 use crate::mapping::ContractMode;
 use crate::rows::{column_name, column_names};
+use crate::side_files::SideFiles;
 use crate::source::SourceFile;
 use error::Code;
 use error::{Error, Result};
@@ -19,9 +21,14 @@ pub type Contracts = BTreeMap<String, BTreeSet<String>>;
 ///
 /// # Errors
 /// `I36` when a file has a new column that its mapping does not let pass; `I24` when it is damaged.
-pub fn hold(files: &mut [SourceFile], contracts: &mut Contracts) -> Result<()> {
+pub fn hold(
+    files: &mut Vec<SourceFile>,
+    contracts: &mut Contracts,
+    side_files: &mut SideFiles,
+) -> Result<()> {
     let known = contracts.clone();
-    for file in files {
+    let mut set_aside = Vec::new();
+    for file in &mut *files {
         let names = column_names(file)?;
         let mapping = &file.mapping;
         let Some(contract) = known.get(&mapping.name) else {
@@ -33,10 +40,17 @@ pub fn hold(files: &mut [SourceFile], contracts: &mut Contracts) -> Result<()> {
                 .extend(names.into_iter().chain(of_table));
             continue;
         };
-        let new: Vec<String> = names.into_iter().filter(|it| !contract.contains(it)).collect();
+        // A known column may be spelt otherwise, unless the file has both spellings.
+        let respelt: BTreeSet<String> =
+            contract.iter().filter(|it| !names.contains(it)).map(|it| as_heading(it)).collect();
+        let is_new = |it: &String| !contract.contains(it) && !respelt.contains(&as_heading(it));
+        let new: Vec<String> = names.into_iter().filter(is_new).collect();
         match mapping.contract {
             _ if new.is_empty() => {}
-            ContractMode::Freeze => return Err(refused(file, contract, &new)),
+            ContractMode::Freeze => {
+                side_files.set_aside(mapping.class, &file.label, refused(file, contract, &new))?;
+                set_aside.push(file.path.clone());
+            }
             ContractMode::Evolve => {
                 contracts.entry(mapping.name.clone()).or_default().extend(new);
             }
@@ -44,6 +58,7 @@ pub fn hold(files: &mut [SourceFile], contracts: &mut Contracts) -> Result<()> {
             ContractMode::DiscardValue => {}
         }
     }
+    files.retain(|it| !set_aside.contains(&it.path));
     Ok(())
 }
 

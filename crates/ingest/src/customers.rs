@@ -146,6 +146,7 @@ impl Customers<'_> {
                 }
                 if let Some(postcode) = postcode
                     && sim.attributes.sector == Attributes::UNKNOWN.sector
+                    && !self.postcodes.is_elsewhere(postcode)
                 {
                     tally.homes_unknown += 1;
                     tally.postcode_digits =

@@ -93,6 +93,20 @@ pub fn deliveries(source: &Path) -> Result<Found> {
 }
 
 impl Delivery {
+    /// Whether it has nothing but side files, such as outages, for which no release has to wait.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_only_side_files(&self, instance: &Instance) -> bool {
+        let claimed = || {
+            source::discover(
+                &Stores::new()?,
+                std::slice::from_ref(&self.folder),
+                &crate::mappings(instance)?,
+            )
+        };
+        claimed().is_ok_and(|all| all.iter().all(|(_, mapping)| mapping.class.is_side_file()))
+    }
+
     /// Matches its files with the mappings of an instance; of a table, those that were due at its last commit.
     ///
     /// # Errors

@@ -114,7 +114,7 @@ pub mod sensitive_places {
 
 /// The columns of [`Class::Events`].
 pub mod events {
-    use super::{Class, IntegerField, TextField};
+    use super::{Class, IntegerField, RealField, TextField};
 
     pub const SUBSCRIBER_ID: TextField = TextField::of(Class::Events, "subscriber_id");
     pub const TIME: IntegerField = IntegerField::of(Class::Events, "time");
@@ -122,6 +122,8 @@ pub mod events {
     pub const MCC: IntegerField = IntegerField::of(Class::Events, "mcc");
     pub const TYPE: TextField = TextField::of(Class::Events, "type");
     pub const BYTES: IntegerField = IntegerField::of(Class::Events, "bytes");
+    pub const LATITUDE: RealField = RealField::of(Class::Events, "latitude");
+    pub const LONGITUDE: RealField = RealField::of(Class::Events, "longitude");
 }
 
 /// The columns of [`Class::Web`].
@@ -220,4 +222,5 @@ pub mod coverage {
     pub const LATITUDE: RealField = RealField::of(Class::Coverage, "latitude");
     pub const LONGITUDE: RealField = RealField::of(Class::Coverage, "longitude");
     pub const SHARE: RealField = RealField::of(Class::Coverage, "share");
+    pub const LEVEL: TextField = TextField::of(Class::Coverage, "level");
 }

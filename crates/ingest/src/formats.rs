@@ -22,7 +22,7 @@ pub fn format_by_name(mapping: &Mapping, label: &str) -> Option<Format> {
         "parquet" => Some(Format::Parquet),
         "csv" | "tsv" | "txt" => Some(Format::Csv),
         "xlsx" | "xlsm" => Some(Format::Xlsx),
-        "geojson" | "gpkg" | "shp" | "kml" => Some(Format::Shapes),
+        "geojson" | "geoparquet" | "gpkg" | "shp" | "kml" => Some(Format::Shapes),
         "jsonl" | "ndjson" | "json" => Some(Format::Jsonl),
         _ => None,
     }

@@ -4,6 +4,7 @@
 //! Manual: docs/geography.md.
 
 mod britain;
+pub(crate) mod code_lengths;
 pub(crate) mod records;
 mod tree;
 
@@ -19,6 +20,7 @@ use error::{Code, Error, Result};
 use publication::{Measure, dimension};
 use reference::{Geography, HexagonError, Hexagons, Level, LevelName, Levels, Shape, System, Zone};
 
+use crate::letters::as_heading;
 use crate::own_zones::Field;
 use crate::zones::checked;
 use tree::Tree;
@@ -123,8 +125,9 @@ impl Chosen {
         for file in files {
             tree.read(file, None, |names| {
                 let column = |it: &NamedLevel| {
-                    let at =
-                        names.iter().position(|name| name.eq_ignore_ascii_case(&it.field.name));
+                    let at = names
+                        .iter()
+                        .position(|name| as_heading(name) == as_heading(&it.field.name));
                     at.map(|at| (at, it.field.length))
                 };
                 let columns: Vec<_> = named.iter().map(column).collect();

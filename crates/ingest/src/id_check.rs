@@ -144,10 +144,15 @@ fn sightings(chunk: &Chunk, class: Class) -> Vec<Sighting> {
     };
     let (ids, times, places) = (chunk.text(id), chunk.integer(time), chunk.text(place));
     let sighting = |(row, _)| {
+        let position = || {
+            let degrees = |it| value_of(chunk.real(it), row);
+            (class == Class::Events)
+                .then(|| format!("{:?}", [events::LATITUDE, events::LONGITUDE].map(degrees)))
+        };
         Some(Sighting {
             id: without_nought(text_of(ids, row)?.trim()).to_owned(),
             time_ms: value_of(times, row)?,
-            place: text_of(places, row).unwrap_or_default().to_owned(),
+            place: text_of(places, row).map(str::to_owned).or_else(position).unwrap_or_default(),
         })
     };
     chunk.numbered().filter_map(sighting).collect()

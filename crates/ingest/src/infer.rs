@@ -63,8 +63,7 @@ pub fn infer(paths: &[PathBuf], home: &TimeZone) -> Result<Vec<Proposal>> {
         }
     }
     draft::doubts::agree_on_ids(&mut drafts);
-    let parts = draft::common_cell_parts(&drafts);
-    let common = Common { parts, has_day_first: draft::has_day_first(&drafts) };
+    let common = Common::of(&drafts);
     Ok(drafts.iter().map(|it| it.propose(&common, home)).collect())
 }
 

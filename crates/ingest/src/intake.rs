@@ -27,6 +27,7 @@ use crate::rows::{Chunk, text_of, value_of, without_nought};
 use crate::schema::Class;
 use crate::site::{Hosts, SiteFinder};
 use crate::source::SourceFile;
+use crate::stand_ins::StandIns;
 use crate::subscriber_id::IdReader;
 use crate::tally::Tally;
 use engine::vault::stay::ABROAD;
@@ -52,6 +53,8 @@ pub struct Intake {
     pub calendar: Arc<Calendar>,
     /// Places of cells.
     pub cells: Cells,
+    /// What gives events with positions their cells.
+    pub stand_ins: Option<Arc<StandIns>>,
     /// Whether each of their deployments is shut for a sensitive place.
     pub shut: Vec<bool>,
     /// The public list of sites.

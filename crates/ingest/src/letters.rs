@@ -79,6 +79,13 @@ pub fn as_name(text: &str) -> String {
     seen.split(' ').filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
+/// The name of a column as it is compared: `Cell ID` is `cell_id`.
+#[must_use]
+pub fn as_heading(name: &str) -> String {
+    let letters = name.nfc().filter_map(plain).filter(|it| !" _-".contains(*it));
+    letters.flat_map(char::to_lowercase).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

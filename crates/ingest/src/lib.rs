@@ -21,6 +21,7 @@ mod disk_space;
 mod fields;
 mod formats;
 pub mod geography;
+mod header;
 mod held;
 mod holders;
 mod id_check;
@@ -65,11 +66,13 @@ mod seal;
 pub mod sensitive;
 pub mod shapes;
 mod shuffle;
+mod side_files;
 mod site;
 mod site_list;
 mod sort;
 mod source;
 mod spill;
+mod stand_ins;
 mod store;
 mod subscriber_id;
 mod tally;
@@ -77,6 +80,7 @@ mod told;
 mod unreadable;
 mod versions;
 mod wire;
+mod zone_codes;
 mod zones;
 
 use std::collections::BTreeSet;
@@ -97,6 +101,7 @@ use engine::vault::{Vault, ranges};
 use error::{Error, Result};
 use load::{Load, Setting};
 use months::Months;
+use side_files::SideFiles;
 use source::{Claimed, FileId, SourceFile};
 use store::Stores;
 
@@ -245,16 +250,17 @@ fn take_in(
         Scope::Waiting(_) => Due { files: claimed, notes: Vec::new(), period: None },
         _ => delta::due(claimed, options, (instance, &vault), started)?,
     };
+    let mut side_files = SideFiles::among(claimed.iter().map(|(_, mapping)| mapping.class));
     let (mut claimed, of_others) = of_month(claimed, options, &scope);
     let options = &IngestOptions { period: options.period.or(period), ..*options };
     let (known_files, before) =
         take_loaded(&mut claimed, period.filter(|_| options.replace.is_none()), &vault)?;
-    let files = source::digested(claimed, instance.config.memory, &mut hear)?;
+    let files = source::digested(claimed, instance.config.memory, &mut side_files, &mut hear)?;
     let files = match &scope {
         Scope::Waiting(waiting) => waiting.choose(instance, files)?,
         _ => files,
     };
-    let (files, empty) = with_rows(files, &known_files)?;
+    let (files, empty) = with_rows(files, &known_files, &mut side_files)?;
     let known = |it: &SourceFile| FileId::new(&it.mapping.name, it.bytes_hash());
     let replayed: Vec<FileId> = files.iter().map(known).collect();
     let declaration = Declaration::of(&files, options)?;
@@ -292,7 +298,7 @@ fn take_in(
         disk_space::check(&new, memory, &vault_dir, free(&vault_dir))?;
         let batch = Batch::begin(&vault_dir, &report.name())?;
         let mut contracts = vault.manifest().contracts.clone();
-        contract::hold(&mut new, &mut contracts)?;
+        contract::hold(&mut new, &mut contracts, &mut side_files)?;
         id_check::check(&new)?;
         let setting = Setting {
             instance,
@@ -304,7 +310,8 @@ fn take_in(
             as_of,
             waiting: waiting.as_ref().map(|it| it.batch.clone()),
         };
-        let (manifest, book) = Load::begin(setting, progress)?.run(&new, &mut report)?;
+        let (manifest, book) =
+            Load::begin(setting, progress)?.run(&new, &mut side_files, &mut report)?;
         if options.purpose == Purpose::Load {
             // Before the commit: a crash in between leaves row locations that the next load writes again.
             let folder = instance.quarantine_dir().join(report.name());
@@ -315,25 +322,29 @@ fn take_in(
             batch.commit(&manifest)?;
             let beside = new.iter().filter(|it| it.is_of_other_month);
             Quarantine::forget_hours(instance, &beside.map(known).collect::<Vec<_>>())?;
-            if let Err(cause) =
-                Vault::open(instance).and_then(|it| ranges::complete(instance, &it, &[period]))
-            {
-                report.warnings.push(format!(
-                    "the batch is loaded, but the next count must copy it for the workers: {}",
-                    cause.what()
-                ));
-            }
+            report.warnings.extend(copy_for_workers(instance, period));
         }
     }
     if let (Some(waiting), Purpose::Load) = (waiting, options.purpose) {
         waiting.forget(instance, &replayed)?;
     }
+    report.warnings.append(&mut side_files.warnings);
     report.seconds = clock.now().duration_since(started).as_secs_f64();
     match options.purpose {
         Purpose::Load => report.write(&instance.reports_dir(), &quality_page::render(&report))?,
         Purpose::Plan => report.files_loaded.clear(),
     }
     Ok(report)
+}
+
+/// Copies what is new of a period for the workers of a cluster; returns a warning if that fails.
+fn copy_for_workers(instance: &Instance, period: Period) -> Option<String> {
+    let cause =
+        Vault::open(instance).and_then(|it| ranges::complete(instance, &it, &[period])).err()?;
+    Some(format!(
+        "the batch is loaded, but the next count must copy it for the workers: {}",
+        cause.what()
+    ))
 }
 
 /// Takes out the files of tables whose rows `period` has; also returns the paths of those that the month before has.
@@ -431,13 +442,27 @@ fn mappings(instance: &Instance) -> Result<Vec<Arc<mapping::Mapping>>> {
 /// Inspects files; those without a row are skipped where another of their mapping has one, and are named.
 ///
 /// # Errors
-/// As [`rows::inspect`]; `I23` when no file of a mapping holds a row. An empty list of objections is a list.
-fn with_rows(files: Vec<SourceFile>, loaded: &[Claimed]) -> Result<(Vec<SourceFile>, Vec<String>)> {
+/// As [`rows::inspect`]; `I23` when no file of a mapping holds a row. An empty list of objections or outages is a list.
+fn with_rows(
+    files: Vec<SourceFile>,
+    loaded: &[Claimed],
+    side_files: &mut SideFiles,
+) -> Result<(Vec<SourceFile>, Vec<String>)> {
     let (mut full, mut empty) = (Vec::new(), Vec::new());
     for file in files {
-        let counts = rows::inspect(&file)?
-            || (file.mapping.class == schema::Class::OptOut && file.bytes > 0);
-        if counts { full.push(file) } else { empty.push(file) }
+        let class = file.mapping.class;
+        // An export without a row may lack its header too.
+        if class == Class::Outages && rows::column_names(&file).is_ok_and(|it| it.is_empty()) {
+            empty.push(file);
+            continue;
+        }
+        match as_written(&file).and_then(|file| Ok((rows::inspect(&file)?, file))) {
+            Ok((has_rows, file)) if has_rows || (class == Class::OptOut && file.bytes > 0) => {
+                full.push(file);
+            }
+            Ok((_, file)) => empty.push(file),
+            Err(cause) => side_files.set_aside(class, &file.label, cause)?,
+        }
     }
     // A file that should begin with its columns and has no byte was cut off.
     let is_cut = |it: &&SourceFile| it.bytes == 0 && rows::begins_with_columns(it);
@@ -445,13 +470,26 @@ fn with_rows(files: Vec<SourceFile>, loaded: &[Claimed]) -> Result<(Vec<SourceFi
         let mut others = full.iter().map(|it| &it.mapping).chain(loaded.iter().map(|it| &it.1));
         others.all(|other| other.name != it.mapping.name)
     };
-    if let Some(file) = empty.iter().find(|it| alone(it) || is_cut(it)) {
+    for file in
+        empty.iter().filter(|it| it.mapping.class != Class::Outages && (alone(it) || is_cut(it)))
+    {
         let what = if file.bytes == 0 { "the file is empty" } else { "the file has no rows" };
-        return Err(Error::input(Code::I23, what)
+        let cause = Error::input(Code::I23, what)
             .at(file.path.display())
-            .remedy("deliver it again, or remove it from the source"));
+            .remedy("deliver it again, or remove it from the source");
+        side_files.set_aside(file.mapping.class, &file.label, cause)?;
     }
     Ok((full, empty.into_iter().map(|it| it.label).collect()))
+}
+
+/// A file with its mapping fitted to the way in which it is written.
+fn as_written(file: &SourceFile) -> Result<SourceFile> {
+    let fitted = match (header::fitted(file), file.mapping.class) {
+        (None, Class::Population) if census::has_plain_mapping(file) => census::find_table(file)?,
+        (None, Class::Postcodes) if census::has_plain_mapping(file) => postcodes::find_table(file),
+        (fitted, _) => fitted,
+    };
+    Ok(fitted.unwrap_or_else(|| file.clone()))
 }
 
 /// How often rows of a batch were read again.

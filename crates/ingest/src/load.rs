@@ -31,19 +31,23 @@ use crate::register::Register;
 use crate::report::IngestReport;
 use crate::rows::{Chunk, SourceRows};
 use crate::schema::Class;
+use crate::side_files::SideFiles;
 use crate::site::Hosts;
 use crate::source::SourceFile;
+use crate::stand_ins::StandIns;
 use crate::subscriber_id::IdReader;
 use crate::tally::Tally;
 use engine::instance::Instance;
 use engine::keys::{Kept, PseudonymKey, TableKeys, random_name};
 use engine::vault::Vault;
 use engine::vault::batch::Batch;
+use engine::vault::home_source::HomeSource;
 use engine::vault::manifest::{Loaded, Manifest, PeriodRecord, TableRecord};
 use engine::vault::places;
 use engine::vault::table::Table;
 use error::{Error, Result, io_error};
 
+mod census;
 mod coverage;
 mod days;
 mod guests;
@@ -53,6 +57,7 @@ mod outages;
 mod persons;
 mod public;
 mod replaced;
+mod side_step;
 mod sites;
 
 /// What a batch works with and what it has done so far.
@@ -77,6 +82,10 @@ pub struct Load<'door> {
     record: PeriodRecord,
     manifest: Manifest,
     book: Book,
+    /// The classes whose files were set aside.
+    set_aside: Vec<Class>,
+    /// What gives events with positions their cells.
+    stand_ins: Option<Arc<StandIns>>,
     /// Rows of every sealed day, by table.
     day_rows: BTreeMap<&'static str, Vec<(String, u64)>>,
 }
@@ -186,6 +195,8 @@ impl<'door> Load<'door> {
             record,
             manifest,
             book: Book::default(),
+            set_aside: Vec::new(),
+            stand_ins: None,
             day_rows: BTreeMap::new(),
         })
     }
@@ -197,20 +208,29 @@ impl<'door> Load<'door> {
     pub fn run(
         mut self,
         files: &[SourceFile],
+        side_files: &mut SideFiles,
         report: &mut IngestReport,
     ) -> Result<(Manifest, Book)> {
         let of = |class| files.iter().filter(move |it| it.mapping.class == class);
         let (customers_before, persons_before) = (self.record.customers(), self.record.persons);
         let objected_before = self.record.objected;
         self.zones(of(Class::Zones))?;
-        self.holidays(of(Class::Holidays))?;
+        self.side_step(Class::Holidays, files, side_files, |load, own| {
+            load.holidays(own.iter().copied())
+        })?;
         let postcodes = self.postcodes(of(Class::Postcodes))?.of_country(self.ids.country());
         let countries = self.countries(of(Class::Countries))?;
-        let population = self.population(of(Class::Population))?;
-        self.names(of(Class::Names))?;
+        self.side_step(Class::Names, files, side_files, |load, own| {
+            load.names(own.iter().copied())
+        })?;
         let sites = self.sites(of(Class::Web))?;
+        let lists_before = self.record.cells.len();
+        let has_positions = files.iter().any(|it| it.mapping.has_positions());
+        self.stand_ins =
+            has_positions.then(|| Arc::new(StandIns::new(Arc::clone(&self.geography))));
         let (cells, of_cells) = self.cells(of(Class::Cells))?;
-        let built = self.with_new_masts(of(Class::Cells).next().map(|_| &cells), |load| {
+        let new_cells = (self.record.cells.len() > lists_before).then_some(&cells);
+        let built = self.with_new_masts(new_cells, |load| {
             load.objections(of(Class::OptOut))?;
             load.customers(of(Class::Customers), &postcodes, report)
         })?;
@@ -230,8 +250,13 @@ impl<'door> Load<'door> {
         let places = self.sensitive_places(of(Class::SensitivePlaces))?;
         self.check_ready(files, &cells, &report.sims_excluded)?;
         self.guests(of(Class::Events), &cells, &countries)?;
-        self.outages(of(Class::Outages), &cells)?;
-        let has_maps = self.coverage_maps(of(Class::Coverage), &cells)?;
+        let coverage = self.side_step(Class::Population, files, side_files, Self::population)?;
+        self.side_step(Class::Outages, files, side_files, |load, own| {
+            load.outages(own.iter().copied(), &cells)
+        })?;
+        let has_maps = self.side_step(Class::Coverage, files, side_files, |load, own| {
+            load.coverage_maps(own, &cells)
+        })?;
         let build = || Locator::new(&self.geography).network(&cells.mast_sites().0);
         let tiles = built.or_else(|| has_maps.then(build));
         let masts = self.masts(&places, tiles, report)?;
@@ -247,11 +272,17 @@ impl<'door> Load<'door> {
                 report.refused = report.refused.take().or(refused);
             }
         }
+        let taken: Vec<SourceFile> = files
+            .iter()
+            .filter(|it| !self.set_aside.contains(&it.mapping.class))
+            .cloned()
+            .collect();
+        let files = taken.as_slice();
         if self.purpose == Purpose::Load {
             check_unchanged(files)?;
         }
         self.book.report(report, &countries, &self.calendar);
-        report.quality.coverage = self.coverage(&population)?;
+        report.quality.coverage = coverage;
         for (table, rows) in std::mem::take(&mut self.day_rows) {
             let sealed = report.days_sealed.get(table).map_or(&[][..], Vec::as_slice);
             report.quality.compare(table, &rows, sealed);
@@ -270,12 +301,6 @@ impl<'door> Load<'door> {
         let same = files.iter().all(is_reference) && self.record.holidays == holidays_before;
         if !same || self.record.snapshot.is_empty() {
             self.record.snapshot = random_name()?;
-        }
-        // Whether or not anybody moved, so that no budget reveals anything about a person.
-        if self.record.homes.is_empty()
-            || files.iter().any(|it| it.mapping.class == Class::Customers)
-        {
-            self.record.homes = random_name()?;
         }
         self.record.batches.push(batch.to_owned());
         // A file whose days were read again is recorded once, with the columns that it was last read with.
@@ -300,6 +325,15 @@ impl<'door> Load<'door> {
             rows: rows.get(file.hash.as_str()).copied(),
             basis: file.mapping.basis.clone(),
         }));
+        // Whether or not anybody moved, so that no budget reveals anything about a person.
+        let source = HomeSource::of(&self.record);
+        let has_customers = files.iter().any(|it| it.mapping.class == Class::Customers);
+        if self.record.homes.is_empty()
+            || has_customers
+            || (source != HomeSource::Addresses && !same)
+        {
+            self.record.homes = [source.prefix(), &random_name()?].concat();
+        }
         self.manifest.periods.insert(self.period.to_string(), self.record);
         Ok((self.manifest, self.book))
     }
@@ -312,7 +346,10 @@ impl<'door> Load<'door> {
         mut take: impl FnMut(&mut Self, &Chunk, &mut Tally) -> Result<()>,
     ) -> Result<Tally> {
         let (mut rows, mut tally, mut seen) = (SourceRows::open(file)?, Tally::default(), 0);
-        while let Some(chunk) = rows.next_chunk()? {
+        while let Some(mut chunk) = rows.next_chunk()? {
+            if let Some(points) = &self.stand_ins {
+                points.name_cells(&mut chunk, &file.mapping);
+            }
             chunk.note(&file.mapping, &mut tally);
             take(self, &chunk, &mut tally)?;
             seen += u64::try_from(chunk.rows).unwrap_or_default();
@@ -342,7 +379,18 @@ impl<'door> Load<'door> {
             cells.read(&self.vault.present(stored)?)?;
         }
         let files: Vec<&SourceFile> = files.collect();
-        if files.is_empty() {
+        let has_list = !(files.is_empty() && (cells.is_empty() || cells.are_stand_ins()));
+        if has_list && (self.stand_ins.is_some() || cells.are_stand_ins()) {
+            let what = format!(
+                "{} would have both a list of cells and events that are placed by their positions",
+                self.period
+            );
+            return Err(Error::input(Code::I47, what).allowed("one of the two in a month").remedy(
+                "map cell_id in all events, or leave the list out until the next month; nothing of this batch was loaded",
+            ));
+        }
+        let stand_ins = self.stand_ins.clone().filter(|_| cells.is_empty());
+        if files.is_empty() && stand_ins.is_none() {
             return Ok((cells, Vec::new()));
         }
         let (calendar, geography) = (Arc::clone(&self.calendar), Arc::clone(&self.geography));
@@ -361,6 +409,7 @@ impl<'door> Load<'door> {
         new.settle(&mut tallies);
         self.book.note(new.doubts());
         self.book.note(new.moved(&cells).into_iter().collect());
+        stand_ins.iter().flat_map(|it| it.all()).for_each(|it| new.add_stand_in(it));
         let name = format!("{}/cells-{}.csv", self.period, self.record.cells.len());
         let path = self.batch.path(&name)?;
         self.record.cells.push(new.seal(name, &path, &mut cells)?);
@@ -403,7 +452,7 @@ impl<'door> Load<'door> {
                 }
                 None => Error::input(code, what)
                     .at(file.path.display())
-                    .remedy(format!("load the {source} first, or in the same batch")),
+                    .remedy(format!("load the {source} first, or in the same batch; docs/first-trial.md shows how to do without")),
             })
         };
         let events = first(Class::Events);
@@ -452,6 +501,7 @@ impl<'door> Load<'door> {
             guests: self.guest_ordinals()?,
             calendar: Arc::clone(&self.calendar),
             cells,
+            stand_ins: self.stand_ins.clone(),
             shut,
             sites: Arc::new(sites),
             hosts,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use reference::{Atlas, Geography, MastSites, Network, place_errors};
+use reference::{Atlas, Geography, Margin, MastSites, Network, Territory, place_errors};
 
 use crate::reason::Reason;
 
@@ -10,26 +10,45 @@ use crate::reason::Reason;
 pub struct Locator<'land> {
     geography: &'land Geography,
     atlas: Atlas,
+    territory: Territory,
 }
 
 impl<'land> Locator<'land> {
     /// Ready for places of `geography`.
     #[must_use]
     pub fn new(geography: &'land Geography) -> Self {
-        Self { geography, atlas: Atlas::new(geography) }
+        Self { geography, atlas: Atlas::new(geography), territory: Territory::of(geography) }
     }
 
-    /// The number of the district of a place: latitude and longitude, degrees.
+    /// The number of the district of a mast or a road: latitude and longitude, degrees.
     ///
     /// # Errors
     /// What is wrong with it.
     pub fn district(&self, place: Option<(f64, f64)>) -> Result<u16, Reason> {
-        let sector =
-            place.filter(|it| *it != (0.0, 0.0)).and_then(|it| self.atlas.position(it.0, it.1));
-        match sector.and_then(|it| self.geography.sectors.get(it)) {
-            Some(sector) => Ok(sector.district),
-            None => self.check(place).and(Err(Reason::OutsideGeography)),
+        self.district_within(place, Margin::MAST)
+    }
+
+    /// The same of a place that may lie so far outside the geography.
+    ///
+    /// # Errors
+    /// What is wrong with it, or that it lies elsewhere.
+    pub fn district_within(
+        &self,
+        place: Option<(f64, f64)>,
+        margin: Margin,
+    ) -> Result<u16, Reason> {
+        let found = place.filter(|it| *it != (0.0, 0.0));
+        if let Some(sector) =
+            found.and_then(|(lat, lon)| self.territory.position(&self.atlas, lat, lon, margin))
+        {
+            return Ok(self.geography.sectors[sector].district);
         }
+        let (lat, lon) = self.check(place)?;
+        Err(if self.atlas.position(lat, lon).is_some() {
+            Reason::Elsewhere
+        } else {
+            Reason::OutsideGeography
+        })
     }
 
     /// The location error of counting people at masts, by district number.

@@ -233,7 +233,7 @@ impl Mapping {
         let filled = self.columns.keys().chain(self.constants.keys());
         let is_needed = |it: &str| {
             self.class == Class::Events
-                && (ACTIVITY.contains(&it) || ["cell_id", "mcc"].contains(&it))
+                && (ACTIVITY.contains(&it) || ["cell_id", "latitude", "mcc"].contains(&it))
         };
         filled.filter(|it| self.class == Class::Customers || is_needed(it)).cloned().collect()
     }
@@ -266,6 +266,32 @@ impl Mapping {
             }
         }
         Arc::new(own)
+    }
+
+    /// Whether its events have the position of their mast instead of a cell.
+    #[must_use]
+    pub fn has_positions(&self) -> bool {
+        self.class == Class::Events
+            && !self.columns.contains_key("cell_id")
+            && !self.constants.contains_key("cell_id")
+    }
+
+    /// The mapping as if its file had been edited. Workers of a cluster get the edited text.
+    ///
+    /// # Errors
+    /// `I30`, `I31` when it is wrong then.
+    pub fn edited(&self, edit: impl FnOnce(&mut toml::Table)) -> Result<Arc<Self>> {
+        let mut keys: toml::Table =
+            toml::from_str(&self.origin.text).map_err(|it| wrong(it.message().to_owned()))?;
+        edit(&mut keys);
+        let own = Self::parse(&keys.to_string(), &self.path, &self.spelling.home)?;
+        let [constants, names] = self.origin.beside.clone();
+        Ok(Arc::new(own).beside(&Beside {
+            constants,
+            names,
+            columns: self.origin.columns.clone(),
+            ..Beside::default()
+        }))
     }
 
     /// The place of a file that the mapping names.
@@ -352,6 +378,8 @@ impl Mapping {
             // unreadable sensitive place.
             bad_share_max: keys.max_bad_share.unwrap_or(match keys.class {
                 Class::OptOut | Class::SensitivePlaces => 0.0,
+                // Each outage stands for itself, and a list is short.
+                Class::Outages => 1.0,
                 _ => BAD_SHARE_MAX,
             }),
         })
@@ -380,7 +408,11 @@ fn check(keys: &Keys) -> Result<()> {
         }
     }
     let given = |name: &str| keys.columns.contains_key(name) || keys.constants.contains_key(name);
-    if let Some(missing) = known.iter().find(|it| it.mandatory && !given(it.name)) {
+    let has_positions = keys.class == Class::Events && given("latitude") && given("longitude");
+    let is_replaced = |name: &str| name == "cell_id" && has_positions;
+    if let Some(missing) =
+        known.iter().find(|it| it.mandatory && !given(it.name) && !is_replaced(it.name))
+    {
         return Err(Error::input(
             Code::I31,
             format!("the mapping does not say where {} is", missing.name),

@@ -153,7 +153,10 @@ pub fn read(
     let mut finder = SiteFinder::new(&intake.sites, intake.hosts.get(&file.mapping.name));
     let (mut tally, mut rows) = (Tally::default(), SourceRows::open(file)?);
     let (mut bytes_done, mut packed, mut recent) = (0, Vec::<Row>::new(), RecentIds::default());
-    while let Some(chunk) = rows.next_chunk()? {
+    while let Some(mut chunk) = rows.next_chunk()? {
+        if let Some(points) = &intake.stand_ins {
+            points.name_cells(&mut chunk, &file.mapping);
+        }
         chunk.note(&file.mapping, &mut tally);
         packed.clear();
         intake.pack(&chunk, file, (&mut recent, &mut finder), &mut tally, &mut packed);

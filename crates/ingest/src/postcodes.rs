@@ -10,16 +10,24 @@ use reference::{Geography, Level};
 use serde::{Deserialize, Serialize};
 
 use crate::fields::postcodes;
-use crate::letters::as_name;
+use crate::letters::{as_name, in_plain_letters};
 use crate::reason::Reason;
 use crate::rows::{Chunk, text_of};
 use crate::tally::Tally;
+use crate::zone_codes::ZoneCodes;
 use engine::vault::batch::Batch;
 use engine::vault::facts;
 use engine::vault::manifest::Stored;
+use engine::vault::population::WIDER_POSTCODES;
 use error::Result;
 
-/// A postcode as the vault keeps it.
+pub use directory::find_table;
+
+/// In place of the sector of a postcode that lies outside the geography, and of one that is listed in two.
+const ELSEWHERE: usize = usize::MAX - 1;
+const IN_TWO: usize = usize::MAX;
+
+/// A postcode as the vault keeps it; one that lies elsewhere has an empty sector.
 #[derive(Serialize, Deserialize)]
 struct Kept {
     postcode: String,
@@ -104,7 +112,10 @@ impl Postcodes {
     pub fn read(geography: Arc<Geography>, path: &Path) -> Result<Self> {
         let mut list = HashMap::new();
         for Kept { postcode, sector } in facts::read(path)? {
-            if let Some(sector) = geography.position(Level::Sector, &sector) {
+            if let Some(sector) = geography
+                .position(Level::Sector, &sector)
+                .or(sector.is_empty().then_some(ELSEWHERE))
+            {
                 list.insert(postcode.into(), sector);
             }
         }
@@ -112,10 +123,10 @@ impl Postcodes {
     }
 
     /// Takes the rows of a list.
-    pub fn take(&mut self, chunk: &Chunk, tally: &mut Tally) {
+    pub fn take(&mut self, chunk: &Chunk, codes: &ZoneCodes, tally: &mut Tally) {
         for (row, number) in chunk.numbered() {
-            let sector = text_of(chunk.text(postcodes::SECTOR), row).map(as_name);
-            let sector = sector.and_then(|it| self.geography.position(Level::Sector, &it));
+            let sector = text_of(chunk.text(postcodes::SECTOR), row);
+            let sector = sector.and_then(|it| sector_of_code(it, codes, &self.geography));
             self.add(number, text_of(chunk.text(postcodes::POSTCODE), row), sector, tally);
         }
     }
@@ -132,8 +143,12 @@ impl Postcodes {
         let known = found.zip(sector).ok_or(Reason::UnknownZone);
         let list = self.list.get_or_insert_default();
         let known = known.and_then(|(postcode, sector)| match list.get(postcode.as_str()) {
-            Some(other) if *other != sector => {
-                list.insert(postcode.into(), usize::MAX);
+            _ if sector == ELSEWHERE => {
+                list.entry(postcode.into()).or_insert(ELSEWHERE);
+                Err(Reason::PostcodeElsewhere)
+            }
+            Some(other) if ![sector, ELSEWHERE].contains(other) => {
+                list.insert(postcode.into(), IN_TWO);
                 Err(Reason::TwoZones)
             }
             _ => Ok((postcode, sector)),
@@ -145,7 +160,7 @@ impl Postcodes {
 
     /// Each postcode of the list with the position of its sector, in no order.
     pub fn listed_ones(&self) -> impl Iterator<Item = (&str, usize)> {
-        let known = self.list.iter().flatten().filter(|it| *it.1 != usize::MAX);
+        let known = self.list.iter().flatten().filter(|it| *it.1 < ELSEWHERE);
         known.map(|it| (&**it.0, *it.1))
     }
 
@@ -156,11 +171,16 @@ impl Postcodes {
     pub fn seal(&self, batch: &Batch) -> Result<Stored> {
         let mut sorted: Vec<_> = self.list.iter().flatten().collect();
         sorted.sort_unstable();
-        let kept = sorted.into_iter().filter_map(|(postcode, sector)| {
-            let sector = self.geography.sectors.get(*sector)?;
-            Some(Kept { postcode: postcode.to_string(), sector: sector.code.clone() })
-        });
-        facts::write(batch, "postcodes", kept)
+        // A list for Great Britain has a few of Northern Ireland, and is no wider for that.
+        let is_wider =
+            10 * sorted.iter().filter(|(_, sector)| **sector == ELSEWHERE).count() > sorted.len();
+        let kept = sorted.into_iter().filter(|(_, sector)| **sector != IN_TWO).map(
+            |(postcode, sector)| {
+                let sector = self.geography.sectors.get(*sector).map(|it| it.code.clone());
+                Kept { postcode: postcode.to_string(), sector: sector.unwrap_or_default() }
+            },
+        );
+        facts::write(batch, if is_wider { WIDER_POSTCODES } else { "postcodes" }, kept)
     }
 
     /// The number of the sector of a postcode in any spacing and case.
@@ -168,7 +188,8 @@ impl Postcodes {
     pub fn sector(&self, postcode: &str) -> Option<usize> {
         match &self.list {
             None => {
-                let postcode = self.whole(postcode);
+                let postcode = in_plain_letters(postcode);
+                let postcode = self.whole(&postcode);
                 let own = || self.geography.position(Level::Sector, postcode);
                 let bare = |text: &str| self.bare.get(&compact(text)).copied().flatten();
                 // The name of a town or the number of a street may follow it.
@@ -179,12 +200,31 @@ impl Postcodes {
                     .or_else(|| bare(postcode))
                     .or_else(first)
                     .or_else(|| self.begun(postcode))
+                    .or_else(|| self.geography.position_of_postcode(&compact(postcode)))
             }
-            Some(list) => {
-                let postcode = compact(self.whole(postcode));
-                list.get(postcode.as_str()).copied().filter(|it| *it != usize::MAX)
-            }
+            Some(_) => self.entry(postcode).filter(|it| *it < ELSEWHERE),
         }
+    }
+
+    /// Whether the list has a postcode outside the geography, so that nothing is wrong with it.
+    #[must_use]
+    pub fn is_elsewhere(&self, postcode: &str) -> bool {
+        self.entry(postcode) == Some(ELSEWHERE)
+    }
+
+    /// Whether the list has postcodes outside the geography, and none in it.
+    #[must_use]
+    pub fn lies_elsewhere(&self) -> bool {
+        self.list
+            .as_ref()
+            .is_some_and(|all| !all.is_empty() && all.values().all(|it| *it == ELSEWHERE))
+    }
+
+    /// What the list says of a postcode; the list may have lost its leading zeros.
+    fn entry(&self, postcode: &str) -> Option<usize> {
+        let list = self.list.as_ref()?;
+        let postcode = compact(self.whole(&in_plain_letters(postcode)));
+        list.get(postcode.as_str()).or_else(|| list.get(postcode.trim_start_matches('0'))).copied()
     }
 
     /// The sector whose number a longer one begins with.
@@ -198,7 +238,8 @@ impl Postcodes {
     /// foreign and has no sector.
     #[must_use]
     pub fn sector_of_digits(&self, postcode: &str, digits: usize) -> Option<usize> {
-        let postcode = self.whole(postcode);
+        let postcode = in_plain_letters(postcode);
+        let postcode = self.whole(&postcode);
         let is_longer = postcode.len() > digits && postcode.bytes().all(|it| it.is_ascii_digit());
         if is_longer { None } else { self.sector(&format!("{postcode:0>digits$}")) }
     }
@@ -234,9 +275,19 @@ impl Postcodes {
     }
 }
 
+/// The sector that a field names; [`ELSEWHERE`] for one of another region.
+fn sector_of_code(field: &str, codes: &ZoneCodes, land: &Geography) -> Option<usize> {
+    land.position(Level::Sector, field).or_else(|| {
+        let code = codes.code_in(field, land);
+        let is_elsewhere =
+            !land.is_built_in() && land.find(&code).is_none() && codes.resembles(&code);
+        land.position(Level::Sector, &code).or(is_elsewhere.then_some(ELSEWHERE))
+    })
+}
+
 /// Without spaces and hyphens, in capitals.
 fn compact(postcode: &str) -> String {
-    let name = as_name(postcode);
+    let name = as_name(&in_plain_letters(postcode));
     let letters = name.chars().filter(|it| *it != ' ' && *it != '-');
     letters.flat_map(char::to_uppercase).collect()
 }

@@ -112,11 +112,13 @@ pub enum Reason {
     EndsTooEarly,
     /// A postcode of a national list that lies outside the geography.
     PostcodeElsewhere,
+    /// A zone of a census, a mast or an event at one that lies beside a regional geography.
+    Elsewhere,
 }
 
 impl Reason {
     /// All, in the order of reports.
-    pub const ALL: [Self; 52] = [
+    pub const ALL: [Self; 53] = [
         Self::NullId,
         Self::RoundedId,
         Self::CrowdedAccount,
@@ -169,6 +171,7 @@ impl Reason {
         Self::BornLater,
         Self::EndsTooEarly,
         Self::PostcodeElsewhere,
+        Self::Elsewhere,
     ];
 
     /// Why an event has no place though it names a cell.
@@ -222,6 +225,7 @@ impl Reason {
             Self::NoObjection => "no_objection",
             Self::UnknownZone => "unknown_zone",
             Self::PostcodeElsewhere => "postcode_elsewhere",
+            Self::Elsewhere => "elsewhere",
             Self::UnknownCountry => "unknown_country",
             Self::BadCount => "bad_count",
             Self::UnderAge => "under_age",
@@ -264,6 +268,7 @@ impl Reason {
                 | Self::UnderAge
                 | Self::EmptyRow
                 | Self::PostcodeElsewhere
+                | Self::Elsewhere
         )
     }
 

@@ -23,7 +23,7 @@ use crate::letters::is_same_word;
 use crate::mapping::{Format, Mapping, Piece, Spelling};
 use crate::name_dates::dates;
 use crate::reason::Reason;
-use crate::schema::{Column, Kind};
+use crate::schema::{Class, Column, Kind};
 use crate::source::SourceFile;
 use crate::unreadable::shape;
 use batch::Batch;
@@ -38,7 +38,7 @@ mod chunk;
 mod column;
 mod comments;
 pub mod delimited;
-mod depth;
+pub mod depth;
 mod format;
 mod inspect;
 mod json;
@@ -196,7 +196,10 @@ impl<'file> SourceRows<'file> {
         let (mut without_zone, mut without_unit, mut hours) = (0, 0, 0);
         for (place, column) in self.places.iter().zip(self.file.mapping.class.columns()) {
             let read = place.read(&batch.rows, column, &self.spelling);
-            let read = read.map_err(|cause| damaged(&self.file.path, &cause.to_string()))?;
+            let mut read = read.map_err(|cause| damaged(&self.file.path, &cause.to_string()))?;
+            if self.file.mapping.class == Class::Outages && column.name == "end" {
+                read.unreadable.retain(|it| !is_open_end(&it.value));
+            }
             for value in &read.unreadable {
                 refused.entry(value.row).or_insert(reason_of(column));
             }
@@ -437,6 +440,25 @@ pub fn column_names(file: &SourceFile) -> Result<Vec<String>> {
         names.push(if again > 0 { format!("{name} ({})", again + 1) } else { name });
     }
     Ok(names)
+}
+
+/// The names of a file's columns as they are written; they may be a person's values, and are never shown.
+///
+/// # Errors
+/// `I24` when the file is damaged.
+pub fn raw_column_names(file: &SourceFile) -> Result<Vec<String>> {
+    Ok(guarded(&file.path, || format::columns(file))?.names().map(str::to_owned).collect())
+}
+
+/// Whether a text that is no instant says that an outage has not ended.
+fn is_open_end(text: &str) -> bool {
+    const WORDS: [&str; 10] =
+        ["-", "n/a", "na", "nat", "none", "open", "ongoing", "active", "infinity", "0"];
+    let mut numbers = text.split(|it: char| !it.is_ascii_digit()).take(3);
+    WORDS.iter().any(|it| it.eq_ignore_ascii_case(text.trim()))
+        || numbers.any(|it| {
+            it.starts_with("9999") || ["0000", "0001", "1900", "2099", "2999"].contains(&it)
+        })
 }
 
 /// The name of a column, masked if it has a long number.

@@ -157,6 +157,8 @@ const EVENTS: &[Column] = &[
     may("mcc", Kind::Integer),
     may("type", EVENT_TYPES),
     may("bytes", Kind::Integer),
+    may("latitude", Kind::Real),
+    may("longitude", Kind::Real),
 ];
 
 const WEB: &[Column] = &[
@@ -217,6 +219,7 @@ const COVERAGE: &[Column] = &[
     may("latitude", Kind::Real),
     may("longitude", Kind::Real),
     may("share", Kind::Real),
+    may("level", Kind::Text),
 ];
 
 impl Class {
@@ -283,6 +286,15 @@ impl Class {
                 | Self::Population
                 | Self::Names
                 | Self::Outages
+        )
+    }
+
+    /// Whether days can be loaded without it: it decides nothing about who is stored, or where.
+    #[must_use]
+    pub const fn is_side_file(self) -> bool {
+        matches!(
+            self,
+            Self::Outages | Self::Coverage | Self::Population | Self::Names | Self::Holidays
         )
     }
 

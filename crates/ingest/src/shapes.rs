@@ -1,9 +1,11 @@
-//! Reads polygons with their attributes from GeoJSON, GeoPackage, Shapefile, KML or well-known text.
+//! Reads polygons with their attributes from GeoJSON, GeoPackage, GeoParquet, Shapefile, KML or well-known text.
 //!
 //! Coordinates become degrees of WGS 84, from the system that the file names. Limits: docs/zones.md.
 
 mod crs;
 mod dbase;
+mod geojson_limits;
+mod geoparquet;
 mod kml;
 mod record;
 mod shapefile;
@@ -23,13 +25,11 @@ use wkt::ToWkt;
 
 pub use crs::Crs;
 pub use record::Feature;
-use record::{Layer, Parsed};
+use record::{BYTES_MOST, Layer, Parsed, TOO_LARGE};
 
 /// The endings of files that can be read.
-const ENDINGS: &str = ".geojson, .json, .gpkg, .shp (with its .shx and .dbf), .kml or .wkt";
-
-/// 1 GB: the largest file that is read whole.
-const BYTES_MOST: u64 = 1_000_000_000;
+const ENDINGS: &str =
+    ".geojson, .json, .gpkg, .parquet, .shp (with its .shx and .dbf), .kml or .wkt";
 
 /// The features of a file that have polygons.
 #[derive(Clone, Debug, Default)]
@@ -54,12 +54,14 @@ impl Features {
     /// # Errors
     /// As [`Self::read`].
     pub fn read_in(path: &Path, layer: Option<&str>, crs: Option<&Crs>) -> Result<Self> {
-        Self::in_degrees(parse(path, layer), crs, false).map_err(|it| it.at(path.display()))
+        Self::in_degrees(parse(path, layer, usize::MAX), crs, false)
+            .map_err(|it| it.at(path.display()))
     }
 
     /// The same with the features that are points, as statistical offices publish centroids.
-    pub(crate) fn read_with_points(path: &Path) -> Result<Self> {
-        Self::in_degrees(parse(path, None), None, true).map_err(|it| it.at(path.display()))
+    pub(crate) fn read_with_points(path: &Path, corners_most: usize) -> Result<Self> {
+        Self::in_degrees(parse(path, None, corners_most), None, true)
+            .map_err(|it| it.at(path.display()))
     }
 
     /// The polygons that were read, converted from the system `crs`, or else from the one that their file names.
@@ -102,10 +104,11 @@ impl Features {
         Self::in_degrees(parsed, None, false)
     }
 
-    /// Whether a file has the name of one of shapes.
+    /// Whether a file has the name of one of shapes, or is GeoParquet.
     pub(crate) fn is_named_so(path: &Path) -> bool {
         ["geojson", "json", "wkt", "kml", "shp", "gpkg", "zip", "kmz"]
             .contains(&ending(path).as_str())
+            || ending(path).ends_with("parquet") && geoparquet::is_one(path)
     }
 
     /// Keeps the features that have this value in a field.
@@ -176,9 +179,13 @@ impl Features {
 }
 
 /// The features of a file, whose ending names its format.
-fn parse(path: &Path, layer: Option<&str>) -> Parsed<Layer> {
+fn parse(path: &Path, layer: Option<&str>, corners_most: usize) -> Parsed<Layer> {
     match ending(path).as_str() {
-        "geojson" | "json" => whole(path).and_then(|it| simple::geojson(&it)),
+        "geojson" | "json" => {
+            geojson_limits::check(unpacked(path)?, corners_most)?;
+            simple::geojson(&whole(path)?)
+        }
+        "parquet" | "geoparquet" => geoparquet::read(path),
         "wkt" => whole(path).and_then(|it| simple::wkt(&it)),
         "kml" => whole(path).and_then(|it| Ok((kml::read(&it)?, None))),
         "shp" => read_shapefile(path),
@@ -194,16 +201,24 @@ fn ending(path: &Path) -> String {
 }
 
 /// The bytes of a file, unpacked if it ends with `.gz`.
-fn whole(path: &Path) -> Parsed<Vec<u8>> {
-    let (file, mut bytes) = (fs::File::open(path)?, Vec::new());
-    let is_small = file.metadata()?.len() <= BYTES_MOST;
-    if is_small && path.extension().is_some_and(|it| it.eq_ignore_ascii_case("gz")) {
-        MultiGzDecoder::new(file).take(BYTES_MOST + 1).read_to_end(&mut bytes)?;
-    } else if is_small {
-        bytes = fs::read(path)?;
+fn unpacked(path: &Path) -> Parsed<Box<dyn Read>> {
+    let file = fs::File::open(path)?;
+    if file.metadata()?.len() > BYTES_MOST {
+        return Err(TOO_LARGE.into());
     }
-    if !is_small || u64::try_from(bytes.len())? > BYTES_MOST {
-        return Err("it is larger than 1 GB; simplify it, or convert it to GeoPackage".into());
+    let is_packed = path.extension().is_some_and(|it| it.eq_ignore_ascii_case("gz"));
+    Ok(if is_packed {
+        Box::new(MultiGzDecoder::new(file).take(BYTES_MOST + 1))
+    } else {
+        Box::new(file)
+    })
+}
+
+/// All of those bytes.
+fn whole(path: &Path) -> Parsed<Vec<u8>> {
+    let mut bytes = Vec::new();
+    if u64::try_from(unpacked(path)?.read_to_end(&mut bytes)?)? > BYTES_MOST {
+        return Err(TOO_LARGE.into());
     }
     Ok(bytes)
 }

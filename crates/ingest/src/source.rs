@@ -20,6 +20,7 @@ use crate::formats::{Packing, is_plain_csv, is_wide};
 use crate::lines::{LineMarks, Mark};
 use crate::mapping::{Mapping, Pattern};
 use crate::name_dates::dates;
+use crate::side_files::SideFiles;
 use crate::store::{Beside, Listed, Object, Stores, is_hidden};
 use error::{Error, Result, io_error};
 
@@ -93,6 +94,25 @@ impl SourceFile {
         let [date] = dates[..] else { return self.modified };
         let midnight = TimeZone::UTC.to_ambiguous_timestamp(date.into()).compatible();
         midnight.unwrap_or(self.modified)
+    }
+
+    /// The same file under an edited mapping.
+    ///
+    /// # Errors
+    /// As [`Mapping::edited`].
+    pub fn with_keys(&self, edit: impl FnOnce(&mut toml::Table)) -> Result<Self> {
+        let mapping = self.mapping.edited(edit)?;
+        let marks = if is_plain_csv(&mapping, &self.label) {
+            Arc::clone(&self.marks)
+        } else {
+            Arc::default()
+        };
+        let sheet = if mapping.sheet == self.mapping.sheet {
+            Arc::clone(&self.sheet)
+        } else {
+            Arc::default()
+        };
+        Ok(Self { mapping, marks, sheet, ..self.clone() })
     }
 
     /// Reads only these rows, which were rejected before, out of the given total; they count as a separate file.
@@ -194,6 +214,7 @@ pub fn discover(
 pub fn digested(
     claimed: Vec<Claimed>,
     memory: u64,
+    side_files: &mut SideFiles,
     hear: &mut dyn FnMut(u64, u64),
 ) -> Result<Vec<SourceFile>> {
     let bytes_total = claimed.iter().map(|it| it.0.object.bytes).sum();
@@ -202,12 +223,17 @@ pub fn digested(
         .into_iter()
         .map(|(Listed { label, path, object, beside }, mapping)| {
             let lined = is_plain_csv(&mapping, &label);
-            let Digest { hash, packing, marks, has_end } = digest(&object, &path, lined)?;
+            let Digest { hash, packing, marks, has_end } = match digest(&object, &path, lined) {
+                Ok(digest) => digest,
+                Err(cause) => {
+                    return side_files.set_aside(mapping.class, &label, cause).map(|()| None);
+                }
+            };
             bytes_done += object.bytes;
             hear(bytes_done, bytes_total);
             let (bytes, modified) = (object.bytes, object.modified);
             let in_period_before = false;
-            Ok(SourceFile {
+            Ok(Some(SourceFile {
                 path,
                 object,
                 label,
@@ -227,8 +253,9 @@ pub fn digested(
                 marks: marks.into(),
                 sheet: Arc::default(),
                 part: None,
-            })
+            }))
         })
+        .filter_map(Result::transpose)
         .collect()
 }
 

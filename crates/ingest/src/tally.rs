@@ -277,6 +277,10 @@ impl Tally {
                 "check which column has the ids; if this many rows really have none (fixed lines, for example), \
                  raise max_bad_share in the mapping"
             }
+            Some(Reason::OutsideGeography) => {
+                "check the coordinates, and that the geography of `quorate init` covers them; if this many rows really \
+                 lie outside it, raise max_bad_share in the mapping"
+            }
             Some(Reason::BadPlace) => {
                 "check which columns have the coordinates; if this many rows really have none (planned masts, for \
                  example), raise max_bad_share in the mapping"

@@ -3,40 +3,29 @@
 //! A long file has one column of counts, and columns of sex, age and year. A wide file has a column of counts for each
 //! sex, age or year, named after it. Zones are in the column that has most codes of the geography.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
-use arrow::array::{Array, StringArray};
+use arrow::array::StringArray;
 use error::{Code, Error, Result};
-use reference::{Gender, Geography, Level};
+use reference::{Gender, Geography, Level, Margin};
 
-use super::ages::{ABOVE, Ages, BELOW, TOTALS};
-use super::level::{kind_of, named};
-use super::words::words;
+use super::ages::{Ages, UNSTATED};
+use super::heading::{COUNTS, Count, Unit, gender_of, names_lost_ages, year_in};
+use super::level::{kind_of, level_named, names_total};
+use super::table::{Table, tables};
+use super::totals::per_cents;
+use super::words::{has_any, words};
 use super::{Census, Figure, Key};
-use crate::letters::{as_name, in_plain_letters};
+use crate::letters::in_plain_letters;
 use crate::location::Locator;
 use crate::reason::Reason;
 use crate::rows::{each_as_texts, text_of};
 use crate::source::SourceFile;
 use crate::tally::Tally;
+use crate::zone_codes::ZoneCodes;
 
-/// Names of the only column of counts. Without ages, the first two count adults and the others everybody.
-const COUNTS: [&str; 5] = ["people", "adults", "observation", "obs value", "value"];
-
-/// Words that may stand around the sex, age and year in the name of a column of counts.
-const FILLERS: &str = "age aged ages year years y to and or than of sex pop mid usual resident residents \
-                       residence type categories measures value";
-
-const WOMEN: [&str; 5] = ["f", "female", "females", "woman", "women"];
-const MEN: [&str; 5] = ["m", "male", "males", "man", "men"];
-
-/// A column of counts, with what its name says about them.
-struct Count {
-    at: usize,
-    year: Option<i16>,
-    gender: Option<Gender>,
-    ages: Option<Ages>,
-}
+/// 30 lines of notes may follow a table.
+const NOTES_MOST: usize = 30;
 
 /// Where the zone of a row is.
 enum Zone {
@@ -55,6 +44,11 @@ struct Layout {
     age: Option<usize>,
     /// In files of Nomis, whether a row is a count or a percentage.
     measure: Option<usize>,
+    /// In those of Eurostat and other users of SDMX, the unit of a row, and the power of ten that it is multiplied by.
+    unit: Option<usize>,
+    power: Option<usize>,
+    /// What stands before a fraction, if that is certain.
+    decimal: Option<char>,
     counts: Vec<Count>,
     /// Whom a count without ages is of.
     everybody: Ages,
@@ -66,27 +60,63 @@ impl Census {
     /// # Errors
     /// `I32` when it has no zones or no counts, `I24` when it is damaged, and as [`Self::take`].
     pub fn take_by_header(&mut self, file: &SourceFile, land: &Geography) -> Result<Tally> {
-        let (mut tally, mut layout, mut locator) = (Tally::default(), None, None);
+        let mut tally = Tally::default();
         if let Some(name) = file.mapping.constants.get("level") {
-            self.level = Some(named(name, land)?);
+            self.level = Some(level_named(name, land)?);
         }
-        each_as_texts(file, |names, columns, rows| {
+        for table in tables(file)? {
+            self.take_table(&table, land, &mut tally).map_err(|it| it.at(file.path.display()))?;
+            self.notes.extend(
+                table
+                    .file
+                    .mapping
+                    .sheet
+                    .as_ref()
+                    .map(|it| format!("the census is read from the sheet `{it}`")),
+            );
+        }
+        Ok(tally)
+    }
+
+    fn take_table(&mut self, table: &Table, land: &Geography, tally: &mut Tally) -> Result<()> {
+        let (mut layout, mut locator) = (None, None);
+        // Lines without figures are notes if no figure follows them.
+        let mut unread = Vec::new();
+        each_as_texts(&table.file, |names, columns, rows| {
             let layout = match &mut layout {
                 Some(layout) => layout,
-                none => none.insert(
-                    Layout::of(names, columns, land).map_err(|it| it.at(file.path.display()))?,
-                ),
+                none => none.insert(Layout::of(table, names, columns, land, &self.forms)?),
             };
             for (row, number, refusal) in rows {
+                let number = table.rows_before + number;
                 let text = |at: usize| text_of(&columns[at], *row).map_or("", str::trim);
+                if layout.counts.iter().all(|it| text(it.at).is_empty()) {
+                    let names_zone =
+                        matches!(layout.zone, Zone::Code(at) if land.find(text(at)).is_some());
+                    if !names_zone {
+                        unread.push((number, refusal.unwrap_or(Reason::EmptyRow)));
+                        continue;
+                    }
+                }
+                for (number, reason) in unread.drain(..) {
+                    tally.add::<()>(number, Err(reason));
+                }
                 let zone = match layout.zone {
                     Zone::Code(at) => Ok(text(at)),
                     Zone::Point(point) => {
                         self.level = Some(Level::District);
-                        let [lat, lon] = point.map(|it| text(it).parse::<f64>().ok());
+                        let [lat, lon] =
+                            point.map(|it| text(it).replace(',', ".").parse::<f64>().ok());
                         let locator = locator.get_or_insert_with(|| Locator::new(land));
                         locator
-                            .district(lat.zip(lon))
+                            .district_within(lat.zip(lon), Margin::HOME)
+                            .map_err(|it| {
+                                if it == Reason::OutsideGeography && !land.is_built_in() {
+                                    Reason::Elsewhere
+                                } else {
+                                    it
+                                }
+                            })
                             .map(|it| land.districts[usize::from(it)].code.as_str())
                     }
                 };
@@ -100,29 +130,119 @@ impl Census {
                     let codes = self.place([zone, part.as_str()], land);
                     layout.figures(codes, self.file, &text)
                 });
-                self.add(*number, figures, &mut tally)?;
+                self.add(number, figures, tally)?;
             }
             Ok(())
         })?;
-        Ok(tally)
+        let lines = unread.iter().filter(|(_, reason)| *reason != Reason::EmptyRow).count();
+        let are_notes = (1..=NOTES_MOST).contains(&lines);
+        self.notes.extend(are_notes.then(|| format!("the last {lines} lines of the census do not have its columns, and are taken for notes")));
+        for (number, reason) in unread {
+            tally.add::<()>(number, Err(if are_notes { Reason::EmptyRow } else { reason }));
+        }
+        Ok(())
     }
 }
 
+/// The columns of counts of a table, of which `columns` are the first rows.
+fn counts(table: &Table, names: &[String], columns: &[StringArray]) -> Result<Vec<Count>> {
+    let mut counts = Count::all(names);
+    for count in &mut counts {
+        count.gender = count.gender.or(table.gender);
+        if table.is_in_thousands && count.unit == Unit::People {
+            count.unit = Unit::Thousands;
+        }
+    }
+    if counts.iter().any(|it| it.unit == Unit::PerCent && base_of(it, &counts).is_none()) {
+        return Err(per_cents());
+    }
+    let is_wide = counts.iter().any(|it| it.ages.is_some() || it.gender.is_some());
+    let is_lost = |at: &usize| {
+        counts.iter().all(|it| it.at != *at)
+            && names_lost_ages(&names[*at], &counts)
+            && columns[*at].iter().flatten().any(|it| number(it, None).is_some())
+    };
+    match (0..names.len()).filter(|_| is_wide).find(is_lost) {
+        None => Ok(counts),
+        Some(at) => Err(Error::input(Code::I32, format!("the column `{:.80}` has ages that no other has, but its name is not understood", names[at]))
+            .allowed("names such as `Aged 16 to 24` and `f_65+`, with any note in brackets")
+            .remedy("rename it if it counts residents, and else remove it; nothing of this batch was loaded")),
+    }
+}
+
+/// The total that a column of percentages is of: that of its gender, or else that of everybody.
+fn base_of<'all>(part: &Count, counts: &'all [Count]) -> Option<&'all Count> {
+    let totals = counts.iter().filter(|it| {
+        it.unit != Unit::PerCent && !it.is_by_age() && (part.year.is_none() || it.year == part.year)
+    });
+    totals
+        .filter(|it| it.gender.is_none() || it.gender == part.gender)
+        .max_by_key(|it| (it.gender, it.year))
+}
+
+/// The codes in a column.
+#[derive(Default)]
+struct Codes {
+    /// How many different ones the geography has; none unless most rows have such a code, or one like it.
+    known: usize,
+    /// How many different British ones it lacks; none unless most rows have one.
+    others: usize,
+}
+
+/// The codes in some columns of a whole file: the first rows of a national census may all lie elsewhere.
+fn codes_in(
+    file: &SourceFile,
+    columns: impl Iterator<Item = usize>,
+    land: &Geography,
+    forms: &ZoneCodes,
+) -> Result<BTreeMap<usize, Codes>> {
+    let mut all: BTreeMap<usize, BTreeMap<String, usize>> =
+        columns.map(|at| (at, BTreeMap::new())).collect();
+    each_as_texts(&SourceFile { only: None, ..file.clone() }, |_, columns, _| {
+        for (at, rows) in &mut all {
+            // A note has no second field.
+            let is_row =
+                |row: &usize| columns.iter().filter_map(|it| text_of(it, *row)).nth(1).is_some();
+            for (_, field) in columns[*at].iter().enumerate().filter(|(row, _)| is_row(row)) {
+                *rows.entry(field.unwrap_or_default().to_owned()).or_default() += 1;
+            }
+        }
+        Ok(())
+    })?;
+    let judge = |fields: BTreeMap<String, usize>| {
+        let (mut found, mut rows_alike, mut rows_of_others) = (Codes::default(), 0, 0);
+        for (field, rows) in &fields {
+            let code = forms.code_in(field, land);
+            let is_known = land.find(&code).is_some();
+            let is_other = !is_known && kind_of(&code).is_some();
+            found.known += usize::from(is_known);
+            found.others += usize::from(is_other);
+            rows_alike +=
+                rows * usize::from(is_known || forms.resembles(&code) || names_total(&code));
+            rows_of_others += rows * usize::from(is_other);
+        }
+        let most = |rows: usize| usize::from(2 * rows > fields.values().sum());
+        Codes { known: found.known * most(rows_alike), others: found.others * most(rows_of_others) }
+    };
+    Ok(all.into_iter().map(|(at, fields)| (at, judge(fields))).collect())
+}
+
 impl Layout {
-    fn of(names: &[String], columns: &[StringArray], land: &Geography) -> Result<Self> {
+    fn of(
+        table: &Table,
+        names: &[String],
+        columns: &[StringArray],
+        land: &Geography,
+        forms: &ZoneCodes,
+    ) -> Result<Self> {
+        let counts = counts(table, names, columns)?;
         let names: Vec<Vec<String>> = names.iter().map(|it| words(it)).collect();
         let called = |any: &[&str]| {
             any.iter().find_map(|name| names.iter().position(|it| it.join(" ") == *name))
         };
         let only = called(&COUNTS);
-        let mut counts: Vec<Count> = match only {
-            Some(at) => vec![Count { at, year: None, gender: None, ages: None }],
-            None => names.iter().enumerate().filter_map(|it| Count::of(it.0, it.1)).collect(),
-        };
-        let residents = called(&["residents", "usual residents"]).filter(|_| counts.is_empty());
-        counts.extend(residents.map(|at| Count { at, year: None, gender: None, ages: None }));
         let others = || (0..names.len()).filter(|at| counts.iter().all(|it| it.at != *at));
-        let has = |at: usize, any: &[&str]| names[at].iter().any(|it| any.contains(&it.as_str()));
+        let has = |at: usize, any: &[&str]| has_any(&names[at], any);
         // Labels come before the codes that stand for them.
         let of = |any: &[&str]| {
             let rank = |at: &usize| {
@@ -134,33 +254,24 @@ impl Layout {
             others().filter(|at| has(*at, any)).min_by_key(rank)
         };
         // Beside counts by age, a column such as `Mean age` is no label.
-        let is_by_age = counts.iter().any(|it| it.ages.is_some_and(|it| it != Ages::ALL));
+        let is_by_age = counts.iter().any(Count::is_by_age);
         let age = of(&["age", "ages"]).filter(|_| !is_by_age);
         let gender = of(&["sex", "gender"]).filter(|_| counts.iter().all(|it| it.gender.is_none()));
         let year = called(&["year", "date", "time", "time period", "date name", "calendar years"]);
         let places = || {
             others().filter(|at| !has(*at, &["age", "ages", "sex", "gender"]) && Some(*at) != year)
         };
-        let distinct = |at: usize, is_wanted: &dyn Fn(&str) -> bool| {
-            let all: BTreeSet<&str> = columns[at].iter().flatten().collect();
-            let wanted = all.iter().filter(|it| is_wanted(&as_name(it))).count();
-            // Most rows have one, so it is no chance.
-            let rows = columns[at].iter().flatten().filter(|it| is_wanted(&as_name(it))).count();
-            if 2 * rows > columns[at].len() { wanted } else { 0 }
-        };
-        let best = |is_wanted: &dyn Fn(&str) -> bool| {
-            places()
-                .rev()
-                .map(|at| (at, distinct(at, is_wanted)))
-                .filter(|it| it.1 > 0)
-                .max_by_key(|it| it.1)
+        let codes = codes_in(&table.file, places(), land, forms)?;
+        let best = |count: fn(&Codes) -> usize| {
+            let found = codes.iter().rev().filter(|(_, own)| count(own) > 0);
+            found.max_by_key(|(_, own)| count(own)).map(|(at, _)| *at)
         };
         let point = called(&["lat", "latitude"]).zip(called(&["lon", "long", "longitude"]));
-        let is_known = |code: &str| land.find(code).is_some();
         // Beside points, `zone` may name the small areas themselves.
-        let small = called(&["zone"]).filter(|at| point.is_some() && distinct(*at, &is_known) == 0);
+        let small = called(&["zone"])
+            .filter(|at| point.is_some() && codes.get(at).is_none_or(|it| it.known == 0));
         let code = called(&["zone"]).filter(|_| small.is_none());
-        let code = code.or_else(|| Some(best(&is_known)?.0));
+        let code = code.or(best(|it| it.known)).or(called(&["geo"]));
         let zone = code.map(Zone::Code).or(point.map(|it| Zone::Point(it.into())));
         let remedy = "add a column of such codes, or `lat` and `lon` of each small area; or name the columns under \
                       [columns] of the mapping (docs/mapping.md). Nothing of this batch was loaded";
@@ -174,7 +285,8 @@ impl Layout {
                 .allowed("people, Observation, OBS_VALUE, or names such as `Aged 16 to 24` and `f_18-24`")
                 .remedy("name the columns under [columns] of the mapping (docs/mapping.md); nothing of this batch was loaded"));
         }
-        let part = best(&|it| kind_of(it).is_some() && land.find(it).is_none()).map(|it| it.0);
+        let part = best(|it| it.others);
+        let spelling = &table.file.mapping.spelling;
         let is_of_adults = age.is_none() && called(&COUNTS[..2]).is_some();
         Ok(Self {
             zone,
@@ -183,6 +295,13 @@ impl Layout {
             gender,
             age,
             measure: called(&["measures name"]),
+            unit: called(&["unit", "units", "unit measure", "unit of measure"]),
+            power: called(&["unit mult"]),
+            decimal: spelling.says_marks.then_some(if spelling.thousands == Some('.') {
+                ','
+            } else {
+                spelling.decimal
+            }),
             everybody: if is_of_adults || called(&["zone"]).is_some() && only.is_some() {
                 Ages::ADULTS
             } else {
@@ -200,72 +319,71 @@ impl Layout {
         text: &dyn Fn(usize) -> &'row str,
     ) -> Result<Vec<Figure>, Reason> {
         let of = |column: Option<usize>| column.map(text).filter(|it| !it.is_empty());
-        if of(self.measure).is_some_and(|it| !it.eq_ignore_ascii_case("value")) {
+        let unit = of(self.unit).map(Unit::of).filter(|it| *it != Unit::People);
+        let power =
+            of(self.power).and_then(|it| it.parse::<u8>().ok()).filter(|it| (1..=6).contains(it));
+        if unit == Some(Unit::PerCent)
+            || of(self.measure).is_some_and(|it| !it.eq_ignore_ascii_case("value"))
+        {
             return Err(Reason::Duplicate);
         }
-        let gender = of(self.gender).map(|it| gender_of(&words(it)).ok_or(Reason::UnreadableValue));
+        let gender = of(self.gender).map(words).map(|it| {
+            let unstated = has_any(&it, &UNSTATED).then_some(Some(Gender::X));
+            gender_of(&it).or(unstated).ok_or(Reason::UnreadableValue)
+        });
         let gender = gender.transpose()?.flatten();
         let ages = of(self.age).map(|it| Ages::of(it).ok_or(Reason::BadCount)).transpose()?;
         let year = of(self.year).and_then(year_in);
+        let value = |count: &Count| {
+            let factor = match (power, unit.unwrap_or(count.unit)) {
+                (Some(power), _) => 10_f64.powi(power.into()),
+                (None, Unit::People) => return number(text(count.at), self.decimal),
+                (None, Unit::Thousands) => 1_000.0,
+                (None, Unit::PerCent) => 0.01,
+            };
+            Some(
+                factor
+                    * number(
+                        text(count.at).trim_end_matches(['%', ' ']),
+                        self.decimal.or(Some('.')),
+                    )?,
+            )
+        };
         let figure = |count: &Count| {
+            let base =
+                (count.unit == Unit::PerCent).then(|| base_of(count, &self.counts)).flatten();
+            let people =
+                value(count).zip(base.map_or(Some(1.0), value)).map(|(own, base)| own * base);
             // A column of all ages may stand beside a column that names the age.
             let ages = ages.or(count.ages).unwrap_or(self.everybody);
             let key = Key {
                 zone,
                 part,
-                year: count.year.or(year),
+                year: count.year.or(base.and_then(|it| it.year)).or(year),
                 gender: count.gender.or(gender),
                 ages,
             };
-            Ok(Figure { key, file, people: number(text(count.at)).ok_or(Reason::BadCount)? })
+            Ok(Figure { key, file, people: people.ok_or(Reason::BadCount)? })
         };
         self.counts.iter().map(figure).collect()
     }
 }
 
-impl Count {
-    /// The column with a name, if that says nothing but whom it counts.
-    fn of(at: usize, name: &[String]) -> Option<Self> {
-        let year = name.iter().find_map(|it| year_in(it));
-        let rest: Vec<String> = name.iter().filter(|it| year_in(it).is_none()).cloned().collect();
-        let is_known = |word: &String| {
-            let mut known =
-                FILLERS.split(' ').chain(TOTALS).chain(ABOVE).chain(BELOW).chain(WOMEN).chain(MEN);
-            word.parse::<u8>().is_ok() || known.any(|it| it == word)
-        };
-        let (gender, ages) = (gender_of(&rest).flatten(), Ages::of_words(&rest));
-        let says_whom = year.is_some() || gender.is_some() || ages.is_some();
-        (says_whom && rest.iter().all(is_known)).then_some(Self { at, year, gender, ages })
+/// A number with or without marks between thousands; `decimal` is the mark before a fraction, if that is certain.
+fn number(text: &str, decimal: Option<char>) -> Option<f64> {
+    let mut text = in_plain_letters(text);
+    // Offices write a dash for nobody.
+    if text == "-" {
+        return Some(0.0);
     }
-}
-
-/// The gender that some words name, `Some(None)` for all.
-#[expect(clippy::option_option, reason = "unreadable, all, or one")]
-fn gender_of(words: &[String]) -> Option<Option<Gender>> {
-    let has = |any: &[&str]| words.iter().any(|it| any.contains(&it.as_str()));
-    match (has(&WOMEN), has(&MEN)) {
-        (true, false) => Some(Some(Gender::F)),
-        (false, true) => Some(Some(Gender::M)),
-        (true, true) => Some(None),
-        _ if has(&["x", "other", "diverse", "non"]) => Some(Some(Gender::X)),
-        _ => (has(&TOTALS) || has(&["t"])).then_some(None),
+    if decimal == Some(',') {
+        text = text.replace('.', " ").replace(',', ".").into();
     }
-}
-
-/// The first year of the calendar in a text.
-pub(super) fn year_in(text: &str) -> Option<i16> {
-    let numbers = text.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok());
-    numbers.into_iter().find(|it| (1900..2200).contains(it))
-}
-
-/// A number of people, with or without commas or blanks between thousands.
-fn number(text: &str) -> Option<f64> {
-    let text = in_plain_letters(text);
     let (whole, fraction) = text.split_once('.').unwrap_or((&text, ""));
     let mut groups = whole.split([',', ' ']);
     let first = groups.next()?;
     // `1.234` may be over a thousand people, or one.
-    let is_doubtful = fraction.len() == 3 && whole.len() <= 3;
+    let is_doubtful = decimal.is_none() && fraction.len() == 3 && whole.len() <= 3;
     let is_plain =
         groups.all(|it| it.len() == 3) && first.starts_with(|it: char| it.is_ascii_digit());
     let own = text.replace([',', ' '], "").parse().ok();

@@ -5,7 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use error::{Code, Error, Result, choices};
 use reference::{Geography, Level};
 
+use super::ages::TOTALS;
+use super::words::{has_any, words};
 use crate::reason::Reason;
+use crate::zone_codes::ZoneCodes;
 
 /// Authorities of the built-in geography, each with the codes that its area had before April 2023, or has since 2025.
 const SUCCESSORS: [(&str, &str); 6] = [
@@ -24,9 +27,9 @@ pub(super) fn successor(code: &str, land: &Geography) -> Option<&'static str> {
 }
 
 /// The level with a name.
-pub(super) fn named(name: &str, land: &Geography) -> Result<Level> {
+pub fn level_named(name: &str, land: &Geography) -> Result<Level> {
     land.levels().level(&name.trim().to_lowercase()).ok_or_else(|| {
-        Error::input(Code::I33, "the level of the census is not known")
+        Error::input(Code::I33, "the level of the zones is not known")
             .allowed(choices(name, Level::ALL.map(|it| land.levels().name(it))))
     })
 }
@@ -42,6 +45,7 @@ pub(super) fn of<'code>(
     codes: &BTreeSet<&'code str>,
     stated: Option<Level>,
     land: &Geography,
+    forms: &ZoneCodes,
 ) -> Result<(Option<Level>, LeftOut<'code>)> {
     let members: BTreeMap<Level, _> =
         Level::ALL.into_iter().map(|it| (it, land.members(it))).collect();
@@ -76,16 +80,30 @@ pub(super) fn of<'code>(
     let taken = known(level).filter(|_| !others.is_empty()).flat_map(|it| sectors(level, it));
     let taken: BTreeSet<usize> = taken.copied().collect();
     let kinds: BTreeSet<&str> = land.lads.iter().filter_map(|it| kind_of(&it.code)).collect();
+    // A census that has the geography's zones may have the rest of the country too. If it lacks many, its codes are of
+    // another year.
+    let tenths =
+        if land.is_built_in() { 0 } else { 10 * known(level).count() / land.count(level).max(1) };
+    let is_elsewhere = |code: &str| {
+        land.find(code).is_none() && (tenths >= 9 || tenths >= 5 && forms.resembles(code))
+    };
     let reason = |code: &str| {
         let is_total = match land.find(code) {
             Some((level, _)) => sectors(level, code).iter().any(|it| taken.contains(it)),
+            None if code.is_empty() || names_total(code) => true,
             // Counties and nations stand among the authorities of a table of the ONS.
             None => {
                 level == Level::Lad
                     && kind_of(code).is_some_and(|it| !kinds.is_empty() && !kinds.contains(it))
             }
         };
-        if is_total { Reason::Duplicate } else { Reason::UnknownZone }
+        if is_total {
+            Reason::Duplicate
+        } else if is_elsewhere(code) {
+            Reason::Elsewhere
+        } else {
+            Reason::UnknownZone
+        }
     };
     Ok((Some(level), others.into_iter().map(|it| (it, reason(it))).collect()))
 }
@@ -96,4 +114,9 @@ pub fn kind_of(code: &str) -> Option<&str> {
     let is_one =
         letter.is_ascii_uppercase() && digits.len() == 8 && digits.iter().all(u8::is_ascii_digit);
     code.get(..3).filter(|_| is_one)
+}
+
+/// Whether a row is called a total, in place of a zone.
+pub(super) fn names_total(code: &str) -> bool {
+    has_any(&words(code), &TOTALS)
 }

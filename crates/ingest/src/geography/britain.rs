@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use error::Result;
+use error::{Code, Error, Result};
 use reference::{Atlas, Geography, Level, LevelName, Levels, System, Zone};
 
 use super::records::newest_first;
@@ -49,6 +49,16 @@ pub fn zones(files: &[PathBuf]) -> Result<Vec<Zone>> {
     }
     let land = Geography::built_in();
     let atlas = Atlas::new(land);
+    if let Some((code, (lon, lat))) =
+        tree.points().find(|(_, (lon, lat))| atlas.position(*lat, *lon).is_none())
+    {
+        let what = format!(
+            "the coordinates of `{code}` lie outside Great Britain, at latitude {lat:.2} and longitude {lon:.2}"
+        );
+        return Err(Error::input(Code::I58, what)
+            .allowed("in a table, degrees or the British National Grid")
+            .remedy("check that they are not swapped; for another system, such as Web Mercator, give a file of shapes that names it"));
+    }
     let named = |level, at: usize| {
         let own = &land.places(level)[at];
         Zone { name: own.name.clone(), ..Zone::new(level, own.code.clone()) }

@@ -6,9 +6,13 @@ use std::path::Path;
 use error::{Code, Error, Result};
 
 use crate::infer::open;
+use crate::letters::as_heading;
 use crate::rows::{each_as_texts, text_of};
 use crate::shapes::{Feature, Features};
 use crate::store::Stores;
+
+/// 10 million corners, 200 MB: every command reads them.
+pub const CORNERS_MAX: usize = 10_000_000;
 
 /// Calls `take` with the names of the columns and the values of each record, and with its feature if it has a shape.
 pub fn each(
@@ -16,7 +20,7 @@ pub fn each(
     mut take: impl FnMut(&[String], &[&str], Option<&Feature>) -> Result<()>,
 ) -> Result<()> {
     if Features::is_named_so(path) {
-        let features = Features::read_with_points(path)?;
+        let features = Features::read_with_points(path, CORNERS_MAX)?;
         let names: BTreeSet<&String> =
             features.all.iter().flat_map(|it| it.fields.keys()).collect();
         let names: Vec<String> = names.into_iter().cloned().collect();
@@ -46,7 +50,7 @@ pub fn each(
 
 /// The position of the first column that has one of these names, in any case.
 pub fn called(names: &[String], any: &[&str]) -> Option<usize> {
-    any.iter().find_map(|own| names.iter().position(|it| it.eq_ignore_ascii_case(own)))
+    any.iter().find_map(|own| names.iter().position(|it| as_heading(it) == as_heading(own)))
 }
 
 /// The positions of the columns of longitude and latitude.

@@ -9,12 +9,10 @@ use std::path::Path;
 use error::{Code, Error, Result};
 use reference::{Level, Ring, Zone};
 
-use super::records::{self, called, degrees};
+use super::code_lengths::CodeLengths;
+use super::records::{self, CORNERS_MAX, called, degrees};
 use crate::letters::as_name;
 use crate::shapes::{Crs, Feature, shape};
-
-/// 10 million corners, 200 MB: every command reads them.
-const CORNERS_MAX: usize = 10_000_000;
 
 /// The levels of zones, from the finest; a hierarchy with fewer repeats its last.
 const DEPTHS: [Level; 4] = [Level::Sector, Level::District, Level::Area, Level::Region];
@@ -32,6 +30,8 @@ struct Node {
     outline: Vec<Ring>,
     /// A point within the outline.
     middle: Option<(f64, f64)>,
+    /// Its last coordinates as written, to be shown if no place has any of them.
+    stray: Option<(f64, f64)>,
 }
 
 /// The zones of each level, the finest first.
@@ -40,11 +40,17 @@ pub struct Tree {
     labels: Vec<String>,
     nodes: Vec<BTreeMap<String, Node>>,
     corners: usize,
+    lengths: CodeLengths,
 }
 
 impl Tree {
     pub fn new(labels: Vec<String>) -> Self {
-        Self { nodes: labels.iter().map(|_| BTreeMap::new()).collect(), labels, corners: 0 }
+        Self {
+            nodes: labels.iter().map(|_| BTreeMap::new()).collect(),
+            labels,
+            corners: 0,
+            lengths: CodeLengths::default(),
+        }
     }
 
     /// Adds a file. From the names of its columns, `layout` makes what finds a level's code in a record. Eastings and
@@ -68,6 +74,11 @@ impl Tree {
                     (titles, called(names, &["common_name", "name"])),
                 )
             });
+            for depth in 0..self.nodes.len() {
+                if let Some((at, Some(_))) = find(depth, values) {
+                    self.lengths.check(&names[at], values[at])?;
+                }
+            }
             let code = |depth| {
                 let (at, length) = find(depth, values)?;
                 let code = as_name(
@@ -126,6 +137,11 @@ impl Tree {
         .remedy(format!("leave it out, or name one of its columns in --levels: {header:.300}")))
     }
 
+    /// The code, longitude and latitude of each of the finest zones that has a point.
+    pub fn points(&self) -> impl Iterator<Item = (&str, (f64, f64))> {
+        self.nodes[0].iter().filter_map(|(code, node)| Some((code.as_str(), node.point()?)))
+    }
+
     /// The zones up to regions, and an authority for each area. `region` may name the region of an area, from the
     /// longitudes and latitudes of its sectors.
     pub fn zones(mut self, region: impl Fn(&[(f64, f64)]) -> Option<Zone>) -> Result<Vec<Zone>> {
@@ -171,8 +187,9 @@ impl Tree {
     }
 
     fn zone(&mut self, depth: usize, code: &str) -> Result<Zone> {
-        let Node { name, parent, points: [lon, lat, count], outline, middle } =
-            self.nodes[depth].remove(code).unwrap_or_default();
+        let node = self.nodes[depth].remove(code).unwrap_or_default();
+        let point = node.point().filter(|_| depth == 0);
+        let Node { name, parent, outline, stray, .. } = node;
         let gap = |what: String, remedy: &str| {
             let what = format!("no file says {what} the {} `{code}` lies", self.labels[depth]);
             Err(Error::input(Code::I58, what).remedy(remedy))
@@ -183,9 +200,16 @@ impl Tree {
                 "add the lookup that has both levels, of the same year",
             );
         }
-        let point =
-            (count > 0.0).then(|| (lon / count, lat / count)).or(middle).filter(|_| depth == 0);
         if depth == 0 && point.is_none() && outline.is_empty() {
+            if let Some((x, y)) = stray {
+                let what = format!(
+                    "the coordinates ({x}, {y}) of the {} `{code}` are not degrees",
+                    self.labels[depth]
+                );
+                return Err(Error::input(Code::I58, what).remedy(
+                    "give longitude and latitude, or a file of shapes that names its system",
+                ));
+            }
             return gap(
                 "where".to_owned(),
                 "add its boundaries, or a table with its latitude and longitude",
@@ -196,6 +220,12 @@ impl Tree {
 }
 
 impl Node {
+    /// The mean of its points, or else the middle of its outline.
+    fn point(&self) -> Option<(f64, f64)> {
+        let [lon, lat, count] = self.points;
+        (count > 0.0).then(|| (lon / count, lat / count)).or(self.middle)
+    }
+
     /// Adds an outline, which may touch itself as generalised ones do; returns the number of its corners.
     fn draw(&mut self, code: &str, feature: &Feature, is_sector: bool) -> Result<usize> {
         let mut rings = feature.outline();
@@ -219,6 +249,7 @@ impl Node {
     /// Adds a point, if it is one.
     fn place(&mut self, point: Option<(f64, f64)>, grid: Option<&Crs>) {
         let point = point.filter(|it| *it != (0.0, 0.0));
+        self.stray = point.or(self.stray);
         let is_metres = |it: (f64, f64)| it.0.abs().max(it.1.abs()) > 360.0;
         let point = point.and_then(|it| if is_metres(it) { grid?.degrees(it) } else { Some(it) });
         if let Some((lon, lat)) = point.filter(|it| is_on_globe(*it)) {

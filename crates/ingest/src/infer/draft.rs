@@ -17,6 +17,7 @@ pub mod doubts;
 mod objections;
 mod parted;
 mod recognition;
+mod signalling;
 mod subscriber;
 mod values;
 
@@ -34,7 +35,7 @@ pub struct Draft {
 }
 
 /// The parts of a cell's id that all files with cells have, by position in [`words::CELL_PARTS`].
-pub fn common_cell_parts(drafts: &[Draft]) -> BTreeSet<usize> {
+fn common_cell_parts(drafts: &[Draft]) -> BTreeSet<usize> {
     let with_cells =
         drafts.iter().filter(|it| matches!(it.class, Some(Class::Events | Class::Cells)));
     let parts = with_cells
@@ -43,7 +44,7 @@ pub fn common_cell_parts(drafts: &[Draft]) -> BTreeSet<usize> {
 }
 
 /// Whether dates in these files are seen to have the day first: an operator's other files probably do the same.
-pub fn has_day_first(drafts: &[Draft]) -> bool {
+fn has_day_first(drafts: &[Draft]) -> bool {
     let all = || drafts.iter().flat_map(|it| &it.columns);
     let proven = |first: &str| {
         all().any(|it| {
@@ -60,6 +61,23 @@ pub struct Common {
     pub parts: BTreeSet<usize>,
     /// Whether the day comes before the month.
     pub has_day_first: bool,
+    /// Whether one of them is a list of cells.
+    has_cells: bool,
+    /// Whether one of them is a customer record.
+    has_customers: bool,
+}
+
+impl Common {
+    /// What these files show together.
+    pub fn of(drafts: &[Draft]) -> Self {
+        let has = |class| drafts.iter().any(|it| it.class == Some(class));
+        Self {
+            parts: common_cell_parts(drafts),
+            has_day_first: has_day_first(drafts),
+            has_cells: has(Class::Cells),
+            has_customers: has(Class::Customers),
+        }
+    }
 }
 
 /// The lines of a mapping, and what remains to be filled in.
@@ -155,7 +173,14 @@ impl Draft {
         let mut lines = Lines::default();
         lines.open.extend(self.written.open.clone());
         for column in class.columns() {
-            self.column(class, column, common, &mut lines);
+            match (class, column.name) {
+                (Class::Events, "latitude" | "longitude") => {}
+                (Class::Events, "cell_id") if self.propose_position(common, &mut lines) => {}
+                _ => self.column(class, column, common, &mut lines),
+            }
+        }
+        if class == Class::Events && !common.has_customers {
+            lines.keys.push(PEOPLE.to_owned());
         }
         if !lines.dates.is_empty() {
             let dates: Vec<String> = lines.dates.iter().map(|it| format!("\"{it}\"")).collect();
@@ -405,6 +430,10 @@ impl Draft {
         true
     }
 }
+
+/// What is offered for events without a customer record.
+const PEOPLE: &str = "# people = { from = \"rows\", adults_only = \"\" }   # without a customer record: remove the first #, and \
+                      name who attests that no row is a child's";
 
 /// What is proposed for numbers such as 40,4168.
 const DECIMAL_COMMA: &str = "decimal = \",\"";

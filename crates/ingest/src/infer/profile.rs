@@ -88,6 +88,16 @@ impl Profile {
             values.map(|it| it.trim().to_owned()).enumerate().filter(|(_, it)| !it.is_empty());
         let (instants, dates) = (OnceCell::new(), OnceCell::new());
         let (value_rows, values): (Vec<usize>, Vec<String>) = values.unzip();
+        // A few rows of real signalling have 0 or -1 for a time; they go to quarantine, and say nothing of the column.
+        let is_placeholder = |it: &String| ["0", "-1"].contains(&it.as_str());
+        let placeholders = values.iter().filter(|it| is_placeholder(it)).count();
+        let are_strays = 100 * placeholders <= values.len()
+            && values.iter().all(|it| is_placeholder(it) || it.len() >= 8);
+        let (value_rows, values): (Vec<usize>, Vec<String>) = value_rows
+            .into_iter()
+            .zip(values)
+            .filter(|(_, it)| !(are_strays && is_placeholder(it)))
+            .unzip();
         let months = month_words(&values).and_then(|it| words::months_of(&it));
         Self { name, rows: column.len(), values, value_rows, months, instants, dates }
     }
@@ -217,7 +227,9 @@ impl Profile {
         };
         let parted = of_each(|date, hour| format!("{date} {hour}"));
         let parted = parted.chain(of_each(|date, hour| format!("{hour} {date}")));
-        for (date, pattern) in parted.chain([("%Y%m%d", "%Y%m%d%H%M%S".to_owned())]) {
+        let is_minutes = self.all(|it| it.len() == 12 && it.starts_with("20"));
+        let digits = if is_minutes { "%Y%m%d%H%M" } else { "%Y%m%d%H%M%S" };
+        for (date, pattern) in parted.chain([("%Y%m%d", digits.to_owned())]) {
             if self.fits(&pattern, "") {
                 let other = month_first(date).map(|it| pattern.replace(date, &it));
                 let is_ambiguous = other.is_some_and(|it| self.fits(&it, ""));

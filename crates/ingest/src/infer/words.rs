@@ -279,7 +279,7 @@ pub const CELL_PARTS: &[&[&str]] = &[
     &["radio", "rat"],
     &["mcc"],
     &["mnc", "net"],
-    &["lac", "tac", "lactac", "area"],
+    &["lac", "lacid", "tac", "lactac", "area"],
     &["ci", "cid", "eci", "nci", "cell"],
 ];
 

@@ -13,6 +13,9 @@ use engine::vault::facts;
 use engine::vault::outages::Outage;
 use error::Result;
 
+/// From 1971 to 2098: warehouses write the first or the last day of their calendar for an open end.
+const REAL_ENDS_MS: std::ops::Range<i64> = 31_536_000_000..4_070_908_800_000;
+
 impl Load<'_> {
     /// Lists add up; a row replaces an earlier one of the same cell and start, which is how an open outage ends.
     pub(super) fn outages<'file>(
@@ -31,7 +34,7 @@ impl Load<'_> {
         let outage = |chunk: &Chunk, row: usize| {
             let cell =
                 text_of(chunk.text(CELL_ID), row).map(without_nought).ok_or(Reason::UnknownCell)?;
-            let end = value_of(chunk.integer(END), row);
+            let end = value_of(chunk.integer(END), row).filter(|it| REAL_ENDS_MS.contains(it));
             let start =
                 value_of(chunk.integer(START), row).filter(|it| end.is_none_or(|end| *it <= end));
             let start = start.ok_or(Reason::BadTime)?;

@@ -1,6 +1,6 @@
-//! Public facts that a batch brings: where people live, which days are holidays, what a census counted.
+//! Public facts that a batch brings: where people live, which days are holidays, what places are called.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use error::Code;
@@ -9,21 +9,20 @@ use jiff::civil::Date;
 use reference::Level;
 
 use super::Load;
-use crate::census::{Census, is_by_header};
+use crate::census::is_by_header;
 use crate::countries::Countries;
 use crate::fields::{holidays, names};
 use crate::location::Locator;
 use crate::postcodes::Postcodes;
-use crate::quality::Coverage;
 use crate::reason::Reason;
 use crate::rows::{Chunk, text_of, value_of};
 use crate::source::SourceFile;
+use crate::zone_codes::ZoneCodes;
 use crate::zones;
 use engine::vault::manifest::Stored;
 use engine::vault::names::PlaceName;
-use engine::vault::population::Population;
 use engine::vault::table::Table;
-use engine::vault::{facts, sectors, table};
+use engine::vault::{facts, sectors};
 use error::{Error, Result};
 
 impl Load<'_> {
@@ -80,16 +79,21 @@ impl Load<'_> {
             Some(first) if adds_to_what_is_known(first) => {}
             Some(_) => known = Postcodes::listed(geography()),
         }
+        let codes = ZoneCodes::new(&self.geography, &[Level::Sector]);
         for file in files {
             let tally = if is_by_header(file)? {
-                known.take_by_header(file)?
+                known.take_by_header(file, &codes)?
             } else {
                 self.read("postcodes", file, |_, chunk, tally| {
-                    known.take(chunk, tally);
+                    known.take(chunk, &codes, tally);
                     Ok(())
                 })?
             };
             self.book.add(file, tally);
+        }
+        if known.lies_elsewhere() {
+            return Err(Error::input(Code::I41, "every postcode of the list lies outside the geography")
+                .remedy("check that its codes are those of the finest zones (`quorate zones export`), and its coordinates; nothing of this batch was loaded"));
         }
         self.manifest.reference.postcodes = Some(known.seal(self.batch)?);
         Ok(known)
@@ -149,41 +153,6 @@ impl Load<'_> {
         Ok(countries)
     }
 
-    /// The newest census.
-    pub(super) fn population<'file>(
-        &mut self,
-        files: impl Iterator<Item = &'file SourceFile>,
-    ) -> Result<Population> {
-        let stored = self.manifest.reference.population.as_ref();
-        let stored = stored.map(|it| Population::read(&self.vault.present(it)?, &it.hash));
-        let mut population = stored.transpose()?.unwrap_or_default();
-        let mut files = files.peekable();
-        match files.peek() {
-            None => return Ok(population),
-            Some(first) if adds_to_what_is_known(first) => {}
-            Some(_) => population = Population::default(),
-        }
-        let (files, geography) = (files.collect::<Vec<_>>(), Arc::clone(&self.geography));
-        let (mut census, mut tallies) = (Census::default(), Vec::new());
-        for file in &files {
-            census.file = tallies.len();
-            tallies.push(if is_by_header(file)? {
-                census.take_by_header(file, &geography)?
-            } else {
-                self.read("population", file, |_, chunk, tally| {
-                    census.take(chunk, &geography, tally)
-                })?
-            });
-        }
-        let labels: Vec<&str> = files.iter().map(|it| it.label.as_str()).collect();
-        let today = self.period.days().next().map_or(i16::MAX, Date::year);
-        let notes = census.settle(&mut population, (&geography, today), &mut tallies);
-        self.book.note(notes.map_err(|it| it.at(labels.join(", ")))?);
-        files.into_iter().zip(tallies).for_each(|(file, tally)| self.book.add(file, tally));
-        self.manifest.reference.population = Some(population.seal(self.batch)?);
-        Ok(population)
-    }
-
     /// The newest list of names.
     pub(super) fn names<'file>(
         &mut self,
@@ -222,32 +191,6 @@ impl Load<'_> {
         }
         self.manifest.reference.names = Some(facts::write(self.batch, "names", all.iter())?);
         Ok(())
-    }
-
-    /// People of the period compared with adult residents, region by region; empty without a census.
-    pub(super) fn coverage(&self, population: &Population) -> Result<Vec<Coverage>> {
-        let residents = population.by_region(&self.geography);
-        if residents.is_empty() {
-            return Ok(Vec::new());
-        }
-        let mut people = BTreeMap::<u16, u64>::new();
-        for stored in &self.record.people {
-            let path = self.staged_or_stored(stored)?;
-            table::read(&path, |batch| {
-                for sector in sectors::read(batch, &path)? {
-                    if let Some(sector) = self.geography.sectors.get(sectors::position(sector)) {
-                        *people.entry(sector.region).or_default() += 1;
-                    }
-                }
-                Ok(())
-            })?;
-        }
-        let coverage = residents.into_iter().filter_map(|(region, residents)| {
-            let place = self.geography.regions.get(usize::from(region))?;
-            let people = people.get(&region).copied().unwrap_or_default();
-            Some(Coverage::new(place.code.clone(), people, residents))
-        });
-        Ok(coverage.collect())
     }
 
     /// A table of the record: in this batch, or in the vault.

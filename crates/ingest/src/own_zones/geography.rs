@@ -13,6 +13,7 @@ use engine::vault::lock::{VaultLock, WhileRead};
 use error::{Code, Error, Result};
 use reference::{Geography, Level, Zone};
 
+use crate::geography::code_lengths::CodeLengths;
 use crate::letters::as_name;
 use crate::shapes::{Feature, Features, shape};
 use crate::zones::seal;
@@ -77,6 +78,16 @@ pub fn set_geography(
 fn zones(features: &Features, levels: &Levels) -> Result<Vec<Zone>> {
     let fields = levels.above.iter().chain([&levels.lad]).flatten().map(|it| &it.name);
     fields.chain(&levels.name).try_for_each(|it| features.check_field(it))?;
+    let mut lengths = CodeLengths::default();
+    for Field { name, .. } in
+        levels.above.iter().chain([&levels.lad]).flatten().filter(|it| it.length.is_some())
+    {
+        features
+            .all
+            .iter()
+            .filter_map(|it| it.field(name))
+            .try_for_each(|it| lengths.check(name, it))?;
+    }
     let mut all = BTreeMap::<(Level, String), Zone>::new();
     for (id, parts) in features.by(&levels.sector)? {
         let code = |field: &Field| code(parts[0], field, id);

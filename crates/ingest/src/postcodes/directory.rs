@@ -2,22 +2,36 @@
 //!
 //! A row's sector is its newest code that the geography has, or else that of its latitude and longitude. A code of
 //! a nation that the geography lacks gives none, however near the point is: Ulster's coast is 20 km from Kintyre.
+//! Another code that it lacks may be of another year, so it gives a sector if the point lies plainly in one.
 
 use std::collections::BTreeSet;
 
 use arrow::array::StringArray;
 use error::{Code, Error, Result};
-use reference::{Atlas, Geography, Level};
+use reference::{Atlas, Geography, Level, Margin, Territory};
 
-use super::Postcodes;
+use super::{ELSEWHERE, Postcodes, sector_of_code};
 use crate::census::kind_of;
 use crate::geography::records::{called, degrees, newest_first};
-use crate::reason::Reason;
+use crate::header::FirstLines;
 use crate::rows::{each_as_texts, text_of};
 use crate::source::SourceFile;
 use crate::tally::Tally;
+use crate::zone_codes::ZoneCodes;
+
+/// What the column of postcodes may be called.
+const NAMES: [&str; 7] = ["postcode", "pcds", "pcd", "pcd7", "pcd8", "postal_code", "zip"];
+
+/// The file with the first line that names postcodes and something else as its header.
+pub fn find_table(file: &SourceFile) -> Option<SourceFile> {
+    let is_header = |names: &Vec<String>| names.len() > 1 && called(names, &NAMES).is_some();
+    FirstLines::of(file)
+        .iter()
+        .find_map(|it| it.with_header(file, it.fields.iter().position(is_header)?))
+}
 
 struct Layout {
+    territory: Territory,
     postcode: usize,
     codes: Vec<usize>,
     point: Option<((usize, usize), Atlas)>,
@@ -30,7 +44,7 @@ impl Postcodes {
     ///
     /// # Errors
     /// `I32` when it has no postcodes, or does not say where they are; `I24` when it is damaged.
-    pub fn take_by_header(&mut self, file: &SourceFile) -> Result<Tally> {
+    pub fn take_by_header(&mut self, file: &SourceFile, codes: &ZoneCodes) -> Result<Tally> {
         let (mut tally, mut layout) = (Tally::default(), None);
         each_as_texts(file, |names, columns, rows| {
             let layout = match &mut layout {
@@ -46,16 +60,18 @@ impl Postcodes {
                     continue;
                 }
                 let text = |at: usize| text_of(&columns[at], *row).map(str::trim);
-                let coded = layout
-                    .codes
-                    .iter()
-                    .find_map(|at| self.geography.position(Level::Sector, text(*at)?));
-                match coded.map_or_else(|| layout.placed(&text), Ok) {
-                    Err(Reason::PostcodeElsewhere) => {
-                        tally.add::<()>(*number, Err(Reason::PostcodeElsewhere));
-                    }
-                    found => self.add(*number, text(layout.postcode), found.ok(), &mut tally),
-                }
+                let coded = || {
+                    layout
+                        .codes
+                        .iter()
+                        .filter_map(|at| sector_of_code(text(*at)?, codes, &self.geography))
+                };
+                let sector = match coded().min_by_key(|it| *it == ELSEWHERE) {
+                    Some(ELSEWHERE) => layout.placed(&text, Margin::NONE).or(Some(ELSEWHERE)),
+                    None => layout.placed(&text, Margin::HOME),
+                    known => known,
+                };
+                self.add(*number, text(layout.postcode), sector, &mut tally);
             }
             Ok(())
         })?;
@@ -65,39 +81,46 @@ impl Postcodes {
 
 impl Layout {
     /// The sector of a row that has no code of the geography.
-    fn placed<'row>(&self, text: &impl Fn(usize) -> Option<&'row str>) -> Result<usize, Reason> {
+    fn placed<'row>(
+        &self,
+        text: &impl Fn(usize) -> Option<&'row str>,
+        margin: Margin,
+    ) -> Option<usize> {
         let mut own = self.codes.iter().filter_map(|at| nation(text(*at)?));
         if !self.nations.is_empty() && own.any(|it| !self.nations.contains(&it)) {
-            return Err(Reason::PostcodeElsewhere);
+            return Some(ELSEWHERE);
         }
-        let ((lon, lat), atlas) = self.point.as_ref().ok_or(Reason::UnknownZone)?;
+        let ((lon, lat), atlas) = self.point.as_ref()?;
         let degrees = |at: usize, most: f64| {
-            let own = text(at).and_then(|it| it.parse::<f64>().ok());
-            own.filter(|it| it.abs() <= most).ok_or(Reason::UnknownZone)
+            let own = text(at).and_then(|it| it.replace(',', ".").parse::<f64>().ok());
+            own.filter(|it| it.abs() <= most)
         };
-        atlas.position(degrees(*lat, 90.0)?, degrees(*lon, 180.0)?).ok_or(Reason::PostcodeElsewhere)
+        self.territory
+            .position(atlas, degrees(*lat, 90.0)?, degrees(*lon, 180.0)?, margin)
+            .or(Some(ELSEWHERE))
     }
 
     fn of(names: &[String], columns: &[StringArray], land: &Geography) -> Result<Self> {
-        let postcode =
-            called(names, &["postcode", "pcds", "pcd", "pcd7", "pcd8", "postal_code", "zip"]);
+        let postcode = called(names, &NAMES);
+        // The first rows of a national list may all lie elsewhere.
+        let kinds: BTreeSet<&str> = land.codes(Level::Sector).filter_map(kind_of).collect();
         let own = land.levels().name(Level::Sector);
         let has_codes = |at: &usize| {
             names[*at].to_lowercase().starts_with(own)
                 || Some(*at) != postcode
-                    && columns[*at]
-                        .iter()
-                        .flatten()
-                        .any(|it| land.position(Level::Sector, it).is_some())
+                    && columns[*at].iter().flatten().any(|it| {
+                        land.position(Level::Sector, it).is_some()
+                            || kind_of(it).is_some_and(|it| kinds.contains(it))
+                    })
         };
         let codes: Vec<usize> = newest_first(names).into_iter().filter(has_codes).collect();
         let point = degrees(names).map(|it| (it, Atlas::new(land)));
         let nations = land.sectors.iter().filter_map(|it| nation(&it.code)).collect();
         match postcode.filter(|_| !codes.is_empty() || point.is_some()) {
-            Some(postcode) => Ok(Self { postcode, codes, point, nations }),
+            Some(postcode) => Ok(Self { territory: Territory::of(land), postcode, codes, point, nations }),
             None => Err(Error::input(Code::I32, "the list does not say where each postcode is")
                 .allowed(format!("a column `postcode` or `pcds`, and `{own}` or `latitude` and `longitude`"))
-                .remedy("in the mapping, name the columns under [columns], and any other delimiter than a comma under [csv]; nothing of this batch was loaded")),
+                .remedy("name the columns under [columns] of the mapping; nothing of this batch was loaded")),
         }
     }
 }

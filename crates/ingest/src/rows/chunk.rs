@@ -68,6 +68,16 @@ impl Chunk {
         self.columns[field.position()].as_primitive::<Date32Type>()
     }
 
+    /// Replaces a column of texts.
+    pub fn set_text(&mut self, field: TextField, values: StringArray) {
+        self.columns[field.position()] = Arc::new(values);
+    }
+
+    /// Leaves a row out; an earlier reason stays.
+    pub fn refuse(&mut self, row: usize, reason: Reason) {
+        self.refused.entry(row).or_insert(reason);
+    }
+
     /// The rows to take, with their numbers in the file.
     pub fn numbered(&self) -> impl Iterator<Item = (usize, u64)> {
         self.chosen().filter(|it| self.refusal(it.0).is_none())

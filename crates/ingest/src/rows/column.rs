@@ -545,7 +545,8 @@ fn times(values: &ArrayRef, reading: &Reading<'_>) -> Result<Column, ArrowError>
 /// Milliseconds since 1970 of what a clock in `zone` showed, as milliseconds on that clock; none for an hour that it
 /// skipped.
 fn from_clock(shown: i64, zone: &TimeZone) -> Option<i64> {
-    if *zone == TimeZone::UTC {
+    // The last days of the calendar, which stand for "never", are beyond all zones.
+    if *zone == TimeZone::UTC || shown > Timestamp::MAX.as_millisecond() - DAY_MS {
         return Some(shown);
     }
     let shown = TimeZone::UTC.to_datetime(Timestamp::from_millisecond(shown).ok()?);

@@ -114,7 +114,7 @@ fn are_names(fields: &[&str]) -> bool {
 }
 
 /// Whether a field may be a subscriber's id: seven digits or more, and no sentence, date or time.
-fn may_be_id(field: &str) -> bool {
+pub fn may_be_id(field: &str) -> bool {
     let is_prose = field.contains(' ') && field.contains(char::is_alphabetic);
     let digits = field.matches(char::is_numeric).count();
     let is_date =

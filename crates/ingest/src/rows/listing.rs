@@ -53,7 +53,8 @@ pub fn format_of(line: &str) -> Option<&'static str> {
     }
 }
 
-/// A line of Squid as a row. Of its URL only the host is kept; a request that was denied is a row without values.
+/// A line of Squid as a row. Of its URL only the host is kept; a request that was denied, and a probe, are rows
+/// without values.
 fn squid(line: &str) -> Option<String> {
     let fields: Vec<&str> = line.split_ascii_whitespace().take(10).collect();
     let [end, lasted, client, result, bytes, method, url, user, peer, content] = fields[..] else {
@@ -66,7 +67,11 @@ fn squid(line: &str) -> Option<String> {
     if !result.contains('/') || !peer.contains('/') {
         return None;
     }
-    if result.contains("DENIED") {
+    // A load balancer connects and hangs up, or asks the proxy itself, and is nobody who logged in.
+    let is_for_no_site =
+        ["error:", "/", "*", "-", "cache_object:"].iter().any(|it| url.starts_with(it))
+            || url.contains("/squid-internal-");
+    if result.contains("DENIED") || is_for_no_site && user == "-" {
         return Some("\t".to_owned());
     }
     let place =
@@ -171,5 +176,22 @@ impl<R: BufRead> Read for Listed<R> {
             self.out = Cursor::new(text.into_bytes());
         }
         self.out.read(buffer)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_probe_is_a_row_without_values() {
+        for request in [
+            "- error:transaction-end-before-headers",
+            "GET /health",
+            "OPTIONS *",
+            "GET http://proxy/squid-internal-mgr/info",
+        ] {
+            let line =
+                format!("1790000000.250 0 192.0.2.9 NONE_NONE/000 0 {request} - HIER_NONE/- -");
+            assert_eq!(super::squid(&line).as_deref(), Some("\t"), "{request}");
+        }
     }
 }

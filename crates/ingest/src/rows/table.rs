@@ -15,6 +15,7 @@ use super::text::plain;
 use super::workbook::{BYTES_MOST, Workbook};
 use crate::formats::format_by_name;
 use crate::mapping::{CsvOptions, Format};
+use crate::schema::Class;
 use crate::shapes::{Crs, Features};
 use crate::source::SourceFile;
 use crate::store::Object;
@@ -45,8 +46,11 @@ pub fn text(
     let mapping = &file.mapping;
     let listing = match format_by_name(mapping, &file.label) {
         Some(Format::Xlsx) => {
-            let sheet =
-                |it: &mut Workbook<'_>| it.text(mapping.sheet.as_deref(), mapping.spelling.decimal);
+            let sheet = |it: &mut Workbook<'_>| {
+                // Work on a mast often ends at midnight. Events that are all at midnight have lost their times.
+                it.has_instants = mapping.class == Class::Outages;
+                it.text(mapping.sheet.as_deref(), mapping.spelling.decimal)
+            };
             if file.sheet.get().is_none() {
                 drop(file.sheet.set(in_workbook(&file.object, &file.path, sheet)?.into()));
             }
@@ -86,7 +90,7 @@ pub fn in_workbook<T>(
     let wrong = |cause: String| {
         Error::input(Code::I24, format!("the workbook cannot be read: {cause}"))
             .at(path.display())
-            .allowed("XLSX of at most 256 MB unpacked, with one visible sheet, or sheet = \"…\" in the mapping")
+            .allowed("XLSX with one visible sheet, or sheet = \"…\" in the mapping, of at most 256 MB unpacked")
             .remedy("name the sheet in the mapping, save the workbook again in a spreadsheet program, or save the \
                      sheet as CSV in UTF-8")
     };

@@ -2,13 +2,18 @@
 //!
 //! A cell gives its value, not its display: numbers in full, and dates and times as ISO 8601 has them.
 
+mod parts;
+
+use std::cell::Cell;
 use std::collections::BTreeSet;
-use std::io::{Cursor, Read};
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::rc::Rc;
 
 use calamine::{DataRef, ExcelDateTime, Reader, SheetType, SheetVisible, Xlsx};
 
-/// 256 MB: the most bytes of a workbook when it is unpacked, and of a sheet as CSV.
+use parts::CheckedParts;
+
+/// 256 MB: the most bytes of a workbook, of each part that is unpacked, and of a sheet as CSV.
 pub const BYTES_MOST: usize = 256_000_000;
 
 /// The rows and the columns that a sheet can have (ECMA-376).
@@ -17,7 +22,14 @@ const SIZE_MOST: (u32, u32) = (1 << 20, 1 << 14);
 const LARGE: &str = "it unpacks to more than 256 MB";
 
 /// An open workbook. Errors complete "the workbook cannot be read: ", and hold no value of a cell.
-pub struct Workbook<'bytes>(Xlsx<Cursor<&'bytes [u8]>>);
+pub struct Workbook<'bytes> {
+    book: Xlsx<CheckedParts<'bytes>>,
+    is_too_large: Rc<Cell<bool>>,
+    /// Whether a date has a time even where its whole column is at midnight.
+    pub has_instants: bool,
+    /// How many rows of a sheet are read.
+    pub rows_most: usize,
+}
 
 /// Lets the library read what may be damaged; its own messages may quote cells.
 fn guarded<T, E>(read: impl FnOnce() -> Result<T, E>) -> Result<T, String> {
@@ -25,33 +37,30 @@ fn guarded<T, E>(read: impl FnOnce() -> Result<T, E>) -> Result<T, String> {
     read.ok_or_else(|| "it is damaged, has a password, or is not XLSX".to_owned())
 }
 
+fn or_too_large(cause: String, is_too_large: &Cell<bool>) -> String {
+    if is_too_large.get() { LARGE.to_owned() } else { cause }
+}
+
 impl<'bytes> Workbook<'bytes> {
     /// Opens a workbook that keeps the limits.
     pub fn open(bytes: &'bytes [u8]) -> Result<Self, String> {
-        let mut archive = guarded(|| zip::ZipArchive::new(Cursor::new(bytes)))?;
-        let (mut left, mut part) = (u64::try_from(BYTES_MOST).unwrap_or(u64::MAX), Vec::new());
-        for number in 0..archive.len() {
-            let entry = guarded(|| archive.by_index(number))?;
-            // A part may be longer than it says, but then no more of it is read.
-            let size = entry.size();
-            left = left.checked_sub(size).ok_or(LARGE)?;
-            part.clear();
-            let read = guarded(|| entry.take(size + 1).read_to_end(&mut part));
-            guarded(|| {
-                read.ok()
-                    .filter(|it| u64::try_from(*it) == Ok(size) && !overstates(&part))
-                    .ok_or(())
-            })?;
-        }
-        guarded(|| Xlsx::new(Cursor::new(bytes))).map(Self)
+        let parts = guarded(|| CheckedParts::new(bytes))?;
+        let is_too_large = Rc::clone(&parts.is_too_large);
+        let book = guarded(|| Xlsx::new(parts)).map_err(|it| or_too_large(it, &is_too_large))?;
+        Ok(Self { book, is_too_large, has_instants: false, rows_most: usize::MAX })
+    }
+
+    /// The names of all sheets, of which none is read for this.
+    pub fn names(&self) -> Vec<String> {
+        self.book.sheet_names()
     }
 
     /// The names of the visible sheets that have a value.
     pub fn sheets(&mut self) -> Result<Vec<String>, String> {
         let mut names = Vec::new();
-        for sheet in self.0.sheets_metadata().to_vec() {
+        for sheet in self.book.sheets_metadata().to_vec() {
             let has_value = || {
-                let mut cells = self.0.worksheet_cells_reader(&sheet.name)?;
+                let mut cells = self.book.worksheet_cells_reader(&sheet.name)?;
                 while let Some(cell) = cells.next_cell()? {
                     if *cell.get_value() != DataRef::Empty {
                         return Ok(true);
@@ -61,7 +70,7 @@ impl<'bytes> Workbook<'bytes> {
             };
             let is_seen =
                 sheet.typ == SheetType::WorkSheet && sheet.visible == SheetVisible::Visible;
-            if is_seen && guarded(has_value)? {
+            if is_seen && guarded(has_value).map_err(|it| or_too_large(it, &self.is_too_large))? {
                 names.push(sheet.name);
             }
         }
@@ -70,11 +79,12 @@ impl<'bytes> Workbook<'bytes> {
 
     /// The sheet of this name, or the only one, with `decimal` before fractions.
     pub fn text(&mut self, sheet: Option<&str>, decimal: char) -> Result<String, String> {
-        let names = self.sheets()?;
+        let names = if sheet.is_some() { self.names() } else { self.sheets()? };
+        let has_instants = self.has_instants;
         let name = match (sheet, names.as_slice()) {
             (None, []) => return Ok(String::new()),
             (None, [only]) => only,
-            (Some(name), _) if self.0.sheet_names().iter().any(|it| it == name) => name,
+            (Some(name), _) if names.iter().any(|it| it == name) => name,
             (None, _) => return Err(format!("it has several sheets: {:.300}", names.join(", "))),
             (Some(name), _) => {
                 return Err(format!("it has no sheet `{name}`, but {:.300}", names.join(", ")));
@@ -103,7 +113,7 @@ impl<'bytes> Workbook<'bytes> {
                 from_column = 0;
             }
             repeat(&mut text, ',', column - from_column);
-            text += &field(value, timed.contains(&column), decimal);
+            text += &field(value, has_instants || timed.contains(&column), decimal);
             last = Some((row, column));
             if text.len() > BYTES_MOST { Err(LARGE.to_owned()) } else { Ok(()) }
         })?;
@@ -113,12 +123,16 @@ impl<'bytes> Workbook<'bytes> {
 
     /// Gives each cell with a value to `take`, with its row and column from 0.
     fn each(&mut self, sheet: &str, take: &mut Take<'_>) -> Result<(), String> {
-        let book = &mut self.0;
-        let mut cells = guarded(move || book.worksheet_cells_reader(sheet))?;
+        let book = &mut self.book;
+        let mut cells = guarded(move || book.worksheet_cells_reader(sheet))
+            .map_err(|it| or_too_large(it, &self.is_too_large))?;
         while let Some(cell) = guarded(|| cells.next_cell_with_formula_metadata())? {
             let (row, column) = cell.pos;
             if row >= SIZE_MOST.0 || column >= SIZE_MOST.1 {
                 return Err("a cell lies outside its sheet".to_owned());
+            }
+            if usize::try_from(row).is_ok_and(|it| it >= self.rows_most) {
+                break;
             }
             match cell.value {
                 DataRef::Empty if cell.formula.is_some() => {
@@ -133,16 +147,6 @@ impl<'bytes> Workbook<'bytes> {
 }
 
 type Take<'own> = dyn FnMut((u32, u32), &DataRef<'_>) -> Result<(), String> + 'own;
-
-/// Whether a part announces more texts than it has bytes: the library would reserve memory for them all.
-fn overstates(part: &[u8]) -> bool {
-    memchr::memmem::find_iter(part, b"uniqueCount").any(|at| {
-        let after = part[at + 11..].iter().skip_while(|it| b"=\"'+ \t\r\n".contains(it));
-        let digits: String =
-            after.take_while(|it| it.is_ascii_digit()).map(|it| char::from(*it)).collect();
-        !digits.is_empty() && !digits.parse().is_ok_and(|it: usize| it <= part.len())
-    })
-}
 
 /// A cell as a field of CSV on one line.
 fn field(value: &DataRef<'_>, has_time: bool, decimal: char) -> String {

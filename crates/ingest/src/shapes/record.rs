@@ -19,6 +19,11 @@ pub const DEPTH_MOST: usize = 100;
 /// A million features: a geography has at most 500,000 sectors.
 const FEATURES_MOST: usize = 1_000_000;
 
+/// 1 GB: the largest file that is read whole.
+pub const BYTES_MOST: u64 = 1_000_000_000;
+/// Why a larger one is refused.
+pub const TOO_LARGE: &str = "it is larger than 1 GB; simplify it, or convert it to GeoPackage";
+
 /// A record of a file of shapes.
 #[derive(Clone, Debug, Default)]
 pub struct Feature {

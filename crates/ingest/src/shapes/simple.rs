@@ -17,8 +17,15 @@ use super::{Crs, Features};
 /// The features of GeoJSON; `serde_json` refuses more than 128 levels.
 pub fn geojson(bytes: &[u8]) -> Parsed<Layer> {
     let mut read = Features::default();
-    geozero::geojson::GeoJson(text(bytes)?).process(&mut read)?;
-    let system = serde_json::from_str::<Head>(text(bytes)?)?.crs.map(|it| {
+    let head: Head<'_> = serde_json::from_str(text(bytes)?)?;
+    // The parser needs twenty times the memory of its text, so it gets one feature at a time.
+    for feature in head.features.iter().flatten() {
+        geozero::geojson::GeoJson(feature.get()).process(&mut read)?;
+    }
+    if head.features.is_none() {
+        geozero::geojson::GeoJson(text(bytes)?).process(&mut read)?;
+    }
+    let system = head.crs.map(|it| {
         let own = &it["properties"];
         let name = own["name"].as_str().or_else(|| own["href"].as_str()).map(str::to_owned);
         name.or_else(|| Some(format!("EPSG:{}", own["code"].as_u64()?)))
@@ -27,10 +34,13 @@ pub fn geojson(bytes: &[u8]) -> Parsed<Layer> {
     Ok((read.all, system))
 }
 
-/// The member of GeoJSON (2008) that names a system; RFC 7946 dropped it, and GDAL and ArcGIS still write it.
+/// The outermost object of GeoJSON.
 #[derive(serde::Deserialize)]
-struct Head {
+struct Head<'text> {
+    /// Names a system; RFC 7946 dropped it, and GDAL and ArcGIS still write it.
     crs: Option<serde_json::Value>,
+    #[serde(borrow)]
+    features: Option<Vec<&'text serde_json::value::RawValue>>,
 }
 
 /// The one feature of well-known text, which may begin as PostGIS writes it: `SRID=27700;`.
@@ -102,7 +112,7 @@ fn system(file: &Connection, table: &str) -> Parsed<Option<String>> {
 
 impl Features {
     /// The feature that is being read; a bare geometry begins one.
-    fn last(&mut self) -> &mut Feature {
+    pub(super) fn last(&mut self) -> &mut Feature {
         let last = self.all.len().max(1) - 1;
         self.all.resize_with(last + 1, Feature::default);
         &mut self.all[last]

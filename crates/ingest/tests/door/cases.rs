@@ -59,6 +59,7 @@ fn files_as_systems_write_them_lose_no_row() {
         "jsonl-bom",
         "latin1",
         "ragged-row",
+        "semicolon",
         "upper-case-gz",
     ] {
         let report = load(name).unwrap();
@@ -79,7 +80,6 @@ fn files_that_would_be_misread_are_refused_with_the_cause() {
         ("cell-valid-end-uk", Code::I33, "99/99/9999"),
         ("end-date-uk", Code::I33, "99/99/9999"),
         ("same-ci-two-lacs", Code::I47, "ambiguous_cell"),
-        ("semicolon", Code::I32, "delimiter"),
         ("sensitive-radius-unit", Code::I33, "radius_m"),
         ("swapped-coordinates", Code::I47, "swapped_coordinates"),
         ("two-dates-in-name", Code::I52, "several dates"),

@@ -237,7 +237,8 @@ fn people_are_held_against_the_census() {
     let report = world.ingest().unwrap();
     let rows = &report.rows["population"];
     assert_eq!((rows.kept, rows.dropped["under_age"]), (3, 1));
-    assert_eq!(rows.quarantined, BTreeMap::from([("bad_count", 2), ("unknown_zone", 1)]));
+    assert_eq!(rows.quarantined, BTreeMap::from([("bad_count", 2)]));
+    assert_eq!(rows.dropped["elsewhere"], 1);
     let [west] = &report.quality.coverage[..] else { panic!("{:?}", report.quality) };
     assert_eq!((west.region.as_str(), west.people, west.residents), ("W", 2, 100));
     // A later batch still knows it; what no scan reads leaves the snapshot as it is.

@@ -79,7 +79,7 @@ fn a_file_without_its_header_is_refused_without_showing_its_first_row() {
     assert!(text.contains("[I32]") && text.contains("header = false"), "{text}");
     assert!(!text.contains("test-0") && !text.contains("north-1"), "{text}");
     // Names that are names are shown, with the one that was probably meant.
-    fs::write(path, EVENTS.replace("cell_id", "cellid") + "\n" + &row + "\n").unwrap();
+    fs::write(path, EVENTS.replace("cell_id", "cel_id") + "\n" + &row + "\n").unwrap();
     let text = world.ingest().unwrap_err().to_string();
-    assert!(text.contains("did you mean `cellid`"), "{text}");
+    assert!(text.contains("did you mean `cel_id`"), "{text}");
 }

@@ -191,8 +191,8 @@ fn a_column_has_one_meaning() {
 #[test]
 fn neither_a_time_nor_a_row_number_is_proposed_as_the_subscriber() {
     let cases: [(&str, &str, Ids, bool); 8] = [
-        ("person", "time", |_| "7".to_owned(), false),
-        ("person", "xyz", |_| "7".to_owned(), false),
+        ("person", "time", |_| "7".to_owned(), true),
+        ("person", "xyz", |_| "7".to_owned(), true),
         ("xyz", "time", |row| format!("{}000", in_order(row) + 5), false),
         ("xyz", "time", |row| number(700_000_000 + row), false),
         ("line", "time", number, false),
@@ -206,7 +206,7 @@ fn neither_a_time_nor_a_row_number_is_proposed_as_the_subscriber() {
         let file = world.write("events.csv", &header, &rows(ids, in_order));
         let text = infer(&[file], &TimeZone::UTC).unwrap().remove(0).text;
         let proposed = text.lines().find_map(|it| it.strip_prefix("subscriber_id = "));
-        assert_eq!(proposed, is_proposed.then_some("\"xyz\""), "{text}");
+        assert_eq!(proposed, is_proposed.then(|| format!("\"{column}\"")).as_deref(), "{text}");
         assert_eq!(
             text.contains("TO DECIDE: which column identifies the sub"),
             !is_proposed,

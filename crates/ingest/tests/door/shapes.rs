@@ -190,7 +190,7 @@ fn deep_curved_and_huge_files_are_refused() {
         assert!(error("z.gpkg").contains(cause), "{}", error("z.gpkg"));
     }
     fs::write(folder.path().join("z.json"), "{\"geometries\":[".repeat(100_000)).unwrap();
-    assert!(error("z.json").contains("recursion limit"));
+    assert!(error("z.json").contains("nested more than 128"));
     fs::File::create(folder.path().join("z.kml")).unwrap().set_len(1_000_000_001).unwrap();
     assert!(error("z.kml").contains("larger than 1 GB"));
 }

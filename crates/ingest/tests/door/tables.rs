@@ -128,12 +128,18 @@ fn a_workbook_that_could_lose_objections_is_refused() {
     refused(&world, "unreadable");
     save(&path, [sheet("June", "subscriber_id\n8944110012345678901")]);
     refused(&world, "rounded_id");
+    let mut whole = zip::ZipArchive::new(std::io::Cursor::new(fs::read(&path).unwrap())).unwrap();
     let mut zip = zip::ZipWriter::new(fs::File::create(&path).unwrap());
     zip.start_file("xl/sharedStrings.xml", zip::write::SimpleFileOptions::default()).unwrap();
     zip.write_all(b"<sst uniqueCount=\"99999999999\"></sst>").unwrap();
+    for part in
+        ["_rels/.rels", "xl/workbook.xml", "xl/_rels/workbook.xml.rels", "xl/worksheets/sheet1.xml"]
+    {
+        zip.raw_copy_file(whole.by_name(part).unwrap()).unwrap();
+    }
     zip.finish().unwrap();
     refused(&world, "it is damaged");
-    // The size of the only part, in the archive's directory.
+    // The size of the first part, in the archive's directory.
     let mut bytes = fs::read(&path).unwrap();
     let entry = bytes.windows(4).position(|it| it == b"PK\x01\x02").unwrap();
     bytes[entry + 27] = 0x40;

@@ -299,13 +299,13 @@ fn lines_that_are_no_rows_are_counted_and_footers_are_left_out() {
 }
 
 #[test]
-fn a_wrong_delimiter_is_named_with_the_right_one() {
+fn another_delimiter_is_found_or_else_named() {
     let world = forty();
     let semicolons = |it: &str| it.replace(',', ";");
     let rows: Vec<String> = events().iter().map(|it| semicolons(it)).collect();
-    world.write("events/2026-10-02.csv", &semicolons(EVENTS), &rows);
+    world.write("events/2026-10-02.csv", &semicolons(&EVENTS.replace("cell_id", "mast")), &rows);
     refused(&world, "I32", &["delimiter = \";\""]);
-    say(&world, "events", "csv = { delimiter = \";\" }");
+    world.write("events/2026-10-02.csv", &semicolons(EVENTS), &rows);
     assert_eq!(load(&world).unwrap().rows["events"].kept, 40);
 }
 

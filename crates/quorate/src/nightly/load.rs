@@ -72,7 +72,11 @@ impl Night<'_> {
             self.correct(&all, &lists);
         }
         loads.unmarked = self.journal.unmarked.keys().copied().collect();
-        loads.is_refused = !refused.is_empty();
+        let is_dispensable = |own: &Refused| {
+            all.iter()
+                .any(|it| name(&it.folder) == own.folder && it.has_only_side_files(self.instance))
+        };
+        loads.is_refused = !refused.iter().all(is_dispensable);
         self.journal.refused = refused;
         self.save()?;
         Ok(loads)

@@ -1,6 +1,7 @@
 //! Recognises the class of a file and its canonical columns, by their names and by their values.
 
 use super::Draft;
+use crate::infer::headings::is_of_one_person;
 use crate::infer::profile::Profile;
 use crate::infer::words::{self, CELL_PARTS, plain};
 use crate::schema::{Class, Column, Kind};
@@ -76,6 +77,13 @@ impl Draft {
         {
             return Some(found);
         }
+        // Public samples number their people from 1.
+        if column.name == "subscriber_id"
+            && self.class == Some(Class::Events)
+            && let Some(found) = self.named_person()
+        {
+            return Some(found);
+        }
         // Without a known name, only one column may have such values.
         let mut own = self.columns.iter().filter(|it| match column.name {
             "subscriber_id" => {
@@ -90,6 +98,14 @@ impl Draft {
             _ => false,
         });
         own.next().filter(|_| own.next().is_none())
+    }
+
+    /// The first column whose whole name stands for a person.
+    pub(super) fn named_person(&self) -> Option<&Profile> {
+        let has_digits = |it: &Profile| it.all(|it| it.contains(|it: char| it.is_ascii_digit()));
+        self.columns
+            .iter()
+            .find(|it| is_of_one_person(&it.name) && has_digits(it) && !self.is_of_other_party(it))
     }
 
     pub(super) fn fits(column: &Column, it: &Profile) -> bool {
@@ -120,10 +136,20 @@ impl Draft {
 
     /// The columns of date and time of day, where an instant has two, and the pattern of both.
     pub(super) fn two_part_time(&self) -> Option<(&Profile, &Profile, String)> {
-        let date = self.called("date", |it| it.dates().is_some())?;
+        let only = |is: &dyn Fn(&Profile) -> bool| {
+            let mut all = self.columns.iter().filter(|it| is(it));
+            all.next().filter(|_| all.next().is_none())
+        };
+        let is_date = |it: &Profile| it.dates().is_some();
+        let date = self.called("date", is_date).or_else(|| only(&is_date))?;
         let is_hour = |it: &Profile| it.name != date.name && it.hours().is_some();
         let hour = self.called("hour", is_hour).filter(|it| is_hour(it));
-        let hour = hour.or_else(|| self.called("time", is_hour).filter(|it| is_hour(it)))?;
+        let hour = hour.or_else(|| self.called("time", is_hour).filter(|it| is_hour(it)));
+        // Under another name, only a column right after the date is taken: small numbers can all be read as times.
+        let next = self.columns.iter().skip_while(|it| it.name != date.name).nth(1);
+        let hour = hour.or(next.filter(|it| {
+            is_hour(it) && it.values.iter().any(|it| it.len() == 6 || it.contains(':'))
+        }))?;
         let pattern = format!("{} {}", date.dates()?.0, hour.hours()?);
         Some((date, hour, pattern))
     }
@@ -163,13 +189,15 @@ impl Draft {
         let of_people = of_people.iter().filter(|it| has(Class::Customers, it)).count();
         if let Some(class) = self.documented() {
             Some(class)
+        } else if self.is_signalling() {
+            Some(Class::Events)
         } else if is_placed && has_cell {
             Some(Class::Cells)
         } else if is_placed && has(Class::Customers, "postcode") {
             Some(Class::Zones)
         } else if (has_id || self.written.is_log) && has_time && has(Class::Web, "host") {
             Some(Class::Web)
-        } else if has_id && has_time && has_cell {
+        } else if (has_id || self.named_person().is_some()) && has_time && has_cell {
             Some(Class::Events)
         } else if has_id && of_people >= 2 {
             Some(Class::Customers)

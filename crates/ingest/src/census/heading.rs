@@ -1,0 +1,177 @@
+//! What the name of a column of counts says: whom it counts, in which year and in which unit.
+
+use reference::Gender;
+
+use super::ages::{ABOVE, Ages, BELOW, TOTALS, UNSTATED};
+use super::words::{all_words, asides, has_any, words};
+
+/// Names of the only column of counts. Without ages, the first two count adults and the others everybody.
+pub const COUNTS: [&str; 5] = ["people", "adults", "observation", "obs value", "value"];
+/// Words that may stand around the sex, age and year in the name of a column of counts.
+const FILLERS: &str = "age aged ages year years yrs old y to and or than of in sex sexes pop mid usual resident residents \
+                       residence type categories measures value number count estimate estimated not";
+const WOMEN: [&str; 5] = ["f", "female", "females", "woman", "women"];
+const MEN: [&str; 5] = ["m", "male", "males", "man", "men"];
+const PER_CENT: [&str; 9] =
+    ["percent", "percentage", "percentages", "cent", "pct", "pc", "share", "proportion", "prozent"];
+const THOUSANDS: [&str; 6] = ["thousands", "thousand", "ths", "tausend", "tsd", "milliers"];
+
+/// What the numbers of a column are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unit {
+    People,
+    Thousands,
+    PerCent,
+}
+
+impl Unit {
+    /// The unit that a name, a title or a label states.
+    pub fn of(text: &str) -> Self {
+        let words = all_words(text);
+        let close = text.to_lowercase().replace([' ', ',', '.'], "").replace('’', "'");
+        let has_zeros = ["000s", "'000", "(000", "(1000)", "x1000", "in1000", "milesde"]
+            .iter()
+            .any(|it| close.contains(it));
+        if text.contains('%') || has_any(&words, &PER_CENT) {
+            Self::PerCent
+        // `Rounded to the nearest thousand` and `per thousand` are no units.
+        } else if (has_zeros || has_any(&words, &THOUSANDS))
+            && !has_any(&words, &["nearest", "per"])
+        {
+            Self::Thousands
+        } else {
+            Self::People
+        }
+    }
+}
+
+/// A column of counts, with what its name says about them.
+pub struct Count {
+    pub at: usize,
+    pub year: Option<i16>,
+    pub gender: Option<Gender>,
+    pub ages: Option<Ages>,
+    pub unit: Unit,
+}
+
+impl Count {
+    /// The columns of counts in a header.
+    pub fn all(names: &[String]) -> Vec<Self> {
+        let called = |any: &[&str]| {
+            let is_called = |own: &String, name: &str| {
+                without_unit(own).join(" ") == name && Unit::of(own) != Unit::PerCent
+            };
+            let at =
+                any.iter().find_map(|name| names.iter().position(|own| is_called(own, name)))?;
+            Some(Self { at, year: None, gender: None, ages: None, unit: Unit::of(&names[at]) })
+        };
+        let mut wide: Vec<Self> =
+            names.iter().enumerate().filter_map(|(at, name)| Self::of(at, name)).collect();
+        // Percentages beside the counts that they are of say nothing more.
+        let counted: Vec<_> = wide
+            .iter()
+            .filter(|it| it.unit != Unit::PerCent)
+            .map(|it| (it.gender, it.ages.unwrap_or(Ages::ALL)))
+            .collect();
+        let has_ages = wide.iter().any(|it| it.unit != Unit::PerCent && it.is_by_age());
+        wide.retain(|it| {
+            it.unit != Unit::PerCent
+                || !(has_ages || counted.contains(&(it.gender, it.ages.unwrap_or(Ages::ALL))))
+        });
+        match called(&COUNTS) {
+            Some(only) if wide.iter().filter(|it| it.is_by_age()).count() < 2 => vec![only],
+            _ if wide.is_empty() => called(&["residents", "usual residents"]).into_iter().collect(),
+            _ => wide,
+        }
+    }
+
+    /// The column with a name, if that says nothing but whom it counts.
+    fn of(at: usize, name: &str) -> Option<Self> {
+        let is_known = |word: &String| {
+            let mut known = FILLERS
+                .split(' ')
+                .chain(TOTALS)
+                .chain(ABOVE)
+                .chain(BELOW)
+                .chain(WOMEN)
+                .chain(MEN)
+                .chain(UNSTATED);
+            word.parse::<u8>().is_ok() || known.any(|it| it == word)
+        };
+        let mut rest = without_unit(name);
+        let year = rest.iter().find_map(|it| year_in(it));
+        rest.retain(|it| year_in(it).is_none());
+        // Brackets may hold whom it counts, `Population (65+)`, or the numbers of notes, `Total (1, 2)`.
+        let has_ages = |words: &[String]| words.iter().any(|it| it.parse::<u8>().is_ok());
+        for aside in
+            asides(name).filter(|it| it.iter().all(is_known) && !has_any(it, &["categories"]))
+        {
+            let is_range =
+                aside.len() > 1 && aside.iter().any(|it| it.parse::<u8>().is_ok_and(|it| it > 12));
+            if is_range && !has_ages(&rest)
+                || !has_ages(&aside) && gender_of(&aside).flatten().is_some()
+            {
+                rest.extend(aside);
+            }
+        }
+        let (gender, ages) = (gender_of(&rest).flatten(), Ages::of_words(&rest));
+        let says_whom = ages.is_some() || !has_ages(&rest) && (year.is_some() || gender.is_some());
+        let year = year.or_else(|| year_in(name));
+        (says_whom && rest.iter().all(is_known)).then_some(Self {
+            at,
+            year,
+            gender,
+            ages,
+            unit: Unit::of(name),
+        })
+    }
+
+    pub fn is_by_age(&self) -> bool {
+        self.ages.is_some_and(|it| it != Ages::ALL)
+    }
+}
+
+/// The words of a name without those of its unit.
+fn without_unit(name: &str) -> Vec<String> {
+    let mut all = words(name);
+    if Unit::of(name) != Unit::People {
+        let others = ["per", "in", "x", "s", "000", "1000"];
+        all.retain(|word| !PER_CENT.iter().chain(&THOUSANDS).chain(&others).any(|it| it == word));
+    }
+    all
+}
+
+/// Whether the name of a column that is not read speaks of an age that none of the counts has.
+pub fn names_lost_ages(name: &str, counts: &[Count]) -> bool {
+    let words = words(name);
+    let years: Vec<u8> = words.iter().filter_map(|it| it.parse().ok()).collect();
+    let Some(&first) = years.first() else { return false };
+    let is_of_ages = years.len() > 1
+        || has_any(&words, &["age", "aged", "ages", "years"])
+        || has_any(&words, &ABOVE);
+    let gender = gender_of(&words).flatten();
+    let has_them = |it: &Count| {
+        it.is_by_age()
+            && it.ages.is_some_and(|ages| ages.contains(first))
+            && (gender.is_none() || it.gender.is_none() || it.gender == gender)
+    };
+    is_of_ages && !counts.iter().any(has_them)
+}
+
+/// The gender that some words name, `Some(None)` for all.
+#[expect(clippy::option_option, reason = "unreadable, all, or one")]
+pub fn gender_of(words: &[String]) -> Option<Option<Gender>> {
+    match (has_any(words, &WOMEN), has_any(words, &MEN)) {
+        (true, false) => Some(Some(Gender::F)),
+        (false, true) => Some(Some(Gender::M)),
+        (true, true) => Some(None),
+        _ if has_any(words, &["x", "other", "diverse", "non"]) => Some(Some(Gender::X)),
+        _ => (has_any(words, &TOTALS) || has_any(words, &["t"])).then_some(None),
+    }
+}
+
+/// The first year of the calendar in a text.
+pub fn year_in(text: &str) -> Option<i16> {
+    let numbers = text.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok());
+    numbers.into_iter().find(|it| (1900..2200).contains(it))
+}

@@ -1,0 +1,116 @@
+//! Events that come alone: with the position of their mast instead of a list of cells, and without a customer record.
+
+use super::{Common, DECIMAL_COMMA, Draft, Lines, quoted};
+use crate::infer::profile::Profile;
+use crate::infer::words::{self, plain};
+use crate::schema::Class;
+
+/// What the name of a coordinate may say beside it, if it is a mast's: `CELLLAT`, `lon_bts`.
+const OF_MASTS: [&str; 11] = [
+    "cell",
+    "tower",
+    "mast",
+    "site",
+    "bts",
+    "bs",
+    "base",
+    "station",
+    "basestation",
+    "antenna",
+    "enb",
+];
+
+impl Draft {
+    /// The columns of latitude and longitude: a mast's rather than the phone's own.
+    pub(super) fn position(&self) -> Option<[&Profile; 2]> {
+        let named = |kind: &str| {
+            let column = Class::Cells.column(kind)?;
+            let is_of_mast = |it: &&Profile| {
+                let own = plain(&it.name);
+                let mut rests = words::names(kind)
+                    .filter_map(|name| own.strip_suffix(name).or(own.strip_prefix(name)));
+                rests.any(|rest| OF_MASTS.contains(&rest)) && Self::fits(column, it)
+            };
+            self.columns
+                .iter()
+                .find(is_of_mast)
+                .or_else(|| self.find(column))
+                .filter(|it| !it.values.is_empty())
+        };
+        named("latitude")
+            .zip(named("longitude"))
+            .map(Into::into)
+            .or_else(|| self.unnamed_position())
+    }
+
+    /// The only two columns of fine decimals in a file without names; one beyond 90 is the longitude.
+    fn unnamed_position(&self) -> Option<[&Profile; 2]> {
+        let is_degrees = |it: &&Profile| {
+            let is_fine = |value: &String| {
+                value.split_once('.').is_some_and(|(_, fraction)| fraction.len() > 3)
+            };
+            it.decimal().is_some()
+                && it.numbers().all(|it| it.abs() <= 180.0)
+                && it.values.iter().any(is_fine)
+        };
+        let found: Vec<&Profile> =
+            self.columns.iter().filter(|_| !self.written.has_names).filter(is_degrees).collect();
+        let [first, second] = found[..] else { return None };
+        Some(if is_longitude(first) { [second, first] } else { [first, second] })
+    }
+
+    /// Whether rows with a position and a time are events: a list of cells names no people, and has each cell about once.
+    pub(super) fn is_signalling(&self) -> bool {
+        let find = |name| Class::Events.column(name).and_then(|it| self.find(it));
+        let cell = self.cell_parts().pop().map(|(_, column)| column).or(find("cell_id"));
+        let has_people = self
+            .named_person()
+            .or(find("subscriber_id").filter(|_| !self.written.has_names))
+            .is_some();
+        let is_of_customers = ["postcode", "birth_year"]
+            .iter()
+            .filter_map(|it| Class::Customers.column(it))
+            .any(|it| self.find(it).is_some());
+        self.position().is_some()
+            && (find("time").is_some() || self.two_part_time().is_some())
+            && (has_people || cell.is_none())
+            && !is_of_customers
+    }
+
+    /// Proposes the position, unless a list has the cells of these events; returns whether it did.
+    pub(super) fn propose_position(&self, common: &Common, lines: &mut Lines) -> bool {
+        let Some([lat, lon]) = self.position().filter(|_| !common.has_cells) else { return false };
+        for (name, column) in [("latitude", lat), ("longitude", lon)] {
+            lines.columns.push(format!(
+                "{name} = {}   # of the mast, in place of a list of cells",
+                quoted(&column.name)
+            ));
+            lines.used.insert(column.name.clone());
+        }
+        if lat.decimal() == Some(',') {
+            lines.key_once(DECIMAL_COMMA);
+        }
+        if !self.written.has_names && !is_longitude(lon) {
+            lines.open.push(format!(
+                "whether column {} is the latitude and {} the longitude, or the reverse",
+                lat.name, lon.name
+            ));
+        }
+        let placeless = lat.rows - lat.values.len();
+        if 40 * placeless > lat.rows {
+            let hundredths = (200 * placeless).div_ceil(lat.rows).min(99);
+            lines.keys.push(format!(
+                "max_bad_share = 0.{hundredths:02}   # {placeless} of {} rows have no position",
+                lat.rows
+            ));
+        }
+        if !common.has_customers {
+            lines.open.push("who attests that all rows are of adults, unless a customer record is loaded: complete the line `people`".to_owned());
+        }
+        true
+    }
+}
+
+fn is_longitude(column: &Profile) -> bool {
+    column.numbers().any(|it| it.abs() > 90.0)
+}
