@@ -1,6 +1,7 @@
 //! `quorate init DIR`: a data folder with a policy and mappings to edit.
 
 mod geography;
+mod locale;
 mod nightly;
 
 use std::num::NonZeroU64;
@@ -29,6 +30,9 @@ pub struct Init {
     /// The folder for secret keys, outside the data folder; by default in the user's state folder.
     #[arg(long, value_name = "FOLDER")]
     keys: Option<PathBuf>,
+    /// The time zone of days and hours, such as Asia/Shanghai; by default that of the geography.
+    #[arg(long, value_name = "ZONE", value_parser = time_zone)]
+    timezone: Option<String>,
     #[command(flatten)]
     nightly: nightly::NightlyRun,
     #[command(flatten)]
@@ -54,6 +58,12 @@ impl Preset {
     }
 }
 
+fn time_zone(name: &str) -> std::result::Result<String, &'static str> {
+    engine::clock::time_zone(name)
+        .map(|_| name.to_owned())
+        .map_err(|_| "give a name from the IANA database, such as Europe/Madrid")
+}
+
 /// What a policy buys and costs.
 fn buys(policy: &Policy) -> String {
     let delta = policy::at(policy.caps);
@@ -72,7 +82,18 @@ impl Init {
         let chosen = self.geography.chosen()?;
         let instance = Instance::init_with_keys(&self.dir, self.keys.as_deref())?;
         chosen.as_ref().map(|it| it.store(&instance)).transpose()?;
-        let zones = chosen.map(|it| geography::describe(&it.geography)).unwrap_or_default();
+        let locale = chosen
+            .as_ref()
+            .and_then(|it| locale::Locale::of(&it.geography, self.geography.country.as_deref()));
+        let mut zones = chosen.map(|it| geography::describe(&it.geography)).unwrap_or_default();
+        if let Some(timezone) = self.timezone.as_ref().or(locale.as_ref().map(|it| &it.timezone)) {
+            let country = locale.as_ref().and_then(|it| it.country.as_deref());
+            engine::instance::set_locale(&instance.root, timezone, country)?;
+            zones += &format!(
+                "time zone {timezone}, phone numbers of {}: if either is wrong, change it in quorate.toml before the first load\n",
+                country.unwrap_or("GB")
+            );
+        }
         let write =
             if self.fixed_prices { product::write_preset } else { product::write_catalogue };
         write(&instance.policy_dir(), self.preset.times())?;

@@ -32,9 +32,9 @@ pub struct Choice {
     /// For h3: that of homes, then those of presence, authorities, areas and regions; by default the finest that fits.
     #[arg(long, value_name = "NUMBER", value_delimiter = ',')]
     resolution: Vec<u8>,
-    /// For hierarchy and h3: what pages call the whole.
+    /// For hierarchy and h3: what pages call the whole. A country's English name also sets time zone and phone numbers.
     #[arg(long, value_name = "NAME", value_parser = clap::builder::NonEmptyStringValueParser::new())]
-    country: Option<String>,
+    pub(super) country: Option<String>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
