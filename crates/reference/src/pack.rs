@@ -9,6 +9,7 @@ pub(crate) const MOBILE: &str = include_str!("../pack/mobile.csv");
 pub(crate) const NUMBERING: &str = include_str!("../pack/numbering.csv");
 pub(crate) const SITES: &str = include_str!("../pack/sites.csv");
 pub(crate) const HOSTS: &str = include_str!("../pack/hosts.csv");
+pub(crate) const ROLES: &str = include_str!("../pack/roles.csv");
 pub(crate) const IAB: &str = include_str!("../pack/iab.tsv");
 pub(crate) const PLACES: &str = include_str!("../pack/places.csv");
 pub(crate) const TOWNS: &str = include_str!("../pack/towns.csv");
@@ -32,7 +33,7 @@ mod tests {
     /// Under this the pack stays light in every clone and every binary.
     const BYTES_MAX: usize = 1_000_000;
 
-    const MEMBERS: [(&str, &[u8]); 11] = [
+    const MEMBERS: [(&str, &[u8]); 12] = [
         ("ATTRIBUTION.txt", crate::ATTRIBUTION.as_bytes()),
         ("hosts.csv", HOSTS.as_bytes()),
         ("iab.tsv", IAB.as_bytes()),
@@ -41,6 +42,7 @@ mod tests {
         ("outlines.txt.gz", OUTLINES),
         ("places.csv", PLACES.as_bytes()),
         ("pyramid.csv", PYRAMID.as_bytes()),
+        ("roles.csv", ROLES.as_bytes()),
         ("sectors.csv.gz", SECTORS),
         ("sites.csv", SITES.as_bytes()),
         ("towns.csv", TOWNS.as_bytes()),

@@ -1,10 +1,11 @@
 //! The public list of sites: the only names that a web release may carry.
 //!
 //! The built-in list and its weights are the project's own estimate of what is much visited in Great Britain; they are
-//! not based on any panel, ranking or traffic.
+//! not based on any panel, ranking or traffic. Categories and sensitivity are model-labelled. New sites go to its end.
 
 mod csv;
 mod hosts;
+pub mod roles;
 mod site;
 mod taxonomy;
 
@@ -86,6 +87,41 @@ impl SiteList {
     #[must_use]
     pub fn without_changes(&self) -> Self {
         Self { changes: Vec::new(), numbers: BTreeMap::new(), ..self.clone() }
+    }
+
+    /// Whether another list has the same sites, brands and codes.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_same_as(&self, other: &Self) -> bool {
+        self.sites == other.sites
+            && self.brands == other.brands
+            && self.changes == other.changes
+            && self.iab_codes == other.iab_codes
+    }
+
+    /// The first sites of a list that has no changes of brand.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn first(&self, count: usize) -> Self {
+        let sites: Vec<Site> = self.sites.iter().take(count).cloned().collect();
+        let brands = self.brands.range(..u32::try_from(count).unwrap_or(u32::MAX));
+        let brands = brands.map(|(site, brand)| (*site, brand.clone())).collect();
+        Self { brands, iab_codes: self.iab_codes.clone(), ..Self::of(sites) }
+    }
+
+    /// Adds a site to a list that has no changes of brand, or replaces the one of its domain. Returns its position.
+    #[doc(hidden)]
+    pub fn put(&mut self, site: Site) -> u32 {
+        if let Err(at) = self.categories.binary_search(&site.category) {
+            self.categories.insert(at, site.category.clone());
+        }
+        let next = u32::try_from(self.sites.len()).unwrap_or(u32::MAX);
+        let position = *self.index.entry(site.domain.clone()).or_insert(next);
+        match usize::try_from(position).ok().and_then(|at| self.sites.get_mut(at)) {
+            Some(listed) => *listed = site,
+            None => self.sites.push(site),
+        }
+        position
     }
 
     /// Reads a table with the columns `domain`, `category`, `sensitive` and, if wanted, `weight`, `label`, `brand`,
@@ -202,8 +238,8 @@ mod tests {
     #[test]
     fn the_built_in_list_is_whole_and_survives_a_round_trip() {
         let list = SiteList::built_in();
-        assert_eq!((list.sites.len(), list.categories.len()), (220, 23));
-        assert!(list.sites.iter().filter(|it| it.sensitive).count() >= 38);
+        assert_eq!((list.sites.len(), list.categories.len()), (1_741, 23));
+        assert!(list.sites.iter().filter(|it| it.sensitive).count() >= 214);
         let again = SiteList::from_csv(&list.to_csv()).unwrap();
         assert_eq!(again.sites, list.sites);
         assert_eq!(again.hash(), list.hash());

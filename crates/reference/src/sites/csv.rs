@@ -22,6 +22,9 @@ const ALLOWED: &str = "domain,category,sensitive, then optionally weight,label,b
 const NAMES: [&str; 8] =
     ["domain", "category", "sensitive", "weight", "label", "brand", "from", "iab_code"];
 
+/// A column for readers of the file: who judged the category and the sensitivity.
+const LABELLED_BY: &str = "labelled_by";
+
 /// The position of each column in a line.
 struct Columns {
     domain: usize,
@@ -86,7 +89,7 @@ impl Columns {
         let names = fields(1, header)?;
         let mut places = BTreeMap::new();
         for (at, name) in names.iter().map(|it| it.trim()).enumerate() {
-            if !NAMES.contains(&name) {
+            if !NAMES.contains(&name) && name != LABELLED_BY {
                 return Err(wrong(1, format!("`{name}` is not a known column"), ALLOWED));
             }
             if places.insert(name, at).is_some() {

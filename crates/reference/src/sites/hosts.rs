@@ -18,18 +18,22 @@ pub enum HostKind<'site> {
     Site(&'site str),
 }
 
-/// The built-in list of hosts.
+/// The first built-in list of hosts. It never changes, because months that began under it are still loaded with it.
 pub fn known_hosts() -> impl Iterator<Item = (&'static str, HostKind<'static>)> {
     pack::HOSTS.lines().skip(1).filter_map(|line| {
         let (host, rest) = line.split_once(',')?;
-        let kind = match rest.split_once(',')? {
-            ("third_party", "") => HostKind::ThirdParty,
-            ("background", "") => HostKind::Background,
-            ("encrypted", "") => HostKind::Encrypted,
-            ("site", site) => HostKind::Site(site),
-            _ => return None,
-        };
-        Some((host, kind))
+        Some((host, kind_of(rest)?))
+    })
+}
+
+/// Reads the fields `kind,site`.
+pub(super) fn kind_of(fields: &str) -> Option<HostKind<'_>> {
+    Some(match fields.split_once(',')? {
+        ("third_party", "") => HostKind::ThirdParty,
+        ("background", "") => HostKind::Background,
+        ("encrypted", "") => HostKind::Encrypted,
+        ("site", site) => HostKind::Site(site),
+        _ => return None,
     })
 }
 
