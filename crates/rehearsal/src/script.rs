@@ -72,6 +72,7 @@ impl Settings {
             origin: ORIGIN.to_owned(),
             events_per_day: self.events.into(),
             web_per_day: self.pages.into(),
+            idle_per_day: f64::from(self.pages) / 4.0,
             is_varied: true,
             rates: Rates { cup_match: CROWD, ..Rates::default() },
             ..World::default()

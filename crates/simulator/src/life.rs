@@ -154,7 +154,7 @@ impl Life<'_> {
             for _ in 0..times {
                 let (at, cell) = self.moment((customer.account, stay), start, &mut rng);
                 let site = self.tastes.site(habits, &mut rng);
-                let (duration_s, bytes) = (rng.u16(1..900), rng.u32(2_000..20_000_000));
+                let (duration_s, bytes) = (rng.u16(1..900), rng.u32(60_000..20_000_000));
                 let (person, is_idle, is_stray) = (None, false, false);
                 seen(Page { at, who, cell, bytes, duration_s, site, person, is_idle, is_stray });
             }

@@ -26,7 +26,7 @@ pub struct World {
     pub events_per_day: f64,
     /// Mean web records of a SIM and day.
     pub web_per_day: f64,
-    /// Mean records that an idle SIM sends to listed sites in a day; only the floors of a mapping remove them.
+    /// Mean records that an idle SIM sends to its apps and its platform in a day.
     pub idle_per_day: f64,
     /// Whether there are heavy and light users, shift workers, students, long commutes, journeys abroad and events on the way.
     pub is_varied: bool,

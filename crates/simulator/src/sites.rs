@@ -1,6 +1,10 @@
 //! What people look at: public popularity, tilted by gender and age, and each person's habits.
 
-use reference::{AgeBand, Gender, HostKind, SiteList, known_hosts};
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+use reference::roles::{BUILT_IN, HostFact, facts};
+use reference::{AgeBand, Gender, HostKind, SiteList};
 
 use crate::chance::{Purpose, Weighted, number, stream};
 
@@ -10,8 +14,17 @@ const HABITS: usize = 14;
 /// What a probe writes where it sees no host.
 pub(crate) const UNREADABLE: [&str; 4] = ["", "-", "192.0.2.7", "cloudflare-ech.com"];
 
-/// Third-party and background hosts that come along with a page; the first six lie under listed sites.
-pub(crate) const BACKGROUND: [&str; 22] = [
+/// Hosts that come along with a page or an app. The first eight are those of listed sites, and only their bursts show that
+/// nobody used these.
+pub(crate) const BACKGROUND: [&str; 30] = [
+    "www.facebook.com",
+    "graph.facebook.com",
+    "www.google.com",
+    "play.google.com",
+    "www.youtube.com",
+    "www.paypal.com",
+    "www.instagram.com",
+    "iphone-ld.apple.com",
     "pixel.facebook.com",
     "analytics.tiktok.com",
     "platform.twitter.com",
@@ -36,9 +49,30 @@ pub(crate) const BACKGROUND: [&str; 22] = [
     "dns.quad9.net",
 ];
 
-/// Another name of a site, if it has one.
-pub(crate) fn alias(domain: &str) -> Option<&'static str> {
-    known_hosts().find(|it| it.1 == HostKind::Site(domain)).map(|it| it.0)
+/// What an idle phone asks its platform for.
+pub(crate) const PLATFORM_CALLS: [&str; 3] =
+    ["configuration.ls.apple.com", "iphone-ld.apple.com", "www.google.com"];
+
+/// The domain that the app of each site calls, if that is another one; `None` for a platform, which has no one app.
+static APP_DOMAINS: LazyLock<BTreeMap<&str, Option<&str>>> = LazyLock::new(|| {
+    let mut domains = BTreeMap::new();
+    for (host, fact) in facts(BUILT_IN) {
+        if let HostFact::Kind(HostKind::Site(site)) = fact {
+            domains.entry(site).or_insert(Some(host));
+        } else if fact == HostFact::Platform {
+            domains.insert(host, None);
+        }
+    }
+    domains
+});
+
+/// The two parts of the host by which a site is used with one of the [`PREFIXES`].
+pub(crate) fn host_of(domain: &str, prefix: usize) -> [&str; 2] {
+    match (prefix >= FIRST_OF_APPS).then(|| APP_DOMAINS.get(domain)).flatten() {
+        Some(Some(of_app)) => [PREFIXES[prefix], of_app],
+        Some(None) => [PREFIXES[0], domain],
+        None => [PREFIXES[prefix], domain],
+    }
 }
 
 /// Tastes by gender and age band.
@@ -116,6 +150,8 @@ fn category_lean(category: &str) -> f64 {
     }
 }
 
-/// What may precede a site's domain, as a network sees it; the first is more frequent, and the last
-/// precedes its other name, if it has one.
+/// What may precede a site's domain, as a network sees it: first those of pages, and then those of apps.
 pub(crate) const PREFIXES: [&str; 6] = ["www.", "www.", "", "m.", "api.", "static."];
+
+/// The position of the first prefix of apps.
+pub(crate) const FIRST_OF_APPS: usize = 4;

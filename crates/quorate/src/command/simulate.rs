@@ -30,9 +30,9 @@ pub struct Simulate {
     /// Mean web pages per SIM and day [default: 8].
     #[arg(long, value_name = "N")]
     pages: Option<u8>,
-    /// Mean records per SIM and day that apps send to listed sites while nobody looks.
-    #[arg(long, default_value_t = 0, value_name = "N")]
-    idle: u8,
+    /// Mean records per SIM and day that apps send to listed sites while nobody looks; by default, a quarter of the pages.
+    #[arg(long, value_name = "N")]
+    idle: Option<u8>,
     /// Add heavy and light users, shift workers, students, long commutes, journeys abroad and events on the way.
     #[arg(long)]
     varied: bool,
@@ -78,6 +78,7 @@ impl Simulate {
             rates.scale(name, factor).map_err(|it| Error::input(Code::I60, it.to_string()))?;
         }
         let usual = World::default();
+        let web_per_day = self.pages.map_or(usual.web_per_day, f64::from);
         let world = World {
             rates,
             subscribers: self.subscribers,
@@ -94,8 +95,8 @@ impl Simulate {
                 Spread::Gb => simulator::Spread::GreatBritain,
             },
             events_per_day: self.events.map_or(usual.events_per_day, f64::from),
-            web_per_day: self.pages.map_or(usual.web_per_day, f64::from),
-            idle_per_day: self.idle.into(),
+            web_per_day,
+            idle_per_day: self.idle.map_or(web_per_day / 4.0, f64::from),
             is_varied: self.varied,
         };
         let summary = simulate(&world, &self.dir)?;

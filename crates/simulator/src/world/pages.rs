@@ -9,7 +9,7 @@ use crate::customers::Customer;
 use crate::day::Day;
 use crate::error::SimulateError;
 use crate::life::{Life, Page};
-use crate::sites::{BACKGROUND, PREFIXES, UNREADABLE, alias};
+use crate::sites::{BACKGROUND, FIRST_OF_APPS, PLATFORM_CALLS, PREFIXES, UNREADABLE, host_of};
 use crate::table::{Column, Columns, Kind, Numbers, Part, Table, Texts, push_digits};
 use crate::truth::Browsing;
 
@@ -41,6 +41,8 @@ enum Host {
     Site(u16, usize),
     /// One of those that come along.
     Background(usize),
+    /// One of those that an idle phone calls.
+    Platform(usize),
     /// Of a site on no list.
     Unlisted(u16),
     /// Encrypted, and written in one of the ways of probes.
@@ -51,9 +53,9 @@ impl Host {
     /// What the record is in truth.
     fn kind(&self, page: &Page, list: &SiteList) -> &'static str {
         match self {
-            Self::Site(site, _) if list.site((*site).into()).is_some_and(|it| it.sensitive) => {
-                "sensitive"
-            }
+            Self::Platform(_) => "idle",
+            // With all that its page loads.
+            _ if list.site(page.site.into()).is_some_and(|it| it.sensitive) => "sensitive",
             Self::Site(..) if page.is_idle => "idle",
             Self::Site(..) => "page",
             Self::Background(_) => "third_party_or_background",
@@ -77,21 +79,33 @@ impl PageRows {
         let mut mischief = Mischief::in_web(rates, place);
         let (number, block) = place.name();
         let mut rng = stream(place.seed, Purpose::Company, number, block);
-        for page in pages {
+        let mut pages = pages.peekable();
+        while let Some(page) = pages.next() {
+            // What a page loads comes later in the same second, and before the next row.
+            let next = pages.peek().map_or(u32::MAX, |next| next.at);
+            let loaded_at = (page.at / 1_000 * 1_000 + 999).min(next).max(page.at);
             let mut push = |host: &Host, wrong: Option<(Wrong, u32)>| {
-                push_time(&mut self.time, day.base_ms + i64::from(page.at), wrong);
+                let (at, bytes) = match host {
+                    Host::Site(..) => (page.at, page.bytes),
+                    _ => (loaded_at, 500 + page.bytes % 9_000),
+                };
+                push_time(&mut self.time, day.base_ms + i64::from(at), wrong);
                 push_id(&mut self.id, customers, page.who, wrong);
                 push_host(&mut self.host, life.sites, host, wrong);
                 let source = usize::from(page.bytes.is_multiple_of(3));
                 self.source.push(source, |out| out.extend_from_slice([b"sni", b"dns"][source]));
-                self.bytes.push(page.bytes.into());
+                self.bytes.push(bytes.into());
                 self.duration.push(page.duration_s.into());
                 push_cell_of(&mut self.cell, page.cell);
                 if page.person.is_some() && matches!(wrong, None | Some((Wrong::Duplicate, _))) {
                     truth.record(host.kind(page, life.sites));
                 }
             };
-            let host = Host::Site(page.site, rng.usize(0..PREFIXES.len()));
+            let host = match page.is_idle.then(|| rng.bool()) {
+                None => Host::Site(page.site, rng.usize(0..PREFIXES.len())),
+                Some(true) => Host::Site(page.site, FIRST_OF_APPS),
+                Some(false) => Host::Platform(rng.usize(0..PLATFORM_CALLS.len())),
+            };
             push(&host, None);
             if page.is_stray {
                 count(planted, "no_contract");
@@ -99,6 +113,10 @@ impl PageRows {
             }
             if page.is_idle {
                 continue;
+            }
+            if let Some(wrong) = mischief.next() {
+                push(&host, Some((wrong, mischief.number())));
+                count(planted, wrong.name());
             }
             // What a page brings along: background hosts, and records of no host or of no listed site.
             for _ in 0..times(rates.third_party, &mut rng) {
@@ -109,10 +127,6 @@ impl PageRows {
             }
             if rng.f64() < rates.hidden_host {
                 push(&Host::Hidden(usize::from(page.duration_s) % UNREADABLE.len()), None);
-            }
-            if let Some(wrong) = mischief.next() {
-                push(&host, Some((wrong, mischief.number())));
-                count(planted, wrong.name());
             }
         }
     }
@@ -151,7 +165,7 @@ fn push_host(out: &mut Texts, list: &SiteList, host: &Host, wrong: Option<(Wrong
         (Some((Wrong::BadHost, number)), _) => {
             out.push_new(|out| out.extend_from_slice(format!("..{number}").as_bytes()));
         }
-        (_, Host::Unlisted(_)) => out.push_new(|out| write(out, list, host)),
+        (_, Host::Unlisted(_) | Host::Platform(_)) => out.push_new(|out| write(out, list, host)),
         (_, Host::Site(site, prefix)) => {
             out.push(usize::from(*site) * PREFIXES.len() + prefix, |out| write(out, list, host));
         }
@@ -165,11 +179,12 @@ fn push_host(out: &mut Texts, list: &SiteList, host: &Host, wrong: Option<(Wrong
 fn write(out: &mut Vec<u8>, list: &SiteList, host: &Host) {
     match *host {
         Host::Site(site, prefix) => {
-            out.extend_from_slice(PREFIXES[prefix].as_bytes());
             let domain = list.site(site.into()).map_or("", |it| it.domain.as_str());
-            let other = (prefix + 1 == PREFIXES.len()).then(|| alias(domain)).flatten();
-            out.extend_from_slice(other.unwrap_or(domain).as_bytes());
+            for part in host_of(domain, prefix) {
+                out.extend_from_slice(part.as_bytes());
+            }
         }
+        Host::Platform(at) => out.extend_from_slice(PLATFORM_CALLS[at].as_bytes()),
         Host::Background(at) => out.extend_from_slice(BACKGROUND[at].as_bytes()),
         Host::Unlisted(number) => {
             out.extend_from_slice(b"www.example-");

@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
-use reference::{Geography, HostKind, SiteList, known_hosts};
+use reference::roles::{BUILT_IN, HostFact, facts};
+use reference::{Geography, HostKind, SiteList};
 use simulator::truth::Counts;
 use simulator::{Summary, Truth, World};
 
@@ -109,7 +110,11 @@ fn check_truth(world: &World) -> Summary {
     same(&presence.counts(), &truth.presence);
 
     let list = SiteList::built_in();
-    let known: BTreeMap<_, _> = known_hosts().collect();
+    let kinds = facts(BUILT_IN).filter_map(|(host, fact)| match fact {
+        HostFact::Kind(kind) => Some((host, kind)),
+        _ => None,
+    });
+    let known: BTreeMap<_, _> = kinds.collect();
     let entry = |name: &str| match known.get(name) {
         Some(HostKind::Site(site)) => Some(list.index_of(site)),
         Some(_) => Some(None),
@@ -126,7 +131,8 @@ fn check_truth(world: &World) -> Summary {
         let (Some(Contract { number, person, .. }), Some(site)) = (own, site(&row["host"])) else {
             continue;
         };
-        if !person.consent {
+        // What a simulated page embeds is small.
+        if !person.consent || row["bytes"].parse::<u32>().unwrap() < 10_000 {
             continue;
         }
         let sector = &land.sectors[usize::from(person.sector)];
