@@ -17,7 +17,7 @@ use error::{Error, Result};
 /// The columns that each mapping's files came with, by mapping.
 pub type Contracts = BTreeMap<String, BTreeSet<String>>;
 
-/// Checks `files` against the contracts, and records new ones.
+/// Checks `files` against the contracts, and records new ones. A web file that has bytes gets a mapping that reads them.
 ///
 /// # Errors
 /// `I36` when a file has a new column that its mapping does not let pass; `I24` when it is damaged.
@@ -30,6 +30,9 @@ pub fn hold(
     let mut set_aside = Vec::new();
     for file in &mut *files {
         let names = column_names(file)?;
+        if let Some(with_bytes) = file.mapping.with_present_bytes(&names) {
+            file.mapping = with_bytes;
+        }
         let mapping = &file.mapping;
         let Some(contract) = known.get(&mapping.name) else {
             // The older files of a table may lack columns that it has by now.

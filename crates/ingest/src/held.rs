@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use crate::calendar::Calendar;
 use crate::cells::{COARSE, Cells};
-use crate::key::{Key, Row};
+use crate::key::{FIRST_DAY, Key, Row};
 use crate::schema::Class;
 use engine::keys::TableKeys;
 use engine::vault::Vault;
@@ -71,7 +71,9 @@ pub fn rows_of(
 ) -> Result<Vec<WaitingRow>> {
     let mut cells = Cells::default();
     record.cells.iter().try_for_each(|it| cells.read(&vault.present(it)?))?;
-    let (sites, land) = (vault.sites()?, vault.geography()?);
+    let month = calendar.date(FIRST_DAY).map(publication::Period::of);
+    let sites = month.map_or_else(|| vault.sites(), |month| vault.sites_of(month))?;
+    let land = vault.geography()?;
     let district = |_: Key, deployment: u32| {
         let deployment =
             usize::try_from(deployment & !COARSE).ok().and_then(|it| cells.deployments().get(it));

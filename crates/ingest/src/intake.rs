@@ -12,6 +12,7 @@ use roaring::RoaringBitmap;
 use serde::{Deserialize, Serialize};
 
 use crate::calendar::{Calendar, DaySet, Moment};
+use crate::call::Call;
 use crate::cells::{COARSE, Cells, FirstDeployment};
 use crate::countries::Countries;
 use crate::fields::{events, web};
@@ -107,8 +108,8 @@ impl SealedSet {
 }
 
 impl Intake {
-    /// Adds a chunk of a file to `packed`. A web record that is no visit is counted among the dropped, and leaves a
-    /// marker without host or time for the visibility rate.
+    /// Adds a chunk of a file to `packed`. A web record that is no visit is counted among the dropped; it is still
+    /// sorted, for its burst and for the visibility rate.
     pub fn pack(
         &self,
         chunk: &Chunk,
@@ -117,8 +118,8 @@ impl Intake {
         tally: &mut Tally,
         packed: &mut Vec<Row>,
     ) {
-        let (columns, before) = (Columns::of(chunk, &file.mapping), packed.len());
-        let (mut marks, mut by_day, mut span) = (Vec::new(), [0_u64; 64], (i64::MAX, i64::MIN));
+        let columns = Columns::of(chunk, &file.mapping);
+        let (mut lengths, mut by_day, mut span) = ([0_u64; 33], [0_u64; 64], (i64::MAX, i64::MIN));
         let rows: Vec<(usize, u64)> = chunk.numbered().collect();
         // Each lookup has its own loop, so that the processor fetches the memory of several rows at once.
         let ids = rows.iter().map(|it| text_of(columns.ids, it.0).unwrap_or_default());
@@ -134,7 +135,7 @@ impl Intake {
         let deployments: Vec<FirstDeployment> = rows.iter().map(deployment).collect();
         for ((&(row, number), known), first) in rows.iter().zip(identities).zip(deployments) {
             let (outcome, visitor) = match file.mapping.class {
-                Class::Web => (self.hit(columns, row, known, file, (finder, &mut marks)), None),
+                Class::Web => (self.hit(columns, row, known, file, (finder, packed)), None),
                 _ => {
                     (self.event(columns, row, (known, first), file), value_of(columns.numbers, row))
                 }
@@ -156,6 +157,12 @@ impl Intake {
                 let hour = usize::try_from(at.rem_euclid(DAY_MS) / HOUR_MS).unwrap_or_default();
                 tally.by_hour[hour] += 1;
                 tally.midnights += u64::from(key.second == 0 || at.rem_euclid(DAY_MS) == 0);
+                if file.mapping.class == Class::Web {
+                    let digits = u32::BITS - lasted(beside).leading_zeros();
+                    lengths[usize::try_from(digits).unwrap_or_default()] += 1;
+                    tally.with_seconds += u64::from(key.second % 60 != 0);
+                    continue;
+                }
                 let activity = columns
                     .used
                     .map_or(0, |it| Row::activity(text_of(it.0, row), value_of(it.1, row)));
@@ -168,44 +175,56 @@ impl Intake {
         if span.0 <= span.1 {
             tally.add_span(span);
         }
-        if file.mapping.class == Class::Web {
-            let mut lengths = [0_u64; 33];
-            for row in &packed[before..] {
-                let digits = u32::BITS - lasted(row.beside).leading_zeros();
-                lengths[usize::try_from(digits).unwrap_or_default()] += 1;
-            }
-            for (digits, visits) in (0..).zip(lengths).filter(|it| it.1 > 0) {
-                *tally.lasted.entry(digits).or_default() += visits;
-            }
-        }
-        for (key, beside) in marks.into_iter().map(|it| it.pack_hit(0)) {
-            packed.push(Row { key: key.pack(), beside, activity: 0 });
+        for (digits, visits) in (0..).zip(lengths).filter(|it| it.1 > 0) {
+            *tally.lasted.entry(digits).or_default() += visits;
         }
     }
 
+    /// Adds a web record to `packed`, and returns it if it may belong to a visit.
     fn hit(
         &self,
         columns: Columns<'_>,
         row: usize,
         known: &Identity,
         file: &SourceFile,
-        (finder, marks): (&mut SiteFinder<'_>, &mut Vec<Key>),
+        (finder, packed): (&mut SiteFinder<'_>, &mut Vec<Row>),
     ) -> Result<(Key, u32), Reason> {
         let admitted = self.admit(columns, row, known, file, self.visit);
         let admitted = admitted.map_err(|it| self.or_visitor(it, columns, row, file))?;
         let seconds = value_of(columns.numbers, row);
-        let site = finder.find(text_of(columns.names, row)).and_then(|site| {
-            let hour = self.calendar.hour(admitted.moment.day, admitted.moment.second);
-            let bytes = columns.bytes.and_then(|it| value_of(it, row));
-            file.mapping.visits.qualify(hour, seconds, bytes).map(|()| site)
+        let bytes = columns.bytes.and_then(|it| value_of(it, row));
+        let (host, moment) = (finder.find(text_of(columns.names, row)), admitted.moment);
+        let site = host.site.and_then(|site| {
+            file.mapping.visits.qualify(moment.hour, seconds, bytes).map(|()| site)
         });
-        // Nothing is kept of a sensitive site, and a wrong row may come again.
-        if let Some(reason) = site.err().filter(|it| *it != Reason::SensitiveSite && !it.waits()) {
-            let number = Records::number_of_one(reason != Reason::HostNotVisible);
-            marks.push(Key { second: 0, ..admitted.key(number) });
+        let amount = |value: Option<i64>| {
+            u32::try_from(value.unwrap_or_default().max(0)).unwrap_or(u32::MAX)
+        };
+        let lasted = amount(seconds);
+        match (site, host.role) {
+            // A wrong row may come again.
+            (Err(reason), _) if reason.waits() => {}
+            (_, Some(role)) => {
+                let fraction =
+                    value_of(columns.instants, row).map(|instant| instant.rem_euclid(1_000));
+                let call = Call {
+                    millisecond: 1_000 * moment.second + amount(fraction),
+                    party: host.party,
+                    role,
+                    bytes: amount(bytes),
+                    lasted,
+                    qualifies: site.is_ok(),
+                };
+                packed.push(call.pack(moment.day, admitted.person));
+            }
+            (Ok(site), None) => packed.push(admitted.key(site).row_of_hit(lasted)),
+            (Err(Reason::SensitiveSite), None) => {}
+            (Err(reason), None) => {
+                let number = Records::number_of_one(reason != Reason::HostNotVisible);
+                packed.push(Key { second: 0, ..admitted.key(number) }.row_of_hit(0));
+            }
         }
-        let seconds = u32::try_from(seconds.unwrap_or_default().max(0)).unwrap_or(u32::MAX);
-        Ok(admitted.key(site?).pack_hit(seconds))
+        Ok(admitted.key(site?).pack_hit(lasted))
     }
 
     fn event(

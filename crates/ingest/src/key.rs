@@ -129,6 +129,14 @@ impl Key {
         (Self { what: self.what % TAGS_MAX, ..self }, beside)
     }
 
+    /// The row of a web record that lasted so many seconds.
+    #[must_use]
+    #[inline]
+    pub fn row_of_hit(self, lasted: u32) -> Row {
+        let (key, beside) = self.pack_hit(lasted);
+        Row { key: key.pack(), beside, activity: 0 }
+    }
+
     /// A web record from its number and payload, with the seconds that it lasted.
     #[must_use]
     pub fn unpack_hit(key: u64, beside: u32) -> (Self, u32) {

@@ -7,6 +7,7 @@
 
 mod book;
 mod calendar;
+mod call;
 mod cells;
 mod census;
 mod cleaning;
@@ -69,6 +70,8 @@ mod shuffle;
 mod side_files;
 mod site;
 mod site_list;
+#[doc(hidden)]
+pub mod sites;
 mod sort;
 mod source;
 mod spill;

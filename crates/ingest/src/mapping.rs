@@ -112,6 +112,10 @@ pub struct Mapping {
     pub sites: Option<SitesFrom>,
     /// Which web records are visits.
     pub visits: VisitRules,
+    /// The column with the bytes of web records, in those files that have it.
+    pub bytes_if_present: Option<String>,
+    /// What its instants are truncated to.
+    resolution: Option<SignedDuration>,
     /// What accounts of customers are.
     pub accounts: Accounts,
     /// What becomes of columns that earlier files did not have.
@@ -183,6 +187,7 @@ struct Keys {
     ids_are_people: Option<String>,
     sites: Option<SitesFrom>,
     visits: Option<VisitRules>,
+    bytes_if_present: Option<String>,
     accounts: Option<Accounts>,
     #[serde(default)]
     contract: ContractMode,
@@ -372,6 +377,8 @@ impl Mapping {
             ids_are_people: keys.ids_are_people,
             sites: keys.sites,
             visits: keys.visits.unwrap_or_default(),
+            bytes_if_present: keys.bytes_if_present,
+            resolution,
             accounts: keys.accounts.unwrap_or_default(),
             contract: keys.contract,
             // A person whose line in a list of objections is unreadable would be counted, as would anybody at an
@@ -490,6 +497,9 @@ fn check(keys: &Keys) -> Result<()> {
 
 /// Keys that belong to some classes alone.
 fn check_digits_and_cut(keys: &Keys) -> Result<()> {
+    if keys.class != Class::Web && keys.bytes_if_present.is_some() {
+        return Err(wrong("bytes_if_present applies only to class \"web\"".to_owned()));
+    }
     if keys.crs.is_some()
         && ["latitude", "geometry"].iter().all(|it| keys.class.column(it).is_none())
     {

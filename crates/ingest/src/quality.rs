@@ -99,6 +99,7 @@ impl Quality {
             let no_visit = [
                 Reason::SensitiveSite,
                 Reason::Duplicate,
+                Reason::NotUsed,
                 Reason::ShortRecord,
                 Reason::BackgroundHour,
             ];

@@ -78,6 +78,8 @@ pub enum Reason {
     ThirdPartyHost,
     /// Devices call the host by themselves.
     BackgroundHost,
+    /// Another page or app called the listed site, or the phone did so by itself.
+    NotUsed,
     /// The record reaches no floor of duration or bytes.
     ShortRecord,
     /// The record is too short for an hour in which most devices are idle.
@@ -118,7 +120,7 @@ pub enum Reason {
 
 impl Reason {
     /// All, in the order of reports.
-    pub const ALL: [Self; 53] = [
+    pub const ALL: [Self; 54] = [
         Self::NullId,
         Self::RoundedId,
         Self::CrowdedAccount,
@@ -154,6 +156,7 @@ impl Reason {
         Self::HostNotVisible,
         Self::ThirdPartyHost,
         Self::BackgroundHost,
+        Self::NotUsed,
         Self::ShortRecord,
         Self::BackgroundHour,
         Self::UnlistedSite,
@@ -217,6 +220,7 @@ impl Reason {
             Self::HostNotVisible => "host_not_visible",
             Self::ThirdPartyHost => "third_party_host",
             Self::BackgroundHost => "background_host",
+            Self::NotUsed => "not_used",
             Self::ShortRecord => "short_record",
             Self::BackgroundHour => "background_hour",
             Self::UnlistedSite => "unlisted_site",
@@ -259,6 +263,7 @@ impl Reason {
                 | Self::HostNotVisible
                 | Self::ThirdPartyHost
                 | Self::BackgroundHost
+                | Self::NotUsed
                 | Self::ShortRecord
                 | Self::BackgroundHour
                 | Self::UnlistedSite

@@ -1,6 +1,6 @@
 //! Sealed rows from sorted ones: presence as hours in districts, stays as segments, visits as sessions.
 //!
-//! Rows come by day, person, then device or site, then time. Guarantee: the sealed rows of a person's day depend on that
+//! Rows come by day, person, then device, site or time. Guarantee: the sealed rows of a person's day depend on that
 //! person's rows of that day and on public facts alone, so any range of people can be sealed by itself.
 
 use std::sync::Arc;
@@ -13,6 +13,7 @@ use crate::cleaning::Dropped;
 use crate::key::{Row, day_of};
 use engine::vault::stay::StayRow;
 
+mod burst;
 mod day;
 mod presence;
 mod segment;
@@ -61,6 +62,8 @@ pub struct SealedRows {
     pub visits: Vec<session::Visit>,
     /// Rows that were rejected after sorting.
     pub dropped: Dropped,
+    /// Records of listed sites that were no use of them.
+    pub not_used: u64,
 }
 
 impl Sealer {
@@ -69,8 +72,10 @@ impl Sealer {
     pub fn seal(&self, rows: &[Row]) -> SealedRows {
         let day = rows.first().map_or(0, |it| day_of(it.key));
         let mut sealed = SealedRows { day, ..SealedRows::default() };
+        let is_held = self.taken >> day & 1 == 0;
         match &self.of {
-            _ if self.taken >> day & 1 == 0 => sealed.held = rows.to_vec(),
+            Of::Web(_) if is_held => visit::hold(rows, &mut sealed),
+            Of::Events(_) if is_held => sealed.held = rows.to_vec(),
             Of::Events(places) => places.seal(rows, &self.calendar, &mut sealed),
             Of::Web(sites) => visit::seal(rows, (&self.calendar, sites), &mut sealed),
         }

@@ -5,10 +5,12 @@
 //! mapping may have its own list matched exactly.
 
 mod hosts;
+mod roles;
 
-use hashbrown::HashMap;
+use hashbrown::{HashMap, HashSet};
 use reference::{SiteList, domains_of};
 
+use crate::call::{Party, Role};
 use crate::reason::Reason;
 
 pub use hosts::Hosts;
@@ -24,26 +26,41 @@ const PLACEHOLDERS: [&str; 9] =
 pub struct SiteFinder<'list> {
     list: &'list SiteList,
     hosts: Option<&'list Hosts>,
-    remembered: HashMap<Box<str>, Result<u32, Reason>>,
+    /// The position of each site; the list's own index is slower.
+    positions: HashMap<&'list str, u32>,
+    /// The sensitive sites of the list and of the built-in one. Few hosts lie under any.
+    sensitive: HashSet<&'list str>,
+    remembered: HashMap<Box<str>, FoundHost>,
+}
+
+/// What the lists say of a host.
+#[derive(Clone, Copy)]
+pub struct FoundHost {
+    /// The position of its site, or the reason why there is none to store.
+    pub site: Result<u32, Reason>,
+    pub party: Party,
+    /// None where every record counts, whatever its burst.
+    pub role: Option<Role>,
 }
 
 impl<'list> SiteFinder<'list> {
     /// Looks up in `list`: hosts with all that lies under them, or whole values if there are no rules for `hosts`.
     #[must_use]
     pub fn new(list: &'list SiteList, hosts: Option<&'list Hosts>) -> Self {
-        Self { list, hosts, remembered: HashMap::new() }
+        let positions = list.sites.iter().map(|site| site.domain.as_str()).zip(0..).collect();
+        let all = list.sites.iter().chain(&SiteList::built_in().sites);
+        let sensitive =
+            all.filter(|site| site.sensitive).map(|site| site.domain.as_str()).collect();
+        Self { list, hosts, positions, sensitive, remembered: HashMap::new() }
     }
 
-    /// The position of the host's site.
-    ///
-    /// # Errors
-    /// The reason why there is none to store.
-    pub fn find(&mut self, host: Option<&str>) -> Result<u32, Reason> {
-        let host = host.ok_or(Reason::HostNotVisible)?;
+    /// What the lists say of the host of a record.
+    pub fn find(&mut self, host: Option<&str>) -> FoundHost {
+        let Some(host) = host else { return self.without_party(Reason::HostNotVisible) };
         if let Some(found) = self.remembered.get(host) {
             return *found;
         }
-        let found = self.look_up(host);
+        let found = self.look_up(host).unwrap_or_else(|reason| self.without_party(reason));
         if self.remembered.len() >= REMEMBERED_MAX {
             self.remembered.clear();
         }
@@ -51,25 +68,57 @@ impl<'list> SiteFinder<'list> {
         found
     }
 
-    fn look_up(&self, host: &str) -> Result<u32, Reason> {
-        let site = match self.hosts {
-            None => self.list.index_of(host).ok_or(Reason::UnlistedSite)?,
-            Some(_) if is_no_name(host) => return Err(Reason::HostNotVisible),
-            Some(hosts) => {
-                let host = plain(host)?;
-                // Neither a broad entry of an operator's list nor a rule covers a host that is sensitive.
-                if is_sensitive(SiteList::built_in(), &host) || is_sensitive(self.list, &host) {
-                    return Err(Reason::SensitiveSite);
-                }
-                let entry = |it: &str| self.list.index_of(it).map(Ok).or_else(|| hosts.get(it));
-                let registered = psl::domain_str(&host).is_some();
-                let missing = if registered { Reason::UnlistedSite } else { Reason::BadHost };
-                let found = domains_of(&host).find_map(entry);
-                found.unwrap_or(Err(missing))?
-            }
+    fn look_up(&self, host: &str) -> Result<FoundHost, Reason> {
+        let Some(hosts) = self.hosts else {
+            let site =
+                self.unless_sensitive(self.list.index_of(host).ok_or(Reason::UnlistedSite)?)?;
+            return Ok(FoundHost { site: Ok(site), party: Party(site), role: None });
         };
+        if is_no_name(host) {
+            return Err(Reason::HostNotVisible);
+        }
+        let host = plain(host)?;
+        // Neither a broad entry of an operator's list nor a rule covers a host that is sensitive.
+        let domains: Vec<&str> = domains_of(&host).collect();
+        let is_listed_as_sensitive = domains.iter().any(|name| self.sensitive.contains(name))
+            && (is_sensitive(SiteList::built_in(), &host) || is_sensitive(self.list, &host));
+        if is_listed_as_sensitive
+            || domains.iter().any(|name| hosts.get(name) == Some(Err(Reason::SensitiveSite)))
+        {
+            return Err(Reason::SensitiveSite);
+        }
+        let entry =
+            |name: &str| self.positions.get(name).copied().map(Ok).or_else(|| hosts.get(name));
+        let found = domains.iter().find_map(|name| Some((*name, entry(name)?)));
+        let Some((domain, site)) = found else {
+            let domain = psl::domain_str(&host).ok_or(Reason::BadHost)?;
+            let role = hosts.roles().map(|roles| roles.of_unlisted(&host, domain));
+            let party = if role.is_some_and(Role::has_party) {
+                Party::unlisted(domain)
+            } else {
+                Party::NONE
+            };
+            return Ok(FoundHost { site: Err(Reason::UnlistedSite), party, role });
+        };
+        let site = self.unless_sensitive(site?)?;
+        let key = self.list.site(site).map_or(domain, |listed| &listed.domain);
+        let role = hosts.roles().map(|roles| roles.of(&host, domain, key));
+        Ok(FoundHost { site: Ok(site), party: Party(site), role })
+    }
+
+    fn unless_sensitive(&self, site: u32) -> Result<u32, Reason> {
         let is_open = self.list.site(site).is_some_and(|it| !it.sensitive);
         if is_open { Ok(site) } else { Err(Reason::SensitiveSite) }
+    }
+
+    fn without_party(&self, reason: Reason) -> FoundHost {
+        let role = self.hosts.and_then(Hosts::roles).map(|_| match reason {
+            Reason::SensitiveSite => Role::Sensitive,
+            Reason::ThirdPartyHost => Role::ThirdParty,
+            Reason::BackgroundHost => Role::Background,
+            _ => Role::Unreadable,
+        });
+        FoundHost { site: Err(reason), party: Party::NONE, role }
     }
 }
 
@@ -127,7 +176,7 @@ mod tests {
                 "domain,category,sensitive,weight\nbbc.co.uk,News,false,1\ngov.uk,State,false,1\n",
             );
             let list = list.unwrap();
-            let found = SiteFinder::new(&list, Some(&Hosts::default())).find(Some(host));
+            let found = SiteFinder::new(&list, Some(&Hosts::default())).find(Some(host)).site;
             let expected = expected.map(|it| list.index_of(it).unwrap());
             assert_eq!(found, expected, "{host}");
         };
@@ -152,10 +201,10 @@ mod tests {
             BackgroundHost, BadHost, HostNotVisible, SensitiveSite, ThirdPartyHost, UnlistedSite,
         };
         let list = SiteList::built_in();
-        let hosts = Hosts::built_in(list, true);
+        let hosts = Hosts::listed(list, Some(reference::roles::BUILT_IN), true);
         let check = |all: &[&str], expected: Result<&str, Reason>| {
             for host in all {
-                let found = SiteFinder::new(list, Some(&hosts)).find(Some(host));
+                let found = SiteFinder::new(list, Some(&hosts)).find(Some(host)).site;
                 assert_eq!(found, expected.map(|it| list.index_of(it).unwrap()), "{host}");
             }
         };
@@ -190,19 +239,19 @@ mod tests {
         let hosts = Hosts::default();
         let mut finder = SiteFinder::new(&list, Some(&hosts));
         let host = format!("www.{}", known.domain);
-        assert_eq!(finder.find(Some(&host)), Err(Reason::SensitiveSite), "{host}");
-        assert_eq!(finder.find(Some(&format!("quorate-test.{suffix}"))), Ok(0));
+        assert_eq!(finder.find(Some(&host)).site, Err(Reason::SensitiveSite), "{host}");
+        assert_eq!(finder.find(Some(&format!("quorate-test.{suffix}"))).site, Ok(0));
     }
 
     #[test]
     fn every_site_of_the_built_in_list_can_be_reached() {
         let list = SiteList::built_in();
-        let hosts = Hosts::built_in(list, true);
+        let hosts = Hosts::listed(list, Some(reference::roles::BUILT_IN), true);
         let mut finder = SiteFinder::new(list, Some(&hosts));
         for (number, site) in (0..).zip(&list.sites) {
             let expected = if site.sensitive { Err(Reason::SensitiveSite) } else { Ok(number) };
             let host = format!("www.{}", site.domain);
-            assert_eq!(finder.find(Some(&host)), expected, "{host}");
+            assert_eq!(finder.find(Some(&host)).site, expected, "{host}");
         }
     }
 }

@@ -1,10 +1,11 @@
 //! The public list of sites that a batch is checked against, frozen in the vault by the first one.
 //!
-//! Stored visits point into the list, so it can only gain what changes none of them: its first brands, and changes of
-//! brand on days that are not loaded yet.
+//! Stored visits point into the list, so a load can only add what changes none of them: its first brands, and changes of
+//! brand on days that are not loaded yet. Anything else needs a new version (`sites.rs`).
 //!
 //! A change of brand takes a new site number, so a count treats brands like categories and needs no date.
 
+mod additions;
 mod own;
 mod table;
 
@@ -15,23 +16,26 @@ use error::Code;
 use reference::SiteList;
 
 use crate::mapping::Mapping;
+use crate::site::is_sensitive;
 use engine::vault::batch::Batch;
 use engine::vault::manifest::Stored;
 use engine::vault::visit::{OLD_MARK, SITES_MAX};
 use error::{Error, Result, io_error};
 
+pub use additions::Additions;
 pub use own::domain;
 pub use table::{Table, text};
 
-/// The list that a web mapping names, or the built-in one, with the mapping's brands.
+/// The list that a web mapping names, or else `built_in`, with the operator's additions and the mapping's brands.
 ///
 /// # Errors
 /// `I34` when the list cannot be used, `I46` when it is too long, a fault when it cannot be read.
-pub fn of(mapping: &Mapping) -> Result<SiteList> {
+pub fn of(mapping: &Mapping, built_in: &SiteList, additions: &Additions) -> Result<SiteList> {
     let mut list = match &mapping.sites {
         Some(from) => own::read(from, mapping)?,
-        None => SiteList::built_in().clone(),
+        None => built_in.clone(),
     };
+    additions.apply(&mut list);
     if let Some(file) = &mapping.visits.brands {
         let matching = mapping.sites.as_ref().map(|it| it.matching).unwrap_or_default();
         own::add_brands(
@@ -71,14 +75,23 @@ pub fn grown(
 ) -> Result<SiteList> {
     let differs = |what: String| Error::input(Code::I44, what).at(mapping.path.display());
     let mut next = list.without_changes();
+    // A newer program may know a site's name, or that it is sensitive. The door drops it then, and the list stays.
+    for (site, before) in next.sites.iter_mut().zip(&frozen.sites) {
+        if is_sensitive(SiteList::built_in(), &site.domain) {
+            site.sensitive = before.sensitive;
+        }
+        if mapping.sites.is_none() {
+            site.label.clone_from(&before.label);
+        }
+    }
     let is_same = next.hash() == frozen.without_changes().hash()
-        || (!frozen.has_brands() && frozen.sites == list.sites);
+        || (!frozen.has_brands() && frozen.sites == next.sites);
     let (before, now): (BTreeSet<_>, BTreeSet<_>) =
         (frozen.changes().iter().collect(), list.changes().iter().collect());
     if !is_same || !before.is_subset(&now) {
         return Err(differs("the list of sites differs from the one with which the vault was loaded".to_owned())
             .allowed("the list that was used for the first web records, with further changes of brand if needed")
-            .remedy("restore the old list, or load into a new instance"));
+            .remedy("restore the old list, or run `quorate sites update` to use the new one from the next month"));
     }
     let new: Vec<_> = now.difference(&before).copied().collect();
     if let Some((change, last)) = new.first().zip(last_day).filter(|it| it.0.from.as_str() <= it.1)
@@ -96,15 +109,15 @@ pub fn grown(
     Ok(next)
 }
 
-/// Writes the list into a batch; a later list has a name of its own, because a file of the vault never changes.
+/// Writes a list into a batch. Its digest replaces `{}` in the name, because a file of the vault never changes.
 ///
 /// # Errors
 /// A fault when it cannot be written.
-pub fn freeze(list: &SiteList, batch: &Batch, is_first: bool) -> Result<Stored> {
-    let hash = list.hash();
-    let file = if is_first { "sites.csv".to_owned() } else { format!("sites-{hash:.16}.csv") };
+pub fn freeze(text: &str, name: &str, batch: &Batch) -> Result<Stored> {
+    let hash = blake3::hash(text.as_bytes()).to_hex().to_string();
+    let file = name.replace("{}", &hash[..16]);
     let path = batch.path(&file)?;
-    fs::write(&path, list.to_csv())
+    fs::write(&path, text)
         .and_then(|()| File::open(&path)?.sync_all())
         .map_err(|cause| io_error("write", &path, &cause))?;
     Ok(Stored { file, hash })

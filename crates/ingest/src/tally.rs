@@ -64,6 +64,8 @@ pub struct Tally {
     pub postcode_lengths: BTreeMap<usize, u64>,
     /// Kept events and web records at midnight, of UTC or where the operator is.
     pub midnights: u64,
+    /// Kept web records whose time is no whole minute.
+    pub with_seconds: u64,
     /// Events of the operator's own country.
     pub at_home: u64,
     /// Kept events and web records by the number of their day.
@@ -326,6 +328,7 @@ impl Tally {
     pub fn count_in(&mut self, other: &Self) {
         self.read += other.read;
         self.kept += other.kept;
+        self.with_seconds += other.with_seconds;
         self.without_zone += other.without_zone;
         self.without_unit += other.without_unit;
         self.hours |= other.hours;

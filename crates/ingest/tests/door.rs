@@ -5,6 +5,7 @@
 mod door {
     mod as_published;
     mod at_rest;
+    mod bursts;
     mod cases;
     mod census;
     mod contract;
@@ -43,6 +44,7 @@ mod door {
     mod rights;
     mod sealing;
     mod shapes;
+    mod site_versions;
     mod sites;
     mod spellings;
     mod stays;

@@ -6,6 +6,7 @@
 mod blocks;
 mod bound_and_count;
 mod bounded;
+mod consent;
 mod counters;
 mod crossing;
 mod derived_row;

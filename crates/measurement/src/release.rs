@@ -59,7 +59,7 @@ pub struct Released {
     pub tables: Vec<Table>,
     /// One table a remainder, in plan order; its cells are those of the coarser table.
     pub others: Vec<Table>,
-    /// The quality figures of each family, where the plan measures it.
+    /// The quality figures of each family, where the plan measures it; those of consent may follow.
     pub quality: Vec<Option<Quality>>,
     /// How many cells passed their gate and were suppressed, remainders included.
     pub suppressed: usize,

@@ -46,8 +46,7 @@ impl Publication {
             }
         }
         let sheet = sheet.ok_or_else(|| changed(path, "data.csv"))?;
-        let mut sheet =
-            Sheet { allowance: manifest.inference.as_ref().map(Allowance::of), ..sheet };
+        let mut sheet = Sheet { allowance: Allowance::of_release(&manifest), ..sheet };
         if let Some(grid) = Grid::read(read, path, &manifest)? {
             grid.complete(&mut sheet);
         }

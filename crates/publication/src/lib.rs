@@ -27,6 +27,7 @@ mod selection;
 mod shares;
 mod sheet;
 mod view;
+mod web_method;
 mod weighted;
 mod word;
 
@@ -50,5 +51,7 @@ pub use selection::{Cohort, JointFilter, Partition, Selection};
 pub use shares::{COLUMNS as SHARE_COLUMNS, Shares};
 pub use sheet::{BIAS, PERCENTS, Row, Sheet};
 pub use view::{Filter, Measure, View};
+#[doc(hidden)]
+pub use web_method::{LogLack, VisitRule, WebMethod};
 pub use weighted::{Weighted, WeightedRow};
 pub use word::{Word, Words};

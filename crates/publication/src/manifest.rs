@@ -94,7 +94,8 @@ pub struct Manifest {
     /// Cells of the code lists that nothing was loaded of: missing, and not hidden.
     #[serde(default, skip_serializing_if = "is_none")]
     pub cells_missing: u64,
-    /// Digests of the code lists, by dimension; none in releases from before there were any.
+    /// Digests of the code lists, by dimension; none in releases from before there were any. Web figures also name their
+    /// list of sites and their rule here (docs/web.md).
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub codes_hash: BTreeMap<String, String>,
     /// How its stays and trips were inferred; none of other views, and none where version 1 of the method did it.

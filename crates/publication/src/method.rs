@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use crate::{Inference, Manifest};
+use crate::{Inference, Manifest, WebMethod};
 
 /// What is true of all figures about stays, trips or routines.
 pub const INFERRED: &str = "Stays and trips are inferred from network events: intervals cover noise, and ranges the method's error too. \
@@ -30,12 +30,14 @@ pub fn caveat(snapshot: &str) -> Option<&'static str> {
 }
 
 impl Manifest {
-    /// Its own quality in a line, if its figures are inferred from stays.
+    /// Its own quality in a line, if its figures are inferred from stays or from web records.
     #[must_use]
     pub fn quality_line(&self) -> Option<String> {
         let own =
             self.inference.as_ref().map_or_else(|| FIRST_METHOD.to_owned(), Inference::quality);
-        self.snapshot.starts_with("stays").then_some(own)
+        let of_stays = self.snapshot.starts_with("stays").then_some(own);
+        let of_web = WebMethod::of(self).map(|method| method.quality());
+        of_stays.into_iter().chain(of_web).reduce(|stays, web| format!("{stays} {web}"))
     }
 
     /// What a reader must know of its figures: its quality, and the [`caveat`] of what it measured.

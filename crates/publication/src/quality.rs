@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 /// The quality figures of one family.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct QualityRecord {
     /// What its rows are by: `site`, or `people` where a person has one cell by nature.
@@ -80,6 +80,13 @@ pub struct RescalingFactor {
 }
 
 impl QualityRecord {
+    /// The `rows` of the record whose `coverage` is the share of customers who consented, in all or in one age band.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn rows_of_consent(age_band: Option<&str>) -> String {
+        age_band.map_or_else(|| "consent".to_owned(), |band| format!("consent {band}"))
+    }
+
     /// The histogram of cells per person: each bin in words, e.g. `5 to 8`, with its share of people.
     pub fn histogram(&self) -> impl Iterator<Item = (String, Share)> + '_ {
         let next = self.cells_per_person.iter().skip(1).map(|it| Some(it.from)).chain([None]);

@@ -1,12 +1,14 @@
-//! The range of a figure: its interval, widened by what the inference of stays and trips may be off.
+//! The range of a figure: its interval, widened by what the inference of stays, trips and visits may be off.
 //!
-//! The allowances are empirical, and no 95 % intervals: docs/place-accuracy.md has their measurement.
+//! The allowances are empirical, and no 95 % intervals: docs/place-accuracy.md and docs/audience-accuracy.md have their measurement.
 
 use crate::dimension::bands::{DISTANCES, PASSER, STAYERS};
 use crate::dimension::{ALL, Dimension};
 use crate::estimate::{Estimate, Ratio};
 use crate::inference::Inference;
+use crate::manifest::Manifest;
 use crate::view::{Measure, View};
+use crate::web_method::{LogLack, VisitRule, WebMethod};
 
 /// The suffixes of the two columns of a range.
 pub const RANGE_ENDS: [&str; 2] = ["_range_lo", "_range_hi"];
@@ -38,6 +40,33 @@ pub fn lower_bound_name(dimension: Dimension, label: &str) -> Option<String> {
 pub struct Allowance {
     view: View,
     unseen: f64,
+    web: WebError,
+}
+
+/// The shares of an audience by which the truth may lie below it, and above it.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+struct WebError {
+    below: f64,
+    above: f64,
+    lacks_durations: bool,
+    needs_consent: bool,
+}
+
+impl WebError {
+    /// Below lie the false visitors, 1 − precision. Above lie the missed ones, 1 / recall − 1.
+    fn of(method: &WebMethod) -> Self {
+        let lacks = |what| method.lacks.contains(&what);
+        let (below, above) = match method.rule {
+            VisitRule::Exact => (0.0, 0.0),
+            VisitRule::EveryRecord => (0.9, 0.35),
+            VisitRule::Bursts => (
+                if lacks(LogLack::Bytes) { 0.45 } else { 0.25 },
+                if lacks(LogLack::Seconds) { 0.35 } else { 0.15 },
+            ),
+        };
+        let needs_consent = lacks(LogLack::PeopleWithoutConsent);
+        Self { below, above, lacks_durations: lacks(LogLack::Durations), needs_consent }
+    }
 }
 
 /// A share of a figure: so much, and so much more for each share of unseen trips.
@@ -50,7 +79,28 @@ impl Allowance {
         Self {
             view: inference.view,
             unseen: inference.density().map_or(UNSEEN_UNKNOWN, |it| it.unseen),
+            web: WebError::default(),
         }
+    }
+
+    /// That of a release, if it infers stays or visits.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_release(manifest: &Manifest) -> Option<Self> {
+        let of_stays = manifest.inference.as_ref().map(Self::of);
+        let Some(method) = WebMethod::of(manifest) else { return of_stays };
+        let web = WebError::of(&method);
+        Some(
+            of_stays
+                .map_or(Self { view: View::Visit, unseen: 0.0, web }, |own| Self { web, ..own }),
+        )
+    }
+
+    /// Whether the figures lack the customers who gave no consent.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn needs_consent(self) -> bool {
+        self.web.needs_consent
     }
 
     /// The range of a cell's people, or of one of its sums. A lower bound has no upper end.
@@ -65,8 +115,14 @@ impl Allowance {
         let width =
             |noise: f64, [least, more]: Share| noise.hypot(value * (least + more * self.unseen));
         let (below, above) = self.shares(measure, bin);
-        let lo = (value - width(value - lo, below)).floor().max(0.0);
-        let hi = above.map(|it| (value + width(hi - value, it)).ceil());
+        // A connection stays open for longer or shorter than somebody looks.
+        let times = if measure == Some(Measure::Minutes) { 2.0 } else { 1.0 };
+        let lo = (value - width((value - lo).hypot(value * self.web.below * times), below))
+            .floor()
+            .max(0.0);
+        let hi = above.map(|it| {
+            (value + width((hi - value).hypot(value * self.web.above * times), it)).ceil()
+        });
         #[expect(clippy::as_conversions, clippy::cast_possible_truncation, reason = "below 2^53")]
         [Some(lo), hi].map(|end| end.map(|it| it as i64))
     }
@@ -78,12 +134,14 @@ impl Allowance {
         let is_lower_bound =
             ALL.into_iter().any(|own| bin(own).is_some_and(|it| is_mostly_missed(own, it)))
                 || self.view == View::Migration
-                || measure == Some(Measure::Observed);
+                || measure == Some(Measure::Observed)
+                || (measure == Some(Measure::Minutes) && self.web.lacks_durations);
         let ends = [(D::OriginLad, D::DestinationLad), (D::Origin, D::Destination)];
         let is_apart = ends
             .into_iter()
             .any(|(from, to)| bin(from).zip(bin(to)).is_some_and(|it| it.0 != it.1));
         let (below, above) = match (self.view, measure) {
+            (View::Visit, _) => Default::default(),
             (View::Present, None) if bin(D::Day).is_some() => PRESENT,
             (View::Present, Some(_))
             | (View::Stay | View::ZonePresence, Some(Measure::Minutes)) => PRESENT,
@@ -121,7 +179,11 @@ mod tests {
         let figure = Estimate { value: 1_000, lo: 950, hi: 1_080, near_threshold: false };
         let range = |view, unseen, (dimension, label): (Dimension, &'static str)| {
             let bin = move |it| (it == dimension).then_some(label);
-            Allowance { view, unseen }.range(figure, Some(Measure::Rows), &bin)
+            Allowance { view, unseen, web: WebError::default() }.range(
+                figure,
+                Some(Measure::Rows),
+                &bin,
+            )
         };
         let [dense, sparse] =
             [0.05, 0.5].map(|it| range(View::Trip, it, (Dimension::DistanceBand, "2-10 km")));

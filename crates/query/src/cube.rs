@@ -163,7 +163,7 @@ fn asks_the_same(one: &Manifest, other: &Manifest) -> bool {
     };
     let asked = |of: &Manifest| of.question.as_ref().map(|it| (it.view, it.filters.clone()));
     asked(one) == asked(other)
-        && one.codes_hash == other.codes_hash
+        && one.code_lists() == other.code_lists()
         && !one.unanswered
         && tables(one) == tables(other)
 }

@@ -18,6 +18,7 @@ mod cube;
 mod dates;
 mod described;
 mod dialect;
+mod earlier_sites;
 mod explain;
 mod expression;
 mod fixed;

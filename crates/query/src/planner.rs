@@ -52,6 +52,7 @@ use super::unlike::computes;
 use super::work::{Named, Work};
 use super::{functions, hint};
 use crate::described::{Described, RELEASED};
+use crate::earlier_sites;
 use crate::error::{Error, Result};
 
 /// The most questions of a statement, over all its aggregates.
@@ -125,8 +126,26 @@ impl<'run> Planner<'run> {
     /// # Errors
     /// `Q…` with the rule, the position and a remedy.
     pub(super) fn decide_parsed(&self, parsed: &Parsed) -> Result<Decision> {
+        // Only a decision shows which months a statement is about, and so which list of sites its names are from.
+        let newest = self.decide_with(parsed, &self.context.lists);
+        let is_within = |decision: &Decision, lists: &Lists| {
+            let mut months = decision.questions.iter().map(|it| it.asked.question.period);
+            months.all(|month| std::ptr::eq(self.context.lists_of(month), lists))
+        };
+        if newest.as_ref().is_ok_and(|decision| is_within(decision, &self.context.lists)) {
+            return newest;
+        }
+        let earlier = self.context.earlier_lists.values().rev().find_map(|lists| {
+            self.decide_with(parsed, lists).ok().filter(|decision| is_within(decision, lists))
+        });
+        earlier.map_or(newest, Ok)
+    }
+
+    /// Decides a statement whose names are from `lists`; each question is planned with the lists of its own month.
+    fn decide_with(&self, parsed: &Parsed, lists: &Lists) -> Result<Decision> {
         let (sql, explain) = (parsed.sql.as_str(), parsed.explain);
-        let asking = self.asking(sql);
+        let asking = Asking { lists, ..self.asking(sql) };
+        let mut changed_lists = None;
         let tables = self.tables_of(&parsed.query)?;
         let names = self.tables();
         let plan = planned(&self.state, parsed.query.clone(), (sql, &names));
@@ -147,6 +166,12 @@ impl<'run> Planner<'run> {
         for (mut asked, slot) in all {
             let snapshot = asking.snapshot(asked.question.period)?;
             check_loaded(&asked.question, snapshot)?;
+            let asking =
+                Asking { lists: self.context.lists_of(snapshot.period), ..self.asking(sql) };
+            if !std::ptr::eq(asking.lists, lists) {
+                changed_lists =
+                    earlier_sites::fit(&mut asked.question, lists, asking.lists)?.or(changed_lists);
+            }
             let canonical = canonical(&asked.question, &asking.lists.codes);
             asked.question.nothing = canonical.nothing;
             asked.question.constants.clone_from(&canonical.constants);
@@ -176,6 +201,7 @@ impl<'run> Planner<'run> {
         notes.extend(implied.map(|it| {
             format!("where no days are named, the answer is about the newest month, {it}")
         }));
+        notes.extend(changed_lists);
         notes.extend(lacks_intervals.then(|| NO_INTERVALS.to_owned()));
         let names = parsed.names.clone();
         Ok(Decision {
@@ -205,7 +231,7 @@ impl<'run> Planner<'run> {
             (&planned.canonical, planned.asked.shares),
             snapshot,
             self.policy,
-            &Asking { within, ..self.asking("") },
+            &Asking { within, lists: self.context.lists_of(snapshot.period), ..self.asking("") },
         )
         .ok()
     }

@@ -219,7 +219,8 @@ impl<'run> QuerySession<'run> {
             if theirs.is_none_or(|it| it.contains(place))
                 && tried.insert(theirs.map(|it| it.bins.clone()))
             {
-                let wider = priced.over(theirs, &self.context.lists.codes, snapshot);
+                let wider =
+                    priced.over(theirs, &self.context.lists_of(snapshot.period).codes, snapshot);
                 if is_stored(&wider)? {
                     return Ok(Some(wider));
                 }

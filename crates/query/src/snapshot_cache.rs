@@ -28,7 +28,10 @@ pub struct SnapshotCache {
 #[derive(Debug)]
 pub struct QueryContext {
     pub(super) snapshots: Arc<BTreeMap<Period, Snapshot>>,
+    /// Those of the newest month.
     pub(super) lists: Lists,
+    /// Those with earlier lists of sites, by the last month of each.
+    pub(super) earlier_lists: BTreeMap<Period, Lists>,
 }
 
 impl QueryContext {
@@ -43,7 +46,21 @@ impl QueryContext {
             None => Lists::new(&policy.geography, SiteList::built_in(), &policy.coverage, held),
         };
         lists.codes = lists.codes.with_dayparts(&policy.dayparts);
-        Self { snapshots: snapshots.into(), lists }
+        let months = snapshots.values().zip(snapshots.values().skip(1));
+        let last_months = months.filter(|(month, next)| !month.sites.is_same_as(&next.sites));
+        let earlier_lists = last_months.map(|(month, _)| {
+            let mut own =
+                Lists::new(&month.geography, &month.sites, &policy.coverage, lists.held.clone());
+            own.codes = own.codes.with_dayparts(&policy.dayparts);
+            (month.period, own)
+        });
+        let earlier_lists = earlier_lists.collect();
+        Self { snapshots: snapshots.into(), lists, earlier_lists }
+    }
+
+    /// The lists that a month's rows and plans point into.
+    pub(super) fn lists_of(&self, month: Period) -> &Lists {
+        self.earlier_lists.range(month..).next().map_or(&self.lists, |(_, lists)| lists)
     }
 
     /// The context with the own zones that a partner may know of.
@@ -55,9 +72,11 @@ impl QueryContext {
         if zones.is_empty() {
             return Arc::clone(self);
         }
-        let mut lists = self.lists.clone();
-        lists.codes = lists.codes.with_zones(zones);
-        Arc::new(Self { snapshots: Arc::clone(&self.snapshots), lists })
+        let (mut lists, mut earlier_lists) = (self.lists.clone(), self.earlier_lists.clone());
+        for own in earlier_lists.values_mut().chain([&mut lists]) {
+            own.codes = own.codes.clone().with_zones(zones.clone());
+        }
+        Arc::new(Self { snapshots: Arc::clone(&self.snapshots), lists, earlier_lists })
     }
 }
 

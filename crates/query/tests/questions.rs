@@ -31,6 +31,7 @@ mod questions {
     mod replay;
     mod reuse;
     mod sensitive;
+    mod site_lists;
     mod stays;
     mod subtraction;
     mod towns;

@@ -39,6 +39,7 @@ pub mod sensitive;
 pub mod serve;
 pub mod shares;
 pub mod simulate;
+pub mod sites;
 pub mod status;
 pub mod subject;
 pub mod text;

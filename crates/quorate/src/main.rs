@@ -72,6 +72,9 @@ enum Command {
     /// List, add and remove sensitive places, where nobody is counted.
     #[command(subcommand)]
     Sensitive(command::sensitive::Sensitive),
+    /// List the sites and apps that are counted, add some, or take a newer list.
+    #[command(subcommand)]
+    Sites(command::sites::Sites),
     /// List rejected rows, and read them again.
     #[command(subcommand)]
     Quarantine(command::quarantine::Quarantine),
@@ -237,6 +240,7 @@ fn main() -> ExitCode {
         Command::Mapping(mapping) => mapping.run(&folder, &output),
         Command::Vault(vault) => vault.run(&folder, &output),
         Command::Sensitive(sensitive) => sensitive.run(&folder, &output),
+        Command::Sites(sites) => sites.run(&folder, &output),
         Command::Zones(zones) => zones.run(&folder, &output),
         Command::Quarantine(quarantine) => match quarantine.run(&folder, &output) {
             Ok(outcome) => return outcome,

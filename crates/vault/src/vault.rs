@@ -4,7 +4,6 @@
 //! never changes. Layout: docs/vault.md. A reader opens a [`Snapshot`] of one period.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
 use std::sync::Arc;
@@ -19,7 +18,7 @@ use reference::{Geography, OwnZone, SiteList};
 
 use crate::instance::Instance;
 use crate::keys::{TableKeys, life};
-use error::{Error, Result, io_error};
+use error::{Error, Result};
 use pages::report::Grounds;
 
 pub mod batch;
@@ -27,6 +26,7 @@ pub mod cipher;
 #[doc(hidden)]
 pub mod closures;
 pub mod compact;
+mod consent;
 mod copy;
 mod doubts;
 mod encrypted;
@@ -51,6 +51,7 @@ pub mod sectors;
 #[doc(hidden)]
 pub mod sensitive;
 pub mod shelf;
+mod site_lists;
 pub mod stay;
 pub mod storage;
 pub mod table;
@@ -299,7 +300,7 @@ impl Vault {
             },
             excluded,
             persons: record.persons,
-            sites: self.sites()?,
+            sites: self.sites_of(period)?,
             geography,
             zones: self.own_zones()?.into_iter().map(|it| it.zone).collect(),
             holidays: record.holidays.iter().filter_map(|it| it.parse().ok()).collect(),
@@ -345,19 +346,6 @@ impl Vault {
         let stored = self.manifest.reference.population.as_ref();
         let census = stored.map(|it| Population::read(&self.whole(it)?, &it.hash)).transpose()?;
         Ok(census.map(|it| it.beside(self.manifest.reference.postcodes.as_ref())))
-    }
-
-    /// The frozen site list, or the built-in one while no web record was ever loaded.
-    ///
-    /// # Errors
-    /// `F10` when it is missing or was changed.
-    pub fn sites(&self) -> Result<SiteList> {
-        let Some(stored) = &self.manifest.sites else { return Ok(SiteList::built_in().clone()) };
-        let path = self.present(stored)?;
-        let text = fs::read_to_string(&path).map_err(|cause| io_error("read", &path, &cause))?;
-        let whole = blake3::hash(text.as_bytes()).to_hex().as_str() == stored.hash;
-        let list = SiteList::from_csv(&text).ok().filter(|_| whole);
-        list.ok_or_else(|| manifest::damaged(&path, "the frozen site list was changed"))
     }
 
     /// The record of `period`, empty when there is none. It has no stays once the period's keys are destroyed.

@@ -359,7 +359,9 @@ fn costs(manifest: &Manifest) -> Vec<MarginalCost> {
 /// The quality figures of each family of a release.
 fn quality(manifest: &Manifest, geography: &Geography) -> impl Iterator<Item = QualityFigures> {
     let ratio = |it: Option<Share>| it.map(|Share { value, lo, hi }| Ratio { value, lo, hi });
-    manifest.quality.iter().map(move |it| QualityFigures {
+    let consent = publication::QualityRecord::rows_of_consent(None);
+    let families = manifest.quality.iter().filter(move |it| !it.rows.starts_with(&consent));
+    families.map(move |it| QualityFigures {
         product: manifest.product.clone(),
         rows: it.rows.clone(),
         kept: it.kept.into(),

@@ -8,6 +8,7 @@
 //! Source: privacy model §11; products §6.
 
 mod cell;
+mod consent;
 mod homes;
 mod page;
 #[cfg(test)]
@@ -24,6 +25,7 @@ use publication::{
 };
 
 use self::cell::{Cell, Role};
+use self::consent::Consent;
 use self::homes::{Homes, Mass, Place};
 pub use self::page::overview_weighted;
 pub(crate) use self::page::page_of;
@@ -46,6 +48,7 @@ pub struct Weigher {
     homes: Homes,
     /// The share of customers whose home is known, and who are thus among the residents.
     housed: f64,
+    consent: Consent,
     record: WeightsRecord,
 }
 
@@ -77,6 +80,7 @@ impl Weigher {
         Self {
             homes: Homes::of(codes, residents, census),
             housed: outside.map_or(1.0, |it| (1.0 - it.value).clamp(0.0, 1.0)),
+            consent: Consent::of(manifest),
             record: WeightsRecord {
                 residents_release: manifest.id.clone(),
                 population_hash: census.hash.clone(),
@@ -291,7 +295,12 @@ impl<'plan> Work<'plan> {
             _ => own,
         };
         let mass = if mass.customers > 0.0 { mass } else { own };
-        Some(Weight { value: mass.weight() * group / own.weight(), noise, spread: mass.spread() })
+        let weight =
+            Weight { value: mass.weight() * group / own.weight(), noise, spread: mass.spread() };
+        if self.sheet.allowance.is_some_and(publication::Allowance::needs_consent) {
+            return Some(self.weigher.consent.raise(weight, cell.only(Dimension::AgeBand)));
+        }
+        Some(weight)
     }
 
     /// Notes the published flows of the morning, when most trips lead away from home.

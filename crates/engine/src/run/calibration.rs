@@ -27,7 +27,7 @@ impl Calibrated {
         if let (Some(inference), Self::Before(known)) = (&mut manifest.inference, self) {
             inference.calibration.clone_from(known);
         }
-        sheet.allowance = manifest.inference.as_ref().map(Allowance::of);
+        sheet.allowance = Allowance::of_release(manifest);
     }
 
     /// What is counted before the charge.

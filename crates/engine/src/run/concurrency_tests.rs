@@ -42,6 +42,7 @@ fn release(root: &Path, plan: PrivatePlan, reserve: Budget, seed: u64) -> Result
         places: publication::PlaceErrors::default(),
         outages: None,
         lists_hidden: true,
+        web: None,
         calibrated: super::calibration::Calibrated::Before(None),
         synthetic: false,
         records: String::new(),

@@ -6,6 +6,7 @@
 //! product is admitted, charged and drawn as if it were alone. What is foreseen follows from policy, ledger and declared days.
 
 use std::cell::{Cell, RefCell};
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -26,6 +27,7 @@ use vault::shelf::Shelf;
 use vault::workers::Workers;
 use vault::{Snapshot, Vault};
 
+use super::published::RESIDENTS;
 use super::weighers::Weighers;
 use super::{Run, allocation, incident};
 
@@ -140,9 +142,19 @@ impl Counter<'_> {
         counted
     }
 
+    /// Every population figure rests on the residents, so these also measure who consented.
+    fn with_consent(&self, plan: &PrivatePlan, sealed: Sealed) -> Result<Sealed> {
+        let has_consent = |columns: BTreeSet<String>| columns.contains("consent_vas");
+        if plan.subject == RESIDENTS && self.vault.attributes(plan.period).is_none_or(has_consent) {
+            return sealed.with_consent(self.vault, self.snapshot);
+        }
+        Ok(sealed)
+    }
+
     fn count_or_take(&self, plan: &PrivatePlan, counting: Counting) -> Result<Option<Sealed>> {
         let (run, own) = (self.run, [(plan.clone(), Name::of(plan, self.key, counting)?)]);
-        if let Some(sealed) = self.waiting(&own[0].1) {
+        // The residents have more to count, and that too must end on a tick.
+        if let Some(sealed) = self.waiting(&own[0].1).filter(|_| plan.subject != RESIDENTS) {
             return Ok(Some(sealed));
         }
         let workers = Workers::of(run.instance)?;
@@ -153,7 +165,10 @@ impl Counter<'_> {
         } else {
             // What is wrong with a later product is told when its turn comes.
             let shared = self.with_later(workers.as_ref(), (&own[0], counting));
-            shared.map_or_else(|| alone(None), Ok).map(Some)
+            shared
+                .map_or_else(|| alone(None), Ok)
+                .and_then(|sealed| self.with_consent(plan, sealed))
+                .map(Some)
         };
         drop(workers);
         // Its duration depends on the data, and the charge that follows is observable (privacy model §12).

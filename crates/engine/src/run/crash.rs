@@ -140,6 +140,7 @@ impl<'codes> World<'codes> {
             places: publication::PlaceErrors::default(),
             outages: None,
             lists_hidden: true,
+            web: None,
             calibrated: super::calibration::Calibrated::Before(None),
             synthetic: false,
             records: String::new(),

@@ -73,6 +73,8 @@ pub(super) struct Executor<'executor> {
     pub calibrated: Calibrated,
     /// Whether hidden cells get a line in the files.
     pub lists_hidden: bool,
+    /// How visits were found, if the plan counts any.
+    pub web: Option<publication::WebMethod>,
     /// Whether the people were simulated.
     pub synthetic: bool,
     /// The version of the customer records.
@@ -180,6 +182,7 @@ impl Executor<'_> {
         let id = format!("{name}-{}", released.charge);
         let draft = draft.named(&id)?;
         let mut manifest = publish::manifest(&released, &id, self.code_hash, &now)?;
+        self.web.as_ref().inspect(|method| method.record_in(&mut manifest));
         let (sheet, grid) = self.tabulate(&released, growth, repeats, &mut manifest);
         let path = folder.join(&id);
         let (publication, unweighted) = if let Some(page) = page {
@@ -340,7 +343,7 @@ impl Executor<'_> {
                 history.accountant(&request.period, request.caps, request.strata.as_ref());
             return accountant.charge(request.cost).map_err(|cause| budget_spent(&cause));
         }
-        series::check(plan, index)?;
+        series::check(plan, self.web.as_ref().map_or(1, |method| method.version), index)?;
         if self.approval == Approval::Officers {
             check_approved(history, request)?;
         }

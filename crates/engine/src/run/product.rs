@@ -235,7 +235,7 @@ impl Run<'_> {
 pub fn check_series(instance: &Instance, history: &History, plan: &PrivatePlan) -> Result<()> {
     let releases = instance.releases_dir();
     let index = PublishedIndex { disk: &Machine, releases: &releases, history };
-    series::check(plan, &index)
+    series::check(plan, Vault::open(instance)?.list_version_of(plan.period), &index)
 }
 
 /// The current release for the days of a plan, or of its series: releasing it again charges nothing.

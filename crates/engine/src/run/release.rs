@@ -63,6 +63,11 @@ impl Run<'_> {
             outages: outages::Lost::of(vault, snapshot, &plan)?,
             // Later questions refer to the cells of an answer by their positions.
             lists_hidden: plan.is_question() || self.policy.lists_hidden_cells(),
+            web: plan
+                .passes()
+                .iter()
+                .any(|pass| pass.view.is_of_web())
+                .then(|| vault.web_method(plan.period, &snapshot.sites)),
             synthetic: self.instance.config.synthetic,
             records: snapshot.homes.clone(),
             clock: self.clock,

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use error::Code;
 use publication::dimension::Dimension;
+use publication::dimension::lists::MEMBERS_OF;
 use publication::grid::Grid;
 use publication::{ALL, Manifest, OTHER, Publication, Word};
 
@@ -21,10 +22,22 @@ use planning::plan::PrivatePlan;
 /// # Errors
 /// [`Error`] `P09` naming the lists, how many values of each went and came, and since which release; a fault when an
 /// earlier release differs from what was published.
-pub(super) fn check(plan: &PrivatePlan, index: &PublishedIndex<'_>) -> Result<()> {
-    let now = plan.codes_hash();
+pub(super) fn check(
+    plan: &PrivatePlan,
+    site_list_version: usize,
+    index: &PublishedIndex<'_>,
+) -> Result<()> {
+    let lists = plan.codes_hash();
     for (path, digest) in index.of_year(plan).rev() {
         let manifest = publish::read_manifest(index.disk, &path, &digest)?;
+        let mut now = lists.clone();
+        // A new version of the site list starts a new series of sites, as a new edition would. Places and bands stay.
+        if manifest.site_list_version() != site_list_version {
+            let is_of_sites = |list: &Dimension| MEMBERS_OF.contains(list) || list.is_of_lists();
+            for list in Dimension::ALL.into_iter().filter(is_of_sites) {
+                now.remove(list.name());
+            }
+        }
         if manifest.edition == plan.edition && !changed(&now, &manifest).is_empty() {
             let before = publish::read(index.disk, &path, &digest)?;
             let grid = Grid::read(&|it| index.disk.read(it), &path, &manifest)?.unwrap_or_default();

@@ -63,6 +63,7 @@ fn release(
         places: publication::PlaceErrors::default(),
         outages: None,
         lists_hidden: true,
+        web: None,
         calibrated: super::calibration::Calibrated::Before(None),
         synthetic: true,
         records: String::new(),

@@ -127,13 +127,14 @@ impl Load<'_> {
     ) -> Result<()> {
         let record = std::mem::take(&mut self.record.visit);
         let declared = self.declared(files, Class::Web, intake.visit)?;
+        self.record_logs(files, intake, declared)?;
         let mut writer = self.writer::<VisitTable>(intake, declared, &record)?;
         let (calendar, of) = (Arc::clone(&intake.calendar), Of::Web(Arc::clone(&intake.sites)));
         let sealer = Sealer { calendar, taken: declared | intake.visit.days, of };
         let table = Table { class: Class::Web, name: VisitTable::NAME, sealer, record };
         let (mut with_records, mut with_visits): (DaySet, DaySet) = (0, 0);
         let mut record = self.sort(table, files, intake, report, &mut |rows| {
-            with_records |= u64::from(rows.held.is_empty()) << rows.day;
+            with_records |= u64::from(!rows.visits.is_empty()) << rows.day;
             with_visits |= u64::from(rows.visits.iter().any(|it| it.hour != NO_HOUR)) << rows.day;
             rows.visits.into_iter().try_for_each(|it| writer.push(rows.day, it))
         })?;
@@ -269,10 +270,15 @@ impl Load<'_> {
             progress(Progress { stage, rows, bytes_done, bytes_total });
         };
         let stem = format!("{}/held-{name}-{}", self.period, self.record.batches.len());
-        let (mut kept_back, mut dropped) = (Held::new(self.batch, stem, self.keys.clone()), [0; 3]);
+        let (mut kept_back, mut dropped) = (Held::new(self.batch, stem, self.keys.clone()), [0; 4]);
         let mut take = |sealed: crate::seal::SealedRows| {
-            let own = [sealed.dropped.duplicates, sealed.dropped.elsewhere, sealed.dropped.jumps];
-            dropped = [0, 1, 2].map(|at| dropped[at] + own[at]);
+            let own = [
+                sealed.dropped.duplicates,
+                sealed.dropped.elsewhere,
+                sealed.dropped.jumps,
+                sealed.not_used,
+            ];
+            dropped = [0, 1, 2, 3].map(|at| dropped[at] + own[at]);
             kept_back.hold(&sealed.held)?;
             take(sealed)
         };
@@ -288,13 +294,15 @@ impl Load<'_> {
         progress(Progress { stage, rows, bytes_done: bytes_total, bytes_total });
         self.check_names(&files, &by_file, &record, report)?;
         self.book.note(doubtful_nights(files.iter().zip(&by_file)));
+        self.book.note(super::sites::unstated_minutes(&files, &by_file).into_iter().collect());
         for (file, tally) in files.iter().zip(by_file) {
             note_further(&mut record, (file, &tally), &report.batch);
             self.book.add(file, tally);
         }
-        for (reason, rows) in [Reason::Duplicate, Reason::SameTimeElsewhere, Reason::SuspiciousJump]
-            .into_iter()
-            .zip(dropped)
+        for (reason, rows) in
+            [Reason::Duplicate, Reason::SameTimeElsewhere, Reason::SuspiciousJump, Reason::NotUsed]
+                .into_iter()
+                .zip(dropped)
         {
             self.book.take_back(class, reason, rows);
         }

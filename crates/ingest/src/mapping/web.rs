@@ -1,11 +1,13 @@
 //! The tables `[sites]` and `[visits]` of a web mapping: which sites there are, and which records are visits.
 
 use std::path::PathBuf;
+use std::sync::Arc;
 
-use error::Result;
+use error::{Result, io_error};
+use publication::LogLack;
 use serde::Deserialize;
 
-use super::wrong;
+use super::{Mapping, wrong};
 use crate::reason::Reason;
 
 /// A public list of sites stored next to the mapping.
@@ -144,6 +146,65 @@ impl VisitRules {
             .allowed("third_party, background and aliases with match = \"subdomains\""));
         }
         Ok(())
+    }
+}
+
+impl Mapping {
+    /// Whether its web records lack something.
+    #[must_use]
+    pub fn lacks(&self, what: LogLack) -> bool {
+        match what {
+            LogLack::Bytes => !self.columns.contains_key("bytes"),
+            LogLack::Durations => !self.columns.contains_key("duration_s"),
+            LogLack::Seconds => self.resolution.is_some_and(|step| step.as_secs() > 1),
+            LogLack::PeopleWithoutConsent => self.basis.is_consent(),
+        }
+    }
+
+    /// The same mapping for a file with these columns, if one of them is that of `bytes_if_present`.
+    #[must_use]
+    pub fn with_present_bytes(&self, columns: &[String]) -> Option<Arc<Self>> {
+        let is_open = self.lacks(LogLack::Bytes) && !self.constants.contains_key("bytes");
+        let name = self.bytes_if_present.as_ref().filter(|_| is_open)?;
+        // The files of a table may call a column otherwise than the table does.
+        let [_, names_in_files] = &self.origin.beside;
+        let in_file = names_in_files.get(name).unwrap_or(name);
+        let found = columns.iter().find(|column| column.eq_ignore_ascii_case(in_file))?;
+        let name_bytes = |keys: &mut toml::Table| {
+            if let Some(mapped) = keys.get_mut("columns").and_then(toml::Value::as_table_mut) {
+                mapped.insert(
+                    "bytes".to_owned(),
+                    (if in_file == name { found } else { name }).as_str().into(),
+                );
+            }
+        };
+        self.edited(name_bytes).ok()
+    }
+
+    /// The digest of its floors and of its files of hosts; empty if it has neither.
+    ///
+    /// # Errors
+    /// A fault when a file cannot be read.
+    pub fn digest_of_visit_rules(&self) -> Result<String> {
+        let settings = |rules: &VisitRules| {
+            let floors = [rules.seconds_at_least, rules.bytes_at_least, rules.background_seconds];
+            serde_json::json!([rules.built_in_hosts, floors, rules.background_hours])
+                .to_string()
+                .into_bytes()
+        };
+        let mut all = settings(&self.visits);
+        for file in self
+            .visits
+            .third_party
+            .iter()
+            .chain(&self.visits.background)
+            .chain(&self.visits.aliases)
+        {
+            let path = self.file(file);
+            all.extend(std::fs::read(&path).map_err(|cause| io_error("read", &path, &cause))?);
+        }
+        let is_default = all == settings(&VisitRules::default());
+        Ok(if is_default { String::new() } else { blake3::hash(&all).to_hex().to_string() })
     }
 }
 

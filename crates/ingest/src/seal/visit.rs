@@ -8,9 +8,11 @@ use arrow::datatypes::DataType;
 use reference::SiteList;
 
 use super::SealedRows;
+use super::burst::Attribution;
 use super::day::DayTable;
 use super::session::{Session, Visit};
 use crate::calendar::Calendar;
+use crate::call::{Call, Role};
 use crate::key::{Key, Row, TAGS_MAX, person_of};
 use engine::vault::table::column;
 use engine::vault::visit::{NO_HOUR, Records};
@@ -65,16 +67,69 @@ impl DayTable for VisitTable {
     }
 }
 
+/// The records of one person after another, once their bursts are decided.
+#[derive(Default)]
+struct Decided {
+    attribution: Attribution,
+    calls: Vec<Call>,
+    /// The records of visits, and rows that were decided before, by site and time.
+    rows: Vec<Row>,
+}
+
+impl Decided {
+    /// Takes the rows of one person's day, and returns the counts of the calls that belong to no visit.
+    fn take(&mut self, own: &[Row], out: &mut SealedRows) -> Records {
+        self.calls.clear();
+        self.rows.clear();
+        for row in own {
+            match Call::unpack(row) {
+                Some(call) => self.calls.push(call),
+                None => self.rows.push(*row),
+            }
+        }
+        out.not_used += self.calls.iter().map(|call| u64::from(call.qualifies)).sum::<u64>();
+        self.attribution.decide(&mut self.calls);
+        let (day, mut others) = (Key::unpack(own[0].key), Records::default());
+        for call in &self.calls {
+            if call.qualifies {
+                out.not_used -= 1;
+                let hit = Key { what: call.party.0, second: call.millisecond / 1_000, ..day };
+                self.rows.push(hit.row_of_hit(call.lasted));
+            } else if call.role == Role::Unreadable {
+                others.unreadable += 1;
+            } else {
+                others.readable += 1;
+            }
+        }
+        self.rows.sort_unstable();
+        others
+    }
+}
+
+/// Holds back the sorted web records of a day that is not declared yet. They are decided first, because held rows are
+/// stored, and may show neither unlisted nor sensitive sites.
+pub(super) fn hold(rows: &[Row], out: &mut SealedRows) {
+    let mut decided = Decided::default();
+    for own in rows.chunk_by(|one, other| person_of(one.key) == person_of(other.key)) {
+        let counts = decided.take(own, out).numbers();
+        let day = Key::unpack(own[0].key);
+        decided.rows.extend(counts.map(|what| Key { what, second: 0, ..day }.row_of_hit(0)));
+        decided.rows.sort_unstable();
+        out.held.append(&mut decided.rows);
+    }
+}
+
 /// Seals a day's sorted web records, each visit under the number of its site's brand on that day.
 pub(super) fn seal(rows: &[Row], (calendar, sites): (&Calendar, &SiteList), out: &mut SealedRows) {
     let date =
         calendar.date(out.day).filter(|_| !sites.changes().is_empty()).map(|it| it.to_string());
+    let mut decided = Decided::default();
     for own in rows.chunk_by(|one, other| person_of(one.key) == person_of(other.key)) {
         // The visits that may continue, by the high bits of their sites: records of such sites come mixed.
         let mut open: [Option<Session>; 4] = [None; 4];
         // The records that begin no visit.
-        let (mut others, first) = (Records::default(), out.visits.len());
-        for row in own {
+        let (mut others, first) = (decided.take(own, out), out.visits.len());
+        for row in &decided.rows {
             let (hit, lasted) = Key::unpack_hit(row.key, row.beside);
             if let Some(more) = Records::of_row(hit.what, sites.number_count()) {
                 others = others.and(more);

@@ -6,42 +6,76 @@ use std::path::Path;
 
 use error::{Code, Error, Result};
 use hashbrown::HashMap;
+use reference::roles::{BUILT_IN, HostFact, facts};
 use reference::{HostKind, SiteList, known_hosts};
 use serde::{Deserialize, Serialize};
 
+use super::roles::Roles;
 use super::{is_sensitive, plain};
 use crate::mapping::Mapping;
 use crate::reason::Reason;
 use crate::site_list::{Table, domain, text};
 
-/// For each host of a rule, the position of its site or why its records are no visits.
+/// The rules for hosts under which one mapping is loaded.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub struct Hosts(HashMap<Box<str>, Result<u32, Reason>>);
+pub struct Hosts {
+    /// For each host of a rule, the position of its site or why its records are no visits.
+    rules: HashMap<Box<str>, Result<u32, Reason>>,
+    /// None in a month in which every record counts.
+    roles: Option<Roles>,
+}
 
 impl Hosts {
-    /// The built-in rules; unless `whole`, only those for sensitive and encrypted hosts, which always apply.
+    /// The rules of a month's list of `roles`, or of the first built-in list without one. Unless `whole`, only those for
+    /// sensitive and encrypted hosts, which always apply.
     #[must_use]
-    pub fn built_in(list: &SiteList, whole: bool) -> Self {
-        let rule = |kind: HostKind<'_>| match kind {
-            HostKind::Site(site) if is_sensitive(SiteList::built_in(), site) => {
-                Some(Err(Reason::SensitiveSite))
+    pub fn listed(list: &SiteList, roles: Option<&str>, whole: bool) -> Self {
+        let mut hosts = Self { rules: HashMap::new(), roles: roles.map(|_| Roles::default()) };
+        // What this program knows to be sensitive is so at once, whichever list the month has.
+        for (host, fact) in facts(BUILT_IN) {
+            if matches!(fact, HostFact::Kind(HostKind::Site(site)) if is_sensitive(SiteList::built_in(), site))
+            {
+                hosts.set(host, Err(Reason::SensitiveSite));
             }
+        }
+        let rule = |kind: HostKind<'_>| match kind {
+            HostKind::Site(site) if is_sensitive(list, site) => Some(Err(Reason::SensitiveSite)),
             HostKind::Encrypted => Some(Err(Reason::HostNotVisible)),
             _ if !whole => None,
             HostKind::Site(site) => list.index_of(site).map(Ok),
             HostKind::ThirdParty => Some(Err(Reason::ThirdPartyHost)),
             HostKind::Background => Some(Err(Reason::BackgroundHost)),
         };
-        Self(known_hosts().filter_map(|(host, kind)| Some((host.into(), rule(kind)?))).collect())
+        let first = known_hosts()
+            .filter(|_| roles.is_none())
+            .map(|(host, kind)| (host, HostFact::Kind(kind)));
+        for (host, fact) in facts(roles.unwrap_or_default()).chain(first) {
+            match (fact, &mut hosts.roles) {
+                (HostFact::Kind(kind), _) => {
+                    if let Some(rule) = rule(kind) {
+                        hosts.set(host, rule);
+                    }
+                }
+                (_, Some(roles)) if whole => roles.add(host, fact),
+                _ => {}
+            }
+        }
+        hosts
     }
 
-    /// The rules of a mapping; adds to `notes` what its files hold that is not used.
+    /// The same rules with those of a mapping's files; adds to `notes` what these hold that is not used. An alias may name
+    /// a site that only the `newest` list has, and then waits for that list's first month.
     ///
     /// # Errors
     /// `I34` when a file cannot be used, a fault when it cannot be read.
-    pub fn of(mapping: &Mapping, list: &SiteList, notes: &mut Vec<String>) -> Result<Self> {
+    pub fn with_files(
+        mut self,
+        mapping: &Mapping,
+        list: &SiteList,
+        newest: &SiteList,
+        notes: &mut Vec<String>,
+    ) -> Result<Self> {
         let rules = &mapping.visits;
-        let mut hosts = Self::built_in(list, rules.built_in_hosts);
         let kinds = [
             (&rules.third_party, Reason::ThirdPartyHost),
             (&rules.background, Reason::BackgroundHost),
@@ -49,36 +83,42 @@ impl Hosts {
         for (files, reason) in kinds {
             for file in files {
                 for host in read(&mapping.file(file), notes)? {
-                    hosts.set(&host, Err(reason));
+                    self.set(&host, Err(reason));
                 }
             }
         }
         if let Some(file) = &rules.aliases {
-            hosts.add_aliases(&Table::read(&mapping.file(file), &["host", "site"])?, list)?;
+            self.add_aliases(&Table::read(&mapping.file(file), &["host", "site"])?, list, newest)?;
         }
-        Ok(hosts)
+        Ok(self)
+    }
+
+    /// The roles of hosts, if bursts decide what is a visit.
+    pub const fn roles(&self) -> Option<&Roles> {
+        self.roles.as_ref()
     }
 
     /// The rule for exactly this host.
     pub(super) fn get(&self, host: &str) -> Option<Result<u32, Reason>> {
-        self.0.get(host).copied()
+        self.rules.get(host).copied()
     }
 
-    fn set(&mut self, host: &str, rule: Result<u32, Reason>) {
+    /// Sets the rule for a host, unless that is sensitive.
+    pub fn set(&mut self, host: &str, rule: Result<u32, Reason>) {
         if self.get(host) != Some(Err(Reason::SensitiveSite)) {
-            self.0.insert(host.into(), rule);
+            self.rules.insert(host.into(), rule);
         }
     }
 
-    fn add_aliases(&mut self, table: &Table, list: &SiteList) -> Result<()> {
+    fn add_aliases(&mut self, table: &Table, list: &SiteList, newest: &SiteList) -> Result<()> {
         let (of_host, of_site) = (table.column("host")?, table.column("site")?);
         let mut seen = HashMap::new();
         for row in table.rows() {
             let (host, site) = (domain(&row, of_host)?, domain(&row, of_site)?);
-            let position = list.index_of(&site).ok_or_else(|| {
+            newest.index_of(&site).ok_or_else(|| {
                 row.wrong(&format!("`{site}` is not on the list of sites")).allowed("a listed site")
             })?;
-            if list.index_of(&host).is_some() {
+            if newest.index_of(&host).is_some() {
                 return Err(row
                     .wrong(&format!("`{host}` is a site itself"))
                     .allowed("a host that is not listed"));
@@ -88,7 +128,9 @@ impl Hosts {
                     .wrong(&format!("`{host}` is in line {first} too"))
                     .allowed("each host once"));
             }
-            self.set(&host, Ok(position));
+            if let Some(position) = list.index_of(&site) {
+                self.set(&host, Ok(position));
+            }
         }
         Ok(())
     }

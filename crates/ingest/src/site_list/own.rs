@@ -121,7 +121,7 @@ fn key_of(row: &Row<'_>, column: usize, matching: Match) -> Result<String> {
     }
 }
 
-fn brand(row: &Row<'_>, column: Option<usize>) -> Result<Option<String>> {
+pub(super) fn brand(row: &Row<'_>, column: Option<usize>) -> Result<Option<String>> {
     match row.filled(column) {
         Some(name)
             if [publication::ALL, publication::ANY, publication::OTHER]
@@ -135,7 +135,7 @@ fn brand(row: &Row<'_>, column: Option<usize>) -> Result<Option<String>> {
     }
 }
 
-fn is_flagged(row: &Row<'_>, column: Option<usize>) -> Result<bool> {
+pub(super) fn is_flagged(row: &Row<'_>, column: Option<usize>) -> Result<bool> {
     match column.map(|it| row.text(it).to_ascii_lowercase()).as_deref() {
         None | Some("false" | "no" | "0") => Ok(false),
         Some("true" | "yes" | "1") => Ok(true),

@@ -272,7 +272,7 @@ pub fn event(id: &str, instant: &str, cell: &str) -> String {
 }
 
 pub fn web(id: &str, instant: &str, host: &str, seconds: u32) -> String {
-    format!("{},{id},{host},sni,1000,{seconds},", milliseconds(instant))
+    format!("{},{id},{host},sni,100000,{seconds},", milliseconds(instant))
 }
 
 pub fn milliseconds(instant: &str) -> String {

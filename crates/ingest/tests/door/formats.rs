@@ -117,8 +117,8 @@ fn every_format_makes_the_same_vault() {
     let report = world.ingest().unwrap();
     assert_eq!((report.rows["events"].kept, report.rows["web"].kept), (600, 600));
     let expected = world.vault_files();
-    // People, pseudonyms, holders, cells, place errors, masts, sites, and the local days of three tables.
-    assert_eq!(expected.len(), 15);
+    // People, pseudonyms, holders, cells, place errors, masts, sites, roles of hosts, and the local days of three tables.
+    assert_eq!(expected.len(), 16);
     let (same, gz) = (rewritten(&world, |_| ()), rewritten(&world, gzip));
     let (zst, typed) = (rewritten(&world, zstandard), rewritten(&world, parquet));
     let lines = rewritten(&world, json_lines);

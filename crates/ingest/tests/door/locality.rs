@@ -47,7 +47,7 @@ fn person(number: usize, rng: &mut Rng) -> Person {
             let place = ["near-1", "near-2", "far", "gone", ""][rng.usize(0..5)];
             person.events.push(event(&id, &instant, place));
             let at = rng.usize(0..40);
-            let site = ["", "mtalk.google.com", "unlisted.org"]
+            let site = ["", "mtalk.google.com", "unlisted.org", "www.nhs.uk", "graph.facebook.com"]
                 .get(at)
                 .copied()
                 .unwrap_or(&sites[at].domain);

@@ -97,7 +97,7 @@ fn every_wrong_web_record_is_counted_by_its_reason() {
             web("test-000001", noon, "no host", 1),
             web("test-000001", noon, "", 1),
             web("test-000001", noon, "unlisted.example.org", 1),
-            web("test-000001", noon, sensitive, 1),
+            web("test-000001", "2026-10-02T12:01:00Z", sensitive, 1),
             web("test-000002", noon, plain, 1),
         ],
     );

@@ -58,12 +58,12 @@ fn a_day_counted_by_hand() {
         ("02:10", "spotify.com", "9", "900000"),
         ("03:10", "reddit.com", "120", "9000"),
         // One visit under two names: 45 minutes from the first record to the last, and 30 seconds for reading.
-        ("08:00", "www.youtube.com", "5", "100"),
+        ("08:00", "www.youtube.com", "5", "3000"),
         ("08:20", "r1.googlevideo.com", "60", "9000000"),
-        ("08:45", "m.youtube.com", "", "2000"),
+        ("08:45", "m.youtube.com", "", "3000"),
         // Too short, so it does not join the visits around it.
         ("09:10", "youtube.com", "1", "1999"),
-        ("09:30", "youtube.com", "200", ""),
+        ("09:30", "r2.googlevideo.com", "200", ""),
         ("10:00", "bbc.co.uk", "", ""),
         ("11:00", "pixel.facebook.com", "60", "9000"),
         ("12:00", "mtalk.google.com", "600", "9000"),

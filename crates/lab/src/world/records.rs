@@ -106,8 +106,9 @@ impl Map {
                 for (minute, mast) in &alike.events {
                     events += &format!("{id},{},mast{mast},1\n", time(*minute));
                 }
-                for site in &alike.sites {
-                    web += &format!("{id},{},{site},60\n", time(600));
+                // Fifteen seconds apart, so that no site seems to have loaded the next.
+                for (turn, site) in alike.sites.iter().enumerate() {
+                    web += &format!("{id},{},{site},60\n", time(600) + turn * 15_000);
                 }
             }
         }
@@ -188,10 +189,13 @@ pub(crate) fn lad(district: &str) -> String {
     format!("L{district}")
 }
 
-/// The domains of the public list that may be published.
+/// The attacks were sized for so many sites.
+const SITES: usize = 182;
+
+/// The first domains of the public list that may be published.
 pub(crate) fn sites() -> Vec<&'static str> {
     let all = SiteList::built_in().sites.iter();
-    all.filter(|it| !it.sensitive).map(|it| it.domain.as_str()).collect()
+    all.filter(|it| !it.sensitive).map(|it| it.domain.as_str()).take(SITES).collect()
 }
 
 /// Latitude and longitude, with a comma between them.

@@ -35,6 +35,9 @@ pub(crate) struct QualityCounts {
     pub visibility: PartSums,
     /// The same by home region; empty where visibility is not measured.
     pub visibility_by_region: Vec<PartSums>,
+    /// People who consented and the others, by age band and then of unknown age; empty where consent is not measured.
+    /// It is counted after the scan, and no worker sends it.
+    pub consent_by_age: Vec<PartSums>,
 }
 
 /// The same as plain numbers, in the same order.
@@ -52,7 +55,15 @@ impl From<Sent> for QualityCounts {
     fn from((people, classes, pairs, regions): Sent) -> Self {
         let [coverage, frame, visibility] = pairs.map(PartSums::of_parts);
         let visibility_by_region = regions.into_iter().map(PartSums::of_parts).collect();
-        Self { people, classes, coverage, frame, visibility, visibility_by_region }
+        Self {
+            people,
+            classes,
+            coverage,
+            frame,
+            visibility,
+            visibility_by_region,
+            consent_by_age: Vec::new(),
+        }
     }
 }
 

@@ -41,7 +41,8 @@ pub struct Bounding {
     pub(super) rescaling: Option<Rescaling>,
 }
 
-/// Draws the figures of each family, in plan order.
+/// Draws the figures of each family, in plan order. If consent was counted, further entries follow with it as their
+/// coverage: one of everybody, and one of each age band.
 ///
 /// # Errors
 /// A fault when the system's generator fails.
@@ -51,6 +52,7 @@ pub(super) fn figures(
     entropy: &mut dyn Entropy,
 ) -> Result<Vec<Option<Quality>>> {
     let mut figures = Vec::with_capacity(plan.families.len());
+    let mut consent = Vec::new();
     for (at, family) in plan.families.iter().enumerate() {
         let Some(own) = &family.quality else {
             figures.push(None);
@@ -88,7 +90,19 @@ pub(super) fn figures(
         let regions = plan.codes.list(Dimension::Region).labels();
         let (of_all, of_regions) = split(own.visibility_rho, regions.len());
         let coverage = share(CellLimit::ONE, own.coverage_rho, counts.coverage)?;
-        let frame = share(CellLimit::ONE, own.frame_rho, counts.frame)?;
+        let of_frame =
+            if counts.consent_by_age.is_empty() { own.frame_rho } else { third(own.frame_rho) };
+        let frame = share(CellLimit::ONE, of_frame, counts.frame)?;
+        if let Some((unknown_age, bands)) = counts.consent_by_age.split_last() {
+            let mut everybody = *unknown_age;
+            for band in bands {
+                everybody.merge(*band);
+            }
+            // The second third pays for everybody, and the last for all bands: a person is in one at most.
+            for sums in std::iter::once(&everybody).chain(bands) {
+                consent.push(share(CellLimit::ONE, of_frame, *sums)?);
+            }
+        }
         let visibility = share(own.cap, of_all, counts.visibility)?;
         let mut visibility_by_region = Vec::new();
         for (region, sums) in regions.iter().zip(counts.visibility_by_region) {
@@ -97,7 +111,21 @@ pub(super) fn figures(
         }
         figures.push(Some(Quality { bounding, coverage, frame, visibility, visibility_by_region }));
     }
+    figures.extend(consent.into_iter().map(|coverage| {
+        Some(Quality {
+            bounding: None,
+            coverage,
+            frame: None,
+            visibility: None,
+            visibility_by_region: Vec::new(),
+        })
+    }));
     Ok(figures)
+}
+
+/// A third of a ρ, rounded down; none if that is zero.
+fn third(rho: Option<Rho>) -> Option<Rho> {
+    Rho::from_nano(rho?.nano() / 3).ok().filter(|part| part.nano() > 0)
 }
 
 /// The ρ of visibility as that of everybody and that of the regions: a quarter goes to them, if there are several.

@@ -3,6 +3,7 @@
 use privacy::consistency::Stretch;
 use privacy::{HistogramBin, NoisyParts, ShareLost};
 use publication::{CellsBin, QualityRecord, RescalingFactor, Share};
+use reference::AgeBand;
 
 use crate::release::{Quality, Released};
 use planning::plan::Family;
@@ -17,13 +18,27 @@ pub(super) fn records(released: &Released) -> Vec<QualityRecord> {
         let factors: Vec<Stretch> = own.flat_map(|it| &it.1.factors).copied().collect();
         Some(record(family, measured.as_ref()?, &factors))
     });
-    records.collect()
+    records.chain(consent(released)).collect()
+}
+
+/// The shares of customers who consented that may be printed: of everybody, and of each age band.
+fn consent(released: &Released) -> impl Iterator<Item = QualityRecord> {
+    let groups = std::iter::once(None).chain(AgeBand::ALL.map(|band| Some(band.label())));
+    let measured = released.quality.iter().skip(released.plan.families.len());
+    groups.zip(measured).filter_map(|(band, measured)| {
+        let coverage = Some(left(measured.as_ref()?.coverage.as_ref()?.share_lost()?));
+        let rows = QualityRecord::rows_of_consent(band);
+        Some(QualityRecord { rows, kept: 1, coverage, ..QualityRecord::default() })
+    })
+}
+
+fn left(lost: ShareLost) -> Share {
+    share_of(1.0 - lost.value, 1.0 - lost.high, 1.0 - lost.low)
 }
 
 fn record(family: &Family, measured: &Quality, factors: &[Stretch]) -> QualityRecord {
     let names: Vec<&str> = family.rows.iter().map(|it| it.name()).collect();
     let share = |it: &Option<NoisyParts>| it.as_ref()?.share_lost();
-    let left = |it: ShareLost| share_of(1.0 - it.value, 1.0 - it.high, 1.0 - it.low);
     let lost = |it: ShareLost| share_of(it.value, it.low, it.high);
     let bounding = measured.bounding.as_ref();
     QualityRecord {

@@ -24,6 +24,7 @@ pub fn are_comparable(one: &Manifest, other: &Manifest) -> bool {
 fn obstacle(now: &Manifest, before: &Manifest) -> Option<&'static str> {
     let obstacles = [
         ("other_method", now.method_change(before).is_some()),
+        ("other_sites", now.counts_other_visits(before)),
         ("one_weighted", shown::is_weighted(now) != shown::is_weighted(before)),
         ("uneven", !are_comparable(now, before)),
     ];

@@ -22,7 +22,8 @@ impl QuerySession<'_> {
         let read =
             |(path, digest): &(std::path::PathBuf, String)| publish::read(&Machine, path, digest);
         for question in [&planned.asked.question, &planned.canonical] {
-            let codes = self.context.lists.codes.clone().with_days(question.period);
+            let codes =
+                self.context.lists_of(question.period).codes.clone().with_days(question.period);
             let asked = Lifted::of(question, &codes, None);
             let (filters, readings) = (asked.filters(), asked.readings());
             let tables: BTreeSet<&String> = readings.values().map(|it| &it.table).collect();

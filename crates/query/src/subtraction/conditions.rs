@@ -167,7 +167,7 @@ impl<'ask> Conditions<'ask> {
     }
 
     fn values(&mut self, period: Period) -> &mut StoredValues {
-        let codes = &self.context.lists.codes;
+        let codes = &self.context.lists_of(period).codes;
         self.values
             .entry(period)
             .or_insert_with(|| StoredValues::new(codes.clone().with_days(period)))

@@ -176,7 +176,14 @@ fn the_tables_of_pages_have_the_rows_of_the_released_tables() {
             for table in current.tables("2026-10").unwrap() {
                 let own = table.rows(&[], &names).unwrap();
                 let same = whole.slice(start, own.num_rows());
-                assert_eq!(own.columns(), &same.columns()[1..], "{}", table.name);
+                for name in &names[1..] {
+                    assert_eq!(
+                        own.column_by_name(name),
+                        same.column_by_name(name),
+                        "{}",
+                        table.name
+                    );
+                }
                 start += own.num_rows();
             }
             assert_eq!(start, whole.num_rows(), "{}", current.product);

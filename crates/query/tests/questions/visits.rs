@@ -64,16 +64,28 @@ fn stored(world: &World) -> Table {
 fn visits_minutes_and_records_in_the_vault_are_the_true_ones() {
     let floors = "seconds_at_least = 2\nbytes_at_least = 2000\nbackground_hours = [1, 2, 3, 4]\nbackground_seconds = 10";
     let (world, [visits, records]) = simulated(0.0, "");
-    assert_eq!(stored(&world), visits);
+    // Two uses within seconds of each other can hide one, and so can a sensitive site.
+    let error = |world: &World, visits: &Table, measure: usize| {
+        let found = stored(world);
+        assert!(found.keys().all(|site| visits.contains_key(site)));
+        let off = visits.iter().map(|(site, real)| {
+            found.get(site).map_or(0, |own| own[measure]).abs_diff(real[measure])
+        });
+        1_000 * off.sum::<u64>() / visits.values().map(|real| real[measure]).sum::<u64>()
+    };
+    let thousandths = [0, 1].map(|measure| error(&world, &visits, measure));
+    assert!(thousandths.iter().all(|off| *off < 3), "{thousandths:?}");
     let readable =
         records["page"][0] + records["third_party_or_background"][0] + records["unlisted"][0];
-    assert_eq!(world.records(), (readable, records["unreadable"][0]));
+    let (found, unreadable) = world.records();
+    assert!(found.abs_diff(readable) < readable / 500, "{found} of {readable}");
+    assert!(unreadable.abs_diff(records["unreadable"][0]) <= 3, "{unreadable}");
 
     // The floors remove all idle traffic, and with it the few short pages of the night.
     let (world, [visits, records]) = simulated(4.0, floors);
     let total = |table: &Table| table.values().map(|it| it[0]).sum::<u64>();
     let (found, real) = (total(&stored(&world)), total(&visits));
-    assert!(found <= real && real - found < real / 500, "{found} of {real}");
+    assert!(found <= real && real - found < real / 250, "{found} of {real}");
     assert!(records["idle"][0] > real / 4);
 }
 

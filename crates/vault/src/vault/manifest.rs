@@ -11,7 +11,8 @@ use std::path::Path;
 use error::Code;
 use jiff::Timestamp;
 use jiff::civil::Date;
-use publication::View;
+use publication::{LogLack, View, VisitRule};
+use reference::SiteList;
 use serde::{Deserialize, Serialize};
 
 use error::{Error, Result, io_error};
@@ -34,8 +35,12 @@ pub struct Manifest {
     digest: Option<String>,
     /// Digest of the geography, frozen by the first batch.
     pub geography: Option<String>,
-    /// The site list, frozen by the first batch with web records.
+    /// The newest site list; the first batch with web records freezes one.
     pub sites: Option<Stored>,
+    /// The lists and rules with which each month's web records are loaded.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub web: WebRecord,
     /// How ids are read, frozen by the first batch: the country's row of numbering, empty for none.
     #[serde(default)]
     pub numbering: Option<String>,
@@ -52,6 +57,49 @@ pub struct Manifest {
     pub reference: Reference,
     /// What each period holds.
     pub periods: BTreeMap<String, PeriodRecord>,
+}
+
+/// The lists and rules with which web records are loaded; `site_lists.rs` reads them.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct WebRecord {
+    /// How long the built-in list was when the vault was made, or last took it; formats up to 6 did not say.
+    pub built_in_sites: Option<usize>,
+    /// The versions of the lists, the oldest first; formats up to 6 had only [`Manifest::sites`].
+    pub versions: Vec<ListVersion>,
+    /// The kinds of logs that each month has.
+    pub logs: BTreeMap<String, Vec<WebLog>>,
+}
+
+/// The lists of sites and hosts from one month on.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ListVersion {
+    /// Its first month; none for the first version.
+    pub from: Option<String>,
+    /// The sites.
+    pub sites: Stored,
+    /// The roles of hosts; without them, every record of a listed site counts.
+    pub roles: Option<Stored>,
+    /// The sites and hosts that the operator added, which later versions keep.
+    pub additions: Option<Stored>,
+}
+
+/// How some days of a month were loaded. It follows from a mapping, and from no row.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct WebLog {
+    /// The days, one bit for each.
+    pub days: u64,
+    /// Which records made visits.
+    pub rule: VisitRule,
+    /// The digest of the mapping's own floors and hosts; empty without any.
+    pub own_rules: String,
+    /// What the log lacks.
+    pub lacks: BTreeSet<LogLack>,
 }
 
 /// Public facts: the newest list of each kind.
@@ -430,6 +478,10 @@ impl Manifest {
             digest: None,
             geography: None,
             sites: None,
+            web: WebRecord {
+                built_in_sites: Some(SiteList::built_in().sites.len()),
+                ..WebRecord::default()
+            },
             numbering: None,
             contracts: BTreeMap::new(),
             objectors: None,
@@ -473,10 +525,19 @@ impl Manifest {
             lists.chain(tables).chain(&record.excluded).chain(&record.guests).chain(&record.holders)
         });
         periods
-            .chain(&self.sites)
+            .chain(self.web_files())
             .chain(&self.objectors)
             .chain(&self.sensitive)
             .chain(self.reference.files())
+    }
+
+    /// The files of all lists of sites and hosts, each once: versions share those that did not change.
+    fn web_files(&self) -> impl Iterator<Item = &Stored> {
+        let versions = self.web.versions.iter();
+        let all =
+            versions.flat_map(|own| own.roles.iter().chain(&own.additions).chain([&own.sites]));
+        let by_name = all.chain(&self.sites).map(|stored| (&stored.file, stored));
+        by_name.collect::<BTreeMap<_, _>>().into_values()
     }
 
     /// Checks that the geography is the one that the vault was loaded with.

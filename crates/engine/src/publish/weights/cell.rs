@@ -106,7 +106,8 @@ impl<'plan> Cell<'plan> {
         }
     }
 
-    fn only(&self, dimension: Dimension) -> Option<&'plan str> {
+    /// Its label in a dimension, if it has just one.
+    pub fn only(&self, dimension: Dimension) -> Option<&'plan str> {
         self.labels.get(&dimension).filter(|it| it.len() == 1).map(|it| it[0])
     }
 

@@ -27,6 +27,9 @@ const OF_PRECISION: f64 = 0.2;
 /// A release is continued for four octaves below its threshold.
 const STEPS_BELOW: i32 = 8;
 
+/// A list beyond so many sites adds small ones, and leaves the audiences of the large ones as they are.
+const LARGE_SITES: f64 = 182.0;
+
 /// Cells of one size.
 #[derive(Clone, Copy)]
 struct Bin {
@@ -184,7 +187,9 @@ impl Setting<'_> {
         let listed = self.listed(dimension);
         let Some(level) = dimension.level() else {
             return match dimension {
-                Dimension::Site | Dimension::Brand => (listed.min(80.0), 0.3 * libm::log(listed)),
+                Dimension::Site | Dimension::Brand => {
+                    (listed.min(80.0), 0.3 * libm::log(listed.min(LARGE_SITES)))
+                }
                 Dimension::Mcc => (listed.min(8.0), 1.2),
                 Dimension::Day => (listed, 0.1),
                 _ => ((0.7 * listed).max(1.0), 0.5),

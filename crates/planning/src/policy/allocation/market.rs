@@ -136,8 +136,11 @@ impl<'own> Market<'own> {
     }
 
     /// The price of a family's quality figures. Bounds are measured from all people together, so more of them need less.
-    fn quality(&self) -> f64 {
-        self.budget * (0.7 / self.setting.size.people.sqrt()).clamp(0.000_2, 0.002_5)
+    fn quality(&self, product: &str) -> f64 {
+        // The first residents must measure consent even if the operator turns out to be small.
+        let may_be_small = product == "residents" && self.facts.size.is_none();
+        let share = if may_be_small { 1.0 } else { 0.7 / self.setting.size.people.sqrt() };
+        self.budget * share.clamp(0.000_2, 0.002_5)
     }
 
     /// The rate at which the products ask for about the whole budget, and the factor that makes it fit exactly.
@@ -153,7 +156,7 @@ impl<'own> Market<'own> {
                 let all = self.valued(own, table).figures.iter();
                 figures.extend(all.zip(std::iter::once(times).chain(std::iter::repeat(1.0))));
             }
-            qualities += self.quality()
+            qualities += self.quality(own.product.name)
                 * float(own.families.iter().filter(|it| it.quality.is_some()).count());
         }
         let asked =
@@ -251,7 +254,7 @@ impl<'own> Market<'own> {
             let has_visibility = family.quality.as_ref().map(|it| it.visibility_rho.is_some());
             family.quality = has_visibility.map(|it| {
                 Quality::of_price(
-                    rho(level * self.quality()),
+                    rho(level * self.quality(name)),
                     Delta::ZERO,
                     (!family.rows.is_empty(), it),
                 )

@@ -191,7 +191,7 @@ fn add_extreme_person(raw: &Path, name: &str, moves: usize) {
             let kind = ["call_mt", "sms_mo", "data_start"][step % 3];
             writeln!(events, "{id},{time},{kind},{cell},60,900000000,{country},1").unwrap();
             let site = &sites[step % if moves == 0 { 3 } else { sites.len() }].domain;
-            writeln!(web, "{time},{id},{site},sni,1000,3000,{mast}").unwrap();
+            writeln!(web, "{time},{id},{site},sni,100000,3000,{mast}").unwrap();
         }
         append(&format!("events/2026-10-{:02}.csv", day + 1), &events);
         append(&format!("web/2026-10-{:02}.csv", day + 1), &web);

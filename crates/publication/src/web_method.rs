@@ -1,0 +1,176 @@
+//! How the visits of a release were found: by which list and rule, and in what kind of log.
+//!
+//! All of it follows from public lists and mappings, and nothing from rows. A manifest has it beside the digests of its
+//! code lists, in `codes_hash`. Measurements: docs/audience-accuracy.md.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::num::NonZeroU32;
+
+use serde::{Deserialize, Serialize};
+
+use crate::manifest::Manifest;
+
+const VERSION: &str = "site_list_version";
+const DIGEST: &str = "site_list";
+const RULE: &str = "visit_rule";
+const LACKS: &str = "log_lacks";
+
+/// Which records make visits; the least accurate rule comes last.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum VisitRule {
+    /// The log names what was used, and no hosts.
+    Exact,
+    /// Those of the site that owns their burst.
+    Bursts,
+    /// Every record of a listed site.
+    EveryRecord,
+}
+
+impl VisitRule {
+    const ALL: [Self; 3] = [Self::Exact, Self::Bursts, Self::EveryRecord];
+
+    /// Its name in manifests.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Exact => "exact",
+            Self::Bursts => "bursts",
+            Self::EveryRecord => "every_record",
+        }
+    }
+}
+
+/// What a log does not have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum LogLack {
+    /// The size of each record.
+    Bytes,
+    /// Times to the second.
+    Seconds,
+    /// How long each record lasted.
+    Durations,
+    /// The records of customers who gave no consent.
+    PeopleWithoutConsent,
+}
+
+impl LogLack {
+    /// All of them.
+    pub const ALL: [Self; 4] =
+        [Self::Bytes, Self::Seconds, Self::Durations, Self::PeopleWithoutConsent];
+
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Bytes => "bytes",
+            Self::Seconds => "seconds",
+            Self::Durations => "durations",
+            Self::PeopleWithoutConsent => "people_without_consent",
+        }
+    }
+
+    /// What it does to visits under a rule.
+    const fn effect(self, rule: VisitRule) -> Option<&'static str> {
+        match (self, rule) {
+            (Self::Bytes, VisitRule::Bursts) => {
+                Some("The log lacks bytes, so more background calls count as use.")
+            }
+            (Self::Seconds, VisitRule::Bursts) => Some(
+                "The log's times lack seconds, so uses in the same minute can hide each other.",
+            ),
+            (Self::Durations, _) => {
+                Some("The log lacks the seconds that records lasted, so minutes are a lower bound.")
+            }
+            _ => None,
+        }
+    }
+}
+
+/// How the visits of a month were found.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct WebMethod {
+    /// The version of the operator's lists of sites and hosts, from 1.
+    pub version: usize,
+    /// The digest of these lists and of the mappings' own rules.
+    pub digest: String,
+    /// The rule.
+    pub rule: VisitRule,
+    /// What the log lacks on any loaded day.
+    pub lacks: BTreeSet<LogLack>,
+}
+
+impl WebMethod {
+    /// That of a release; none if it has no web figures, or an earlier program made it.
+    #[must_use]
+    pub fn of(manifest: &Manifest) -> Option<Self> {
+        let named = &manifest.codes_hash;
+        let (rule, lacks) = (named.get(RULE)?, named.get(LACKS).map_or("", String::as_str));
+        let is_lacking = |lack: &LogLack| lacks.split(' ').any(|name| name == lack.name());
+        Some(Self {
+            version: named.get(VERSION)?.parse().ok()?,
+            digest: named.get(DIGEST)?.clone(),
+            rule: VisitRule::ALL.into_iter().find(|known| known.name() == rule)?,
+            lacks: LogLack::ALL.into_iter().filter(is_lacking).collect(),
+        })
+    }
+
+    /// Names it in the manifest of a new release.
+    pub fn record_in(&self, manifest: &mut Manifest) {
+        let lacks: Vec<&str> = self.lacks.iter().map(|lack| lack.name()).collect();
+        let entries = [
+            (VERSION, self.version.to_string()),
+            (DIGEST, self.digest.clone()),
+            (RULE, self.rule.name().to_owned()),
+            (LACKS, lacks.join(" ")),
+        ];
+        manifest.codes_hash.extend(entries.map(|(key, value)| (key.to_owned(), value)));
+        // Place by web keeps the version of the method for stays.
+        if self.rule == VisitRule::Bursts && manifest.inference.is_none() {
+            manifest.method = NonZeroU32::MIN.saturating_add(1);
+        }
+    }
+
+    /// The method and what its log lacks, in a line.
+    #[must_use]
+    pub fn quality(&self) -> String {
+        let rule = match self.rule {
+            VisitRule::Exact => "Each record of the log names what was used.",
+            VisitRule::Bursts => {
+                "Use is inferred from the hosts that phones call: intervals cover noise, and ranges the method's error too."
+            }
+            VisitRule::EveryRecord => {
+                "Every call to a listed site counts, also from other pages and apps, so platforms can be several times too high."
+            }
+        };
+        let effects = self.lacks.iter().filter_map(|lack| lack.effect(self.rule));
+        std::iter::once(rule).chain(effects).collect::<Vec<_>>().join(" ")
+    }
+}
+
+impl Manifest {
+    /// The digests of its code lists, without the entries that name the method.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn code_lists(&self) -> BTreeMap<String, String> {
+        let mut lists = self.codes_hash.clone();
+        lists.retain(|key, _| ![VERSION, DIGEST, RULE, LACKS].contains(&key.as_str()));
+        lists
+    }
+
+    /// The version of its list of sites. Earlier programs had only one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn site_list_version(&self) -> usize {
+        WebMethod::of(self).map_or(1, |method| method.version)
+    }
+
+    /// Whether another release found visits with other lists or rules, or in another kind of log.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn counts_other_visits(&self, other: &Self) -> bool {
+        match (WebMethod::of(self), WebMethod::of(other)) {
+            (Some(own), Some(other)) => own != other,
+            _ => self.site_list_version() != other.site_list_version(),
+        }
+    }
+}

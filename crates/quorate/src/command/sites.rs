@@ -1,0 +1,99 @@
+//! `quorate sites`: the sites and apps that are counted, and new versions of their list.
+
+use std::path::{Path, PathBuf};
+
+use clap::Subcommand;
+use engine::vault::Vault;
+use engine::vault::manifest::ListVersion;
+use engine::{Instance, Result};
+use publication::VisitRule;
+use serde::Serialize;
+use serde_json::json;
+
+use crate::command::thousands;
+use crate::output::Output;
+
+/// What to do with the list of sites.
+#[derive(Subcommand)]
+pub enum Sites {
+    /// List the versions of the list, each with its first month and its rule for visits.
+    List,
+    /// Print the newest list as CSV.
+    Export,
+    /// Add sites and hosts from the next month on. This includes an update.
+    Add {
+        /// A table with the columns site, name, brand, category, sensitive and hosts.
+        file: PathBuf,
+    },
+    /// Take this program's lists and rule, and the web mapping's own list, from the next month on.
+    Update,
+}
+
+#[derive(Serialize)]
+struct VersionSummary {
+    version: usize,
+    from: Option<String>,
+    sites: usize,
+    sensitive: usize,
+    rule: VisitRule,
+}
+
+impl Sites {
+    pub fn run(self, folder: &Path, output: &Output) -> Result<()> {
+        let instance = Instance::open(folder)?;
+        let changed = match &self {
+            Self::List | Self::Export => None,
+            Self::Add { file } => Some(ingest::sites::update(&instance, Some(file))?),
+            Self::Update => Some(ingest::sites::update(&instance, None)?),
+        };
+        let vault = Vault::open(&instance)?;
+        let stored = vault.list_versions();
+        if matches!(self, Self::Export) {
+            let csv = vault.site_list(stored.last())?.to_csv();
+            return output.result(&json!({ "csv": csv }), || csv.trim_end().to_owned());
+        }
+        let versions =
+            (0..stored.len().max(1)).map(|at| VersionSummary::of(&vault, at + 1, stored.get(at)));
+        let versions = versions.collect::<Result<Vec<_>>>()?;
+        output.result(&json!({ "changed": changed, "versions": versions }), || {
+            let done = changed.map(|is_new| {
+                if is_new {
+                    "the list is updated; months with data keep theirs"
+                } else {
+                    "the list is up to date"
+                }
+                .to_owned()
+            });
+            done.into_iter()
+                .chain(versions.iter().map(VersionSummary::line))
+                .collect::<Vec<_>>()
+                .join("\n")
+        })
+    }
+}
+
+impl VersionSummary {
+    fn of(vault: &Vault, version: usize, stored: Option<&ListVersion>) -> Result<Self> {
+        let sites = vault.site_list(stored)?.sites;
+        let sensitive = sites.iter().filter(|site| site.sensitive).count();
+        let has_roles = stored.is_none_or(|own| own.roles.is_some());
+        Ok(Self {
+            version,
+            from: stored.and_then(|own| own.from.clone()),
+            sites: sites.len() - sensitive,
+            sensitive,
+            rule: if has_roles { VisitRule::Bursts } else { VisitRule::EveryRecord },
+        })
+    }
+
+    fn line(&self) -> String {
+        format!(
+            "version {}, from {}: {} sites, and {} sensitive ones that are dropped; rule for hosts: {}",
+            self.version,
+            self.from.as_deref().unwrap_or("the first month"),
+            thousands(self.sites),
+            thousands(self.sensitive),
+            self.rule.name()
+        )
+    }
+}

@@ -1,0 +1,101 @@
+//! The list of sites of each month, and the method by which its visits were found.
+//!
+//! Stored visits and plans point into their month's list. So a new version begins with a month that has no data yet.
+
+use std::collections::BTreeSet;
+use std::fs;
+
+use error::{Result, io_error};
+use publication::{LogLack, Period, VisitRule, WebMethod};
+use reference::SiteList;
+
+use super::Vault;
+use super::manifest::{ListVersion, Stored, damaged};
+
+/// The length of the built-in list up to format 6.
+const FIRST_BUILT_IN_SITES: usize = 220;
+
+impl Vault {
+    /// The site list of the newest month, or the built-in one while no web record was ever loaded.
+    ///
+    /// # Errors
+    /// `F10` when it is missing or was changed.
+    pub fn sites(&self) -> Result<SiteList> {
+        match self.periods()?.pop() {
+            Some(newest) => self.sites_of(newest),
+            None => self.site_list(self.list_versions().last()),
+        }
+    }
+
+    /// The site list of a month.
+    #[doc(hidden)]
+    pub fn sites_of(&self, period: Period) -> Result<SiteList> {
+        self.site_list(self.list_versions().get(self.list_version_of(period) - 1))
+    }
+
+    /// The sites of a version. Without one, they are the built-in ones that the vault began with, which its plans name.
+    #[doc(hidden)]
+    pub fn site_list(&self, version: Option<&ListVersion>) -> Result<SiteList> {
+        let Some(ListVersion { sites, .. }) = version else {
+            let count = self.manifest.web.built_in_sites.unwrap_or(FIRST_BUILT_IN_SITES);
+            return Ok(SiteList::built_in().first(count));
+        };
+        let list = SiteList::from_csv(&self.list_text(sites)?);
+        list.map_err(|cause| damaged(&self.folder.join(&sites.file), &cause.to_string()))
+    }
+
+    /// The text of one of a version's files.
+    #[doc(hidden)]
+    pub fn list_text(&self, stored: &Stored) -> Result<String> {
+        let path = self.present(stored)?;
+        let text = fs::read_to_string(&path).map_err(|cause| io_error("read", &path, &cause))?;
+        if blake3::hash(text.as_bytes()).to_hex().as_str() == stored.hash {
+            return Ok(text);
+        }
+        Err(damaged(&path, "the frozen site list was changed"))
+    }
+
+    /// All versions, the oldest first.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn list_versions(&self) -> Vec<ListVersion> {
+        match (&self.manifest.web.versions[..], self.manifest.sites.clone()) {
+            ([], Some(sites)) => {
+                vec![ListVersion { from: None, sites, roles: None, additions: None }]
+            }
+            (versions, _) => versions.to_vec(),
+        }
+    }
+
+    /// The number of a month's version, from 1.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn list_version_of(&self, period: Period) -> usize {
+        let month = Some(period.to_string());
+        self.manifest.web.versions.iter().filter(|version| version.from <= month).count().max(1)
+    }
+
+    /// How the visits of a month were found; `sites` is its list.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn web_method(&self, period: Period, sites: &SiteList) -> WebMethod {
+        let version = self.list_version_of(period);
+        let roles = self.list_versions().into_iter().nth(version - 1).and_then(|own| own.roles);
+        let logs = self.manifest.web.logs.get(&period.to_string()).map_or(&[][..], Vec::as_slice);
+        let own_rules: BTreeSet<&str> = logs.iter().map(|log| log.own_rules.as_str()).collect();
+        // A change of brand changes no visit.
+        let mut lists = sites.without_changes().hash();
+        lists.extend(roles.iter().map(|stored| stored.hash.as_str()).chain(own_rules));
+        let mut lacks: BTreeSet<LogLack> = logs.iter().flat_map(|log| log.lacks.clone()).collect();
+        // Formats up to 6 recorded only the lawful basis.
+        if logs.is_empty() && self.grounds(period).by_consent {
+            lacks.insert(LogLack::PeopleWithoutConsent);
+        }
+        WebMethod {
+            version,
+            digest: blake3::hash(lists.as_bytes()).to_hex().to_string(),
+            rule: logs.iter().map(|log| log.rule).max().unwrap_or(VisitRule::EveryRecord),
+            lacks,
+        }
+    }
+}
