@@ -102,8 +102,14 @@ fn web_figures_have_ranges_and_those_who_consented_stand_for_all_adults() {
         // Each tolerance is over six standard deviations.
         for (sql, adults) in [
             (PEOPLE.to_owned(), 8_000),
-            (format!("{PEOPLE} WHERE age_band = '25-34'"), 4_000),
-            (format!("{PEOPLE} WHERE age_band = '65-74'"), 4_000),
+            (
+                format!("{PEOPLE} JOIN subscriber USING (subscriber_id) WHERE age_band = '25-34'"),
+                4_000,
+            ),
+            (
+                format!("{PEOPLE} JOIN subscriber USING (subscriber_id) WHERE age_band = '65-74'"),
+                4_000,
+            ),
             (PEOPLE.replace("visit", "subscriber"), 8_000),
         ] {
             let [found, ..] = ask(session, &sql);
