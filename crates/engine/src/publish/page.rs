@@ -86,6 +86,7 @@ pub fn overview(title: &str, publications: &[Publication], account: Account<'_>)
         omissions: manifests
             .iter()
             .flat_map(|it| publication::omissions(it))
+            .chain(manifests.iter().find_map(|it| Some(publication::WebMethod::of(it)?.quality())))
             .chain(outages)
             .collect(),
         source: source(title, publications, account.instance),
