@@ -40,6 +40,9 @@ const W_MAX: u32 = 100;
 /// The part of the spread among the weights of a cell's homes by which their assumed mix may be off.
 const MIX_ERROR: f64 = 0.25;
 
+/// Where levels cut across each other, the customers of sectors meet a published place only to within this share.
+const FIT_ERROR: f64 = 0.1;
+
 /// What `weighted_by` calls the homes around a place.
 const AROUND: &str = "homes_around";
 
@@ -270,9 +273,11 @@ impl<'plan> Work<'plan> {
         if self.plan.subject == "residents"
             && let Some(people) = row.people.map(Ratio::from)
         {
-            // Where the cell and its sectors differ by noise alone, they are the same customers, and stand for the same adults.
+            // Where the cell and its sectors differ only by noise and fitting, they are the same customers, and stand for the same adults.
             let customers = self.places.all[base].customers(cell.groups());
-            if (people.value - customers).abs() <= people.hi - people.lo + 2.0 * noise * customers {
+            if (people.value - customers).abs()
+                <= people.hi - people.lo + (2.0 * noise + FIT_ERROR) * customers
+            {
                 return Some(Weight {
                     value: group * customers / people.value,
                     noise,

@@ -99,9 +99,10 @@ fn the_residents_of_every_published_place_weigh_as_much_as_its_census() {
                 .weigh(&plan, &residents);
             assert!(expected.len() > 2, "seed {seed}");
             for (at, (code, people, adults)) in expected.into_iter().enumerate() {
+                // A weight has three digits after the point.
                 let found = weighted.weight(at).map_or(0.0, |it| it[0] * people);
                 assert!(
-                    (found - adults).abs() <= 0.001 * adults,
+                    (found - adults).abs() <= 0.001 * adults + 0.0005 * people,
                     "seed {seed}, {code}: {found} for {adults}"
                 );
             }
