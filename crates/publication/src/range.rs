@@ -6,9 +6,7 @@ use crate::dimension::bands::{DISTANCES, PASSER, STAYERS};
 use crate::dimension::{ALL, Dimension};
 use crate::estimate::{Estimate, Ratio};
 use crate::inference::Inference;
-use crate::manifest::Manifest;
 use crate::view::{Measure, View};
-use crate::web_method::{LogLack, VisitRule, WebMethod};
 
 /// The suffixes of the two columns of a range.
 pub const RANGE_ENDS: [&str; 2] = ["_range_lo", "_range_hi"];
@@ -45,28 +43,11 @@ pub struct Allowance {
 
 /// The shares of an audience by which the truth may lie below it, and above it.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-struct WebError {
-    below: f64,
-    above: f64,
-    lacks_durations: bool,
-    needs_consent: bool,
-}
-
-impl WebError {
-    /// Below lie the false visitors, 1 − precision. Above lie the missed ones, 1 / recall − 1.
-    fn of(method: &WebMethod) -> Self {
-        let lacks = |what| method.lacks.contains(&what);
-        let (below, above) = match method.rule {
-            VisitRule::Exact => (0.0, 0.0),
-            VisitRule::EveryRecord => (0.9, 0.35),
-            VisitRule::Bursts => (
-                if lacks(LogLack::Bytes) { 0.45 } else { 0.25 },
-                if lacks(LogLack::Seconds) { 0.35 } else { 0.15 },
-            ),
-        };
-        let needs_consent = lacks(LogLack::PeopleWithoutConsent);
-        Self { below, above, lacks_durations: lacks(LogLack::Durations), needs_consent }
-    }
+pub(crate) struct WebError {
+    pub below: f64,
+    pub above: f64,
+    pub lacks_durations: bool,
+    pub needs_consent: bool,
 }
 
 /// A share of a figure: so much, and so much more for each share of unseen trips.
@@ -83,17 +64,9 @@ impl Allowance {
         }
     }
 
-    /// That of a release, if it infers stays or visits.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn of_release(manifest: &Manifest) -> Option<Self> {
-        let of_stays = manifest.inference.as_ref().map(Self::of);
-        let Some(method) = WebMethod::of(manifest) else { return of_stays };
-        let web = WebError::of(&method);
-        Some(
-            of_stays
-                .map_or(Self { view: View::Visit, unseen: 0.0, web }, |own| Self { web, ..own }),
-        )
+    /// That of web figures, which may be by stays too.
+    pub(crate) fn of_web(web: WebError, of_stays: Option<Self>) -> Self {
+        of_stays.map_or(Self { view: View::Visit, unseen: 0.0, web }, |own| Self { web, ..own })
     }
 
     /// Whether the figures lack the customers who gave no consent.

@@ -9,6 +9,7 @@ use std::num::NonZeroU32;
 use serde::{Deserialize, Serialize};
 
 use crate::manifest::Manifest;
+use crate::range::{Allowance, WebError};
 
 const VERSION: &str = "site_list_version";
 const DIGEST: &str = "site_list";
@@ -144,6 +145,34 @@ impl WebMethod {
         };
         let effects = self.lacks.iter().filter_map(|lack| lack.effect(self.rule));
         std::iter::once(rule).chain(effects).collect::<Vec<_>>().join(" ")
+    }
+}
+
+impl WebError {
+    /// Below lie the false visitors, 1 − precision. Above lie the missed ones, 1 / recall − 1.
+    fn of(method: &WebMethod) -> Self {
+        let lacks = |what| method.lacks.contains(&what);
+        let (below, above) = match method.rule {
+            VisitRule::Exact => (0.0, 0.0),
+            VisitRule::EveryRecord => (0.9, 0.35),
+            VisitRule::Bursts => (
+                if lacks(LogLack::Bytes) { 0.45 } else { 0.25 },
+                if lacks(LogLack::Seconds) { 0.35 } else { 0.15 },
+            ),
+        };
+        let needs_consent = lacks(LogLack::PeopleWithoutConsent);
+        Self { below, above, lacks_durations: lacks(LogLack::Durations), needs_consent }
+    }
+}
+
+impl Allowance {
+    /// That of a release, if it infers stays or visits.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_release(manifest: &Manifest) -> Option<Self> {
+        let of_stays = manifest.inference.as_ref().map(Self::of);
+        let Some(method) = WebMethod::of(manifest) else { return of_stays };
+        Some(Self::of_web(WebError::of(&method), of_stays))
     }
 }
 
