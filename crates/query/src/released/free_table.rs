@@ -242,6 +242,16 @@ pub(super) fn levels_of(parts: &[Part]) -> Result<(BTreeMap<&str, Vec<Dimension>
     for part in parts.iter().rev().filter(|it| plans.insert(&it.files.manifest.plan_hash)) {
         for (name, by) in part.files.tables()? {
             lacks_hour |= !by.contains(&Dimension::Hour);
+            // A table of pairs without any row has all keys of its product, and programs may name them.
+            let manifest = &part.files.manifest;
+            let is_empty = manifest
+                .marginals
+                .iter()
+                .any(|it| it.name == name && it.absent.is_some() && it.cells_released == 0);
+            let places = by.iter().filter(|it| it.level().is_some() || it.is_zone()).count();
+            if is_empty && places > 1 && manifest.series.is_none() && !name.contains("_other_in_") {
+                continue;
+            }
             levels.insert(name, by);
         }
     }
