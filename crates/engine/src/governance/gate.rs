@@ -55,11 +55,10 @@ impl Run<'_> {
         let Ok(agreement) = self.admitted_under(partner, &Use::default()) else {
             return Vec::new();
         };
+        let Some(agreement) = agreement else { return all.collect() };
         let today = self.today();
         let is_agreed = |product: &&str| {
-            agreement.as_ref().is_none_or(|it| {
-                it.check(&Use { products: &[product], ..Use::default() }, today).is_ok()
-            })
+            agreement.check(&Use { products: &[product], ..Use::default() }, today).is_ok()
         };
         all.filter(is_agreed).collect()
     }
