@@ -23,8 +23,7 @@ fn people(world: &World, product: &str, column: &str) -> BTreeMap<(String, Strin
 fn events_alone_give_residents_by_their_night_homes_and_everybody_pays() {
     let world = World::new();
     fs::write(world.path("zones.csv"), "id,lat,lon\nhome,30.2,120.1\nwork,30.32,120.1\n").unwrap();
-    let init =
-        "init data --geography hierarchy --zones zones.csv --levels tract=id --country China";
+    let init = "init data --keys keys --geography hierarchy --zones zones.csv --levels tract=id --country China";
     world.json(&init.split(' ').collect::<Vec<_>>());
     let zone = engine::Instance::open(&world.path("data")).unwrap().zone();
     assert_eq!(zone.to_offset(jiff::Timestamp::UNIX_EPOCH).seconds(), 8 * 3_600);

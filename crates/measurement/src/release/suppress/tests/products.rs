@@ -14,6 +14,8 @@ pub(in crate::release) fn plans(coverage: &[&str]) -> Vec<PrivatePlan> {
     product::write_templates(folder.path()).unwrap();
     let policy = Policy::read_folder(folder.path(), Geography::built_in()).unwrap();
     let mut policy = policy.with_unlisted().unwrap();
+    // An existing folder keeps its list of sites.
+    policy.sites = reference::SiteList::from_csv(include_str!("sites-deb6cd6b.csv")).unwrap();
     policy.coverage = coverage.iter().map(|&it| it.to_owned()).collect();
     let plan = |it: &planning::policy::ProductPolicy| {
         policy.outline(it.product.name, "2026-10".parse().unwrap(), None).unwrap()
