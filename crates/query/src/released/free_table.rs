@@ -78,8 +78,8 @@ pub struct TableMonth {
     pub published: u64,
     /// The cells of its code lists; 0 in a table that cannot be sliced by level.
     pub cells: u64,
-    /// The levels by which it can be sliced, and whether each may have hidden rows.
-    pub levels: BTreeMap<String, bool>,
+    /// The levels by which it can be sliced, in the order of its files; none if it has only published rows.
+    pub levels: Vec<String>,
 }
 
 impl FreeTable {
@@ -115,8 +115,9 @@ impl FreeTable {
                 }
                 Contents::Cells => {
                     for table in tables {
-                        *month.levels.entry(table.name.clone()).or_default() |=
-                            table.cells_released < table.cells_in_code_list;
+                        if !month.levels.contains(&table.name) {
+                            month.levels.push(table.name.clone());
+                        }
                     }
                     month.cells += files.manifest.cells_in_code_list;
                     files.manifest.cells_released

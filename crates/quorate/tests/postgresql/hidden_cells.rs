@@ -136,7 +136,7 @@ fn hidden_cells_take_no_room_and_are_rows_in_sql_all_the_same() {
             .unwrap();
         assert!(!outside.status.success() && outside.stdout.is_empty());
         if has_postgresql {
-            let stored = "SELECT count(people) > 0, count(*) - count(people) FROM ONLY residents";
+            let stored = "SELECT count(people) > 0, (SELECT count(*) FROM ONLY residents) FROM ONLY residents__district";
             assert_eq!(rows(&serving.ask("olga", stored)), ["t|0"]);
             // A changed file fails the statement: rows are never left out in silence.
             fs::write(folders[2].join("data.csv"), files[2].clone() + "\n").unwrap();

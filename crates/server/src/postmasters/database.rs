@@ -107,7 +107,7 @@ impl PrivateDatabase {
             tracing::warn!(
                 "this PostgreSQL lacks file_fdw, so each user gets a copy of all rows; install its contrib package"
             );
-            Layout::AllCopied
+            Layout::Copied
         };
         let feed = Feed::start(folder, database.name())
             .map_err(|cause| Error::fault_from(Code::F18, cause))?;
@@ -265,11 +265,12 @@ impl PrivateDatabase {
             {
                 continue;
             }
-            let rows: u64 = source.months()?.values().map(|it| it.published).sum();
-            let is_small = rows <= COPIED_OF_ONE && self.copied_rows + rows <= COPIED_OF_ALL;
-            for layout in
-                is_small.then_some(Layout::PublishedCopied).into_iter().chain([Layout::Streams])
-            {
+            let months = source.months()?;
+            let rows: u64 = months.values().map(|it| it.published).sum();
+            let is_small = months.values().all(|it| it.levels.is_empty())
+                && rows <= COPIED_OF_ONE
+                && self.copied_rows + rows <= COPIED_OF_ALL;
+            for layout in is_small.then_some(Layout::Copied).into_iter().chain([Layout::Streams]) {
                 let mut prepared = table.clone();
                 let sql = prepared.lay_out(layout, &source, &self.feed)?;
                 if let Err(cause) = self.client.batch_execute(&sql).await {

@@ -3,7 +3,7 @@
 //! It is an ordinary table with a key, as client programs expect. Its rows are those of foreign tables that inherit
 //! from it, and which the feed fills at each scan. It begins with one of them for all rows, which costs no loading.
 //! Once a statement names it, it gets one for each month, and for each level of the newest: PostgreSQL skips those
-//! that a condition excludes. Few published rows are then copied into it, so that its index serves them.
+//! that a condition excludes. A small table without hidden rows is copied instead, so that its index serves it.
 //! Every layout returns the same rows. Source: PostgreSQL 15, 5.10 and 5.11.5.
 
 use std::collections::BTreeMap;
@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use arrow::datatypes::SchemaRef;
 use engine::Result;
-use query::{Cells, FreeTable, Slice, sql_type};
+use query::{FreeTable, Slice, sql_type};
 
 use super::feed::{Feed, Stream};
 use crate::mirror::{literal, quoted};
@@ -29,10 +29,8 @@ pub(super) enum Layout {
     OneStream,
     /// In streams by month.
     Streams,
-    /// The published ones in the table, and the hidden ones in streams by month.
-    PublishedCopied,
-    /// In the table, for a PostgreSQL without `file_fdw`.
-    AllCopied,
+    /// In the table.
+    Copied,
 }
 
 /// A table as it is in the database.
@@ -125,12 +123,9 @@ impl PrivateTable {
         feed: &Feed,
         freezes: bool,
     ) -> Result<Refresh> {
-        let (copied, streamed) = match self.layout {
-            Layout::OneStream => return Ok(Refresh::default()),
-            Layout::Streams => (None, Some(Cells::All)),
-            Layout::PublishedCopied => (Some(Cells::Published), Some(Cells::Hidden)),
-            Layout::AllCopied => (Some(Cells::All), None),
-        };
+        if self.layout == Layout::OneStream {
+            return Ok(Refresh::default());
+        }
         let months = source.map(FreeTable::months).transpose()?.unwrap_or_default();
         let (mut sql, name) = (String::new(), self.sql_name.clone());
         self.versions.retain(|month, version| {
@@ -146,29 +141,23 @@ impl PrivateTable {
             if self.versions.insert(month.clone(), about.version.clone()).is_some() {
                 continue;
             }
-            let whole = |cells| Slice { month: month.clone(), level: None, cells };
-            if let Some(cells) = copied {
-                let program = feed.program(feed.add(self.stream(whole(cells))));
-                sql +=
-                    &format!("COPY {name} FROM PROGRAM {program} (FORMAT csv, FREEZE {freezes});");
-            }
-            let Some(cells) = streamed.filter(|it| !self.streams.contains_key(&whole(*it))) else {
-                continue;
-            };
-            let levels =
-                about.levels.iter().filter(|(_, has_hidden)| cells == Cells::All || **has_hidden);
+            let whole = Slice { month: month.clone(), ..Slice::default() };
             let is_by_level = about.cells > FEW_CELLS && months.keys().next_back() == Some(month)
                 || self.streams.keys().any(|it| it.month == *month);
-            if is_by_level {
-                for (level, _) in levels {
+            if self.layout == Layout::Copied {
+                let program = feed.program(feed.add(self.stream(whole)));
+                sql +=
+                    &format!("COPY {name} FROM PROGRAM {program} (FORMAT csv, FREEZE {freezes});");
+            } else if is_by_level && !self.streams.contains_key(&whole) {
+                for level in &about.levels {
                     self.add_stream(
-                        Slice { level: Some(level.clone()), ..whole(cells) },
+                        Slice { level: Some(level.clone()), ..whole.clone() },
                         feed,
                         &mut sql,
                     );
                 }
-            } else if cells == Cells::All || levels.count() > 0 {
-                self.add_stream(whole(cells), feed, &mut sql);
+            } else {
+                self.add_stream(whole, feed, &mut sql);
             }
         }
         if !sql.is_empty() {
@@ -237,9 +226,5 @@ fn condition(slice: &Slice) -> String {
             .map_or_else(|| "true".to_owned(), |it| format!("period = {}", literal(it))),
     ];
     all.extend(slice.level.as_deref().map(|it| format!("level = {}", literal(it))));
-    all.extend(
-        (slice.cells == Cells::Hidden)
-            .then(|| "people IS NULL AND status IN ('[c]', '[x]')".to_owned()),
-    );
     all.join(" AND ")
 }

@@ -220,7 +220,7 @@ fn a_release_is_one_table_in_its_files_in_sql_and_over_http() {
             cells.map(|(at, it)| if at == status { it.to_owned() } else { plain(it) }).collect()
         })
         .collect();
-    // Without ORDER BY, PostgreSQL returns the published rows first.
+    // Without ORDER BY, SQL promises no order.
     let sorted = |mut rows: Vec<Vec<String>>| {
         rows.sort();
         rows
