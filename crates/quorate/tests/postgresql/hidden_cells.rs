@@ -1,4 +1,4 @@
-//! Under `list_cells = "published"` a hidden cell has no line and no stored row, and SQL returns it as under `"all"`.
+//! Under `list_cells = "published"` a hidden cell has no line, and SQL returns it as under `"all"`.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -136,11 +136,13 @@ fn hidden_cells_take_no_room_and_are_rows_in_sql_all_the_same() {
             .unwrap();
         assert!(!outside.status.success() && outside.stdout.is_empty());
         if has_postgresql {
-            let stored = "SELECT count(people) > 0, (SELECT count(*) FROM ONLY residents) FROM ONLY residents__district";
+            // Only a table that a statement has named is copied.
+            let stored =
+                "SELECT pg_relation_size('residents') > 0, pg_relation_size('residents_all')";
             assert_eq!(rows(&serving.ask("olga", stored)), ["t|0"]);
             // A changed file fails the statement: rows are never left out in silence.
             fs::write(folders[2].join("data.csv"), files[2].clone() + "\n").unwrap();
-            assert!(serving.ask("olga", FIGURES).contains("ERROR"));
+            assert!(serving.ask("olga", "TABLE daily_presence_all").contains("ERROR"));
         }
     }
 }

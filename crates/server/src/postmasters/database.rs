@@ -22,7 +22,7 @@ const AGE: Duration = Duration::from_secs(2);
 /// How long a session may take to end.
 const LEAVING: Duration = Duration::from_secs(1);
 
-/// The most published rows that are copied for one table, which takes under a second, and for all: about 75 MB.
+/// The most rows that are copied for one table, which takes under a second, and for all: about 75 MB.
 const COPIED_OF_ONE: u64 = 50_000;
 const COPIED_OF_ALL: u64 = 300_000;
 
@@ -265,11 +265,8 @@ impl PrivateDatabase {
             {
                 continue;
             }
-            let months = source.months()?;
-            let rows: u64 = months.values().map(|it| it.published).sum();
-            let is_small = months.values().all(|it| it.levels.is_empty())
-                && rows <= COPIED_OF_ONE
-                && self.copied_rows + rows <= COPIED_OF_ALL;
+            let rows: u64 = source.months()?.values().map(|it| it.published.max(it.cells)).sum();
+            let is_small = rows <= COPIED_OF_ONE && self.copied_rows + rows <= COPIED_OF_ALL;
             for layout in is_small.then_some(Layout::Copied).into_iter().chain([Layout::Streams]) {
                 let mut prepared = table.clone();
                 let sql = prepared.lay_out(layout, &source, &self.feed)?;

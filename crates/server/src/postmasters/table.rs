@@ -3,7 +3,7 @@
 //! It is an ordinary table with a key, as client programs expect. Its rows are those of foreign tables that inherit
 //! from it, and which the feed fills at each scan. It begins with one of them for all rows, which costs no loading.
 //! Once a statement names it, it gets one for each month, and for each level of the newest: PostgreSQL skips those
-//! that a condition excludes. A small table without hidden rows is copied instead, so that its index serves it.
+//! that a condition excludes. A small table is copied instead, since a correlated subquery scans it for each row.
 //! Every layout returns the same rows. Source: PostgreSQL 15, 5.10 and 5.11.5.
 
 use std::collections::BTreeMap;
