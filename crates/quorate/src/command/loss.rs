@@ -43,8 +43,8 @@ impl Resume {
 }
 
 /// What a restored copy cannot know.
-pub const REPEAT: &str = "accounts, agreements, objections, freezes and withdrawals are those of the copy. Before anybody asks a \
-                          question, repeat every later one: disable users, revoke tokens, record or load objections, freeze \
+pub const REPEAT: &str = "accounts, agreements, objections, sensitive places, freezes and withdrawals are those of the copy. Before anybody asks a \
+                          question, repeat every later one: disable users, revoke tokens, record or load objections, list places, freeze \
                           and withdraw";
 
 /// What a restoration counts as spent, a line each.
