@@ -36,7 +36,9 @@ fn main() -> Result<()> {
         (Policy::read(&instance)?, engine::run::hold_ledger(&instance, &|| ())?);
     let mut patterns = BTreeMap::new();
     for charged in ledger.history().charges() {
-        if let State::Published(release) = charged.state {
+        if let State::Published(release) = charged.state
+            && !charged.charge.subject.is_question()
+        {
             patterns.entry(charged.charge.subject.to_string()).or_insert(release.release);
         }
     }
