@@ -50,8 +50,6 @@ pub enum Cells {
     Listed,
     /// Those that have a figure.
     Published,
-    /// Those that have none.
-    Hidden,
 }
 
 /// Where a column of a scan comes from.
@@ -163,14 +161,11 @@ impl ReleaseFiles {
     ) -> Result<()> {
         let sources: Vec<Source<'_>> = columns.iter().map(|it| self.source(it)).collect();
         let grid = match cells {
-            Cells::All | Cells::Hidden => {
-                Grid::read(&|it| std::fs::read(it), &self.folder, &self.manifest)?
-            }
+            Cells::All => Grid::read(&|it| std::fs::read(it), &self.folder, &self.manifest)?,
             Cells::Listed | Cells::Published => None,
         };
         let mut data = self.data.open()?;
-        let weighted = self.weighted.as_ref().filter(|_| cells != Cells::Hidden);
-        let mut weighted = weighted.map(CsvFile::open).transpose()?;
+        let mut weighted = self.weighted.as_ref().map(CsvFile::open).transpose()?;
         let (outage, sections) = (self.data.position(OUTAGE), Arc::clone(&data.sections));
         let (mut line, mut weighted_line) = (StringRecord::new(), StringRecord::new());
         let tables = self.manifest.marginals.iter().map(|it| it.name.as_str());
@@ -191,7 +186,7 @@ impl ReleaseFiles {
                     pass_unlisted(unlisted.as_mut(), Some(&labels), table, &sources, take)?;
                     let status = &line[line.len() - 1];
                     let is_published = figure(status).is_some();
-                    if cells != if is_published { Cells::Hidden } else { Cells::Published } {
+                    if is_published || cells != Cells::Published {
                         let outage = outage.map_or("0", |at| &line[at]);
                         let lines = is_published.then_some([&line, &weighted_line]);
                         take(

@@ -4,6 +4,7 @@
 //! A statement there can affect only its own user. A spare instance waits for the next user; an instance that stays
 //! unused for a while ends. Each has its own supervising process (`keeper.rs`). docs/design/sql.md.
 
+mod access;
 mod database;
 mod feed;
 mod table;
@@ -494,16 +495,16 @@ impl Postmaster {
         .await
     }
 
-    /// Gets the tables ready that a statement names.
+    /// Gets the tables ready that a statement names, and says why it must fail if it must.
     ///
     /// # Errors
     /// None known.
-    pub async fn prepare(&self, database: Database, text: String) -> Result<()> {
+    pub async fn prepare(&self, database: Database, text: String) -> Result<Option<String>> {
         let mut all = Arc::clone(&self.own).lock_owned().await;
         to_the_end(async move {
             match all.get_mut(database.name()) {
                 Some(own) => own.prepare(&text).await,
-                None => Ok(()),
+                None => Ok(None),
             }
         })
         .await

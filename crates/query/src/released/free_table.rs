@@ -65,7 +65,7 @@ pub struct Slice {
     pub month: Option<String>,
     /// Their `level`.
     pub level: Option<String>,
-    /// Published or hidden ones; metrics and the rows of lists count as published.
+    /// Whether hidden ones are among them; metrics and the rows of lists count as published.
     pub cells: Cells,
 }
 
@@ -194,7 +194,6 @@ impl FreeTable {
     fn scan(&self, slice: &Slice, columns: &Schema, take: TakeRow<'_>) -> Result<()> {
         let (level, cells) = match &self.contents {
             Contents::Cells => (slice.level.as_deref(), slice.cells),
-            _ if slice.cells == Cells::Hidden => return Ok(()),
             Contents::List(list) => return scan_list(list.rows(), columns, take),
             Contents::Level(level) => (Some(level.as_str()), Cells::Published),
             Contents::Metrics => (None, Cells::Published),

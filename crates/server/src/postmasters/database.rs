@@ -1,6 +1,6 @@
 //! Keeps one database of a private PostgreSQL at what its user may read.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -10,6 +10,7 @@ use error::Code;
 use query::{Database, Described, FreeCatalog, FreeTable, PROTECTED, RELEASED, Released, sql_type};
 use tokio_postgres::{Client, Config, Error as DatabaseError, NoTls};
 
+use super::access::{Access, accesses};
 use super::feed::Feed;
 use super::table::{Layout, PrivateTable, STREAMS};
 use crate::agreed::Agreed;
@@ -22,9 +23,12 @@ const AGE: Duration = Duration::from_secs(2);
 /// How long a session may take to end.
 const LEAVING: Duration = Duration::from_secs(1);
 
-/// The most rows that are copied for one table, which takes under a second, and for all: about 75 MB.
+/// The most rows that are copied unasked for one table, which takes under a second, and for all: about 75 MB.
 const COPIED_OF_ONE: u64 = 50_000;
 const COPIED_OF_ALL: u64 = 300_000;
+
+/// The most rows that are copied for statements that need it: about half of an instance's disk.
+const COPIED_MOST: u64 = 4_000_000;
 
 /// The sessions that can still see old rows: in a running statement, in an open cursor or under `REPEATABLE READ`.
 const WITH_SNAPSHOT: &str = "backend_xmin IS NOT NULL AND datname = current_database()";
@@ -246,38 +250,56 @@ impl PrivateDatabase {
         Ok(is_complete)
     }
 
-    /// Gives the tables that a text names their faster layout. A table that it overlooks has the same rows.
-    pub async fn prepare(&mut self, text: &str) -> Result<()> {
-        let text = text.to_ascii_lowercase();
-        // Programs that browse the catalog name tables in literals.
-        let words = text
-            .split('\'')
-            .step_by(2)
-            .flat_map(|it| it.split(|it: char| !it.is_alphanumeric() && it != '_'));
-        for name in words.collect::<BTreeSet<_>>() {
-            let table = self.tables.get_mut(name).filter(|it| it.layout == Layout::OneStream);
-            let Some((table, source)) = table.zip(self.feed.table(name)) else { continue };
-            if self
-                .client
-                .batch_execute(&format!("LOCK {} NOWAIT; SELECT", table.sql_name))
-                .await
-                .is_err()
+    /// Gives the tables that a text names the layout that suits it, and says why the text must fail if it must.
+    pub async fn prepare(&mut self, text: &str) -> Result<Option<String>> {
+        let named =
+            accesses(text, &|name| self.feed.table(name).map(|it| Arc::clone(&it.about.columns)));
+        for (name, access) in named {
+            self.lay_out(&name, access).await?;
+            if access == Access::Sample
+                && self.tables.get(&name).is_some_and(|it| it.layout != Layout::Copied)
             {
+                return Ok(Some(format!(
+                    "{name} cannot be sampled: it is too large, or an open transaction has read it; \
+                     write WHERE random() < 0.1 for a tenth of its rows"
+                )));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Changes the layout of a table, unless a transaction has read it.
+    async fn lay_out(&mut self, name: &str, access: Access) -> Result<()> {
+        let table = self.tables.get_mut(name).filter(|it| match it.layout {
+            Layout::OneStream => true,
+            Layout::Streams => access != Access::Scan,
+            Layout::Copied => false,
+        });
+        let Some((table, source)) = table.zip(self.feed.table(name)) else { return Ok(()) };
+        let lock = format!("LOCK {} NOWAIT; SELECT", table.sql_name);
+        if self.client.batch_execute(&lock).await.is_err() {
+            return Ok(());
+        }
+        let months = source.months()?;
+        let rows: u64 = months.values().map(|it| it.published.max(it.cells)).sum();
+        let is_small = rows <= COPIED_OF_ONE && self.copied_rows + rows <= COPIED_OF_ALL;
+        let is_copied = match access {
+            // Hidden cells are stored only for a statement that cannot do without.
+            Access::Scan => is_small && months.values().all(|it| it.cells == 0),
+            Access::Unknown => is_small,
+            Access::Rescan | Access::Sample => self.copied_rows + rows <= COPIED_MOST,
+        };
+        let streams = (table.layout == Layout::OneStream).then_some(Layout::Streams);
+        for layout in is_copied.then_some(Layout::Copied).into_iter().chain(streams) {
+            let mut prepared = table.clone();
+            let sql = prepared.lay_out(layout, &source, &self.feed)?;
+            if let Err(cause) = self.client.batch_execute(&sql).await {
+                tracing::warn!(what = %failed(cause), "a released table keeps a slower layout");
                 continue;
             }
-            let rows: u64 = source.months()?.values().map(|it| it.published.max(it.cells)).sum();
-            let is_small = rows <= COPIED_OF_ONE && self.copied_rows + rows <= COPIED_OF_ALL;
-            for layout in is_small.then_some(Layout::Copied).into_iter().chain([Layout::Streams]) {
-                let mut prepared = table.clone();
-                let sql = prepared.lay_out(layout, &source, &self.feed)?;
-                if let Err(cause) = self.client.batch_execute(&sql).await {
-                    tracing::warn!(what = %failed(cause), "a released table keeps a slower layout");
-                    continue;
-                }
-                *table = prepared;
-                self.copied_rows += if layout == Layout::Streams { 0 } else { rows };
-                break;
-            }
+            *table = prepared;
+            self.copied_rows += if layout == Layout::Copied { rows } else { 0 };
+            break;
         }
         Ok(())
     }

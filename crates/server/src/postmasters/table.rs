@@ -3,7 +3,8 @@
 //! It is an ordinary table with a key, as client programs expect. Its rows are those of foreign tables that inherit
 //! from it, and which the feed fills at each scan. It begins with one of them for all rows, which costs no loading.
 //! Once a statement names it, it gets one for each month, and for each level of the newest: PostgreSQL skips those
-//! that a condition excludes. A small table is copied instead, since a correlated subquery scans it for each row.
+//! that a condition excludes. A table is copied instead if it is small and has no hidden cells, or if a statement
+//! would scan it many times or sample it.
 //! Every layout returns the same rows. Source: PostgreSQL 15, 5.10 and 5.11.5.
 
 use std::collections::BTreeMap;
@@ -107,12 +108,13 @@ impl PrivateTable {
         format!("LOCK {0}; {1} DROP TABLE {0}", self.sql_name, self.drop_streams())
     }
 
-    /// Replaces its one stream by another layout; this fails at once if a transaction has read it.
+    /// Replaces its streams by another layout; this fails at once if a transaction has read it.
     pub fn lay_out(&mut self, layout: Layout, source: &FreeTable, feed: &Feed) -> Result<String> {
         // After TRUNCATE rows can be frozen, so that a transaction with an older snapshot sees them too.
         let emptied =
             format!("LOCK {0} NOWAIT; {1} TRUNCATE {0};", self.sql_name, self.drop_streams());
         (self.layout, self.streams) = (layout, BTreeMap::new());
+        self.versions.clear();
         Ok(emptied + &self.refresh(Some(source), feed, true)?.sql)
     }
 

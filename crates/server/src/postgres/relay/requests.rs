@@ -8,7 +8,7 @@ use bytes::{Bytes, BytesMut};
 use engine::{Error, Result};
 use error::Code;
 use pgwire::api::ConnectionHandle;
-use pgwire::error::{PgWireError, PgWireResult};
+use pgwire::error::{ErrorInfo, PgWireError, PgWireResult};
 use pgwire::messages::PgWireBackendMessage;
 use pgwire::tokio::server::MaybeTls;
 use postgres_protocol::message::frontend;
@@ -107,13 +107,15 @@ impl Relay {
                 }
             }
             self.asked().waits = true;
-            let (released, is_cancelled) = match self.begins(kind, &message).await {
+            let (released, failure) = match self.begins(kind, &message).await {
                 Ok(begun) => begun,
                 Err(cause) => return self.end(wrong::last(&cause)).await,
             };
             self.asked().waits = false;
-            let (kind, message) =
-                if is_cancelled { self.cancelled(kind, message)? } else { (kind, message) };
+            let (kind, message) = match failure {
+                Some(cause) => self.failing(kind, message, cause)?,
+                None => (kind, message),
+            };
             self.hears(kind, &message, released.as_deref());
             let instead = match &mut questions {
                 Some(own) => {
@@ -189,9 +191,10 @@ impl Relay {
         answered
     }
 
-    /// What is sent in place of a message that was cancelled before the database saw it: a statement that fails.
-    fn cancelled(&self, kind: u8, message: Bytes) -> io::Result<(u8, Bytes)> {
-        let (name, mut failing) = (format!("{REFUSED}what was cancelled"), BytesMut::new());
+    /// What is sent in place of a message that is cancelled or refused before the database sees it: a statement that fails.
+    fn failing(&self, kind: u8, message: Bytes, cause: ErrorInfo) -> io::Result<(u8, Bytes)> {
+        let (name, mut failing) =
+            (format!("{REFUSED}what failed with {}", cause.code), BytesMut::new());
         let text = format!("SELECT \"{name}\"");
         let kind = match kind {
             b'Q' => frontend::query(&text, &mut failing).map(|()| b'Q')?,
@@ -200,21 +203,22 @@ impl Relay {
             }
             _ => return Ok((kind, message)),
         };
-        let cause =
-            wrong::info("ERROR", wrong::QUERY_CANCELED, "canceling statement due to user request");
         self.asked().refused.push((name, cause));
         Ok((kind, failing.freeze()))
     }
 
-    /// Waits for the turn of a new statement, then adds what has been published by then; also says whether its client
-    /// has cancelled it meanwhile.
-    async fn begins(&self, kind: u8, message: &Bytes) -> Result<(Option<Arc<Released>>, bool)> {
+    /// Waits for the turn of a new statement, then adds what has been published by then; also returns its error if its client
+    /// has cancelled it meanwhile, or its tables cannot serve it.
+    async fn begins(
+        &self,
+        kind: u8,
+        message: &Bytes,
+    ) -> Result<(Option<Arc<Released>>, Option<ErrorInfo>)> {
         if self.asked().busy.is_some() {
             if matches!(kind, b'Q' | b'E') {
                 self.reader.check()?;
             }
-            self.prepare(kind, message).await?;
-            return Ok((None, false));
+            return Ok((None, self.prepare(kind, message).await?));
         }
         let (user, limits) = (self.asker.user.name.as_str(), &self.service.limits);
         let mut cancelled = std::pin::pin!(self.cancels.notified());
@@ -229,7 +233,7 @@ impl Relay {
         let postmaster = self.postmaster.get().filter(|it| it.lives()).ok_or_else(ended)?;
         let released =
             self.service.follow(postmaster, &self.asker, &self.reader, self.process.0).await?;
-        self.prepare(kind, message).await?;
+        let refusal = self.prepare(kind, message).await?;
         // Without a turn it is like one that sleeps: whatever follows it needs a slot to compute.
         let (now, waited) = (Instant::now(), turn.is_none());
         self.asked().busy = Some(Busy {
@@ -245,17 +249,23 @@ impl Relay {
             counted: Some(self.service.limits.relayed()),
             cancelled: None,
         });
-        Ok((Some(released), waited || cancelled.enable()))
+        let cancellation = (waited || cancelled.enable()).then(|| {
+            wrong::info("ERROR", wrong::QUERY_CANCELED, "canceling statement due to user request")
+        });
+        Ok((Some(released), cancellation.or(refusal)))
     }
 
     /// Gets the released tables ready that a message names.
-    async fn prepare(&self, kind: u8, message: &Bytes) -> Result<()> {
+    async fn prepare(&self, kind: u8, message: &Bytes) -> Result<Option<ErrorInfo>> {
         let Some(postmaster) = self.postmaster.get().filter(|_| matches!(kind, b'Q' | b'P')) else {
-            return Ok(());
+            return Ok(None);
         };
-        // Its kind and its length come first.
-        let text = String::from_utf8_lossy(message.get(5..).unwrap_or_default());
-        postmaster.prepare(self.asker.database, text.into_owned()).await
+        // Its kind and its length come first, and then the name of a prepared statement.
+        let mut texts = message.get(5..).unwrap_or_default().split(|byte| *byte == 0);
+        let text =
+            String::from_utf8_lossy(texts.nth(usize::from(kind == b'P')).unwrap_or_default());
+        let refusal = postmaster.prepare(self.asker.database, text.into_owned()).await?;
+        Ok(refusal.map(|what| wrong::info("ERROR", wrong::FEATURE_NOT_SUPPORTED, what)))
     }
 
     /// Records a client's message, and any warning about comparing months of the products that it names.
