@@ -7,6 +7,7 @@ mod maps;
 mod recall;
 mod trust;
 
+use std::collections::BTreeMap;
 use std::io::Cursor;
 
 use arrow::array::RecordBatch;
@@ -14,7 +15,7 @@ use arrow::csv::WriterBuilder;
 use engine::{Error, Result};
 use error::Code;
 use futures::SinkExt;
-use query::Described;
+use query::{Cells, Described, FreeTable, Slice};
 use tokio_postgres::{Client, Transaction};
 
 pub use self::address::{check_address, connect};
@@ -94,6 +95,25 @@ pub fn reader_of(schema: &str) -> Option<String> {
 /// # Errors
 /// `M02` when somebody else's schema has the same name, or the database refuses.
 pub async fn copy(client: &mut Client, schemas: &[Schema], is_check: bool) -> Result<Vec<Copied>> {
+    copy_from(client, schemas, &RowSources::new(), is_check).await
+}
+
+/// The tables whose rows are read only when their turn comes, by the names of their schema and their own.
+#[doc(hidden)]
+pub type RowSources = BTreeMap<String, BTreeMap<String, FreeTable>>;
+
+/// As [`copy`], but with the rows of only one table in memory at a time.
+///
+/// # Errors
+/// As [`copy`]; a fault when a release differs from what was published.
+#[doc(hidden)]
+pub async fn copy_from(
+    client: &mut Client,
+    schemas: &[Schema],
+    sources: &RowSources,
+    is_check: bool,
+) -> Result<Vec<Copied>> {
+    let listed = Slice { cells: Cells::Listed, ..Slice::default() };
     let work = locks::begin(client, "1s").await?;
     let has_maps = is_there(&work).await?;
     let is_land = |it: &Table| it.about.columns.fields().iter().any(|it| is_drawn(it));
@@ -105,7 +125,12 @@ pub async fn copy(client: &mut Client, schemas: &[Schema], is_check: bool) -> Re
         identify(&work, &schema.name).await?;
         let mut whole = Vec::new();
         for table in schema.tables.iter().filter(is_held) {
-            let done = table_into(&work, schema, (number, table)).await?;
+            let rows = match sources.get(&schema.name).and_then(|it| it.get(&table.about.name)) {
+                Some(source) => vec![source.batch(&listed, &table.about.columns)?],
+                None => table.rows.clone(),
+            };
+            let filled = Table { about: table.about.clone(), rows };
+            let done = table_into(&work, schema, (number, &filled)).await?;
             whole.extend((done.state == State::Published).then_some(table));
             copied.push(done);
             number += 1;

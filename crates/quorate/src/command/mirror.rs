@@ -16,7 +16,8 @@ use formats::{Level, drawn, geometry_type};
 use query::{Database, QuerySession, SnapshotCache};
 use serde_json::json;
 use server::mirror::{
-    Copied, EVERYTHING, Schema, State, Table, connect, copy, places, reader_of, recall_from, spelt,
+    Copied, EVERYTHING, RowSources, Schema, State, Table, connect, copy_from, places, reader_of,
+    recall_from, spelt,
 };
 
 use crate::command::{PROGRAM, code_hash, waiting};
@@ -113,12 +114,13 @@ pub fn update(
     address: &str,
     is_check: bool,
 ) -> Result<(Vec<Copied>, Option<Error>)> {
-    let (schemas, left_out) = schemas(run, run.instance, run.policy)?;
+    let mut sources = RowSources::new();
+    let (schemas, left_out) = schemas(run, &mut sources)?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.map_err(|cause| Error::fault_from(Code::F06, cause))?;
     let copied = runtime.block_on(async {
         let mut client = connect(address).await?;
-        copy(&mut client, &schemas, is_check).await
+        copy_from(&mut client, &schemas, &sources, is_check).await
     })?;
     if !is_check {
         // A freeze or a withdrawal may have come while the tables were written.
@@ -130,13 +132,18 @@ pub fn update(
 /// What is to be there: everything, and for each partner what its agreement gives today; and why a partner gets nothing.
 ///
 /// One invalid agreement does not stop the run: withdrawn releases must leave the copy.
-fn schemas(
-    run: &Run<'_>,
-    instance: &Instance,
-    policy: &Policy,
-) -> Result<(Vec<Schema>, Option<Error>)> {
-    let cache = SnapshotCache::default();
-    let mut all = match tables(run, &cache, Partner::operator()) {
+fn schemas(run: &Run<'_>, sources: &mut RowSources) -> Result<(Vec<Schema>, Option<Error>)> {
+    let (instance, policy, cache) = (run.instance, run.policy, SnapshotCache::default());
+    let mut tables = |schema: &str, partner: Partner| -> Result<Vec<Table>> {
+        let session = QuerySession::open(run, &cache, (Database::Released, None), partner)?;
+        let readable = session.free_catalog()?.tables;
+        let tables =
+            readable.iter().map(|it| Table { about: it.about.clone(), rows: Vec::new() }).collect();
+        let by_name = readable.into_iter().map(|it| (it.about.name.clone(), it));
+        sources.insert(schema.to_owned(), by_name.collect());
+        Ok(tables)
+    };
+    let mut all = match tables(EVERYTHING, Partner::operator()) {
         // A freeze empties the copy.
         Err(cause) if cause.code() == Code::P14 => return Ok((Vec::new(), Some(cause))),
         all => all?,
@@ -157,7 +164,7 @@ fn schemas(
             }
             let name = format!("{EVERYTHING}_{}", spelt(agreement.partner.as_str()));
             let party = Party::buyer(agreement.partner);
-            let tables = tables(run, &cache, Partner::of(instance, policy, party)?)?;
+            let tables = tables(&name, Partner::of(instance, policy, party)?)?;
             Ok(Some(Schema { reader: reader_of(&name), name, tables }))
         });
         match schema {
@@ -173,11 +180,4 @@ fn schemas(
         }
         None => Ok((schemas, left_out)),
     }
-}
-
-/// The released tables that a partner may read.
-fn tables(run: &Run<'_>, cache: &SnapshotCache, partner: Partner) -> Result<Vec<Table>> {
-    let session = QuerySession::open(run, cache, (Database::Released, None), partner)?;
-    let tables = session.readable()?.tables.into_iter();
-    Ok(tables.map(|(about, rows)| Table { about, rows: vec![rows.rows().clone()] }).collect())
 }
