@@ -81,6 +81,9 @@ pub struct PrivatePlan {
 /// The most cells that all tables of a question may have: a site by day or a sector by gender and age fits, and an answer stays a file that can be opened.
 pub const QUESTION_CELLS_MAX: u64 = 500_000;
 
+/// The same for a question by site, so that 1,500 sites fit with every authority and age.
+const SITE_CELLS_MAX: u64 = 4_500_000;
+
 /// The most counters of a question: 256 MB for each thread that counts.
 const QUESTION_COUNTERS_MAX: u64 = 64_000_000;
 
@@ -351,6 +354,14 @@ impl PrivatePlan {
         })
     }
 
+    /// The most cells that it may have as a question.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn cells_max(&self) -> u64 {
+        let is_by_site = self.marginals().any(|(_, table)| table.by.contains(&Dimension::Site));
+        if is_by_site { SITE_CELLS_MAX } else { QUESTION_CELLS_MAX }
+    }
+
     /// Limits the size of a question, whose tables a partner chooses; the policy decides the size of products.
     fn check_cells(&self) -> Result<()> {
         if !self.is_question() {
@@ -371,8 +382,8 @@ impl PrivatePlan {
             let clipped = (it.sums.len() - capped) * AmountClass::COUNT;
             wide(classes) * (1 + 2 * wide(capped) + wide(bins)) + 2 * wide(clipped)
         });
-        let (what, most) = if cells > QUESTION_CELLS_MAX {
-            (format!("the tables of the question have {cells} cells together"), QUESTION_CELLS_MAX)
+        let (what, most) = if cells > self.cells_max() {
+            (format!("the tables of the question have {cells} cells together"), self.cells_max())
         } else if counters > QUESTION_COUNTERS_MAX {
             let what = format!("the tables of the question take {counters} counters together");
             (what, QUESTION_COUNTERS_MAX)

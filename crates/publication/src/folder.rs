@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use error::Result;
 
-use crate::grid::Grid;
+use crate::grid::{Grid, LabelFilter};
 use crate::manifest::{Manifest, Read, changed};
 use crate::metrics::Metrics;
 use crate::range::Allowance;
@@ -49,6 +49,10 @@ impl Publication {
         let mut sheet = Sheet { allowance: Allowance::of_release(&manifest), ..sheet };
         if let Some(grid) = Grid::read(read, path, &manifest)? {
             grid.complete(&mut sheet);
+            // A group of an answer may span several cells, and is hidden if one of them is.
+            if manifest.question.is_some() {
+                sheet = grid.with_hidden(&sheet, &manifest, LabelFilter::default());
+            }
         }
         let metrics = Metrics::read(read, path, &manifest)?;
         Ok(Self { path: path.to_owned(), manifest, sheet, metrics })

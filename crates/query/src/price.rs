@@ -186,8 +186,8 @@ pub fn price(
     .overlapping();
     let all =
         plan.marginals().map(|(family, it)| plan.cells(family, it)).fold(0, u64::saturating_add);
-    if all > QUESTION_CELLS_MAX {
-        return Err(cells::too_many(all));
+    if all > plan.cells_max() {
+        return Err(cells::too_many(all).allowed(format!("{} cells", plan.cells_max())));
     }
     plan.check()?;
     let strata = plan.strata(snapshot);

@@ -9,7 +9,7 @@ use jiff::Timestamp;
 use ledger::disk::{Disk, durable_folder};
 use ledger::{History, State};
 use publication::dimension::Codes;
-use publication::grid::Grid;
+use publication::grid::{Grid, LabelFilter};
 use publication::{HIDDEN, MISSING, Manifest, Publication, Sheet, Weighted};
 
 use super::csvw;
@@ -127,6 +127,19 @@ impl<'disk> Draft<'disk> {
     /// A fault when it cannot be written.
     pub fn write_answer(&self, sheet: &Sheet, manifest: &mut Manifest) -> Result<()> {
         self.write("data.csv", &sheet.to_csv()?, manifest)
+    }
+
+    /// The same, with the grid of a sheet that lacks its hidden cells. Returns the sheet as it is read later, with them.
+    pub(crate) fn write_answer_cells(
+        &self,
+        sheet: Sheet,
+        grid: Option<&Grid>,
+        manifest: &mut Manifest,
+    ) -> Result<Sheet> {
+        self.write_answer(&sheet, manifest)?;
+        let Some(grid) = grid else { return Ok(sheet) };
+        self.write(Grid::FILE, &grid.to_json()?, manifest)?;
+        Ok(grid.with_hidden(&sheet, manifest, LabelFilter::default()))
     }
 
     /// Writes one file and notes its digest in `manifest`.

@@ -212,7 +212,7 @@ impl Executor<'_> {
             draft.write("report.html", page.as_bytes(), &mut publication.manifest)?;
             (Publication { path, ..publication }, unweighted)
         } else {
-            draft.write_answer(&sheet, &mut manifest)?;
+            let sheet = draft.write_answer_cells(sheet, grid.as_ref(), &mut manifest)?;
             if let Some(draws) = &released.draws {
                 draft.write(DRAWS, &draws.to_csv()?, &mut manifest)?;
             }

@@ -62,7 +62,7 @@ impl Run<'_> {
             places: snapshot.places(plan.view),
             outages: outages::Lost::of(vault, snapshot, &plan)?,
             // Later questions refer to the cells of an answer by their positions.
-            lists_hidden: plan.is_question() || self.policy.lists_hidden_cells(),
+            lists_hidden: self.policy.lists_hidden_cells(),
             web: plan
                 .passes()
                 .iter()

@@ -65,6 +65,41 @@ fn released(root: &Path, list_cells: &str) -> PathBuf {
     data
 }
 
+fn rows(reply: &str) -> Vec<String> {
+    reply.lines().filter(|it| it.contains('|')).map(str::to_owned).collect()
+}
+
+fn a_stored_answer_lists_only_figures_and_knows_its_hidden_groups(data: &Path) {
+    let sql = "SELECT sector, district, COUNT(*) FROM subscriber GROUP BY ROLLUP (district, sector) ORDER BY 1, 2";
+    let [first, again] = [(); 2].map(|()| quorate(data, &["query", sql]));
+    assert!(first.status.success() && first.stdout == again.stdout, "{first:?}");
+    for answer in [first, again] {
+        assert!(String::from_utf8_lossy(&answer.stderr).contains("hidden"), "{answer:?}");
+    }
+    let stored = fs::read_dir(data.join("answers")).unwrap().next().unwrap().unwrap().path();
+    let file = fs::read_to_string(stored.join("data.csv")).unwrap();
+    assert!(file.lines().count() > 5 && file.lines().all(|line| !line.ends_with(']')), "{file}");
+}
+
+fn hidden_rows_are_stored_only_on_demand(serving: &Serving) {
+    let ask = |sql: &str| rows(&serving.ask("olga", sql));
+    let stored = "SELECT pg_relation_size('residents') > 0, pg_relation_size('presence') > 0";
+    assert_eq!(ask(stored), ["f|f"]);
+    let correlated = "SELECT count(*), sum((SELECT count(*) FROM residents b WHERE b.level = a.level)) FROM residents a";
+    let grouped = "SELECT sum(n), sum(n * n) FROM (SELECT count(*) AS n FROM residents GROUP BY level) AS levels";
+    assert_eq!(ask(grouped), ask(correlated));
+    assert_eq!(ask(stored), ["t|f"]);
+    // A stream would keep all rows.
+    let sample = "SELECT count(*), 0 FROM presence TABLESAMPLE BERNOULLI (0)";
+    let held = ["-c", "BEGIN; SELECT count(*) FROM presence", "-c", sample, "-c", "ROLLBACK"];
+    let held = serving.psql("olga").args(held).output().unwrap();
+    assert!(
+        String::from_utf8_lossy(&held.stderr).contains("presence cannot be sampled"),
+        "{held:?}"
+    );
+    assert_eq!(ask(sample), ["0|0"]);
+}
+
 #[test]
 fn hidden_cells_take_no_room_and_are_rows_in_sql_all_the_same() {
     let Some(programs) = super::Postgres::start().map(|it| it.programs.clone()) else { return };
@@ -101,6 +136,7 @@ fn hidden_cells_take_no_room_and_are_rows_in_sql_all_the_same() {
     let figures =
         format!("{}|{}|{}", people.len(), people.iter().sum::<u64>(), adults.iter().sum::<u64>());
 
+    a_stored_answer_lists_only_figures_and_knows_its_hidden_groups(&published);
     let listing = Serving::start(&all, programs.clone(), false);
     let expected = ["olga", "tom"].map(|user| CELLS.map(|sql| listing.ask(user, sql)));
     for (whole, limited) in expected[0].iter().zip(&expected[1]) {
@@ -119,9 +155,6 @@ fn hidden_cells_take_no_room_and_are_rows_in_sql_all_the_same() {
                 "SELECT query_to_xml('SELECT count(people) FROM daily_presence', false, true, '')";
             assert!(serving.ask("olga", unnamed).contains(&format!(">{}<", people.len())));
         }
-        let rows = |reply: &str| -> Vec<String> {
-            reply.lines().filter(|it| it.contains('|')).map(str::to_owned).collect()
-        };
         for (user, expected) in ["olga", "tom"].into_iter().zip(&expected) {
             for (sql, expected) in CELLS.into_iter().zip(expected) {
                 assert_eq!(rows(&serving.ask(user, sql)), rows(expected), "{user}: {sql}");
@@ -136,10 +169,7 @@ fn hidden_cells_take_no_room_and_are_rows_in_sql_all_the_same() {
             .unwrap();
         assert!(!outside.status.success() && outside.stdout.is_empty());
         if has_postgresql {
-            // Only a table that a statement has named is copied.
-            let stored =
-                "SELECT pg_relation_size('residents') > 0, pg_relation_size('residents_all')";
-            assert_eq!(rows(&serving.ask("olga", stored)), ["t|0"]);
+            hidden_rows_are_stored_only_on_demand(&serving);
             // A changed file fails the statement: rows are never left out in silence.
             fs::write(folders[2].join("data.csv"), files[2].clone() + "\n").unwrap();
             assert!(serving.ask("olga", "TABLE daily_presence_all").contains("ERROR"));
