@@ -270,6 +270,9 @@ fn fill(opened: Opened, root: &Path, keys: &Path) -> Result<Instance> {
         // Without its stays a month can still be used.
         vault.keys(month, &[Kept::People, Kept::Rows])?;
     }
+    if !summary.needs_upgrade {
+        engine::vault::sensitive_list::restore(&instance)?;
+    }
     Ok(instance)
 }
 

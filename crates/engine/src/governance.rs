@@ -22,3 +22,4 @@ pub(crate) mod receipts;
 pub(crate) mod recipients;
 pub(crate) mod register;
 pub(crate) mod rules;
+mod withdrawn;

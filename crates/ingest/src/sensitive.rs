@@ -3,11 +3,7 @@
 //! Lists that are loaded add up. A place holds for all retained months until [`remove`] takes it off the list.
 
 use engine::instance::Instance;
-use engine::keys::random_name;
-use engine::vault::Vault;
-use engine::vault::batch::{Batch, sweep};
-use engine::vault::lock::{VaultLock, WhileRead};
-use engine::vault::sensitive::Shutter;
+use engine::vault::sensitive_list::change;
 use error::{Code, Error, Result};
 use reference::{Point, SensitivePlace};
 
@@ -66,20 +62,4 @@ pub fn remove(instance: &Instance, (latitude, longitude): (f64, f64)) -> Result<
         }
         Ok(())
     })
-}
-
-fn change(
-    instance: &Instance,
-    edit: impl FnOnce(&Vault, &mut Vec<SensitivePlace>) -> Result<()>,
-) -> Result<Vec<String>> {
-    let _lock = VaultLock::take(instance)?;
-    let vault = Vault::open(instance)?;
-    let (mut places, mut manifest) = (vault.sensitive_places()?, vault.manifest().clone());
-    edit(&vault, &mut places)?;
-    let batch = Batch::begin(&instance.vault_dir(), &random_name()?)?;
-    let shutter = Shutter::begin(&vault, &batch, vault.geography()?, places, &mut manifest)?;
-    let changes = shutter.shut_months(&mut manifest, None)?;
-    batch.commit(&manifest)?;
-    sweep(instance, &manifest, WhileRead::Leave)?;
-    Ok(changes)
 }

@@ -14,6 +14,7 @@ use ledger::Subject;
 
 use error::{Error, Result, io_error};
 
+mod beside_anchor;
 mod config;
 mod disk;
 mod edit;

@@ -50,6 +50,8 @@ pub mod scratch;
 pub mod sectors;
 #[doc(hidden)]
 pub mod sensitive;
+#[doc(hidden)]
+pub mod sensitive_list;
 pub mod shelf;
 mod site_lists;
 pub mod stay;

@@ -178,8 +178,8 @@ impl Run<'_> {
         all.push((own.id, release.to_owned()));
         for (charge, release) in all.clone() {
             let [by, reason] = [officer.id(), reason].map(str::to_owned);
-            let noted = ledger.withdraw(Withdrawal { charge, release, by, reason }, &self.now());
-            noted.map_err(|cause| ledger_error(&cause))?;
+            let withdrawal = Withdrawal { charge, release, by, reason };
+            super::withdrawn::record(self.instance, &mut ledger, withdrawal, &self.now())?;
         }
         remove_withdrawn(self.instance, ledger.history())?;
         Ok(all.into_iter().map(|it| it.1).collect())

@@ -19,7 +19,7 @@ use vault::clock::Clock;
 use vault::instance::Instance;
 use vault::keys::{checkpoint_signer, give_up_checkpoint};
 
-/// Resumes from a restored copy of the ledger: what was charged since it was made stays charged.
+/// Resumes from a restored copy of the ledger: what was charged since it was made stays charged, and what was withdrawn stays so.
 ///
 /// # Errors
 /// `L18` when nothing was restored; `L19` when only `count_all` would be safe; `I80` for an invalid reason; as
@@ -38,11 +38,13 @@ pub fn go_on(
     }
     let (signer, at) = (checkpoint_signer(instance)?, minute(clock).to_string());
     let opened = Ledger::restore_on(Arc::new(Machine), (&dir, &anchor), signer, restored, &at);
-    let opened = opened.map_err(|cause| ledger_error(&cause))?;
+    let mut opened = opened.map_err(|cause| ledger_error(&cause))?;
     let told = opened.history().entries().last().and_then(|it| match &it.record {
         Record::Restoration(it) => Some(it.clone()),
         _ => None,
     });
+    super::withdrawn::repeat(instance, &mut opened, &at)?;
+    super::approval::remove_withdrawn(instance, opened.history())?;
     told.ok_or_else(|| Error::fault(Code::F03, "the restoration was not recorded"))
 }
 

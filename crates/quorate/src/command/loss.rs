@@ -36,6 +36,7 @@ pub struct Lost {
 impl Resume {
     pub fn run(self, instance: &Instance, output: &Output) -> Result<()> {
         let restoration = go_on(instance, &self.reason, self.count_all, &SystemClock)?;
+        engine::vault::sensitive_list::restore(instance)?;
         output.result(&restoration, || {
             format!("the ledger continues from this copy\n{}{REPEAT}", still_spent(&restoration))
         })
@@ -43,9 +44,9 @@ impl Resume {
 }
 
 /// What a restored copy cannot know.
-pub const REPEAT: &str = "accounts, agreements, objections, sensitive places, freezes and withdrawals are those of the copy. Before anybody asks a \
-                          question, repeat every later one: disable users, revoke tokens, record or load objections, list places, freeze \
-                          and withdraw";
+pub const REPEAT: &str = "accounts, agreements, objections and freezes are those of the copy. Before anybody asks a question, repeat \
+                          every later one: disable users, revoke tokens, record or load objections, and freeze. Check that \
+                          `quorate sensitive list` and the withdrawals are complete: later ones are known only from the key folder";
 
 /// What a restoration counts as spent, a line each.
 pub fn still_spent(restoration: &Restoration) -> String {

@@ -35,11 +35,15 @@ impl World {
 
     /// Runs `quorate keys …` with a passphrase.
     fn keys_with(&self, passphrase: &str, arguments: &[&str]) -> Output {
+        self.with_input(passphrase, &[&["keys"], arguments].concat())
+    }
+
+    fn with_input(&self, line: &str, arguments: &[&str]) -> Output {
         let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
-        command.args(["--config", "data/quorate.toml", "keys"]).args(arguments);
+        command.args(["--config", "data/quorate.toml"]).args(arguments);
         command.current_dir(self.root.path()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = command.stdin(Stdio::piped()).spawn().unwrap();
-        writeln!(child.stdin.take().unwrap(), "{passphrase}").unwrap();
+        writeln!(child.stdin.take().unwrap(), "{line}").unwrap();
         child.wait_with_output().unwrap()
     }
 
@@ -274,4 +278,26 @@ fn a_restore_refuses_what_could_return_budget_or_harm_other_data() {
     fs::write(world.path("data/quorate.toml"), config.replace("rows = 92", "rows = 0")).unwrap();
     world.data(&["purge", "--clock-is-right"]);
     world.refused(&check("backup"), 1, "B03");
+}
+
+#[test]
+fn a_restore_brings_no_withdrawn_release_back_and_forgets_no_sensitive_place() {
+    let world = World::working();
+    let as_officer = |arguments: &[&str]| {
+        let done = world.with_input(PASSPHRASE, arguments);
+        assert!(done.status.success(), "{done:?}");
+    };
+    as_officer(&["user", "add", "olga", "--role", "officer", "--password-stdin"]);
+    world.data(&["backup", "before"]);
+    let folder = fs::read_dir(world.path("data/releases")).unwrap().next().unwrap().unwrap();
+    let id = folder.file_name().into_string().unwrap();
+    as_officer(&["release", "withdraw", &id, "--by", "olga", "--reason", "wrong"]);
+    world.data(&["sensitive", "add", "53.578,-2.429"]);
+    let places = world.data(&["sensitive", "list"]);
+
+    world.lose(&["data"]);
+    assert_eq!(world.data(&restore("before", NEWEST))["missing"], json!([]));
+    assert!(!folder.path().exists());
+    assert_eq!(world.data(&["sensitive", "list"]), places);
+    world.data(&["ledger", "verify"]);
 }

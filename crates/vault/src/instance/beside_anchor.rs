@@ -1,0 +1,50 @@
+//! Lists in the key folder of what a restored backup must not undo. Like the anchor, they outlive the data folder.
+
+use std::fs::{self, File};
+use std::io::{ErrorKind, Write};
+use std::os::unix::fs::OpenOptionsExt;
+
+use error::{Code, Error, Result, io_error};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use super::Instance;
+
+impl Instance {
+    /// Reads such a list; it is empty until it is first written.
+    ///
+    /// # Errors
+    /// A fault when it is damaged or cannot be read.
+    #[doc(hidden)]
+    pub fn read_beside_anchor<T: DeserializeOwned>(&self, name: &str) -> Result<Vec<T>> {
+        let path = self.keys_dir()?.join(name);
+        let text = match fs::read(&path) {
+            Err(cause) if cause.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
+            text => text.map_err(|cause| io_error("read", &path, &cause))?,
+        };
+        serde_json::from_slice(&text).map_err(|cause| {
+            Error::fault(Code::F03, format!("a list in the key folder is damaged: {cause}"))
+                .at(path.display())
+                .remedy("delete it and make a new backup; after a restore, repeat by hand what it listed")
+        })
+    }
+
+    /// Replaces such a list, durably. The caller holds a lock that keeps other writers of it out.
+    ///
+    /// # Errors
+    /// A fault when it cannot be written.
+    #[doc(hidden)]
+    pub fn write_beside_anchor<T: Serialize>(&self, name: &str, list: &[T]) -> Result<()> {
+        let folder = self.keys_dir()?;
+        let (path, draft) = (folder.join(name), folder.join(format!(".{name}")));
+        let write = || {
+            let mut file =
+                File::options().write(true).create(true).truncate(true).mode(0o600).open(&draft)?;
+            file.write_all(&serde_json::to_vec(list)?)?;
+            file.sync_all()?;
+            fs::rename(&draft, &path)?;
+            File::open(path.with_file_name(""))?.sync_all()
+        };
+        write().map_err(|cause| io_error("write", &path, &cause))
+    }
+}
