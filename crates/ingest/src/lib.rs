@@ -12,6 +12,7 @@ mod cells;
 mod census;
 mod cleaning;
 mod contract;
+mod coordinate_pair;
 mod corrections;
 mod countries;
 mod customers;

@@ -14,6 +14,7 @@ use jiff::SignedDuration;
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 
+use crate::coordinate_pair::PairOrder;
 use crate::network::country_of;
 use crate::schema::{Class, Kind};
 use crate::shapes::Crs;
@@ -88,6 +89,8 @@ pub struct Mapping {
     pub encoding: Option<&'static Encoding>,
     /// The system of its coordinates: `longitude` holds the easting, and `latitude` the northing.
     pub crs: Crs,
+    /// The order of latitude and longitude, if they share a column.
+    pub pair: Option<PairOrder>,
     /// How many digits a postcode has, if a program stripped its leading zeros; `None` otherwise.
     pub postcode_digits: Option<usize>,
     /// At whose midnight files of a day are cut, when it is not the operator's own.
@@ -172,6 +175,7 @@ struct Keys {
     #[serde(default)]
     values: Values,
     cut: Option<String>,
+    pair: Option<PairOrder>,
     postcode_digits: Option<usize>,
     home_mcc: Option<Vec<i64>>,
     visitors: Option<Visitors>,
@@ -343,7 +347,7 @@ impl Mapping {
         };
         let columns =
             keys.columns.into_iter().map(|(key, it)| (key, Piece::columns(it.all()))).collect();
-        meanings::check(keys.class, &columns)?;
+        meanings::check(keys.class, &columns, keys.pair.is_some())?;
         Ok(Self {
             name: path.file_stem().unwrap_or_default().to_string_lossy().into_owned(),
             path: path.to_owned(),
@@ -361,6 +365,7 @@ impl Mapping {
             spelling: spelling.read(keys.class, home)?,
             encoding,
             crs: keys.crs.as_deref().map(str::parse).transpose()?.unwrap_or_default(),
+            pair: keys.pair,
             postcode_digits: keys.postcode_digits,
             cut,
             home_mcc: keys.home_mcc.into_iter().flatten().map(country_of).collect(),

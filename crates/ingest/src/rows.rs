@@ -18,6 +18,7 @@ use arrow::datatypes::DataType;
 use arrow::error::ArrowError;
 use error::Code;
 
+use crate::coordinate_pair;
 use crate::formats::format_by_name;
 use crate::letters::is_same_word;
 use crate::mapping::{Format, Mapping, Piece, Spelling};
@@ -89,6 +90,8 @@ pub struct SourceRows<'file> {
 enum Place {
     /// A column of each batch, by number.
     Stored(usize),
+    /// One of the two coordinates in a stored column.
+    OfPair { stored: usize, position: usize },
     /// Several that are read as one.
     Joined(Vec<Part>),
     /// One value for all rows.
@@ -134,7 +137,14 @@ impl<'file> SourceRows<'file> {
             };
             places.push(match mapping.columns.get(column.name).map(Vec::as_slice) {
                 Some([Piece::Column(name)]) if is_null(name) => Place::Absent,
-                Some([Piece::Column(name)]) => Place::Stored(find(name, false)?),
+                Some([Piece::Column(name)]) => {
+                    let stored = find(name, false)?;
+                    let position = mapping.pair.and_then(|it| it.position(column.name));
+                    position.map_or(Place::Stored(stored), |position| Place::OfPair {
+                        stored,
+                        position,
+                    })
+                }
                 Some(pieces) => {
                     let part = |piece: &Piece| match piece {
                         Piece::Column(name) if is_null(name) => Ok(Part::Absent),
@@ -157,7 +167,7 @@ impl<'file> SourceRows<'file> {
         let settle = |at: &mut usize| *at = wanted.binary_search(at).unwrap_or_default();
         for place in &mut places {
             match place {
-                Place::Stored(at) => settle(at),
+                Place::Stored(at) | Place::OfPair { stored: at, .. } => settle(at),
                 Place::Joined(parts) => parts.iter_mut().for_each(|it| {
                     if let Part::Stored(at) = it {
                         settle(at);
@@ -296,6 +306,18 @@ impl Place {
         let reading = || Reading::new(column, spelling);
         match self {
             Self::Stored(at) => column::read(batch.column(*at), &reading()),
+            Self::OfPair { stored, position } => {
+                let (reading, decimal) = (reading(), spelling.decimal);
+                let coordinate = |text| match coordinate_pair::split(text, decimal) {
+                    Some(pair) => pair[*position],
+                    None if reading.real(text.trim()).is_some() => "a single coordinate",
+                    None => text,
+                };
+                let pairs = column::as_texts(batch.column(*stored), decimal)?;
+                let texts: ArrayRef =
+                    Arc::new(pairs.iter().map(|it| it.map(coordinate)).collect::<StringArray>());
+                column::read(&texts, &reading)
+            }
             Self::Joined(parts) => {
                 let joined: ArrayRef = Arc::new(joined(parts, batch, column.kind)?);
                 column::read(&joined, &reading())

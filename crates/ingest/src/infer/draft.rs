@@ -61,21 +61,20 @@ pub struct Common {
     pub parts: BTreeSet<usize>,
     /// Whether the day comes before the month.
     pub has_day_first: bool,
-    /// Whether one of them is a list of cells.
-    has_cells: bool,
-    /// Whether one of them is a customer record.
-    has_customers: bool,
+    /// The classes among them.
+    classes: Vec<Class>,
+    /// Whether one of them has a cell's area and number in one column, so that the others must join theirs.
+    has_joined_cells: bool,
 }
 
 impl Common {
     /// What these files show together.
     pub fn of(drafts: &[Draft]) -> Self {
-        let has = |class| drafts.iter().any(|it| it.class == Some(class));
         Self {
             parts: common_cell_parts(drafts),
             has_day_first: has_day_first(drafts),
-            has_cells: has(Class::Cells),
-            has_customers: has(Class::Customers),
+            classes: drafts.iter().filter_map(|it| it.class).collect(),
+            has_joined_cells: drafts.iter().any(Draft::has_joined_cells),
         }
     }
 }
@@ -179,7 +178,7 @@ impl Draft {
                 _ => self.column(class, column, common, &mut lines),
             }
         }
-        if class == Class::Events && !common.has_customers {
+        if class == Class::Events && !common.classes.contains(&Class::Customers) {
             lines.keys.push(PEOPLE.to_owned());
         }
         if !lines.dates.is_empty() {
@@ -255,6 +254,9 @@ impl Draft {
                 .filter(|it| common.parts.contains(&it.0))
                 .map(|it| it.1)
                 .collect();
+            let joined =
+                self.area_and_cell().filter(|_| common.has_joined_cells && parts.is_empty());
+            let parts = joined.unwrap_or(parts);
             if !parts.is_empty() {
                 let names: Vec<String> = parts.iter().map(|it| quoted(&it.name)).collect();
                 lines.columns.push(format!(

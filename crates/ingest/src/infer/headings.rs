@@ -28,7 +28,14 @@ pub fn heading_of(name: &str) -> Heading {
 /// Whether the whole name stands for a person or a phone: `imsi`, but not `subscriber_type`.
 pub fn is_of_one_person(name: &str) -> bool {
     let own = plain(name);
-    is_one_of(OF_PEOPLE, name) || words::names("subscriber_id").any(|it| it == own)
+    let is_person = |rest: &str| is_one_of(OF_PEOPLE, rest) || ENDINGS.contains(&rest);
+    // `IMSI_Caller`, `msisdn_hash`
+    let mut rests = ["imsi", "msisdn"]
+        .into_iter()
+        .filter_map(|id| own.strip_prefix(id).or(own.strip_suffix(id)));
+    rests.any(is_person)
+        || is_one_of(OF_PEOPLE, name)
+        || words::names("subscriber_id").any(|it| it == own)
 }
 
 fn is_one_of(stems: &str, name: &str) -> bool {

@@ -12,7 +12,15 @@ use crate::schema::Class;
 ///
 /// # Errors
 /// `I30`, naming both.
-pub fn check(class: Class, columns: &BTreeMap<String, Vec<Piece>>) -> Result<()> {
+pub fn check(class: Class, columns: &BTreeMap<String, Vec<Piece>>, has_pair: bool) -> Result<()> {
+    let latitude = columns.get("latitude").filter(|it| it.len() == 1);
+    if has_pair && (latitude.is_none() || latitude != columns.get("longitude")) {
+        return Err(Error::input(
+            Code::I30,
+            "`pair` is set, but latitude and longitude share no column",
+        )
+        .remedy("under [columns], give both the same column, or remove `pair`"));
+    }
     let pairs = columns.iter().flat_map(|one| columns.iter().map(move |other| (one, other)));
     for ((one, own), (other, others)) in pairs {
         let is_shared = |name: &&str| {
@@ -32,6 +40,7 @@ pub fn check(class: Class, columns: &BTreeMap<String, Vec<Piece>>) -> Result<()>
             }
             // Even as a part of an id, what changes from row to row splits a phone into many.
             ("subscriber_id", _) => class.is_of_days() || own.len() == 1,
+            ("latitude", "longitude") | ("longitude", "latitude") if has_pair => false,
             ("time" | "latitude" | "longitude" | "host", _) => is_whole && one != other,
             // Flags and codes may be read from one column by `[values]`, and a zone's code may be its name.
             _ => false,

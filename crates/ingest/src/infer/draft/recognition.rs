@@ -87,7 +87,9 @@ impl Draft {
         // Without a known name, only one column may have such values.
         let mut own = self.columns.iter().filter(|it| match column.name {
             "subscriber_id" => {
-                it.all(is_subscriber) && !self.is_of_other_party(it) && !self.is_named_for_rows(it)
+                (it.all(is_subscriber) || !self.written.has_names && it.all(is_lettered_number))
+                    && !self.is_of_other_party(it)
+                    && !self.is_named_for_rows(it)
             }
             // Phone numbers can look like seconds since 1970.
             "time" => {
@@ -170,6 +172,23 @@ impl Draft {
         if has(3) && has(4) { parts } else { Vec::new() }
     }
 
+    /// Whether its cells have their area and their number in one column: `16789-67567924`.
+    pub(super) fn has_joined_cells(&self) -> bool {
+        let is_joined = |id: &str| {
+            id.split_once('-').is_some_and(|(area, cell)| is_number(area) && is_number(cell))
+        };
+        self.called("cell_id", |it| it.all(is_joined)).is_some_and(|it| it.all(is_joined))
+    }
+
+    /// The columns of a cell's area and of its number.
+    pub(super) fn area_and_cell(&self) -> Option<Vec<&Profile>> {
+        let part = |at: usize| {
+            self.columns.iter().find(|it| CELL_PARTS[at].contains(&plain(&it.name).as_str()))
+        };
+        let cell = part(4).or_else(|| self.called("cell_id", |_| true));
+        Some(vec![part(3)?, cell.filter(|_| !self.has_joined_cells())?])
+    }
+
     pub(super) fn classify(&self) -> Option<Class> {
         let has =
             |class: Class, name: &str| class.column(name).is_some_and(|it| self.find(it).is_some());
@@ -242,6 +261,16 @@ fn is_subscriber(value: &str) -> bool {
         (9..=15).contains(&digits.len()) && digits.bytes().all(|it| it.is_ascii_digit());
     let is_uuid = value.split('-').map(str::len).eq([8, 4, 4, 4, 12]);
     is_number || is_uuid || (value.len() >= 16 && value.bytes().all(|it| it.is_ascii_hexdigit()))
+}
+
+fn is_number(value: &str) -> bool {
+    value.parse::<u64>().is_ok()
+}
+
+/// Whether a value is a pseudonym such as `A59432230`.
+fn is_lettered_number(value: &str) -> bool {
+    let digits = value.trim_start_matches(|it: char| it.is_ascii_alphabetic());
+    (8..value.len()).contains(&digits.len()) && digits.bytes().all(|it| it.is_ascii_digit())
 }
 
 /// Whether a value may be the name of a host.

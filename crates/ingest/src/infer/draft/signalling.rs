@@ -1,6 +1,7 @@
 //! Events that come alone: with the position of their mast instead of a list of cells, and without a customer record.
 
 use super::{Common, DECIMAL_COMMA, Draft, Lines, quoted};
+use crate::coordinate_pair;
 use crate::infer::profile::Profile;
 use crate::infer::words::{self, plain};
 use crate::schema::Class;
@@ -21,7 +22,7 @@ const OF_MASTS: [&str; 11] = [
 ];
 
 impl Draft {
-    /// The columns of latitude and longitude: a mast's rather than the phone's own.
+    /// The columns of latitude and longitude: a mast's rather than the phone's own. A pair's column is both.
     pub(super) fn position(&self) -> Option<[&Profile; 2]> {
         let named = |kind: &str| {
             let column = Class::Cells.column(kind)?;
@@ -41,6 +42,9 @@ impl Draft {
             .zip(named("longitude"))
             .map(Into::into)
             .or_else(|| self.unnamed_position())
+            .or_else(|| {
+                self.columns.iter().find(|it| it.all(|it| degrees(it).is_some())).map(|it| [it; 2])
+            })
     }
 
     /// The only two columns of fine decimals in a file without names; one beyond 90 is the longitude.
@@ -79,7 +83,10 @@ impl Draft {
 
     /// Proposes the position, unless a list has the cells of these events; returns whether it did.
     pub(super) fn propose_position(&self, common: &Common, lines: &mut Lines) -> bool {
-        let Some([lat, lon]) = self.position().filter(|_| !common.has_cells) else { return false };
+        let Some([lat, lon]) = self.position().filter(|_| !common.classes.contains(&Class::Cells))
+        else {
+            return false;
+        };
         for (name, column) in [("latitude", lat), ("longitude", lon)] {
             lines.columns.push(format!(
                 "{name} = {}   # of the mast, in place of a list of cells",
@@ -90,7 +97,9 @@ impl Draft {
         if lat.decimal() == Some(',') {
             lines.key_once(DECIMAL_COMMA);
         }
-        if !self.written.has_names && !is_longitude(lon) {
+        if lat.name == lon.name {
+            propose_order(lat, lines);
+        } else if !self.written.has_names && !is_longitude(lon) {
             lines.open.push(format!(
                 "whether column {} is the latitude and {} the longitude, or the reverse",
                 lat.name, lon.name
@@ -104,7 +113,7 @@ impl Draft {
                 lat.rows
             ));
         }
-        if !common.has_customers {
+        if !common.classes.contains(&Class::Customers) {
             lines.open.push("who attests that all rows are of adults, unless a customer record is loaded: complete the line `people`".to_owned());
         }
         true
@@ -113,4 +122,40 @@ impl Draft {
 
 fn is_longitude(column: &Profile) -> bool {
     column.numbers().any(|it| it.abs() > 90.0)
+}
+
+/// The numbers of a pair of coordinates.
+fn degrees(text: &str) -> Option<[f64; 2]> {
+    let number = |part: &str| part.parse::<f64>().ok().filter(|it| it.abs() <= 180.0);
+    let [first, second] = coordinate_pair::split(text, '.').filter(|_| text.contains('.'))?;
+    Some([number(first)?, number(second)?])
+}
+
+/// Takes the order of a pair from its values or its name, and asks if neither tells.
+fn propose_order(column: &Profile, lines: &mut Lines) {
+    let is_beyond_pole = |at: usize| {
+        column.values.iter().filter_map(|it| degrees(it)).any(|pair| pair[at].abs() > 90.0)
+    };
+    let is_well_known_text = column.all(|it| it.starts_with(['P', 'p']));
+    let name = plain(&column.name);
+    let named = name.find("lat").zip(name.find("lon").or(name.find("lng")));
+    let is_latitude_first = if is_beyond_pole(0) || is_well_known_text {
+        Some(false)
+    } else if is_beyond_pole(1) {
+        Some(true)
+    } else {
+        named.map(|(latitude, longitude)| latitude < longitude)
+    };
+    let key = match is_latitude_first {
+        Some(true) => "pair = \"lat_lon\"   # both coordinates are in one column",
+        Some(false) => "pair = \"lon_lat\"   # both coordinates are in one column",
+        None => {
+            lines.open.push(format!(
+                "whether {} begins with the latitude: complete the line `pair`",
+                column.name
+            ));
+            "# pair = \"lat_lon\"   # or \"lon_lat\""
+        }
+    };
+    lines.key_once(key);
 }

@@ -25,6 +25,10 @@ fn the_layouts_of_public_samples_are_proposed_and_load() {
         "UID,DAYS,TIMES,LAT,LNG,SPEED,CELLLAT,CELLLNG~1,20261002,83418,45.02,9.1,6,45.001,9.001~1,20261002,213418,45.0,9.1,5,45.019,9.001",
         "user_id,stime,longitude,latitude,date~a1,202610020834,9.001,45.001,20261002~a1,202610022134,9.001,45.019,20261002",
         "imsi,d,t,cell_id,bts_lat,bts_lon~7,2026-10-02,08:34:18,5,45.001,9.001~7,2026-10-02,21:34:18,6,45.019,9.001",
+        "start time,location(latitude/lontitude),user id~2026-10-02 08:34:18,45.001/9.001,a1~2026-10-02 21:34:18,45.019/9.001,a1",
+        "msisdn,time,geometry~393000000001,2026-10-02 08:34:18,POINT (9.001 45.001)~393000000001,2026-10-02 21:34:18,POINT(9.001 45.019)",
+        "IMEI_Caller,IMSI_Caller,Call_Start,CELL_ID,Lat,Lon~351234560000001,222010000000001,2026-10-02 08:34:18,5,45.001,9.001~351234560000001,222010000000001,2026-10-02 21:34:18,6,45.019,9.001",
+        "A59432230,2026-10-02 08:34:18,5,45.0011,9.0011~A59432230,2026-10-02 21:34:18,54,45.0191,9.0011",
         "222010000000001,2026-10-02 08:34:18,45.0011,9.0011~222010000000001,2026-10-02 21:34:18,45.0191,9.0011",
     ] {
         let world = proposed(events);
@@ -33,6 +37,27 @@ fn the_layouts_of_public_samples_are_proposed_and_load() {
             world.presence().into_iter().map(|(_, _, ward, hour)| (ward, hour)).collect();
         assert_eq!(seen, [(0, 8), (1, 21)], "{events}");
         assert!(world.snapshot().has_night_homes());
+    }
+}
+
+#[test]
+fn events_join_area_and_cell_where_the_list_does() {
+    let world = town();
+    let files = [
+        put(
+            &world,
+            "masts.csv",
+            "longitude,latitude,laci~9.001,45.001,16789-67567924~9.001,45.019,16789-67567931",
+        ),
+        put(
+            &world,
+            "raw.csv",
+            "timestamp,imsi,lac_id,cell_id~1790920000000,222010000000001,16789,67567924",
+        ),
+    ];
+    let proposals = ingest::infer(&files, &world.instance.zone()).unwrap();
+    for line in ["cell_id = \"laci\"", "cell_id = [\"lac_id\", \"cell_id\"]"] {
+        assert!(proposals.iter().any(|it| it.text.contains(line)), "{line}");
     }
 }
 
