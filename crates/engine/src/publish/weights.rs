@@ -138,7 +138,9 @@ impl Weigher {
                     let rest = (people - parts.customers).max(0.0);
                     (parts.adults / weight.value + rest) / (parts.customers + rest)
                 };
-                let tilt: f64 = mixes.iter().filter_map(|it| it.1.get(&labels)).map(tilt).product();
+                // Each cell of the residents is fitted to the census already, so its parts would add only their noise.
+                let mixes = mixes.iter().filter(|_| plan.subject != "residents");
+                let tilt: f64 = mixes.filter_map(|it| it.1.get(&labels)).map(tilt).product();
                 let most = f64::from(W_MAX);
                 let value = weight.value * tilt * if is_housed { 1.0 } else { self.housed };
                 let own = [value.clamp(1.0 / most, most), weight.noise, error * weight.spread];

@@ -322,9 +322,14 @@ fn totals(tables: &[Table<'_>], expected: &[Option<ByGroup>]) -> Vec<Option<(f64
         let (listed, omitted): (Vec<usize>, Vec<usize>) =
             open.partition(|it| expected[*it].is_some());
         let takers = if !listed.is_empty() {
+            // A town's operator publishes its region too, and has nobody to stand for the other towns.
+            let hidden_adults: f64 = listed.iter().map(size).sum();
+            if rest < 2.0 * square.sqrt() && hidden_adults > f64::from(W_MAX) * square.sqrt() {
+                continue;
+            }
             // Noise may leave nothing over. Within it, hidden sectors have customers as the whole place has.
             let adults: f64 = sectors.iter().filter(|it| expected[**it].is_some()).map(size).sum();
-            let usual = people.value * listed.iter().map(size).sum::<f64>() / adults;
+            let usual = people.value * hidden_adults / adults;
             rest = rest.max(usual.min(square.sqrt()));
             listed
         } else if rest > square.sqrt() {

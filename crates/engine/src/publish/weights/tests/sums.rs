@@ -109,3 +109,34 @@ fn the_residents_of_every_published_place_weigh_as_much_as_its_census() {
         }
     }
 }
+
+#[test]
+fn one_town_weighs_as_much_as_its_own_census_whatever_else_the_census_has() {
+    let land: std::sync::Arc<Geography> =
+        Geography::of_system(Levels::new(System::Census, []), &tree(5)).unwrap().into();
+    let codes = Codes::new(&land, SiteList::built_in(), &[]);
+    let plan = PrivatePlan {
+        subject: "residents".into(),
+        view: View::Subscriber,
+        codes: codes.clone(),
+        ..plan()
+    };
+    let mut census = Population::default();
+    census.groups.extend(land.sectors.iter().map(|it| ((it.code.clone(), None, None), 2_000)));
+    let keys = [Dimension::Lad, Dimension::Region, Dimension::GenderPlus];
+    let [town, region, _] = keys.map(|it| codes.list(it).labels()[0].as_str());
+    // With their noise, neither the parts nor the region agree with the town.
+    let rows = vec![
+        row("lad", &[town, ALL, ALL], Some(20_000)),
+        row("region", &[ALL, region, ALL], Some(20_010)),
+        row("lad_gender_plus", &[town, ALL, "F+"], Some(9_800)),
+        row("lad_gender_plus", &[town, ALL, "M+"], Some(9_800)),
+    ];
+    let residents = sheet(&keys, rows);
+    let weighted = Weigher::new(&codes, &residents, &manifest(0.0), &census.census(&land))
+        .weigh(&plan, &residents);
+    for (at, customers) in [20_000.0, 20_010.0].into_iter().enumerate() {
+        let adults = weighted.weight(at).unwrap()[0] * customers;
+        assert!((adults - 120_000.0).abs() < 50.0, "{at}: {adults}");
+    }
+}
