@@ -193,7 +193,7 @@ impl ProductPolicy {
     pub fn unplanned(&self, planned: &[&str]) -> Option<String> {
         if let Some(claim) = &self.claim {
             let names = claim.given_way(planned).collect::<Vec<_>>().join(", ");
-            let why = "Too few of their groups are expected to be large enough, or their lists are too short";
+            let why = "Too few of their groups are expected to be large enough, their lists are too short, or no customer record gives ages";
             return (!names.is_empty())
                 .then(|| format!("not measured and not charged: {names}. {why}"));
         }

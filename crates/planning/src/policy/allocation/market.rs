@@ -55,8 +55,27 @@ struct Valued {
     figures: Vec<Figure>,
     /// The most that its people may cost, in billionths.
     most: f64,
+    /// For each sum, the lowest price at which it is worth measuring.
+    useful_from: Vec<Option<f64>>,
     /// Whether its earlier release published no cell.
     was_empty: bool,
+}
+
+impl Valued {
+    /// Gives each sum a useful price if that is no more than its people cost, and says whether a price rose.
+    ///
+    /// A sum is worth nothing below its threshold, so a little noise in the forecast would else decide between a good
+    /// price and the lowest.
+    fn support_sums(&mut self, rate: f64) -> bool {
+        let of_people = self.figures[0].price(rate);
+        let mut is_changed = false;
+        for (sum, useful) in self.figures[1..].iter_mut().zip(&self.useful_from) {
+            if let Some(least) = useful.filter(|it| sum.price(rate) < *it && *it <= of_people) {
+                is_changed |= sum.drop_offers_below(least);
+            }
+        }
+        is_changed
+    }
 }
 
 /// One month's allocation.
@@ -115,9 +134,16 @@ impl<'own> Market<'own> {
                     weight * demand.worth(demand.needed_by(sum.measure, shown, rho))
                 })
             });
-            let figures = std::iter::once(people).chain(sums).collect();
+            let figures: Vec<Figure> = std::iter::once(people).chain(sums).collect();
+            let useful_from = table.sums.iter().zip(&figures[1..]).map(|(sum, figure)| {
+                figure.offers.iter().map(|(price, _)| *price).find(|price| {
+                    demand.accurate(demand.needed_by(sum.measure, shown, price / 1e9))
+                        >= WORTH_MEASURING
+                })
+            });
+            let useful_from = useful_from.collect();
             let was_empty = shown.is_some_and(|it| it.cells.is_empty());
-            self.tables.insert(key, Valued { demand, figures, most, was_empty });
+            self.tables.insert(key, Valued { demand, figures, most, useful_from, was_empty });
         }
     }
 
@@ -203,7 +229,7 @@ impl<'own> Market<'own> {
             .find(|families| families.iter().any(|it| self.setting.can_measure(it)))
     }
 
-    /// Sets a least price for the nearly empty tables that a product keeps, and says whether that changed anything.
+    /// Sets a least price for the nearly empty tables that a product keeps and for its sums, and says whether that changed anything.
     ///
     /// Such a table buys little at any price, so it would get the lowest, and a threshold that no cell can reach.
     pub(super) fn support(
@@ -225,8 +251,10 @@ impl<'own> Market<'own> {
             let is_poor = own.product.is_series()
                 || self.outlook(self.valued(own, table), at) < WORTH_MEASURING;
             let valued = self.tables.get_mut(&(own.product.name, table.name.clone()));
-            if let Some(valued) = valued.filter(|_| is_poor) {
-                is_changed |= valued.figures[0].drop_offers_below(least);
+            if let Some(valued) = valued {
+                let (rate, _) = at;
+                is_changed |= is_poor && valued.figures[0].drop_offers_below(least);
+                is_changed |= valued.support_sums(rate);
             }
         }
         is_changed

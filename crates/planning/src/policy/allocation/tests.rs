@@ -311,3 +311,25 @@ fn no_product_gives_way_to_tables_that_one_authority_cannot_have() {
         month.checked_outline(product, october()).unwrap();
     }
 }
+
+#[test]
+fn a_sum_that_costs_less_than_its_people_is_not_starved() {
+    let policy = catalogue(&[]).1.unwrap();
+    let prices = |bound: f64| {
+        let bounds = [(publication::Measure::Rows, bound)].into();
+        let cells = vec![8.0, 5.0, 3.0, 2.0, 1.0];
+        let shown =
+            Shown { threshold: 700.0, limit: 12.0, hidden: 9.0, cells, bounds, ..Shown::default() };
+        let known = Known { tables: [("flow".to_owned(), shown)].into(), size: None };
+        let earlier = [("trips", vec![Arc::new(known)])].into();
+        let month = policy.allocated(october(), &Facts { earlier, ..of_size(20_000) });
+        let flow = &month.product("trips").unwrap().families[0].marginals[0];
+        (flow.rho.nano(), flow.sums[0].rho.nano())
+    };
+    for bound in [4.0, 6.0, 8.0] {
+        let (people, trips) = prices(bound);
+        assert!(10 * trips > people, "{bound}: {trips} beside {people}");
+    }
+    let (people, hopeless) = prices(100.0);
+    assert!(50 * hopeless < people, "{hopeless} beside {people}");
+}
