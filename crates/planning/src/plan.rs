@@ -358,7 +358,9 @@ impl PrivatePlan {
     #[doc(hidden)]
     #[must_use]
     pub fn cells_max(&self) -> u64 {
-        let is_by_site = self.marginals().any(|(_, table)| table.by.contains(&Dimension::Site));
+        let is_by_site = self
+            .marginals()
+            .any(|(family, table)| Self::dimensions(family, table).contains(&Dimension::Site));
         if is_by_site { SITE_CELLS_MAX } else { QUESTION_CELLS_MAX }
     }
 

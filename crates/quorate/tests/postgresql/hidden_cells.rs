@@ -70,15 +70,21 @@ fn rows(reply: &str) -> Vec<String> {
 }
 
 fn a_stored_answer_lists_only_figures_and_knows_its_hidden_groups(data: &Path) {
-    let sql = "SELECT sector, district, COUNT(*) FROM subscriber GROUP BY ROLLUP (district, sector) ORDER BY 1, 2";
+    let sql = "SELECT sector, COUNT(*) FROM subscriber GROUP BY 1 ORDER BY 1";
     let [first, again] = [(); 2].map(|()| quorate(data, &["query", sql]));
     assert!(first.status.success() && first.stdout == again.stdout, "{first:?}");
-    for answer in [first, again] {
-        assert!(String::from_utf8_lossy(&answer.stderr).contains("hidden"), "{answer:?}");
-    }
     let stored = fs::read_dir(data.join("answers")).unwrap().next().unwrap().unwrap().path();
     let file = fs::read_to_string(stored.join("data.csv")).unwrap();
-    assert!(file.lines().count() > 5 && file.lines().all(|line| !line.ends_with(']')), "{file}");
+    assert!(file.lines().all(|line| !line.ends_with(']')), "{file}");
+    let codes: Value =
+        serde_json::from_slice(&fs::read(stored.join("codes.json")).unwrap()).unwrap();
+    let (listed, sectors) =
+        (file.lines().count() - 1, codes["codes"]["sector"].as_array().unwrap().len());
+    assert!(listed < sectors);
+    for answer in [first, again] {
+        let notices = String::from_utf8_lossy(&answer.stderr);
+        assert!(notices.contains(&format!("{listed} of {sectors} groups")), "{notices}");
+    }
 }
 
 fn hidden_rows_are_stored_only_on_demand(serving: &Serving) {

@@ -109,6 +109,10 @@ fn a_plan_whose_sums_cannot_be_drawn_is_refused_before_it_is_charged() {
         family.marginals[3].by = vec![Dimension::Sector, Dimension::AgeBand];
     };
     check(&endless, "cells together");
+    let mut wide = summed();
+    assert_eq!(wide.cells_max(), 4_500_000);
+    wide.families[0].rows = vec![Dimension::Hour];
+    assert_eq!(wide.cells_max(), 500_000);
 }
 
 #[test]
