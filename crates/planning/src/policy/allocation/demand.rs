@@ -83,7 +83,10 @@ impl Demand {
                 let most = shown.threshold * libm::exp(-2.0 * spread);
                 Self { bins: lognormal(typical.min(most), spread), limit: shown.limit, cells }
             }
-            Some(shown) => Self { bins: continued(shown, all), limit: shown.limit, cells },
+            Some(shown) => {
+                let hidden = setting.hidden_within_reach(&dimensions, shown);
+                Self { bins: continued(shown, hidden, all), limit: shown.limit, cells }
+            }
         }
     }
 
@@ -139,7 +142,7 @@ fn lognormal(typical: f64, spread: f64) -> Vec<Bin> {
 }
 
 /// The published cells, and as many below the threshold as their trend suggests; `all` is the supposed sum of all cells.
-fn continued(shown: &Shown, all: f64) -> Vec<Bin> {
+fn continued(shown: &Shown, mut hidden: f64, all: f64) -> Vec<Bin> {
     let size = |step: i32| shown.threshold * libm::exp2((f64::from(step) + 0.5) / STEPS_AN_OCTAVE);
     let mut bins: Vec<Bin> = (0..)
         .zip(&shown.cells)
@@ -147,7 +150,7 @@ fn continued(shown: &Shown, all: f64) -> Vec<Bin> {
         .collect();
     let octave = |first: usize| bins.iter().skip(first).take(2).map(|it| it.share).sum::<f64>();
     let trend = (octave(0) / octave(2).max(1.0)).clamp(0.3, 1.3).sqrt();
-    let (mut share, mut hidden) = (octave(0) / 2.0, shown.hidden);
+    let mut share = octave(0) / 2.0;
     for step in 1..=STEPS_BELOW {
         share = (share * trend).min(hidden * size(-step));
         hidden -= share / size(-step);
@@ -168,6 +171,16 @@ impl Setting<'_> {
         family.rows.iter().all(exists)
             && (matches!(family.rows[..], [] | [Dimension::PresentIn])
                 || family.rows.iter().any(|it| self.listed(*it) > 1.0))
+    }
+
+    /// The hidden cells by which a table is judged. A long tail of small sites would make it look hopeless, and so cost
+    /// the large ones their accuracy: beyond those, only as many count as were published.
+    fn hidden_within_reach(&self, dimensions: &[Dimension], shown: &Shown) -> f64 {
+        let by_site = dimensions.iter().find(|it| matches!(it, Dimension::Site | Dimension::Brand));
+        let Some(sites) = by_site.map(|it| self.listed(*it)) else { return shown.hidden };
+        let published: f64 = shown.cells.iter().sum();
+        let of_large_sites = (shown.hidden + published) * LARGE_SITES / sites - published;
+        shown.hidden.min(of_large_sites.max(published))
     }
 
     /// The values on the code list of a dimension; lists that a month or a product brings have a usual length.

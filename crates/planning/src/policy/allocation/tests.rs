@@ -333,3 +333,22 @@ fn a_sum_that_costs_less_than_its_people_is_not_starved() {
     let (people, hopeless) = prices(100.0);
     assert!(50 * hopeless < people, "{hopeless} beside {people}");
 }
+
+#[test]
+fn a_long_list_of_sites_leaves_the_large_ones_their_price() {
+    let long = catalogue(&[]).1.unwrap();
+    let short = Policy { sites: long.sites.first(220), ..long.clone() };
+    let price = |policy: &Policy| {
+        let sites =
+            Codes::new(&policy.geography, &policy.sites, &[]).list(Dimension::Site).labels().len();
+        let (cells, hidden) = (vec![8.0, 5.0, 4.0, 3.0, 2.0], float(sites) - 22.0);
+        let shown = Shown { threshold: 700.0, limit: 6.0, hidden, cells, ..Shown::default() };
+        let known = Known { tables: [("site".to_owned(), shown)].into(), size: None };
+        let earlier = [("web_audience", vec![Arc::new(known)])].into();
+        let month = policy.allocated(october(), &Facts { earlier, ..of_size(17_000) });
+        let mut all = tables(month.product("web_audience").unwrap());
+        all.find(|(_, table)| table.name == "site").unwrap().1.rho.nano()
+    };
+    let [long, short] = [&long, &short].map(price);
+    assert!(10 * long > 8 * short, "{long} and {short}");
+}
