@@ -81,8 +81,8 @@ pub struct PrivatePlan {
 /// The most cells that all tables of a question may have: a site by day or a sector by gender and age fits, and an answer stays a file that can be opened.
 pub const QUESTION_CELLS_MAX: u64 = 500_000;
 
-/// The same for a question by site, so that 1,500 sites fit with every authority and age.
-const SITE_CELLS_MAX: u64 = 4_500_000;
+/// The same for a question by site, so that 1,500 sites fit with every authority; that takes about 500 MB.
+const SITE_CELLS_MAX: u64 = 600_000;
 
 /// The most counters of a question: 256 MB for each thread that counts.
 const QUESTION_COUNTERS_MAX: u64 = 64_000_000;

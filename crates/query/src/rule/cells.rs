@@ -11,7 +11,7 @@ use crate::refusal::refuse;
 pub const RULE: Rule = Rule {
     code: Code::Q14,
     title: "A question has at most 500,000 cells.",
-    why: "Memory and time grow with the number of cells, and nearly all cells of such a table would be hidden. A question by site may have 4,500,000.",
+    why: "Memory and time grow with the number of cells, and nearly all cells of such a table would be hidden. A question by site may have 600,000.",
     refused: "SELECT area, day, hour, COUNT(*) FROM presence GROUP BY area, day, hour",
     instead: "SELECT area, hour, COUNT(*) FROM presence GROUP BY area, hour",
     way: "group by fewer or coarser columns, or restrict them in WHERE",

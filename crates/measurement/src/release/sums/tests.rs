@@ -110,7 +110,7 @@ fn a_plan_whose_sums_cannot_be_drawn_is_refused_before_it_is_charged() {
     };
     check(&endless, "cells together");
     let mut wide = summed();
-    assert_eq!(wide.cells_max(), 4_500_000);
+    assert_eq!(wide.cells_max(), 600_000);
     wide.families[0].rows = vec![Dimension::Hour];
     assert_eq!(wide.cells_max(), 500_000);
 }
