@@ -217,7 +217,7 @@ impl Land {
             sensitive,
             has_addresses: false,
         };
-        Ok(Self { spots: spots::of(&land, world.seed, &atlas), ..land })
+        Ok(Self { spots: spots::of(&land, world, &atlas), ..land })
     }
 }
 

@@ -10,6 +10,7 @@ use reference::Atlas;
 
 use super::{Land, distance_m};
 use crate::chance::{Purpose, normal, stream};
+use crate::settings::World;
 
 /// The spots of a sector.
 pub(crate) const SPOTS: usize = 16;
@@ -28,6 +29,10 @@ pub(super) type Spots = [Spot; SPOTS];
 /// For each usual cell: the thousandths of sessions that it and the earlier ones serve, and by how much its point misses,
 /// in distances between masts.
 const USUAL: [(u32, f64); 5] = [(750, 0.15), (890, 0.5), (960, 0.5), (995, 0.5), (1_000, 1.5)];
+
+/// In a varied world no point misses by fewer distances between masts. The nearest cell then serves under a third of the
+/// sessions, as in a real city, where buildings and load decide more than distance.
+const UNTIDY_SPACINGS: f64 = 1.2;
 
 /// 200 m: by how much every point misses in addition.
 const MISS_M: f64 = 200.0;
@@ -59,7 +64,8 @@ impl Serving {
 }
 
 /// The spots of each home.
-pub(super) fn of(land: &Land, seed: u64, atlas: &Atlas) -> Vec<Spots> {
+pub(super) fn of(land: &Land, world: &World, atlas: &Atlas) -> Vec<Spots> {
+    let least_miss = if world.is_varied { UNTIDY_SPACINGS } else { 0.0 };
     let position = |cell: u32| {
         let cell = usize::try_from(cell).ok().and_then(|at| land.cells.get(at));
         cell.map_or((0.0, 0.0), |it| (it.lat, it.lon))
@@ -73,7 +79,7 @@ pub(super) fn of(land: &Land, seed: u64, atlas: &Atlas) -> Vec<Spots> {
     };
     let homes = (0_u32..).zip(land.homes.iter().zip(&land.points));
     let spots = homes.map(|(home, (&(sector, _), &centre))| {
-        let mut rng = stream(seed, Purpose::Spot, sector.into(), u64::MAX);
+        let mut rng = stream(world.seed, Purpose::Spot, sector.into(), u64::MAX);
         let others = land.near_to(home).iter().take(8).flat_map(|it| cells_of(*it));
         let others = others.filter(|it| distance_m(centre, position(*it)) <= REACH_M);
         let cells: Vec<_> = cells_of(home).chain(others).map(|it| (it, position(it))).collect();
@@ -91,7 +97,7 @@ pub(super) fn of(land: &Land, seed: u64, atlas: &Atlas) -> Vec<Spots> {
             let spot = (0..20).map(draw).find(|it| atlas.sector(it.0, it.1) == Some(sector));
             let spot = spot.unwrap_or(centre);
             let usual_cells = USUAL.map(|(_, spacings)| {
-                let miss = MISS_M.hypot(spacings * spacing_m) / DEGREE_M;
+                let miss = MISS_M.hypot(spacings.max(least_miss) * spacing_m) / DEGREE_M;
                 let (north, east) = (miss * normal(&mut rng), miss * normal(&mut rng));
                 let away = |&(cell, (lat, lon)): &(u32, (f64, f64))| {
                     let across = (lon - spot.1) * of_longitude - east;
@@ -104,4 +110,25 @@ pub(super) fn of(land: &Land, seed: u64, atlas: &Atlas) -> Vec<Spots> {
         })
     });
     spots.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use reference::Geography;
+
+    use super::*;
+
+    #[test]
+    fn in_a_varied_world_the_nearest_cell_seldom_serves() {
+        let world = World { subscribers: 20_000, is_varied: true, ..World::default() };
+        let land = Land::new(&world, Geography::built_in()).unwrap();
+        let spots = land.spots.as_flattened();
+        let by_nearest = spots.iter().filter(|spot| {
+            let away = |cell: &crate::land::Cell| distance_m(spot.position, (cell.lat, cell.lon));
+            let usual = away(&land.cells[usize::try_from(spot.usual_cells[0]).unwrap()]);
+            land.cells.iter().all(|cell| cell.retired || away(cell) >= usual)
+        });
+        let percent = 100 * by_nearest.count() / spots.len();
+        assert!((15..28).contains(&percent), "{percent}");
+    }
 }

@@ -120,7 +120,7 @@ impl Tally {
     }
 
     pub const fn counter<'own>(&'own mut self, member: &'own Member<'own>) -> Counter<'own> {
-        Counter { tally: self, member }
+        Counter { tally: self, member, rows_are_people: false }
     }
 
     pub fn unknown_column(&self) -> Option<&String> {
@@ -150,12 +150,18 @@ impl Tally {
 pub(super) struct Counter<'own> {
     tally: &'own mut Tally,
     member: &'own Member<'own>,
+    rows_are_people: bool,
 }
 
 impl Counter<'_> {
     /// Whether the table has a column or a measure.
     pub fn has(&self, name: &str) -> bool {
         self.tally.columns.iter().chain(&self.tally.measures).any(|own| own == name)
+    }
+
+    /// For a product whose `rows` estimate the different people of a cell.
+    pub const fn count_people_as_rows(&mut self) {
+        self.rows_are_people = true;
     }
 
     /// Counts the person in the cell with these labels.
@@ -190,6 +196,7 @@ impl Counter<'_> {
         for (at, measure) in tally.measures.iter().enumerate() {
             let added = match measure.as_str() {
                 PEOPLE => Some(f64::from(is_new_person)),
+                "rows" if self.rows_are_people => Some(f64::from(is_new_person)),
                 AVERAGE_DAY => fact.day.map(|day| f64::from(cell.days_of_member & 1 << day == 0)),
                 name => look_up(fact.sums, name),
             };

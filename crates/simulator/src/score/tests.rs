@@ -86,7 +86,6 @@ fn a_replay_gives_the_counts_that_were_noted_while_the_files_were_written() {
         ("visitors", "present_in,segment,area", "people", "stays", "people"),
         ("visitors", "present_in", "rows", "dwell", "stays"),
         ("cross_visit", "present_lad,also_in_lad", "people", "pairs", "people"),
-        ("commuting", "night_home_lad,workplace_lad", "people", "commutes", "people"),
         ("web_usage", "site", "rows", "visits", "visits"),
         ("web_usage", "site", "minutes", "visits", "minutes"),
         ("place_web", "present_in,category", "people", "place_web", "people"),
@@ -106,6 +105,10 @@ fn a_replay_gives_the_counts_that_were_noted_while_the_files_were_written() {
         assert!((figure.found_over_true.unwrap() - 1.0).abs() < tolerance, "{product}: {figure:?}");
         assert!(figure.within_tenth > 1.0 - 2.0 * tolerance, "{product}: {figure:?}");
     }
+    // The notes have whoever went to work at any hour. Of them, 57 % were there by day on both working days.
+    let noted = simulation.noted("truth/commutes.csv", 2, "people");
+    let scored = simulation.score("commuting", "night_home_lad,workplace_lad", "people", &noted);
+    assert!((1.7..1.8).contains(&scored.figures[0].found_over_true.unwrap()), "{scored:?}");
 }
 
 #[test]

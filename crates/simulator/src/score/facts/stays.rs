@@ -8,7 +8,26 @@ use crate::score::tally::{Counter, Fact};
 /// Two stays in one place with no longer a gap are one.
 const GAP_MINUTES_MAX: u32 = 30;
 
+/// Adds the facts of a stay with these labels.
+type AddStay = fn(&Stay, &[(&'static str, &str)], &mut Counter);
+
 pub(super) fn in_districts(scene: &Scene, diary: &Diary, table: &mut Counter) {
+    each_in_districts(scene, diary, table, add_stay);
+}
+
+pub(super) fn footfall_of_districts(scene: &Scene, diary: &Diary, table: &mut Counter) {
+    each_in_districts(scene, diary, table, add_footfall);
+}
+
+pub(super) fn in_own_zones(scene: &Scene, diary: &Diary, table: &mut Counter) {
+    each_in_own_zones(scene, diary, table, add_stay);
+}
+
+pub(super) fn footfall_of_own_zones(scene: &Scene, diary: &Diary, table: &mut Counter) {
+    each_in_own_zones(scene, diary, table, add_footfall);
+}
+
+fn each_in_districts(scene: &Scene, diary: &Diary, table: &mut Counter, add: AddStay) {
     let mut districts = scene.places_of(diary);
     districts.sort_unstable_by_key(|zones| &zones.district);
     districts.dedup_by_key(|zones| &zones.district);
@@ -32,7 +51,7 @@ pub(super) fn in_districts(scene: &Scene, diary: &Diary, table: &mut Counter) {
     }
 }
 
-pub(super) fn in_own_zones(scene: &Scene, diary: &Diary, table: &mut Counter) {
+fn each_in_own_zones(scene: &Scene, diary: &Diary, table: &mut Counter, add: AddStay) {
     for (name, sectors) in scene.choices.own_zones {
         let contains = |spot| sectors.contains(&scene.zones(spot).sector);
         for stay in &stays_in(diary, contains) {
@@ -112,7 +131,26 @@ pub(super) fn length(stay: &Stay) -> f64 {
     f64::from(stay.minutes.end - stay.minutes.start)
 }
 
-fn add(stay: &Stay, labels: &[(&'static str, &str)], table: &mut Counter) {
+fn add_footfall(stay: &Stay, labels: &[(&'static str, &str)], table: &mut Counter) {
+    if labels.iter().any(|(column, label)| column.ends_with("segment") && *label == "resident") {
+        return;
+    }
+    table.count_people_as_rows();
+    let fact = Fact { day: Some(stay.day), hour: None, labels, sums: &[] };
+    if !table.has("hour") {
+        return table.add(&fact);
+    }
+    let minutes = stay.minutes.start..=stay.minutes.end;
+    for hour in (0..24).filter(|hour: &u8| minutes.contains(&(60 * u32::from(*hour)))) {
+        table.add(&Fact { hour: Some(hour), ..fact });
+    }
+}
+
+fn add_stay(stay: &Stay, labels: &[(&'static str, &str)], table: &mut Counter) {
+    // Nobody arrives because a day begins.
+    if stay.minutes.start == 0 && (table.has("hour") || table.has("daypart")) {
+        return;
+    }
     let sums = &[("rows", 1.0), ("minutes", length(stay))];
     table.add(&Fact { day: Some(stay.day), hour: hour_of(stay.minutes.start), labels, sums });
 }

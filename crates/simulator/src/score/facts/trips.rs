@@ -59,8 +59,27 @@ pub(super) fn each_trip(scene: &Scene, diary: &Diary, table: &mut Counter) {
     }
 }
 
+/// Whether a spot has two working days, and three tenths of the person's time from 09:00 to 17:00 on such days.
+fn is_daytime_workplace(scene: &Scene, diary: &Diary, spot: usize) -> bool {
+    let (mut all_minutes, mut minutes_there, mut days_there) = (0, 0, 0_u32);
+    for stay in diary.stays.iter().filter(|stay| !scene.town.days[usize::from(stay.day)].weekend) {
+        let minutes = stay.minutes.end.min(17 * 60).saturating_sub(stay.minutes.start.max(9 * 60));
+        all_minutes += minutes;
+        if stay.spot == spot && minutes > 0 {
+            minutes_there += minutes;
+            days_there |= 1 << stay.day;
+        }
+    }
+    let days_needed: u32 =
+        scene.town.days.iter().filter(|day| !day.weekend).take(2).map(|_| 1).sum();
+    days_there.count_ones() >= days_needed.max(1) && 10 * minutes_there >= 3 * all_minutes
+}
+
 pub(super) fn commute(scene: &Scene, diary: &Diary, table: &mut Counter) {
-    let Some(work) = diary.work else { return };
+    let Some(work) = diary.work.filter(|spot| is_daytime_workplace(scene, diary, *spot)) else {
+        return;
+    };
+    table.count_people_as_rows();
     let (home, work) = (scene.zones(diary.home), scene.zones(work));
     table.add_person(&[
         ("night_home", &home.district),
