@@ -10,6 +10,7 @@ mod consent;
 mod counters;
 mod crossing;
 mod derived_row;
+mod headcount;
 mod homes;
 mod inputs;
 mod joint;

@@ -1,5 +1,6 @@
 //! Turns a release into the table and the manifest that the crate `publication` defines.
 
+mod curves;
 mod manifest;
 mod quality;
 mod shares;

@@ -207,6 +207,13 @@ impl PrivatePlan {
         self.subject.is_question()
     }
 
+    /// Whether it is a product that counts only those who do not live in a place.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_footfall(&self) -> bool {
+        !self.is_question() && publication::is_footfall(self.subject.name())
+    }
+
     /// Whether any of its tables sums a measure.
     #[must_use]
     pub fn sums(&self, measure: Measure) -> bool {

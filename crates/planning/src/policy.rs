@@ -19,6 +19,7 @@ mod lines;
 mod lists;
 mod margins;
 mod names;
+mod norms;
 mod place;
 pub mod prior;
 mod questions;
@@ -241,7 +242,7 @@ impl Policy {
             let own = products.iter_mut().filter(|it| it.product.name == name);
             own.filter_map(|it| it.claim.as_mut()).for_each(|it| it.importance = *importance);
         }
-        products.sort_by_key(|it| product::ALL.iter().position(|of| of.name == it.product.name));
+        products.sort_by_key(|it| product::all().position(|of| of.name == it.product.name));
         let mut policy = Self {
             links_months: main.links_months(),
             floor: main.floor(&path)?,
@@ -333,7 +334,7 @@ impl Policy {
             codes,
         };
         plan.check_venues(&self.venues)?;
-        Ok(weighed(plan.overlapping(), (own, &weighings), earlier))
+        Ok(weighed(norms::limited(plan, days).overlapping(), (own, &weighings), earlier))
     }
 
     /// A plan of `product` for estimates only: no snapshot is read, and none can be released by it.
@@ -390,7 +391,7 @@ impl Policy {
     /// None that a default specification causes.
     pub fn with_unlisted(&self) -> Result<Self> {
         let mut all = self.clone();
-        for product in product::ALL.into_iter().filter(|it| self.product(it.name).is_err()) {
+        for product in product::all().filter(|it| self.product(it.name).is_err()) {
             let path = Path::new(product.name);
             all.products
                 .push(file::ProductFile::parse(path, product.template)?.check(path, product.name)?);

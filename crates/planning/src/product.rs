@@ -1,10 +1,11 @@
 //! The registered products: what each may group people by, and its default share of a month.
 //!
-//! A product is one file and one line in [`ALL`]. What is measured, and at what cost, is set in the operator's
+//! A product is one file and one line in [`all`]. What is measured, and at what cost, is set in the operator's
 //! `policy/<product>.toml`, which a protection officer reads and edits.
 
 mod audience;
 pub mod edit;
+mod footfall;
 mod place;
 mod presence;
 mod residents;
@@ -65,6 +66,15 @@ impl Product {
 }
 
 /// All products, in the order in which `release run --all` takes them.
+pub fn all() -> impl Iterator<Item = &'static Product> + Clone {
+    ALL.into_iter().chain([
+        &footfall::FOOTFALL,
+        &footfall::FOOTFALL_PROFILES,
+        &footfall::ZONE_FOOTFALL,
+    ])
+}
+
+/// The first 22 of [`all`] products. Its length is part of the released interface, so it gains none.
 pub const ALL: [&Product; 22] = [
     &residents::RESIDENTS,
     &presence::PRESENCE,
@@ -95,8 +105,8 @@ pub const ALL: [&Product; 22] = [
 /// # Errors
 /// [`Error`] `P03` naming the products that there are.
 pub fn named(name: &str) -> Result<&'static Product> {
-    ALL.into_iter().find(|it| it.name == name).ok_or_else(|| {
-        let names: Vec<&str> = ALL.iter().map(|it| it.name).collect();
+    all().find(|it| it.name == name).ok_or_else(|| {
+        let names: Vec<&str> = all().map(|it| it.name).collect();
         Error::policy(Code::P03, format!("there is no product `{name}`"))
             .allowed(names.join(", "))
             .remedy("see `quorate release list`")
@@ -129,7 +139,7 @@ pub fn write_preset(folder: &Path, times: NonZeroU64) -> Result<()> {
 /// A fault when a file cannot be written.
 pub fn write_catalogue(folder: &Path, times: NonZeroU64) -> Result<()> {
     let mut main = include_str!("../templates/catalogue/policy.toml").to_owned();
-    for Product { name, .. } in ALL.into_iter().filter(|it| it.view.earlier_months() == 0) {
+    for Product { name, .. } in all().filter(|it| it.view.earlier_months() == 0) {
         main += &format!("{name} = \"{name}.toml\"\n");
     }
     write(folder, &main, |it| it.catalogue, times)
@@ -141,7 +151,7 @@ fn write(
     of: fn(&Product) -> &'static str,
     times: NonZeroU64,
 ) -> Result<()> {
-    for (name, text) in ALL.into_iter().map(|it| (it.name, of(it))).chain([("policy", main)]) {
+    for (name, text) in all().map(|it| (it.name, of(it))).chain([("policy", main)]) {
         let path = folder.join(format!("{name}.toml"));
         let text = repriced(text, &|it| {
             let rho = Rho::from_nano(it.rho.nano().saturating_mul(times.get())).ok();

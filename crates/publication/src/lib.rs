@@ -4,6 +4,8 @@
 //! ([`Sheet`]), keyed by public code lists ([`dimension`]). The publisher fills these types, and a reader of a release
 //! needs nothing else. This crate never contains people's rows, noise or charges.
 
+#[doc(hidden)]
+pub mod crowd;
 pub mod dimension;
 mod estimate;
 mod folder;
@@ -39,6 +41,8 @@ pub use manifest::{
     SeriesRecord, SumRecord, WeightsRecord,
 };
 pub use marker::{ALL, ANY, HIDDEN, OTHER};
+#[doc(hidden)]
+pub use method::is_footfall;
 pub use method::{COMPARABLE, INFERRED, caveat, omissions};
 pub use metrics::{Metric, Metrics};
 pub use missing::{Days, MISSING, Missing, about, measured};

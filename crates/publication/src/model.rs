@@ -128,7 +128,7 @@ declare! {
     /// Something of a person that is summed in a cell; at least one unit of whoever is in the cell.
     Measure: OfMeasure {
         /// Rows of the view; stays and trips are weighted for those that left no trace.
-        Rows = 0, "rows", counted("rows", "the number of stays, trips or visits, with noise; NULL where one person could account for a fiftieth");
+        Rows = 0, "rows", counted("rows", "the number of stays, trips or visits, with noise; in footfall and commuting, different people, seen or not; NULL where one person could account for a fiftieth");
         /// Minutes of the rows, each at least one; 26 hours a day at most.
         Minutes = 1, "minutes", carried("minutes", 1_560, "the minutes of visits, with noise; NULL where one person could account for a fiftieth");
         /// People of an average day: days on which a person was there, divided by the days that were loaded.
@@ -162,6 +162,10 @@ const DAY: Column = bin(D::Day, "calendar day in local time");
 const DAY_TYPE: Column = bin(D::DayType, "weekday or weekend; a public holiday is weekend");
 const DAYPART: Column = bin(D::Daypart, "when it began:");
 const HOUR: Column = bin(D::Hour, "local hour in which it began, 0 to 23");
+const ARRIVAL: Column = bin(
+    D::Hour,
+    "local hour of the arrival, 0 to 23; using it or daypart leaves out whoever was there since the day began",
+);
 const VISIT_HOUR: Column = bin(D::Hour, "local hour in which the visit began, 0 to 23");
 const DWELL: Column = bin(D::Dwell, "length:");
 const SEGMENT: Column = bin(D::Segment, "what the person is in that district or zone:");
@@ -217,7 +221,7 @@ declare! {
         Stay = 3, "stay", view(Reads::Stays, STAYS, &[Bin(D::HomeDistance)]).in_sql(
             "one row per stay in a district, from the inferred arrival to the inferred departure; a stay ends after 30 minutes elsewhere, and at midnight",
             &const { [
-                PERSON, AREA, LAD, DAY, DAY_TYPE, DAYPART, HOUR,
+                PERSON, AREA, LAD, DAY, DAY_TYPE, DAYPART, ARRIVAL,
                 sum(Measure::Minutes, "length, in steps of 5 minutes; SUM and AVG are over stays; MEDIAN is the median of each person's total"),
                 DWELL,
                 bin(D::Segment, "what the person is in that district:"),
@@ -258,7 +262,7 @@ declare! {
                 bin(D::Radius, "radius of gyration:"),
                 ("home_district", Bin(D::NightHome), "of most nights; the same as home_area"),
                 ("work_district", Bin(D::Workplace), "of work or study; the same as work_area"),
-                ("trips_a_day_at_least", Bin(D::TripsADay), "rounded mean of the trips that events show:"),
+                ("trips_a_day_at_least", Bin(D::TripsADay), "rounded mean, with an estimate of the trips that left no trace, and so no lower bound:"),
             ] });
         /// One row for each time that a person was seen in an own zone, staying or passing, cut at midnight.
         ZonePresence = 10, "zone_presence", view(Reads::Stays, STAYS, &[]).in_sql(
@@ -266,7 +270,7 @@ declare! {
             &const { [
                 PERSON,
                 bin(D::Zone, "name of an own zone; zones may overlap, and count as one place unless you group by them"),
-                DAY, DAY_TYPE, DAYPART, HOUR,
+                DAY, DAY_TYPE, DAYPART, ARRIVAL,
                 sum(Measure::Minutes, "length, in steps of 5 minutes; SUM and AVG are over rows; MEDIAN is the median of each person's total"),
                 DWELL,
                 ("segment", Bin(D::ZoneSegment), "resident or worker of the zone; else visitor with a stay of 15 minutes or more, or passer without one"),

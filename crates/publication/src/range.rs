@@ -6,6 +6,8 @@ use crate::dimension::bands::{DISTANCES, PASSER, STAYERS};
 use crate::dimension::{ALL, Dimension};
 use crate::estimate::{Estimate, Ratio};
 use crate::inference::Inference;
+use crate::manifest::Manifest;
+use crate::method::is_footfall;
 use crate::view::{Measure, View};
 
 /// The suffixes of the two columns of a range.
@@ -22,7 +24,6 @@ fn is_mostly_missed(dimension: Dimension, label: &str) -> bool {
     match dimension {
         Dimension::DistanceBand => Some(label) == DISTANCES.label(500.0),
         Dimension::Segment | Dimension::ZoneSegment => label == PASSER,
-        Dimension::TripsADay | Dimension::DaysAway => true,
         _ => false,
     }
 }
@@ -39,6 +40,18 @@ pub struct Allowance {
     view: View,
     unseen: f64,
     web: WebError,
+    scope: Scope,
+    /// The fewer days are loaded, the more people never show where they go.
+    is_of_few_days: bool,
+}
+
+/// Whom the cells of a release count, beyond what their labels say.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Scope {
+    /// Those who meet the conditions of a question.
+    Unknown,
+    Everybody,
+    NonResidents,
 }
 
 /// The shares of an audience by which the truth may lie below it, and above it.
@@ -61,12 +74,33 @@ impl Allowance {
             view: inference.view,
             unseen: inference.density().map_or(UNSEEN_UNKNOWN, |it| it.unseen),
             web: WebError::default(),
+            scope: Scope::Unknown,
+            is_of_few_days: false,
         }
+    }
+
+    /// The same with what a manifest says of its people and its days.
+    pub(crate) fn in_release(self, manifest: &Manifest) -> Self {
+        let scope = match &manifest.question {
+            Some(_) => Scope::Unknown,
+            None if is_footfall(&manifest.product) => Scope::NonResidents,
+            None => Scope::Everybody,
+        };
+        Self { scope, is_of_few_days: manifest.days().is_some_and(|days| days.loaded < 14), ..self }
     }
 
     /// That of web figures, which may be by stays too.
     pub(crate) fn of_web(web: WebError, of_stays: Option<Self>) -> Self {
-        of_stays.map_or(Self { view: View::Visit, unseen: 0.0, web }, |own| Self { web, ..own })
+        of_stays.map_or(
+            Self {
+                view: View::Visit,
+                unseen: 0.0,
+                web,
+                scope: Scope::Unknown,
+                is_of_few_days: false,
+            },
+            |own| Self { web, ..own },
+        )
     }
 
     /// Whether the figures lack the customers who gave no consent.
@@ -113,8 +147,37 @@ impl Allowance {
         let is_apart = ends
             .into_iter()
             .any(|(from, to)| bin(from).zip(bin(to)).is_some_and(|it| it.0 != it.1));
+        let has_any = |dimensions: &[D]| dimensions.iter().any(|own| bin(*own).is_some());
+        let are_at_home = [(D::PresentLad, D::Lad), (D::PresentIn, D::District)]
+            .into_iter()
+            .any(|(place, home)| bin(place).is_some() && bin(place) == bin(home));
+        let is_base = !has_any(&[D::PresentIn, D::PresentLad]);
         let (below, above) = match (self.view, measure) {
             (View::Visit, _) => Default::default(),
+            (_, None) if has_any(&[D::TripsADay, D::DaysAway]) => {
+                if self.is_of_few_days {
+                    HABITS_OF_FEW_DAYS
+                } else {
+                    HABITS
+                }
+            }
+            (View::Trip, None) if has_any(&[D::Daypart, D::Hour, D::Purpose]) => SEEN_IN_BANDS,
+            (_, None) if has_any(&[D::VisitFrequency, D::Dwell]) => SEEN_IN_BANDS,
+            (_, None) if self.scope == Scope::NonResidents => NON_RESIDENTS,
+            (_, Some(_)) if self.scope == Scope::NonResidents => HEADCOUNTS,
+            (View::Stay | View::StaySite, None)
+                if self.scope == Scope::Everybody && (is_base || are_at_home) =>
+            {
+                PRESENT
+            }
+            (View::Routine, Some(_)) => HEADCOUNTS,
+            (View::Routine, None)
+                if self.is_of_few_days && has_any(&[D::Workplace, D::WorkplaceLad]) =>
+            {
+                VISITORS
+            }
+            (View::Trip, None) => NON_RESIDENTS,
+            (_, None) if segment == Some(STAYERS[2]) => NON_RESIDENTS,
             (View::Present, None) if bin(D::Day).is_some() => PRESENT,
             (View::Present, Some(_))
             | (View::Stay | View::ZonePresence, Some(Measure::Minutes)) => PRESENT,
@@ -124,6 +187,7 @@ impl Allowance {
             (View::Trip, Some(_)) => TRIPS_WITH_SHORT,
             (View::Routine | View::Inbound | View::Outbound, _) => ANCHORS,
             (_, None) if STAYERS[..2].iter().any(|it| segment == Some(it)) => ANCHORS,
+            (View::Stay, None) if has_any(&[D::PresentIn]) => VISITORS_OF_DISTRICTS,
             _ => VISITORS,
         };
         (below, Some(above).filter(|_| !is_lower_bound))
@@ -142,6 +206,17 @@ const TRIPS_WITH_SHORT: (Share, Share) = ([0.1, 0.3], [0.25, 0.4]);
 const ANCHORS: (Share, Share) = ([0.12, 0.1], [0.15, 0.2]);
 /// People who were somewhere at any time: no weight puts back those whom no event shows there.
 const VISITORS: (Share, Share) = ([0.12, 0.0], [0.05, 2.2]);
+/// The smaller a place, the more of its people are visitors.
+const VISITORS_OF_DISTRICTS: (Share, Share) = ([0.12, 0.0], [0.1, 2.6]);
+/// The same where none of them lives there, so that all may be missed.
+const NON_RESIDENTS: (Share, Share) = ([0.12, 0.0], [0.15, 3.2]);
+/// The same by length, frequency, time or purpose: silences also move people from one band to another.
+const SEEN_IN_BANDS: (Share, Share) = ([0.12, 0.4], NON_RESIDENTS.1);
+/// Footfall, different visitors and commuters, with those who left no trace.
+const HEADCOUNTS: (Share, Share) = ([0.12, 0.25], [0.15, 0.4]);
+/// People by how much they travel. Whoever is missing from one band is in another, so no band is a lower bound.
+const HABITS: (Share, Share) = ([0.2, 0.7], [0.25, 1.2]);
+const HABITS_OF_FEW_DAYS: (Share, Share) = ([0.4, 1.0], [0.4, 2.0]);
 
 #[cfg(test)]
 mod tests {
@@ -152,7 +227,7 @@ mod tests {
         let figure = Estimate { value: 1_000, lo: 950, hi: 1_080, near_threshold: false };
         let range = |view, unseen, (dimension, label): (Dimension, &'static str)| {
             let bin = move |it| (it == dimension).then_some(label);
-            Allowance { view, unseen, web: WebError::default() }.range(
+            Allowance { unseen, ..Allowance::of(&Inference::of(view, None).unwrap()) }.range(
                 figure,
                 Some(Measure::Rows),
                 &bin,
@@ -167,9 +242,32 @@ mod tests {
         for (view, cell) in [
             (View::Trip, (Dimension::DistanceBand, "0.5-2 km")),
             (View::Stay, (Dimension::Segment, "passer")),
-            (View::Routine, (Dimension::TripsADay, "two")),
         ] {
             assert!(matches!(range(view, 0.2, cell), [Some(1..950), None]), "{cell:?}");
         }
+    }
+
+    #[test]
+    fn only_people_who_may_be_missed_have_a_range_that_reaches_far_up() {
+        let figure = Estimate { value: 1_000, lo: 990, hi: 1_010, near_threshold: false };
+        let range = |view, labels: &'static [(Dimension, &str)]| {
+            let bin =
+                |wanted| labels.iter().find(|(own, _)| *own == wanted).map(|(_, label)| *label);
+            let usual = Allowance::of(&Inference::of(view, None).unwrap());
+            Allowance { scope: Scope::Everybody, ..usual }
+                .range(figure, None, &bin)
+                .map(Option::unwrap)
+        };
+        assert!(range(View::Stay, &[(Dimension::Area, "SG")])[1] < 1_150, "with a stay anywhere");
+        assert!(
+            range(View::Stay, &[(Dimension::PresentLad, "E1"), (Dimension::Lad, "E1")])[1] < 1_150
+        );
+        assert!(
+            range(View::Stay, &[(Dimension::PresentLad, "E1"), (Dimension::Lad, "E2")])[1] > 2_000
+        );
+        assert!(
+            range(View::Routine, &[(Dimension::TripsADay, "none")])[0] < 600,
+            "silent phones seem to rest"
+        );
     }
 }

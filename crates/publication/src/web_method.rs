@@ -170,7 +170,8 @@ impl Allowance {
     #[doc(hidden)]
     #[must_use]
     pub fn of_release(manifest: &Manifest) -> Option<Self> {
-        let of_stays = manifest.inference.as_ref().map(Self::of);
+        let of_stays =
+            manifest.inference.as_ref().map(|inference| Self::of(inference).in_release(manifest));
         let Some(method) = WebMethod::of(manifest) else { return of_stays };
         Some(Self::of_web(WebError::of(&method), of_stays))
     }

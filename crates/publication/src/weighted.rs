@@ -233,6 +233,15 @@ fn measures_of(header: &csv::StringRecord) -> Vec<Measure> {
 }
 
 impl WeightedRow {
+    /// Ends the range of its people at the adults that there are; it still contains the interval.
+    #[doc(hidden)]
+    #[expect(clippy::as_conversions, clippy::cast_possible_truncation, reason = "below 2^53")]
+    pub fn limit_range(&mut self, adults: f64) {
+        if let (Some(people), Some([_, Some(high)])) = (self.people, self.ranges.first_mut()) {
+            *high = (*high).min(people.hi.max(adults.ceil() as i64));
+        }
+    }
+
     /// A published row times a weight whose 95 % interval is `noise` of it to each side, and whose model may be off
     /// by `error` of it. The errors of figure and weight are independent.
     #[must_use]

@@ -178,7 +178,7 @@ impl Released {
     /// Restricts the releases to the products that `is_open` accepts.
     #[must_use]
     pub(super) fn closed_to(mut self, is_open: impl Fn(&str) -> bool) -> Self {
-        self.closed = product::ALL.iter().map(|it| it.name).filter(|it| !is_open(it)).collect();
+        self.closed = product::all().map(|it| it.name).filter(|it| !is_open(it)).collect();
         self
     }
 

@@ -263,7 +263,7 @@ impl<'run> QuerySession<'run> {
     /// `A…` as [`Run::allow`]; a fault when a release differs from what was published.
     pub fn current(&self, only: Option<&str>) -> Result<Vec<Current>> {
         self.run.allow(&self.partner, &Use { products: only.as_slice(), ..Use::default() })?;
-        let products = engine::product::ALL.iter().map(|it| it.name);
+        let products = engine::product::all().map(|it| it.name);
         let wanted = products.filter(|it| only.is_none_or(|only| only == *it));
         wanted.filter_map(|it| self.planner.released.current(it, false).transpose()).collect()
     }

@@ -51,7 +51,7 @@ impl Run<'_> {
     #[doc(hidden)]
     #[must_use]
     pub fn readable_products(&self, partner: &Partner) -> Vec<&'static str> {
-        let all = planning::product::ALL.iter().map(|it| it.name);
+        let all = planning::product::all().map(|it| it.name);
         let Ok(agreement) = self.admitted_under(partner, &Use::default()) else {
             return Vec::new();
         };

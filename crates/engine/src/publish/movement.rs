@@ -58,6 +58,11 @@ pub(super) fn tables(publication: &Publication, geography: &Geography) -> Vec<Mo
                 Measure::Rows if product.view.is_of_journeys() => "Journeys",
                 Measure::Minutes => "Minutes",
                 Measure::Rows if product.view == View::Trip => "Trips",
+                Measure::Rows
+                    if product.view == View::Routine || publication::is_footfall(product.name) =>
+                {
+                    "People, seen or not"
+                }
                 Measure::Rows => "Stays",
             }),
             quality: publication.manifest.quality_line(),

@@ -144,10 +144,12 @@ impl Weigher {
                 let most = f64::from(W_MAX);
                 let value = weight.value * tilt * if is_housed { 1.0 } else { self.housed };
                 let own = [value.clamp(1.0 / most, most), weight.noise, error * weight.spread];
-                rows.insert(
-                    *at,
-                    WeightedRow::of((sheet, row), own, by.clone(), plan.floor.people()),
-                );
+                let mut weighted =
+                    WeightedRow::of((sheet, row), own, by.clone(), plan.floor.people());
+                if let Some(adults) = work.adults_at_home(row, is_framed) {
+                    weighted.limit_range(adults);
+                }
+                rows.insert(*at, weighted);
             }
         }
         Weighted { measures: sheet.measures.clone(), rows }
@@ -259,6 +261,18 @@ impl<'plan> Work<'plan> {
     fn named(&mut self, cell: &Cell<'plan>, role: Role) -> Option<usize> {
         let own: Vec<usize> = cell.places(role).map(|it| self.place(Some(it))).collect();
         own.into_iter().min_by_key(|it| self.places.all[*it].sectors.len())
+    }
+
+    /// The adults of the homes, genders and ages that a row's people can have; none if they may live outside the census.
+    fn adults_at_home(&mut self, row: &'plan Row, is_framed: bool) -> Option<f64> {
+        self.sheet.allowance?;
+        let cell = Cell::of(self.plan, &self.sheet.keys, row);
+        // A question may merge several bins under the label of one.
+        let is_plain = self.plan.selection().merges.is_empty();
+        let home = self.named(&cell, Role::Home).or_else(|| is_framed.then(|| self.place(None)));
+        let home = &self.places.all[home.filter(|_| is_plain)?];
+        let (weight, _) = home.weight(cell.groups())?;
+        Some(weight * home.customers(cell.groups()))
     }
 
     /// The weight of a row by the homes, genders and ages that it names, or by the homes around its places.

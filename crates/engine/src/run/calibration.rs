@@ -5,7 +5,7 @@
 use error::Code;
 use ledger::{History, State};
 use privacy::Rho;
-use publication::{Allowance, Calibration, Manifest, Sheet};
+use publication::{Allowance, Calibration, Inference, Manifest, Sheet};
 
 use super::Run;
 use error::Result;
@@ -72,7 +72,7 @@ impl Run<'_> {
         })
     }
 
-    /// The newest published calibration of everybody, in the latest month up to the plan's that has one.
+    /// The newest published calibration of everybody by this method, in the latest month up to the plan's that has one.
     fn newest_calibration(
         &self,
         history: &History,
@@ -90,7 +90,9 @@ impl Run<'_> {
                 manifest => manifest?,
             };
             let own = manifest.inference.as_ref().and_then(|it| it.calibration.as_ref());
-            if let Some(own) = own.filter(|it| it.of_everybody) {
+            if let Some(own) =
+                own.filter(|it| it.of_everybody && manifest.method == Inference::METHOD)
+            {
                 return Ok(Some(own.clone()));
             }
         }

@@ -24,6 +24,15 @@ pub struct DerivedRow(u64);
 /// The number of a sector that is not known.
 pub const NO_SECTOR: u16 = u16::MAX;
 
+/// The hour of a row that has none. It is on no list, so the row is in no cell by hour or daypart.
+pub const NO_HOUR: u8 = 31;
+
+/// Positions in the code list of `segment`.
+pub const RESIDENT: u8 = 0;
+pub const WORKER: u8 = 1;
+pub const VISITOR: u8 = 2;
+pub const PASSER: u8 = 3;
+
 impl DerivedRow {
     #[inline]
     fn put(self, value: u16, at: &Range<u32>) -> Self {
@@ -53,6 +62,12 @@ impl DerivedRow {
     #[inline]
     pub fn adding(self, amount: u16) -> Self {
         self.put(amount, &AMOUNT)
+    }
+
+    /// The row of a number.
+    #[inline]
+    pub const fn unpack(row: u64) -> Self {
+        Self(row)
     }
 
     /// The row as one number.

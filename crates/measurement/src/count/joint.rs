@@ -6,7 +6,7 @@ use publication::dimension::{Dimension, NOWHERE};
 use publication::{JointFilter, Partition};
 use serde::{Deserialize, Serialize};
 
-use super::derived_row::{NO_SECTOR, bits, take};
+use super::derived_row::{DerivedRow, NO_HOUR, NO_SECTOR, bits, take};
 use super::person::Person;
 use super::row_map::part;
 use planning::plan::PrivatePlan;
@@ -62,6 +62,14 @@ impl Joint {
 
     /// Whether it holds for a person's row: one that is derived from stays, one in detail, or a pair of both.
     pub fn holds(&self, person: Person, derived: u64, detailed: u64) -> bool {
+        let reads_hour = |axis: &Axis| matches!(&axis.value, Value::Derived(own) if *own == bits(Dimension::Hour));
+        if part(derived, Dimension::Hour) == usize::from(NO_HOUR)
+            && self.axes.iter().any(reads_hour)
+        {
+            // As with NULL in SQL, `hour > 20 OR night = 'yes'` can hold for a stay without an arrival.
+            let at = |hour: u8| DerivedRow::unpack(derived).with(Dimension::Hour, hour).pack();
+            return (0..24).all(|hour| self.holds(person, at(hour), detailed));
+        }
         let combination = self.axes.iter().try_fold(0_u64, |before, axis| {
             let stored = match &axis.value {
                 Value::Person(dimension) => person.stored(*dimension),

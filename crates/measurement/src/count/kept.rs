@@ -8,6 +8,7 @@ use std::ops::Range;
 
 use publication::Measure;
 
+use super::headcount::{Headcount, SeenInCell};
 use super::person::Person;
 use super::row_map::{OTHER_DAY, RowMap, amount};
 use super::weighting::{WEIGHT_UNITS, Weighting};
@@ -118,6 +119,8 @@ pub struct Gatherer {
     found: Vec<(usize, u64)>,
     /// A hash table of one person's entries with their positions. A slot of an earlier person is free.
     slots: Vec<(Entry, u64)>,
+    /// One for each entry of a headcount.
+    seen: Vec<SeenInCell>,
 }
 
 /// 1,024 slots at least, so that a person's cells seldom collide.
@@ -129,6 +132,7 @@ impl Gatherer {
         &mut self,
         waiting: &Waiting,
         (map, measures, weighting): (&RowMap, &[Measure], Option<&Weighting>),
+        headcount: Option<Headcount>,
         kept: &mut Kept,
     ) {
         let found = map.cells(&waiting.rows, &mut self.found);
@@ -144,7 +148,17 @@ impl Gatherer {
             totals.clear();
             totals.resize(distinct, 0);
             let rows = found.iter().map(|&(at, entry)| (at, waiting.rows[at], position(entry)));
-            if measure == Measure::AverageDay && map.has_days() {
+            if let Some(headcount) = headcount {
+                self.seen.clear();
+                self.seen.resize(distinct, SeenInCell::default());
+                for (at, row, entry) in rows {
+                    self.seen[entry].add(row, waiting.weights.get(at).copied().unwrap_or_default());
+                }
+                for ((total, entry), seen) in totals.iter_mut().zip(&kept.entries).zip(&self.seen) {
+                    *total = headcount.amount(measure, waiting.people[entry.owner()], *seen);
+                }
+                round_weighted(totals, &kept.entries, &waiting.people);
+            } else if measure == Measure::AverageDay && map.has_days() {
                 rows.for_each(|(_, row, entry)| totals[entry] |= u64::from(RowMap::day(row)));
                 let days = |it: u64| (it & !(1 << OTHER_DAY)).count_ones().max(1);
                 for total in totals {
@@ -153,14 +167,18 @@ impl Gatherer {
             } else if weighting.is_some_and(|it| it.raises(measure)) {
                 let weighed = |at: usize, row: u64| amount(row, measure) * waiting.weights[at];
                 rows.for_each(|(at, row, entry)| totals[entry] += weighed(at, row));
-                for (total, entry) in totals.iter_mut().zip(&kept.entries) {
-                    let coin = Weighting::coin(waiting.people[entry.owner()], entry.cell());
-                    *total = (*total + coin) / WEIGHT_UNITS;
-                }
+                round_weighted(totals, &kept.entries, &waiting.people);
             } else {
                 rows.for_each(|(_, row, entry)| totals[entry] += amount(row, measure));
             }
         }
+    }
+}
+
+/// Turns totals in the units of a weight into whole numbers, without bias.
+fn round_weighted(totals: &mut [u64], entries: &[Entry], people: &[Person]) {
+    for (total, entry) in totals.iter_mut().zip(entries) {
+        *total = (*total + Weighting::coin(people[entry.owner()], entry.cell())) / WEIGHT_UNITS;
     }
 }
 

@@ -35,7 +35,6 @@ use anchors::Anchors;
 use error::Result;
 use planning::plan::PrivatePlan;
 use rows::Habit;
-pub(super) use rows::PASSER;
 pub(super) use timeline::Seen;
 use timeline::Timeline;
 use vault::homes::EarlierHome;
@@ -145,6 +144,7 @@ pub struct Sighting {
     pub end: usize,
     pub mast: u32,
     pub kind: SegmentKind,
+    pub is_in_working_hours: bool,
     /// None abroad.
     pub place: Option<usize>,
 }
@@ -200,12 +200,21 @@ fn serves(mast: u32, sector: Spot, network: &Network) -> bool {
     network.mast(mast).is_some_and(|it| it.sectors().any(|it| it.0 == sector.position()))
 }
 
+/// Which rows a plan needs of its view.
+#[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
+enum RowForm {
+    Usual,
+    /// The length of a trip is its kilometres, and not its minutes.
+    Kilometres,
+    /// The full hours of non-residents' stays.
+    Footfall,
+}
+
 /// How the rows of a view follow from a month.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct Derivation {
     view: View,
-    /// Whether the length of a trip is its kilometres, and not its minutes.
-    in_kilometres: bool,
+    form: RowForm,
     zones: Zones,
 }
 
@@ -219,21 +228,30 @@ impl Derivation {
             View::StaySite => View::Stay,
             view => view,
         };
-        Self { view, in_kilometres: plan.sums(Measure::Kilometres), zones }
+        let form = if plan.is_footfall() {
+            RowForm::Footfall
+        } else if plan.sums(Measure::Kilometres) {
+            RowForm::Kilometres
+        } else {
+            RowForm::Usual
+        };
+        Self { view, form, zones }
     }
 
     /// Whether its rows are worth keeping: they are few, each has a day, and they are the same for everybody who asks.
     #[must_use]
     pub fn is_kept(&self) -> bool {
-        matches!(self.view, View::Stay | View::Trip) && self.zones == Zones::default()
+        matches!(self.view, View::Stay | View::Trip)
+            && self.form != RowForm::Footfall
+            && self.zones == Zones::default()
     }
 
     /// Ready to derive rows on some ground.
     #[must_use]
     pub fn on(&self, ground: &Ground) -> Deriver {
         let ground = Ground { zones: self.zones.clone(), ..ground.clone() };
-        let Self { view, in_kilometres, .. } = *self;
-        Deriver { view, is_of_journeys: view.is_of_journeys(), in_kilometres, ground }
+        let Self { view, form, .. } = *self;
+        Deriver { view, is_of_journeys: view.is_of_journeys(), form, ground }
     }
 }
 
@@ -241,7 +259,7 @@ impl Derivation {
 pub struct Deriver {
     pub view: View,
     is_of_journeys: bool,
-    in_kilometres: bool,
+    form: RowForm,
     ground: Ground,
 }
 
@@ -289,7 +307,7 @@ impl Month {
         self.find_habits(anchors);
         if self.stays.is_empty() {
             let life = rows::Life { pieces: &self.timeline.pieces, anchors, ground: &self.ground };
-            life.stays((&self.habits, &self.middles), &mut self.stays);
+            life.stays(&self.habits, &self.middles, |_, row| self.stays.push(row.pack()));
         }
     }
 
@@ -365,13 +383,13 @@ impl Lived<'_> {
                 _ => journeys::outbound(segments, tally, rows),
             };
         }
-        let anchors = self.infer(false).0;
+        let (anchors, seen) = self.infer(false);
         match of.view {
             View::Present => self.month.find_habits(anchors),
             View::Stay => self.month.find_stays(anchors),
             _ => {}
         }
-        let Month { timeline, tally, habits, stays, .. } = &mut *self.month;
+        let Month { timeline, tally, habits, stays, middles, .. } = &mut *self.month;
         let life = rows::Life { pieces: &timeline.pieces, anchors, ground };
         match of.view {
             View::Present => life.snapshots(habits, rows),
@@ -379,13 +397,19 @@ impl Lived<'_> {
                 let earlier = earlier.iter().copied().map(EarlierHome::unpack);
                 rows.extend(migration::row(migration::home(&anchors, ground), earlier, ground));
             }
+            View::Stay if of.form == RowForm::Footfall => {
+                life.stays(habits, middles, |time, row| rows::append_footfall(time, row, rows));
+            }
+            View::ZonePresence if of.form == RowForm::Footfall => {
+                life.in_zones(tally, |time, row| rows::append_footfall(time, row, rows));
+            }
             View::Stay => rows.extend_from_slice(stays),
             View::LocatedVisit => life.hours_of_stays(rows),
             View::Pair => life.pairs(tally, rows),
-            View::Trip if of.in_kilometres => rows.extend(life.trips_in_kilometres()),
+            View::Trip if of.form == RowForm::Kilometres => rows.extend(life.trips_in_kilometres()),
             View::Trip => life.append_trips(rows),
-            View::ZonePresence => life.in_zones(tally, rows),
-            View::Routine => rows.extend(life.routine().map(DerivedRow::pack)),
+            View::ZonePresence => life.in_zones(tally, |_, row| rows.push(row.pack())),
+            View::Routine => rows.extend(life.routine(seen.spells).map(DerivedRow::pack)),
             // The other views are not made of this month's stays alone.
             _ => {}
         }

@@ -148,7 +148,8 @@ impl Settings {
             self.ground = Some(Arc::new(Ground::of(snapshot)?));
         }
         if let Counting::Cells(constants) = how {
-            spec = spec.weighted(view, constants);
+            let [working_days, _] = snapshot.days_of_each_kind(view);
+            spec = spec.weighted(view, constants).with_working_days(working_days);
             let own = (Derivation::of(plan), (view == View::Migration).then_some(stored));
             derived = view.is_of_stays().then(|| shared(&mut self.derived, own));
         }

@@ -19,6 +19,7 @@ use serde::{Deserialize, Serialize};
 use vault::visit::Records;
 
 use super::counters::{Counters, Counts, QualityCounts};
+use super::headcount::Headcount;
 use super::kept::{Gatherer, Kept, Waiting};
 use super::marginal::{MarginalSpec, Owners};
 use super::person::Person;
@@ -46,6 +47,7 @@ struct FamilySpec {
     rows: RowMap,
     /// What its tables sum or rank.
     measures: Vec<Measure>,
+    headcount: Option<Headcount>,
     /// How many combinations of bands a row cell has: one where no table is by a band.
     bands: u64,
     /// How far the kept cells of two segments lie apart, and how many segments there are; passers are the last.
@@ -83,6 +85,17 @@ impl TallySpec {
     #[must_use]
     pub fn weighted(self, view: View, constants: Constants) -> Self {
         Self { weighting: Weighting::of(view, constants), ..self }
+    }
+
+    /// The same where so many working days are loaded.
+    #[must_use]
+    pub fn with_working_days(mut self, loaded: u32) -> Self {
+        for family in &mut self.families {
+            if let Some(Headcount::Commuters { working_days }) = &mut family.headcount {
+                *working_days = loaded;
+            }
+        }
+        self
     }
 
     /// Whether a person passes the filters on people.
@@ -203,7 +216,7 @@ impl Tally {
             let counts;
             (counts, tables) = std::mem::take(&mut tables).split_at_mut(family.marginals.len());
             let how = (&family.rows, &family.measures[..], weighting);
-            room.gatherer.gather(waiting, how, &mut room.kept);
+            room.gatherer.gather(waiting, how, family.headcount, &mut room.kept);
             family.bound(room, (limit, &self.key), &waiting.people);
             room.places.resize(room.places.len().max(counts.len()), Vec::new());
             for (marginal, places) in family.marginals.iter().zip(&mut room.places) {
@@ -244,6 +257,7 @@ impl FamilySpec {
         Ok(Self {
             rows,
             measures,
+            headcount: Headcount::of(plan, family),
             bands: plan.cells_of(&family.bands()),
             segments: plan.axis(&family.finest(), Dimension::Segment),
             limit: family.limit.cells(),

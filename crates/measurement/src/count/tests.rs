@@ -16,6 +16,7 @@ use tempfile::TempDir;
 
 mod bands;
 mod clipped;
+mod headcounts;
 mod questions;
 
 use publication::dimension::{Codes, Dimension};

@@ -10,8 +10,7 @@ use publication::{Calibration, Measure, View};
 use reference::coin;
 use serde::{Deserialize, Serialize};
 
-use super::derived_row::{bits, take};
-use super::month::PASSER;
+use super::derived_row::{PASSER, bits, take};
 use super::person::Person;
 use vault::stay::SPELLS_MAX;
 
@@ -76,7 +75,7 @@ pub fn unseen(spells: f64) -> u16 {
 
 /// The nearest integer.
 #[expect(clippy::as_conversions, clippy::cast_possible_truncation, reason = "it saturates")]
-pub(super) fn whole(value: f64) -> i32 {
+pub(crate) fn whole(value: f64) -> i32 {
     value.round() as i32
 }
 
@@ -92,6 +91,12 @@ pub fn group(row: u64, is_trip: bool) -> Option<usize> {
         let own = TRIP_GROUPS + of(Dimension::Dwell);
         (of(Dimension::Segment) != usize::from(PASSER) && own < GROUPS).then_some(own)
     }
+}
+
+/// What a trip of somebody with so many spells a day weighs before any calibration.
+pub fn prior_weight_of_trip(trip: u64, spells: f64) -> f64 {
+    let constant = group(trip, true).map_or(0.0, |group| Constants::PRIOR.get(group));
+    1.0 + constant * f64::from(unseen(spells)) / f64::from(UNSEEN_UNITS)
 }
 
 /// How the rows of a view are weighted.

@@ -106,7 +106,7 @@ fn laid_out(released: &Released, lists_hidden: bool) -> Sheet {
     let is_of_sites = plan.view == View::Visit && plan.codes.named().all().is_empty();
     let shares = !question && (is_of_sites || plan.families.iter().any(has_base));
     let bias = plan.marginals().any(|(_, it)| it.weights.is_some());
-    Sheet {
+    let mut sheet = Sheet {
         keys,
         measures,
         quantiles: ranked,
@@ -117,7 +117,11 @@ fn laid_out(released: &Released, lists_hidden: bool) -> Sheet {
         places: PlaceErrors::default(),
         outages: publication::Outages::default(),
         allowance: None,
+    };
+    if plan.view == View::Present || plan.is_footfall() {
+        super::curves::smooth(&mut sheet);
     }
+    sheet
 }
 
 /// The labels of a table's cells, in the sheet's columns.

@@ -460,6 +460,7 @@ impl FamilyPart {
         let has_average_day = product.view == View::Presence
             && self.rows.contains(&Dimension::DayType)
             || product.view == View::Present
+            || publication::is_footfall(product.name) && !self.rows.contains(&Dimension::Day)
             || product.sums_visits();
         let bands = product.bands();
         let tables = self.tables.into_iter().map(|table| {
@@ -471,7 +472,7 @@ impl FamilyPart {
             }
             if table.average_day_rho.is_some() && !(table.rows && has_average_day) {
                 let what = format!("table `{}` has average_day_rho, but no day_type", table.name);
-                return Err(wrong(what).allowed("average_day_rho in presence, if rows contain day_type; in tables of web_usage that have rows"));
+                return Err(wrong(what).allowed("average_day_rho in presence, if rows contain day_type; in tables of web_usage that have rows; in tables of footfall that are not by day"));
             }
             let sums = table.sums(path, product)?;
             let rho = table.rho.unwrap_or_default();
@@ -479,6 +480,10 @@ impl FamilyPart {
         });
         let (marginals, remainders) = (tables.collect::<Result<_>>()?, Vec::new());
         let mut family = Family { marginals, rows: self.rows, limit, quality, remainders };
+        if publication::is_footfall(product.name) {
+            // A person may stand for more days than there are, so the days are no cap.
+            unpriced::clip_average_days(&mut family);
+        }
         let refinements = family.refinements();
         let name = |at: usize| family.marginals.get(at).map_or("", |it| it.name.as_str());
         for (parts, rho) in others.iter().enumerate().filter_map(|it| Some((it.0, (*it.1)?))) {
@@ -521,7 +526,7 @@ impl TablePart {
             }
             if !may_sum(product, measure) {
                 let (table, name) = (&self.name, measure.name());
-                let others = crate::product::ALL.into_iter().filter(|it| may_sum(it, measure));
+                let others = crate::product::all().filter(|it| may_sum(it, measure));
                 let others: Vec<&str> = others.map(|it| it.name).collect();
                 let what = format!(
                     "table `{table}` has {name}_rho, but {} cannot sum `{name}`",
@@ -541,6 +546,9 @@ impl TablePart {
 fn may_sum(product: &Product, measure: Measure) -> bool {
     let (view, is_of_lists) = (product.view, product.rows.contains(&&[Dimension::List][..]));
     match measure {
+        _ if publication::is_footfall(product.name) || product.name == "commuting" => {
+            measure == Measure::Rows
+        }
         Measure::Rows => {
             view.is_weighted() || view.is_of_journeys() || product.sums_visits() || is_of_lists
         }

@@ -99,7 +99,7 @@ fn the_first_sum_of_a_month_pays_for_the_calibration_and_later_figures_take_it()
     let own = first.inference.clone().unwrap();
     assert_eq!(
         (first.method.get(), first.rho.as_str(), own.paid_for_calibration),
-        (2, "0.08", true)
+        (3, "0.08", true)
     );
     assert_eq!(own.calibration.as_ref().unwrap().rho, "0.004");
     let sum = &first.marginals[0].sums[0];
@@ -139,7 +139,21 @@ fn a_range_lies_around_its_interval_and_holds_the_truth() {
         [false, true].map(|it| ask(&operator, "SELECT COUNT(*) FROM trip", it));
     assert!(value == same && least < lo && hi < most && (least..=most).contains(&Some(SILENT.1)));
     assert!(manifest.quality_line().unwrap().contains("half-hours a day"));
-    let bound =
-        ask(&operator, "SELECT COUNT(*) FROM routine WHERE trips_a_day_at_least = 'two'", true).0;
+    let bound = ask(&operator, "SELECT SUM(observed) FROM stay", true).0;
     assert!(matches!(bound, [Some(_), Some(_), None]), "{bound:?}");
+}
+
+#[test]
+fn nobody_arrives_because_a_day_begins() {
+    let people = |condition: &str| {
+        let sql = format!(
+            "SELECT COUNT(DISTINCT subscriber_id) FROM stay WHERE day = '2026-10-05' AND {condition}"
+        );
+        ask(&operator("0.1"), &sql, false).0[0]
+    };
+    let [with_midnight, without] =
+        ["hour <= 9", "hour BETWEEN 1 AND 9"].map(|it| people(it).unwrap());
+    assert!(with_midnight.abs_diff(without) < 30, "{with_midnight}, {without}");
+    let at_home = people("(hour = 0 OR segment = 'resident')").unwrap();
+    assert!(at_home.abs_diff(PEOPLE) < 25, "{at_home}");
 }

@@ -197,7 +197,7 @@ fn in_session(ask: impl FnOnce(&Run<'_>, &QuerySession<'_>)) {
 
 #[test]
 fn no_person_pays_more_for_a_product_than_is_charged() {
-    for name in product::ALL.map(|it| it.name) {
+    for name in product::all().map(|it| it.name) {
         let policy = policy_of(name, |it| it);
         let plan = policy.plan(name, &WORLDS.whole, None).unwrap();
         let (first, share) = check(name, &plan);
@@ -241,7 +241,7 @@ fn no_person_pays_more_for_an_allocated_product_than_is_charged() {
 
 #[test]
 fn the_lines_of_every_plan_add_up_to_its_charge() {
-    for name in product::ALL.map(|it| it.name) {
+    for name in product::all().map(|it| it.name) {
         for totals in ["coarse_totals = false", "coarse_totals = true"] {
             let policy = policy_of(name, |it| it.replace("coarse_totals = false", totals));
             let plan = policy.plan(name, &WORLDS.whole, None).unwrap();

@@ -171,7 +171,9 @@ fn repeated<'plan>(
     family: &'plan Family,
     others: &[&'plan PrivatePlan],
 ) -> Vec<Repeated<'plan>> {
-    let others = others.iter().filter(|it| it.view == plan.view && it.subject != plan.subject);
+    let others = others.iter().filter(|it| {
+        it.view == plan.view && it.is_footfall() == plan.is_footfall() && it.subject != plan.subject
+    });
     let of_product = |other: &&'plan PrivatePlan| {
         let is_repeated = |own: &&Marginal| {
             let own = PrivatePlan::dimensions(family, own);

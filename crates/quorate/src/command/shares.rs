@@ -78,7 +78,7 @@ impl Named {
         });
         output.result(&value, || {
             let mut text = format!("{:<20} {:>23} {:>17} {:>10}\n", "product", "rho", "within ±10 %", "tables");
-            for name in engine::product::ALL.map(|it| it.name) {
+            for name in engine::product::all().map(|it| it.name) {
                 let both = [&before, &after].map(|it| it.iter().find(|share| share.own.product.name == name));
                 let [one, other] = both.map(|it| it.map_or_else(|| ["-"; 3].map(str::to_owned), figures));
                 if both.iter().any(Option::is_some) {

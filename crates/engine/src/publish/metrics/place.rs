@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use jiff::civil::{Date, Weekday};
 use publication::dimension::Dimension::{
     self, Dwell, HomeAgreement, HomeDistance, Radius, Segment, TripsADay, VisitFrequency,
     ZoneSegment,
@@ -49,6 +50,11 @@ pub(super) fn add(source: &Source<'_>, out: &mut Metrics) {
 fn derivations(plan: &PrivatePlan, family: &Family, table: &Marginal) -> Vec<Derivation> {
     let by = |it: Dimension| PrivatePlan::dimensions(family, table).contains(&it);
     let sums = |measure| table.sums.iter().any(|it| it.measure == measure);
+    if plan.is_footfall() {
+        // Its `rows` are people, so the metrics of stays do not apply.
+        let weeks: Derivation = (&["weekly_footfall"], weekly_footfall);
+        return Vec::from_iter((by(Dimension::Day) && sums(Measure::Rows)).then_some(weeks));
+    }
     let is_catchment = matches!(plan.subject.name(), "catchment" | "visitors") && table.rows;
     let by_home = is_catchment && table.by.iter().any(|it| it.is_home());
     let has_table =
@@ -197,6 +203,32 @@ impl Group<'_> {
                 is_partial,
                 ..Metric::new(name, self.table.name, labels, value, base)
             });
+        }
+    }
+}
+
+/// The footfall of each week from Monday to Sunday, if all its days are published.
+fn weekly_footfall(table: &Table<'_>, out: &mut Metrics) {
+    let dates = table.source.plan.codes.list(Dimension::Day).labels();
+    let is_monday =
+        |date: &str| date.parse::<Date>().is_ok_and(|it| it.weekday() == Weekday::Monday);
+    for place in table.over(&[Dimension::Day]) {
+        for week in dates.windows(7).filter(|week| is_monday(&week[0])) {
+            let rows = place.rows(Dimension::Day, |date| week.iter().any(|own| own == date));
+            let days: Vec<Ratio> =
+                rows.filter_map(|row| table.source.sum(row, Measure::Rows)).collect();
+            if days.len() == week.len() {
+                let labels =
+                    place.labels.iter().copied().chain([(Dimension::Day.name(), week[0].as_str())]);
+                let sum = Some(Ratio::sum(days).rounded(0));
+                out.push(Metric::new(
+                    "weekly_footfall",
+                    table.name,
+                    labels,
+                    sum,
+                    "days of non-residents",
+                ));
+            }
         }
     }
 }

@@ -57,7 +57,8 @@ impl<'plan> Cell<'plan> {
             filters.map(|it| (it.dimension, it.bins.iter().map(String::as_str).collect()));
         let own = keys.iter().zip(&row.labels).map(|it| (*it.0, it.1.as_str()));
         let own = own.filter(|it| ![ALL, ANY, OTHER].contains(&it.1)).map(|it| (it.0, vec![it.1]));
-        Self { codes: &plan.codes, labels: filters.chain(own).collect() }
+        let non_residents = plan.is_footfall().then(|| (Dimension::Segment, STAYERS[1..].to_vec()));
+        Self { codes: &plan.codes, labels: filters.chain(non_residents).chain(own).collect() }
     }
 
     /// The places that it names in a role.

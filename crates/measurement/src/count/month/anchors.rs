@@ -16,7 +16,7 @@ use vault::stay::HOUR_STEPS;
 
 const NIGHTS_MIN: usize = 10;
 const WORKING_DAYS_MIN: usize = 2;
-const WORKING_HOURS: Range<u8> = 9..17;
+pub(super) const WORKING_HOURS: Range<u8> = 9..17;
 const AWAKE: Range<u8> = 7..20;
 
 /// A place that a person returns to.
@@ -26,6 +26,14 @@ pub struct Anchor {
     pub(super) mast: u32,
     /// The person's sector at it.
     pub sector: Spot,
+}
+
+impl Anchor {
+    /// A stay is at the mast that leads its place; a pass may be at any mast around it.
+    fn has(self, piece: &Piece, ground: &Ground) -> bool {
+        self.mast == piece.mast
+            || !piece.is_stay() && ground.network.are_near(self.mast, piece.mast)
+    }
 }
 
 /// Where a person lives and works, as far as sightings show it.
@@ -145,11 +153,11 @@ impl Anchors {
 
     /// Whether a piece is at the home.
     pub(super) fn is_home(&self, piece: &Piece, ground: &Ground) -> bool {
-        self.home.is_some_and(|it| ground.network.are_near(it.mast, piece.mast))
+        self.home.is_some_and(|it| it.has(piece, ground))
     }
 
     /// Whether a piece is at the workplace.
     pub(super) fn is_work(&self, piece: &Piece, ground: &Ground) -> bool {
-        self.work.is_some_and(|it| ground.network.are_near(it.mast, piece.mast))
+        self.work.is_some_and(|it| it.has(piece, ground))
     }
 }

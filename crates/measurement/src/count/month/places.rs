@@ -1,8 +1,13 @@
 //! The places of one person: a phone that rests is served by several masts, and these count as one.
 //!
-//! (1) A mast scores the time of its segments, and 30 minutes for each. In descending order, a free mast takes the free
-//! ones that are near it or within 750 m. (2) A place where under a fifth of the segments are stays is an echo: it joins
-//! the greatest place before it that is two masts away. Proof: ../tally.md. Source: products §10.
+//! 1. A mast scores the time of its segments, and 30 minutes for each. In descending order, a free mast takes the free
+//!    ones within 750 m, and its neighbours.
+//! 2. A place where under a quarter of the segments are stays is an echo. It joins the greatest place before it that is
+//!    within 3 km, or two masts away.
+//!
+//! Beyond 750 m, masts that serve the person at different hours stay apart. Say that mast A has 40 segments, 4 of them in
+//! working hours. B, 2 km away, has 6 brief ones at any hour: it is an echo of A. C, as near, has 6 brief ones that are
+//! all in working hours: it is a place of its own. Proof: ../tally.md. Source: products §10.
 
 use std::cmp::Reverse;
 
@@ -13,17 +18,60 @@ use vault::stay::{HOUR_STEPS, SegmentKind};
 
 const RADIUS_M: f64 = 750.0;
 
+/// 3 km: in a city, a resting phone is now and then served from so far, over many nearer masts.
+const ECHO_M: f64 = 3_000.0;
+
+/// At the edge of a town, tiles touch those of the next town. So a neighbour counts only within so many times the
+/// spacing of masts at both ends, and a neighbour's neighbour within one more.
+const NEIGHBOUR_SPACINGS: f64 = 3.0;
+
+/// Two masts serve at different hours if their shares of segments in working hours differ by so much, and by two
+/// standard errors.
+const WORKING_SHARES_APART: f64 = 0.4;
+
 /// A mast at which the person was seen.
 #[derive(Clone, Copy, Default)]
 struct Site {
     mast: u32,
     score: usize,
-    segments: usize,
-    stays: usize,
+    segments: u32,
+    stays: u32,
+    in_working_hours: u32,
     /// The position of the site that leads its place.
     leader: Option<usize>,
     /// Its position by descending score.
     rank: usize,
+}
+
+impl Site {
+    /// An echo comes whenever the phone is at its place, so it keeps the hours of that place.
+    fn keeps_other_hours(&self, greater: &Self) -> bool {
+        let [own, others] = [self, greater].map(|site| f64::from(site.segments));
+        let [own_working, others_working] =
+            [self, greater].map(|site| f64::from(site.in_working_hours));
+        let difference = (own_working / own - others_working / others).abs();
+        let pooled = (own_working + others_working) / (own + others);
+        let variance = pooled * (1.0 - pooled) * (1.0 / own + 1.0 / others);
+        self.segments >= 2
+            && difference >= WORKING_SHARES_APART
+            && difference > 2.0 * variance.sqrt()
+    }
+}
+
+/// The distance from each mast to its third nearest neighbour, or to the farthest of fewer.
+fn spacings_m(network: &Network) -> Vec<f64> {
+    let spacings = (0..).zip(network.masts()).map(|(number, mast)| {
+        let mut distances: Vec<f64> =
+            mast.near.iter().map(|other| network.distance_m(number, *other)).collect();
+        distances.sort_by(f64::total_cmp);
+        distances.get(2).or(distances.last()).copied().unwrap_or_default()
+    });
+    spacings.collect()
+}
+
+fn are_within(one: u32, other: u32, metres: f64, network: &Network) -> bool {
+    let points = network.point(one).zip(network.point(other));
+    points.is_some_and(|(one, other)| one.distance_over(other, metres).is_none())
 }
 
 fn index(number: u32) -> usize {
@@ -40,6 +88,8 @@ pub struct Places {
     positions: Vec<u32>,
     /// The masts that are two away from each mast, and where those of each begin.
     around: (Vec<u32>, Vec<usize>),
+    /// By the number of a mast.
+    spacings_m: Vec<f64>,
 }
 
 impl Places {
@@ -54,14 +104,20 @@ impl Places {
             around.1.push(around.0.len());
         }
         let positions = vec![0; network.masts().len()];
-        Self { sites: Vec::new(), order: Vec::new(), positions, around }
+        Self {
+            sites: Vec::new(),
+            order: Vec::new(),
+            positions,
+            around,
+            spacings_m: spacings_m(network),
+        }
     }
 
     /// Gives each sighting that is not abroad its place.
     pub(super) fn find(&mut self, sightings: &mut [Sighting], network: &Network) {
         self.gather(sightings);
         self.absorb(network);
-        self.join_echoes();
+        self.join_echoes(network);
         for sighting in sightings {
             sighting.place = self.position(sighting.mast).and_then(|it| self.leader(it));
         }
@@ -105,7 +161,8 @@ impl Places {
             let site = &mut sites[index(*position - 1)];
             site.score += it.end - it.start + usize::from(HOUR_STEPS / 2);
             site.segments += 1;
-            site.stays += usize::from(it.kind == SegmentKind::Stay);
+            site.stays += u32::from(it.kind == SegmentKind::Stay);
+            site.in_working_hours += u32::from(it.is_in_working_hours);
         }
         sites.sort_unstable_by_key(|it| it.mast);
         (1..).zip(&*sites).for_each(|(position, it)| positions[index(it.mast)] = position);
@@ -121,34 +178,60 @@ impl Places {
                 continue;
             }
             self.sites[own].leader = Some(own);
-            let (mast, centre) = (self.sites[own].mast, network.point(self.sites[own].mast));
+            let mast = self.sites[own].mast;
             for &at in &self.order[rank + 1..] {
                 let other = self.sites[at];
-                let is_close = || {
-                    let points = centre.zip(network.point(other.mast));
-                    points.is_some_and(|it| it.0.distance_over(it.1, RADIUS_M).is_none())
+                let is_neighbour = || {
+                    network.are_near(mast, other.mast)
+                        && are_within(
+                            mast,
+                            other.mast,
+                            NEIGHBOUR_SPACINGS * self.spacing_m(mast, other.mast),
+                            network,
+                        )
+                        && !other.keeps_other_hours(&self.sites[own])
                 };
-                if other.leader.is_none() && (network.are_near(mast, other.mast) || is_close()) {
+                if other.leader.is_none()
+                    && (are_within(mast, other.mast, RADIUS_M, network) || is_neighbour())
+                {
                     self.sites[at].leader = Some(own);
                     self.sites[own].segments += other.segments;
                     self.sites[own].stays += other.stays;
+                    self.sites[own].in_working_hours += other.in_working_hours;
                 }
             }
         }
     }
 
-    fn join_echoes(&mut self) {
+    fn join_echoes(&mut self, network: &Network) {
         let (around, firsts) = &self.around;
         for &at in self.order.iter().skip(1) {
             let own = self.sites[at];
-            if own.leader != Some(at) || 5 * own.stays >= own.segments {
+            if own.leader != Some(at) || 4 * own.stays >= own.segments {
                 continue;
             }
             let around = &around[firsts[index(own.mast)]..firsts[index(own.mast) + 1]];
-            let greater = self.order[..own.rank].iter().copied().find(|it| {
-                self.sites[*it].leader == Some(*it) && around.contains(&self.sites[*it].mast)
+            let reaches = |mast: u32| {
+                let spacings = if around.contains(&mast) { NEIGHBOUR_SPACINGS + 1.0 } else { 0.0 };
+                are_within(
+                    own.mast,
+                    mast,
+                    ECHO_M.max(spacings * self.spacing_m(own.mast, mast)),
+                    network,
+                )
+            };
+            let greater = self.order[..own.rank].iter().copied().find(|&place| {
+                let greater = &self.sites[place];
+                greater.leader == Some(place)
+                    && reaches(greater.mast)
+                    && !own.keeps_other_hours(greater)
             });
             self.sites[at].leader = greater.or(own.leader);
         }
+    }
+
+    /// The spacing at the denser of two masts.
+    fn spacing_m(&self, one: u32, other: u32) -> f64 {
+        self.spacings_m[index(one)].min(self.spacings_m[index(other)])
     }
 }

@@ -8,19 +8,17 @@ use reference::Point;
 
 use super::anchors::Anchors;
 use super::{Day, Ground, Piece};
-use crate::count::derived_row::{DerivedRow, NO_SECTOR};
+use crate::count::derived_row::{
+    DerivedRow, NO_HOUR, NO_SECTOR, PASSER, RESIDENT, VISITOR, WORKER,
+};
+use crate::count::layout::part;
+use crate::count::weighting::prior_weight_of_trip;
 use vault::stay::{STEP_MINUTES, SegmentKind};
 
 /// 30 minutes: two stays in one district with no longer a gap are one visit.
 pub(super) const VISIT_GAP_STEPS_MAX: u16 = 30 / STEP_MINUTES;
 
 const HALF_HOUR_STEPS: u16 = 30 / STEP_MINUTES;
-
-/// Positions in the code list of `segment`.
-pub(super) const RESIDENT: u8 = 0;
-pub(super) const WORKER: u8 = 1;
-pub(super) const VISITOR: u8 = 2;
-pub const PASSER: u8 = 3;
 
 /// Positions in the code list of `purpose`.
 const HOME_WORK: u8 = 0;
@@ -60,8 +58,13 @@ pub struct Life<'month> {
 }
 
 impl Life<'_> {
-    /// Appends a packed row for each visit to a district, and for each pass through one in which the person never stays.
-    pub fn stays(&self, (habits, middles): (&[Habit], &[Point]), rows: &mut Vec<u64>) {
+    /// Gives `each` the time and the row of each visit to a district, and of each pass through one in which the person never stays.
+    pub(super) fn stays(
+        &self,
+        habits: &[Habit],
+        middles: &[Point],
+        mut each: impl FnMut(&Piece, DerivedRow),
+    ) {
         let continues = |visit: &Piece, next: &Piece| {
             next.day.number == visit.day.number
                 && self.district(next) == self.district(visit)
@@ -85,7 +88,7 @@ impl Life<'_> {
                     .with(D::Segment, habit.map_or(PASSER, |it| it.segment))
                     .banded(D::VisitFrequency, habit.map_or(0, |it| it.days.count_ones()))
                     .with(D::HomeDistance, ring);
-                rows.push(row.pack());
+                each(&visit, row);
             }
         };
         append(&mut self.all_stays());
@@ -224,14 +227,15 @@ impl Life<'_> {
         Some(row.adding(from.gap_to(to)?.saturating_mul(STEP_MINUTES)))
     }
 
-    /// The row of the month's attributes; none for a person without a stay.
-    pub fn routine(&self) -> Option<DerivedRow> {
+    /// The row of the month's attributes of somebody with so many spells a day; none for a person without a stay.
+    pub fn routine(&self, spells: f64) -> Option<DerivedRow> {
         self.all_stays().next()?;
         let days = |pieces: &mut dyn Iterator<Item = &Piece>| {
             f64::from(pieces.fold(0_u32, |all, it| all | 1 << it.day.number).count_ones())
         };
         let away = days(&mut self.all_stays().filter(|it| !self.anchors.is_home(it, self.ground)));
-        let trips = self.trips().map(|_| 1.0).sum::<f64>() / days(&mut self.pieces.iter());
+        let trips = self.trips().map(|trip| prior_weight_of_trip(trip.pack(), spells)).sum::<f64>()
+            / days(&mut self.pieces.iter());
         let weighted =
             |it: &Piece| Some((self.ground.network.point(it.mast)?, f64::from(it.steps())));
         let radius = Point::gyration_m(self.all_stays().filter_map(weighted));
@@ -284,6 +288,25 @@ pub(super) fn row_of(piece: &Piece, hour: u8) -> DerivedRow {
 /// The row of a time in one place, which adds its minutes.
 pub(super) fn row_of_time(time: &Piece) -> DerivedRow {
     let minutes = time.steps().saturating_mul(STEP_MINUTES);
-    let row = row_of(time, time.day.local.hour(time.start));
+    // Whoever was there when the day began did not arrive at midnight.
+    let was_there = time.start == 0 && !time.is_arrival;
+    let row = row_of(time, if was_there { NO_HOUR } else { time.day.local.hour(time.start) });
     row.adding(minutes).banded(D::Dwell, minutes).with(D::Night, time.is_at_night())
+}
+
+/// Appends the rows of footfall for a time in one place: one for each full hour in it, or else one without an hour.
+/// Residents and passers have none.
+pub(super) fn append_footfall(time: &Piece, row: DerivedRow, rows: &mut Vec<u64>) {
+    if ![WORKER, VISITOR].map(usize::from).contains(&part(row.pack(), D::Segment)) {
+        return;
+    }
+    let (local, before) = (&time.day.local, rows.len());
+    let hours = (local.hour(time.start)..=local.hour(time.end)).filter(|&hour| {
+        // The hour that the clocks skip in spring has no step.
+        local.span(hour..hour + 1).next().is_some_and(|step| (time.start..time.end).contains(&step))
+    });
+    rows.extend(hours.map(|hour| row.with(D::Hour, hour).pack()));
+    if rows.len() == before {
+        rows.push(row.with(D::Hour, NO_HOUR).pack());
+    }
 }

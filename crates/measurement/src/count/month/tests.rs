@@ -5,7 +5,7 @@ use publication::dimension::Dimension as D;
 use reference::{Mast, SectorShare};
 
 use super::*;
-use crate::count::derived_row::{NO_SECTOR, time};
+use crate::count::derived_row::{NO_HOUR, NO_SECTOR, time};
 use crate::count::layout::part;
 use vault::stay::Segment;
 
@@ -81,7 +81,7 @@ fn derived(
     let deriver = Deriver {
         view,
         is_of_journeys: view.is_of_journeys(),
-        in_kilometres: false,
+        form: RowForm::Usual,
         ground: (**ground).clone(),
     };
     let (mut month, mut rows) = (Month::new(Arc::clone(ground)), Vec::new());
@@ -167,7 +167,7 @@ fn trips(days: &[&str]) -> Vec<[u16; 2]> {
 #[test]
 fn a_commuter_has_a_home_a_workplace_a_visit_and_a_pass() {
     let stays = [
-        stay((1, 0, 450), 0, &[0, 4, 1]),
+        stay((1, NO_HOUR, 450), 0, &[0, 4, 1]),
         stay((1, 8, 540), 6, &[1, 5, 0]),
         stay((1, 17, 70), 9, &[2, 2, 0]),
         stay((1, 19, 300), 0, &[0, 4, 1]),
@@ -187,7 +187,7 @@ fn a_commuter_has_a_home_a_workplace_a_visit_and_a_pass() {
 #[test]
 fn somebody_who_never_moves_is_a_resident_without_trips_or_work() {
     let month = [AT_HOME; 20];
-    assert_eq!(stays_from(1, 0, &month)[19], stay((20, 0, 1_440), 0, &[0, 5, 0, 2]));
+    assert_eq!(stays_from(1, 0, &month)[19], stay((20, NO_HOUR, 1_440), 0, &[0, 5, 0, 2]));
     assert!(rows(View::Trip, 0, &month).is_empty());
     assert_eq!(
         rows(View::Routine, 5, &month),
@@ -227,7 +227,7 @@ fn a_silent_night_is_spent_at_home_unless_the_person_is_seen_on_both_sides_of_it
 #[test]
 fn the_day_on_which_the_clocks_go_back_has_twenty_five_hours() {
     let found = stays_from(25, 0, &["0:00-8:00@0 8:30-24:00@0", "?6:00-6:10@0"]);
-    assert_eq!(found[0], stay((25, 0, 1_500), 0, &[0, 5, 1, 1]));
+    assert_eq!(found[0], stay((25, NO_HOUR, 1_500), 0, &[0, 5, 1, 1]));
     let found = rows_from(25, View::Trip, 0, &["0:00-8:00@0 8:20-25:00@4"]);
     assert_eq!(
         found,
@@ -269,6 +269,48 @@ fn neighbouring_masts_and_echoes_are_one_place() {
         2,
         "a stay two masts away"
     );
+}
+
+/// The trips of somebody who lives at mast 0, where the masts of the line stand at these kilometres.
+fn trips_among(kilometres: impl Fn(f64) -> f64, day: &str) -> usize {
+    let mut ground = Arc::into_inner(ground(1..2)).unwrap();
+    let masts = (0..).zip(ground.network.masts());
+    let moved =
+        masts.map(|(at, mast)| Mast { lon: kilometres(f64::from(at)) / 111.19, ..mast.clone() });
+    ground.network = Arc::new(Network::new(moved.collect()));
+    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
+    derived(&Arc::new(ground), View::Trip, person, &[segments(day)]).0.len()
+}
+
+#[test]
+fn an_echo_reaches_over_the_masts_of_a_city_and_a_neighbour_not_into_the_next_town() {
+    let seen_at = |mast| format!("0:00-18:00@0 ?20:00-20:10@{mast} 22:00-24:00@0");
+    assert_eq!([7, 8].map(|mast| trips_among(|at| 0.4 * at, &seen_at(mast))), [0, 2], "3 km");
+    // Mast 0 has one neighbour, 400 m away; the neighbour of that is 10 km further.
+    assert_eq!(trips_among(|at| 0.4 * at + if at > 1.5 { 10.0 } else { 0.0 }, &seen_at(2)), 2);
+}
+
+#[test]
+fn a_near_mast_that_serves_only_in_working_hours_is_a_place_of_its_own() {
+    for mast in [1, 2] {
+        let day = format!("0:00-7:00@0 ?12:00-12:10@{mast} 19:00-24:00@0");
+        assert_eq!(trips(&[&day, &day]), [[0, mast], [mast, 0]].repeat(2));
+        let also_by_night = day
+            .replace("19:00-24:00@0", &format!("13:00-14:00@0 ?22:00-22:10@{mast} 23:00-24:00@0"));
+        assert!(trips(&[&also_by_night, &also_by_night]).is_empty());
+    }
+}
+
+#[test]
+fn footfall_has_the_full_hours_of_workers_and_visitors() {
+    let (ground, mut found) = (ground(1..2), Vec::new());
+    let deriver = Derivation { view: View::Stay, form: RowForm::Footfall, zones: Zones::default() }
+        .on(&ground);
+    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
+    let day = segments("0:00-7:30@0 >7:40-7:50@3 8:00-11:00@6 11:20-11:50@9 12:20-24:00@0");
+    Month::new(ground).of(person, &[&day]).append(&deriver, &[], &mut found);
+    let hours: Vec<_> = found.into_iter().map(|row| (mast(row, 22), time(row).1)).collect();
+    assert_eq!(hours, [(6, 8), (6, 9), (6, 10), (9, NO_HOUR.into())]);
 }
 
 #[test]
@@ -334,7 +376,7 @@ fn a_workplace_needs_two_days_and_a_firm_home_ten_nights() {
 
 #[test]
 fn the_home_counts_in_the_sector_of_the_address_if_its_mast_serves_that() {
-    let at = |mast| [stay((1, 0, 1_440), mast, &[0, 5, 0])];
+    let at = |mast| [stay((1, NO_HOUR, 1_440), mast, &[0, 5, 0])];
     assert_eq!(stays_from(1, 15, &["1:00-6:00@15 12:00-13:00@15"]), at(15));
     assert_eq!(stays_from(1, 2, &["1:00-6:00@15"]), at(16), "by the coin");
 }
@@ -343,8 +385,16 @@ fn the_home_counts_in_the_sector_of_the_address_if_its_mast_serves_that() {
 fn a_mast_that_was_shut_later_changes_no_row() {
     assert!(stays_from(1, 0, &["1:00-9:00@18 10:00-11:00@99"]).is_empty());
     for view in [View::Stay, View::Trip, View::Present, View::Routine, View::Pair] {
-        let [with, without] = ["11:00-15:00@18", ""]
-            .map(|it| rows(view, 0, &[&format!("0:00-9:00@0 {it} 16:00-17:00@6 20:00-24:00@0")]));
+        let [with, without] = ["11:00-15:00@18", ""].map(|middle| {
+            let mut day = segments(&format!("0:00-9:00@0 {middle} 16:00-17:00@6 20:00-24:00@0"));
+            // A day's number of spells was stored before the mast was shut, and names no place.
+            for row in &mut day {
+                row.spells = Some(8);
+            }
+            let person =
+                Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
+            derived(&ground(1..2), view, person, &[day]).0
+        });
         assert_eq!(with, without, "{view:?}");
     }
 }
@@ -381,7 +431,7 @@ fn kilometres_are_those_between_the_masts() {
     let deriver = Deriver {
         view: View::Trip,
         is_of_journeys: false,
-        in_kilometres: true,
+        form: RowForm::Kilometres,
         ground: (*ground).clone(),
     };
     let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };

@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use super::anchors::{Anchors, Hours};
+use super::anchors::{Anchors, Hours, WORKING_HOURS};
 use super::clock::Clock;
 use super::places::Places;
 use super::visits::{Inference, Visit};
@@ -103,7 +103,17 @@ impl Timeline {
                     let [start, end] =
                         [start, end].map(|it| self.clock.first(at) + usize::from(it));
                     let (mast, kind) = (segment.mast, segment.kind);
-                    self.sightings.push(Sighting { day: at, start, end, mast, kind, place: None });
+                    let is_in_working_hours = !day.is_free
+                        && WORKING_HOURS.contains(&self.clock.hour(start.midpoint(end)));
+                    self.sightings.push(Sighting {
+                        day: at,
+                        start,
+                        end,
+                        mast,
+                        kind,
+                        is_in_working_hours,
+                        place: None,
+                    });
                 }
             }
         }

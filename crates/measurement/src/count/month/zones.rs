@@ -9,8 +9,9 @@ use std::collections::BTreeMap;
 use publication::dimension::{Dimension, Role};
 use serde::{Deserialize, Serialize};
 
-use super::rows::{Life, PASSER, RESIDENT, VISIT_GAP_STEPS_MAX, VISITOR, WORKER, row_of_time};
+use super::rows::{Life, VISIT_GAP_STEPS_MAX, row_of_time};
 use super::{Piece, Spot};
+use crate::count::derived_row::{DerivedRow, PASSER, RESIDENT, VISITOR, WORKER};
 use planning::plan::PrivatePlan;
 
 /// The zones that have each sector.
@@ -54,8 +55,12 @@ impl Zones {
 }
 
 impl Life<'_> {
-    /// Appends a packed row for each time in a zone: its pieces of one day, with at most 30 minutes between them.
-    pub fn in_zones(&self, seen: &mut Vec<(u32, u32)>, rows: &mut Vec<u64>) {
+    /// Gives `each` every time in a zone, with its row: its pieces of one day, with at most 30 minutes between them.
+    pub(super) fn in_zones(
+        &self,
+        seen: &mut Vec<(u32, u32)>,
+        mut each: impl FnMut(&Piece, DerivedRow),
+    ) {
         let zones = &self.ground.zones;
         seen.clear();
         for (at, piece) in (0..).zip(self.pieces) {
@@ -76,7 +81,7 @@ impl Life<'_> {
                     segment = segment.min(self.segment_in(zone, next));
                 }
                 let row = row_of_time(&time).at(Role::Present, zone);
-                rows.push(row.with(Dimension::ZoneSegment, segment).pack());
+                each(&time, row.with(Dimension::ZoneSegment, segment));
             }
         }
     }

@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use privacy::{Delta, Floor, Rho};
+use publication::{Measure, View};
 
-use super::Facts;
 use super::demand::{Demand, Setting};
+use super::{Facts, Shown};
 use crate::plan::{Family, Marginal, Quality};
 use crate::policy::ProductPolicy;
 use crate::policy::clip::can_weigh;
@@ -59,6 +60,8 @@ struct Valued {
     useful_from: Vec<Option<f64>>,
     /// Whether its earlier release published no cell.
     was_empty: bool,
+    /// Its first sum with its earlier release, if that sum corrects its people: the table is then only as good as the sum.
+    headcount: Option<(Measure, Option<Shown>)>,
 }
 
 impl Valued {
@@ -129,8 +132,12 @@ impl<'own> Market<'own> {
             let people = self.figure((least, most), |rho| {
                 weight * counts * demand.worth(demand.needed(self.floor, rho))
             });
+            let sums_people = publication::is_footfall(name) || own.product.view == View::Routine;
+            // A headcount needs about twice the price of its people to be published in the same cells.
+            let least_of_sums =
+                if sums_people { (2.0 * least).min(self.budget / 8.0) } else { 0.0 };
             let sums = table.sums.iter().map(|sum| {
-                self.figure((0.0, f64::INFINITY), |rho| {
+                self.figure((least_of_sums, f64::INFINITY), |rho| {
                     weight * demand.worth(demand.needed_by(sum.measure, shown, rho))
                 })
             });
@@ -143,7 +150,10 @@ impl<'own> Market<'own> {
             });
             let useful_from = useful_from.collect();
             let was_empty = shown.is_some_and(|it| it.cells.is_empty());
-            self.tables.insert(key, Valued { demand, figures, most, useful_from, was_empty });
+            let headcount =
+                table.sums.first().filter(|_| sums_people).map(|sum| (sum.measure, shown.cloned()));
+            let valued = Valued { demand, figures, most, useful_from, was_empty, headcount };
+            self.tables.insert(key, valued);
         }
     }
 
@@ -200,7 +210,14 @@ impl<'own> Market<'own> {
     /// The share of a table's people who are expected in accurate cells.
     fn outlook(&self, table: &Valued, (rate, level): (f64, f64)) -> f64 {
         let rho = (level * table.figures[0].price(rate)).min(table.most) / 1e9;
-        table.demand.accurate(table.demand.needed(self.floor, rho))
+        let for_headcount = table.headcount.as_ref().map_or(0.0, |(measure, shown)| {
+            table.demand.needed_by(
+                *measure,
+                shown.as_ref(),
+                level * table.figures[1].price(rate) / 1e9,
+            )
+        });
+        table.demand.accurate(table.demand.needed(self.floor, rho).max(for_headcount))
     }
 
     /// The families of a product without its emptiest table, if that should give way.
@@ -253,7 +270,10 @@ impl<'own> Market<'own> {
             let valued = self.tables.get_mut(&(own.product.name, table.name.clone()));
             if let Some(valued) = valued {
                 let (rate, _) = at;
-                is_changed |= is_poor && valued.figures[0].drop_offers_below(least);
+                let needed = if valued.headcount.is_some() { valued.figures.len() } else { 1 };
+                for figure in &mut valued.figures[..needed] {
+                    is_changed |= is_poor && figure.drop_offers_below(least);
+                }
                 is_changed |= valued.support_sums(rate);
             }
         }

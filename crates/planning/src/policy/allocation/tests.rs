@@ -49,7 +49,7 @@ fn cost(policy: &Policy, product: &str) -> Budget {
 #[test]
 fn every_product_but_migration_is_monthly_and_all_fit_whatever_the_size() {
     let policy = catalogue(&[]).1.unwrap();
-    assert_eq!(policy.products.len(), product::ALL.len() - 1);
+    assert_eq!(policy.products.len(), product::all().count() - 1);
     assert!(policy.product("migration").is_err());
     assert!(policy.files[1..].iter().all(|it| !it.text.contains("rho")));
     assert!(MONTHS.into_iter().all(|it| policy.due(it).count() == policy.products.len()));
@@ -112,7 +112,11 @@ fn no_table_is_measured_for_two_products_whatever_the_size() {
             for (family, table) in tables(own) {
                 let dimensions = PrivatePlan::dimensions(family, table);
                 let frame = table.by.is_empty().then(|| known.clone());
-                let key = (format!("{:?}", own.product.view), dimensions, frame);
+                let is_footfall = publication::is_footfall(own.product.name);
+                // Profiles without age and gender keep their total beside the frequencies.
+                let is_total_of_profiles =
+                    own.product.name == "footfall_profiles" && table.by.is_empty();
+                let key = (own.product.view, is_footfall, is_total_of_profiles, dimensions, frame);
                 let first = *seen.entry(key).or_insert(own.product.name);
                 assert_eq!(first, own.product.name, "{people}: {}", table.name);
             }
@@ -155,7 +159,7 @@ fn prices_stay_while_products_are_paid_and_shrink_to_what_an_interrupted_run_lef
     assert!(half.checked_sub(after.cost_of(10)).is_some_and(|it| it.rho.nano() < 1_000_000));
 
     let (paid, spare) =
-        (product::ALL.map(|it| it.name).into(), whole.saturating_sub(first.cost_of(10)));
+        (product::all().map(|it| it.name).collect(), whole.saturating_sub(first.cost_of(10)));
     let again = Facts { left: Some(spare), paid, again: Some("trips"), ..of_size(5_000_000) };
     assert!(spare.checked_sub(cost(&policy.allocated(october(), &again), "trips")).is_some());
 }
@@ -177,10 +181,8 @@ fn noise_keeps_its_limits_even_with_all_of_a_wide_budget() {
     let (folder, policy) = catalogue(&[("rho = \"0.05\"", "rho = \"0.5\"")]);
     let mut policy = policy.unwrap();
     let kept = ["residents", "daily_presence"];
-    for name in product::ALL
-        .map(|it| it.name)
-        .into_iter()
-        .filter(|it| !kept.contains(it) && *it != "migration")
+    for name in
+        product::all().map(|it| it.name).filter(|it| !kept.contains(it) && *it != "migration")
     {
         policy.without(folder.path(), name).unwrap().write(folder.path()).unwrap();
         policy = read(&folder).unwrap();

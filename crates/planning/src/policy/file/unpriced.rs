@@ -141,7 +141,7 @@ impl TablePart {
 }
 
 /// Few people are in all their cells on every day, so the days of a person are clipped by their own norm.
-fn clip_average_days(family: &mut Family) {
+pub(super) fn clip_average_days(family: &mut Family) {
     let sums = family.marginals.iter_mut().flat_map(|it| &mut it.sums);
     for sum in sums.filter(|it| it.days.is_some()) {
         (sum.cap, sum.most) = (None, Some(DAYS_MAX * CELLS_A_DAY));

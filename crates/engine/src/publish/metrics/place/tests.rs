@@ -195,3 +195,17 @@ fn no_band_has_a_share_of_everybody() {
     let shares = derived("home_agreement", "home_agreement", &rows);
     assert!(shares.iter().all(|it| !it.contains("same sector")), "{shares:?}");
 }
+
+#[test]
+fn a_week_of_footfall_needs_all_its_days() {
+    // 5 and 12 October are Mondays.
+    let day = |day: u8| {
+        format!("district_day,M1,2026-10-{day:02}: 500 {}", if day == 15 { "-" } else { "1000" })
+    };
+    let days: Vec<String> = (1..=20).map(day).collect();
+    let rows: Vec<&str> = days.iter().map(String::as_str).collect();
+    assert_eq!(
+        derived("footfall", "present_in,day", &rows),
+        ["weekly_footfall M1 2026-10-05: 7000"]
+    );
+}

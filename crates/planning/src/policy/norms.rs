@@ -1,0 +1,43 @@
+//! The greatest norm √Σv² that a sum of people allows one person, over all cells of a table.
+//!
+//! An interval allows for a few unseen people with that norm, so one that nobody can reach widens it for nothing. Somebody who
+//! is at home for 30 days has 30 in each of five dayparts, and a norm of 67. Whoever has more is clipped, so the choice never affects privacy.
+
+use publication::dimension::Dimension;
+use publication::{Measure, View};
+
+use crate::plan::{PrivatePlan, snapshot_hours_in};
+
+/// A seldom seen commuter or visitor stands for up to about so many people.
+const HEAVY_WEIGHT: u64 = 4;
+
+/// The plan with the norms that so many loaded weekdays and free days allow.
+pub(super) fn limited(mut plan: PrivatePlan, days: [u32; 2]) -> PrivatePlan {
+    let (is_footfall, dayparts) = (plan.is_footfall(), plan.codes.dayparts());
+    let [weekdays, free_days] = days.map(u64::from);
+    let loaded = weekdays + free_days;
+    for family in &mut plan.families {
+        let is_by = |dimension| family.rows.contains(&dimension);
+        let hours = u64::try_from(snapshot_hours_in(&family.rows, &dayparts).len()).unwrap_or(24);
+        let squares = if is_by(Dimension::DayType) {
+            weekdays.pow(2) + free_days.pow(2)
+        } else {
+            loaded.pow(2)
+        };
+        let always_there = (hours * squares).isqrt() + 1;
+        let sums = family.marginals.iter_mut().flat_map(|table| &mut table.sums);
+        for sum in sums.filter(|sum| sum.most.is_some()) {
+            sum.most = match (plan.view, sum.measure) {
+                (View::Present, _) => Some(always_there),
+                (View::Routine, _) => Some(HEAVY_WEIGHT),
+                _ if !is_footfall => sum.most,
+                _ if is_by(Dimension::Dwell) => Some(always_there + 4 * HEAVY_WEIGHT),
+                // Few non-residents come on more days than a worker.
+                (_, Measure::AverageDay) => Some(3 * always_there / 4 + 2 * HEAVY_WEIGHT),
+                _ if is_by(Dimension::Day) => Some(HEAVY_WEIGHT + (2 * loaded).isqrt()),
+                _ => Some(2 * HEAVY_WEIGHT),
+            };
+        }
+    }
+    plan
+}
