@@ -13,22 +13,29 @@ pub struct Change {
     pub hi: f64,
 }
 
+/// The share of a figure by which the method's error may differ between two months.
+const UNSHARED_ERROR: f64 = 0.05;
+
+/// Whose phones happen to be seen differs too: by up to so many times the root of a figure.
+const CHANCE_ROOTS: f64 = 4.0;
+
 impl Change {
     /// The difference of two published cells, whose noise is independent; `None` unless both are published.
     ///
-    /// It combines their ranges, since each month has its own error of weights. That is cautious: the error of the
-    /// method is partly the same in both.
-    ///
-    /// Source: Zou and Donner 2008, Statistics in Medicine 27, 1693, the limits of a difference.
+    /// A method that misses half of the visitors does so in both months, and clipping takes about the same from both.
+    /// These errors cancel, so the ranges and the upper ends of the intervals, which allow for them, play no part.
     pub fn between(before: &Cell, now: &Cell) -> Option<Self> {
         let (old, new) = (before.value?, now.value?);
-        // Rounded up, so the interval is never too narrow.
-        let both = |one: f64, other: f64| (one * one + other * other).sqrt().ceil();
-        let value = new - old;
-        let ends = |it: &Cell| (it.ends().0, it.ends().1.unwrap_or(it.hi));
-        let (then, now) = (ends(before), ends(now));
-        let lo = value - both(new - now.0, then.1 - old);
-        Some(Self { before: old, value, lo, hi: value + both(now.1 - new, old - then.0) })
+        let noise = (old - before.lo).hypot(new - now.lo);
+        let (size, is_inferred) = (old.midpoint(new), before.range.or(now.range).is_some());
+        let method = if is_inferred {
+            (UNSHARED_ERROR * size).hypot(CHANCE_ROOTS * size.sqrt())
+        } else {
+            0.0
+        };
+        // Rounded up, so the range is never too narrow.
+        let (value, half) = (new - old, noise.hypot(method).ceil());
+        Some(Self { before: old, value, lo: (value - half).max(-old), hi: value + half })
     }
 }
 
@@ -36,17 +43,29 @@ impl Change {
 mod tests {
     use super::*;
 
+    fn cell(value: f64, noise: f64) -> Cell {
+        Cell { value: Some(value), lo: value - noise, hi: value + noise, ..Cell::default() }
+    }
+
     #[test]
-    fn the_ends_of_a_change_combine_the_opposite_ends_of_its_months() {
-        let cell = |value, lo, hi| Cell { value: Some(value), lo, hi, ..Cell::default() };
-        // 30, 40, 50 below and 50, 120, 130 above.
-        let (before, now) = (cell(1_000.0, 880.0, 1_040.0), cell(1_200.0, 1_170.0, 1_250.0));
-        let change = Change { before: 1_000.0, value: 200.0, lo: 150.0, hi: 330.0 };
-        assert_eq!(Change::between(&before, &now), Some(change));
-        assert_eq!(Change::between(&Cell::default(), &now), None);
-        // Ranges of 120 below and 160 above reach down to no change.
-        let before = Cell { range: Some((880.0, Some(1_160.0))), ..before };
-        let now = Cell { range: Some((1_080.0, Some(1_250.0))), ..now };
-        assert!(Change::between(&before, &now).is_some_and(|it| it.lo.abs() < 0.5));
+    fn the_noise_of_two_months_adds_up_and_no_more_can_leave_than_were_there() {
+        let change = Change { before: 1_000.0, value: 200.0, lo: 150.0, hi: 250.0 };
+        assert_eq!(Change::between(&cell(1_000.0, 30.0), &cell(1_200.0, 40.0)), Some(change));
+        assert_eq!(Change::between(&Cell::default(), &cell(1_200.0, 40.0)), None);
+        assert!(
+            Change::between(&cell(1_000.0, 950.0), &cell(500.0, 450.0)).unwrap().lo >= -1_000.0
+        );
+    }
+
+    #[test]
+    fn what_the_method_and_clipping_miss_in_both_months_hides_no_rise() {
+        let visitors = |value: f64| Cell {
+            hi: 2.0 * value,
+            range: Some((0.85 * value, Some(2.9 * value))),
+            ..cell(value, 200.0)
+        };
+        let lowest = |now| Change::between(&visitors(6_877.0), &visitors(now)).unwrap().lo;
+        assert!(lowest(1.2 * 6_877.0) > 0.0);
+        assert!((-400.0..0.0).contains(&lowest(1.05 * 6_877.0)));
     }
 }

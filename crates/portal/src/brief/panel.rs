@@ -207,7 +207,7 @@ impl Panel {
         };
         let (least, most) = cell.ends();
         let measure = match self.measure {
-            "rows" => "trips".to_owned(),
+            "rows" => if self.words == "flow" { "trips" } else { "people" }.to_owned(),
             other if cell.decimals > 0 => format!("{other}_percent"),
             other => other.to_owned(),
         };

@@ -169,6 +169,11 @@ impl Flow {
 }
 
 impl Offer<'_> {
+    /// The section of the texts that names its measures.
+    fn words(&self) -> &'static str {
+        if self.release.product == "commuting" { "commuters" } else { "flow" }
+    }
+
     /// A row for each flow.
     fn list(
         &self,
@@ -183,7 +188,7 @@ impl Offer<'_> {
         };
         let mut series = shelf.series(0, cut);
         series.cells = flows.iter().map(|it| it.cell.clone()).collect();
-        let (rows, words) = (flows.iter().map(row).collect(), "flow");
+        let (rows, words) = (flows.iter().map(row).collect(), self.words());
         Panel { rows, series: vec![series], words, ..shelf.panel(kind, cut) }
     }
 
@@ -224,7 +229,7 @@ impl Offer<'_> {
                 places.push(code);
             }
         }
-        let mut panel = Panel { words: "flow", ..shelf.panel(("matrix", Form::Matrix), cut) };
+        let mut panel = Panel { words: self.words(), ..shelf.panel(("matrix", Form::Matrix), cut) };
         panel.rows = places.iter().map(|it| shelf.label(self.ends.0, it)).collect();
         for to in &places {
             let own =

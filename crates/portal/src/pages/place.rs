@@ -37,10 +37,19 @@ const PRESENT_IN_PART: Question<'_> = Question {
     ..PRESENT
 };
 
+const FOOTFALL: Question<'_> = Question {
+    id: "footfall",
+    products: &["footfall", "zone_footfall"],
+    measures: &["average_day"],
+    ..Question::PEOPLE
+};
+
 /// The numbers at the top. The first that all subjects have is the answer.
-pub const FIGURES: [Question<'_>; 4] = [
+pub const FIGURES: [Question<'_>; 6] = [
     PRESENT,
     PRESENT_IN_PART,
+    FOOTFALL,
+    Question { id: "non_residents", measures: &["rows"], ..FOOTFALL },
     Question { id: "monthly", products: STAYS, ..Question::PEOPLE },
     Question { id: "residents", products: &["residents"], ..Question::PEOPLE },
 ];
@@ -87,6 +96,22 @@ const DAYS: Question<'_> = Question {
 };
 
 const WEB: Question<'_> = Question { form: Form::Ranked, products: &["place_web"], ..BARS };
+
+const VISITING: Question<'_> = Question {
+    products: &["footfall", "zone_footfall", "footfall_profiles"],
+    measures: &["rows", "average_day", "people"],
+    ..BARS
+};
+
+/// The panels about those who do not live there; a page does not say that it lacks them.
+const FOOTFALL_PANELS: [Question<'_>; 6] = [
+    Question { id: "footfall_days", form: Form::Columns, by: &[Dimension::Day], ..VISITING },
+    Question { id: "footfall_hours", products: FOOTFALL.products, ..HOURS },
+    Question { id: "footfall_age", by: &[Dimension::AgeBand], ..VISITING },
+    Question { id: "footfall_gender", by: &[Dimension::GenderPlus, Dimension::Gender], ..VISITING },
+    Question { id: "footfall_dwell", by: &[Dimension::Dwell], ..VISITING },
+    Question { id: "footfall_frequency", by: &[Dimension::VisitFrequency], ..VISITING },
+];
 
 /// The panels between the map and the trend.
 const PANELS: [Question<'_>; 11] = [
@@ -154,6 +179,9 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
         Some(zone) => Some(zone_map(shelf, zone, &subjects[..1])?),
         None => cuts.first().map(|it| nearby(shelf, &it.1, &subjects)).transpose()?.flatten(),
     });
+    for question in &FOOTFALL_PANELS {
+        panels.extend(shelf.ask(question, &subjects)?);
+    }
     let mut lacking = Vec::new();
     for question in PANELS.iter().filter(|it| it.split.is_none() || subjects.len() == 1) {
         match shelf.ask(question, &subjects)? {
@@ -171,6 +199,7 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let values = json!({
         "kind": "place", "path": "/place", "own": [field, code], "vs": typed, "lacking": lacking,
         "subjects": subjects.iter().map(|it| &it.label).collect::<Vec<_>>(), "changes": changes(shelf, &cuts)?,
+        "footfall_changes": changes(shelf, &shelf.cuts(&FOOTFALL, &subjects)?)?,
         "level": key.level().map(|it| gazetteer.level(it)), "hour": shelf.time.hour.to_string(), "day_type": shelf.time.day_type,
         "area": gazetteer.district(code).filter(|_| field == "code").map(|it| &it.area),
         "is_timed": figures.iter().chain(&panels).any(is_timed),

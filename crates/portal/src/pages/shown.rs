@@ -74,7 +74,12 @@ pub fn is_instant(product: &str) -> bool {
 /// The section of the texts that names a product's measures: `presence` counts active phones, and not who is there.
 pub fn words(product: &str) -> &'static str {
     let view = engine::product::named(product).map(|it| it.view);
-    if view.is_ok_and(|it| it == View::Presence) { "phones" } else { "measure" }
+    match view {
+        Ok(View::Presence) => "phones",
+        _ if publication::is_footfall(product) => "non_residents",
+        _ if product == "commuting" => "commuters",
+        _ => "measure",
+    }
 }
 
 /// Whether the cells along a key are drawn as a chart over time.
