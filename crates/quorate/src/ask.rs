@@ -23,9 +23,7 @@ pub struct Reply {
 pub fn ask(session: &QuerySession<'_>, trail: &Trail, sql: &str, csv: bool) -> Result<Reply> {
     let decision = session.decide(sql)?;
     let answer = session.answer(&decision)?;
-    for it in answer.paid.iter().filter(|it| it.charged != Budget::ZERO) {
-        trail.note(Happened::Charged, None, None, Some(&it.id)).map_err(of_access)?;
-    }
+    note_charges(&answer, trail)?;
     let text = match (csv, decision.explain) {
         (true, _) => answer.to_csv()?,
         (false, true) => answer.lines(),
@@ -40,6 +38,14 @@ pub fn ask(session: &QuerySession<'_>, trail: &Trail, sql: &str, csv: bool) -> R
     let mut notes = notes(&answer);
     notes.extend(decision.notes.clone());
     Ok(Reply { text, value, notes })
+}
+
+/// Notes in the trail what was charged for an answer.
+pub fn note_charges(answer: &Answer, trail: &Trail) -> Result<()> {
+    for it in answer.paid.iter().filter(|it| it.charged != Budget::ZERO) {
+        trail.note(Happened::Charged, None, None, Some(&it.id)).map_err(of_access)?;
+    }
+    Ok(())
 }
 
 /// Says what a statement would cost.

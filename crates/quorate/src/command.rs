@@ -11,6 +11,7 @@ pub mod custody;
 pub mod decide;
 pub mod demo;
 pub mod doctor;
+pub mod event;
 pub mod fit;
 pub mod freeze;
 pub mod ingest;

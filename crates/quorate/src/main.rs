@@ -83,6 +83,8 @@ enum Command {
     Release(command::release::Release),
     /// Run SQL: questions are charged, released tables are free. Opens a prompt if no SQL is given.
     Query(command::query::Query),
+    /// Estimate the attendance of an event, with its build-up, origins and ages; charged as questions.
+    Event(command::event::Event),
     /// Serve partners' queries over the network.
     Serve(command::serve::Serve),
     /// Queue the tasks of a cluster; needs no data folder.
@@ -248,6 +250,7 @@ fn main() -> ExitCode {
         },
         Command::Release(release) => release.run(&folder, &output),
         Command::Query(query) => query.run(&folder, &output),
+        Command::Event(event) => event.run(&folder, &output),
         Command::Serve(serve) => serve.run(&folder, &output),
         Command::Mirror(mirror) => mirror.run(&folder, &output),
         #[cfg(feature = "cluster")]

@@ -1,5 +1,7 @@
 //! Products of place on records that are written by hand, so that every figure is known.
 
+#[path = "place/crowds.rs"]
+mod crowds;
 #[path = "place/network.rs"]
 mod network;
 #[path = "place/partners.rs"]
