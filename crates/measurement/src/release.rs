@@ -25,6 +25,7 @@ mod projection;
 mod quality;
 mod quantiles;
 mod rescale;
+mod row_quantiles;
 mod sparse_table;
 mod structural_zeros;
 mod sums;

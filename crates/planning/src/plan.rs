@@ -39,7 +39,7 @@ use privacy::{
     MechanismError, NormClass, Proportion, Quorum, RelativeWeight, Rho, WeightedSum,
 };
 use publication::dimension::{CodeList, Codes, Dimension, bands};
-use publication::{Filter, Measure, Period, Publication, Selection, View, measured};
+use publication::{Days, Filter, Measure, Period, Publication, Selection, View, measured};
 use serde::Serialize;
 
 use error::{Error, Result};
@@ -291,6 +291,15 @@ impl PrivatePlan {
             .map_err(|cause| self.no_mechanism(&marginal.name, &cause.into()))
     }
 
+    /// The rows in the bins of quantiles of rows, as the sum that they are counted and drawn like.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn rows_in_bins(&self, quantiles: &Quantiles) -> Sum {
+        let days = Days::of(&self.snapshot, &self.period.to_string()).map_or(1, |it| it.loaded);
+        let most = self.view.most_a_day(Measure::Rows) * u64::try_from(days).unwrap_or(1);
+        Sum { measure: Measure::Rows, cap: None, most: Some(most), rho: quantiles.rho, days: None }
+    }
+
     /// The gate of a family's quality figures.
     ///
     /// # Errors
@@ -386,9 +395,12 @@ impl PrivatePlan {
         let cells = all(&|_, _| 1);
         let counters = all(&|family, it| {
             let classes = it.weights.as_ref().map_or(1, |_| NormClass::all(family.limit).len());
-            let bins = it.quantiles.as_ref().map_or(0, |it| it.edges.len());
+            let (bins, bins_of_rows) = match &it.quantiles {
+                Some(own) if own.are_of_rows() => (0, own.edges.len()),
+                own => (own.as_ref().map_or(0, |it| it.edges.len()), 0),
+            };
             let capped = it.sums.iter().filter(|it| it.cap.is_some()).count();
-            let clipped = (it.sums.len() - capped) * AmountClass::COUNT;
+            let clipped = (it.sums.len() - capped + bins_of_rows) * AmountClass::COUNT;
             wide(classes) * (1 + 2 * wide(capped) + wide(bins)) + 2 * wide(clipped)
         });
         let (what, most) = if cells > self.cells_max() {
@@ -415,6 +427,9 @@ impl PrivatePlan {
                 return wrong("the quantile bins are not in ascending order from one unit");
             }
             self.quantile_mechanism(family, marginal, quantiles)?;
+            if quantiles.are_of_rows() {
+                self.clipped_sum(marginal, &self.rows_in_bins(quantiles))?;
+            }
         }
         for (at, sum) in marginal.sums.iter().enumerate() {
             if marginal.sums[..at].iter().any(|it| it.measure == sum.measure) {

@@ -5,6 +5,8 @@
 //! needs nothing else. This crate never contains people's rows, noise or charges.
 
 #[doc(hidden)]
+pub mod amounts;
+#[doc(hidden)]
 pub mod crowd;
 pub mod dimension;
 mod estimate;

@@ -262,7 +262,7 @@ pub struct QuantilesRecord {
     pub edges: Vec<u64>,
     /// Their ρ, in addition to that of the table.
     pub rho: String,
-    /// Standard deviation of the noise of each bin, in people.
+    /// Standard deviation of the noise of each bin, in people; 0 for quantiles of `rows`, whose bins do not count people.
     pub sigma: f64,
 }
 

@@ -204,7 +204,7 @@ declare! {
             &const { [
                 PERSON, SITE, CATEGORY, DAY, VISIT_HOUR,
                 sum(Measure::Minutes, "length of the visit in whole minutes, at least 1, with 30 seconds for a last record without a duration; \
-                    SUM and AVG are over visits, with at most 26 hours per person and day; MEDIAN is the median of each person's total minutes"),
+                    SUM and AVG count at most 26 hours per person and day"),
                 BRAND,
             ] });
         /// One row for each district, day and hour in which a person was seen; masts of two districts may take turns in each hour.
@@ -222,7 +222,7 @@ declare! {
             "one row per stay in a district, from the inferred arrival to the inferred departure; a stay ends after 30 minutes elsewhere, and at midnight",
             &const { [
                 PERSON, AREA, LAD, DAY, DAY_TYPE, DAYPART, ARRIVAL,
-                sum(Measure::Minutes, "length, in steps of 5 minutes; SUM and AVG are over stays; MEDIAN is the median of each person's total"),
+                sum(Measure::Minutes, "length, in steps of 5 minutes"),
                 DWELL,
                 bin(D::Segment, "what the person is in that district:"),
                 bin(D::Night, "yes if most of the stay lay between 20:00 and 08:00, else no"),
@@ -271,7 +271,7 @@ declare! {
                 PERSON,
                 bin(D::Zone, "name of an own zone; zones may overlap, and count as one place unless you group by them"),
                 DAY, DAY_TYPE, DAYPART, ARRIVAL,
-                sum(Measure::Minutes, "length, in steps of 5 minutes; SUM and AVG are over rows; MEDIAN is the median of each person's total"),
+                sum(Measure::Minutes, "length, in steps of 5 minutes"),
                 DWELL,
                 ("segment", Bin(D::ZoneSegment), "resident or worker of the zone; else visitor with a stay of 15 minutes or more, or passer without one"),
                 bin(D::Night, "yes if most of the time lay between 20:00 and 08:00, else no"),

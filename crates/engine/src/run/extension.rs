@@ -56,7 +56,9 @@ pub(super) fn due(
     let is_same = |it: &&(Arc<Manifest>, Folder)| {
         !plan.view.is_of_stays() || it.0.method == Inference::METHOD
     };
-    let (same, mut alike) = (same.filter(is_same), alike.filter(is_same));
+    let same = same.filter(is_same);
+    let mut alike =
+        alike.filter(is_same).filter(|(answer, _)| has_room_for_quantiles(answer, plan));
     // A mean of counts over two customer records would be true of neither.
     let is_current = |it: &Manifest| it.question.as_ref().is_some_and(|it| it.records == records);
     let further = match alike.next_back() {
@@ -108,6 +110,14 @@ fn is_as_accurate(answer: &Manifest, plan: &PrivatePlan) -> bool {
 fn has_the_numbers(answer: &Manifest, plan: &PrivatePlan) -> bool {
     let mut tables = plan.marginals().zip(&answer.marginals);
     answer.cells_released == 0 || tables.all(|(own, record)| !lacking(own.1, record).has_amounts())
+}
+
+/// An answer holds quantiles of rows or of people, and not both.
+fn has_room_for_quantiles(answer: &Manifest, plan: &PrivatePlan) -> bool {
+    let mut tables = plan.marginals().zip(&answer.marginals);
+    tables.all(|((_, own), record)| {
+        record.quantiles.is_none() || lacking(own, record).quantiles.is_none()
+    })
 }
 
 /// A table with only the sums and quantiles that `record` does not have.

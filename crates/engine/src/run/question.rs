@@ -116,6 +116,34 @@ impl Run<'_> {
         )
     }
 
+    /// The first few small answers of a month that have no condition, and so tell how many customers there are at least.
+    ///
+    /// # Errors
+    /// As [`ledger_error`].
+    #[doc(hidden)]
+    pub fn answers_about_everybody(&self, period: Period) -> Result<Vec<Publication>> {
+        const ANSWERS_MAX: usize = 4;
+        const CELLS_MAX: u64 = 5_000;
+        let (history, month) = (self.history()?, period.to_string());
+        let charges = history
+            .charges()
+            .into_iter()
+            .filter(|it| it.charge.subject.is_question() && it.charge.period == month);
+        // A lost or damaged answer is reported to whoever asks for it, and blocks no other.
+        let answers = charges.filter_map(|it| {
+            let ledger::State::Published(answer) = it.state else { return None };
+            let folder = (self.instance.answers_dir().join(answer.release), answer.manifest_hash);
+            let manifest = self.known.manifest(&folder).ok()?;
+            let (asked, (path, digest)) = (manifest.question.as_ref()?, folder);
+            let is_useful = asked.filters.is_empty()
+                && asked.selection.is_empty()
+                && manifest.cells_released > 0
+                && manifest.cells_in_code_list <= CELLS_MAX;
+            is_useful.then(|| crate::publish::read(&Machine, &path, &digest).ok())?
+        });
+        Ok(answers.take(ANSWERS_MAX).collect())
+    }
+
     /// What remains to be paid for a question over this version of the customer records, given the stored answers; waits for nobody and charges nothing.
     ///
     /// # Errors

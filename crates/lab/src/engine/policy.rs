@@ -1,7 +1,7 @@
 //! The policy under test, as the simulated instance gets it.
 //!
 //! Floor, budgets, tables and bounds stay as they are. What needs the operator's people, places or days is removed:
-//! approvals, the need for evidence, the areas covered, and the fewest days of a release.
+//! approvals, the need for evidence, the areas covered, lower prices for large groups, and the fewest days of a release.
 
 use privacy::Rho;
 use toml::{Table, Value};
@@ -37,6 +37,10 @@ impl Policy {
         for key in ["approval", "evidence", "coverage"] {
             main.remove(key);
         }
+        // An attacker takes the most accurate answer that a default question can get.
+        main.get_mut("questions")
+            .and_then(Value::as_table_mut)
+            .and_then(|it| it.remove("within_percent"));
         let listed = main.get("products").and_then(Value::as_table).into_iter().flatten();
         let product = |(name, file): (&String, &Value)| {
             let mut own = parse(&text(file.as_str().unwrap_or_default())?)?;

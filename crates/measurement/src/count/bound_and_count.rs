@@ -179,7 +179,12 @@ impl<'count> Counter<'count> {
             for (tap, negated) in &mut *cohorts {
                 let (feed, rows) = (tap.feed, tap.rows(block, derived, at));
                 let person = derived.person(block, at, feed);
-                is_outside |= feed.spec.has_cell(person, rows.iter().copied()) == *negated;
+                let has_total = feed
+                    .total
+                    .as_ref()
+                    .is_none_or(|(total, allowed)| allowed.contains(feed.spec.total(*total, rows)));
+                let is_member = has_total && feed.spec.has_cell(person, rows.iter().copied());
+                is_outside |= is_member == *negated;
             }
             let person = derived.person(block, at, own.feed);
             let rows = own.rows(block, derived, at);

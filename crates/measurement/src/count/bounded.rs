@@ -57,7 +57,9 @@ impl Counts {
             NormClass::all(family.limit).map(|it| it.scale(limit).units().into()).collect();
         let of_sums: Vec<u64> = scales.iter().map(|it| it >> (20 - SUM_BITS)).collect();
         let cells = (self.people.len() / scales.len().max(1)).max(1);
-        let sums = marginal.sums.iter().zip(self.sums).map(|(sum, own)| match sum.cap {
+        // The bins of quantiles of rows follow the plan's sums, and have no cap.
+        let caps = marginal.sums.iter().map(|it| it.cap).chain(std::iter::repeat(None));
+        let sums = caps.zip(self.sums).map(|(cap, own)| match cap {
             Some(_) => weighed(&own, &of_sums),
             None => own,
         });

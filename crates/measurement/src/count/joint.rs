@@ -2,11 +2,13 @@
 
 use std::ops::Range;
 
+use publication::amounts::{LENGTH, LENGTH_MAX, Ranges};
 use publication::dimension::{Dimension, NOWHERE};
 use publication::{JointFilter, Partition};
 use serde::{Deserialize, Serialize};
 
 use super::derived_row::{DerivedRow, NO_HOUR, NO_SECTOR, bits, take};
+use super::layout::AMOUNT;
 use super::person::Person;
 use super::row_map::part;
 use planning::plan::PrivatePlan;
@@ -32,6 +34,8 @@ enum Value {
     Person(Dimension),
     Detailed(Dimension),
     Derived(Range<u32>),
+    /// The minutes of the row; in a pair, those of the visit.
+    Length,
 }
 
 impl Joint {
@@ -41,6 +45,14 @@ impl Joint {
         let (joint, codes) = (selected.selection.joint.as_ref()?, &selected.codes);
         let axis = |partition: &Partition| {
             let dimension = partition.dimension;
+            let groups = u64::try_from(partition.groups.len()).unwrap_or(u64::MAX);
+            if dimension == LENGTH {
+                return Axis {
+                    value: Value::Length,
+                    positions: groups_of_lengths(partition),
+                    groups,
+                };
+            }
             let mut positions = codes.list(dimension).merged(partition).positions().to_vec();
             let value = if dimension.partitions_people() {
                 Value::Person(dimension)
@@ -54,7 +66,7 @@ impl Joint {
                 }
                 Value::Derived(bits(dimension))
             };
-            let groups = u64::try_from(partition.groups.len()).unwrap_or(u64::MAX);
+
             Axis { value, positions, groups }
         };
         Some(Self { axes: joint.axes.iter().map(axis).collect(), edges: joint.edges.clone() })
@@ -75,10 +87,18 @@ impl Joint {
                 Value::Person(dimension) => person.stored(*dimension),
                 Value::Detailed(dimension) => part(detailed, *dimension),
                 Value::Derived(bits) => take(derived, bits),
+                Value::Length => take(detailed, &AMOUNT),
             };
             let group = axis.positions.get(stored).filter(|it| **it != NOWHERE)?;
             before.checked_mul(axis.groups)?.checked_add((*group).into())
         });
         combination.is_some_and(|it| JointFilter::holds(&self.edges, it))
     }
+}
+
+/// The group of each stored length. A row has one minute at least, as in sums.
+fn groups_of_lengths(partition: &Partition) -> Vec<u32> {
+    let groups: Vec<(u32, Ranges)> = (0..).zip(partition.groups.iter().map(Ranges::read)).collect();
+    let group = |minutes: u32| groups.iter().find(|(_, lengths)| lengths.contains(minutes.max(1)));
+    (0..=LENGTH_MAX).map(|minutes| group(minutes).map_or(NOWHERE, |(at, _)| *at)).collect()
 }

@@ -106,7 +106,8 @@ fn span(ends: &[usize], owner: usize) -> Range<usize> {
 pub struct Kept {
     /// Ascending by owner.
     pub entries: Vec<Entry>,
-    /// For each measure of the family, the total of each entry before any cap: one unit or more.
+    /// For each measure of the family, the total of each entry before any cap: one unit or more. For quantiles of rows, the rows of
+    /// each entry in each bin of lengths follow.
     pub amounts: Vec<Vec<u64>>,
     /// Where the entries of each person end.
     ends: Vec<usize>,
@@ -117,6 +118,8 @@ pub struct Kept {
 pub struct Gatherer {
     /// The position of each row that is in a cell, and that cell; later the position of its entry.
     found: Vec<(usize, u64)>,
+    /// How many of these belong to the people who were gathered last.
+    rows_found: usize,
     /// A hash table of one person's entries with their positions. A slot of an earlier person is free.
     slots: Vec<(Entry, u64)>,
     /// One for each entry of a headcount.
@@ -136,6 +139,7 @@ impl Gatherer {
         kept: &mut Kept,
     ) {
         let found = map.cells(&waiting.rows, &mut self.found);
+        self.rows_found = found.len();
         self.slots.clear();
         let slots = (2 * waiting.longest).next_power_of_two().max(SLOTS_MIN);
         self.slots.resize(slots, (Entry::NONE, 0));
@@ -173,6 +177,35 @@ impl Gatherer {
             }
         }
     }
+
+    /// Appends to the amounts that were just gathered the rows in each bin of lengths, weighted as `COUNT(*)` weighs them.
+    pub fn add_rows_by_length(
+        &self,
+        waiting: &Waiting,
+        edges: &[u64],
+        weighting: Option<&Weighting>,
+        kept: &mut Kept,
+    ) {
+        let is_weighted = weighting.is_some_and(|it| it.raises(Measure::Rows));
+        let mut bins = vec![vec![0; kept.entries.len()]; edges.len()];
+        for &(at, entry) in &self.found[..self.rows_found] {
+            let own = bin(edges, amount(waiting.rows[at], Measure::Minutes));
+            bins[own][position(entry)] +=
+                if is_weighted { waiting.weights[at] } else { WEIGHT_UNITS };
+        }
+        for (at, entry) in kept.entries.iter().enumerate() {
+            let coin = Weighting::coin(waiting.people[entry.owner()], entry.cell());
+            for rows in &mut bins {
+                rows[at] = (rows[at] + coin) / WEIGHT_UNITS;
+            }
+        }
+        kept.amounts.extend(bins);
+    }
+}
+
+/// The bin of an amount: the first that has it, or the last.
+pub fn bin(edges: &[u64], amount: u64) -> usize {
+    edges.partition_point(|it| *it < amount).min(edges.len().saturating_sub(1))
 }
 
 /// Turns totals in the units of a weight into whole numbers, without bias.

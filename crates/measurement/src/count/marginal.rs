@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::blocks::shared;
 use super::counters::Counts;
-use super::kept::{Entry, Kept};
+use super::kept::{Entry, Kept, bin};
 use super::terms::Term;
 
 /// How one table follows from the kept cells of its family.
@@ -38,6 +38,8 @@ pub struct MarginalSpec {
     kind_stride: u64,
     /// The measure whose quantiles are requested, and the greatest amount of each bin.
     quantiles: Option<(usize, Vec<u64>)>,
+    /// For quantiles of rows instead: the greatest length of each bin, and the limit on a person's rows.
+    lengths: Option<(Vec<u64>, u64)>,
 }
 
 /// The people whose cells are added to one table.
@@ -83,7 +85,12 @@ impl MarginalSpec {
         };
         let sum = |it: &Sum| (shared(measures, it.measure), caps(it), it.most.unwrap_or(u64::MAX));
         let sums = marginal.sums.iter().map(sum).collect();
-        let quantiles = marginal.quantiles.as_ref();
+        let quantiles = marginal.quantiles.as_ref().filter(|it| !it.are_of_rows());
+        let lengths = marginal.quantiles.as_ref().filter(|it| it.are_of_rows()).map(|it| {
+            // Rows get their weights only in a family that has a measure.
+            shared(measures, Measure::Rows);
+            (it.edges.to_vec(), plan.rows_in_bins(it).most.unwrap_or(u64::MAX))
+        });
         Ok(Self {
             rows: marginal.rows,
             attributes,
@@ -95,8 +102,14 @@ impl MarginalSpec {
             by_class,
             sums,
             kind_stride,
+            lengths,
             quantiles: quantiles.map(|it| (shared(measures, it.measure), it.edges.to_vec())),
         })
+    }
+
+    /// The greatest length of each bin, if it has quantiles of rows.
+    pub fn edges_of_lengths(&self) -> Option<&[u64]> {
+        self.lengths.as_ref().map(|(edges, _)| &edges[..])
     }
 
     /// Its counters at zero; `None` for more cells than memory can address.
@@ -107,6 +120,7 @@ impl MarginalSpec {
         let by_amount = usize::try_from(self.cells).ok()?.checked_add(1)?;
         let by_amount = by_amount.checked_mul(AmountClass::COUNT)?;
         let sums = self.sums.iter().map(|it| if it.1.is_empty() { by_amount } else { cells });
+        let sums = sums.chain(self.edges_of_lengths().into_iter().flatten().map(|_| by_amount));
         Some(Counts::zero(cells, &sums.collect::<Vec<_>>(), bins))
     }
 
@@ -162,9 +176,32 @@ impl MarginalSpec {
                 counts.add_amount(which, cell, self.cap(caps, cell).min(*amount));
             }
         }
+        self.add_rows_by_length(counts, kept, own);
         if let Some((measure, edges)) = &self.quantiles {
             let own = &kept.amounts[*measure];
             cells().zip(own).for_each(|it| counts.add_bin(bin(edges, *it.1), it.0));
+        }
+    }
+
+    /// Adds each person's rows to one further sum for each bin of lengths. A person has one class for all of them, and is
+    /// counted in that class of the first.
+    fn add_rows_by_length(&self, counts: &mut Counts, kept: &Kept, cell: impl Fn(&Entry) -> u64) {
+        let Some((edges, most)) = &self.lengths else { return };
+        let bins = &kept.amounts[kept.amounts.len() - edges.len()..];
+        for own in kept.spans().filter(|it| !it.is_empty()) {
+            let amounts = bins.iter().flat_map(|rows| rows[own.clone()].iter().copied());
+            let (class, most) = AmountClass::of(amounts, AmountClass::holding(*most));
+            let of_class = u64::try_from(class.index()).unwrap_or_default() * (self.cells + 1);
+            counts.add_amount(self.sums.len(), of_class + self.cells, 1);
+            for (which, rows) in (self.sums.len()..).zip(bins) {
+                for at in own.clone().filter(|at| rows[*at] > 0) {
+                    counts.add_amount(
+                        which,
+                        of_class + cell(&kept.entries[at]),
+                        most.min(rows[at]),
+                    );
+                }
+            }
         }
     }
 
@@ -208,9 +245,4 @@ impl MarginalSpec {
             counts.add_amount(which, first + cell(entry), most.min(*amount));
         }
     }
-}
-
-/// The bin of an amount: the first that has it, or the last.
-fn bin(edges: &[u64], amount: u64) -> usize {
-    edges.partition_point(|it| *it < amount).min(edges.len().saturating_sub(1))
 }

@@ -6,6 +6,7 @@
 //! Proof: tally.md.
 
 use error::Code;
+use publication::amounts::LENGTH;
 use publication::dimension::{Codes, Dimension, Field, NOWHERE};
 use publication::model::Holds;
 use publication::{Filter, Measure, View};
@@ -58,7 +59,7 @@ pub struct Lookups {
 pub struct Columns {
     /// The hour: rows are grouped or filtered by it.
     pub hour: bool,
-    /// The minutes: they are summed or ranked.
+    /// The minutes: they are summed, ranked or filtered by.
     pub minutes: bool,
 }
 
@@ -69,10 +70,10 @@ impl Columns {
         let is_hourly = |it: &Dimension| it.field() == Field::Hour;
         let by_hour = plan.families.iter().flat_map(|it| &it.rows).any(is_hourly);
         let confined = plan.filtered().any(|it| is_hourly(&it));
-        let minutes = plan.marginals().any(|(_, it)| {
-            let ranked = it.quantiles.as_ref().map(|it| it.measure);
-            it.sums.iter().map(|it| it.measure).chain(ranked).any(|it| it == Measure::Minutes)
-        });
+        let is_ranked = plan.marginals().any(|(_, it)| it.quantiles.is_some());
+        let minutes = plan.sums(Measure::Minutes)
+            || is_ranked && plan.view.has(Holds::Amount(Measure::Minutes))
+            || plan.filtered().any(|it| it == LENGTH);
         Self { hour: by_hour || confined || plan.view == View::LocatedVisit, minutes }
     }
 

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use publication::View;
+use publication::amounts::{self, PersonTotal, Ranges};
 use serde::{Deserialize, Serialize};
 
 use super::blocks::{Sources, shared};
@@ -77,6 +78,8 @@ pub struct Feed {
     pub joint: Option<Joint>,
     /// Whether a person's night home takes the place of the address.
     pub reads_night_homes: bool,
+    /// The total that a person must have, if it is of a cohort for which one row is not enough.
+    pub total: Option<(PersonTotal, Ranges)>,
 }
 
 impl Settings {
@@ -109,7 +112,8 @@ impl Settings {
             // A calibration is of all rows of the people who pay.
             if counting != Counting::Thinning {
                 for (own, it) in plan.passes().iter().zip(&plan.selection().cohorts) {
-                    cohorts.push((self.feed(own, snapshot, counting)?, it.negated));
+                    let feed = self.feed(own, snapshot, counting)?;
+                    cohorts.push((Feed { total: amounts::total_of(it), ..feed }, it.negated));
                 }
             }
             let own = self.feed(plan, snapshot, counting)?;
@@ -162,6 +166,7 @@ impl Settings {
             crossing: view.is_crossed().then(|| Crossing::of(plan, &days)).transpose()?,
             joint: Joint::of(plan).filter(|_| !view.is_crossed()),
             reads_night_homes,
+            total: None,
         })
     }
 }

@@ -10,9 +10,12 @@
 //! (`bounded`).
 //! Proof: tally.md. Source: privacy model §2 (bounding, clip family).
 
+use std::collections::BTreeSet;
+
 use error::{Code, Error, Result};
 use planning::plan::{Family, PrivatePlan};
 use privacy::{BoundingKey, CellLimit, NormClass, PartSums, keep};
+use publication::amounts::PersonTotal;
 use publication::dimension::Dimension;
 use publication::{Measure, View};
 use serde::{Deserialize, Serialize};
@@ -23,7 +26,7 @@ use super::headcount::Headcount;
 use super::kept::{Gatherer, Kept, Waiting};
 use super::marginal::{MarginalSpec, Owners};
 use super::person::Person;
-use super::row_map::RowMap;
+use super::row_map::{RowMap, amount};
 use super::terms::Term;
 use super::weighting::{Constants, Weighting};
 
@@ -107,6 +110,22 @@ impl TallySpec {
     pub fn has_cell(&self, person: Person, mut rows: impl Iterator<Item = u64>) -> bool {
         self.admits(person)
             && rows.any(|row| self.families.iter().any(|it| it.rows.cell(row).is_some()))
+    }
+
+    /// A total over those rows of one person that are in a cell. Distinct values are cells of the cohort's only family.
+    pub fn total(&self, total: PersonTotal, rows: &[u64]) -> u32 {
+        let passed =
+            rows.iter().filter_map(|row| Some((*row, self.families.first()?.rows.cell(*row)?)));
+        let found = match total {
+            PersonTotal::Rows => passed.count().try_into(),
+            PersonTotal::Minutes => {
+                passed.map(|(row, _)| amount(row, Measure::Minutes)).sum::<u64>().try_into()
+            }
+            PersonTotal::Distinct(_) => {
+                passed.map(|(_, cell)| cell).collect::<BTreeSet<_>>().len().try_into()
+            }
+        };
+        found.unwrap_or(u32::MAX)
     }
 
     /// Allocates the counts of every marginal, in plan order, and of every family's quality.
@@ -217,6 +236,9 @@ impl Tally {
             (counts, tables) = std::mem::take(&mut tables).split_at_mut(family.marginals.len());
             let how = (&family.rows, &family.measures[..], weighting);
             room.gatherer.gather(waiting, how, family.headcount, &mut room.kept);
+            if let Some(edges) = family.marginals.iter().find_map(MarginalSpec::edges_of_lengths) {
+                room.gatherer.add_rows_by_length(waiting, edges, weighting, &mut room.kept);
+            }
             family.bound(room, (limit, &self.key), &waiting.people);
             room.places.resize(room.places.len().max(counts.len()), Vec::new());
             for (marginal, places) in family.marginals.iter().zip(&mut room.places) {

@@ -8,6 +8,7 @@
 use error::Code;
 use privacy::{BinnedQuantile, Entropy, Percent, QuantileBins};
 
+use super::row_quantiles::RowQuantiles;
 use super::sums::{Gates, not_drawn};
 use super::{Table, no_randomness};
 use crate::count::Bounded;
@@ -22,7 +23,7 @@ pub struct Ranked {
     /// The mechanism that drew the bins.
     pub mechanism: BinnedQuantile,
     /// For each of the table's cells the quantile at each share of [`Percent::GRID`]; none where an earlier answer published the
-    /// cell and its bins do not show that it still has a quorum.
+    /// cell and its bins do not show that it still has a quorum. Quantiles of rows are in minutes, and not in bins.
     pub values: Vec<Option<[QuantileBins; Percent::GRID.len()]>>,
 }
 
@@ -41,6 +42,12 @@ pub(super) fn draw(
     for ((((family, marginal), table), gates), counts) in all {
         let Some(quantiles) = &marginal.quantiles else { continue };
         let mechanism = plan.quantile_mechanism(family, marginal, quantiles)?;
+        if quantiles.are_of_rows() {
+            let of_rows = RowQuantiles { plan, family, marginal, quantiles, gates, counts };
+            let values = of_rows.draw(&table.cells, entropy)?;
+            table.quantiles = Some(Ranked { quantiles: quantiles.clone(), mechanism, values });
+            continue;
+        }
         let mut values = Vec::with_capacity(table.cells.len());
         for (cell, _) in &table.cells {
             let exact = usize::try_from(*cell).map_or_else(|_| Vec::new(), |at| counts.bins(at));

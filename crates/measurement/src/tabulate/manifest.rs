@@ -126,7 +126,7 @@ fn quantiles(table: &Table) -> Option<QuantilesRecord> {
         measure: it.quantiles.measure,
         edges: it.quantiles.edges.to_vec(),
         rho: it.quantiles.rho.to_string(),
-        sigma: shortened(it.mechanism.sigma()),
+        sigma: if it.quantiles.are_of_rows() { 0.0 } else { shortened(it.mechanism.sigma()) },
     })
 }
 

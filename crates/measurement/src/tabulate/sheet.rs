@@ -236,6 +236,11 @@ fn quantiles(table: &Table, measure: Measure, cell: u64) -> Option<Box<[Estimate
     let at = table.cells.binary_search_by_key(&cell, |it| it.0).ok()?;
     let whole = |amount: u64| i64::try_from(amount).ok();
     let all = drawn.values.get(at)?.as_ref()?.iter().map(|bins| {
+        if drawn.quantiles.are_of_rows() {
+            let [value, lo, hi] =
+                [bins.value, bins.low, bins.high].map(|minutes| minutes.try_into().ok());
+            return Some(Estimate { value: value?, lo: lo?, hi: hi?, near_threshold: false });
+        }
         Some(Estimate {
             value: whole(drawn.quantiles.greatest(bins.value))?,
             lo: whole(drawn.quantiles.least(bins.low))?,

@@ -456,7 +456,7 @@ pub struct Sum {
 /// The requested shares do not affect what is drawn: one draw of the bins serves all.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Quantiles {
-    /// Whose quantiles.
+    /// Whose quantiles: each person's total of it, or with [`Measure::Rows`] the minutes of single rows.
     pub measure: Measure,
     /// The greatest amount of each bin, ascending, in units of the measure; the last bin has all that is more.
     pub edges: &'static [u64],
@@ -475,6 +475,13 @@ impl Sum {
 }
 
 impl Quantiles {
+    /// Whether its bins count rows by their length, and not people by their total.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn are_of_rows(&self) -> bool {
+        self.measure == Measure::Rows
+    }
+
     /// The least amount of a bin: one unit more than the bin before has.
     #[must_use]
     pub fn least(&self, bin: usize) -> u64 {

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use privacy::CellLimit;
+use publication::amounts::{self, PersonTotal};
 use publication::dimension::{Codes, Dimension};
 use publication::{Cohort, Filter, JointFilter, Partition, Selection};
 
@@ -43,7 +44,7 @@ impl PrivatePlan {
         groups.map(|it| Partition::label(it)).collect()
     }
 
-    /// One plan for each pass over the vault: those of the cohorts, which have one cell and no table, and then itself.
+    /// One plan for each pass over the vault: those of the cohorts, which have no table, and then itself.
     #[must_use]
     pub fn passes(&self) -> Vec<Self> {
         let cohorts = self
@@ -54,14 +55,23 @@ impl PrivatePlan {
     }
 
     fn of_cohort(&self, cohort: &Cohort, codes: &Codes) -> Self {
-        let selection = Selection { joint: cohort.joint.clone(), ..Selection::default() };
+        let (mut joint, mut rows) = (cohort.joint.clone(), Vec::new());
+        match amounts::total_of(cohort) {
+            // A condition that every length passes makes the pass read the minutes.
+            Some((PersonTotal::Minutes, _)) => {
+                joint = Some(amounts::with_lengths(joint, vec!["1-".to_owned()]));
+            }
+            Some((PersonTotal::Distinct(dimension), _)) => rows.push(dimension),
+            Some((PersonTotal::Rows, _)) | None => {}
+        }
+        let selection = Selection { joint, ..Selection::default() };
         Self {
             snapshot: cohort.snapshot.clone(),
             view: cohort.view,
-            filters: cohort.filters.clone(),
+            filters: amounts::filters_of_rows(cohort).cloned().collect(),
             selected: Some(Arc::new(Selected { selection, codes: codes.clone() })),
             families: vec![Family {
-                rows: Vec::new(),
+                rows,
                 limit: CellLimit::ONE,
                 quality: None,
                 marginals: Vec::new(),

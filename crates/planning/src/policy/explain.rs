@@ -100,8 +100,12 @@ pub fn explain(policy: &Policy, period: Period) -> Result<String> {
 /// What a question gets, and how many of them a month pays for.
 fn questions(policy: &Policy) -> Result<String> {
     let (own, reserve) = (&policy.questions, policy.reserve);
+    let of_large = own.within_percent.filter(|_| own.within.is_none());
+    let of_large = of_large
+        .map(|it| format!(", or in large groups to ± {it} % for less,"))
+        .unwrap_or_default();
     Ok(format!(
-        "Questions: counts are accurate to ± {:.0} people unless the question says otherwise (quorate.within); ± {} at best.\n\
+        "Questions: counts are accurate to ± {:.0} people{of_large} unless the question says otherwise (quorate.within); ± {} at best.\n\
          A month's reserve pays for: {}.",
         own.usual(policy.floor, reserve)?.half_width_95(),
         own.within_at_least,

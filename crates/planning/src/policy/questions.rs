@@ -3,7 +3,7 @@
 //! Guarantee: a question takes no greater part of the reserve's δ than of its ρ. Proof: within.md.
 
 use std::collections::BTreeMap;
-use std::num::NonZeroU32;
+use std::num::{NonZeroU8, NonZeroU32};
 use std::path::Path;
 use std::time::Duration;
 
@@ -38,6 +38,8 @@ pub struct QuestionPolicy {
     pub within: Option<Within>,
     /// The best accuracy that may be requested: half of a 95 % interval, in people.
     pub within_at_least: Within,
+    /// If set, a question that requests no accuracy pays only the part of `rho` that puts its expected groups within so many percent.
+    pub within_percent: Option<NonZeroU8>,
 }
 
 impl Default for QuestionPolicy {
@@ -58,6 +60,7 @@ impl Default for QuestionPolicy {
             cells: cells.into(),
             minutes: NonZeroU32::new(10).unwrap_or(NonZeroU32::MIN),
             within: None,
+            within_percent: None,
             within_at_least: Within::SURE,
         }
     }

@@ -15,9 +15,9 @@ use super::open_gate::OpenGate;
 use super::weighted_quorum::WeightedSumError;
 use crate::clip::RelativeWeight;
 use crate::consistency::of_sum;
-use crate::derived::least_of_many;
+use crate::derived::{least_of_many, margin_of_sum};
 use crate::noise::{DiscreteGaussian, Entropy, EntropyFailed, Variance};
-use crate::unit::{CellLimit, OutOfRange, Rho};
+use crate::unit::{CellLimit, Floor, OutOfRange, Rho};
 
 /// The edges of the classes, in units of the measure: each is a third or a half above the one before.
 const EDGES: [u64; 32] = [
@@ -310,19 +310,59 @@ impl ClippedSum {
         entropy: &mut dyn Entropy,
     ) -> Result<NoisySum, WeightedSumError> {
         let variance = self.variance(bound.class)?;
-        let (alpha, full) = (u64::from(weight.alpha()), u64::from(RelativeWeight::FULL.alpha()));
-        let clipped = AmountClass::all().zip(sums).map(|(class, sum)| {
-            i128::from(sum) * i128::from(class.min(self.last).scale(bound.class) * alpha / full)
-        });
-        let wider = whole(full) / whole(alpha);
-        let clipped: i128 = clipped.sum();
-        let noise = DiscreteGaussian::new(variance).sample_for(clipped, entropy)?;
-        let noisy = clipped.saturating_add(i128::from(noise)).max(0).unsigned_abs();
+        let wider = f64::from(RelativeWeight::FULL.alpha()) / f64::from(weight.alpha());
+        let noisy = self.draw(bound, weight, sums, entropy)?.max(0).unsigned_abs();
         Ok(NoisySum {
             value: wider * float(noisy) / whole(1 << AMOUNT_BITS),
             wider,
             is_of_many: BigUint::from(noisy) >= least_of_many(units(bound.class), variance),
         })
+    }
+
+    /// Draws a cell that is divided into bins, each with its sums by class; a person's class is that of all bins of all cells.
+    /// Returns noisy amounts, which may be negative; `None` where one person may hold a fiftieth of them together.
+    ///
+    /// # Errors
+    /// As [`Self::release`].
+    #[doc(hidden)]
+    pub fn release_bins(
+        &self,
+        _gate: &dyn OpenGate,
+        bound: AmountBound,
+        bins: &[Vec<u64>],
+        entropy: &mut dyn Entropy,
+    ) -> Result<Option<Vec<f64>>, WeightedSumError> {
+        let draw =
+            |sums: &Vec<u64>| self.draw(bound, RelativeWeight::FULL, sums.iter().copied(), entropy);
+        let noisy = bins.iter().map(draw).collect::<Result<Vec<i128>, _>>()?;
+        // A vector of norm B adds up to √bins·B at most.
+        let most_of_one = units(bound.class) * (bins.len().isqrt() + 1);
+        let least = most_of_one * Floor::QUORUM.people()
+            + margin_of_sum(bins.len(), self.variance(bound.class)?);
+        let is_of_many = BigUint::from(noisy.iter().sum::<i128>().max(0).unsigned_abs()) >= least;
+        let amount = |units: &i128| {
+            let size = float(units.unsigned_abs()) / whole(1 << AMOUNT_BITS);
+            if *units < 0 { -size } else { size }
+        };
+        Ok(is_of_many.then(|| noisy.iter().map(amount).collect()))
+    }
+
+    /// The clipped sum over all classes with its noise, in units of 2^−16.
+    fn draw(
+        &self,
+        bound: AmountBound,
+        weight: RelativeWeight,
+        sums: impl Iterator<Item = u64>,
+        entropy: &mut dyn Entropy,
+    ) -> Result<i128, WeightedSumError> {
+        let variance = self.variance(bound.class)?;
+        let (alpha, full) = (u64::from(weight.alpha()), u64::from(RelativeWeight::FULL.alpha()));
+        let clipped = AmountClass::all().zip(sums).map(|(class, sum)| {
+            i128::from(sum) * i128::from(class.min(self.last).scale(bound.class) * alpha / full)
+        });
+        let clipped: i128 = clipped.sum();
+        let noise = DiscreteGaussian::new(variance).sample_for(clipped, entropy)?;
+        Ok(clipped.saturating_add(i128::from(noise)))
     }
 
     /// What is printed of the sums of a table, in their order; each comes with the released people of its cell.
@@ -443,7 +483,6 @@ mod tests {
     use super::*;
     use crate::mechanism::{Quorum, Shown};
     use crate::noise::SeededEntropy;
-    use crate::unit::Floor;
 
     fn gate() -> Shown {
         let delta = "1e-12".parse().unwrap();
@@ -644,6 +683,27 @@ mod tests {
         let figure = sums.figures(bound, &[(drawn, 2_000)])[0];
         assert!(figure.value.abs_diff(128_000) < 3_000, "{figure:?}");
         assert!(figure.edges.unwrap().1 > 180_000 && bound.taken_at_most() > 0.29, "{figure:?}");
+    }
+
+    #[test]
+    fn bins_have_the_noise_of_sums_and_are_withheld_where_few_people_could_fill_them() {
+        let (own, class, mut entropy) =
+            (sums("0.002"), AmountClass::holding(8), SeededEntropy::new(7));
+        let bound = AmountBound { class, likely: 0.0, most: 0.0, kept: 1.0 };
+        let bins = |rows: u64| {
+            vec![AmountClass::all().map(|it| rows * u64::from(it == class)).collect(); 16]
+        };
+        let mut squares = 0.0;
+        for _ in 0..100 {
+            let drawn =
+                own.release_bins(&gate(), bound, &bins(10_000), &mut entropy).unwrap().unwrap();
+            squares += drawn.iter().map(|it| (it - 10_000.0).powi(2)).sum::<f64>();
+        }
+        assert!(((squares / 1_600.0).sqrt() / (8.0 * 22.361) - 1.0).abs() < 0.06, "{squares}");
+        // 49 people with two rows in each bin, and almost no noise.
+        assert!(
+            sums("10").release_bins(&gate(), bound, &bins(98), &mut entropy).unwrap().is_none()
+        );
     }
 
     #[test]
