@@ -81,6 +81,16 @@ impl<'plan> Written<'plan> {
         Ok(Self { call, argument: guarded(argument, name, &mut conditions), conditions })
     }
 
+    /// The name of its function.
+    pub fn name(&self) -> &str {
+        self.call.func.name()
+    }
+
+    /// Whether it is `COUNT(DISTINCT …)` of one value.
+    pub fn counts_distinct(&self) -> bool {
+        self.name() == "count" && self.call.params.distinct && self.call.params.args.len() == 1
+    }
+
     /// What it asks for of the rows of a relation, and its conditions.
     ///
     /// # Errors
@@ -97,7 +107,7 @@ impl<'plan> Written<'plan> {
             (relation.column(argument).map(|it| it.1), self.conditions.clone());
         let is_total = matches!(leaf, Some(Leaf::Total(_)));
         let amount = || {
-            if leaf.is_none() {
+            if matches!(leaf, None | Some(Leaf::DistinctValues)) {
                 relation.public(argument, "a calculation", asking)?;
             }
             let Some(Leaf::Amount(it) | Leaf::Total(it)) = leaf else {
@@ -106,8 +116,9 @@ impl<'plan> Written<'plan> {
             Ok::<_, Error>(it)
         };
         let quantile = |percent| match amount()? {
-            Measure::Rows => Err(wrong("needs minutes")),
-            measure => Ok(Answered::Quantile(measure, percent)),
+            Measure::Minutes if is_total => Ok(Answered::Quantile(Measure::Minutes, percent)),
+            Measure::Minutes => Ok(Answered::Quantile(Measure::Rows, percent)),
+            _ => Err(wrong("needs minutes")),
         };
         let answered = match (name, params.args.get(1), params.distinct) {
             ("count", None, true) if leaf == Some(Leaf::Person) => Answered::People,

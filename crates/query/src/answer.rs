@@ -2,6 +2,8 @@
 //!
 //! Only published cells become rows. A cell below the quorum and an empty cell are both simply absent.
 
+mod month_sums;
+
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
 
@@ -11,9 +13,11 @@ use datafusion::common::ScalarValue;
 use error::Code;
 use privacy::{Floor, Percent};
 use publication::dimension::Dimension;
-use publication::{ALL, Allowance, Estimate, Measure, Partition, Row, Sheet, View, Word};
+use publication::{ALL, Allowance, Estimate, Measure, Partition, Period, Row, Sheet, View, Word};
 
+use self::month_sums::MonthSums;
 use super::bins::{array, value};
+use super::facts::Facts;
 use super::price::{Reading, Readings};
 use super::question::{Asked, Output};
 use super::view;
@@ -25,8 +29,9 @@ use crate::question::Answered;
 pub struct Rows {
     schema: SchemaRef,
     columns: Vec<Vec<ScalarValue>>,
-    /// The row of each group, where several questions have numbers of it.
-    known: HashMap<Vec<ScalarValue>, usize>,
+    /// The row of each group, where several questions have numbers of it; one for each month until these are added up.
+    known: HashMap<(Vec<ScalarValue>, Option<Period>), usize>,
+    months: MonthSums,
     /// The rows of which every number was hidden afterwards.
     emptied: BTreeSet<usize>,
     /// Whether the bounds of inferred numbers are those of their ranges.
@@ -51,6 +56,7 @@ impl Rows {
             schema: Arc::clone(schema),
             columns,
             known: HashMap::new(),
+            months: MonthSums::default(),
             emptied: BTreeSet::new(),
             in_ranges: false,
         }
@@ -60,6 +66,9 @@ impl Rows {
     pub fn add(&mut self, asked: &Asked, sheet: &Sheet, readings: &Readings) -> Vec<Placement> {
         let (mut placements, shares_rows) = (Vec::new(), asked.outputs.contains(&Output::Absent));
         let (question, layout) = (&asked.question, &asked.layout);
+        if asked.adds_months {
+            self.months.outputs.clone_from(&asked.outputs);
+        }
         // Any bin of a merged cell gives its keys.
         let merged = question.selection.merges.iter().flat_map(|merge| {
             let groups = merge.groups.iter();
@@ -77,14 +86,19 @@ impl Rows {
                     .filter(|(_, (_, dimensions))| readings.len() == 1 || dimensions == set)
             };
             for (group, rows) in groups(sheet, set, reading).iter().enumerate() {
-                let Some(mut cell) = Cell::of(rows, sheet) else { continue };
-                let labels = sheet.keys.iter().zip(&cell.row.labels).map(|(dimension, label)| {
+                let mut cell = Cell::of(rows, sheet);
+                if cell.is_none() && (!asked.adds_months || sheet.is_missing(rows[0])) {
+                    continue;
+                }
+                let labels = sheet.keys.iter().zip(&rows[0].labels).map(|(dimension, label)| {
                     let bin = merged.get(&(*dimension, label.as_str().to_owned()));
                     (*dimension, bin.map_or(label.as_str(), |it| it.as_str()))
                 });
                 let constants = question.constants.iter().map(|it| (*it.0, it.1.as_str()));
                 let bins: Bins<'_> = labels.chain(constants).collect();
-                if let Some(allowance) = sheet.allowance.filter(|_| self.in_ranges) {
+                if let Some((allowance, cell)) =
+                    sheet.allowance.filter(|_| self.in_ranges).zip(cell.as_mut())
+                {
                     let asked = question.filters.iter().filter(|it| it.1.len() == 1);
                     let asked = asked.filter_map(|it| Some((*it.0, it.1.first()?.as_str())));
                     let mut known: Bins<'_> = bins.clone().into_iter().chain(asked).collect();
@@ -93,7 +107,7 @@ impl Rows {
                 }
                 for (set, (own, _)) in sets() {
                     let key = |at: usize| own.contains(&at).then(|| keys[at](&bins));
-                    let row = self.add_row(&asked.outputs, &key, &cell);
+                    let Some(row) = self.add_row(asked, &key, cell.as_ref()) else { continue };
                     placements.extend(shares_rows.then_some(Placement { row, set, table, group }));
                 }
             }
@@ -101,21 +115,24 @@ impl Rows {
         placements
     }
 
-    /// Adds a cell, and returns its row; `key` has no value for a key that it is not grouped by.
+    /// Adds a cell, and returns its row unless it is hidden; `key` has no value for a key that it is not grouped by.
     fn add_row(
         &mut self,
-        outputs: &[Output],
+        asked: &Asked,
         key: &dyn Fn(usize) -> Option<ScalarValue>,
-        cell: &Cell<'_>,
-    ) -> usize {
+        cell: Option<&Cell<'_>>,
+    ) -> Option<usize> {
+        let outputs = &asked.outputs;
         let (mut values, mut edges, mut group) = (Vec::new(), Vec::new(), Vec::new());
         for output in outputs {
             let bit = |bits: u64, at: &usize| bits << 1 | u64::from(key(*at).is_none());
             let [own, low, high] = match output {
                 Output::Key(at) => [key(*at).unwrap_or(NULL), NULL, NULL],
                 Output::Grouping(keys) => [keys.iter().fold(0, bit).into(), NULL, NULL],
-                Output::Answer(answered) => cell.number(answered).unwrap_or([NULL; 3]),
-                Output::Absent => [NULL; 3],
+                Output::Answer(answered) => {
+                    cell.and_then(|it| it.number(answered)).unwrap_or([NULL; 3])
+                }
+                Output::Absent | Output::Fact => [NULL; 3],
             };
             if output.is_number() {
                 edges.extend([low, high]);
@@ -124,10 +141,19 @@ impl Rows {
             }
             values.push(own);
         }
+        let added = || answered_in(outputs).filter(|_| asked.adds_months);
+        self.months
+            .incomplete
+            .extend(added().filter(|at| values[*at].is_null()).map(|at| (group.clone(), at)));
+        let weight = cell?.sum(Measure::Rows).map_or(1.0, |it| float(it.value));
         let mut row = self.columns.first().map_or(0, Vec::len);
         if outputs.contains(&Output::Absent) {
-            row = *self.known.entry(group).or_insert(row);
+            let month = asked.adds_months.then_some(asked.question.period);
+            row = *self.known.entry((group, month)).or_insert(row);
         }
+        let averages =
+            added().filter(|at| matches!(outputs[*at], Output::Answer(Answered::Average(_))));
+        self.months.weights.extend(averages.map(|at| ((row, at), weight)));
         for (column, value) in self.columns.iter_mut().zip(values.into_iter().chain(edges)) {
             match column.get_mut(row) {
                 Some(known) if known.is_null() => *known = value,
@@ -135,7 +161,7 @@ impl Rows {
                 None => column.push(value),
             }
         }
-        row
+        Some(row)
     }
 
     /// The value of a key in a row.
@@ -145,7 +171,8 @@ impl Rows {
 
     /// Takes the numbers that a question with these `outputs` gave out of a row.
     pub fn hide(&mut self, row: usize, outputs: &[Output]) {
-        for number in (0..outputs.len()).filter(|at| matches!(outputs[*at], Output::Answer(_))) {
+        for number in answered_in(outputs) {
+            self.months.incomplete.insert((self.months.group(&self.columns, row), number));
             for column in with_interval(outputs, number) {
                 self.columns[column][row] = NULL;
             }
@@ -177,20 +204,29 @@ impl Rows {
         }
     }
 
-    /// The rows that were added.
+    /// The rows that were added, with the facts of their aggregate.
     ///
     /// # Errors
     /// A fault when an answer does not belong to the slot.
-    pub fn finish(mut self) -> Result<RecordBatch> {
+    pub fn finish(mut self, facts: Option<&Facts>) -> Result<RecordBatch> {
+        self.months.add_up(&mut self.columns, &mut self.emptied);
         for column in self.columns.iter_mut().filter(|_| !self.emptied.is_empty()) {
             let mut rows = 0..;
             column.retain(|_| rows.next().is_some_and(|row| !self.emptied.contains(&row)));
+        }
+        if let Some(facts) = facts {
+            facts.fill(&mut self.columns);
         }
         let columns = self.columns.into_iter().zip(self.schema.fields());
         let columns = columns.map(|(own, it)| array(own, it.data_type())).collect::<Result<_>>()?;
         RecordBatch::try_new(self.schema, columns)
             .map_err(|cause| Error::fault_from(Code::F03, cause))
     }
+}
+
+/// The columns that a question answers.
+fn answered_in(outputs: &[Output]) -> impl Iterator<Item = usize> {
+    (0..outputs.len()).filter(|at| matches!(outputs[*at], Output::Answer(_)))
 }
 
 /// The column of a number, and those of the ends of its interval, which follow all outputs.
@@ -282,8 +318,7 @@ const fn root(square: i64) -> i64 {
 /// One published cell of a grouping set.
 struct Cell<'cell> {
     sheet: &'cell Sheet,
-    /// Any of its rows: they differ only in dimensions that were not requested.
-    row: &'cell Row,
+
     people: Estimate,
     /// One for each measure of the sheet.
     sums: Vec<Option<Estimate>>,
@@ -299,7 +334,7 @@ impl<'cell> Cell<'cell> {
         let sum = |at: usize| together(group.iter().map(|it| it.sums.get(at).copied().flatten()));
         let sums = (0..sheet.measures.len()).map(sum).collect();
         let quantiles = if group.len() == 1 { &row.quantiles[..] } else { &[] };
-        Some(Self { sheet, row, people, sums, quantiles })
+        Some(Self { sheet, people, sums, quantiles })
     }
 
     /// Replaces its intervals by ranges; a lower bound gets the upper end [`OPEN`].
@@ -329,7 +364,9 @@ impl<'cell> Cell<'cell> {
             }
             Answered::Quantile(measure, percent) => {
                 let own = self.quantile(*measure, *percent)?;
-                [middle(own.value), float(own.lo), float(own.hi)].map(ScalarValue::from)
+                let value =
+                    if *measure == Measure::Rows { float(own.value) } else { middle(own.value) };
+                [value, float(own.lo), float(own.hi)].map(ScalarValue::from)
             }
         })
     }

@@ -24,6 +24,8 @@ pub struct Asking<'ask> {
     /// Whether the aggregate that is being read is grouped by days, so that its rows show which days it has.
     pub is_by_day: std::cell::Cell<bool>,
     pub period: Option<Period>,
+    /// The operator's local time, for `current_date` and `now()`.
+    pub now: jiff::civil::DateTime,
     /// The requested accuracy; the policy's default when absent.
     pub within: Option<Within>,
     /// Whether conditions on parameters are accepted for any value: the columns are described, but no question is

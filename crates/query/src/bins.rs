@@ -11,6 +11,7 @@ use datafusion::common::ScalarValue;
 use error::Code;
 use jiff::civil::Date;
 use publication::Period;
+use publication::amounts::{LENGTH, LENGTH_MAX, TOTAL, TOTAL_MAX};
 use publication::dimension::{Codes, Dimension, UNKNOWN};
 use reference::{Geography, Level, SiteList};
 
@@ -35,7 +36,12 @@ impl Coded {
     }
 
     pub const fn data_type(self) -> DataType {
-        Meaning::Bin(self.dimension).data_type()
+        if self.is_amount() { DataType::Int64 } else { Meaning::Bin(self.dimension).data_type() }
+    }
+
+    /// Whether it is the length of a row or the total of a person, by which no table can be (`amounts.rs`).
+    pub const fn is_amount(self) -> bool {
+        matches!(self.dimension, LENGTH | TOTAL)
     }
 }
 
@@ -188,6 +194,8 @@ impl Lists {
             Dimension::Day => {
                 self.held.iter().flat_map(|it| it.days()).map(|it| it.to_string()).collect()
             }
+            LENGTH => (1..=LENGTH_MAX).map(|it| it.to_string()).collect(),
+            TOTAL => (1..=TOTAL_MAX).map(|it| it.to_string()).collect(),
             _ => self.codes.list(dimension).labels().to_vec(),
         };
         if let Some(bins) = filters.get(&dimension) {
@@ -261,7 +269,7 @@ impl Lists {
 pub fn value(dimension: Dimension, label: &str) -> Value {
     match dimension {
         _ if label == UNKNOWN => Value::Unknown,
-        Dimension::Hour => label.parse().map_or(Value::Unknown, Value::Number),
+        Dimension::Hour | LENGTH | TOTAL => label.parse().map_or(Value::Unknown, Value::Number),
         Dimension::Day => label.parse().map_or(Value::Unknown, Value::Day),
         _ => Value::Text(label.to_owned()),
     }

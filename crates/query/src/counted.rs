@@ -8,9 +8,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use datafusion::common::ScalarValue;
 use datafusion::common::tree_node::{Transformed, TreeNode, TreeNodeRecursion};
 use datafusion::logical_expr::{Expr, cast, lit};
+use publication::amounts::{LENGTH, PersonTotal, Ranges, TOTAL, TOTAL_MAX};
 use publication::dimension::Dimension;
 use publication::{Cohort, Filter, JointFilter, Period, Selection, View};
 
+use super::amounts::lengths_into_joint;
 use super::asking::Asking;
 use super::bins::Filters;
 use super::canonical::canonical;
@@ -19,7 +21,7 @@ use super::predicate::choose;
 use super::question::{Question, check_loaded};
 use super::refusal::uncarry;
 use super::relation::{Leaf, Relation};
-use super::rule::{computation, join, size};
+use super::rule::{computation, identity, join, size};
 use super::{view, zones};
 use crate::error::{Error, Result};
 
@@ -34,8 +36,10 @@ const EDGES_MAX: usize = 100_000;
 pub struct Rows {
     pub view: View,
     pub filters: Filters,
-    /// The conditions on several dimensions.
+    /// The conditions on several dimensions, and those on the length.
     joint: Option<Public>,
+    /// The values that each total of a person's rows must have.
+    totals: BTreeMap<PersonTotal, BTreeSet<String>>,
     /// Whether a condition names days, and so chooses the months.
     is_dated: bool,
     /// Whether no row passes, whatever the data.
@@ -89,24 +93,35 @@ impl Counted {
             let table = tables.first().copied().filter(|_| absent.is_none());
             let rows = all.get_mut(&(*absent, table)).filter(|_| is_own(*absent, &tables));
             let wrong = || two_views("a condition compares", relation, &read, asking);
-            rows.ok_or_else(wrong)?.require(condition, asking)?;
+            let rows = rows.ok_or_else(wrong)?;
+            match relation.total_in(&condition.expression) {
+                Some(total) => rows.require_total(total, &condition, asking)?,
+                None => rows.require(condition, asking)?,
+            }
         }
         let people = all.remove(&(None, None)).unwrap_or(Rows::of(View::Subscriber));
         // Where any view could be the counted one, the choice does not depend on the wording.
         let present = all.iter().filter_map(|(key, it)| Some((it.view, &it.filters, key.1?)));
         let table = used.first().copied().or(present.min().map(|it| it.2));
         let mut rows = all.remove(&(None, table)).unwrap_or(Rows::of(View::Subscriber));
+        // Only a cohort adds up a person's rows, so those that are counted are one too.
+        let own_cohort = (!rows.totals.is_empty()).then(|| (rows.clone(), false));
         rows.filters.extend(people.filters);
         rows.joint = rows.joint.into_iter().chain(people.joint).reduce(Public::and);
         rows.nothing |= people.nothing;
-        if all.len() > COHORTS_MAX {
+        let mut cohorts = Vec::new();
+        for (rows, negated) in
+            all.into_iter().map(|((absent, _), it)| (it, absent.is_some())).chain(own_cohort)
+        {
+            if negated && rows.totals.len() > 1 {
+                return Err(identity::total(asking.sql, "having"));
+            }
+            cohorts.extend(rows.for_each_total().into_iter().map(|it| (it, negated)));
+        }
+        if cohorts.len() > COHORTS_MAX {
             return Err(size::too_much("cohorts in one question", COHORTS_MAX));
         }
-        Ok(Self {
-            rows,
-            table,
-            cohorts: all.into_iter().map(|(key, it)| (it, key.0.is_some())).collect(),
-        })
+        Ok(Self { rows, table, cohorts })
     }
 
     /// The question about a month, without groups and sums; `keys` are the plain columns of its groups.
@@ -129,17 +144,21 @@ impl Counted {
                 question.nothing |= !negated;
                 continue;
             }
-            if !negated && implies(&question, &own, asking) {
+            if !negated && rows.totals.is_empty() && implies(&question, &own, asking) {
                 continue;
             }
             if let Some(days) = own.filters.get_mut(&Dimension::Day) {
                 *days = &*days & &asking.loaded(period, own.view)?;
             }
             let filter = |(dimension, bins)| Filter { dimension, bins: Vec::from_iter(bins) };
+            let total = rows
+                .totals
+                .iter()
+                .map(|(total, values)| total.within(&Ranges::of(values, TOTAL_MAX)));
             cohorts.insert(Cohort {
                 view: own.view,
                 snapshot: snapshot.about(own.view, own.filters.get(&Dimension::Day)),
-                filters: own.filters.into_iter().map(filter).collect(),
+                filters: own.filters.into_iter().map(filter).chain(total).collect(),
                 joint: own.selection.joint,
                 negated: *negated,
             });
@@ -151,13 +170,20 @@ impl Counted {
 
 impl Rows {
     const fn of(view: View) -> Self {
-        Self { view, filters: Filters::new(), joint: None, is_dated: false, nothing: false }
+        Self {
+            view,
+            filters: Filters::new(),
+            joint: None,
+            totals: BTreeMap::new(),
+            is_dated: false,
+            nothing: false,
+        }
     }
 
     fn require(&mut self, condition: Public, asking: &Asking<'_>) -> Result<()> {
         self.is_dated |= names_days(&condition);
         let dimensions = condition.dimensions();
-        if dimensions.len() > 1 {
+        if dimensions.len() > 1 || dimensions == [LENGTH] {
             self.joint = self.joint.take().into_iter().chain([condition]).reduce(Public::and);
         } else if let Some((dimension, bins)) = choose(&condition, asking)? {
             self.confine(dimension, bins);
@@ -165,6 +191,33 @@ impl Rows {
             self.apply(&condition, asking)?;
         }
         Ok(())
+    }
+
+    fn require_total(
+        &mut self,
+        total: PersonTotal,
+        condition: &Public,
+        asking: &Asking<'_>,
+    ) -> Result<()> {
+        let before: Filters =
+            self.totals.remove(&total).map(|it| (TOTAL, it)).into_iter().collect();
+        let left = condition.holds(&before, asking)?.into_conditions();
+        match left.and_then(|(mut filters, _)| filters.remove(&TOTAL)) {
+            None => self.nothing = true,
+            // `COUNT(*) > 0` asks for no more than a row.
+            Some(values) if values.len().try_into() == Ok(TOTAL_MAX) => {}
+            Some(values) => drop(self.totals.insert(total, values)),
+        }
+        Ok(())
+    }
+
+    /// The same rows once for each condition on a total, since a cohort has one at most.
+    fn for_each_total(mut self) -> Vec<Self> {
+        if self.totals.len() < 2 {
+            return vec![self];
+        }
+        let totals = std::mem::take(&mut self.totals);
+        totals.into_iter().map(|it| Self { totals: [it].into(), ..self.clone() }).collect()
     }
 
     /// Leaves only these bins of a dimension.
@@ -211,6 +264,7 @@ impl Rows {
         if let Some(condition) = &self.joint {
             zones::check_joint(&condition.dimensions(), keys, asking)?;
             joint = own.apply(condition, asking)?;
+            joint = lengths_into_joint(&mut own.filters, joint);
         }
         if joint.as_ref().is_some_and(|it| it.edges.len() > EDGES_MAX) {
             return Err(computation::too_much());

@@ -1,15 +1,15 @@
-//! `to_char` of a date, with PostgreSQL's patterns. Source: PostgreSQL 16, 9.8 (data type formatting functions).
+//! Today's date in a question, and `to_char` of a date with PostgreSQL's patterns. Source: PostgreSQL 16, 9.8 (data type formatting functions).
 
 use std::sync::Arc;
 
 use arrow::array::{ArrayRef, AsArray, StringArray};
 use arrow::compute::cast;
 use arrow::datatypes::{DataType, Date32Type};
-use datafusion::common::{Result, exec_datafusion_err, exec_err};
+use datafusion::common::{Result, ScalarValue, exec_datafusion_err, exec_err};
 use datafusion::functions::utils::make_scalar_function;
-use datafusion::logical_expr::{ScalarUDF, Signature, SimpleScalarUDF, Volatility};
+use datafusion::logical_expr::{Expr, ScalarUDF, Signature, SimpleScalarUDF, Volatility, lit};
 use jiff::Span;
-use jiff::civil::Date;
+use jiff::civil::{Date, DateTime};
 
 /// Each pattern before those that it begins with, with its format of `strftime`.
 const PATTERNS: [(&str, &str); 14] = [
@@ -63,6 +63,17 @@ pub const EPOCH: Date = Date::constant(1970, 1, 1);
 /// The date that lies so many days after [`EPOCH`].
 pub fn date(days: i32) -> Option<Date> {
     EPOCH.checked_add(Span::new().try_days(days).ok()?).ok()
+}
+
+/// `current_date` at a local time.
+pub fn day(now: DateTime) -> Expr {
+    lit(ScalarValue::Date32(now.date().since(EPOCH).ok().map(|it| it.get_days())))
+}
+
+/// `now()` at a local time. The days of the views are local too, so it has no zone.
+pub fn time(now: DateTime) -> Expr {
+    let micros = now.duration_since(EPOCH.into()).as_micros();
+    lit(ScalarValue::TimestampMicrosecond(micros.try_into().ok(), None))
 }
 
 fn written(day: Date, mut pattern: &str) -> Option<String> {

@@ -5,13 +5,14 @@ use std::sync::Arc;
 
 use arrow::array::{ArrayRef, RecordBatch, StringArray};
 use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
-use engine::plan::PrivatePlan;
+use engine::plan::{Family, Marginal, PrivatePlan};
 use engine::policy::{Within, questions};
 use error::Code;
 use privacy::{AmountClass, Budget, OutOfRange, Strata};
+use publication::amounts::{TOTAL, total_of};
 use publication::{Filter, JointFilter};
 
-use super::forecast::Forecast;
+use super::forecast::{Forecast, half_width};
 use super::planned::Planned;
 use super::view;
 use crate::error::{Error, Result};
@@ -26,26 +27,34 @@ pub struct Offer {
     pub least: u64,
     /// The expected share of published cells, if public data allow a forecast.
     pub shown: Option<f64>,
+    /// The expected half of an interval, where the bound on a person's cells is measured after the charge.
+    half_width: Option<f64>,
 }
 
-/// The prices of a question at several accuracies, and the source of the expected shares, if known.
+/// The prices of a question at several accuracies, and its forecast if there is one.
 pub struct Menu {
     /// The most accurate first.
     pub offers: Vec<Offer>,
-    /// A description of the source.
-    pub source: Option<String>,
+    pub forecast: Option<Forecast>,
 }
 
 impl Offer {
     /// The offer for a plan priced at this accuracy; `None` if a table has no mechanism.
     #[must_use]
     pub fn of(within: Within, plan: &PrivatePlan, forecast: Option<&Forecast>) -> Option<Self> {
+        let plan = &forecast.map_or_else(|| plan.clone(), |it| it.bounded(plan));
         let mut least = 0;
         for (family, marginal) in plan.marginals() {
             least = least.max(plan.mechanism(family, marginal).ok()?.ordinary().threshold);
         }
         let shown = forecast.and_then(|it| it.shown(plan).ok());
-        Some(Self { within, cost: plan.cost().ok()?, least, shown })
+        Some(Self {
+            within,
+            cost: plan.cost().ok()?,
+            least,
+            shown,
+            half_width: widest(plan).filter(|_| is_clipped(plan)),
+        })
     }
 
     /// One line of the menu, with how many such questions are left.
@@ -54,6 +63,10 @@ impl Offer {
             [self.within.people().into(), self.least, questions(left, self.cost)].map(thousands);
         let shown = self.shown.map_or("unknown".to_owned(), |it| format!("{:.0} %", 100.0 * it));
         line([&format!("± {people}"), &least, &shown, &self.cost.rho.to_string(), &more])
+            + &self
+                .half_width
+                .map(|it| format!(" {:>14}", format!("± {it:.0}")))
+                .unwrap_or_default()
     }
 }
 
@@ -61,6 +74,27 @@ impl Offer {
 /// answer.
 pub type Offers<'session> =
     dyn Fn(&Planned) -> Result<Option<(PrivatePlan, Menu, Budget)>> + 'session;
+
+fn is_clipped(plan: &PrivatePlan) -> bool {
+    plan.marginals().any(|(_, it)| it.weights.is_some())
+}
+
+/// Half of the widest interval of a plan's people.
+fn widest(plan: &PrivatePlan) -> Option<f64> {
+    plan.marginals().filter_map(|(family, it)| half_width(plan, family, it).ok()).reduce(f64::max)
+}
+
+/// What a plan is expected to publish at its own price.
+fn expected(plan: &PrivatePlan, forecast: &Forecast) -> Result<String> {
+    let plan = forecast.bounded(plan);
+    Ok(match 100.0 * forecast.shown(&plan)? {
+        ..0.001 => "no group is published".to_owned(),
+        percent => format!(
+            "{percent:.0} % of the groups are published, with people within {:.0}",
+            widest(&plan).unwrap_or_default()
+        ),
+    })
+}
 
 /// A line of the menu, with aligned columns.
 fn line(columns: [&str; 5]) -> String {
@@ -74,9 +108,8 @@ fn thousands(number: u64) -> String {
 /// The explanation as rows of one column.
 ///
 /// # Errors
-/// As [`text`].
-pub fn rows(questions: &[Planned], offers: &Offers<'_>) -> Result<RecordBatch> {
-    let text = text(questions, offers)?;
+/// None known.
+pub fn rows(text: &str) -> Result<RecordBatch> {
     let lines: ArrayRef = Arc::new(text.lines().map(Some).collect::<StringArray>());
     let wrong = |cause: arrow::error::ArrowError| Error::fault_from(Code::F03, cause);
     RecordBatch::try_new(columns(), vec![lines]).map_err(wrong)
@@ -132,27 +165,14 @@ pub fn text(questions: &[Planned], offers: &Offers<'_>) -> Result<String> {
                     sum.rho
                 );
             }
-            if let Some(quantiles) = &marginal.quantiles {
-                let mechanism = plan.quantile_mechanism(family, marginal, quantiles)?;
-                let _ = writeln!(
-                    out,
-                    "    quantiles of {}: {} bins, up to {} per person and cell; people below a bin ± {}; rho {}",
-                    quantiles.measure.name(),
-                    mechanism.bins(),
-                    quantiles.greatest(mechanism.bins()),
-                    mechanism.half_width(),
-                    quantiles.rho
-                );
-            }
+            out += &quantiles(plan, family, marginal)?;
         }
-        let Some((due, Menu { offers, source }, left)) = offers(planned)? else {
+        let Some((due, Menu { offers, forecast }, left)) = offers(planned)? else {
             out.push_str("  free: the answer is stored, or follows from stored answers\n");
             continue;
         };
-        if plan.marginals().any(|it| it.1.weights.is_some()) {
-            out.push_str(
-                "  intervals are wider than this if people are in more cells than expected\n",
-            );
+        if let Some(forecast) = &forecast {
+            let _ = writeln!(out, "  expected: {}", expected(plan, forecast)?);
         }
         let paid_by =
             planned.priced.strata.as_ref().map(|it| format!("; charged only to {}", payers(it)));
@@ -161,13 +181,17 @@ pub fn text(questions: &[Planned], offers: &Offers<'_>) -> Result<String> {
             continue;
         }
         let heads = ["quorate.within", "threshold", "groups shown", "rho", "questions left"];
-        let _ = writeln!(out, "{}", line(heads));
+        let interval = if is_clipped(plan) { "       interval" } else { "" };
+        let _ = writeln!(out, "{}{interval}", line(heads));
         for offer in offers {
             let _ = writeln!(out, "{}", offer.line(left));
         }
-        let source = source.map_or_else(
-            || "unknown, because no release that you can read has these columns".to_owned(),
-            |it| format!("expected from {it}"),
+        let source = forecast.map_or_else(
+            || {
+                "unknown, because nothing that you can read says how many customers there are"
+                    .to_owned()
+            },
+            |it| format!("expected from {}", it.source),
         );
         let _ = writeln!(out, "  groups shown: {source}");
     }
@@ -177,13 +201,37 @@ pub fn text(questions: &[Planned], offers: &Offers<'_>) -> Result<String> {
     Ok(out)
 }
 
+/// The line of a table's quantiles, if it has any.
+fn quantiles(plan: &PrivatePlan, family: &Family, marginal: &Marginal) -> Result<String> {
+    let Some(own) = &marginal.quantiles else { return Ok(String::new()) };
+    let (bins, rho) = (own.edges.len(), own.rho);
+    if own.are_of_rows() {
+        return Ok(format!(
+            "    quantiles of minutes: rows in {bins} bins, each a sum with a measured bound; rho {rho}\n"
+        ));
+    }
+    Ok(format!(
+        "    quantiles of {}: {bins} bins, up to {} per person and cell; people below a bin ± {}; rho {rho}\n",
+        own.measure.name(),
+        own.greatest(bins),
+        plan.quantile_mechanism(family, marginal, own)?.half_width()
+    ))
+}
+
 /// A line for each condition, cohort and grouping of bins.
 fn selected(plan: &PrivatePlan) -> String {
     let conditions = |filters: &[Filter], joint: Option<&JointFilter>| -> Vec<String> {
-        let joint = joint.map(|it| it.dimensions().map(view::column).collect::<Vec<_>>());
-        let joint = joint.map(|it| format!("some combinations of {}", it.join(", ")));
+        let joint = joint.map(|it| match &it.axes[..] {
+            [only] => {
+                format!("{} in {}", view::column(only.dimension), bins(&only.groups.concat()))
+            }
+            _ => format!(
+                "some combinations of {}",
+                it.dimensions().map(view::column).collect::<Vec<_>>().join(", ")
+            ),
+        });
         let filter = |it: &Filter| format!("{} in {}", view::column(it.dimension), bins(&it.bins));
-        filters.iter().map(filter).chain(joint).collect()
+        filters.iter().filter(|it| it.dimension != TOTAL).map(filter).chain(joint).collect()
     };
     let (own, mut out) = (plan.selection(), String::new());
     for condition in conditions(&plan.filters, own.joint.as_ref()) {
@@ -194,6 +242,14 @@ fn selected(plan: &PrivatePlan) -> String {
         let _ = writeln!(out, "  only people {with} a row of `{}`", view::of(cohort.view).name);
         for condition in conditions(&cohort.filters, cohort.joint.as_ref()) {
             let _ = writeln!(out, "    that has {condition}");
+        }
+        if let Some((total, ranges)) = total_of(cohort) {
+            let _ = writeln!(
+                out,
+                "    and a total of `{}` in {}",
+                total.name(),
+                bins(&ranges.labels())
+            );
         }
     }
     for merge in &own.merges {

@@ -64,6 +64,11 @@ impl Public {
         all
     }
 
+    /// Whether it reads the length of a row or the total of a person.
+    pub fn reads_amount(&self) -> bool {
+        self.columns.values().any(|it| it.is_amount())
+    }
+
     /// The column, if it is nothing else.
     pub fn column(&self) -> Option<Coded> {
         self.columns.get(self.expression.try_as_col()?).copied()

@@ -7,6 +7,7 @@ use datafusion::common::ScalarValue;
 use datafusion::logical_expr::expr::GroupingSet;
 use datafusion::logical_expr::{Aggregate, Expr, Operator, binary_expr, lit};
 use publication::Partition;
+use publication::amounts::TOTAL;
 use publication::dimension::{self, Dimension};
 
 use super::asking::Asking;
@@ -137,6 +138,9 @@ impl Groups {
     /// # Errors
     /// `Q05` for a key that cannot be evaluated; `Q12` for sets that group one dimension in two ways.
     pub fn apply(&self, mut question: Question, asking: &Asking<'_>) -> Result<Grouped> {
+        if let Some(at) = self.keys.iter().position(Public::reads_amount) {
+            return self.by_amount(at, &question, asking);
+        }
         question.sets = BTreeSet::from([self.keys.iter().flat_map(Public::dimensions).collect()]);
         let mut question = zones::named(question, asking)?;
         let mut filters = Filters::new();
@@ -198,6 +202,29 @@ impl Groups {
         Ok(Grouped::Whole(question.into(), Layout { keys, sets }))
     }
 
+    /// No table is by a length or a total, so each value of the key `at` is a question.
+    fn by_amount(&self, at: usize, question: &Question, asking: &Asking<'_>) -> Result<Grouped> {
+        let (key, mut filters) = (&self.keys[at], question.filters.clone());
+        if self.sets.len() > 1 {
+            let found = "grouping sets have an expression over minutes or a total";
+            return Err(grouping::not_registered(found, "that in a plain GROUP BY", asking.sql));
+        }
+        if key
+            .columns
+            .iter()
+            .any(|(column, it)| it.is_amount() && column.name == Dimension::Day.name())
+        {
+            // Nobody has more different days than are loaded.
+            let days = asking.loaded(question.period, question.view)?.len();
+            filters.insert(TOTAL, (1..=days.max(1)).map(|it| it.to_string()).collect());
+        }
+        Ok(Grouped::ByValue {
+            at,
+            values: key.tabulated(&filters, asking)?.values,
+            has_rest: false,
+        })
+    }
+
     fn by_value(&self, at: usize, key: &Tabulated, asking: &Asking<'_>) -> Result<Grouped> {
         if self.sets.len() > 1 {
             let found = "grouping sets have an expression over several columns";
@@ -212,7 +239,7 @@ impl Groups {
 }
 
 fn plain(key: &Public) -> Option<Dimension> {
-    key.column().filter(|it| it.attribute.is_none()).map(|it| it.dimension)
+    key.column().filter(|it| it.attribute.is_none() && !it.is_amount()).map(|it| it.dimension)
 }
 
 fn in_two_ways(dimension: Dimension, asking: &Asking<'_>) -> crate::error::Error {

@@ -12,9 +12,9 @@ use publication::dimension::Dimension;
 use publication::{Manifest, Measure, PlaceErrors, Row, Sheet, SumRecord, View};
 
 use super::answer::groups;
+use super::notices::Caution;
 use super::price::{Reading, Readings};
 use super::question::Question;
-use super::view;
 
 /// A tenth of a percent of people's cells: a smaller loss by clipping is negligible compared with any noise.
 const TOLD_FROM: f64 = 0.001;
@@ -30,6 +30,10 @@ pub struct Beside {
     pub shown: usize,
     /// What its numbers describe, and why some are missing.
     pub notes: Vec<String>,
+    /// The gravest of that, in few words.
+    pub cautions: Vec<(Caution, String)>,
+    /// The threshold, if any group is hidden.
+    pub threshold: Option<u64>,
 }
 
 /// The notice that people count up to `most` in sums of `name`, which removes at most the share `taken`.
@@ -103,7 +107,8 @@ pub fn beside(
     notes.extend(manifest.quality_line());
     notes.extend(place_error(sheet, shown().flatten().copied()));
     let thresholds = readings.values().filter_map(|it| read(&it.table)).map(|it| it.threshold);
-    if let (Some(threshold), true) = (thresholds.max(), shown().count() < asked.len()) {
+    let threshold = thresholds.max().filter(|_| shown().count() < asked.len());
+    if let Some(threshold) = threshold {
         notes.push(format!(
             "groups are published from about {} people, unless other groups could be computed from them",
             thousands(i64::try_from(threshold).unwrap_or(i64::MAX))
@@ -143,12 +148,47 @@ pub fn beside(
     let unranked = shown().filter(|it| it.iter().any(|row| row.quantiles.is_empty())).count();
     if sheet.quantiles.is_some() && unranked > 0 {
         notes.push(format!(
-            "{unranked} of {} groups have NULL for medians and percentiles: these were measured after the count, \
-             which requires larger groups; quorate.fresh measures them together with the count",
+            "{unranked} of {} groups have NULL for medians and percentiles: these need larger groups than a count, \
+             or a higher accuracy",
             shown().count()
         ));
     }
-    Beside { asked: asked.len(), shown: shown().count(), notes }
+    let mut cautions = cautions(manifest, sheet, &shown().collect::<Vec<_>>());
+    let wide =
+        notes.iter().filter(|it| it.starts_with("you asked")).filter_map(|it| it.split(':').next());
+    cautions.extend(wide.map(|it| (Caution::WideIntervals, it.to_owned())));
+    let partly = manifest.covers().filter(|it| notes.contains(it));
+    cautions.extend(partly.map(|it| (Caution::PartlyCovered, it)));
+    Beside { asked: asked.len(), shown: shown().count(), notes, cautions, threshold }
+}
+
+/// What changes the published groups by a tenth or more, or leaves a number of theirs NULL.
+fn cautions(manifest: &Manifest, sheet: &Sheet, shown: &[&Vec<&Row>]) -> Vec<(Caution, String)> {
+    let of_groups = |kind: Caution, applies: &dyn Fn(&Row) -> bool, what: &str| {
+        let groups = shown.iter().filter(|rows| rows.iter().any(|it| applies(it))).count();
+        (groups > 0).then(|| (kind, format!("{groups} of {} groups {what}", shown.len())))
+    };
+    let is_answer = manifest.question.is_some();
+    let lacks_number = |row: &Row| {
+        is_answer
+            && (row.sums.contains(&None) || sheet.quantiles.is_some() && row.quantiles.is_empty())
+    };
+    let sums = manifest.marginals.iter().flat_map(|it| &it.sums).filter(|_| is_answer);
+    let taken = sums.filter_map(|it| it.bounding_loss).fold(0.0, f64::max);
+    let is_misplaced = |row: &Row| {
+        sheet.has_places()
+            && sheet.places.hundredths(&sheet.keys, &row.labels).is_some_and(|it| it >= 10)
+    };
+    let all = [
+(taken > WARNED_FROM).then(|| (Caution::TooLow, "with so few people, sums and averages may be several times too low".to_owned())),
+of_groups(Caution::HiddenNumbers, &lacks_number, "are too small for a sum, average or median, which is NULL"),
+(!is_answer).then(|| (Caution::OfRelease, "a release leaves out people of unknown age or home, whom a stated accuracy (quorate.within) counts too".to_owned())),
+of_groups(Caution::Outage, &|row| sheet.outage(row) >= 0.1, "may be too low, for outages or sensitive places"),
+of_groups(Caution::NearThreshold, &|row| row.people.is_some_and(|it| it.near_threshold), "are just above the threshold, and probably too high"),
+of_groups(Caution::PlaceError, &is_misplaced, "may be off by a tenth or more, since a phone is counted at its mast"),
+manifest.inference.as_ref().map(|_| (Caution::Inferred, "stays and trips are inferred from network events, and intervals cover only noise".to_owned())),
+];
+    all.into_iter().flatten().collect()
 }
 
 /// A notice if the median interval is over a tenth wider than requested; groups near the threshold get a separate one.
@@ -159,9 +199,8 @@ fn missed<'row>(within: Within, shown: impl Iterator<Item = &'row Row>) -> Optio
     let (median, asked) = (*halves.get(halves.len() / 2)?, i64::from(within.people()));
     (10 * median > 11 * asked).then(|| {
         format!(
-            "you asked for ± {}, and the median interval is ± {}: people are in more groups than the price assumed. \
-             A smaller \
-             quorate.within narrows it",
+            "you asked for ± {}, and the median interval is ± {}: it allows for people who are in many groups. \
+             A smaller quorate.within narrows it",
             thousands(asked),
             thousands(median)
         )
@@ -232,22 +271,16 @@ fn of_masts(mut errors: Vec<u32>) -> Option<String> {
     ))
 }
 
-/// The notices that depend only on the question and the masts: the place error of the areas in its conditions, and the
-/// unit of its quantiles.
+/// The notices that depend only on the question and the masts: the place error of the areas in its conditions, and its
+/// method.
 pub fn about(question: &Question, places: &PlaceErrors) -> impl Iterator<Item = String> + use<> {
     let is_by_area = question.sets.iter().flatten().any(|it| *it == Dimension::PresentIn);
     let areas = question.filters.get(&Dimension::PresentIn).filter(|_| !is_by_area);
     let errors = areas.into_iter().flatten().filter_map(|it| places.0.get(it).copied());
-    let unit = question.quantiles.map(|it| {
-        format!(
-            "medians and percentiles are over people, with the total {} of each person in the group; AVG is over single {}s",
-            it.name(),
-            view::of(question.view).name
-        )
-    });
+
     let method = question.view.is_of_stays().then(|| publication::INFERRED.to_owned());
     let comparable = question.view.is_of_web().then(|| publication::COMPARABLE.to_owned());
-    of_masts(errors.collect()).into_iter().chain(unit).chain(method).chain(comparable)
+    of_masts(errors.collect()).into_iter().chain(method).chain(comparable)
 }
 
 /// On how many days a person may appear in one group of an answer; 0 for the view of people, which has no days.

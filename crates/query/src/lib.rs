@@ -8,6 +8,7 @@
 mod aggregate;
 pub mod allowed;
 mod ambiguity;
+mod amounts;
 mod answer;
 mod asking;
 mod bins;
@@ -21,6 +22,7 @@ mod dialect;
 mod earlier_sites;
 mod explain;
 mod expression;
+mod facts;
 mod fixed;
 mod forecast;
 mod functions;
@@ -32,7 +34,9 @@ mod interval;
 mod layout;
 mod lists;
 mod months;
+mod notices;
 mod numbers;
+mod paid;
 mod parameters;
 mod parts;
 mod patterns;
@@ -79,12 +83,13 @@ pub use functions::Values;
 pub use heading::{Names, headed, heading, name_all, names};
 pub use interval::NO_INTERVALS;
 pub use numbers::{as_postgresql, times_as_text};
+pub use paid::Paid;
 pub use parameters::parameter_types;
 pub use planner::{Decision, Planner};
 pub use released::{
     Current, Outlook, Prospect, Released, Table, TwinTable, Wanted, outlook, product_of,
 };
-pub use session::{Answer, Cost, Paid, Paying, Price, QuerySession, Quote, Remaining};
+pub use session::{Answer, Cost, Paying, Price, QuerySession, Quote, Remaining};
 pub use show::for_sheets;
 pub use size::{check_length, check_text};
 pub use snapshot_cache::{QueryContext, SnapshotCache};
@@ -95,6 +100,7 @@ pub use work::{Named, Taking, Work};
 #[doc(hidden)]
 pub use {
     catalog::FreeCatalog,
+    notices::Notices,
     publication::scan::Cells,
     released::{FreeTable, Slice, TableMonth},
 };

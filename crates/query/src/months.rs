@@ -1,9 +1,10 @@
-//! The months that an aggregate is about. Each has its own budget and its own people, so no group may span two.
+//! The months that an aggregate is about. Each has its own budget and its own people, so only sums may span two.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
 use publication::Period;
+use publication::amounts::TOTAL;
 use publication::dimension::Dimension;
 
 use super::asking::Asking;
@@ -15,36 +16,78 @@ use super::rule::period;
 use crate::counted::names_days;
 use crate::error::Result;
 
-/// The months that the statement asks for, ascending; none if it leaves that to the session.
-///
-/// These are the months of the days that conditions name. Without such a condition, groups such as the month itself
-/// ask for all months.
+/// The months of some numbers of an aggregate.
+#[derive(Default)]
+pub struct Months {
+    /// Ascending; none if the statement leaves them to the session.
+    pub all: BTreeSet<Period>,
+    /// The months that numbers without days of their own must cover to stand beside these.
+    pub of_neighbours: BTreeSet<Period>,
+    /// Whether a group has days of several of them.
+    pub are_added: bool,
+}
+
+/// Some numbers of an aggregate, as far as their months depend on them.
+pub struct MonthsRequest<'own> {
+    pub counted: &'own Counted,
+    pub groups: &'own Groups,
+    /// Whether they are all sums or averages of rows.
+    pub are_sums: bool,
+    /// The months to take if they name no days.
+    pub otherwise: &'own BTreeSet<Period>,
+}
+
+/// The months of the days that conditions name. Without such a condition, groups such as the month itself ask for all months.
 ///
 /// # Errors
 /// `Q13` if a group or a cohort would count a person across months.
-pub fn asked(counted: &Counted, groups: &Groups, asking: &Asking<'_>) -> Result<Vec<Period>> {
-    let mut days = BTreeSet::new();
-    for rows in counted.cohorts.iter().map(|it| &it.0).chain([&counted.rows]) {
-        let named = rows.named_days(asking)?.unwrap_or_default();
-        let named: BTreeSet<Date> = named.iter().filter_map(|it| it.parse().ok()).collect();
-        let own = &named & &loaded(rows, asking);
-        // A question without a loaded day is refused as one about its last month.
-        days.extend(named.last().filter(|_| own.is_empty()));
-        days.extend(own);
+pub fn asked(request: &MonthsRequest<'_>, asking: &Asking<'_>) -> Result<Months> {
+    let MonthsRequest { counted, groups, are_sums, otherwise } = *request;
+    let mut days = named(&counted.rows, asking)?;
+    let mut of_neighbours = BTreeSet::new();
+    if let (Some(first), Some(last)) = (days.first(), days.last()) {
+        // A total beside "October's part of it" reaches from October to the month that it would have by itself.
+        let own = asking.month()?;
+        let span = Period::of(*first).min(own)..=Period::of(*last).max(own);
+        of_neighbours.extend(asking.lists.held.iter().filter(|it| span.contains(it)));
     }
-    let is_named = !days.is_empty();
+    for (rows, _) in &counted.cohorts {
+        days.extend(named(rows, asking)?);
+    }
+    of_neighbours.extend(days.iter().map(|it| Period::of(*it)));
+    let is_named = !days.is_empty() || !otherwise.is_empty() && !counted.rows.nothing;
     let is_by_period = |it: &Public| it.column().is_none() && names_days(it);
-    if !is_named && asking.period.is_none() && groups.keys.iter().any(is_by_period) {
+    if days.is_empty() && is_named {
+        days = loaded(&counted.rows, asking);
+        days.retain(|it| otherwise.contains(&Period::of(*it)));
+        if days.is_empty() {
+            days = otherwise.iter().map(|it| it.first_day()).collect();
+        }
+    } else if !is_named && asking.period.is_none() && groups.keys.iter().any(is_by_period) {
         days = loaded(&counted.rows, asking);
     }
-    let months: BTreeSet<Period> = days.iter().map(|it| Period::of(*it)).collect();
-    if let (Some(first), Some(last), 2..) = (days.first(), days.last(), months.len())
-        && !(counted.cohorts.is_empty() && are_apart(&days, groups, asking)?)
-    {
-        let several = || Err(period::several(*first, *last, &asking.lists.held));
-        return if is_named { several() } else { Ok(Vec::new()) };
+    let all: BTreeSet<Period> = days.iter().map(|it| Period::of(*it)).collect();
+    let (Some(first), Some(last), 2..) = (days.first(), days.last(), all.len()) else {
+        return Ok(Months { all, of_neighbours, are_added: false });
+    };
+    let has_cohort = !counted.cohorts.is_empty()
+        || groups.keys.iter().any(|it| it.dimensions().contains(&TOTAL));
+    let are_added = has_cohort || !are_apart(&days, groups, asking)?;
+    match (are_added, is_named) {
+        (true, false) => Ok(Months::default()),
+        (true, true) if has_cohort || !are_sums => {
+            Err(period::several(*first, *last, &asking.lists.held))
+        }
+        _ => Ok(Months { all, of_neighbours, are_added }),
     }
-    Ok(months.into_iter().collect())
+}
+
+/// The loaded days that conditions name. Without a loaded one it is the last, so that the question is refused for that month.
+fn named(rows: &Rows, asking: &Asking<'_>) -> Result<BTreeSet<Date>> {
+    let named = rows.named_days(asking)?.unwrap_or_default();
+    let named: BTreeSet<Date> = named.iter().filter_map(|it| it.parse().ok()).collect();
+    let own = &named & &loaded(rows, asking);
+    Ok(if own.is_empty() { named.last().copied().into_iter().collect() } else { own })
 }
 
 fn loaded(rows: &Rows, asking: &Asking<'_>) -> BTreeSet<Date> {

@@ -224,6 +224,13 @@ impl Below {
     /// Operands of a comparison: values that are `numeric` in PostgreSQL compare by their decimal digits, so that 0.1 +
     /// 0.2 is 0.3.
     fn compared<const N: usize>(&self, all: [Expr; N]) -> Transformed<[Expr; N]> {
+        // The `day` of a released table is a text, which is `all` where a level is not by day.
+        let is_day = |it: &Expr| it.try_as_col().is_some() && self.kind(it).is_string();
+        if all.iter().any(is_day) && all.iter().any(|it| self.kind(it).is_temporal()) {
+            return Transformed::yes(
+                all.map(|it| if is_day(&it) { nullif(it, lit(publication::ALL)) } else { it }),
+            );
+        }
         let is_computed = |it: &Expr| {
             self.kind(it).is_floating() && !matches!(it, Expr::Literal(..) | Expr::Column(_))
         };

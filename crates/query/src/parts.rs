@@ -1,7 +1,7 @@
 //! Turns an aggregate over people into its questions: one for each condition of its numbers and each month, and several
 //! where one table cannot have all groups.
 //!
-//! Each is priced, charged and gated by itself. No number adds up two answers, and `subtraction.rs` guards their differences.
+//! Each is priced, charged and gated by itself. Only sums of different months are added up, and `subtraction.rs` guards their differences.
 //! Proof: parts.md.
 
 use std::collections::BTreeSet;
@@ -16,8 +16,10 @@ use publication::{Measure, Partition, Period};
 use super::aggregate::{self, Call, Written};
 use super::asking::Asking;
 use super::counted::Counted;
+use super::expression::Public;
+use super::facts::Facts;
 use super::groups::{Grouped, Groups};
-use super::months;
+use super::months::{self, MonthsRequest};
 use super::parameters::has_parameter;
 use super::question::{Asked, Output, Question};
 use super::relation::Relation;
@@ -32,6 +34,7 @@ const PARTS_MAX: usize = 64;
 const BLOCKS_MAX: usize = 8;
 
 /// An aggregate as questions.
+#[derive(Default)]
 pub struct Parts {
     /// Its columns, in order.
     pub outputs: Vec<Output>,
@@ -41,6 +44,13 @@ pub struct Parts {
     pub questions: Vec<Asked>,
     /// The month that a question took from the session, since the statement names none.
     pub implied: Option<Period>,
+    /// Its columns that public lists answer.
+    pub facts: Option<Facts>,
+    /// The months that numbers without days of their own must cover, as far as the others have been read.
+    months_of_row: BTreeSet<Period>,
+    /// The same once all have been read.
+    months_of_undated: BTreeSet<Period>,
+    adds_months: bool,
 }
 
 /// Some rows, and their groups.
@@ -85,7 +95,9 @@ impl Parts {
             }
             outputs.push(grouping.map_or(Output::Absent, Output::Grouping));
         }
-        if calls.is_empty() {
+        let facts = Facts::take(&mut calls, &relation, &keys, &sets, asking)?;
+        facts.iter().flat_map(Facts::columns).for_each(|at| outputs[at] = Output::Fact);
+        if calls.is_empty() && facts.is_none() {
             for case in relation.cases((&Vec::from_iter(&keys), &[]), asking)? {
                 Groups::of(&keys, &sets, &case, asking)?;
             }
@@ -110,9 +122,9 @@ impl Parts {
                 }
             }
         }
-        let key_type = |(at, field): (usize, &arrow::datatypes::FieldRef)| match all
-            .first()
-            .map(|it| &it.case.groups.keys[at])
+        let groups = all.first().map(|it| &it.case.groups).or(facts.as_ref().map(|it| &it.groups));
+        let key_type = |(at, field): (usize, &arrow::datatypes::FieldRef)| match groups
+            .map(|it| &it.keys[at])
         {
             Some(key) if key.column().is_none() && !has_parameter(&key.expression) => {
                 key.data_type(asking)
@@ -121,21 +133,36 @@ impl Parts {
         };
         let key_types = (0..keys.len()).zip(aggregate.schema.fields()).map(key_type);
         let key_types = key_types.collect::<Result<_>>()?;
-        let mut own = Self { outputs, key_types, questions: Vec::new(), implied: None };
-        for numbers in &all {
-            let first = own.questions.len();
-            own.add(&numbers.case, numbers, asking)?;
-            let months: Vec<Period> =
-                own.questions[first..].iter().map(|it| it.question.period).collect();
-            for asked in &mut own.questions[first..] {
-                asked.shares = numbers.cases
-                    * months.iter().filter(|it| **it == asked.question.period).count();
-            }
+        let mut own = Self { outputs, key_types, facts, ..Self::default() };
+        own.add_all(&all, asking)?;
+        if own.implied.is_some_and(|month| own.months_of_row.iter().any(|it| *it != month)) {
+            // A FILTER has named other months than a number beside it took from the session.
+            (own.months_of_undated, own.implied) = (own.months_of_row.clone(), None);
+            own.questions.clear();
+            own.add_all(&all, asking)?;
+        }
+        if let Some(facts) = own.facts.as_mut().filter(|_| !all.is_empty()) {
+            facts.keep_months(&own.questions.iter().map(|it| it.question.period).collect());
         }
         for (at, answered) in all.into_iter().flat_map(|it| it.answered) {
             own.outputs[at] = Output::Answer(answered);
         }
         Ok(own)
+    }
+
+    fn add_all(&mut self, all: &[Numbers], asking: &Asking<'_>) -> Result<()> {
+        for numbers in all {
+            let first = self.questions.len();
+            self.add(&numbers.case, numbers, asking)?;
+            let months: Vec<Period> =
+                self.questions[first..].iter().map(|it| it.question.period).collect();
+            for asked in &mut self.questions[first..] {
+                asked.shares = numbers.cases
+                    * months.iter().filter(|it| **it == asked.question.period).count();
+            }
+        }
+        self.questions.iter_mut().for_each(|it| it.adds_months = self.adds_months);
+        Ok(())
     }
 
     /// Adds the questions of all months.
@@ -153,11 +180,26 @@ impl Parts {
         if asking.is_open {
             return Ok(());
         }
-        let mut months = months::asked(&counted, &case.groups, asking)?;
-        if months.is_empty() {
-            months.push(*self.implied.insert(asking.month()?));
+        let are_sums = numbers
+            .answered
+            .iter()
+            .all(|(_, it)| matches!(it, Answered::Sum(_) | Answered::Average(_)));
+        let request = MonthsRequest {
+            counted: &counted,
+            groups: &case.groups,
+            are_sums,
+            otherwise: &self.months_of_undated,
+        };
+        let mut months = months::asked(&request, asking)?;
+        self.months_of_row.append(&mut months.of_neighbours);
+        self.adds_months |= months.are_added;
+        if months.all.is_empty() {
+            months.all.insert(*self.implied.insert(asking.month()?));
         }
-        months.into_iter().try_for_each(|it| self.add_month(it, (case, &counted), numbers, asking))
+        months
+            .all
+            .into_iter()
+            .try_for_each(|it| self.add_month(it, (case, &counted), numbers, asking))
     }
 
     fn add_month(
@@ -196,6 +238,7 @@ impl Parts {
                     outputs,
                     shares: 1,
                     is_total,
+                    adds_months: false,
                 });
             }
             Grouped::ByValue { at, values, has_rest } if values.len() <= room => {
@@ -206,7 +249,11 @@ impl Parts {
                     for (dimension, bins) in &counted.rows.filters {
                         own.rows.confine(*dimension, bins.clone());
                     }
-                    self.add_month(month, (&case, &own), numbers, asking)
+                    let first = self.questions.len();
+                    self.add_month(month, (&case, &own), numbers, asking)?;
+                    // A value that the conditions exclude is no group.
+                    self.questions.extract_if(first.., |it| it.question.nothing).for_each(drop);
+                    Ok::<_, crate::error::Error>(())
                 };
                 let mut rest = lit(true);
                 for value in values {
@@ -223,9 +270,13 @@ impl Parts {
             _ => {
                 let found = format!("the aggregate takes more than {PARTS_MAX} questions");
                 let allowed = "one for each month, each condition of a count, and each value of an expression over \
-                               several columns or of a second view";
-                return Err(grouping::not_registered(found, allowed, asking.sql)
-                    .remedy("group by the columns themselves, and calculate on the answer"));
+                               minutes, several columns or a second view";
+                let remedy = if case.groups.keys.iter().any(Public::reads_amount) {
+                    "group by bands, such as CASE WHEN minutes < 10 THEN 'short' ELSE 'long' END"
+                } else {
+                    "group by the columns themselves, and calculate on the answer"
+                };
+                return Err(grouping::not_registered(found, allowed, asking.sql).remedy(remedy));
             }
         }
         Ok(())

@@ -17,6 +17,8 @@ pub struct Planned {
     pub canonical: Question,
     /// The notices that accompany its answer, whatever the answer is.
     pub about: Vec<String>,
+    /// Whether no group is expected to be published at its default price.
+    pub is_hopeless: bool,
     /// Its stored answer, once found; it does not change afterwards.
     pub stands: OnceLock<(Publication, Readings)>,
 }

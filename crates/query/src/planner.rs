@@ -15,11 +15,12 @@ use datafusion::datasource::source_as_provider;
 use datafusion::execution::session_state::SessionState;
 use datafusion::logical_expr::LogicalPlan;
 use datafusion::sql::parser::Statement;
+use engine::clock::Clock;
 use engine::plan::{Family, Marginal, PrivatePlan};
-use engine::policy::{Expected, Policy, Within, prior};
+use engine::policy::{Policy, Within};
 use engine::run::Places;
-use engine::vault::population::Population;
 use error::{Code, Condition};
+use jiff::tz::TimeZone;
 use publication::dimension::Dimension;
 use publication::{Cohort, Period, View};
 
@@ -29,11 +30,13 @@ use super::canonical::canonical;
 use super::catalog::{self, Database, FreeCatalog, catalog};
 use super::explain::{self, Menu, Offer};
 use super::expression::Effort;
-use super::forecast::{Forecast, Public};
+use super::facts::Facts;
+use super::forecast::{Forecast, PublicFigures};
 use super::functions::Values;
 use super::heading::{Names, headed};
 use super::hidden::about;
 use super::interval::{NO_INTERVALS, has_intervals, with_intervals};
+use super::notices::{NEWEST_MONTH, PUBLISHED_ALREADY};
 use super::numbers::as_postgresql;
 use super::parameters::parameter_types;
 use super::parts::Parts;
@@ -68,6 +71,8 @@ pub struct Planner<'run> {
     pub intervals: bool,
     /// The requested accuracy; the policy's default when absent.
     pub within: Option<Within>,
+    /// What tells the operator's local time, for `current_date`.
+    pub(super) clock: Option<(&'run dyn Clock, &'run TimeZone)>,
     pub(super) released: Arc<Released>,
     context: Arc<QueryContext>,
     pub(super) state: SessionState,
@@ -82,6 +87,8 @@ pub struct Decision {
     pub(super) questions: Vec<Planned>,
     /// The columns of the answer to each aggregate.
     pub(super) slots: Vec<SchemaRef>,
+    /// The columns of each aggregate that public lists answer.
+    pub(super) facts: Vec<Option<Facts>>,
     pub(super) tables: Vec<Named>,
     products: BTreeSet<String>,
     /// Notices about the released tables that it reads, or could read instead.
@@ -114,6 +121,7 @@ impl<'run> Planner<'run> {
             database,
             intervals,
             within: None,
+            clock: None,
             released,
             context,
             state,
@@ -151,12 +159,14 @@ impl<'run> Planner<'run> {
         let plan = planned(&self.state, parsed.query.clone(), (sql, &names));
         let plan = self.runtime.block_on(plan)?;
         let (mut all, mut slots, mut implied) = (Vec::new(), Vec::new(), None);
+        let mut facts = Vec::new();
         let free = split(plan, sql, &mut |aggregate| {
             let parts = Parts::of(aggregate, &asking)?;
             let slot = slot(aggregate, &parts);
             implied = implied.or(parts.implied);
             all.extend(parts.questions.into_iter().map(|it| (it, slots.len())));
             slots.push(slot.schema());
+            facts.push(parts.facts);
             if all.len() > QUESTIONS_MAX {
                 return Err(size::too_much("questions", QUESTIONS_MAX));
             }
@@ -178,7 +188,15 @@ impl<'run> Planner<'run> {
             let priced = price((&canonical, asked.shares), snapshot, self.policy, &asking)?;
             let about = about(&canonical, &snapshot.places(canonical.view)).collect();
             let stands = OnceLock::new();
-            questions.push(Planned { asked, priced, slot, canonical, about, stands });
+            questions.push(Planned {
+                asked,
+                priced,
+                slot,
+                canonical,
+                about,
+                is_hopeless: false,
+                stands,
+            });
         }
         let lacks_intervals = self.intervals
             && !questions.is_empty()
@@ -198,9 +216,7 @@ impl<'run> Planner<'run> {
         let mut all = questions.iter().map(|it| &it.asked.question);
         notes.extend(all.find(|it| it.nothing).map(|it| hint::nobody(&it.filters)));
         let implied = implied.filter(|_| self.period.is_none() && asking.lists.held.len() > 1);
-        notes.extend(implied.map(|it| {
-            format!("where no days are named, the answer is about the newest month, {it}")
-        }));
+        notes.extend(implied.map(|it| format!("{NEWEST_MONTH}, {it}")));
         notes.extend(changed_lists);
         notes.extend(lacks_intervals.then(|| NO_INTERVALS.to_owned()));
         let names = parsed.names.clone();
@@ -210,6 +226,7 @@ impl<'run> Planner<'run> {
             names,
             questions,
             slots,
+            facts,
             tables,
             products,
             notes,
@@ -224,11 +241,16 @@ impl<'run> Planner<'run> {
         self.decide_parsed(&parse(sql)?)
     }
 
-    /// Prices a question at this accuracy, or at the policy's default when absent.
-    fn priced_at(&self, planned: &Planned, within: Option<Within>) -> Option<Priced> {
+    /// Prices a question at this accuracy, or without one at the policy's price, halved so often.
+    pub(super) fn priced_at(
+        &self,
+        planned: &Planned,
+        within: Option<Within>,
+        halvings: u32,
+    ) -> Option<Priced> {
         let snapshot = self.context.snapshots.get(&planned.canonical.period)?;
         price(
-            (&planned.canonical, planned.asked.shares),
+            (&planned.canonical, planned.asked.shares << halvings),
             snapshot,
             self.policy,
             &Asking { within, lists: self.context.lists_of(snapshot.period), ..self.asking("") },
@@ -237,22 +259,11 @@ impl<'run> Planner<'run> {
     }
 
     /// The cost of a question at higher and lower accuracy, and how much of it would be published.
-    ///
-    /// # Errors
-    /// A fault when a release differs from what was published.
-    pub(super) fn menu(&self, planned: &Planned, census: Option<&Population>) -> Result<Menu> {
-        let Policy { people, geography, coverage, .. } = self.policy;
-        // Population shares do not depend on the number of people.
-        let all = people.unwrap_or(prior::ANY_SIZE);
-        let public = Public {
-            released: &self.released,
-            expected: Expected::new(all, geography, census, coverage),
-            says_people: people.is_some(),
-        };
-        let forecast = Forecast::of(&planned.priced.plan, &public)?;
-        let offer = |it| Offer::of(it, &self.priced_at(planned, Some(it))?.plan, forecast.as_ref());
-        let offers = Within::all().filter_map(offer).collect();
-        Ok(Menu { offers, source: forecast.map(|it| it.source) })
+    pub(super) fn menu(&self, planned: &Planned, figures: Option<&PublicFigures<'_>>) -> Menu {
+        let forecast = figures.map(|it| Forecast::of(&planned.priced, it));
+        let offer =
+            |it| Offer::of(it, &self.priced_at(planned, Some(it), 0)?.plan, forecast.as_ref());
+        Menu { offers: Within::all().filter_map(offer).collect(), forecast }
     }
 
     /// The same question at higher accuracies, if it has several grouping sets: an answer to any of these also answers
@@ -267,7 +278,7 @@ impl<'run> Planner<'run> {
         let own = planned.priced.plan.cost()?.rho;
         let others = std::iter::once(None).chain(Within::all().map(Some));
         let others = others.filter(|_| planned.priced.readings.len() > 1);
-        let others = others.filter_map(|it| self.priced_at(planned, it));
+        let others = others.filter_map(|it| self.priced_at(planned, it, 0));
         Ok(others.filter(move |it| it.plan.cost().is_ok_and(|it| it.rho > own)))
     }
 
@@ -396,10 +407,11 @@ impl<'run> Planner<'run> {
             is_open(it.product.name) && self.released.has(it.product.name, plan.period)
         });
         published.into_iter().find_map(|it| {
-            let tables = it.families.iter().flat_map(|of| of.marginals.iter().map(move |it| (of, it)));
+            let tables =
+                it.families.iter().flat_map(|of| of.marginals.iter().map(move |it| (of, it)));
             let (_, same) = tables.into_iter().find(|it| groups(*it) == asked)?;
             Some(format!(
-                "the same groups are published already, free of charge: SELECT * FROM released.{} WHERE level = '{}' \
+                "{PUBLISHED_ALREADY}: SELECT * FROM released.{} WHERE level = '{}' \
                  AND period = '{}'",
                 it.product.name, same.name, plan.period
             ))
@@ -416,6 +428,7 @@ impl<'run> Planner<'run> {
             effort: Effort::default(),
             is_by_day: false.into(),
             period: self.period,
+            now: self.clock.map(|(clock, zone)| zone.to_datetime(clock.now())).unwrap_or_default(),
             within: self.within.or(self.policy.questions.within),
             is_open: false,
         }
@@ -504,10 +517,10 @@ impl Decision {
         self.questions.iter().map(|it| &it.priced.plan)
     }
 
-    /// Whether the statement contains a question about people.
+    /// Whether the statement contains an aggregate over a view of people.
     #[must_use]
     pub const fn asks(&self) -> bool {
-        !self.questions.is_empty()
+        !self.slots.is_empty()
     }
 
     /// The questions that may have to be paid for.

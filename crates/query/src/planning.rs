@@ -2,6 +2,7 @@
 //!
 //! The planner and the worker processes both use this module, so they derive the same plan from the same statement.
 
+use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
 use datafusion::catalog::{CatalogProvider, CatalogProviderList, MemoryCatalogProviderList};
@@ -18,6 +19,8 @@ use error::Code;
 use super::catalog::Database;
 use super::refusal::uncarry;
 use super::rule::unknown;
+use super::split::with_districts;
+use super::statement::parse;
 use super::{allowed, ambiguity, functions, synonyms, view};
 use crate::error::{Error, Result};
 
@@ -38,6 +41,8 @@ pub fn session_state(
         .with_information_schema(false)
         .with_target_partitions(1);
     config.options_mut().sql_parser.dialect = datafusion::config::Dialect::PostgreSQL;
+    // A hidden figure is NULL, and must not head a list of the largest (`split/order.rs`).
+    "nulls_last".clone_into(&mut config.options_mut().sql_parser.default_null_ordering);
     let catalogs = MemoryCatalogProviderList::new();
     catalogs.register_catalog(database.name().to_owned(), tables);
     // Statements never spill to disk: one that does not fit in memory is refused at once.
@@ -70,15 +75,27 @@ pub async fn planned(
         own if own.code() != Code::F03 => own,
         _ => unknown::not_understood(&cause, sql, tables),
     };
-    let mut reads_stays = false;
+    let endings = synonyms::endings(state).await;
+    let names_district = endings.iter().any(|it| sql.to_ascii_lowercase().contains(it));
+    let (mut reads_stays, mut columns) = (false, BTreeMap::new());
     for reference in state.resolve_table_references(&statement).map_err(wrong)? {
         reads_stays |= view::named(reference.table()).is_some_and(|it| it.view.is_of_stays());
         let known = state.schema_for_ref(reference.clone());
-        if !known.is_ok_and(|it| it.table_exist(reference.table())) {
+        if !known.as_ref().is_ok_and(|it| it.table_exist(reference.table())) {
             return Err(unknown::no_table(&reference.to_string(), sql, tables));
         }
+        if names_district
+            && let Some(table) =
+                known.map_err(wrong)?.table(reference.table()).await.map_err(wrong)?
+        {
+            columns.insert(reference.table().to_owned(), table.schema());
+        }
     }
-    let endings = synonyms::endings(state).await;
+
+    let statement = match with_districts(sql, &endings, &|table| columns.get(table).cloned()) {
+        Some(rewritten) => parse(&rewritten)?.query,
+        None => statement,
+    };
     if reads_stays && let Some(tables) = synonyms::without(state, sql, &endings) {
         let own = session_state(Database::Protected, tables).map_err(wrong)?;
         let plan = unambiguous(&own, statement.clone()).await;

@@ -151,7 +151,8 @@ impl Reader<'_> {
 
     /// The bins of an expression that is a column.
     fn bins_of(&mut self, expression: &Expr) -> Option<Rc<Bins>> {
-        let coded = *self.expression.columns.get(expression.try_as_col()?)?;
+        let coded =
+            *self.expression.columns.get(expression.try_as_col()?).filter(|it| !it.is_amount())?;
         if !self.lists.iter().any(|it| it.0 == coded) {
             self.lists.push((coded, Rc::new(self.asking.lists.of(coded))));
         }

@@ -143,7 +143,7 @@ pub fn price(
         let cost = cost(norm)?;
         let quantiles = question.quantiles.map(|measure| Quantiles {
             measure,
-            edges: view::of(question.view).edges(measure),
+            edges: view::quantile_edges(question.view, measure),
             rho: cost.rho,
         });
         Ok(Marginal {

@@ -50,6 +50,8 @@ pub enum Output {
     Answer(Answered),
     /// A number that another question answers.
     Absent,
+    /// A value that follows from the calendar or a code list.
+    Fact,
 }
 
 impl Output {
@@ -72,6 +74,8 @@ pub struct Asked {
     pub shares: usize,
     /// Whether its numbers have no condition of their own, so that every other number of a group is a part of them.
     pub is_total: bool,
+    /// Whether its aggregate adds up the sums of several months.
+    pub adds_months: bool,
 }
 
 /// Refuses a question without any sealed day: it would charge everybody and return nothing.
@@ -109,6 +113,7 @@ pub enum Answered {
     Average(Measure),
     /// The sum of a measure divided by the number of people.
     PerPerson(Measure),
-    /// The value of a measure that this share of the people do not exceed.
+    /// The total of a measure that this share of the people do not exceed; with [`Measure::Rows`], the minutes that this
+    /// share of the rows do not exceed.
     Quantile(Measure, Percent),
 }

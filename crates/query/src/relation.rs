@@ -16,11 +16,13 @@ use datafusion::common::tree_node::{Transformed, TreeNode};
 use datafusion::common::{Column, DFSchemaRef, TableReference};
 use datafusion::logical_expr::{Distinct, Expr, LogicalPlan, TableScan};
 use error::Code;
+use publication::amounts::{LENGTH, PersonTotal, TOTAL};
 use publication::{Measure, View};
 
 use self::cases::Optional;
 use super::asking::Asking;
 use super::bins::Coded;
+use super::dates;
 use super::expression::Public;
 use super::parameters::has_parameter;
 use super::predicate::{self, conjuncts};
@@ -65,8 +67,13 @@ enum Kind {
     /// With the column that its key is joined on.
     List(PublicList, Option<Column>),
     Optional(Optional),
-    /// Each person's total of a measure in another table.
-    Total(usize, Measure),
+    /// A total of each person in another table.
+    Total {
+        table: usize,
+        leaf: Leaf,
+        /// What a cohort would add up; `None` if a person has one total for each value of a key.
+        of_person: Option<PersonTotal>,
+    },
 }
 
 /// The columns of a node, as expressions over those of tables.
@@ -82,6 +89,8 @@ pub enum Leaf {
     Person,
     Amount(Measure),
     Total(Measure),
+    /// The number of a person's different days, sites, categories or districts.
+    DistinctValues,
     Bins(Coded),
 }
 
@@ -116,7 +125,7 @@ impl Relation {
     /// An expression of the aggregate, over the columns of tables.
     ///
     /// # Errors
-    /// `Q07` for a subquery that returns a value.
+    /// `Q07` for a subquery that returns a value, unless that is a fact of the calendar.
     pub fn resolve(&mut self, expression: &Expr, asking: &Asking<'_>) -> Result<Expr> {
         let resolved = expression.clone().transform_up(|it| {
             let (mut scopes, is_outer) =
@@ -137,9 +146,12 @@ impl Relation {
                 Expr::Exists(own) => {
                     self.membership((own.subquery.subquery, None), own.negated, asking)
                 }
-                Expr::ScalarSubquery(_) | Expr::SetComparison(_) => {
-                    Err(subquery::below("a subquery", asking.sql, "(select"))
+                Expr::ScalarFunction(call) if call.name() == "current_date" => {
+                    Ok(dates::day(asking.now))
                 }
+                Expr::ScalarFunction(call) if call.name() == "now" => Ok(dates::time(asking.now)),
+                Expr::ScalarSubquery(own) => Self::calendar_fact(&own.subquery, asking),
+                Expr::SetComparison(_) => Err(subquery::below("a subquery", asking.sql, "(select")),
                 other => return Ok(Transformed::no(other)),
             };
             own.map(Transformed::yes).map_err(carry)
@@ -194,7 +206,7 @@ impl Relation {
                 }
             }
             Kind::Optional(_) => None,
-            Kind::Total(table, measure) => Some((*table, Leaf::Total(*measure))),
+            Kind::Total { table, leaf, .. } => Some((*table, *leaf)),
         }
     }
 
@@ -206,15 +218,20 @@ impl Relation {
     /// A resolved expression as one over public lists; `place` says where it stands.
     ///
     /// # Errors
-    /// `Q04` if it reads the person, `Q05` if it reads an amount, `Q06` for a value that is not on its list.
+    /// `Q04` if it reads the person, `Q05` if it calculates with an amount, `Q06` for a value that is not on its list.
     pub fn public(&self, expression: &Expr, place: &str, asking: &Asking<'_>) -> Result<Public> {
-        let mut columns = BTreeMap::new();
+        let (mut columns, selects) =
+            (BTreeMap::new(), ["a condition", "GROUP BY"].contains(&place));
         for column in expression.column_refs().into_iter().collect::<BTreeSet<_>>() {
             let missing = || Error::fault(Code::F03, format!("column {column} has no table"));
             let coded = match self.leaf(column).ok_or_else(missing)?.1 {
                 Leaf::Bins(coded) => coded,
                 Leaf::Person => return Err(identity::used(place, asking.sql, &column.name)),
-                Leaf::Total(_) => return Err(identity::total(asking.sql, "group by")),
+                Leaf::Total(_) | Leaf::DistinctValues => match self.total_in(expression) {
+                    Some(_) if selects => Coded::plain(TOTAL),
+                    _ => return Err(identity::total(asking.sql, "group by")),
+                },
+                Leaf::Amount(Measure::Minutes) if selects => Coded::plain(LENGTH),
                 Leaf::Amount(_) => {
                     return Err(computation::of_amount(&column.name, place, asking.sql));
                 }

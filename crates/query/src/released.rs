@@ -13,6 +13,7 @@ mod current;
 mod free_table;
 mod levels;
 mod metrics;
+mod newest;
 mod outlook;
 mod part;
 mod table;
@@ -23,6 +24,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use arrow::datatypes::SchemaRef;
+use datafusion::datasource::TableProvider;
 use engine::product;
 use engine::publish::month::{joined_manifest, joined_snapshot, standing_parts};
 use engine::run::{
@@ -39,6 +41,7 @@ use self::columns::{Columns, summary};
 pub use self::current::Current;
 use self::free_table::{Contents, Reader, levels_of};
 pub use self::free_table::{FreeTable, Slice, TableMonth};
+pub use self::newest::NewestTable;
 pub use self::outlook::{Outlook, Prospect, outlook};
 use self::part::{Part, Sight, share_days};
 pub use self::table::{Table, Wanted};
@@ -47,6 +50,9 @@ use super::fixed::Fixed;
 use super::places::Placed;
 use crate::described::{Described, RELEASED};
 use crate::error::Result;
+use crate::split::with_districts;
+use crate::tables::View;
+use crate::view;
 
 /// The suffix of the table that also contains superseded releases.
 const WHOLE: &str = "_all";
@@ -66,6 +72,9 @@ pub fn product_of(table: &str) -> &str {
 pub fn level_of(table: &str) -> Option<&str> {
     table.split_once(levels::SEPARATOR).map(|it| it.1)
 }
+
+/// The notice for a statement that reads only the smaller of the two figures that pages show.
+const CUSTOMERS: &str = "`people` counts customers; `people_weighted` is of the adult population.";
 
 /// The published releases of every product, as far as a partner may see them.
 #[derive(Debug)]
@@ -289,24 +298,33 @@ impl Released {
     }
 
     /// What a reader of a product is told: recent corrections and withdrawals, [`Self::uneven`], a sum across levels,
-    /// and the caveat of its method.
+    /// and whom it counts by which method.
     #[must_use]
     pub fn warnings(&self, product: &str, sql: &str) -> Vec<String> {
         let own = self.notices.iter().filter(|it| it.product == product && self.is_open(product));
         let last = self.published.get(product).and_then(|it| it.last());
+        let has_weighted =
+            |it: &Listed| self.tables.files(it).is_ok_and(|it| !it.headers()[1].is_empty());
+        let whom = (sql.contains("people")
+            && !sql.contains("_weighted")
+            && last.is_some_and(has_weighted))
+        .then(|| CUSTOMERS.to_owned());
         let last = last.filter(|it| publication::caveat(&it.snapshot).is_some());
         let caveat = last.and_then(|it| self.tables.files(it).ok()?.manifest.caveat());
         own.map(ToString::to_string)
             .chain(self.uneven(product, sql))
             .chain(self.summed(product, sql))
-            .chain(caveat)
+            .chain(whom.into_iter().chain(caveat).reduce(|whom, caveat| format!("{whom} {caveat}")))
             .collect()
     }
 
     /// [`Self::warnings`] of each product that a text names.
     #[must_use]
     pub fn warnings_in(&self, sql: &str) -> Vec<String> {
-        let named = self.published.keys().filter(|it| sql.contains(it.as_str()));
+        // `daily_presence` does not name `presence`.
+        let is_named =
+            |it: &&String| sql.match_indices(*it).any(|(at, _)| !sql[..at].ends_with('_'));
+        let named = self.published.keys().filter(is_named);
         named.flat_map(|it| self.warnings(it, sql)).chain(self.gone_in(sql)).collect()
     }
 
@@ -317,6 +335,24 @@ impl Released {
         let named =
             self.notices.iter().filter(|it| is_gone(&it.product) && text.contains(&it.product));
         named.map(ToString::to_string).collect()
+    }
+
+    /// A text for PostgreSQL in which released tables have the `district` that it names; `None` if it needs no change.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_districts(&self, sql: &str) -> Option<String> {
+        let levels = self.geography.levels();
+        let columns_of = |table: &str| match view::named(table) {
+            Some(own) if !sql.contains(&format!("{RELEASED}.{table}")) => {
+                Some(View::new(own.view, levels).schema())
+            }
+            _ => Some(self.free_table(table).ok()??.about.columns),
+        };
+        with_districts(
+            sql,
+            &["district".to_owned(), levels.own("district").into_owned()],
+            &columns_of,
+        )
     }
 
     /// The table of that name; `None` if its product has no release.

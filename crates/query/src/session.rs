@@ -6,6 +6,7 @@
 //! 4. It hides the parts that would give a small group by subtraction.
 //! 5. It computes the free part over the answers.
 
+mod accuracy;
 mod format_3;
 mod quote;
 mod weighted;
@@ -19,7 +20,7 @@ use engine::plan::PrivatePlan;
 use engine::policy::questions;
 use engine::publish;
 use engine::run::{Due, Partner, Run, Use};
-use engine::vault::Vault;
+
 use error::Code;
 use ledger::disk::Machine;
 use privacy::{Budget, Strata};
@@ -34,6 +35,8 @@ use super::explain::{self, Menu};
 use super::fixed::Fixed;
 use super::functions::{self, Told};
 use super::hidden::{Beside, beside};
+use super::notices::{Caution, Notices, PUBLISHED_ALREADY};
+use super::paid::Paid;
 use super::planned::Planned;
 use super::planner::{Decision, Planner};
 use super::price::{Priced, Readings};
@@ -66,45 +69,6 @@ pub struct Cost {
     pub whole: Budget,
     /// The part that is still to be paid: stored answers are free.
     pub due: Budget,
-}
-
-/// What was done for one question of a statement.
-#[derive(Clone, Debug)]
-pub struct Paid {
-    /// The id of the answer in the ledger.
-    pub id: String,
-    /// The day on which it was measured.
-    pub measured_on: String,
-    /// The amount charged; zero for a stored answer.
-    pub charged: Budget,
-    /// The groups that were asked for.
-    pub asked: usize,
-    /// Those of them that are published.
-    pub shown: usize,
-    /// The cells of the whole stored answer.
-    pub listed: u64,
-    /// Those of them that are published.
-    pub published: u64,
-    /// What its numbers describe, and why some are missing.
-    pub notes: Vec<String>,
-}
-
-impl Paid {
-    /// Adds the charge to a failure of the free part: the answers to the paid questions remain stored.
-    #[must_use]
-    pub fn told_with(cause: Error, paid: &[Self]) -> Error {
-        let charged = paid.iter().filter(|it| it.charged != Budget::ZERO);
-        let charged: Vec<String> =
-            charged.map(|it| format!("{} (rho {})", it.id, it.charged.rho)).collect();
-        if charged.is_empty() {
-            return cause;
-        }
-        cause.remedy(format!(
-            "the question was charged, and its answer is stored: {}. Ask it again at no cost, without the part that \
-             fails",
-            charged.join(", ")
-        ))
-    }
 }
 
 /// The answer of a statement.
@@ -155,7 +119,8 @@ impl<'run> QuerySession<'run> {
         let released = released.closed_to(|product| readable.contains(&product));
         let released = (database, &Arc::new(released));
         let context = context.seen_by(&partner);
-        let planner = Planner::new(run.policy, &context, released, period)?;
+        let mut planner = Planner::new(run.policy, &context, released, period)?;
+        planner.clock = Some((run.clock, &run.instance.config.timezone));
         Ok(Self { run, context, partner, fresh: false, weighted: false, ranges: false, planner })
     }
 
@@ -185,6 +150,7 @@ impl<'run> QuerySession<'run> {
             ..Use::default()
         };
         self.run.allow(&self.partner, &wanted)?;
+        self.choose_accuracy(&mut decision)?;
         for planned in
             decision.questions.iter_mut().filter(|it| !self.fresh && !it.asked.question.nothing)
         {
@@ -332,7 +298,26 @@ impl<'run> QuerySession<'run> {
     /// # Errors
     /// `P05` when a table has no mechanism.
     pub fn explain(&self, decision: &Decision) -> Result<String> {
-        explain::text(&decision.questions, &|it| self.offers(it))
+        let mut text = explain::text(&decision.questions, &|it| self.offers(it))?;
+        let mut remarks: Vec<String> =
+            decision.notes.iter().filter(|it| it.starts_with(PUBLISHED_ALREADY)).cloned().collect();
+        for planned in decision.paid_questions() {
+            if let Some((stored, readings)) = planned.stands.get()
+                && self.may_ask_about(planned.priced.plan.period)
+            {
+                remarks.extend(
+                    beside((&stored.manifest, &stored.sheet), readings, planned.priced.within)
+                        .notes,
+                );
+                remarks.extend(planned.about.iter().cloned());
+            }
+        }
+        for remark in remarks {
+            if !text.contains(&remark) {
+                text.extend(["note: ", &remark, "\n"]);
+            }
+        }
+        Ok(text)
     }
 
     /// The free part of a statement, over empty answers, for a dry run before the charge. If it cannot be planned
@@ -363,10 +348,19 @@ impl<'run> QuerySession<'run> {
     /// `L…` when the reserve is insufficient, and `Q02` when the free part cannot be planned: in both cases nothing is
     /// charged. `Q02` when the free part fails over the answers; a fault.
     pub fn answer(&self, decision: &Decision) -> Result<Answer> {
+        self.answer_and_tell(decision, &mut Notices::default())
+    }
+
+    /// The same, and collects its notices.
+    ///
+    /// # Errors
+    /// As [`Self::answer`].
+    #[doc(hidden)]
+    pub fn answer_and_tell(&self, decision: &Decision, notices: &mut Notices) -> Result<Answer> {
         if let Some(work) = self.rehearsal(decision)? {
             work.plan()?;
         }
-        match self.pay(decision)? {
+        match self.pay_and_tell(decision, notices)? {
             Paying::Told(answer) => Ok(answer),
             Paying::Left(work, paid) => {
                 let mut rows = Vec::new();
@@ -383,10 +377,11 @@ impl<'run> QuerySession<'run> {
     /// Refuses decided statements whose questions together cost more than the remaining budget.
     ///
     /// # Errors
-    /// `L…` in that case; a fault when the ledger cannot be read.
+    /// `L…` in that case; `Q16` for a default question that is expected to publish nothing; a fault when the ledger cannot be read.
     pub fn affords(&self, decisions: &[Decision]) -> Result<()> {
         let mut months = BTreeMap::<Period, Vec<(Budget, Option<&Strata>)>>::new();
         for decision in decisions.iter().filter(|it| !it.explain) {
+            self.check_worth_paying(decision)?;
             for (Planned { priced, .. }, due) in
                 self.dues(decision)?.into_iter().filter(|it| it.1 != Budget::ZERO)
             {
@@ -401,8 +396,18 @@ impl<'run> QuerySession<'run> {
     /// # Errors
     /// `L…` when the reserve is insufficient, in which case nothing is charged; a fault.
     pub fn pay(&self, decision: &Decision) -> Result<Paying> {
+        self.pay_and_tell(decision, &mut Notices::default())
+    }
+
+    /// The same, and collects its notices.
+    ///
+    /// # Errors
+    /// As [`Self::pay`].
+    #[doc(hidden)]
+    pub fn pay_and_tell(&self, decision: &Decision, notices: &mut Notices) -> Result<Paying> {
+        (notices.is_weighted, notices.of_statement) = (self.weighted, decision.notes.clone());
         if decision.explain {
-            let rows = explain::rows(&decision.questions, &|it| self.offers(it))?;
+            let rows = explain::rows(&self.explain(decision)?)?;
             let schema = rows.schema();
             return Ok(Paying::Told(Answer { schema, rows: vec![rows], paid: Vec::new() }));
         }
@@ -419,7 +424,8 @@ impl<'run> QuerySession<'run> {
             answers.iter().map(|_| SubtractionGuard::default()).collect();
         let mut stopped = None;
         for planned in &decision.questions {
-            let (published, charged) = self.publication(planned, (&mut paid, &mut anew))?;
+            let (published, charged) =
+                self.publication(planned, (&mut paid, &mut anew), notices)?;
             if published.as_ref().is_some_and(|it| it.0.manifest.unanswered) {
                 // The other questions are still charged, so that no charge reveals whether this one was counted.
                 stopped.get_or_insert(charged);
@@ -443,8 +449,13 @@ impl<'run> QuerySession<'run> {
         }
         if let Some(last) = paid.last_mut().filter(|_| has_hidden) {
             last.notes.push(HIDDEN_PARTS.to_owned());
+            notices.cautions.push((Caution::HiddenParts, HIDDEN_PARTS.to_owned()));
         }
-        let answers = answers.into_iter().map(Rows::finish).collect::<Result<_>>()?;
+        let answers = answers
+            .into_iter()
+            .zip(&decision.facts)
+            .map(|(rows, facts)| rows.finish(facts.as_ref()))
+            .collect::<Result<_>>()?;
         Ok(Paying::Left(Work { tables, ..self.free(decision, answers)? }, paid))
     }
 
@@ -500,6 +511,7 @@ impl<'run> QuerySession<'run> {
         &self,
         planned: &Planned,
         (paid, anew): (&mut Vec<Paid>, &mut Anew),
+        notices: &mut Notices,
     ) -> Result<(Option<(Publication, Readings)>, Budget)> {
         if planned.asked.question.nothing {
             return Ok((None, Budget::ZERO));
@@ -526,21 +538,29 @@ impl<'run> QuerySession<'run> {
             };
         let manifest = &publication.manifest;
         if !paid.iter().any(|it: &Paid| it.id == manifest.id) {
-            let Beside { asked, shown, mut notes } =
+            let Beside { asked, shown, mut notes, cautions, threshold } =
                 beside((manifest, &publication.sheet), &readings, planned.priced.within);
+            let days = manifest
+                .days()
+                .filter(|it| it.loaded < it.of)
+                .map(|it| format!(" (days {})", it.which));
+            notices.months.insert(manifest.period.clone() + &days.unwrap_or_default());
+            notices.threshold = notices.threshold.max(threshold);
+            notices.cautions.extend(cautions);
             // An answer by area that contains this one has already reported the place error.
             let untold = planned.about.iter().filter(|it| !notes.contains(it));
             notes.extend(untold.cloned().collect::<Vec<_>>());
             if charged != Budget::ZERO {
-                notes.extend(self.run.answered_for(plan)?.filter(|_| !self.fresh).map(|days| {
-                    format!(
-                        "this question was answered before for {days}; other days are loaded now, so it was measured again and \
-                         charged"
-                    )
-                }));
+                if let Some(days) = self.run.answered_for(plan)?.filter(|_| !self.fresh) {
+                    let again = format!(
+                        "this question was answered before for {days}; other days are loaded now, so it was measured again and charged"
+                    );
+                    notices.cautions.push((Caution::ChargedAgain, again.clone()));
+                    notes.push(again);
+                }
                 // A topped-up answer cost less than a new question does.
                 let price = if manifest.tops_up.is_some() { plan.cost()? } else { charged };
-                notes.push(self.further(&planned.priced, price)?);
+                notes.push(notices.budget.insert(self.further(&planned.priced, price)?).clone());
             }
             let (id, measured_on) = (manifest.id.clone(), manifest.measured_on().to_owned());
             let (listed, published) = (manifest.cells_in_code_list, manifest.cells_released);
@@ -555,8 +575,8 @@ impl QuerySession<'_> {
     /// stored answer.
     fn offers(&self, planned: &Planned) -> Result<Option<(PrivatePlan, Menu, Budget)>> {
         let Some(due) = self.due(planned)? else { return Ok(None) };
-        let census = Vault::open(self.run.instance)?.population()?;
-        Ok(Some((due, self.planner.menu(planned, census.as_ref())?, self.left(&planned.priced)?)))
+        let figures = self.figures(planned.priced.plan.period)?;
+        Ok(Some((due, self.planner.menu(planned, figures.as_ref()), self.left(&planned.priced)?)))
     }
 
     /// The stored answer to the same question at a higher accuracy.

@@ -34,6 +34,24 @@ const MINUTES_EDGES: [u64; 22] = [
     31 * View::Visit.most_a_day(Measure::Minutes),
 ];
 
+/// Bins for the length of one visit, one trip and one stay; many stays last a whole day.
+const VISIT_EDGES: [u64; 16] = [1, 2, 3, 4, 5, 7, 10, 15, 20, 30, 45, 60, 90, 150, 300, 1_500];
+const TRIP_EDGES: [u64; 14] = [1, 5, 10, 15, 20, 25, 30, 40, 50, 60, 90, 150, 300, 1_500];
+#[rustfmt::skip]
+const STAY_EDGES: [u64; 20] = [
+    5, 15, 30, 45, 60, 90, 120, 180, 240, 300, 360, 420, 480, 540, 600, 720, 900, 1_140, 1_435, 1_440,
+];
+
+/// The bins of a question's quantiles: of the lengths of its rows, or of its people's totals.
+pub(crate) const fn quantile_edges(view: View, measure: Measure) -> &'static [u64] {
+    match (measure, view) {
+        (Measure::Rows, View::Visit | View::LocatedVisit) => &VISIT_EDGES,
+        (Measure::Rows, View::Trip) => &TRIP_EDGES,
+        (Measure::Rows, _) => &STAY_EDGES,
+        _ => of(view).edges(measure),
+    }
+}
+
 /// A column of a view.
 #[derive(Clone, Copy, Debug)]
 pub struct ColumnSpec {
@@ -165,6 +183,9 @@ pub const fn of(view: View) -> &'static ViewSpec {
 /// The column of a dimension, as statements name it.
 #[must_use]
 pub fn column(dimension: Dimension) -> &'static str {
+    if dimension == publication::amounts::LENGTH {
+        return Measure::Minutes.name();
+    }
     let columns = ALL.into_iter().flat_map(|it| it.columns);
     let mut of = columns.filter(|it| matches!(it.meaning, Meaning::Bin(own) if own == dimension));
     of.next().map_or(dimension.name(), |it| it.name)

@@ -12,6 +12,7 @@
 mod door;
 
 mod questions {
+    mod accuracy;
     mod again;
     mod audiences;
     mod batch;
@@ -22,12 +23,15 @@ mod questions {
     mod files;
     mod frozen;
     mod functions;
+    mod generated;
     mod incident;
     mod inference;
     mod oracle;
+    mod ordinary;
     mod page;
     mod person;
     mod places;
+    mod readers;
     mod replay;
     mod reuse;
     mod sensitive;

@@ -4,7 +4,7 @@ use access::{Happened, Trail};
 use engine::Result;
 use engine::run::of_access;
 use privacy::Budget;
-use query::{Answer, Paid, QuerySession};
+use query::{Answer, Notices, Paid, QuerySession};
 use serde_json::{Value, json};
 
 use crate::command::thousands;
@@ -22,7 +22,8 @@ pub struct Reply {
 /// Asks one statement; what is charged for it is noted.
 pub fn ask(session: &QuerySession<'_>, trail: &Trail, sql: &str, csv: bool) -> Result<Reply> {
     let decision = session.decide(sql)?;
-    let answer = session.answer(&decision)?;
+    let mut notices = Notices::default();
+    let answer = session.answer_and_tell(&decision, &mut notices)?;
     note_charges(&answer, trail)?;
     let text = match (csv, decision.explain) {
         (true, _) => answer.to_csv()?,
@@ -35,9 +36,7 @@ pub fn ask(session: &QuerySession<'_>, trail: &Trail, sql: &str, csv: bool) -> R
         "rows": answer.to_json()?,
         "questions": questions,
     });
-    let mut notes = notes(&answer);
-    notes.extend(decision.notes.clone());
-    Ok(Reply { text, value, notes })
+    Ok(Reply { text, value, notes: notices.lines(&answer.paid, cost_and_groups) })
 }
 
 /// Notes in the trail what was charged for an answer.
@@ -70,17 +69,15 @@ pub fn dry_run(session: &QuerySession<'_>, sql: &str) -> Result<Reply> {
     Ok(Reply { text: format!("{explained}{due}"), value, notes: decision.notes.clone() })
 }
 
-fn notes(answer: &Answer) -> Vec<String> {
-    let note = |it: &Paid| {
-        let charged = if it.charged == Budget::ZERO {
-            format!("asked before, nothing was charged (measured on {})", it.measured_on)
-        } else {
-            format!("rho {} and delta {} were charged", it.charged.rho, it.charged.delta)
-        };
-        let [shown, asked] = [it.shown, it.asked].map(thousands);
-        format!("{}: {charged}; {shown} of {asked} groups are published", it.id)
+fn cost_and_groups(it: &Paid) -> String {
+    let known = if it.is_of_release() { "released" } else { "asked before" };
+    let charged = if it.charged == Budget::ZERO {
+        format!("{known}, nothing was charged (measured on {})", it.measured_on)
+    } else {
+        format!("rho {} and delta {} were charged", it.charged.rho, it.charged.delta)
     };
-    answer.paid.iter().flat_map(|it| std::iter::once(note(it)).chain(it.notes.clone())).collect()
+    let [shown, asked] = [it.shown, it.asked].map(thousands);
+    format!("{}: {charged}; {shown} of {asked} groups are published", it.id)
 }
 
 fn paid(it: &Paid) -> Value {

@@ -435,15 +435,16 @@ impl Service {
         asker: Asker,
         partner: Partner,
         parsed: Arc<Parsed>,
-    ) -> (bool, Result<(Paying, Vec<String>)>) {
+    ) -> (bool, Result<(Paying, query::Notices)>) {
         let paid = self.in_session(asker.database, partner, move |session| {
             let session = with_settings(session, &asker);
             let decision = session.decide_parsed(&parsed)?;
             // Whatever the outcome is, it comes after counting.
             let counts = session.cost(&decision)?.due != Budget::ZERO;
-            let paid = session.pay(&decision);
+            let mut notices = query::Notices::default();
+            let paid = session.pay_and_tell(&decision, &mut notices);
             self.note_charge(&asker.user, counts, &paid);
-            Ok((counts, paid.map(|it| (it, decision.notes))))
+            Ok((counts, paid.map(|it| (it, notices))))
         });
         match paid.await {
             Ok((counts, paid)) => (counts, paid),

@@ -1,14 +1,18 @@
-//! Subqueries in conditions: cohorts of people, and parts of public lists.
+//! Subqueries in conditions: cohorts of people, parts of public lists, and facts of the calendar.
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
+use datafusion::common::tree_node::{Transformed, TreeNode};
 use datafusion::logical_expr::expr::InSubquery;
 use datafusion::logical_expr::{BinaryExpr, Distinct, Expr, LogicalPlan, Operator, lit, when};
 
 use super::values::written;
 use super::{Leaf, Relation};
+use crate::aggregate::Written;
 use crate::asking::Asking;
 use crate::error::Result;
+use crate::facts::Facts;
 use crate::reach::people;
 use crate::refusal::uncarry;
 use crate::rule::subquery;
@@ -69,6 +73,33 @@ impl Relation {
         }
         self.absent = around;
         Ok(())
+    }
+
+    /// The value of a subquery such as `(SELECT MAX(day) - 6 FROM visit)`, which depends on no row.
+    pub(super) fn calendar_fact(plan: &LogicalPlan, asking: &Asking<'_>) -> Result<Expr> {
+        let refused = || subquery::below("a subquery", asking.sql, "(select");
+        let LogicalPlan::Projection(projection) = plan else { return Err(refused()) };
+        let LogicalPlan::Aggregate(aggregate) = &*projection.input else { return Err(refused()) };
+        let ([value], [call], []) =
+            (&projection.expr[..], &aggregate.aggr_expr[..], &aggregate.group_expr[..])
+        else {
+            return Err(refused());
+        };
+        let mut rows = Self::read(&aggregate.input, asking).map_err(|_| refused())?;
+        let mut calls = vec![(0, Written::read(call, &mut rows, asking)?)];
+        let facts = Facts::take(&mut calls, &rows, &[], &[BTreeSet::new()], asking)?;
+        let mut columns = [Vec::new()];
+        facts.ok_or_else(refused)?.fill(&mut columns);
+        let fact = columns[0][0].cast_to(aggregate.schema.field(0).data_type());
+        let fact = lit(fact.map_err(|cause| uncarry(&cause))?);
+        let value = value.clone().unalias().transform_up(|it| {
+            Ok(if it.try_as_col().is_some() {
+                Transformed::yes(fact.clone())
+            } else {
+                Transformed::no(it)
+            })
+        });
+        value.map(|it| it.data).map_err(|cause| uncarry(&cause))
     }
 
     /// `column IN (SELECT key FROM list WHERE …)` as a condition on the attributes of the column, which is resolved.

@@ -1,6 +1,7 @@
 //! `DISTINCT` and `GROUP BY` on the person below an aggregate: one row for each person, or for each person and key.
 //!
-//! No such row is ever made. Counting them is counting people, and summing their totals is summing the view.
+//! No such row is ever made. Counting them is counting people, and summing their totals is summing the view. A
+//! condition on a total is a cohort.
 //! Proof: ../parts.md.
 
 use std::collections::BTreeSet;
@@ -8,17 +9,25 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use datafusion::logical_expr::{Aggregate, Expr, Filter, LogicalPlan, Projection, lit, when};
+use publication::amounts::PersonTotal;
+use publication::dimension::Dimension;
 use publication::{Measure, View};
 
 use super::{Kind, Leaf, Relation};
 use crate::aggregate::Written;
+use crate::amounts::is_settled_on_the_list;
 use crate::asking::Asking;
+use crate::bins::Coded;
 use crate::error::Result;
 use crate::expression::effort::needle;
 use crate::predicate::bare;
 use crate::question::Answered;
 use crate::refusal::uncarry;
 use crate::rule::identity;
+
+/// The columns whose different values can be counted for each person.
+const NEVER_NULL: [Dimension; 4] =
+    [Dimension::Day, Dimension::Site, Dimension::Category, Dimension::PresentIn];
 
 /// Tables that together give one row for each person and value of some keys.
 #[derive(Clone)]
@@ -41,7 +50,7 @@ impl Relation {
             let person = person.filter(|_| is_one_row).map(|at| (&own.group_expr[at], &keys[at]));
             let totals = own.aggr_expr.iter().map(|call| match (flag(call), person) {
                 (Some(case), Some(person)) => it.flagged(&own.input, case, person, asking),
-                _ => it.total(call, first, asking),
+                _ => it.total(call, first, person.is_some(), asking),
             });
             let totals = totals.collect::<Result<Vec<_>>>()?;
             Ok::<_, crate::error::Error>((keys, totals))
@@ -67,27 +76,50 @@ impl Relation {
         when(has_row, one.clone()).otherwise(zero.clone()).map_err(|cause| uncarry(&cause))
     }
 
-    /// The column of a person's total: all rows, or all minutes, of the only view from the table `first` on.
-    fn total(&mut self, call: &Expr, first: usize, asking: &Asking<'_>) -> Result<Expr> {
+    /// The column of a total over the only view from the table `first` on: its rows, its minutes, or its different values.
+    fn total(
+        &mut self,
+        call: &Expr,
+        first: usize,
+        is_one_a_person: bool,
+        asking: &Asking<'_>,
+    ) -> Result<Expr> {
         let wrong = || identity::total(asking.sql, &needle(call));
         let own = Written::read(call, self, asking)?;
-        let Ok((Answered::Sum(measure), conditions)) = own.answered(self, asking) else {
+        let [table] = Vec::from_iter(self.multiplying().split_off(&first))[..] else {
             return Err(wrong());
         };
-        let tables = Vec::from_iter(self.multiplying().split_off(&first));
-        let is_whole = conditions.is_empty() && self.distinct().all(|it| it.tables.end <= first);
-        match (&tables[..], self.column(&own.argument)) {
-            (_, Some((_, Leaf::Total(_)))) => Err(wrong()),
-            ([at], _)
-                if is_whole && self.tables[*at].rows().is_some_and(|it| it != View::StaySite) =>
+        let (leaf, total) = match (self.column(&own.argument), own.answered(self, asking)) {
+            (Some((_, Leaf::Total(_))), _) => return Err(wrong()),
+            (Some((of, Leaf::Bins(Coded { dimension, attribute: None }))), _)
+                if own.counts_distinct() && of == table && NEVER_NULL.contains(&dimension) =>
             {
-                Ok(super::column(
-                    self.add(Kind::Total(*at, measure), false),
-                    Measure::name(measure),
-                ))
+                (Leaf::DistinctValues, PersonTotal::Distinct(dimension))
             }
-            _ => Err(wrong()),
+            (_, Ok((Answered::Sum(measure), conditions))) if conditions.is_empty() => (
+                Leaf::Total(measure),
+                if measure == Measure::Minutes { PersonTotal::Minutes } else { PersonTotal::Rows },
+            ),
+            _ => return Err(wrong()),
+        };
+        let is_whole =
+            own.conditions.is_empty() && self.distinct().all(|it| it.tables.end <= first);
+        if !is_whole || self.tables[table].rows().is_none_or(|it| it == View::StaySite) {
+            return Err(wrong());
         }
+        let kind = Kind::Total { table, leaf, of_person: is_one_a_person.then_some(total) };
+        Ok(super::column(self.add(kind, false), total.name()))
+    }
+
+    /// The total that a resolved expression reads, if it reads nothing else and a cohort can decide its value.
+    pub fn total_in(&self, expression: &Expr) -> Option<PersonTotal> {
+        let [column] = Vec::from_iter(expression.column_refs())[..] else { return None };
+        let Kind::Total { of_person, .. } = self.tables.get(super::number(column)?)?.kind else {
+            return None;
+        };
+        of_person.filter(|it| {
+            *it == PersonTotal::Distinct(Dimension::Day) || is_settled_on_the_list(expression)
+        })
     }
 
     /// Makes the tables from `first` on give one row for each value of `columns`, if these are the person and

@@ -27,7 +27,7 @@ pub fn used(place: &str, sql: &str, needle: &str) -> Error {
 #[must_use]
 pub fn total(sql: &str, needle: &str) -> Error {
     let error = refuse(&RULE, "a total of each person cannot be used in this way")
-        .allowed("SUM and AVG of each person's COUNT(*) or SUM(minutes); MEDIAN of the minutes; MAX(CASE WHEN … THEN 1 ELSE 0 END)")
-        .remedy("select people with one subscriber_id IN (SELECT …) for each thing that they did; `stay` and `routine` have bands of frequency");
+        .allowed("SUM and AVG of each person's COUNT(*) or SUM(minutes); MEDIAN of the minutes; a comparison of one total with numbers below 10,000; MAX(CASE WHEN … THEN 1 ELSE 0 END)")
+        .remedy("select people with one subscriber_id IN (SELECT …) for each thing that they did, with GROUP BY subscriber_id HAVING COUNT(*) >= 5 for how often");
     mark(error, sql, needle)
 }

@@ -12,7 +12,7 @@ pub const RULE: Rule = Rule {
     why: "A group that appears because one person belongs to it would reveal that person, even without a number.",
     refused: "SELECT DISTINCT site FROM visit",
     instead: "SELECT site, COUNT(DISTINCT subscriber_id) FROM visit GROUP BY site",
-    way: "add COUNT(DISTINCT subscriber_id)",
+    way: "add COUNT(DISTINCT subscriber_id); dim_site and dim_area list all sites and places for nothing",
 };
 
 /// Groups and no aggregate.

@@ -1,4 +1,4 @@
-//! Q13: no group spans two months.
+//! Q13: nobody is counted across two months.
 
 use error::Code;
 use jiff::civil::Date;
@@ -12,7 +12,7 @@ use crate::refusal::refuse;
 pub const RULE: Rule = Rule {
     code: Code::Q13,
     title: "A person is counted within one calendar month.",
-    why: "Each month has its own privacy budget and its own set of people.",
+    why: "Each month has its own privacy budget and its own set of people. Only sums and averages of rows add up over months.",
     refused: "SELECT COUNT(DISTINCT subscriber_id) FROM visit WHERE day >= DATE '2000-01-01'",
     instead: "SELECT COUNT(DISTINCT subscriber_id) FROM visit WHERE day BETWEEN DATE '2026-10-01' AND DATE '2026-10-31'",
     way: "restrict `day` to one of these months",
@@ -23,7 +23,7 @@ pub const RULE: Rule = Rule {
 pub fn several(first: Date, last: Date, held: &[Period]) -> Error {
     let month = if held.contains(&Period::of(last)) { Period::of(last) } else { Period::of(first) };
     let end = month.days().last().unwrap_or(last);
-    refuse(&RULE, format!("the days from {first} to {last} belong to several months"))
+    refuse(&RULE, format!("the days from {first} to {last} belong to several months, and people, medians and cohorts are of one"))
         .allowed(months(held))
         .remedy(format!(
             "group by day or date_trunc('month', day), or ask about one month, e.g. day BETWEEN DATE '{}' AND DATE '{end}'",

@@ -4,7 +4,7 @@
 
 use engine::policy::{Within, questions};
 use engine::run::Use;
-use engine::vault::Vault;
+
 use privacy::{Budget, CellLimit};
 use serde::Serialize;
 
@@ -62,10 +62,11 @@ impl QuerySession<'_> {
         if decision.is_free() {
             return Ok(Quote::default());
         }
-        let census = Vault::open(self.run.instance)?.population()?;
+
         let mut offers: Vec<Offer> = Vec::new();
         for planned in decision.paid_questions() {
-            offers.extend(self.planner.menu(planned, census.as_ref())?.offers);
+            let figures = self.figures(planned.priced.plan.period)?;
+            offers.extend(self.planner.menu(planned, figures.as_ref()).offers);
         }
         let (explanation, default) = (self.explain(&decision)?, self.price(&decision)?);
         let mut prices = Vec::new();

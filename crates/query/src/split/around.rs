@@ -19,6 +19,7 @@ use reference::Levels;
 
 use super::edges::{Given, counts_columns, handed_on, has_every_column, named, names_edges};
 use super::text::{MOST, SETS, Text, quoted, tokens};
+use crate::statement::is_person;
 use crate::{names, view};
 
 /// A statement over the answers of questions.
@@ -186,7 +187,15 @@ fn read(sql: &str, levels: &Levels, wanted: Wanted) -> Option<Found> {
             return None;
         }
         let selects = views.into_iter().map(|at| text.counting(at)).collect::<Option<Vec<_>>>()?;
-        let Some(select) = selects.into_iter().max_by_key(|it| it.start) else { break };
+        // `(SELECT MAX(day) …)` waits, so that it stays in a question whose condition it is.
+        let is_of_calendar = |it: &Range<usize>| {
+            ["MIN", "MAX"].contains(&text.word(it.start + 1).as_str())
+                && text.word(it.start + 3) == "DAY"
+        };
+        let Some(select) = selects.into_iter().max_by_key(|it| (!is_of_calendar(it), it.start))
+        else {
+            break;
+        };
         let place = text.place(&select);
         let has_edges = match place {
             Place::Result => wanted.results,
@@ -406,7 +415,9 @@ impl Text<'_> {
         let last = self.clauses(own).find(|it| LAST.contains(&self.word(*it).as_str()));
         let last = last.unwrap_or(own.end);
         let having = place("HAVING");
-        let group = place("GROUP");
+        // `WITHIN GROUP` is no clause.
+        let group =
+            self.clauses(own).find(|at| self.word(*at) == "GROUP" && self.word(at + 1) == "BY");
         let window = place("WINDOW");
         if place("INTO").is_some() {
             return None;
@@ -673,6 +684,15 @@ impl Answer<'_, '_> {
     fn edge(&mut self, of: &Range<usize>, edge: &str) -> Option<String> {
         let name = self.text.name(of.start)?;
         AGGREGATES.iter().take(WITH_EDGES).find(|it| **it == name)?;
+        // A count of days or codes is exact.
+        let mut counted =
+            (of.start..self.text.behind(of.start + 1)).filter_map(|at| self.text.name(at));
+        if self.text.word(of.start + 2) == "DISTINCT"
+            && !counted.clone().any(|it| is_person(&it))
+            && counted.any(|it| is_column(&it, self.text.levels))
+        {
+            return None;
+        }
         let read = self.read(of.clone())?;
         let read = self.averages.iter().find(|it| it.0 == read).map_or(read, |it| it.1.clone());
         let (number, kind) = read.split_once("::").unwrap_or((&read, ""));

@@ -12,7 +12,8 @@ use datafusion::common::{DFSchemaRef, ScalarValue};
 use datafusion::datasource::provider_as_source;
 use datafusion::logical_expr::expr::{Exists, InSubquery, SetComparison};
 use datafusion::logical_expr::{
-    Aggregate, BinaryExpr, EmptyRelation, Expr, LogicalPlan, LogicalPlanBuilder, Operator, Subquery,
+    Aggregate, BinaryExpr, Distinct, EmptyRelation, Expr, LogicalPlan, LogicalPlanBuilder,
+    Operator, Subquery,
 };
 use error::Code;
 
@@ -128,7 +129,9 @@ impl Splitter<'_, '_> {
                 };
             }
             LogicalPlan::Distinct(distinct) if reaches_rows(distinct.input()).is_some() => {
-                return Err(keys_alone::alone(self.sql, "distinct"));
+                return self
+                    .listed(distinct)
+                    .ok_or_else(|| keys_alone::alone(self.sql, "distinct"));
             }
             LogicalPlan::TableScan(scan) => {
                 let name = view(&scan.source).map_or("a view", |it| views::of(it.view).name);
@@ -141,6 +144,13 @@ impl Splitter<'_, '_> {
         let expressions: Vec<Expr> =
             plan.expressions().into_iter().map(|it| self.expression(it)).collect::<Result<_>>()?;
         plan.with_new_exprs(expressions, inputs).map_err(|cause| uncarry(&cause))
+    }
+
+    /// The slot for `SELECT DISTINCT`, if a public list answers it: it is GROUP BY without a number.
+    fn listed(&mut self, distinct: &Distinct) -> Option<LogicalPlan> {
+        let Distinct::All(input) = distinct else { return None };
+        let keys = input.schema().columns().into_iter().map(Expr::Column).collect();
+        self.question(&Aggregate::try_new(Arc::clone(input), keys, Vec::new()).ok()?).ok()
     }
 
     /// An expression above the release, whose subqueries are split like the statement.

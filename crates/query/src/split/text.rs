@@ -26,6 +26,11 @@ type Piece = (Token, Range<usize>);
 /// `Q02` for invalid SQL, `Q15` for text that is too large.
 pub fn pieces(sql: &str) -> Result<Vec<Piece>> {
     check_text(sql)?;
+    pieces_of_any_size(sql)
+}
+
+/// The same for a text that is never parsed here, so that the limits of the parser do not matter.
+pub fn pieces_of_any_size(sql: &str) -> Result<Vec<Piece>> {
     let dialect = PostgreSqlDialect {};
     let tokens = Tokenizer::new(&dialect, sql).with_unescape(false).tokenize_with_location();
     let tokens = tokens.map_err(|cause| {

@@ -6,13 +6,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use publication::amounts::{PersonTotal, TOTAL_MAX, filters_of_rows, total_of};
 use publication::dimension::{self, Dimension};
-use publication::{JointFilter, Partition, Period, View};
+use publication::{Cohort, JointFilter, Partition, Period, View};
 
 use super::formula::{Formula, Variable};
 use super::measured::{MeasuredCell, Quantity};
 use super::selected_rows::{SelectedRows, is_of_person};
-use super::stored_values::{StoredValues, base};
+use super::stored_values::{StoredValues, amounts, base};
 use crate::question::{Asked, Question};
 use crate::snapshot_cache::QueryContext;
 
@@ -43,6 +44,8 @@ pub struct Conditions<'ask> {
     deciding: BTreeSet<Dimension>,
     /// The number of each condition that is not written out.
     opaque: BTreeMap<&'ask JointFilter, usize>,
+    /// The number of each total, by the rows that it adds up.
+    totals: BTreeMap<(PersonTotal, Cohort), usize>,
     ids: BTreeMap<FormulaKey, usize>,
     formulas: Vec<Rc<Formula>>,
 }
@@ -58,6 +61,7 @@ impl<'ask> Conditions<'ask> {
             questions: Vec::new(),
             deciding: dimension::ALL.into_iter().filter(is_deciding).map(base).collect(),
             opaque: BTreeMap::new(),
+            totals: BTreeMap::new(),
             ids: BTreeMap::new(),
             formulas: Vec::new(),
         };
@@ -124,13 +128,26 @@ impl<'ask> Conditions<'ask> {
         let (period, mut cohorts) = (question.period, Vec::new());
         for cohort in &question.selection.cohorts {
             let mut rows = self.loaded_rows(period, cohort.view, cohort.joint.as_ref());
-            for filter in &cohort.filters {
+            for filter in filters_of_rows(cohort) {
                 rows.tests.push((
                     filter.dimension,
                     self.values(period).test(filter.dimension, &filter.bins),
                 ));
             }
-            let has_row = rows.formula(is_of_person);
+            let mut has_row = rows.formula(is_of_person);
+            if let Some((total, ranges)) = total_of(cohort) {
+                let filters = filters_of_rows(cohort).cloned().collect();
+                let (added_up, next) =
+                    (Cohort { filters, negated: false, ..cohort.clone() }, self.totals.len());
+                let variable =
+                    Variable::Total(*self.totals.entry((total, added_up)).or_insert(next));
+                let has_total = Formula::among(
+                    variable,
+                    amounts(&ranges, TOTAL_MAX),
+                    &(1..=TOTAL_MAX).collect(),
+                );
+                has_row = Rc::new(Formula::All(vec![has_row, has_total]));
+            }
             cohorts.push(if cohort.negated { Rc::new(Formula::Not(has_row)) } else { has_row });
         }
         let mut rows = self.loaded_rows(period, question.view, question.selection.joint.as_ref());

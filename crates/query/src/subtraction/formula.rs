@@ -19,6 +19,8 @@ pub enum Variable {
     InGroup(Dimension),
     /// Whether a condition holds that is too large to write out; each has a number.
     Opaque(usize),
+    /// A total over some of a person's rows; each has a number.
+    Total(usize),
 }
 
 /// A condition on a person or, inside [`Self::HasRow`], on a row.

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use publication::amounts::{LENGTH, LENGTH_MAX, Ranges};
 use publication::dimension::{self, Codes, Dimension, Field, UNKNOWN};
 use roaring::{MultiOps, RoaringBitmap};
 
@@ -49,6 +50,9 @@ impl StoredValues {
         dimension: Dimension,
         labels: impl IntoIterator<Item = &'all String>,
     ) -> RoaringBitmap {
+        if dimension == LENGTH {
+            return amounts(&Ranges::read(labels), LENGTH_MAX);
+        }
         let known =
             self.of_labels.entry(dimension).or_insert_with(|| by_label(&self.codes, dimension));
         labels.into_iter().filter_map(|label| known.get(label)).union()
@@ -57,6 +61,9 @@ impl StoredValues {
     /// The values that a person or a row can have.
     pub fn all(&mut self, dimension: Dimension) -> RoaringBitmap {
         let read = || {
+            if dimension == LENGTH {
+                return (1..=LENGTH_MAX).collect();
+            }
             let mut all = by_label(&self.codes, base(dimension)).into_values().union();
             // A row may lie in no zone.
             all.extend(dimension.is_zone().then_some(u32::MAX));
@@ -64,6 +71,11 @@ impl StoredValues {
         };
         self.of_lists.entry(dimension).or_insert_with(read).clone()
     }
+}
+
+/// The amounts in some ranges, up to the last that is told apart.
+pub fn amounts(ranges: &Ranges, most: u32) -> RoaringBitmap {
+    ranges.runs().flat_map(|(first, last)| first..=last.min(most)).collect()
 }
 
 /// The values of each label. Those of places are sectors, followed by one value for an unknown place.

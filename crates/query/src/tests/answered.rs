@@ -19,6 +19,9 @@ use super::*;
 const HALF_HOUR: usize = 6;
 const LONG: usize = 15;
 
+const TOTALS: &str = "FROM (SELECT subscriber_id, SUM(minutes) AS minutes, COUNT(*) AS n FROM visit GROUP BY 1) v \
+                      JOIN subscriber USING (subscriber_id)";
+
 /// Releases the one table of a plan: in each of its first two cells these people, all in one bin.
 fn published(plan: &PrivatePlan, people: [u32; 2]) -> Publication {
     let (family, marginal) = plan.marginals().next().unwrap();
@@ -66,7 +69,7 @@ fn published(plan: &PrivatePlan, people: [u32; 2]) -> Publication {
 fn rows(decision: &Decision, publication: &Publication) -> RecordBatch {
     let (planned, mut rows) = (&decision.questions[0], answer::Rows::new(&decision.slots[0]));
     rows.add(&planned.asked, &publication.sheet, &planned.priced.readings);
-    rows.finish().unwrap()
+    rows.finish(None).unwrap()
 }
 
 #[test]
@@ -74,10 +77,7 @@ fn every_share_is_read_from_one_answer_with_its_edges() {
     let policy = policy();
     let planner = planner(&policy, &["2026-10"]);
     let question = |aggregates: &str| {
-        let sql = format!(
-            "SELECT gender, {aggregates} FROM visit JOIN subscriber \
-                           USING (subscriber_id) GROUP BY gender"
-        );
+        let sql = format!("SELECT gender, {aggregates} {TOTALS} GROUP BY gender");
         planner.decide(&sql).unwrap()
     };
     let median = question("MEDIAN(minutes)");
@@ -100,15 +100,12 @@ fn a_cube_is_used_for_quantiles_only_where_it_has_them_and_each_group_is_one_cel
     let policy = policy();
     let planner = planner(&policy, &["2026-10"]);
     let decide = |sql: &str| planner.decide(sql).unwrap();
-    let from = "FROM visit JOIN subscriber USING (subscriber_id)";
+    let from = TOTALS;
     let cube_with = |aggregates: &str| {
         let asked = decide(&format!("SELECT gender, {aggregates} {from} GROUP BY gender"));
         published(&asked.questions[0].priced.plan, [60_000, 40_000])
     };
-    let (ranked, plain) = (
-        cube_with("MEDIAN(minutes), COUNT(*)"),
-        cube_with("COUNT(DISTINCT subscriber_id), COUNT(*)"),
-    );
+    let (ranked, plain) = (cube_with("MEDIAN(minutes), SUM(n)"), cube_with("COUNT(*), SUM(n)"));
     let found = |sql: &str, cube: &Publication| {
         let decision = decide(sql);
         let answers = [(Arc::new(cube.manifest.clone()), ())];
@@ -119,12 +116,15 @@ fn a_cube_is_used_for_quantiles_only_where_it_has_them_and_each_group_is_one_cel
     assert!(found(&of_women, &ranked));
     assert!(!found(&of_women, &plain));
     let by = |aggregate: &str| format!("SELECT gender, {aggregate} {from} GROUP BY gender");
-    assert!(found(&by("MEDIAN(minutes)"), &ranked) && found(&by("COUNT(*)"), &ranked));
+    assert!(found(&by("MEDIAN(minutes)"), &ranked) && found(&by("SUM(n)"), &ranked));
     assert!(!found(&by("MEDIAN(minutes)"), &plain));
     assert!(!found(&by("SUM(minutes)"), &ranked));
+    let of_rows =
+        "SELECT MEDIAN(minutes) FROM visit JOIN subscriber USING (subscriber_id) GROUP BY gender";
+    assert!(!found(of_rows, &ranked));
     // Two genders are two cells, whose people add up and whose quantiles do not.
     let both = |aggregate: &str| format!("SELECT {aggregate} {from} WHERE gender IN ('F', 'M')");
-    assert!(found(&both("COUNT(*)"), &ranked));
+    assert!(found(&both("SUM(n)"), &ranked));
     assert!(!found(&both("MEDIAN(minutes)"), &ranked));
     assert!(ranked.sheet.keys == [Dimension::Gender]);
 }

@@ -100,7 +100,7 @@ const SUBJECTS: [Subject; 5] = [
 /// Conditions that no view may have.
 const BAD_CONDITIONS: [&str; 18] = [
     "(area = 'AB10' OR subscriber_id IN (SELECT subscriber_id FROM visit))",
-    "subscriber_id IN (SELECT subscriber_id FROM visit WHERE minutes > 5)",
+    "subscriber_id IN (SELECT subscriber_id FROM visit WHERE minutes > subscriber_id)",
     "subscriber_id = 42",
     "subscriber_id IN (1, 2)",
     "subscriber_id % 1000 = 7",
@@ -114,7 +114,7 @@ const BAD_CONDITIONS: [&str; 18] = [
     "hour IN (SELECT hour FROM visit)",
     "EXISTS (SELECT 1 FROM subscriber)",
     "hour = (SELECT MAX(hour) FROM presence)",
-    "subscriber_id IN (SELECT subscriber_id FROM visit GROUP BY 1 HAVING COUNT(*) > 3)",
+    "subscriber_id IN (SELECT subscriber_id FROM visit GROUP BY 1 HAVING MAX(hour) > 3)",
     "hour = 'noon'",
     "(hour > NULL OR subscriber_id IS NOT NULL)",
 ];

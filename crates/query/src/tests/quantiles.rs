@@ -23,9 +23,9 @@ fn a_quantile_is_asked_in_every_way_that_sql_has() {
         let sql = format!("SELECT category, {aggregate} AS it {CELLS}");
         let decision = ask(&planner, &sql);
         let asked = &decision.questions[0].asked;
-        let expected = Answered::Quantile(Measure::Minutes, Percent::new(percent).unwrap());
+        let expected = Answered::Quantile(Measure::Rows, Percent::new(percent).unwrap());
         assert_eq!(asked.outputs[1], Output::Answer(expected), "{sql}");
-        assert_eq!(asked.question.quantiles, Some(Measure::Minutes));
+        assert_eq!(asked.question.quantiles, Some(Measure::Rows));
         let names: Vec<&str> =
             decision.free.schema().fields().iter().map(|it| it.name().as_str()).collect();
         assert_eq!(names, ["category", "it", "it_lo", "it_hi"], "{sql}");
@@ -97,7 +97,6 @@ fn a_share_off_the_grid_and_a_quantile_of_anything_else_are_refused() {
     check("MEDIAN(subscriber_id)", "Q10", "needs a column of amounts");
     check("MEDIAN(minutes * 2)", "Q05", "");
     check("MEDIAN(DISTINCT minutes)", "Q10", "");
-    check("MEDIAN(minutes) FILTER (WHERE minutes = 8)", "Q06", "amount");
     check("approx_percentile_cont_with_weight(minutes, hour, 0.5)", "Q10", "");
 }
 
@@ -105,9 +104,16 @@ fn a_share_off_the_grid_and_a_quantile_of_anything_else_are_refused() {
 fn what_a_quantile_costs_and_where_its_bins_end_is_explained() {
     let policy = policy();
     let planner = planner(&policy, &["2026-10"]);
-    let median = ask(&planner, &format!("SELECT MEDIAN(minutes) {CELLS}"));
+    let median = ask(
+        &planner,
+        "SELECT MEDIAN(m) FROM (SELECT subscriber_id, SUM(minutes) m FROM visit GROUP BY 1) v",
+    );
     let text = explain::text(&median.questions, &|it| {
-        Ok(Some((it.priced.plan.clone(), Menu { offers: Vec::new(), source: None }, Budget::ZERO)))
+        Ok(Some((
+            it.priced.plan.clone(),
+            Menu { offers: Vec::new(), forecast: None },
+            Budget::ZERO,
+        )))
     });
     let text = text.unwrap();
     let line = text.lines().find(|it| it.contains("quantiles")).unwrap();

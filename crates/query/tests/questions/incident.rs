@@ -133,8 +133,10 @@ struct Looking<'of>(&'of Operator, Mutex<Vec<bool>>);
 
 impl Clock for Looking<'_> {
     fn now(&self) -> jiff::Timestamp {
-        let lock = File::open(self.0.instance.config.keys_dir.join("vault.reading")).unwrap();
-        self.1.lock().unwrap().push(!matches!(lock.try_lock(), Err(TryLockError::WouldBlock)));
+        // Planning reads the clock too, before any count has made this file.
+        if let Ok(lock) = File::open(self.0.instance.config.keys_dir.join("vault.reading")) {
+            self.1.lock().unwrap().push(!matches!(lock.try_lock(), Err(TryLockError::WouldBlock)));
+        }
         SystemClock.now()
     }
 }

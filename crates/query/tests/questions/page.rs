@@ -29,9 +29,9 @@ Questions read [views](#views) of person-level rows, which refusals call “rows
     WHERE  conditions  [AND subscriber_id [NOT] IN (SELECT subscriber_id FROM a view WHERE conditions)]
     GROUP BY groups  [GROUPING SETS | ROLLUP | CUBE]
 
-On the result you can use almost all of SQL; [clients.md](clients.md) lists the exceptions.
+On the result you can use almost all of SQL; [clients.md](clients.md) lists the exceptions. A hidden figure is NULL, and NULL sorts last unless you write `NULLS FIRST`.
 
-**Expressions.** Conditions and groups are deterministic expressions over columns other than `subscriber_id` and `minutes`, such as `from_lad <> to_lad`.
+**Expressions.** Conditions and groups are deterministic expressions over columns other than `subscriber_id`, such as `from_lad <> to_lad` or `minutes >= 60`.
 They are evaluated on the public lists, up to 16 million combinations, before a row is read.
 Each `FILTER` has its own price; `AVG(CASE WHEN … THEN 1 ELSE 0 END)` has two. A view can be joined with `VALUES` that have each code once.
 
@@ -40,19 +40,29 @@ fewer than 50 people; so is the share of `AVG(CASE …)`. No part exceeds its to
 the smaller part is often hidden; `gender <> 'F'` in place of the last leaves nobody out. [Separate `SELECT`s](promise.md#not-promised) are not compared.
 
 **Cohorts.** `IN`, `EXISTS`, `JOIN` or `LEFT JOIN` on `subscriber_id` select or group the people who have, or lack, some row in the same month. Up to 8 combine by `AND`,
-at no extra price. A subquery may total each person's rows or minutes for `SUM` and `AVG`, but not for a condition.
+at no extra price. With `GROUP BY subscriber_id`, a subquery has each person's `COUNT(*)`, `SUM(minutes)`, or number of distinct days, sites, categories or districts.
+Compare one with numbers to select or group people, as in `HAVING COUNT(*) >= 5`; that counts the stays and trips which events show.
 
-**Divided groups.** Groups by a cohort, a second view, or an expression that merges combinations of columns take one question for each value, up to 64.
+**Divided groups.** Groups by a cohort, a band of minutes, a second view, or an expression that merges combinations of columns take one question for each value, up to 64.
 These share the default price, and so have more noise. With a stated accuracy each pays its own.
 
-**Months.** A question that names no days is about the newest month. One grouped by day or month covers all months
-that it names, and each pays its part. No group or cohort spans two months.
+**Months.** A question that names no days is about the newest month. Any other covers all months that it names, and each pays its part.
+Sums and averages of rows add up across a month's end, and are NULL if one month's part is hidden. People, medians and cohorts are of one month.
+Beside a `FILTER` on an earlier month, the other columns cover everything from that month on.
+
+**Dates.** `current_date` and `now()` in a condition are the operator's local time, and `(SELECT MAX(day) FROM visit)` is the last loaded day.
+Beside a measured number, `COUNT(DISTINCT day)` is the number of loaded days that the group could have rows on.
 
 **Intervals.** Each measured number `n` has a 95 % interval, `n_lo` to `n_hi`. HTTP and the command line return it;
 over PostgreSQL and Flight SQL, write `lo(n)` and `hi(n)`, or switch on `quorate.intervals`. `UNION ALL` keeps intervals; numbers that you calculate have none.
 
 **Missing groups.** A group is missing if it has fewer than 50 people, has a noisy count below the threshold, or is suppressed to protect another.
 The answer does not say which.
+
+**Notices.** The first says what an answer cost, which days it covers, and whether it counts customers or [the population](population.md). A second has the three gravest
+cautions. `EXPLAIN PRIVACY` of a stored answer and `quorate query --json` list all remarks.
+
+**Medians.** `MEDIAN(minutes)` and `percentile_cont` are of rows, and need groups a few times as large as a sum does. For the median person, take that of `SUM(minutes) … GROUP BY subscriber_id`.
 
 **Sums.** `COUNT(*)`, `SUM` and `AVG` aggregate rows. Very large totals of one person are scaled down to a measured bound, and the interval allows for this:
 with ten thousand people its upper end can be far from the number; with millions it is close.
@@ -64,14 +74,17 @@ const FREE: &str = "\
 - `released.<product>`: the current release of each month. Its levels count the same people again. `released.<product>_all` has every release,
   with its id in `release`, and `superseded`.
 - `released.<product>__<level>`, such as `released.residents__district`: the published rows of one level, with the names of places.
+  `present_in` can be called `district` where that names nothing else, and the text `day` compares with dates.
 - `dim_area (area, level, name, parent, region)` and `dim_site (site, category)`: all places and sites.
+- `MIN(day)`, `MAX(day)` and `SELECT DISTINCT day`, from all loaded days; `SELECT DISTINCT` of a category or a band, from its code list.
 - `SHOW TABLES`, `DESCRIBE visit`, `information_schema.tables`, `information_schema.columns` and `EXPLAIN PRIVACY`.
 - A question that anybody has asked about the same loaded days, however it is worded: it returns the same numbers. One that names no days is charged again when more are loaded.
 - The other values of a personal attribute: men after `gender = 'F'`, the other districts of its postcode area after `district = 'LS1'`.
 
 ## What it costs
 
-**Accuracy.** `SET quorate.within = '500'` (`--within 500`, header `Quorate-Within`) asks for ± 500 people, at a hundredth of the price of ± 50.
+**Accuracy.** Under a new policy, [the default](default-accuracy.md) follows the expected size of the groups.
+`SET quorate.within = '500'` (`--within 500`, header `Quorate-Within`) asks for ± 500 people, at a hundredth of the price of ± 50.
 It is rounded down to 20, 50, 100, 200, 500, 1,000, 2,000 or 5,000, so that users share answers. A more accurate stored answer is free.
 
 **Topping up.** More accuracy for a stored count of people costs only the difference, and returns the weighted mean of both measurements.

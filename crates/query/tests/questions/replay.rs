@@ -381,6 +381,9 @@ fn no_person_pays_more_for_a_divided_or_rewritten_aggregate_than_is_charged() {
             "SELECT COUNT(*) FROM visit JOIN (VALUES (8, 'a'), (9, 'a'), (17, 'b')) k (hour, kind) USING (hour) GROUP BY kind",
             "SELECT COUNT(*) FROM (SELECT DISTINCT subscriber_id, category FROM visit) v GROUP BY category",
             "SELECT AVG(CASE WHEN hour < 12 THEN 1 ELSE 0 END) FROM visit",
+            "SELECT MEDIAN(m) FROM (SELECT subscriber_id, SUM(minutes) AS m FROM visit GROUP BY 1) v",
+            "SELECT COUNT(*) FROM stay GROUP BY minutes < 60",
+            "SELECT SUM(n) FROM (SELECT subscriber_id, COUNT(*) AS n FROM visit GROUP BY 1) v GROUP BY n > 2",
             "SELECT AVG(m) FROM (SELECT subscriber_id, SUM(minutes) AS m FROM visit GROUP BY 1) v",
         ] {
             let decision = session.decide(sql).unwrap_or_else(|cause| panic!("{sql}: {cause}"));

@@ -105,3 +105,24 @@ fn a_hidden_part_does_not_follow_from_its_subtotal() {
     assert_eq!(shown(&format!("{sql} gender ORDER BY 1")), "### ##-");
     assert_eq!(shown(&format!("{sql} ROLLUP (gender) ORDER BY 1")), "##- ##- -##");
 }
+
+/// Only the heavy person has more than two visits, and any of more than ten minutes.
+#[test]
+fn a_length_or_a_total_singles_nobody_out() {
+    let totals = "(SELECT subscriber_id, COUNT(*) AS n FROM visit GROUP BY 1) v";
+    for (filters, from, expected) in [
+        (&["n < 3"][..], totals, "#-"),
+        (&["n = 1", "n = 2"], totals, "##-"),
+        (&["n = 1", "n > 1"], totals, "###"),
+        (&["minutes < 15"], "visit", "#-"),
+    ] {
+        let people = "COUNT(DISTINCT subscriber_id)";
+        let parts: Vec<_> =
+            filters.iter().map(|it| format!("{people} FILTER (WHERE {it})")).collect();
+        assert_eq!(
+            shown(&format!("SELECT {people}, {} FROM {from}", parts.join(", "))),
+            expected,
+            "{filters:?}"
+        );
+    }
+}

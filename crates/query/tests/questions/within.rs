@@ -222,9 +222,9 @@ fn how_much_would_be_published_is_expected_from_releases() {
         "{told}"
     );
     assert_eq!(["100", "500", "5,000"].map(|it| shown(&told, it)), ["67", "67", "0"], "{told}");
-    // No release has hours.
+    // No release has hours, so usual habits stand in.
     let by_hour = "SELECT hour, COUNT(DISTINCT subscriber_id) FROM visit GROUP BY hour";
-    assert!(explained(by_hour).contains("groups shown: unknown"));
+    assert_eq!(["50", "5,000"].map(|it| shown(&explained(by_hour), it)), ["100", "0"]);
 }
 
 #[test]

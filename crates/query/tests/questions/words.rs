@@ -263,7 +263,7 @@ fn a_hint_is_about_the_same_place_site_or_group_or_there_is_none() {
 }
 
 #[test]
-fn place_error_and_the_unit_of_a_median_are_said_beside_the_answer() {
+fn place_error_is_said_beside_the_answer() {
     Operator::fresh().in_session(|session| {
         let told = |sql: &str, words: &str| {
             let answer = session.answer(&session.decide(sql).unwrap()).unwrap();
@@ -274,7 +274,6 @@ fn place_error_and_the_unit_of_a_median_are_said_beside_the_answer() {
         assert_eq!(told(&format!("SELECT {people} WHERE area = 'M1'"), "mast"), 1);
         assert_eq!(told(&format!("SELECT area, {people} GROUP BY area"), "mast"), 1);
         assert_eq!(told(&format!("SELECT {people} WHERE area = 'AB10'"), "mast"), 1);
-        assert_eq!(told("SELECT MEDIAN(minutes) FROM visit", "over people"), 1);
     });
 }
 
@@ -347,7 +346,7 @@ fn a_hint_names_no_column_that_the_statement_cannot_have() {
         })
     };
     for (sql, wanted, unwanted) in [
-        ("SELECT COUNT(*) FROM visit WHERE minutes > 5", "SUM(minutes)", "joined by AND"),
+        ("SELECT SUM(minutes * 5) FROM visit", "SUM(minutes)", "joined by AND"),
         ("SELECT COUNT(*) FROM subscriber WHERE gender IS NULL", "unknown gender is 'X'", "site"),
         (
             "SELECT COUNT(*) FROM subscriber WHERE area = 'BL' AND district = 'AB10'",

@@ -7,7 +7,7 @@ use arrow::array::RecordBatch;
 use arrow::datatypes::SchemaRef;
 use engine::{Kind, Result};
 use privacy::Budget;
-use query::{Answer, Paid, Paying, Text};
+use query::{Answer, Notices, Paid, Paying, Text};
 
 use super::{Asker, Checked, Service, stopped};
 use crate::limits::{Held, Turn};
@@ -62,10 +62,7 @@ impl Service {
         });
         let (at_ticks, paid) = paying.await.map_err(|_| stopped())?;
         let told = match paid {
-            Ok((paying, notes)) => {
-                let told = self.computed(&user, paying, confined).await;
-                told.map(|it| Told { notices: [it.notices, notes].concat(), ..it })
-            }
+            Ok((paying, notices)) => self.computed(&user, paying, notices, confined).await,
             Err(cause) => Err(cause),
         };
         if at_ticks {
@@ -76,7 +73,13 @@ impl Service {
     }
 
     /// The rows of a statement whose questions are paid for.
-    async fn computed(&'static self, user: &str, paying: Paying, confined: bool) -> Result<Told> {
+    async fn computed(
+        &'static self,
+        user: &str,
+        paying: Paying,
+        notices: Notices,
+        confined: bool,
+    ) -> Result<Told> {
         let (schema, rows, held, paid) = match paying {
             Paying::Told(Answer { schema, rows, paid }) => {
                 let (rows, held) = self.limits.hold(user, rows)?;
@@ -88,10 +91,7 @@ impl Service {
                 (schema, rows, held, paid)
             }
         };
-        let notices = paid
-            .iter()
-            .flat_map(|it| std::iter::once(notice(it, confined)).chain(it.notes.clone()));
-        let notices = notices.collect();
+        let notices = notices.lines(&paid, |all| notice(all, confined));
         let charged = paid.iter().any(|it| it.charged != Budget::ZERO);
         Ok(Told { schema, rows, notices, charged, held })
     }
@@ -119,7 +119,8 @@ impl Service {
 fn notice(paid: &Paid, confined: bool) -> String {
     let cost = match paid.charged {
         Budget::ZERO => {
-            format!("answered before, nothing was charged (measured on {})", paid.measured_on)
+            let known = if paid.is_of_release() { "released" } else { "answered before" };
+            format!("{known}, nothing was charged (measured on {})", paid.measured_on)
         }
         charged => format!("charged rho {}, delta {}", charged.rho, charged.delta),
     };
