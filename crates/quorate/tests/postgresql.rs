@@ -578,6 +578,9 @@ fn questions_are_asked_in_a_postgresql_of_ones_own() {
         "SELECT AVG(minutes) = SUM(minutes) / COUNT(*), pg_typeof(hi(SUM(minutes))) FROM visit";
     let (reply, notices) = ask(exact);
     assert_eq!(reply, "t|numeric", "{notices}");
+    let (reply, notices) =
+        ask("SELECT 2 * percentile_cont(0.5) WITHIN GROUP (ORDER BY minutes) < 60 FROM visit");
+    assert_eq!(reply, "t", "{notices}");
     let budget = ask("SELECT dp_budget()").0;
     let explained =
         ask("EXPLAIN PRIVACY SELECT site, COUNT(DISTINCT subscriber_id) FROM visit GROUP BY site");
@@ -917,4 +920,29 @@ fn what_the_server_computes_is_what_postgresql_does() {
     let is_made = |it: &&String| !theirs.iter().any(|sql| it.starts_with(sql));
     let (refused, many) = (refused.iter().filter(is_made).count(), statements.len());
     assert!(refused * 50 <= many, "{refused} of {many} are refused");
+}
+
+#[test]
+fn both_engines_sort_hidden_figures_last_and_know_districts_and_dates() {
+    let Some(programs) = programs() else { return };
+    let operator = operator();
+    let data = operator.path().join("demo/data");
+    add_user(&data, "olga", &["officer"]);
+    let statements = [
+        "SELECT people > 0 FROM released.web_audience ORDER BY people DESC LIMIT 1",
+        "SELECT people IS NULL FROM released.web_audience ORDER BY people DESC NULLS FIRST LIMIT 1",
+        "SELECT first_value(people) OVER (ORDER BY people DESC) > 0 FROM released.web_audience LIMIT 1",
+        "SELECT COUNT(*) > 0 FROM released.presence WHERE district = 'SG1'",
+        "SELECT COUNT(DISTINCT t.day) = 1 FROM (VALUES ('all'), ('2026-10-02'), ('2026-10-09')) t (day), released.residents \
+         WHERE t.day BETWEEN DATE '2026-10-01' AND DATE '2026-10-01' + INTERVAL '1 day'",
+    ].map(str::to_owned);
+    for (has_postgresql, database) in [(true, "quorate"), (false, "protected")] {
+        let serving = Serving::start(&data, programs.clone(), has_postgresql);
+        if has_postgresql {
+            serving.until_ready("olga");
+        }
+        for (sql, reply) in statements.iter().zip(serving.each(database, &statements)) {
+            assert!(reply.lines().any(|it| it == "t"), "{database}: {sql}: {reply}");
+        }
+    }
 }

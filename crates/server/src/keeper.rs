@@ -85,17 +85,39 @@ const SETTINGS: [&str; 24] = [
     "log_timezone=UTC",
 ];
 
+/// Lets an operator compare a text with a date or a time, on either side. The `day` of a released table is a text,
+/// which is `all` where a level is not by day.
+#[rustfmt::skip]
+macro_rules! compare_day_with_time {
+    ($name:literal, $operator:literal) => { concat!(
+        "CREATE FUNCTION pg_catalog.day_", $name, "(text, timestamptz) RETURNS boolean LANGUAGE sql STABLE AS ",
+        "$$SELECT nullif($1, 'all')::timestamptz ", $operator, " $2$$\n",
+        "CREATE FUNCTION pg_catalog.day_", $name, "(timestamptz, text) RETURNS boolean LANGUAGE sql STABLE AS ",
+        "$$SELECT $1 ", $operator, " nullif($2, 'all')::timestamptz$$\n",
+        "CREATE OPERATOR pg_catalog.", $operator, " (LEFTARG = text, RIGHTARG = timestamptz, FUNCTION = day_", $name, ")\n",
+        "CREATE OPERATOR pg_catalog.", $operator, " (LEFTARG = timestamptz, RIGHTARG = text, FUNCTION = day_", $name, ")\n",
+    ) };
+}
+
 /// The scripts that set up a new instance, each with the database that it runs in. They leave two databases that only
 /// admitted users may enter, and no others, because everything is copied for each user.
 const MADE: [(&str, &str); 2] = [
     (
         "template1",
-        "CREATE DATABASE protected
+        concat!(
+            compare_day_with_time!("eq", "="),
+            compare_day_with_time!("ne", "<>"),
+            compare_day_with_time!("lt", "<"),
+            compare_day_with_time!("le", "<="),
+            compare_day_with_time!("gt", ">"),
+            compare_day_with_time!("ge", ">="),
+            "CREATE DATABASE protected
 CREATE DATABASE quorate
 UPDATE pg_database SET datistemplate = false
 DROP DATABASE template0
 DROP DATABASE postgres
-",
+"
+        ),
     ),
     (
         "protected",

@@ -288,7 +288,8 @@ fn tls(own: &Path, key: &Path) -> Result<Tls> {
 
 /// A command with which the demo's analyst reads a released table.
 fn psql(at: SocketAddr, password: &str) -> String {
-    let sql = "SELECT period, district, people FROM released.residents WHERE level = 'district' AND people > 0 \
+    let sql = "SELECT period, district, people AS customers, people_weighted AS adults \
+               FROM released.residents WHERE level = 'district' AND people > 0 \
                ORDER BY people DESC LIMIT 5";
     format!("psql postgresql://analyst:{password}@{at}/quorate -c \"{sql}\"")
 }

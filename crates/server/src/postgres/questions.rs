@@ -25,8 +25,8 @@ use pgwire::messages::extendedquery::{Bind, Close, Parse, TARGET_TYPE_BYTE_STATE
 use pgwire::messages::simplequery::Query;
 use pgwire::messages::{DecodeContext, Message, ProtocolVersion};
 use postgres_protocol::message::frontend;
-use query::split::{Around, Question, pieces, question_in, tokens};
-use query::{split, view};
+use query::split::{Around, Question, pieces, question_in, tokens, with_hidden_last};
+use query::{Notices, split, view};
 
 use super::answers::{nothing, reading_of};
 use super::handler::signed_columns;
@@ -219,7 +219,7 @@ impl Questions {
                     Ok(Command::End { .. }) => is_in_transaction = false,
                     _ => {}
                 }
-                statement
+                with_hidden_last(&statement).unwrap_or(statement)
             };
             frontend::parse("", &text, [], &mut instead.messages)?;
             bind(("", ""), &mut instead.messages)?;
@@ -430,7 +430,12 @@ impl Questions {
         let is_whole = calls_own(question);
         let intervals = self.session.asker().intervals;
         let levels = self.service.levels().map_err(|cause| wrong::of_ours(&cause))?;
-        let around = if is_whole { None } else { Around::of(question, intervals, levels) };
+        let sorted = with_hidden_last(question);
+        let around = if is_whole {
+            None
+        } else {
+            Around::of(sorted.as_deref().unwrap_or(question), intervals, levels)
+        };
         Ok(Asking { text: text.to_owned(), place, around })
     }
 
@@ -570,7 +575,7 @@ impl Questions {
             });
         }
         if asked.anybody && asking.around.as_ref().is_some_and(|it| it.lacks_intervals) {
-            beside.notices.push(query::NO_INTERVALS.to_owned());
+            Notices::add_lack_of_intervals(&mut beside.notices);
         }
         Ok(asking.with(&answers))
     }
@@ -593,10 +598,11 @@ impl Questions {
             })?,
         };
         let told = told.map_err(|cause| {
-            beside.has_failed |= matches!(cause.kind(), engine::Kind::Fault | engine::Kind::Budget);
+            // Only a rule of SQL may judge the client's own text otherwise than our rewrite of it.
+            beside.has_failed |= !cause.code().as_str().starts_with('Q');
             wrong::of_ours(&cause)
         })?;
-        beside.notices.extend(told.notices);
+        Notices::merge(&mut beside.notices, told.notices);
         let own = signed_columns(&told.rows.schema);
         let columns = described.filter(|it| it.fields().len() == own.fields().len());
         let rows = told.rows.map(|it| it.map_err(|cause| wrong::of_ours(&cause)));

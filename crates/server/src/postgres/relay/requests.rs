@@ -13,6 +13,7 @@ use pgwire::messages::PgWireBackendMessage;
 use pgwire::tokio::server::MaybeTls;
 use postgres_protocol::message::frontend;
 use query::Released;
+use query::split::with_hidden_last;
 use tokio::io::{AsyncWriteExt, BufWriter, ReadHalf, WriteHalf, split};
 use tokio::net::UnixStream;
 use tokio::sync::{Notify, watch};
@@ -22,7 +23,7 @@ use super::opening::Begun;
 use super::{Busy, Relay, Reply};
 use crate::guarded::{MESSAGE_MOST, SHORT};
 use crate::limits::process::yields;
-use crate::postgres::instead::{Instead, REFUSED};
+use crate::postgres::instead::{Instead, REFUSED, rewritten};
 use crate::postgres::messages::{Messages, PIECE, in_time, write};
 use crate::postgres::questions::Questions;
 use crate::postgres::wrong;
@@ -72,6 +73,7 @@ impl Relay {
         mut database: WriteHalf<UnixStream>,
         mut questions: Option<Questions>,
     ) -> io::Result<()> {
+        let mut tables: Option<Arc<Released>> = None;
         while let Some((kind, length)) = client.head().await? {
             if length > MESSAGE_MOST {
                 let what =
@@ -117,6 +119,8 @@ impl Relay {
                 None => (kind, message),
             };
             self.hears(kind, &message, released.as_deref());
+            tables = released.or(tables);
+            let message = rewritten(kind, message, |sql| tables.as_ref()?.with_districts(sql));
             let instead = match &mut questions {
                 Some(own) => {
                     match self.instead(own, (kind, &message), (&mut client, &mut database)).await {
@@ -128,9 +132,11 @@ impl Relay {
                 }
                 None => None,
             };
-            let own = instead.as_ref().map(|it| &it.messages[..]);
-            // Nothing remains of a text for which the client has already received an error.
-            database.write_all(own.unwrap_or(&message)).await?;
+            match instead {
+                // Nothing remains of a text for which the client has already received an error.
+                Some(instead) => database.write_all(&instead.messages).await?,
+                None => database.write_all(&rewritten(kind, message, with_hidden_last)).await?,
+            }
         }
         Ok(())
     }
