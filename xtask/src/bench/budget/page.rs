@@ -24,6 +24,7 @@ Written by `cargo xtask bench --page` from the results in [bench](../bench). Do 
 
 The default policy reserves ρ = 0.0045 of each month's privacy budget for questions. The tables show what that buys for three
 simulated operators with customers all over Great Britain. Each entry is one noisy answer. LS is the postcode area of Leeds.
+They have fixed prices; under a new policy, [the default costs less](default-accuracy.md) for large groups.
 
 - *Accuracy* is what the question asked for (`quorate.within`). *After a release* means the default ρ, with the noise redistributed from small to
   large groups using a release of the same day's data.

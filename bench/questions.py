@@ -1,0 +1,145 @@
+"""What a default month pays for, and how honest its forecasts are: 200 seeded questions.
+
+usage: questions.py QUORATE FOLDER SIMS DAYS
+
+It simulates an operator in FOLDER, releases the catalogue, and asks each question by default. The
+true groups come from a copy that pays 20 times the full price. A second run reuses both.
+"""
+
+import json
+import random
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+from typing import Any
+
+PROGRAM, FOLDER = Path(sys.argv[1]).resolve(), Path(sys.argv[2]).resolve()
+SIMS, DAYS = sys.argv[3:5]
+PEOPLE = "COUNT(DISTINCT s.subscriber_id)"
+OF_PEOPLE = ["gender", "age_band", "s.area"]
+
+# For each view, its groups and its conditions.
+VIEWS = {
+    "subscriber": (["s.district", "s.lad"], ["age_band >= '55'", "s.area = 'SG'"]),
+    "visit": (
+        ["category", "site", "hour", "day"],
+        ["category = 'News'", "site = 'bbc.co.uk'", "hour >= 18", "minutes >= 2"],
+    ),
+    "presence": (["v.district", "hour", "day"], ["v.district = 'SG1'", "hour BETWEEN 7 AND 9"]),
+    "stay": (
+        ["v.district", "v.lad", "segment", "dwell", "daypart", "day"],
+        ["segment = 'visitor'", "minutes >= 60", "v.district = 'SG1'"],
+    ),
+    "trip": (
+        ["purpose", "distance_band", "hour", "day_type", "from_lad", "to_district"],
+        ["purpose = 'home_other'", "daypart = '06-10'", "from_district = 'SG1'"],
+    ),
+    "routine": (["radius", "trips_a_day", "home_lad"], ["age_band < '35'"]),
+}
+
+
+def question(rng: random.Random) -> str:
+    """One or two groups, a condition in half of all, and a sum in a third of those about rows."""
+    view = rng.choices(list(VIEWS), [2, 5, 2, 5, 5, 1])[0]
+    groups, conditions = VIEWS[view]
+    keys = {rng.choice(groups + OF_PEOPLE)}
+    if rng.random() < 0.25:
+        keys.add(rng.choice(OF_PEOPLE))
+    if keys & {"s.district", "s.lad"}:
+        keys.discard("s.area")
+    number = PEOPLE
+    if view in ("visit", "stay", "trip") and rng.random() < 1 / 3:
+        number = rng.choice(["COUNT(*)", "COUNT(*)", "SUM(minutes)", "AVG(minutes)"])
+    rows = "subscriber s"
+    if view != "subscriber":
+        rows += f" JOIN {view} v USING (subscriber_id)"
+    if rng.random() < 0.5:
+        rows += " WHERE " + rng.choice([*conditions, "gender = 'F'"])
+    by = ", ".join(sorted(keys))
+    columns = f"concat_ws('|', {by}) AS key, {number} AS n, {PEOPLE} + 0 AS people"
+    return f"SELECT {columns} FROM {rows} GROUP BY {by}"
+
+
+def run(folder: str, *words: str) -> subprocess.CompletedProcess[str]:
+    command = [str(PROGRAM), *words]
+    return subprocess.run(command, cwd=FOLDER / folder, capture_output=True, text=True, check=False)
+
+
+def ask(operator: str, *words: str) -> dict[str, Any]:
+    done = run(f"{operator}/data", "query", "--json", *words)
+    if done.returncode:
+        print("refused:", words[-1], done.stdout, done.stderr)
+        return {"rows": [], "questions": []}
+    return dict(json.loads(done.stdout))
+
+
+def copy(source: str, target: str) -> None:
+    shutil.rmtree(FOLDER / target, ignore_errors=True)
+    shutil.copytree(FOLDER / source, FOLDER / target)
+    config = FOLDER / target / "data/quorate.toml"
+    config.write_text(config.read_text().replace(str(FOLDER / source), str(FOLDER / target)))
+
+
+def prepare() -> None:
+    (FOLDER / "released").mkdir(parents=True)
+    size = ["--subscribers", SIMS, "--days", DAYS, "--pages", "3", "--origin", "SG"]
+    run(".", "simulate", "--dir", "world", "--first-day", "2026-10-02", *size).check_returncode()
+    run("released", "init", "data", "--keys", str(FOLDER / "released/keys")).check_returncode()
+    run("released/data", "ingest", str(FOLDER / "world/raw")).check_returncode()
+    copy("released", "generous")
+    policy = FOLDER / "generous/data/policy/policy.toml"
+    text = policy.read_text().split("[importance]")[0].replace("within_percent = 10", "")
+    for old, new in [("0.05", "0.4"), ("0.0045", "0.4"), ("0.0005", "0.01")]:
+        text = text.replace(f'"{old}"', f'"{new}"')
+    policy.write_text(text + "[products]\n")
+    run("released/data", "release", "run", "--all", "--partial", "--period", "2026-10")
+
+
+def score(sql: str, truth: list[dict[str, Any]]) -> dict[str, float]:
+    """The price, and the shares of the true people whose number, or its interval, is within 10 %."""
+    expected = re.search(r"expected: ([\d.]+|no) ", ask("asked", "--dry-run", sql).get("plan", ""))
+    answer = ask("asked", sql)
+    found = {row["key"]: row for row in answer["rows"] if row["n"]}
+    pairs = [(row, found[row["key"]]) for row in truth if row["key"] in found and row["n"]]
+    near = sum(row["people"] for row, own in pairs if abs(own["n"] / row["n"] - 1) <= 0.1)
+    sure = sum(row["people"] for row, own in pairs if own["n_hi"] - own["n_lo"] <= own["n"] / 5)
+    people = max(1, sum(row["people"] for row in truth))
+    rho, shown, groups = (
+        sum(float(it[key]) for it in answer["questions"]) for key in ["rho", "groups_published", "groups_asked"]
+    )
+    figures = {"rho": rho, "near": near / people, "sure": sure / people, "people": people}
+    figures["shown"] = 100 * shown / max(1, groups)
+    if expected:
+        figures["expected"] = float(expected[1].replace("no", "0"))
+    print(*(f"{name} {it:.3g}" for name, it in figures.items()), sql, flush=True)
+    return figures
+
+
+def main() -> None:
+    rng = random.Random(1)
+    statements = list(dict.fromkeys(question(rng) for _ in range(1000)))[:200]
+    if not FOLDER.exists():
+        prepare()
+    stored = FOLDER / "truth.json"
+    truths = json.loads(stored.read_text()) if stored.exists() else {}
+    copy("released", "asked")
+    scores = []
+    for at, sql in enumerate(statements):
+        if sql not in truths:
+            if at % 13 == 0:
+                copy("generous", "exact")
+            truths[sql] = ask("exact", sql)["rows"]
+            stored.write_text(json.dumps(truths))
+        scores.append(score(sql, truths[sql]))
+    print(f"{len(scores)} questions cost rho {sum(it['rho'] for it in scores):.5f}")
+    for name, what in [("near", "numbers"), ("sure", "intervals")]:
+        pooled = sum(it[name] * it["people"] for it in scores) / sum(it["people"] for it in scores)
+        mean = sum(it[name] for it in scores) / len(scores)
+        print(f"people in {what} within 10 %: {pooled:.0%} of all, {mean:.0%} of a mean question")
+    honest = [abs(it["shown"] - it["expected"]) <= 20 for it in scores if "expected" in it]
+    print(f"forecasts within 20 points: {sum(honest)} of {len(honest)}")
+
+
+main()
