@@ -26,7 +26,7 @@ impl Released {
     /// A damaged release is reported to whoever reads it, and blocks no question.
     pub(crate) fn newest_tables(&self, period: Period) -> Vec<NewestTable> {
         let (month, mut tables) = (period.to_string(), Vec::new());
-        for product in product::ALL.iter().filter(|it| self.is_open(it.name)) {
+        for product in product::all().filter(|it| self.is_open(it.name)) {
             let public = self.months(product.name).filter_map(<[_]>::last).filter(|it| !it.is_own);
             let Some(newest) = public.max_by_key(|it| (it.period == month, &it.period)) else {
                 continue;
