@@ -15,6 +15,7 @@ mod fixpoint;
 mod guard;
 mod hub;
 mod lattice;
+mod loose;
 mod moves;
 mod pattern;
 mod pool;

@@ -9,6 +9,7 @@
 use super::certificate::{Effort, certify_by_move, certify_by_pools};
 use super::choice::{in_the_way, nearest, short};
 use super::hub::Hubs;
+use super::loose::LooseParts;
 use super::pattern::Pattern;
 
 /// Suppresses until every open cell has a certificate.
@@ -31,7 +32,7 @@ pub(super) fn suppress(pattern: &mut Pattern, from_the_start: &[usize], effort: 
     at_work.queue = (0..pattern.shown.len()).rev().filter(|&it| !pattern.is_fixed(it)).collect();
     at_work.queue.sort_by_key(|&it| pattern.lattice.height(it));
     while let Some(cell) = at_work.queue.pop() {
-        at_work.make_safe(pattern, cell);
+        at_work.make_safe_with_loose_parts(pattern, cell);
     }
 }
 
@@ -43,6 +44,20 @@ struct Work {
 }
 
 impl Work {
+    /// Certifies `cell`, and with it the loose parts that it is one of.
+    fn make_safe_with_loose_parts(&mut self, pattern: &mut Pattern, cell: usize) {
+        if self.safe[cell] {
+            return;
+        }
+        let loose = LooseParts::beside(pattern, cell);
+        if !loose.as_ref().is_some_and(|it| it.hold_a_quorum) {
+            self.make_safe(pattern, cell);
+        }
+        for cell in loose.into_iter().flat_map(|it| it.cells) {
+            self.safe[cell] = true;
+        }
+    }
+
     /// Until `cell` has a certificate, suppresses a released cell near whatever is in the way.
     fn make_safe(&mut self, pattern: &mut Pattern, cell: usize) {
         while !self.safe[cell] && !pattern.is_fixed(cell) && !pattern.is_other(cell) {

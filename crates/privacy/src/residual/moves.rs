@@ -27,7 +27,7 @@ pub(super) struct Search<'all> {
 pub(super) enum Outcome {
     /// All changes of a move.
     Found(Vec<Change>),
-    /// Nothing found; the uncertain cells that it would have lowered, first met first.
+    /// Nothing found; the uncertain cells that it would have lowered, first met first, some more than once.
     Missing(Vec<usize>),
 }
 
@@ -36,6 +36,10 @@ const IMBALANCES_MAX: usize = 16;
 
 /// Changes of one move at most: 48 leave a path of two dozen relations on either side.
 const CHANGES_MAX: u32 = 48;
+
+/// Cells of one relation that a state tries, and again that it reports as missing. A country has 9,000 sectors in one sum, and
+/// each of them is searched from: trying all the others each time would take minutes.
+const OPTIONS_MAX: usize = 256;
 
 struct State {
     before: Option<usize>,
@@ -71,13 +75,10 @@ impl Search<'_> {
             if states.len() > self.states || states[at].depth >= CHANGES_MAX {
                 continue;
             }
-            for change in self.options(relation, by) {
-                if change.1 < 0 && !self.may_lower(change.0) {
-                    if !missing.contains(&change.0) {
-                        missing.push(change.0);
-                    }
-                    continue;
-                }
+            let is_allowed = |&(cell, by): &Change| by > 0 || self.may_lower(cell);
+            let forbidden = self.options(relation, by).filter(|it| !is_allowed(it));
+            missing.extend(forbidden.map(|(cell, _)| cell).take(OPTIONS_MAX));
+            for change in self.options(relation, by).filter(is_allowed).take(OPTIONS_MAX) {
                 if touched(&states, at, change.0) {
                     continue;
                 }

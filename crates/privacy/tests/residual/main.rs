@@ -96,6 +96,16 @@ fn small_country(rng: &mut fastrand::Rng) -> World {
     )
 }
 
+/// `ROLLUP (sector, group)`, which has no totals of groups. Most sectors are small, and so are loose parts.
+fn rollup(rng: &mut fastrand::Rng) -> World {
+    let (sectors, groups) = (rng.usize(1..8), rng.usize(1..4));
+    let mut tree = Partition::of_codes(sectors * groups);
+    let wholes =
+        (0..sectors).map(|at| tree.sum((at * groups..(at + 1) * groups).collect())).collect();
+    tree.sum(wholes);
+    World::new(&[tree], |_| if rng.u8(..4) == 0 { people(rng) } else { rng.u64(0..25) })
+}
+
 /// Many zeros and small cells next to large ones.
 fn people(rng: &mut fastrand::Rng) -> u64 {
     match rng.u8(0..8) {
@@ -147,6 +157,11 @@ fn nothing_is_solved_for_in_three_dimensions() {
 #[test]
 fn nothing_is_solved_for_in_a_district() {
     withstands(two_way, worlds());
+}
+
+#[test]
+fn nothing_is_solved_for_in_a_rollup() {
+    withstands(rollup, 10 * worlds());
 }
 
 #[test]
