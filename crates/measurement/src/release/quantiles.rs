@@ -43,7 +43,7 @@ pub(super) fn draw(
         let Some(quantiles) = &marginal.quantiles else { continue };
         let mechanism = plan.quantile_mechanism(family, marginal, quantiles)?;
         if quantiles.are_of_rows() {
-            let of_rows = RowQuantiles { plan, family, marginal, quantiles, gates, counts };
+            let of_rows = RowQuantiles { plan, marginal, quantiles, gates, counts };
             let values = of_rows.draw(&table.cells, entropy)?;
             table.quantiles = Some(Ranked { quantiles: quantiles.clone(), mechanism, values });
             continue;

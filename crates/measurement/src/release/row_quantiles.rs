@@ -5,7 +5,7 @@
 //! Proof: ../release.md, privacy clipped_sum.md. Source: privacy model §3 (quantiles).
 
 use error::{Code, Error, Result};
-use planning::plan::{Family, Marginal, PrivatePlan, Quantiles};
+use planning::plan::{Marginal, PrivatePlan, Quantiles};
 use privacy::{ClippedSum, Entropy, Percent, QuantileBins};
 
 use super::no_randomness;
@@ -18,7 +18,6 @@ const STEP_OF_STAYS: u64 = 5;
 /// The quantiles of one table, with all that they are drawn from.
 pub(super) struct RowQuantiles<'all> {
     pub plan: &'all PrivatePlan,
-    pub family: &'all Family,
     pub marginal: &'all Marginal,
     pub quantiles: &'all Quantiles,
     pub gates: &'all Gates,
@@ -26,7 +25,8 @@ pub(super) struct RowQuantiles<'all> {
 }
 
 impl RowQuantiles<'_> {
-    /// The minutes at each share, for each published cell; none where one person may have a fiftieth of its rows.
+    /// The minutes at each share, for each published cell; none where fewer people than the floor may have all its rows.
+    /// That also covers a cell which an earlier answer published, and which has lost people since.
     pub fn draw(
         &self,
         cells: &[(u64, u64)],
@@ -43,7 +43,7 @@ impl RowQuantiles<'_> {
         let people: Vec<u64> = counts.by_class(first_bin, counts.len()).collect();
         // A total of n bins has √n times the noise of a sum, like the sum of a cell that is so much smaller.
         let noise_factor = float(edges.len()).sqrt();
-        let share = ClippedSum::typical_share(float(plan.cells(self.family, marginal)));
+        let share = ClippedSum::typical_share(float(cells.len()));
         let bound =
             mechanism.bound(gate(first_cell)?.gate(), &people, share / noise_factor, entropy);
         let bound = bound.map_err(no_randomness)?;
@@ -63,7 +63,8 @@ impl RowQuantiles<'_> {
             let bins: Vec<Vec<u64>> = (0..edges.len())
                 .map(|bin| counts.by_class(first_bin + bin, at).collect())
                 .collect();
-            let rows = mechanism.release_bins(gate(cell)?.gate(), bound, &bins, entropy);
+            let rows =
+                mechanism.release_bins(gate(cell)?.gate(), bound, &bins, plan.floor, entropy);
             Ok(rows
                 .map_err(not_drawn)?
                 .map(|rows| Percent::GRID.map(|it| histogram.quantile(&rows, it))))

@@ -127,6 +127,12 @@ impl Of<'_> {
     /// published people say it; a bound for a cell of another size would hide the sums or widen their intervals.
     fn typical_share(&self) -> f64 {
         let float = |it: u64| u32::try_from(it).map_or(f64::INFINITY, f64::from);
+        if self.plan.is_question() {
+            // Conditions may empty most of its cells. A bound for 200 small ones would halve the sum of the only large one.
+            return ClippedSum::typical_share(float(
+                self.table.cells.len().try_into().unwrap_or(u64::MAX),
+            ));
+        }
         if self.family.service().is_none() && !self.plan.view.is_of_journeys() {
             return ClippedSum::typical_share(float(self.plan.cells(self.family, self.marginal)));
         }

@@ -320,7 +320,7 @@ impl ClippedSum {
     }
 
     /// Draws a cell that is divided into bins, each with its sums by class; a person's class is that of all bins of all cells.
-    /// Returns noisy amounts, which may be negative; `None` where one person may hold a fiftieth of them together.
+    /// Returns noisy amounts, which may be negative; `None` where fewer than `floor` people may hold them all.
     ///
     /// # Errors
     /// As [`Self::release`].
@@ -330,6 +330,7 @@ impl ClippedSum {
         _gate: &dyn OpenGate,
         bound: AmountBound,
         bins: &[Vec<u64>],
+        floor: Floor,
         entropy: &mut dyn Entropy,
     ) -> Result<Option<Vec<f64>>, WeightedSumError> {
         let draw =
@@ -337,8 +338,8 @@ impl ClippedSum {
         let noisy = bins.iter().map(draw).collect::<Result<Vec<i128>, _>>()?;
         // A vector of norm B adds up to √bins·B at most.
         let most_of_one = units(bound.class) * (bins.len().isqrt() + 1);
-        let least = most_of_one * Floor::QUORUM.people()
-            + margin_of_sum(bins.len(), self.variance(bound.class)?);
+        let least =
+            most_of_one * floor.people() + margin_of_sum(bins.len(), self.variance(bound.class)?);
         let is_of_many = BigUint::from(noisy.iter().sum::<i128>().max(0).unsigned_abs()) >= least;
         let amount = |units: &i128| {
             let size = float(units.unsigned_abs()) / whole(1 << AMOUNT_BITS);
@@ -695,15 +696,26 @@ mod tests {
         };
         let mut squares = 0.0;
         for _ in 0..100 {
-            let drawn =
-                own.release_bins(&gate(), bound, &bins(10_000), &mut entropy).unwrap().unwrap();
+            let drawn = own
+                .release_bins(&gate(), bound, &bins(10_000), Floor::QUORUM, &mut entropy)
+                .unwrap()
+                .unwrap();
             squares += drawn.iter().map(|it| (it - 10_000.0).powi(2)).sum::<f64>();
         }
         assert!(((squares / 1_600.0).sqrt() / (8.0 * 22.361) - 1.0).abs() < 0.06, "{squares}");
-        // 49 people with two rows in each bin, and almost no noise.
-        assert!(
-            sums("10").release_bins(&gate(), bound, &bins(98), &mut entropy).unwrap().is_none()
-        );
+        // People of norm 8 with two rows in each bin, and almost no noise.
+        for (people, floor, is_shown) in [(49, 50, false), (99, 50, true), (99, 100, false)] {
+            let floor = Floor::new(floor).unwrap();
+            let drawn =
+                sums("10").release_bins(&gate(), bound, &bins(2 * people), floor, &mut entropy);
+            assert_eq!(drawn.unwrap().is_some(), is_shown, "{people}");
+        }
+        // Noise alone fills no bins.
+        for _ in 0..100 {
+            let drawn =
+                sums("0.00001").release_bins(&gate(), bound, &bins(0), Floor::QUORUM, &mut entropy);
+            assert!(drawn.unwrap().is_none());
+        }
     }
 
     #[test]
