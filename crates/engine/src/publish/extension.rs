@@ -2,7 +2,8 @@
 
 use publication::{Manifest, Measure, Publication, Row, Sheet};
 
-/// Adds the numbers of `earlier` to the sheet and the manifest of the answer that extends it; both have the same rows.
+/// Adds the numbers of `earlier` to the sheet and the manifest of the answer that extends it. The rows of both are in the same
+/// order, but `earlier` was read with its hidden cells, which the new sheet may leave out.
 pub fn repeat(earlier: &Publication, sheet: &mut Sheet, manifest: &mut Manifest) {
     let (before, added) = (&earlier.sheet, std::mem::take(&mut sheet.measures));
     let is_summed = |it: &Measure| before.measures.contains(it) || added.contains(it);
@@ -10,7 +11,11 @@ pub fn repeat(earlier: &Publication, sheet: &mut Sheet, manifest: &mut Manifest)
     let sum = |row: &Row, of: &[Measure], measure: &Measure| {
         *row.sums.get(of.iter().position(|it| it == measure)?)?
     };
-    for (row, old) in sheet.rows.iter_mut().zip(&before.rows) {
+    let mut old_rows = before.rows.iter();
+    for row in &mut sheet.rows {
+        let Some(old) = old_rows.find(|it| it.level == row.level && it.labels == row.labels) else {
+            break;
+        };
         let sums = sheet.measures.iter();
         let sums = sums.map(|it| sum(old, &before.measures, it).or_else(|| sum(row, &added, it)));
         row.sums = sums.collect();
