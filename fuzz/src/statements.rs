@@ -57,6 +57,12 @@ pub mod rule {
     }
 }
 
+pub mod statement {
+    pub fn is_person(name: &str) -> bool {
+        name == "subscriber_id"
+    }
+}
+
 /// Names of the views of people, without the lists that their values come from.
 pub mod view {
     pub struct Named<T: 'static> {

@@ -20,7 +20,7 @@ use days::Timetable;
 pub use days::{Class, Day, DayState};
 use error::Result;
 pub use journal::{Journal, LastRun, Loaded, Refused, RunLock, RunState};
-use planning::policy::{Within, questions};
+use planning::policy::{Policy, Within, questions};
 pub use releases::{Loads, Release, ReleaseState, acknowledge, partners_due, releases};
 use vault::Vault;
 use vault::instance::{Instance, free, size};
@@ -146,7 +146,7 @@ impl Status {
 
 fn budget(run: &Run<'_>, history: &History, period: Period) -> Result<PeriodBudget> {
     let (policy, month) = (run.policy, period.to_string());
-    let price = policy.questions.price(policy.questions.within, CellLimit::ONE, policy.reserve)?;
+    let price = usual_price(policy)?;
     let accountant = history.accountant(&month, policy.caps, None);
     let left = run.left((period, None), &Partner::operator())?.least(accountant.left());
     let caps = accountant.caps();
@@ -159,6 +159,18 @@ fn budget(run: &Run<'_>, history: &History, period: Period) -> Result<PeriodBudg
             .questions
             .within
             .map_or_else(|| half_width(price.rho.nano()), Within::people),
+    })
+}
+
+/// What a count pays if it states no accuracy. Where that follows the size of its groups, it is about a 32nd of the full
+/// price at a million customers (`bench/questions.py`).
+fn usual_price(policy: &Policy) -> Result<privacy::Budget> {
+    let own = &policy.questions;
+    let full = own.price(own.within, CellLimit::ONE, policy.reserve)?;
+    let parts = if own.within.is_none() && own.within_percent.is_some() { 32 } else { 1 };
+    Ok(privacy::Budget {
+        rho: privacy::Rho::from_nano(full.rho.nano().div_ceil(parts)).unwrap_or(full.rho),
+        delta: privacy::Delta::from_atto(full.delta.atto().div_ceil(parts)).unwrap_or(full.delta),
     })
 }
 

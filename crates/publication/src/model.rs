@@ -199,16 +199,16 @@ declare! {
                 ("id", Holds::Person, "an alias of subscriber_id"),
             ] });
         /// One row for each visit of a person to a site.
-        Visit = 2, "visit", view(Reads::Web, VISITS, &[Bin(D::Daypart), Bin(D::DayType)]).in_sql(
+        Visit = 2, "visit", view(Reads::Web, VISITS, &[]).in_sql(
             "one row per visit of a person to a listed site; a visit ends after 30 minutes without activity, and at midnight",
             &const { [
                 PERSON, SITE, CATEGORY, DAY, VISIT_HOUR,
                 sum(Measure::Minutes, "length of the visit in whole minutes, at least 1, with 30 seconds for a last record without a duration; \
                     SUM and AVG count at most 26 hours per person and day"),
-                BRAND,
+                BRAND, DAY_TYPE, DAYPART,
             ] });
         /// One row for each district, day and hour in which a person was seen; masts of two districts may take turns in each hour.
-        Presence = 1, "presence", view(Reads::Presence, 48, &[Bin(D::Daypart), Bin(D::DayType)]).in_sql(
+        Presence = 1, "presence", view(Reads::Presence, 48, &[]).in_sql(
             "one row for each district, day and hour in which a person was seen",
             &const { [
                 PERSON,
@@ -216,6 +216,7 @@ declare! {
                 DAY,
                 bin(D::Hour, "local hour, 0 to 23"),
                 ("district", Bin(D::PresentIn), "where the person was seen; the same as area"),
+                DAY_TYPE, DAYPART,
             ] });
         /// One row for each stay of 15 minutes or more in a district, cut at midnight.
         Stay = 3, "stay", view(Reads::Stays, STAYS, &[Bin(D::HomeDistance)]).in_sql(
@@ -278,14 +279,14 @@ declare! {
                 OBSERVED,
             ] });
         /// One row for each visit to a site that began in an hour which the person spent mostly in one stay.
-        LocatedVisit = 11, "located_visit", view(Reads::StaysAndWeb, VISITS, &[Bin(D::Daypart)]).in_sql(
+        LocatedVisit = 11, "located_visit", view(Reads::StaysAndWeb, VISITS, &[]).in_sql(
             "one row per visit to a listed site that began in an hour of which one stay covers half or more; other visits have no row",
             &const { [
                 PERSON, AREA, LAD, ZONE, SEGMENT,
                 bin(D::Day, "calendar day of the visit in local time"),
                 VISIT_HOUR, SITE, CATEGORY, BRAND,
                 sum(Measure::Minutes, "length of the visit, as in the view visit"),
-                DISTRICT,
+                DISTRICT, DAY_TYPE, DAYPART,
             ] });
         /// One row for each stay and each site that its person visited on any loaded day.
         StaySite = 12, "stay_site", view(Reads::StaysAndWeb, 1, &[Bin(D::Hour)]).in_sql(

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use arrow::datatypes::DataType;
 use datafusion::common::ScalarValue;
 use datafusion::logical_expr::expr::{AggregateFunction, AggregateFunctionParams};
-use datafusion::logical_expr::{Case, Expr, lit};
+use datafusion::logical_expr::{BinaryExpr, Case, Expr, Operator, lit};
 use privacy::Percent;
 use publication::{Measure, View};
 
@@ -26,6 +27,8 @@ pub struct Written<'plan> {
     pub argument: Expr,
     /// The conditions on the rows that it reads.
     pub conditions: Vec<Expr>,
+    /// What the answer is multiplied by, if the amount is wanted in another unit.
+    pub factor: Option<f64>,
 }
 
 /// An aggregate call in one case of its relation.
@@ -78,7 +81,14 @@ impl<'plan> Written<'plan> {
         #[expect(deprecated, reason = "what a statement's * is before it is planned further")]
         let first = params.args.first().filter(|it| !matches!(it, Expr::Wildcard { .. }));
         let argument = relation.resolve(first.unwrap_or(&lit(1_i64)), asking)?;
-        Ok(Self { call, argument: guarded(argument, name, &mut conditions), conditions })
+        let argument = guarded(argument, name, &mut conditions);
+        let (argument, factor) = match scaled_amount(&argument, relation) {
+            Some((amount, factor)) if *amount != argument => {
+                (amount.clone(), (name != "count").then_some(factor))
+            }
+            _ => (argument, None),
+        };
+        Ok(Self { call, argument, conditions, factor })
     }
 
     /// The name of its function.
@@ -200,6 +210,38 @@ impl<'plan> Written<'plan> {
 fn wrong(name: &str, why: &str, relation: &Relation, asking: &Asking<'_>) -> Error {
     let found = format!("{} {why}", name.to_uppercase());
     mark(refuse(&RULE, found).allowed(allowed(relation)), asking.sql, name)
+}
+
+/// The amount and the positive factor of an expression such as `minutes / 60.0` or `minutes::numeric`.
+fn scaled_amount<'own>(expression: &'own Expr, relation: &Relation) -> Option<(&'own Expr, f64)> {
+    match expression {
+        // A cast with few decimals would round each row.
+        Expr::Cast(own)
+            if matches!(
+                own.field.data_type(),
+                DataType::Float32 | DataType::Float64 | DataType::Decimal128(_, 6..)
+            ) =>
+        {
+            scaled_amount(&own.expr, relation)
+        }
+        Expr::BinaryExpr(BinaryExpr { left, op, right }) => {
+            let (amount, factor) = scaled_amount(left, relation)?;
+            let by = match right.as_literal()? {
+                ScalarValue::Float64(by) => (*by)?,
+                // `minutes / 60` rounds each row down, and `minutes::numeric / 60` does not.
+                ScalarValue::Int64(by) if **left != *amount => i32::try_from((*by)?).ok()?.into(),
+                _ => return None,
+            };
+            let factor = match op {
+                Operator::Multiply => factor * by,
+                Operator::Divide => factor / by,
+                _ => return None,
+            };
+            (1e-9..1e9).contains(&factor).then_some((amount, factor))
+        }
+        _ => matches!(relation.column(expression)?, (_, Leaf::Amount(_) | Leaf::Total(_)))
+            .then_some((expression, 1.0)),
+    }
 }
 
 /// Whether an expression is a literal of this number.

@@ -4,7 +4,7 @@
 //! Proof: parts.md.
 
 use datafusion::common::tree_node::{TreeNode, TreeNodeRecursion};
-use datafusion::logical_expr::{BinaryExpr, Expr};
+use datafusion::logical_expr::{BinaryExpr, Expr, Operator};
 use publication::JointFilter;
 use publication::amounts::{LENGTH, LENGTH_MAX, Ranges, TOTAL_MAX, with_lengths};
 
@@ -47,6 +47,17 @@ pub fn is_settled_on_the_list(expression: &Expr) -> bool {
         Ok(if is_settled { TreeNodeRecursion::Jump } else { TreeNodeRecursion::Continue })
     });
     visited.is_ok_and(|it| it != TreeNodeRecursion::Stop)
+}
+
+/// Whether a condition such as `n <= 10` keeps a total on the list.
+pub fn is_upper_bound(condition: &Expr, total: &Expr) -> bool {
+    match condition {
+        Expr::BinaryExpr(BinaryExpr { left, op: Operator::Lt | Operator::LtEq, right }) => {
+            **left == *total && is_small(right)
+        }
+        Expr::Between(it) => !it.negated && *it.expr == *total && is_small(&it.high),
+        _ => false,
+    }
 }
 
 fn is_total_or_small(operand: &Expr) -> bool {

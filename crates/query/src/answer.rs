@@ -32,6 +32,8 @@ pub struct Rows {
     /// The row of each group, where several questions have numbers of it; one for each month until these are added up.
     known: HashMap<(Vec<ScalarValue>, Option<Period>), usize>,
     months: MonthSums,
+    /// What columns are multiplied by at the end.
+    factors: BTreeMap<usize, f64>,
     /// The rows of which every number was hidden afterwards.
     emptied: BTreeSet<usize>,
     /// Whether the bounds of inferred numbers are those of their ranges.
@@ -57,6 +59,7 @@ impl Rows {
             columns,
             known: HashMap::new(),
             months: MonthSums::default(),
+            factors: BTreeMap::new(),
             emptied: BTreeSet::new(),
             in_ranges: false,
         }
@@ -68,6 +71,12 @@ impl Rows {
         let (question, layout) = (&asked.question, &asked.layout);
         if asked.adds_months {
             self.months.outputs.clone_from(&asked.outputs);
+            let is_of_one = |at: &usize| matches!(&asked.outputs[*at], Output::Answer(it) if !it.adds_over_months());
+            self.months.of_one_month.extend(answered_in(&asked.outputs).filter(is_of_one));
+        }
+        for &(number, factor) in &asked.factors {
+            self.factors
+                .extend(with_interval(&asked.outputs, number).map(|column| (column, factor)));
         }
         // Any bin of a merged cell gives its keys.
         let merged = question.selection.merges.iter().flat_map(|merge| {
@@ -214,6 +223,15 @@ impl Rows {
             let mut rows = 0..;
             column.retain(|_| rows.next().is_some_and(|row| !self.emptied.contains(&row)));
         }
+        for (&column, factor) in &self.factors {
+            for value in &mut self.columns[column] {
+                *value = match *value {
+                    ScalarValue::Int64(Some(sum)) => (factor * float(sum)).into(),
+                    ScalarValue::Float64(Some(number)) => (factor * number).into(),
+                    _ => NULL,
+                };
+            }
+        }
         if let Some(facts) = facts {
             facts.fill(&mut self.columns);
         }
@@ -318,7 +336,6 @@ const fn root(square: i64) -> i64 {
 /// One published cell of a grouping set.
 struct Cell<'cell> {
     sheet: &'cell Sheet,
-
     people: Estimate,
     /// One for each measure of the sheet.
     sums: Vec<Option<Estimate>>,

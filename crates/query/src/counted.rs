@@ -39,7 +39,7 @@ pub struct Rows {
     /// The conditions on several dimensions, and those on the length.
     joint: Option<Public>,
     /// The values that each total of a person's rows must have.
-    totals: BTreeMap<PersonTotal, BTreeSet<String>>,
+    pub totals: BTreeMap<PersonTotal, BTreeSet<String>>,
     /// Whether a condition names days, and so chooses the months.
     is_dated: bool,
     /// Whether no row passes, whatever the data.

@@ -1,13 +1,17 @@
-//! Today's date in a question, and `to_char` of a date with PostgreSQL's patterns. Source: PostgreSQL 16, 9.8 (data type formatting functions).
+//! Today's date in a question, the days of released tables, and `to_char` of a date with PostgreSQL's patterns. Source: PostgreSQL 16, 9.8 (data type formatting functions).
 
 use std::sync::Arc;
 
 use arrow::array::{ArrayRef, AsArray, StringArray};
 use arrow::compute::cast;
-use arrow::datatypes::{DataType, Date32Type};
-use datafusion::common::{Result, ScalarValue, exec_datafusion_err, exec_err};
+use arrow::datatypes::{DataType, Date32Type, TimeUnit};
+use datafusion::common::tree_node::Transformed;
+use datafusion::common::{DFSchema, Result, ScalarValue, exec_datafusion_err, exec_err};
+use datafusion::functions::core::expr_fn::nullif;
 use datafusion::functions::utils::make_scalar_function;
-use datafusion::logical_expr::{Expr, ScalarUDF, Signature, SimpleScalarUDF, Volatility, lit};
+use datafusion::logical_expr::{
+    Cast, Expr, ExprSchemable, ScalarUDF, Signature, SimpleScalarUDF, Volatility, lit,
+};
 use jiff::Span;
 use jiff::civil::{Date, DateTime};
 
@@ -55,6 +59,30 @@ pub fn to_char() -> ScalarUDF {
         (Signature::any(2, Volatility::Immutable), make_scalar_function(of_arrays, Vec::new()));
     SimpleScalarUDF::new_with_signature("to_char", signature, DataType::Utf8, Arc::new(function))
         .into()
+}
+
+/// Gives the functions of dates the `day` of a released table as a date. It is a text, and `all` where a level is not by day.
+pub fn with_released_days(expression: Expr, schema: &DFSchema) -> Transformed<Expr> {
+    let is_day = |it: &Expr| {
+        it.try_as_col().is_some_and(|column| column.name == "day")
+            && it.get_type(schema).is_ok_and(|kind| kind.is_string())
+    };
+    match expression {
+        Expr::ScalarFunction(mut call)
+            if ["to_char", "date_trunc", "date_part"].contains(&call.name())
+                && call.args.iter().any(is_day) =>
+        {
+            for day in call.args.iter_mut().filter(|it| is_day(it)) {
+                let text = nullif(day.clone(), lit(publication::ALL));
+                *day = Expr::Cast(Cast::new(
+                    text.into(),
+                    DataType::Timestamp(TimeUnit::Nanosecond, None),
+                ));
+            }
+            Transformed::yes(Expr::ScalarFunction(call))
+        }
+        other => Transformed::no(other),
+    }
 }
 
 /// The day from which Arrow counts.

@@ -7,7 +7,7 @@ use datafusion::common::ScalarValue;
 use datafusion::logical_expr::expr::GroupingSet;
 use datafusion::logical_expr::{Aggregate, Expr, Operator, binary_expr, lit};
 use publication::Partition;
-use publication::amounts::TOTAL;
+use publication::amounts::{LENGTH, LENGTH_MAX, PersonTotal, Ranges, TOTAL};
 use publication::dimension::{self, Dimension};
 
 use super::asking::Asking;
@@ -137,9 +137,14 @@ impl Groups {
     ///
     /// # Errors
     /// `Q05` for a key that cannot be evaluated; `Q12` for sets that group one dimension in two ways.
-    pub fn apply(&self, mut question: Question, asking: &Asking<'_>) -> Result<Grouped> {
+    pub fn apply(
+        &self,
+        mut question: Question,
+        totals: &BTreeMap<PersonTotal, BTreeSet<String>>,
+        asking: &Asking<'_>,
+    ) -> Result<Grouped> {
         if let Some(at) = self.keys.iter().position(Public::reads_amount) {
-            return self.by_amount(at, &question, asking);
+            return self.by_amount(at, &question, totals, asking);
         }
         question.sets = BTreeSet::from([self.keys.iter().flat_map(Public::dimensions).collect()]);
         let mut question = zones::named(question, asking)?;
@@ -202,13 +207,33 @@ impl Groups {
         Ok(Grouped::Whole(question.into(), Layout { keys, sets }))
     }
 
-    /// No table is by a length or a total, so each value of the key `at` is a question.
-    fn by_amount(&self, at: usize, question: &Question, asking: &Asking<'_>) -> Result<Grouped> {
+    /// No table is by a length or a total, so each value of the key `at` is a question, among the lengths and `totals` that conditions leave.
+    fn by_amount(
+        &self,
+        at: usize,
+        question: &Question,
+        totals: &BTreeMap<PersonTotal, BTreeSet<String>>,
+        asking: &Asking<'_>,
+    ) -> Result<Grouped> {
         let (key, mut filters) = (&self.keys[at], question.filters.clone());
         if self.sets.len() > 1 {
             let found = "grouping sets have an expression over minutes or a total";
             return Err(grouping::not_registered(found, "that in a plain GROUP BY", asking.sql));
         }
+        let axes = question.selection.joint.iter().flat_map(|it| &it.axes);
+        for group in axes.filter(|it| it.dimension == LENGTH).flat_map(|it| &it.groups) {
+            let ranges = Ranges::read(group);
+            filters.entry(LENGTH).or_default().extend(
+                (1..=LENGTH_MAX).filter(|it| ranges.contains(*it)).map(|it| it.to_string()),
+            );
+        }
+        let is_read = |total: &PersonTotal| key.columns.keys().any(|it| it.name == total.name());
+        filters.extend(
+            totals
+                .iter()
+                .filter(|(total, _)| is_read(total))
+                .map(|(_, values)| (TOTAL, values.clone())),
+        );
         if key
             .columns
             .iter()

@@ -179,15 +179,28 @@ fn cautions(manifest: &Manifest, sheet: &Sheet, shown: &[&Vec<&Row>]) -> Vec<(Ca
         sheet.has_places()
             && sheet.places.hundredths(&sheet.keys, &row.labels).is_some_and(|it| it >= 10)
     };
+    let too_low = "with so few people, sums and averages may be several times too low";
+    let too_small = "are too small for a sum, average or median, which is NULL";
+    let of_release = "a release leaves out people of unknown age or home, whom a stated accuracy \
+                      (quorate.within) counts too";
+    let outage = "may be too low, for outages or sensitive places";
+    let near = "are just above the threshold, and probably too high";
+    let misplaced = "may be off by a tenth or more, since a phone is counted at its mast";
+    let inferred =
+        "stays and trips are inferred from network events, and intervals cover only noise";
     let all = [
-(taken > WARNED_FROM).then(|| (Caution::TooLow, "with so few people, sums and averages may be several times too low".to_owned())),
-of_groups(Caution::HiddenNumbers, &lacks_number, "are too small for a sum, average or median, which is NULL"),
-(!is_answer).then(|| (Caution::OfRelease, "a release leaves out people of unknown age or home, whom a stated accuracy (quorate.within) counts too".to_owned())),
-of_groups(Caution::Outage, &|row| sheet.outage(row) >= 0.1, "may be too low, for outages or sensitive places"),
-of_groups(Caution::NearThreshold, &|row| row.people.is_some_and(|it| it.near_threshold), "are just above the threshold, and probably too high"),
-of_groups(Caution::PlaceError, &is_misplaced, "may be off by a tenth or more, since a phone is counted at its mast"),
-manifest.inference.as_ref().map(|_| (Caution::Inferred, "stays and trips are inferred from network events, and intervals cover only noise".to_owned())),
-];
+        (taken > WARNED_FROM).then(|| (Caution::TooLow, too_low.to_owned())),
+        of_groups(Caution::HiddenNumbers, &lacks_number, too_small),
+        (!is_answer).then(|| (Caution::OfRelease, of_release.to_owned())),
+        of_groups(Caution::Outage, &|row| sheet.outage(row) >= 0.1, outage),
+        of_groups(
+            Caution::NearThreshold,
+            &|row| row.people.is_some_and(|it| it.near_threshold),
+            near,
+        ),
+        of_groups(Caution::PlaceError, &is_misplaced, misplaced),
+        manifest.inference.as_ref().map(|_| (Caution::Inferred, inferred.to_owned())),
+    ];
     all.into_iter().flatten().collect()
 }
 

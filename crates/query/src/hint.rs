@@ -56,10 +56,6 @@ pub fn column_of(sql: &str, wrong: &str, known: &[String]) -> String {
     if let Some(guess) = called_elsewhere(wrong, &names).or_else(|| nearest(wrong, &names)) {
         return with(sql, wrong, guess);
     }
-    if wrong.eq_ignore_ascii_case("day_type") && names.contains(&"hour") && names.contains(&"day") {
-        return "group by `day`, or list the days: WHERE day IN (…); `stay` has `day_type`, but its `hour` is when a stay began"
-            .to_owned();
-    }
     let all = || {
         view::ALL.into_iter().flat_map(|view| view.columns.iter().map(move |it| (view, it.name)))
     };
@@ -322,13 +318,6 @@ mod tests {
         let known = ["subscriber_id", "area", "day", "hour"].map(str::to_owned);
         let told = column_of("SELECT present_in FROM presence", "present_in", &known);
         assert_eq!(told, "write  SELECT area FROM presence");
-    }
-
-    #[test]
-    fn a_type_of_day_in_presence_is_asked_by_its_days() {
-        let known = ["subscriber_id", "area", "day", "hour"].map(str::to_owned);
-        let told = column_of("SELECT day_type FROM presence", "day_type", &known);
-        assert!(told.starts_with("group by `day`"), "{told}");
     }
 
     #[test]

@@ -40,6 +40,7 @@ mod paid;
 mod parameters;
 mod parts;
 mod patterns;
+mod percentiles;
 mod places;
 mod planned;
 mod planner;

@@ -40,7 +40,7 @@ pub struct MonthsRequest<'own> {
 /// The months of the days that conditions name. Without such a condition, groups such as the month itself ask for all months.
 ///
 /// # Errors
-/// `Q13` if a group or a cohort would count a person across months.
+/// `Q13` if most groups, or a cohort, would count a person across months.
 pub fn asked(request: &MonthsRequest<'_>, asking: &Asking<'_>) -> Result<Months> {
     let MonthsRequest { counted, groups, are_sums, otherwise } = *request;
     let mut days = named(&counted.rows, asking)?;
@@ -72,10 +72,13 @@ pub fn asked(request: &MonthsRequest<'_>, asking: &Asking<'_>) -> Result<Months>
     };
     let has_cohort = !counted.cohorts.is_empty()
         || groups.keys.iter().any(|it| it.dimensions().contains(&TOTAL));
-    let are_added = has_cohort || !are_apart(&days, groups, asking)?;
+    let spans = spans_months(&days, groups, asking)?;
+    let are_added = has_cohort || spans.contains(&true);
+    // Of the people of ten weeks, eight can be counted. Of those of each weekday, next to none can.
+    let are_mostly_apart = 2 * spans.iter().filter(|it| **it).count() <= spans.len();
     match (are_added, is_named) {
         (true, false) => Ok(Months::default()),
-        (true, true) if has_cohort || !are_sums => {
+        (true, true) if has_cohort || !(are_sums || are_mostly_apart) => {
             Err(period::several(*first, *last, &asking.lists.held))
         }
         _ => Ok(Months { all, of_neighbours, are_added }),
@@ -94,8 +97,9 @@ fn loaded(rows: &Rows, asking: &Asking<'_>) -> BTreeSet<Date> {
     asking.snapshots.values().flat_map(|it| it.days(rows.view)).collect()
 }
 
-/// Whether every grouping set tells apart any two of these days that are of different months.
-fn are_apart(days: &BTreeSet<Date>, groups: &Groups, asking: &Asking<'_>) -> Result<bool> {
+/// For each group of these days in each grouping set, whether it has days of different months.
+fn spans_months(days: &BTreeSet<Date>, groups: &Groups, asking: &Asking<'_>) -> Result<Vec<bool>> {
+    let mut spans = Vec::new();
     let months: BTreeMap<String, Period> =
         days.iter().map(|it| (it.to_string(), Period::of(*it))).collect();
     let filters = Filters::from([(Dimension::Day, months.keys().cloned().collect())]);
@@ -105,9 +109,9 @@ fn are_apart(days: &BTreeSet<Date>, groups: &Groups, asking: &Asking<'_>) -> Res
         let keys = keys.map(|it| it.tabulated(&filters, asking)).collect::<Result<Vec<_>>>()?;
         let axes: Vec<_> = keys.iter().flat_map(|it| &it.grid.axes).collect();
         let together = common(Dimension::Day, months.keys().cloned().collect(), &axes).groups;
-        if together.iter().any(|it| it.array_windows().any(|[a, b]| months[a] != months[b])) {
-            return Ok(false);
-        }
+        spans.extend(
+            together.iter().map(|it| it.array_windows().any(|[a, b]| months[a] != months[b])),
+        );
     }
-    Ok(true)
+    Ok(spans)
 }

@@ -8,6 +8,8 @@ use crate::interval::NO_INTERVALS;
 use crate::paid::Paid;
 
 pub const NEWEST_MONTH: &str = "where no days are named, the answer is about the newest month";
+pub const SPLIT_GROUPS: &str =
+    "people and medians are of one month, and NULL for a group with days of two";
 pub const PUBLISHED_ALREADY: &str = "the same groups are published already, free of charge";
 
 /// [`NO_INTERVALS`] beside other cautions.

@@ -35,6 +35,7 @@ use datafusion::optimizer::Analyzer;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
+use super::dates::with_released_days;
 use super::lists::{dimensions, with_null};
 use super::total::TOTAL;
 use super::unlike::{check_alike, check_bound, check_null, check_pattern, exact_percentile};
@@ -91,8 +92,11 @@ fn rewritten(plan: LogicalPlan) -> Result<Transformed<LogicalPlan>> {
             }
             Ok(TreeNodeRecursion::Continue)
         })?;
-        let own = expression
-            .transform_up(|it| below.other(it)?.transform_data(|it| Ok(with_null(it))))?;
+        let own = expression.transform_up(|it| {
+            with_released_days(it, &below.schema)
+                .transform_data(|it| below.other(it))?
+                .transform_data(|it| Ok(with_null(it)))
+        })?;
 
         let own = own.update_data(|it| name.restore(it));
         if !has_columns || matches!(own.data, Expr::Column(_)) || !below.is_sum(&own.data) {

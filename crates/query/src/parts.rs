@@ -51,6 +51,10 @@ pub struct Parts {
     /// The same once all have been read.
     months_of_undated: BTreeSet<Period>,
     adds_months: bool,
+    /// The columns that are wanted in another unit, each with its factor.
+    factors: Vec<(usize, f64)>,
+    /// Whether some groups lie in two months, and so lack their people or medians.
+    pub has_split_groups: bool,
 }
 
 /// Some rows, and their groups.
@@ -97,6 +101,7 @@ impl Parts {
         }
         let facts = Facts::take(&mut calls, &relation, &keys, &sets, asking)?;
         facts.iter().flat_map(Facts::columns).for_each(|at| outputs[at] = Output::Fact);
+        let factors = calls.iter().filter_map(|(at, call)| Some((*at, call.factor?))).collect();
         if calls.is_empty() && facts.is_none() {
             for case in relation.cases((&Vec::from_iter(&keys), &[]), asking)? {
                 Groups::of(&keys, &sets, &case, asking)?;
@@ -133,7 +138,7 @@ impl Parts {
         };
         let key_types = (0..keys.len()).zip(aggregate.schema.fields()).map(key_type);
         let key_types = key_types.collect::<Result<_>>()?;
-        let mut own = Self { outputs, key_types, facts, ..Self::default() };
+        let mut own = Self { outputs, key_types, facts, factors, ..Self::default() };
         own.add_all(&all, asking)?;
         if own.implied.is_some_and(|month| own.months_of_row.iter().any(|it| *it != month)) {
             // A FILTER has named other months than a number beside it took from the session.
@@ -180,10 +185,7 @@ impl Parts {
         if asking.is_open {
             return Ok(());
         }
-        let are_sums = numbers
-            .answered
-            .iter()
-            .all(|(_, it)| matches!(it, Answered::Sum(_) | Answered::Average(_)));
+        let are_sums = numbers.answered.iter().all(|(_, it)| it.adds_over_months());
         let request = MonthsRequest {
             counted: &counted,
             groups: &case.groups,
@@ -193,6 +195,7 @@ impl Parts {
         let mut months = months::asked(&request, asking)?;
         self.months_of_row.append(&mut months.of_neighbours);
         self.adds_months |= months.are_added;
+        self.has_split_groups |= months.are_added && !are_sums;
         if months.all.is_empty() {
             months.all.insert(*self.implied.insert(asking.month()?));
         }
@@ -229,7 +232,7 @@ impl Parts {
             }
         }
         let room = PARTS_MAX - self.questions.len();
-        match case.groups.apply(question, asking)? {
+        match case.groups.apply(question, &counted.rows.totals, asking)? {
             Grouped::Whole(question, layout) if room > 0 => {
                 let is_total = numbers.conditions.is_empty() && case.relation.decisions.is_empty();
                 self.questions.push(Asked {
@@ -239,6 +242,7 @@ impl Parts {
                     shares: 1,
                     is_total,
                     adds_months: false,
+                    factors: self.factors.clone(),
                 });
             }
             Grouped::ByValue { at, values, has_rest } if values.len() <= room => {
@@ -272,7 +276,7 @@ impl Parts {
                 let allowed = "one for each month, each condition of a count, and each value of an expression over \
                                minutes, several columns or a second view";
                 let remedy = if case.groups.keys.iter().any(Public::reads_amount) {
-                    "group by bands, such as CASE WHEN minutes < 10 THEN 'short' ELSE 'long' END"
+                    "group by bands, such as CASE WHEN minutes < 10 THEN 'short' ELSE 'long' END, or least(n, 10) of a total n"
                 } else {
                     "group by the columns themselves, and calculate on the answer"
                 };

@@ -36,7 +36,7 @@ use super::functions::Values;
 use super::heading::{Names, headed};
 use super::hidden::about;
 use super::interval::{NO_INTERVALS, has_intervals, with_intervals};
-use super::notices::{NEWEST_MONTH, PUBLISHED_ALREADY};
+use super::notices::{NEWEST_MONTH, PUBLISHED_ALREADY, SPLIT_GROUPS};
 use super::numbers::as_postgresql;
 use super::parameters::parameter_types;
 use super::parts::Parts;
@@ -159,7 +159,7 @@ impl<'run> Planner<'run> {
         let plan = planned(&self.state, parsed.query.clone(), (sql, &names));
         let plan = self.runtime.block_on(plan)?;
         let (mut all, mut slots, mut implied) = (Vec::new(), Vec::new(), None);
-        let mut facts = Vec::new();
+        let (mut facts, mut has_split_groups) = (Vec::new(), false);
         let free = split(plan, sql, &mut |aggregate| {
             let parts = Parts::of(aggregate, &asking)?;
             let slot = slot(aggregate, &parts);
@@ -167,6 +167,7 @@ impl<'run> Planner<'run> {
             all.extend(parts.questions.into_iter().map(|it| (it, slots.len())));
             slots.push(slot.schema());
             facts.push(parts.facts);
+            has_split_groups |= parts.has_split_groups;
             if all.len() > QUESTIONS_MAX {
                 return Err(size::too_much("questions", QUESTIONS_MAX));
             }
@@ -217,7 +218,9 @@ impl<'run> Planner<'run> {
         notes.extend(all.find(|it| it.nothing).map(|it| hint::nobody(&it.filters)));
         let implied = implied.filter(|_| self.period.is_none() && asking.lists.held.len() > 1);
         notes.extend(implied.map(|it| format!("{NEWEST_MONTH}, {it}")));
-        notes.extend(changed_lists);
+        notes.extend(
+            changed_lists.into_iter().chain(has_split_groups.then(|| SPLIT_GROUPS.to_owned())),
+        );
         notes.extend(lacks_intervals.then(|| NO_INTERVALS.to_owned()));
         let names = parsed.names.clone();
         Ok(Decision {
@@ -401,7 +404,9 @@ impl<'run> Planner<'run> {
         {
             return None;
         }
-        let of_view = self.policy.products.iter().filter(|it| it.product.view == plan.view);
+        let of_view = self.policy.products.iter().filter(|it| {
+            it.product.view == plan.view && crate::released::counts_its_whole_view(it.product.name)
+        });
         let is_open = |name: &str| self.released.is_open(name);
         let published = of_view.filter(|it| {
             is_open(it.product.name) && self.released.has(it.product.name, plan.period)

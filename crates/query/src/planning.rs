@@ -21,6 +21,7 @@ use super::refusal::uncarry;
 use super::rule::unknown;
 use super::split::with_districts;
 use super::statement::parse;
+use super::view::Precedence;
 use super::{allowed, ambiguity, functions, synonyms, view};
 use crate::error::{Error, Result};
 
@@ -96,10 +97,16 @@ pub async fn planned(
         Some(rewritten) => parse(&rewritten)?.query,
         None => statement,
     };
-    if reads_stays && let Some(tables) = synonyms::without(state, sql, &endings) {
+    let times = ["day_type", "daypart"].map(str::to_owned);
+    let yielding = [&endings[..], &times].concat();
+    // Each attempt has the views up to some columns, and is made only if the statement may name one of the next.
+    let without_districts = reads_stays.then_some((Precedence::Always, &endings, &yielding[..]));
+    let without_times = (Precedence::District, &times, &times[..]);
+    for (columns, next, lacking) in without_districts.into_iter().chain([without_times]) {
+        let Some(tables) = synonyms::without(state, sql, next, columns) else { continue };
         let own = session_state(Database::Protected, tables).map_err(wrong)?;
         let plan = unambiguous(&own, statement.clone()).await;
-        if let Some(plan) = plan.ok().filter(|it| !synonyms::reaches_out(it, &endings)) {
+        if let Some(plan) = plan.ok().filter(|it| !synonyms::reaches_out(it, lacking)) {
             return Ok(plan);
         }
     }

@@ -328,8 +328,10 @@ fn below_casts(expression: &Expr) -> Option<&ScalarValue> {
     }
 }
 
+/// Whether an expression is a written value. The time that stands for `now()` is calculated, and need be on no list.
 fn is_literal(expression: &Expr) -> bool {
-    below_casts(expression).is_some()
+    below_casts(expression)
+        .is_some_and(|it| !matches!(it, ScalarValue::TimestampMicrosecond(Some(_), _)))
 }
 
 /// Whether an expression is the literal NULL, of any type.

@@ -76,6 +76,8 @@ pub struct Asked {
     pub is_total: bool,
     /// Whether its aggregate adds up the sums of several months.
     pub adds_months: bool,
+    /// The columns of its aggregate that are wanted in another unit, each with its factor.
+    pub factors: Vec<(usize, f64)>,
 }
 
 /// Refuses a question without any sealed day: it would charge everybody and return nothing.
@@ -116,4 +118,11 @@ pub enum Answered {
     /// The total of a measure that this share of the people do not exceed; with [`Measure::Rows`], the minutes that this
     /// share of the rows do not exceed.
     Quantile(Measure, Percent),
+}
+
+impl Answered {
+    /// Whether it follows from its like of each month. People do not, since each month has its own pseudonyms.
+    pub const fn adds_over_months(&self) -> bool {
+        matches!(self, Self::Sum(_) | Self::Average(_))
+    }
 }

@@ -5,6 +5,7 @@
 //! each column names its table by number. Source: privacy model §9.
 
 mod cases;
+mod constants;
 mod joins;
 mod subqueries;
 mod totals;
@@ -20,6 +21,7 @@ use publication::amounts::{LENGTH, PersonTotal, TOTAL};
 use publication::{Measure, View};
 
 use self::cases::Optional;
+use self::constants::constant_row;
 use super::asking::Asking;
 use super::bins::Coded;
 use super::dates;
@@ -125,7 +127,7 @@ impl Relation {
     /// An expression of the aggregate, over the columns of tables.
     ///
     /// # Errors
-    /// `Q07` for a subquery that returns a value, unless that is a fact of the calendar.
+    /// `Q07` for a subquery that returns a value, unless that is a constant or a fact of the calendar.
     pub fn resolve(&mut self, expression: &Expr, asking: &Asking<'_>) -> Result<Expr> {
         let resolved = expression.clone().transform_up(|it| {
             let (mut scopes, is_outer) =
@@ -150,7 +152,9 @@ impl Relation {
                     Ok(dates::day(asking.now))
                 }
                 Expr::ScalarFunction(call) if call.name() == "now" => Ok(dates::time(asking.now)),
-                Expr::ScalarSubquery(own) => Self::calendar_fact(&own.subquery, asking),
+                Expr::ScalarSubquery(own) => constant_row(&own.subquery, asking)
+                    .and_then(|mut row| row.pop().filter(|_| row.is_empty()))
+                    .ok_or_else(|| subquery::below("a subquery", asking.sql, "(select")),
                 Expr::SetComparison(_) => Err(subquery::below("a subquery", asking.sql, "(select")),
                 other => return Ok(Transformed::no(other)),
             };
@@ -165,7 +169,8 @@ impl Relation {
     /// As [`Self::read`].
     pub fn filter(&mut self, condition: &Expr, asking: &Asking<'_>) -> Result<()> {
         for condition in conjuncts(condition) {
-            let condition = subqueries::as_in(condition);
+            let of_total = subqueries::as_exists(condition);
+            let condition = subqueries::as_in(of_total.as_ref().unwrap_or(condition), asking);
             if !self.cohort(&condition, asking)? {
                 let condition = self.resolve(&condition, asking)?;
                 self.require(&condition, asking);

@@ -41,7 +41,7 @@ use self::columns::{Columns, summary};
 pub use self::current::Current;
 use self::free_table::{Contents, Reader, levels_of};
 pub use self::free_table::{FreeTable, Slice, TableMonth};
-pub use self::newest::NewestTable;
+pub use self::newest::{NewestTable, counts_its_whole_view};
 pub use self::outlook::{Outlook, Prospect, outlook};
 use self::part::{Part, Sight, share_days};
 pub use self::table::{Table, Wanted};

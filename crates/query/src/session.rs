@@ -20,7 +20,6 @@ use engine::plan::PrivatePlan;
 use engine::policy::questions;
 use engine::publish;
 use engine::run::{Due, Partner, Run, Use};
-
 use error::Code;
 use ledger::disk::Machine;
 use privacy::{Budget, Strata};

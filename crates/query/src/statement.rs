@@ -149,6 +149,7 @@ fn accepted(sql: &str, statement: &Ast, mut explain: bool) -> Result<Parsed> {
     let names = names(&query);
     name_all(&mut query);
     patterns::rewrite(&mut query);
+    crate::percentiles::rewrite(&mut query);
     Ok(Parsed { sql: sql.to_owned(), query: Statement::Statement(Box::new(query)), names, explain })
 }
 

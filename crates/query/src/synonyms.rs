@@ -1,7 +1,7 @@
 //! `district` and its kin are second names of columns, and never take a name that means something else in a statement.
 //!
 //! In `stay JOIN subscriber`, `district` is the home; in `SELECT area AS district … GROUP BY district`, the alias. So a
-//! statement is planned without the second names first.
+//! statement is planned without the second names first. `day_type` and `daypart` of visits yield likewise.
 
 use std::sync::Arc;
 
@@ -14,6 +14,7 @@ use datafusion::logical_expr::LogicalPlan;
 
 use super::catalog::Database;
 use super::tables::View;
+use super::view::Precedence;
 
 /// What every second name ends with.
 const DISTRICT: &str = "district";
@@ -30,21 +31,23 @@ pub async fn endings(state: &SessionState) -> [String; 2] {
     [DISTRICT.to_owned(), own.unwrap_or(DISTRICT.into()).into_owned()]
 }
 
-/// The tables of `state` with views that lack the second names, if a statement may mention one.
+/// The tables of `state` with views that have no more than these `columns`, if a statement may mention one of the next, by its `endings`.
 pub fn without(
     state: &SessionState,
     sql: &str,
     endings: &[String],
+    columns: Precedence,
 ) -> Option<Arc<dyn CatalogProvider>> {
     let whole = state.catalog_list().catalog(Database::Protected.name())?;
     let own = has_any(&sql.to_ascii_lowercase(), endings).then(MemoryCatalogProvider::new)?;
     for name in whole.schema_names() {
-        own.register_schema(&name, Arc::new(Without(whole.schema(&name)?))).ok()?;
+        own.register_schema(&name, Arc::new(Without { whole: whole.schema(&name)?, columns }))
+            .ok()?;
     }
     Some(Arc::new(own))
 }
 
-/// Whether a subquery took a district from the query around it, which its own view would have had.
+/// Whether a subquery took such a column from the query around it, which its own view would have had.
 pub fn reaches_out(plan: &LogicalPlan, endings: &[String]) -> bool {
     let visited = plan.apply_with_subqueries(|node| {
         let is_outer = matches!(node, LogicalPlan::Subquery(it)
@@ -59,23 +62,26 @@ fn has_any(text: &str, endings: &[String]) -> bool {
 }
 
 #[derive(Debug)]
-struct Without(Arc<dyn SchemaProvider>);
+struct Without {
+    whole: Arc<dyn SchemaProvider>,
+    columns: Precedence,
+}
 
 #[async_trait]
 impl SchemaProvider for Without {
     fn table_names(&self) -> Vec<String> {
-        self.0.table_names()
+        self.whole.table_names()
     }
 
     async fn table(&self, name: &str) -> Result<Option<Arc<dyn TableProvider>>> {
-        let table = self.0.table(name).await?;
+        let table = self.whole.table(name).await?;
         Ok(match table.as_ref().and_then(|it| it.downcast_ref::<View>()) {
-            Some(view) => Some(Arc::new(View { has_synonyms: false, ..view.clone() })),
+            Some(view) => Some(Arc::new(View { columns: self.columns, ..view.clone() })),
             None => table,
         })
     }
 
     fn table_exist(&self, name: &str) -> bool {
-        self.0.table_exist(name)
+        self.whole.table_exist(name)
     }
 }

@@ -16,7 +16,7 @@ use reference::Levels;
 
 use super::bins::Lists;
 use super::fixed::{Fixed, in_memory};
-use super::view::{self, Attribute, Meaning, Source};
+use super::view::{self, Attribute, Meaning, Precedence, Source};
 
 /// A view of people in the catalog: it has names and types, but no access to rows.
 #[derive(Clone, Debug)]
@@ -24,8 +24,8 @@ use super::view::{self, Attribute, Meaning, Source};
 pub struct View {
     /// The rows behind it.
     pub view: publication::View,
-    /// Whether it has the second names of its columns.
-    pub has_synonyms: bool,
+    /// The last of the columns that it has.
+    pub(crate) columns: Precedence,
     /// The geography's names: a column of places has its level's, beside that of its role.
     pub levels: Arc<Levels>,
 }
@@ -34,7 +34,7 @@ impl View {
     /// A view with all its columns.
     #[must_use]
     pub fn new(view: publication::View, levels: &Levels) -> Self {
-        Self { view, has_synonyms: true, levels: Arc::new(levels.clone()) }
+        Self { view, columns: Precedence::KindOfTime, levels: Arc::new(levels.clone()) }
     }
 }
 
@@ -44,7 +44,7 @@ impl TableProvider for View {
         let spec = view::of(self.view);
         let (whole, mut fields) = (spec.schema(), Vec::new());
         for (field, column) in whole.fields().iter().zip(spec.columns) {
-            if self.has_synonyms || !spec.is_synonym(column.name) {
+            if spec.precedence(column.name) <= self.columns {
                 let own = column.name_in(&self.levels);
                 fields.extend((own != column.name).then(|| Field::clone(field).with_name(own)));
                 fields.push(Field::clone(field));

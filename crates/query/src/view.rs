@@ -52,6 +52,16 @@ pub(crate) const fn quantile_edges(view: View, measure: Measure) -> &'static [u6
     }
 }
 
+/// The order in which the columns of views are offered to a statement, until it can be planned (`synonyms.rs`).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Precedence {
+    Always,
+    /// The second names of districts.
+    District,
+    /// `day_type` and `daypart` of visits and sightings.
+    KindOfTime,
+}
+
 /// A column of a view.
 #[derive(Clone, Copy, Debug)]
 pub struct ColumnSpec {
@@ -202,9 +212,15 @@ impl ViewSpec {
         Arc::new(Schema::new(fields.collect::<Vec<_>>()))
     }
 
-    /// Whether a column is a second name that yields to any other meaning (`synonyms.rs`).
-    pub(crate) fn is_synonym(&self, column: &str) -> bool {
-        self.view.is_of_stays() && column.ends_with("district")
+    /// How readily the name of a column yields to another meaning.
+    pub(crate) fn precedence(&self, column: &str) -> Precedence {
+        match (self.view, column) {
+            (View::Visit | View::Presence | View::LocatedVisit, "day_type" | "daypart") => {
+                Precedence::KindOfTime
+            }
+            _ if self.view.is_of_stays() && column.ends_with("district") => Precedence::District,
+            _ => Precedence::Always,
+        }
     }
 
     /// The most that one person can contribute in this many days.

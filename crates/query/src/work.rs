@@ -162,7 +162,10 @@ impl Work {
 
     fn session(&self) -> Result<SessionState> {
         let state = self.catalog().and_then(|it| session_state(self.database, it));
-        state.map_err(|cause| uncarry(&cause))
+        let mut state = state.map_err(|cause| uncarry(&cause))?;
+        // `current_date` and `now()` have no value before this.
+        state.mark_start_execution();
+        Ok(state)
     }
 
     /// The tables, and the views of people, which have no rows here either.

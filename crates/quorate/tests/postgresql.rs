@@ -933,6 +933,8 @@ fn both_engines_sort_hidden_figures_last_and_know_districts_and_dates() {
         "SELECT people IS NULL FROM released.web_audience ORDER BY people DESC NULLS FIRST LIMIT 1",
         "SELECT first_value(people) OVER (ORDER BY people DESC) > 0 FROM released.web_audience LIMIT 1",
         "SELECT COUNT(*) > 0 FROM released.presence WHERE district = 'SG1'",
+        "SELECT bool_and(day > current_date - 40000 AND to_char(day, 'Dy') = 'Fri' AND extract(dow FROM day) = 5 \
+         AND date_trunc('week', day) = DATE '2026-09-28') FROM (VALUES ('all'), ('2026-10-02')) t (day), released.residents",
         "SELECT COUNT(DISTINCT t.day) = 1 FROM (VALUES ('all'), ('2026-10-02'), ('2026-10-09')) t (day), released.residents \
          WHERE t.day BETWEEN DATE '2026-10-01' AND DATE '2026-10-01' + INTERVAL '1 day'",
     ].map(str::to_owned);

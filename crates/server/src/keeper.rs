@@ -99,6 +99,15 @@ macro_rules! compare_day_with_time {
     ) };
 }
 
+/// Lets a function of a field and a time, such as `date_trunc`, take that text too.
+#[rustfmt::skip]
+macro_rules! field_of_day {
+    ($name:literal, $result:literal) => { concat!(
+        "CREATE FUNCTION pg_catalog.", $name, "(text, text) RETURNS ", $result, " LANGUAGE sql STABLE AS ",
+        "$$SELECT pg_catalog.", $name, "($1, nullif($2, 'all')::timestamp)$$\n",
+    ) };
+}
+
 /// The scripts that set up a new instance, each with the database that it runs in. They leave two databases that only
 /// admitted users may enter, and no others, because everything is copied for each user.
 const MADE: [(&str, &str); 2] = [
@@ -111,6 +120,12 @@ const MADE: [(&str, &str); 2] = [
             compare_day_with_time!("le", "<="),
             compare_day_with_time!("gt", ">"),
             compare_day_with_time!("ge", ">="),
+            field_of_day!("date_trunc", "timestamp"),
+            field_of_day!("date_part", "float8"),
+            "CREATE FUNCTION pg_catalog.extract(text, text) RETURNS numeric LANGUAGE sql STABLE AS ",
+            "$$SELECT date_part($1, $2)::numeric$$\n",
+            "CREATE FUNCTION pg_catalog.to_char(text, text) RETURNS text LANGUAGE sql STABLE AS ",
+            "$$SELECT to_char(nullif($1, 'all')::timestamp, $2)$$\n",
             "CREATE DATABASE protected
 CREATE DATABASE quorate
 UPDATE pg_database SET datistemplate = false

@@ -17,6 +17,8 @@ pub struct MonthSums {
     pub outputs: Vec<Output>,
     /// The groups and columns of which a month's part is hidden.
     pub incomplete: HashSet<(Vec<ScalarValue>, usize)>,
+    /// The columns of people and medians, which a group has only if it lies in one month.
+    pub of_one_month: BTreeSet<usize>,
     /// The number of rows behind each average, by its row and column.
     pub weights: HashMap<(usize, usize), f64>,
 }
@@ -65,6 +67,9 @@ impl MonthSums {
         number: usize,
     ) -> Option<ScalarValue> {
         let (first, rest) = rows.split_first()?;
+        if !rest.is_empty() && self.of_one_month.contains(&number) {
+            return None;
+        }
         if rest.is_empty() || !self.weights.contains_key(&(*first, number)) {
             return rest
                 .iter()

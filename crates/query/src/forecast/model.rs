@@ -3,7 +3,7 @@
 //! A cell is some bins of each of some dimensions. Its people are those who could be there, times the chance that one of
 //! their rows has these bins: of 8,000 residents with 12 visits each, a site with a hundredth of all visits has about 880.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use engine::policy::Expected;
 use engine::vault::Snapshot;
@@ -35,6 +35,8 @@ pub struct Part {
     pub labels: Vec<String>,
     share: Share,
     place: Option<Place>,
+    /// The positions of its sites, if its dimension is one of sites.
+    sites: BTreeSet<usize>,
 }
 
 /// The rows that cells are made of.
@@ -90,6 +92,7 @@ impl Model<'_> {
     ) -> Vec<Part> {
         let is_place = dimension.level().is_some() || dimension.is_zone();
         let shares = if is_place { HashMap::new() } else { self.shares(dimension) };
+        let sites = self.sites_by_label(dimension);
         let part = |labels: Vec<String>| {
             let place = is_place.then(|| {
                 self.homes.place(labels.iter().flat_map(|it| self.sectors(dimension, it)))
@@ -102,9 +105,35 @@ impl Model<'_> {
                     .filter_map(|it| shares.get(it).copied())
                     .fold(Share::default(), Share::plus),
             };
-            Part { dimension, labels, share, place }
+            let sites = labels.iter().filter_map(|it| sites.get(it)).flatten().copied().collect();
+            Part { dimension, labels, share, place, sites }
         };
         groups.into_iter().map(part).collect()
+    }
+
+    fn sites_by_label(&self, dimension: Dimension) -> HashMap<&String, Vec<usize>> {
+        let mut sites = HashMap::<_, Vec<_>>::new();
+        if dimension.is_of_sites() {
+            let list = self.codes.list(dimension);
+            for (site, position) in list.positions().iter().enumerate() {
+                if let Some(label) =
+                    usize::try_from(*position).ok().and_then(|at| list.labels().get(at))
+                {
+                    sites.entry(label).or_default().push(site);
+                }
+            }
+        }
+        sites
+    }
+
+    /// The share of all visits that go to the sites of a cell. A site has all its visits in its category, and none in another.
+    fn share_of_sites(cell: &[&Part]) -> f64 {
+        let parts = || cell.iter().filter(|it| it.dimension.is_of_sites());
+        let Some(fewest) = parts().min_by_key(|it| it.sites.len()) else { return 1.0 };
+        let is_apart = |other: &&Part| {
+            other.dimension != fewest.dimension && other.sites.is_disjoint(&fewest.sites)
+        };
+        if parts().any(is_apart) { 0.0 } else { fewest.share.elsewhere }
     }
 
     fn sectors(&self, dimension: Dimension, label: &str) -> Vec<usize> {
@@ -192,8 +221,7 @@ impl Model<'_> {
         let rows = scope.share.times(Self::share_where(cell, |it| {
             !it.partitions_people() && !it.is_of_sites() && !it.divides_districts()
         }));
-        let visits =
-            self.visits_a_day * days * Self::share_where(cell, Dimension::is_of_sites).elsewhere;
+        let visits = self.visits_a_day * days * Self::share_of_sites(cell);
         // Those who live in a place and have so many rows there, and the others, who have rows on some of their outings.
         let there = |at_home: f64, of_outings: f64| {
             let own = homes.living_in_both(home, present) * kinds.at_home * at_home;

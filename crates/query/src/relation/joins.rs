@@ -6,6 +6,7 @@ use datafusion::common::{Column, DFSchemaRef, JoinType};
 use datafusion::logical_expr::{BinaryExpr, Expr, Join, LogicalPlan, Operator};
 use publication::View;
 
+use super::constants::constant_row;
 use super::values::{conditions, written};
 use super::{Kind, Leaf, Relation, Scope, number};
 use crate::asking::Asking;
@@ -17,6 +18,17 @@ impl Relation {
     /// The columns of a join, whose tables and conditions are added.
     pub(super) fn join(&mut self, join: &Join, asking: &Asking<'_>) -> Result<Vec<Expr>> {
         let left = self.node(&join.left, asking)?;
+        // A written row that is joined on a key is a list like any other.
+        let is_listed = written(&join.right).is_some()
+            && conditions(join)
+                .iter()
+                .any(|it| matches!(it, Expr::BinaryExpr(it) if it.op == Operator::Eq));
+        if join.join_type == JoinType::Inner
+            && !is_listed
+            && let Some(row) = constant_row(&join.right, asking)
+        {
+            return self.joined_on_conditions(join, [left.columns, row].concat(), asking);
+        }
         if let Some(rows) = written(&join.right) {
             return self.mapped((join, left), &rows, asking);
         }
@@ -60,6 +72,16 @@ impl Relation {
         asking: &Asking<'_>,
     ) -> Result<Vec<Expr>> {
         columns.extend(self.node(&join.right, asking)?.columns);
+        self.joined_on_conditions(join, columns, asking)
+    }
+
+    /// Adds the conditions of an inner join with these columns, and returns them.
+    fn joined_on_conditions(
+        &mut self,
+        join: &Join,
+        columns: Vec<Expr>,
+        asking: &Asking<'_>,
+    ) -> Result<Vec<Expr>> {
         let scope = Scope { schema: DFSchemaRef::clone(&join.schema), columns };
         self.within(&scope, |own| {
             conditions(join).iter().try_for_each(|it| own.filter(it, asking))

@@ -1,31 +1,73 @@
-//! Subqueries in conditions: cohorts of people, parts of public lists, and facts of the calendar.
+//! Subqueries in conditions: cohorts of people, and parts of public lists.
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
+use std::cmp::Ordering;
+use std::sync::Arc;
 
-use datafusion::common::tree_node::{Transformed, TreeNode};
-use datafusion::logical_expr::expr::InSubquery;
-use datafusion::logical_expr::{BinaryExpr, Distinct, Expr, LogicalPlan, Operator, lit, when};
+use datafusion::common::ScalarValue;
+use datafusion::logical_expr::expr::{Exists, InSubquery};
+use datafusion::logical_expr::{
+    Aggregate, BinaryExpr, Distinct, Expr, Filter, LogicalPlan, Operator, binary_expr, lit, when,
+};
 
+use super::constants::constant_row;
 use super::values::written;
 use super::{Leaf, Relation};
-use crate::aggregate::Written;
 use crate::asking::Asking;
 use crate::error::Result;
-use crate::facts::Facts;
+use crate::predicate::{bare, holds};
 use crate::reach::people;
 use crate::refusal::uncarry;
 use crate::rule::subquery;
+use crate::statement::is_person;
 
 /// A condition with `IN` for `=`, if it compares with a subquery on public lists: both are true for the same rows.
-pub fn as_in(condition: &Expr) -> Cow<'_, Expr> {
+pub fn as_in<'own>(condition: &'own Expr, asking: &Asking<'_>) -> Cow<'own, Expr> {
     if let Expr::BinaryExpr(BinaryExpr { left, op: Operator::Eq, right }) = condition
         && let Expr::ScalarSubquery(own) = &**right
         && people(&own.subquery).is_none()
+        && constant_row(&own.subquery, asking).is_none()
     {
         return Cow::Owned(Expr::InSubquery(InSubquery::new(left.clone(), own.clone(), false)));
     }
     Cow::Borrowed(condition)
+}
+
+/// A comparison of a person's own total as a cohort. `(SELECT COUNT(*) FROM trip t WHERE t.id = s.id) >= 2` becomes
+/// `EXISTS (SELECT … WHERE t.id = s.id GROUP BY t.id HAVING COUNT(*) >= 2)`, which is refused unless it joins on the person.
+pub fn as_exists(condition: &Expr) -> Option<Expr> {
+    let Expr::BinaryExpr(BinaryExpr { left, op, right }) = condition else { return None };
+    let (Expr::ScalarSubquery(own), Some(ScalarValue::Int64(Some(limit)))) =
+        (&**left, right.as_literal())
+    else {
+        return None;
+    };
+    let LogicalPlan::Projection(projection) = &*own.subquery else { return None };
+    let LogicalPlan::Aggregate(aggregate) = &*projection.input else { return None };
+    let ([total], [call], []) =
+        (&projection.expr[..], &aggregate.aggr_expr[..], &aggregate.group_expr[..])
+    else {
+        return None;
+    };
+    let (total @ Expr::Column(_), Expr::AggregateFunction(function)) = (bare(total), bare(call))
+    else {
+        return None;
+    };
+    let compares =
+        [Ordering::Less, Ordering::Equal, Ordering::Greater].into_iter().any(|it| holds(*op, it));
+    if !compares || own.outer_ref_columns.is_empty() {
+        return None;
+    }
+    let person = aggregate.input.schema().columns().into_iter().find(|it| is_person(&it.name))?;
+    // Somebody without rows has the count 0 but no group, so `< 2` is the lack of a group with `>= 2`.
+    let negated = function.func.name() == "count" && holds(*op, 0.cmp(limit));
+    let having = binary_expr(total.clone(), if negated { op.negate()? } else { *op }, lit(*limit));
+    let totals =
+        Aggregate::try_new(Arc::clone(&aggregate.input), vec![person.into()], vec![call.clone()])
+            .ok()?;
+    let members =
+        LogicalPlan::Filter(Filter::try_new(having, LogicalPlan::Aggregate(totals).into()).ok()?);
+    Some(Expr::Exists(Exists::new(own.with_plan(members.into()), negated)))
 }
 
 impl Relation {
@@ -73,33 +115,6 @@ impl Relation {
         }
         self.absent = around;
         Ok(())
-    }
-
-    /// The value of a subquery such as `(SELECT MAX(day) - 6 FROM visit)`, which depends on no row.
-    pub(super) fn calendar_fact(plan: &LogicalPlan, asking: &Asking<'_>) -> Result<Expr> {
-        let refused = || subquery::below("a subquery", asking.sql, "(select");
-        let LogicalPlan::Projection(projection) = plan else { return Err(refused()) };
-        let LogicalPlan::Aggregate(aggregate) = &*projection.input else { return Err(refused()) };
-        let ([value], [call], []) =
-            (&projection.expr[..], &aggregate.aggr_expr[..], &aggregate.group_expr[..])
-        else {
-            return Err(refused());
-        };
-        let mut rows = Self::read(&aggregate.input, asking).map_err(|_| refused())?;
-        let mut calls = vec![(0, Written::read(call, &mut rows, asking)?)];
-        let facts = Facts::take(&mut calls, &rows, &[], &[BTreeSet::new()], asking)?;
-        let mut columns = [Vec::new()];
-        facts.ok_or_else(refused)?.fill(&mut columns);
-        let fact = columns[0][0].cast_to(aggregate.schema.field(0).data_type());
-        let fact = lit(fact.map_err(|cause| uncarry(&cause))?);
-        let value = value.clone().unalias().transform_up(|it| {
-            Ok(if it.try_as_col().is_some() {
-                Transformed::yes(fact.clone())
-            } else {
-                Transformed::no(it)
-            })
-        });
-        value.map(|it| it.data).map_err(|cause| uncarry(&cause))
     }
 
     /// `column IN (SELECT key FROM list WHERE …)` as a condition on the attributes of the column, which is resolved.

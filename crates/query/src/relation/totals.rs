@@ -15,7 +15,7 @@ use publication::{Measure, View};
 
 use super::{Kind, Leaf, Relation};
 use crate::aggregate::Written;
-use crate::amounts::is_settled_on_the_list;
+use crate::amounts::{is_settled_on_the_list, is_upper_bound};
 use crate::asking::Asking;
 use crate::bins::Coded;
 use crate::error::Result;
@@ -102,8 +102,9 @@ impl Relation {
             ),
             _ => return Err(wrong()),
         };
-        let is_whole =
-            own.conditions.is_empty() && self.distinct().all(|it| it.tables.end <= first);
+        let is_whole = own.conditions.is_empty()
+            && own.factor.is_none()
+            && self.distinct().all(|it| it.tables.end <= first);
         if !is_whole || self.tables[table].rows().is_none_or(|it| it == View::StaySite) {
             return Err(wrong());
         }
@@ -117,8 +118,16 @@ impl Relation {
         let Kind::Total { of_person, .. } = self.tables.get(super::number(column)?)?.kind else {
             return None;
         };
+        // A total by itself makes too many groups, unless conditions leave few values of it.
+        let is_bounded = expression.try_as_col().is_some()
+            && self
+                .conditions
+                .iter()
+                .any(|(absent, it)| absent.is_none() && is_upper_bound(it, expression));
         of_person.filter(|it| {
-            *it == PersonTotal::Distinct(Dimension::Day) || is_settled_on_the_list(expression)
+            *it == PersonTotal::Distinct(Dimension::Day)
+                || is_bounded
+                || is_settled_on_the_list(expression)
         })
     }
 

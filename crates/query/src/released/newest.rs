@@ -21,12 +21,19 @@ pub struct NewestTable {
     part: Part,
 }
 
+/// Whether a product counts the rows that a question about its view does. Footfall leaves out the stays of residents.
+pub fn counts_its_whole_view(product: &str) -> bool {
+    !publication::is_footfall(product)
+}
+
 impl Released {
     /// The tables with published cells of each readable product: those of `period`, or else of its newest month.
     /// A damaged release is reported to whoever reads it, and blocks no question.
     pub(crate) fn newest_tables(&self, period: Period) -> Vec<NewestTable> {
         let (month, mut tables) = (period.to_string(), Vec::new());
-        for product in product::all().filter(|it| self.is_open(it.name)) {
+        for product in
+            product::all().filter(|it| self.is_open(it.name) && counts_its_whole_view(it.name))
+        {
             let public = self.months(product.name).filter_map(<[_]>::last).filter(|it| !it.is_own);
             let Some(newest) = public.max_by_key(|it| (it.period == month, &it.period)) else {
                 continue;

@@ -28,6 +28,6 @@ pub fn used(place: &str, sql: &str, needle: &str) -> Error {
 pub fn total(sql: &str, needle: &str) -> Error {
     let error = refuse(&RULE, "a total of each person cannot be used in this way")
         .allowed("SUM and AVG of each person's COUNT(*) or SUM(minutes); MEDIAN of the minutes; a comparison of one total with numbers below 10,000; MAX(CASE WHEN … THEN 1 ELSE 0 END)")
-        .remedy("select people with one subscriber_id IN (SELECT …) for each thing that they did, with GROUP BY subscriber_id HAVING COUNT(*) >= 5 for how often");
+        .remedy("select people with one subscriber_id IN (SELECT …) for each thing that they did, with GROUP BY subscriber_id HAVING COUNT(*) >= 5 for how often; group by least(n, 10) of a total n, or by `visit_frequency` of `stay`");
     mark(error, sql, needle)
 }

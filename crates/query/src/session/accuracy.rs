@@ -167,7 +167,7 @@ impl QuerySession<'_> {
         Ok(accurate.max(showing_half.clamp(affordable.saturating_sub(DOUBLINGS_MAX), affordable)))
     }
 
-    /// Refuses an aggregate that would be charged, and is expected to publish no group  at its default price.
+    /// Refuses an aggregate that would be charged, and is expected to publish no group at its default price.
     pub(super) fn check_worth_paying(&self, decision: &Decision) -> Result<()> {
         let questions: Vec<&Planned> = decision.paid_questions().collect();
         for own in questions.chunk_by(|one, other| one.slot == other.slot) {

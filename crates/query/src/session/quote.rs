@@ -4,7 +4,6 @@
 
 use engine::policy::{Within, questions};
 use engine::run::Use;
-
 use privacy::{Budget, CellLimit};
 use serde::Serialize;
 

@@ -188,11 +188,8 @@ fn read(sql: &str, levels: &Levels, wanted: Wanted) -> Option<Found> {
         }
         let selects = views.into_iter().map(|at| text.counting(at)).collect::<Option<Vec<_>>>()?;
         // `(SELECT MAX(day) …)` waits, so that it stays in a question whose condition it is.
-        let is_of_calendar = |it: &Range<usize>| {
-            ["MIN", "MAX"].contains(&text.word(it.start + 1).as_str())
-                && text.word(it.start + 3) == "DAY"
-        };
-        let Some(select) = selects.into_iter().max_by_key(|it| (!is_of_calendar(it), it.start))
+        let Some(select) =
+            selects.into_iter().max_by_key(|it| (!text.is_of_calendar(it.start), it.start))
         else {
             break;
         };
@@ -216,7 +213,10 @@ fn read(sql: &str, levels: &Levels, wanted: Wanted) -> Option<Found> {
         let (before, after) = (text.start(select.start), text.end(select.end));
         let [before, after] = [own.get(..before)?, own.get(after..)?];
         let answer = format!("{}SELECT {ANSWER}{}{}", asked.before, questions.len(), asked.after);
-        let with: Vec<&str> = cohorts.into_iter().map(|it| text.text(it)).collect();
+        let mut with = [text.constant_tables(&select), cohorts].concat();
+        with.sort_by_key(|it| it.start);
+        with.dedup();
+        let with: Vec<&str> = with.into_iter().map(|it| text.text(it)).collect();
         let with =
             if with.is_empty() { String::new() } else { format!("WITH {} ", with.join(", ")) };
         questions.push(Question { text: with + &asked.question, has_edges });
@@ -319,10 +319,7 @@ impl Text<'_> {
     /// The tables of the statement's WITH that hold rows of people, such as a cohort: each is part of the questions.
     fn tables_of_rows(&self) -> Vec<Range<usize>> {
         let mut found = Vec::new();
-        let body = self.clauses(&(0..self.all.len())).find(|at| self.word(*at) == "SELECT");
-        for table in
-            body.filter(|_| self.word(0) == "WITH").into_iter().flat_map(|it| self.items(1..it))
-        {
+        for table in self.tables_of_with() {
             if !self.aggregates(table.clone())
                 && table.clone().any(|at| self.reads_rows(at, &found))
             {
@@ -330,6 +327,33 @@ impl Text<'_> {
             }
         }
         found
+    }
+
+    /// Each table of the statement's WITH, from its name on.
+    fn tables_of_with(&self) -> Vec<Range<usize>> {
+        let body = self.clauses(&(0..self.all.len())).find(|at| self.word(*at) == "SELECT");
+        body.filter(|_| self.word(0) == "WITH").map(|it| self.items(1..it)).unwrap_or_default()
+    }
+
+    /// The tables of the WITH that hold constants or facts of the calendar, and that are named between themselves and the end of a SELECT.
+    fn constant_tables(&self, select: &Range<usize>) -> Vec<Range<usize>> {
+        let mut tables = self.tables_of_with();
+        tables.retain(|table| {
+            let is_named =
+                (table.end..select.end).any(|at| self.name(at) == self.name(table.start));
+            let is_written = table.clone().all(|at| self.word(at) != "FROM");
+            // The SELECT follows `name AS (`.
+            is_named
+                && (is_written || self.is_of_calendar(table.start + 3))
+                && !self.text(table.clone()).contains(ANSWER)
+        });
+        tables
+    }
+
+    /// Whether the SELECT at a token begins with the first or last day.
+    fn is_of_calendar(&self, select: usize) -> bool {
+        let column = select + if *self.token(select + 4) == Token::Period { 5 } else { 3 };
+        ["MIN", "MAX"].contains(&self.word(select + 1).as_str()) && self.word(column) == "DAY"
     }
 
     /// The SELECT that counts the rows which are read at a token: its own, or one around it that has the aggregates.

@@ -162,7 +162,7 @@ const BAD_KEYS: [&str; 6] = [
     "CAST(subscriber_id AS VARCHAR)",
     "subscriber_id % 10",
     "hour = subscriber_id",
-    "(SELECT 1)",
+    "(SELECT MAX(hour) FROM presence)",
 ];
 
 /// One or more of `all`, in any order.

@@ -3,9 +3,12 @@
 use std::fs;
 
 use engine::policy::Policy;
+use engine::run::Run;
+use engine::status::Status;
 use privacy::Budget;
 use query::Paid;
 
+use super::towns::TOWNS;
 use super::wire::rows;
 use super::world::Operator;
 
@@ -59,12 +62,14 @@ fn a_stored_answer_stays_free_and_the_same_whatever_is_expected_later() {
 fn a_release_answers_its_own_groups_for_nothing() {
     let released = |says_who_is_left_out: bool| {
         let mut operator = Operator::fresh().with_products();
-        if !says_who_is_left_out {
-            let file = operator.instance.policy_dir().join("residents.toml");
-            let text = fs::read_to_string(&file).unwrap();
-            fs::write(file, text.replace("quality_rho", "# quality_rho")).unwrap();
-            operator.policy = Policy::read(&operator.instance).unwrap();
-        }
+        // Beside the table of areas, the only inhabited district of one would be suppressed.
+        let quality = if says_who_is_left_out { "quality_rho = '0.01'" } else { "" };
+        let product = format!(
+            "product = 'residents'\npurpose = 'planning'\n[[family]]\nrows = []\ncontribution_bound = 1\n{quality}\n\
+             delta = '1e-12'\ntables = [{{ name = 'district', by = ['district'], rho = '0.001' }}]"
+        );
+        fs::write(operator.instance.policy_dir().join("residents.toml"), product).unwrap();
+        operator.policy = Policy::read(&operator.instance).unwrap();
         let operator = with_percent(operator, None);
         operator.run().product("residents", "2026-10".parse().unwrap()).unwrap();
         operator
@@ -99,4 +104,72 @@ fn a_question_that_is_expected_to_publish_nothing_is_charged_only_with_a_stated_
         session.planner.within = "100".parse().ok();
         assert_eq!(session.answer(&session.decide(sql).unwrap()).unwrap().paid[0].shown, 2);
     });
+}
+
+#[test]
+fn the_status_counts_questions_at_their_usual_price() {
+    let left = |operator: Operator| {
+        let budget =
+            Status::read(&operator.with_reserve("0.0045").run()).unwrap().budgets.remove(0);
+        (budget.questions_left, budget.within)
+    };
+    assert_eq!(left(Operator::fresh()), (9, 62));
+    assert_eq!(left(with_percent(Operator::fresh(), None)), (288, 351));
+}
+
+#[test]
+fn footfall_lacks_the_residents_and_so_answers_no_question_about_stays() {
+    let mut operator = Operator::copy(&TOWNS.instance);
+    let folder = operator.instance.policy_dir();
+    let policy = fs::read_to_string(folder.join("policy.toml")).unwrap();
+    let (head, _) = policy.split_once("\n[products]").unwrap();
+    // The reserve takes all of the caps, and comes after them.
+    let (caps, rest) = head.split_once("\n[reserve]").unwrap();
+    let head = format!("{caps}\n[reserve]{}", rest.replace("0.4", "0.1").replace("5e-9", "1e-9"));
+    fs::write(
+        folder.join("policy.toml"),
+        format!("{head}\n[products]\nfootfall = 'footfall.toml'"),
+    )
+    .unwrap();
+    let product = "product = 'footfall'\npurpose = 'retail'\n[[family]]\nrows = ['present_in']\n\
+                   contribution_bound = 2\ndelta = '1e-12'\ntables = [{ name = 'district', rho = '0.01' }]";
+    fs::write(folder.join("footfall.toml"), product).unwrap();
+    operator.policy = Policy::read(&operator.instance).unwrap();
+    let operator = with_percent(operator, Some(30_000));
+    let release =
+        Run { partial: true, ..operator.run() }.product("footfall", "2026-11".parse().unwrap());
+    assert!(release.unwrap().publication.manifest.cells_released > 0);
+    let sql = "SELECT district, COUNT(DISTINCT subscriber_id) FROM stay GROUP BY 1";
+    let explained = operator.in_session(|it| it.explain(&it.decide(sql).unwrap()).unwrap());
+    assert!(due(&operator, sql) > 0 && !explained.contains("footfall"), "{explained}");
+}
+
+#[test]
+fn a_site_is_expected_in_its_own_category_alone() {
+    let sql = "SELECT category, COUNT(DISTINCT subscriber_id) FROM visit WHERE site = 'bbc.co.uk' GROUP BY 1";
+    let operator = with_percent(Operator::fresh(), Some(27_000_000));
+    let explained = operator.in_session(|it| it.explain(&it.decide(sql).unwrap()).unwrap());
+    assert!(explained.contains("expected: 5 % of the groups"), "{explained}");
+}
+
+#[test]
+fn an_added_sum_keeps_the_groups_of_an_answer_that_lists_no_hidden_cells() {
+    let mut operator = Operator::copy(&TOWNS.instance);
+    let file = operator.instance.policy_dir().join("policy.toml");
+    let text = fs::read_to_string(&file).unwrap().replace("list_cells", "# list_cells");
+    fs::write(file, format!("list_cells = 'published'\n{text}")).unwrap();
+    operator.policy = Policy::read(&operator.instance).unwrap();
+    operator.policy.questions.rho = "0.05".parse().unwrap();
+    let by_hour = |more: &str| {
+        let (paid, rows) = ask(
+            &operator,
+            &format!(
+                "SELECT hour, COUNT(DISTINCT subscriber_id){more} FROM visit GROUP BY 1 ORDER BY 1"
+            ),
+        );
+        (paid, rows.iter().map(|it| it[..2].join(" ")).collect::<Vec<_>>())
+    };
+    let ((first, people), (second, again)) = (by_hour(""), by_hour(", COUNT(*)"));
+    assert!(people.len() > 2 && second.notes.concat().contains(&first.id), "{second:?}");
+    assert_eq!(people, again);
 }

@@ -13,7 +13,10 @@ CREATE TABLE subscriber AS
   SELECT subscriber_id, gender, split_part(postcode, ' ', 1) AS district FROM 'customers.csv';
 CREATE TABLE visit AS
   SELECT subscriber_id, replace(host, 'www.', '') AS site, #6 // 60 AS minutes,
-    epoch_ms("time")::date AS day, hour(epoch_ms("time")) AS hour
+    epoch_ms("time")::date AS day, hour(epoch_ms("time")) AS hour,
+    if(isodow(day) > 5, 'weekend', 'weekday') AS day_type,
+    CASE WHEN hour < 10 THEN '06-10' WHEN hour < 16 THEN '10-16' WHEN hour < 20 THEN '16-20'
+      ELSE '20-24' END AS daypart
   FROM 'web/{days}.csv';
 """
 

@@ -6,7 +6,9 @@ use fastrand::Rng;
 
 use super::readers::{READERS, nearly_exact};
 
-const KEYS: [&str; 9] = [
+const KEYS: [&str; 11] = [
+    "day_type",
+    "daypart",
     "gender",
     "district",
     "site = 'bbc.co.uk'",
@@ -19,16 +21,19 @@ const KEYS: [&str; 9] = [
 ];
 
 /// The first three add up over months.
-const NUMBERS: [&str; 6] = [
+const NUMBERS: [&str; 9] = [
     "COUNT(*)",
     "SUM(minutes)",
     "AVG(minutes)",
     "COUNT(DISTINCT v.subscriber_id)",
     "MEDIAN(minutes)",
     "percentile_cont(0.75) WITHIN GROUP (ORDER BY minutes)",
+    "percentile_disc(0.5) WITHIN GROUP (ORDER BY minutes)",
+    "SUM(minutes / 2.0)",
+    "AVG(minutes::numeric / 60)",
 ];
 
-const CONDITIONS: [&str; 8] = [
+const CONDITIONS: [&str; 10] = [
     "gender = 'M'",
     "site <> 'bbc.co.uk'",
     "hour >= 13",
@@ -37,6 +42,8 @@ const CONDITIONS: [&str; 8] = [
     "(minutes > 10 OR gender = 'F')",
     "(hour < 12 OR site = 'bbc.co.uk')",
     "minutes % 2 = 0",
+    "(day_type = 'weekend' OR hour = 7)",
+    "daypart <> '10-16'",
 ];
 
 const DAYS: [&str; 4] = [
@@ -183,6 +190,14 @@ fn every_generated_statement_has_the_numbers_of_duckdb_on_the_raw_rows() {
         match nearly_exact(&READERS, sql) {
             // People across months, and two totals under NOT.
             Err(cause) if ["Q13", "Q04"].contains(&cause.code().as_str()) => refused.push(sql),
+            // Only rows say which days pass a condition on both the day and the hour.
+            Err(cause)
+                if cause.code() == "Q10"
+                    && sql.contains("DISTINCT day) AS c")
+                    && sql.contains(CONDITIONS[8]) =>
+            {
+                refused.push(sql);
+            }
             Err(cause) => wrong.push(format!("{sql}\n{cause}")),
             Ok(found) => {
                 all += truth.len() * statement.numbers.len();

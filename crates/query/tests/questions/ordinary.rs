@@ -68,6 +68,7 @@ fn a_relative_date_is_the_same_question_as_its_value() {
     };
     for first in [
         "current_date - 2",
+        "now()::date - 2",
         "current_date - INTERVAL '2 days'",
         "now() - INTERVAL '3 days'",
         "date_trunc('week', current_date)",
@@ -75,6 +76,10 @@ fn a_relative_date_is_the_same_question_as_its_value() {
     ] {
         assert_eq!(plans(first), plans("'2026-11-02'"), "{first}");
     }
+    assert_eq!(
+        plans("'2026-11-02' AND day < now()::date"),
+        plans("'2026-11-02' AND day < '2026-11-04'")
+    );
 }
 
 #[test]
@@ -105,4 +110,75 @@ fn an_answer_has_two_notices_at_most_and_says_whom_it_counts() {
         assert!(lines[0].contains("customers, not the population, in 2026-11 (days 1-3)"), "{lines:?}");
         assert!(session.explain(&session.decide(sql).unwrap()).unwrap().contains(publication::INFERRED));
     });
+}
+
+#[test]
+fn another_wording_is_the_same_question() {
+    let own = "(SELECT COUNT(*) FROM visit v WHERE v.subscriber_id = s.subscriber_id)";
+    let frequent = "(SELECT subscriber_id FROM visit GROUP BY 1 HAVING COUNT(*) >= 3)";
+    let people = |condition: String| format!("SELECT COUNT(*) FROM subscriber s WHERE {condition}");
+    let visits =
+        |with: &str, rest: &str| format!("WITH p AS ({with}) SELECT COUNT(*) FROM visit {rest}");
+    let last_day = "SELECT COUNT(*) FROM visit WHERE day = '2026-11-02'".to_owned();
+    let by = |key: &str| format!("SELECT hour < 12 AS daypart, COUNT(*) FROM visit GROUP BY {key}");
+    Operator::copy(&READERS.instance).in_session(|session| {
+        let plans = |sql: &str| {
+            let decision = session.decide(sql).unwrap_or_else(|cause| panic!("{sql}: {cause}"));
+            decision.plans().map(|it| it.hash().unwrap()).collect::<Vec<_>>()
+        };
+        for (one, other) in [
+            (people(format!("{own} > 2")), people(format!("subscriber_id IN {frequent}"))),
+            (people(format!("{own} < 3")), people(format!("subscriber_id NOT IN {frequent}"))),
+            (visits("SELECT MAX(day) AS d FROM visit", ", p WHERE day = d"), last_day.clone()),
+            (visits("SELECT DATE '2026-11-02' AS d", "WHERE day = (SELECT d FROM p)"), last_day),
+            (by("daypart"), by("1")),
+        ] {
+            assert_eq!(plans(&one), plans(&other), "{one}");
+        }
+        for depends_on_others in [
+            people("(SELECT COUNT(*) FROM visit) > 2".to_owned()),
+            people(own.replace('=', "<>") + " > 2"),
+            people("(SELECT COUNT(*) FROM presence p WHERE p.area = s.district) < 3".to_owned()),
+            visits("SELECT MAX(day) AS d FROM visit WHERE hour = 7", ", p WHERE day = d"),
+            visits("SELECT MAX(day) AS d, COUNT(*) AS n FROM visit", ", p WHERE minutes < n"),
+            visits("SELECT EXISTS (SELECT 1 FROM visit WHERE hour = 3) AS b", ", p WHERE b"),
+        ] {
+            assert!(session.decide(&depends_on_others).is_err(), "{depends_on_others}");
+        }
+    });
+}
+
+#[test]
+fn a_week_in_two_months_has_its_visits_but_no_people() {
+    let sql = "SELECT COUNT(*) > 0, COUNT(DISTINCT subscriber_id) > 0, MEDIAN(minutes) > 0 FROM visit \
+               WHERE day >= '2026-10-01' GROUP BY date_trunc('week', day) ORDER BY COUNT(*) DESC";
+    assert_eq!(text(&READERS, sql), "true NULL NULL; true true true");
+}
+
+#[test]
+fn amounts_are_groups_where_a_condition_leaves_few_of_them() {
+    let totals = "(SELECT subscriber_id, COUNT(*) AS n FROM visit GROUP BY 1) p";
+    for (from, key) in [("visit", "minutes"), (totals, "n")] {
+        let groups = format!(
+            "SELECT {key} AS k, COUNT(*) FROM {from} WHERE {key} BETWEEN 4 AND 5 GROUP BY 1"
+        );
+        assert_eq!(text(&READERS, &format!("SELECT k FROM ({groups}) g ORDER BY 1")), "4; 5");
+    }
+}
+
+#[test]
+fn kinds_of_days_and_hours_have_the_rows_of_their_days_and_hours() {
+    for view in ["visit", "presence", "located_visit"] {
+        let rows = |rest: &str| {
+            text(&TOWNS, &format!("SELECT COUNT(*) FROM {view} {rest}")).parse::<f64>().unwrap()
+        };
+        let listed = rows("WHERE day > '2026-11-01' AND hour BETWEEN 10 AND 15");
+        for clause in ["WHERE", "GROUP BY day_type, daypart HAVING"] {
+            let named = rows(&format!("{clause} day_type = 'weekday' AND daypart = '10-16'"));
+            assert!(
+                (named - listed).abs() < 60.0 + 0.03 * listed,
+                "{view} {clause}: {named} {listed}"
+            );
+        }
+    }
 }

@@ -41,16 +41,18 @@ the smaller part is often hidden; `gender <> 'F'` in place of the last leaves no
 
 **Cohorts.** `IN`, `EXISTS`, `JOIN` or `LEFT JOIN` on `subscriber_id` select or group the people who have, or lack, some row in the same month. Up to 8 combine by `AND`,
 at no extra price. With `GROUP BY subscriber_id`, a subquery has each person's `COUNT(*)`, `SUM(minutes)`, or number of distinct days, sites, categories or districts.
-Compare one with numbers to select or group people, as in `HAVING COUNT(*) >= 5`; that counts the stays and trips which events show.
+Compare one with numbers to select or group people, as in `HAVING COUNT(*) >= 5`; that counts the stays and trips which events show. To group by a total `n` itself, write `least(n, 10)` or add `WHERE n <= 10`.
 
 **Divided groups.** Groups by a cohort, a band of minutes, a second view, or an expression that merges combinations of columns take one question for each value, up to 64.
 These share the default price, and so have more noise. With a stated accuracy each pays its own.
 
 **Months.** A question that names no days is about the newest month. Any other covers all months that it names, and each pays its part.
-Sums and averages of rows add up across a month's end, and are NULL if one month's part is hidden. People, medians and cohorts are of one month.
+Sums and averages of rows add up across a month's end, and are NULL if one month's part is hidden. People, medians and cohorts are of one month:
+in a list of weeks, one with days of two months has NULL for its people.
 Beside a `FILTER` on an earlier month, the other columns cover everything from that month on.
 
-**Dates.** `current_date` and `now()` in a condition are the operator's local time, and `(SELECT MAX(day) FROM visit)` is the last loaded day.
+**Dates.** `current_date` and `now()` are the operator's local time in a condition on a view, and UTC elsewhere.
+`(SELECT MAX(day) FROM visit)` is the last loaded day, also as a table of a `WITH`.
 Beside a measured number, `COUNT(DISTINCT day)` is the number of loaded days that the group could have rows on.
 
 **Intervals.** Each measured number `n` has a 95 % interval, `n_lo` to `n_hi`. HTTP and the command line return it;
@@ -62,9 +64,9 @@ The answer does not say which.
 **Notices.** The first says what an answer cost, which days it covers, and whether it counts customers or [the population](population.md). A second has the three gravest
 cautions. `EXPLAIN PRIVACY` of a stored answer and `quorate query --json` list all remarks.
 
-**Medians.** `MEDIAN(minutes)` and `percentile_cont` are of rows, and need groups a few times as large as a sum does. For the median person, take that of `SUM(minutes) … GROUP BY subscriber_id`.
+**Medians.** `MEDIAN(minutes)`, `percentile_cont` and `percentile_disc` are of rows, and need groups a few times as large as a sum does. For the median person, take that of `SUM(minutes) … GROUP BY subscriber_id`.
 
-**Sums.** `COUNT(*)`, `SUM` and `AVG` aggregate rows. Very large totals of one person are scaled down to a measured bound, and the interval allows for this:
+**Sums.** `COUNT(*)`, `SUM` and `AVG` aggregate rows, also in other units, as in `SUM(minutes / 60.0)`. Very large totals of one person are scaled down to a measured bound, and the interval allows for this:
 with ten thousand people its upper end can be far from the number; with millions it is close.
 ";
 
@@ -74,7 +76,7 @@ const FREE: &str = "\
 - `released.<product>`: the current release of each month. Its levels count the same people again. `released.<product>_all` has every release,
   with its id in `release`, and `superseded`.
 - `released.<product>__<level>`, such as `released.residents__district`: the published rows of one level, with the names of places.
-  `present_in` can be called `district` where that names nothing else, and the text `day` compares with dates.
+  `present_in` can be called `district` where that names nothing else, and the text `day` is a date in comparisons, `date_trunc`, `extract` and `to_char`.
 - `dim_area (area, level, name, parent, region)` and `dim_site (site, category)`: all places and sites.
 - `MIN(day)`, `MAX(day)` and `SELECT DISTINCT day`, from all loaded days; `SELECT DISTINCT` of a category or a band, from its code list.
 - `SHOW TABLES`, `DESCRIBE visit`, `information_schema.tables`, `information_schema.columns` and `EXPLAIN PRIVACY`.

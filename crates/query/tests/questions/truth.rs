@@ -86,7 +86,7 @@ fn each_month_pays_for_its_own_days_and_nobody_is_counted_across_months() {
     let both = "day BETWEEN '2026-10-01' AND '2026-11-30'";
     for rest in [
         both,
-        &format!("{both} GROUP BY date_trunc('week', day)"),
+        &format!("{both} GROUP BY date_trunc('quarter', day)"),
         "day = '2026-11-01' AND subscriber_id IN (SELECT subscriber_id FROM visit WHERE day = '2026-10-31')",
     ] {
         assert!(ask(rest).err().unwrap().to_string().contains("month"), "{rest}");
