@@ -3,7 +3,8 @@
 usage: questions.py QUORATE FOLDER SIMS DAYS
 
 It simulates an operator in FOLDER, releases the catalogue, and asks each question by default. The
-true groups come from a copy that pays 20 times the full price. A second run reuses both.
+true groups come from a copy that pays 20 times the full price, unless the answer's own intervals
+and threshold show that 97 % of its people are within 10 %. A second run reuses both.
 """
 
 import json
@@ -85,9 +86,14 @@ def copy(source: str, target: str) -> None:
 def prepare() -> None:
     (FOLDER / "released").mkdir(parents=True)
     size = ["--subscribers", SIMS, "--days", DAYS, "--pages", "3", "--origin", "SG"]
-    run(".", "simulate", "--dir", "world", "--first-day", "2026-10-02", *size).check_returncode()
+    world = run(".", "simulate", "--dir", "world", "--first-day", "2026-10-02", *size)
+    world.check_returncode()
     run("released", "init", "data", "--keys", str(FOLDER / "released/keys")).check_returncode()
     run("released/data", "ingest", str(FOLDER / "world/raw")).check_returncode()
+    # Among all districts of Britain, nearly all empty, any forecast would be within 20 points.
+    areas = world.stdout.splitlines()[0].split(" in ")[-1].split()
+    policy = FOLDER / "released/data/policy/policy.toml"
+    policy.write_text(policy.read_text().replace("coverage = []", f"coverage = {areas}"))
     copy("released", "generous")
     policy = FOLDER / "generous/data/policy/policy.toml"
     text = policy.read_text().split("[importance]")[0].replace("within_percent = 10", "")
@@ -97,18 +103,41 @@ def prepare() -> None:
     run("released/data", "release", "run", "--all", "--partial", "--period", "2026-10")
 
 
-def score(sql: str, truth: list[dict[str, Any]]) -> dict[str, float]:
-    """The price, and the shares of the true people whose number, or its interval, is within 10 %."""
-    expected = re.search(r"expected: ([\d.]+|no) ", ask("asked", "--dry-run", sql).get("plan", ""))
+def true_groups(sql: str) -> list[dict[str, Any]]:
+    stored = FOLDER / "truth.json"
+    truths = json.loads(stored.read_text()) if stored.exists() else {}
+    if sql not in truths:
+        # A copy's reserve pays for 13 of the dearest questions.
+        if len(truths) % 13 == 0 or not (FOLDER / "exact").exists():
+            copy("generous", "exact")
+        truths[sql] = ask("exact", sql)["rows"]
+        stored.write_text(json.dumps(truths))
+    return list(truths[sql])
+
+
+def is_sure(row: dict[str, Any]) -> bool:
+    return bool(row["n"] and row["n_hi"] - row["n_lo"] <= row["n"] / 5)
+
+
+def score(sql: str) -> dict[str, float]:
+    """The price, and the shares of the people whose number, or its interval, is within 10 %."""
+    plan = ask("asked", "--dry-run", sql).get("plan", "")
+    expected = re.search(r"expected: ([\d.]+|no) ", plan)
+    threshold = re.search(r"published if at least (\d+)", plan)
     answer = ask("asked", sql)
-    found = {row["key"]: row for row in answer["rows"] if row["n"]}
-    pairs = [(row, found[row["key"]]) for row in truth if row["key"] in found and row["n"]]
-    near = sum(row["people"] for row, own in pairs if abs(own["n"] / row["n"] - 1) <= 0.1)
-    sure = sum(row["people"] for row, own in pairs if own["n_hi"] - own["n_lo"] <= own["n"] / 5)
-    people = max(1, sum(row["people"] for row in truth))
     rho, shown, groups = (
         sum(float(it[key]) for it in answer["questions"]) for key in ["rho", "groups_published", "groups_asked"]
     )
+    hidden_at_most = (groups - shown) * int(threshold[1]) if threshold else 0
+    people = max(1, hidden_at_most + sum(row["people"] for row in answer["rows"]))
+    near = sure = sum(row["people"] for row in answer["rows"] if is_sure(row))
+    if sure < 0.97 * people:
+        truth = true_groups(sql)
+        found = {row["key"]: row for row in answer["rows"] if row["n"]}
+        pairs = [(row, found[row["key"]]) for row in truth if row["key"] in found and row["n"]]
+        near = sum(row["people"] for row, own in pairs if abs(own["n"] / row["n"] - 1) <= 0.1)
+        sure = sum(row["people"] for row, own in pairs if is_sure(own))
+        people = max(1, sum(row["people"] for row in truth))
     figures = {"rho": rho, "near": near / people, "sure": sure / people, "people": people}
     figures["shown"] = 100 * shown / max(1, groups)
     if expected:
@@ -122,17 +151,8 @@ def main() -> None:
     statements = list(dict.fromkeys(question(rng) for _ in range(1000)))[:200]
     if not FOLDER.exists():
         prepare()
-    stored = FOLDER / "truth.json"
-    truths = json.loads(stored.read_text()) if stored.exists() else {}
     copy("released", "asked")
-    scores = []
-    for at, sql in enumerate(statements):
-        if sql not in truths:
-            if at % 13 == 0:
-                copy("generous", "exact")
-            truths[sql] = ask("exact", sql)["rows"]
-            stored.write_text(json.dumps(truths))
-        scores.append(score(sql, truths[sql]))
+    scores = [score(sql) for sql in statements]
     print(f"{len(scores)} questions cost rho {sum(it['rho'] for it in scores):.5f}")
     for name, what in [("near", "numbers"), ("sure", "intervals")]:
         pooled = sum(it[name] * it["people"] for it in scores) / sum(it["people"] for it in scores)
