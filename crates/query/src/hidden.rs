@@ -154,6 +154,9 @@ pub fn beside(
         ));
     }
     let mut cautions = cautions(manifest, sheet, &shown().collect::<Vec<_>>());
+    // An outage may be why a group is hidden, so hidden groups count too.
+    let is_grave = asked.iter().flatten().any(|row| sheet.outage(row) >= 0.1);
+    cautions.extend(outages(sheet, &asked).filter(|_| is_grave).map(|it| (Caution::Outage, it)));
     let wide =
         notes.iter().filter(|it| it.starts_with("you asked")).filter_map(|it| it.split(':').next());
     cautions.extend(wide.map(|it| (Caution::WideIntervals, it.to_owned())));
@@ -183,7 +186,6 @@ fn cautions(manifest: &Manifest, sheet: &Sheet, shown: &[&Vec<&Row>]) -> Vec<(Ca
     let too_small = "are too small for a sum, average or median, which is NULL";
     let of_release = "a release leaves out people of unknown age or home, whom a stated accuracy \
                       (quorate.within) counts too";
-    let outage = "may be too low, for outages or sensitive places";
     let near = "are just above the threshold, and probably too high";
     let misplaced = "may be off by a tenth or more, since a phone is counted at its mast";
     let inferred =
@@ -192,7 +194,6 @@ fn cautions(manifest: &Manifest, sheet: &Sheet, shown: &[&Vec<&Row>]) -> Vec<(Ca
         (taken > WARNED_FROM).then(|| (Caution::TooLow, too_low.to_owned())),
         of_groups(Caution::HiddenNumbers, &lacks_number, too_small),
         (!is_answer).then(|| (Caution::OfRelease, of_release.to_owned())),
-        of_groups(Caution::Outage, &|row| sheet.outage(row) >= 0.1, outage),
         of_groups(
             Caution::NearThreshold,
             &|row| row.people.is_some_and(|it| it.near_threshold),
