@@ -28,7 +28,8 @@ LARGEST_BUDGET = """
 floor = 50
 dpia = "generated people"
 caps = { rho = "0.5", delta = "1e-8" }
-reserve = { rho = "0.05", delta = "5e-9" }
+reserve = { rho = "0.2", delta = "5e-9" }
+questions = { rho = "0.0005", delta = "1e-12", within_at_least = 20 }
 products = { footfall = "footfall.toml", commuting = "commuting.toml" }
 """
 
@@ -160,25 +161,32 @@ def tell(name: str, found: Any, true: Any) -> None:
     print(f"{name}: {ratio} in {len(found)} cells with {shown / true.sum():.0%} of all", flush=True)
 
 
-def measure(root: Path) -> None:
+def footfall(root: Path) -> None:
     month = World(root / "month", 28, OPTIONS.events)
     month.load()
     districts = month.release("footfall").query("level == 'district'").set_index("present_in")
     tell("footfall of a month", 28 * districts.average_day, month.truth.person_days)
     tell("different visitors of a month", districts.rows, month.truth.visitors)
 
+
+def commuters(root: Path) -> None:
     week = World(root / "week", 7, OPTIONS.events)
     week.load()
-    tell(
-        "commuters of a week",
-        week.release("commuting").set_index(["night_home_lad", "workplace_lad"]).rows,
-        week.truth.commuters,
-    )
+    pairs = week.release("commuting").query("level == 'home_work'").set_index(["night_home_lad", "workplace_lad"])
+    tell("commuters of a week", pairs.rows, week.truth.commuters)
+    # Few pairs of a small world are published. A question counts all who were seen; they weigh as in those pairs.
+    places = ", ".join(f"'{code}'" for code in week.truth.commuters.index.unique(1))
+    sql = f"SELECT COUNT(*) AS people FROM routine WHERE work_lad IN ({places})"
+    seen = json.loads(week.quorate("--json", "query", "--within", 50, sql))["rows"][0]["people"]
+    weight = pairs.rows.sum() / pairs.people[pairs.rows.notna()].sum()
+    print(f"all commuters of a week: {seen * weight / week.truth.commuters.sum():.2f}", flush=True)
 
+
+def attendance(root: Path) -> None:
     match, busy = (World(root / f"match{times}", 3, times * OPTIONS.events, has_match=True) for times in (1, 2))
     for name in "attendance", "attendance with busy phones":
         match.load(name)
-        within = 100 if OPTIONS.default_budget else 50
+        within = 100 if OPTIONS.default_budget else 20
         found = match.event("--districts", ",".join(match.truth.venue), "--within", within)["attendance"]
         ratios = np.round(np.array(found) / match.truth.attendance, 2) if found else "hidden"
         print(f"{name}, with its range: {ratios} of {match.truth.attendance}", flush=True)
@@ -200,7 +208,11 @@ if __name__ == "__main__":
     parser.add_argument("--people", type=int, default=8000)
     parser.add_argument("--area", default="SG", help="the simulator's postcode area")
     parser.add_argument("--default-budget", action="store_true")
+    parts = {part.__name__: part for part in (footfall, commuters, attendance)}
+    parser.add_argument("--only", choices=parts, nargs="+", default=parts)
+    parser.add_argument("--keep", type=Path, help="work in this new folder, and leave it")
     OPTIONS, FURTHER = parser.parse_known_args()
     sys.path.append(str(OPTIONS.diaries))
     with TemporaryDirectory() as folder_name:
-        measure(Path(folder_name))
+        for chosen in OPTIONS.only:
+            parts[chosen](OPTIONS.keep or Path(folder_name))

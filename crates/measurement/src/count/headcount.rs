@@ -26,7 +26,7 @@ const VISITOR_HOUR: u64 = 160;
 const VISITOR_OF_ONE_DAY: u64 = 500;
 
 /// A workplace must be seen on two days, so a commuter weighs 1 + c·(u / working days)². In hundredths.
-const COMMUTER: u64 = 4_000;
+const COMMUTER: u64 = 2_800;
 
 /// What the sums of a family estimate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -149,6 +149,6 @@ mod tests {
         assert_eq!(tenths(AtHour, AverageDay, 3.0, VISITOR, &[4]), 15);
         let commuter =
             |working_days, spells| tenths(Commuters { working_days }, Rows, spells, 0, &[0]);
-        assert_eq!([commuter(5, 1.0), commuter(21, 1.0), commuter(2, 0.0)], [25, 11, 40]);
+        assert_eq!([commuter(5, 1.0), commuter(21, 1.0), commuter(2, 0.0)], [20, 11, 40]);
     }
 }
