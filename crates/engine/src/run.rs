@@ -24,6 +24,7 @@ mod look_back;
 mod outages;
 pub(crate) mod owed;
 mod own_release;
+mod pool_basis;
 mod product;
 pub(crate) mod published;
 mod question;
@@ -78,6 +79,8 @@ pub use extension::Due;
 pub use instalments::Series;
 pub use left::left_for_products;
 pub(crate) use owed::{charges_in_span, kept_until};
+#[doc(hidden)]
+pub use pool_basis::pool_basis;
 pub use product::{check_grounded, check_series, stands};
 pub use ready::Seen;
 pub use standing::Standing;

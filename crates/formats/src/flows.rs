@@ -3,17 +3,19 @@
 //! A pair has a number only if the release publishes one, and is hidden otherwise, whether or not `data.csv` lists it.
 
 mod omx;
+mod pooled;
 mod square;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use publication::dimension::{self, Dimension};
+use publication::pools::{ReleasePools, is_pool};
 use publication::{
     ALL, HIDDEN, MISSING, Manifest, Measure, OTHER, Publication, Row, Sheet, Weighted,
 };
 use reference::Geography;
 
-use crate::error::Result;
+use crate::error::{Result, Wrong};
 use crate::file::{File, Kind};
 use crate::tables::Facts;
 
@@ -48,6 +50,8 @@ struct Matrix {
     values: BTreeMap<[usize; 2], i64>,
     /// What stands for any other.
     mark: &'static str,
+    /// The published values of pools, by place and name.
+    pooled: BTreeMap<[String; 2], i64>,
 }
 
 /// The files below `flows/`; none for a release without a table of pairs.
@@ -64,6 +68,9 @@ pub(crate) fn files(
         tables.entry(row.level.as_str()).or_default().push((at, row));
     }
     let (mut files, mut notes) = (Vec::new(), notes(facts));
+    let pools = ReleasePools::read(&publication.path, &publication.manifest)
+        .map_err(|cause| Wrong::writing("flows")(&cause))?;
+    notes.extend(pools.tables.iter().map(|(table, pools)| pooled::note(table, pools)));
     let shared = notes.clone();
     for (name, rows) in tables {
         let Some(flows) = Flows::of((name, &rows), (sheet, weighted), &facts.geography) else {
@@ -71,6 +78,9 @@ pub(crate) fn files(
         };
         let ([from, to], zones) = (flows.ends.map(Dimension::name), flows.zones.len());
         notes.push(format!("{name}: {zones} zones; rows are {from}, and columns are {to}."));
+        if let Some(pools) = pools.tables.get(name) {
+            files.extend(pooled::files(&flows, pools)?);
+        }
         let mut fitting = |format: &str, cells: usize| {
             let (own, others) =
                 flows.matrices.split_at((cells / zones.pow(2)).min(flows.matrices.len()));
@@ -120,7 +130,7 @@ fn notes(facts: &Facts) -> Vec<String> {
         "OMX has NaN for both. A sum of published pairs lacks the hidden ones, so take totals from the release's own \
          tables. Every pair of a zone that is not listed is hidden."
             .to_owned(),
-        "Values are totals of the loaded days, not of an average day. `people` counts each person once in a pair. \
+        "Values are totals of the loaded days, unless a matrix is named average_day. `people` counts each person once in a pair. \
          Matrices with _weighted are of the adult population, and the others of customers. data.csv has the intervals."
             .to_owned(),
     ];
@@ -162,6 +172,12 @@ impl Flows {
                     let [one, other] = [from, to].map(|it| position.get(row.labels[it.0].as_str()));
                     Some(([*one?, *other?], column.value(sheet, (*at, row))?))
                 };
+                let of_pool = |(at, row): &(usize, &Row)| {
+                    let mut ends = [from, to].map(|(column, _)| row.labels[column].as_str());
+                    ends.sort_by_key(|label| is_pool(label));
+                    let value = column.value(sheet, (*at, row)).filter(|_| is_pool(ends[1]))?;
+                    Some((ends.map(str::to_owned), value))
+                };
                 let told = others
                     .iter()
                     .zip(labels)
@@ -178,6 +194,7 @@ impl Flows {
                     name,
                     title: format!("{measure}{}", told.collect::<String>()),
                     values: rows.iter().filter_map(value).collect(),
+                    pooled: rows.iter().filter_map(of_pool).collect(),
                     mark: if sheet.is_missing(rows[0].1) { MISSING } else { HIDDEN },
                 });
             }
@@ -216,7 +233,7 @@ fn zones(
         let shown = rows.iter().filter(|it| it.1.people.is_some());
         codes = shown.flat_map(|row| ends.map(|it| row.1.labels[it.0].as_str())).collect();
     }
-    codes.retain(|it| ![ALL, OTHER, ""].contains(it));
+    codes.retain(|it| ![ALL, OTHER, ""].contains(it) && !is_pool(it));
     let zone = |(code, at): (&str, i32)| {
         let number = level.and_then(|it| i32::try_from(land.position(it, code)? + 1).ok());
         let name = level.and_then(|it| land.name_of(it, code)).unwrap_or(code);

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use ::error::{Error, Result};
 use publication::dimension::{self, Dimension};
 use publication::grid::Grid;
+use publication::pools::ReleasePools;
 use publication::{ALL, BIAS, Manifest, PLACE_ERROR, Publication, Ratio, Row, Sheet, Weighted};
 use reference::Geography;
 
@@ -74,8 +75,8 @@ pub fn files(
     for name in listed.clone().filter(|it| it.starts_with("evidence.")) {
         made.push(read((name, Kind::Evidence))?);
     }
-    if publication.manifest.files.contains_key(Grid::FILE) {
-        made.push(read((Grid::FILE, Kind::Manifest))?);
+    for name in listed.clone().filter(|it| [Grid::FILE, ReleasePools::FILE].contains(it)) {
+        made.push(read((name, Kind::Manifest))?);
     }
     let proofs = listed.chain(["manifest.json"]).map(|it| format!("{it}.tlog-proof"));
     for name in proofs.filter(|it| publication.path.join(it).exists()) {

@@ -54,6 +54,8 @@ pub(crate) fn viajes(
         .rows
         .iter()
         .enumerate()
+        // The ministry's layout has no column of purposes.
+        .filter(|(_, row)| label(row, &[Dimension::Purpose]).is_none())
         .filter(|it| KEYS[1..3].iter().all(|keys| label(it.1, keys).is_some()))
         .peekable();
     if flows.peek().is_none() {

@@ -18,6 +18,7 @@ mod objection;
 mod one_run;
 mod over_months;
 mod own_areas;
+mod padded_pools;
 mod pooled;
 mod query_search;
 mod reconstruction;
@@ -59,6 +60,7 @@ pub const OF_ENGINE: &[Attack] = &[
     two_worlds::ATTACK,
     every_product::ATTACK,
     differences_of_places::ATTACK,
+    padded_pools::ATTACK,
     pooled::ATTACK,
     stopwatch::ATTACK,
     objection::ATTACK,

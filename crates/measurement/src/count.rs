@@ -21,6 +21,7 @@ mod marginal;
 mod month;
 mod paged;
 mod person;
+mod pooled_cells;
 mod ranges;
 mod recall;
 mod row_map;

@@ -12,6 +12,7 @@ mod calibration;
 mod cell_index;
 mod coarse_totals;
 mod containment;
+mod copies;
 mod declared;
 mod figures;
 mod guard;
@@ -213,8 +214,13 @@ fn drawn(
     for (((family, marginal), mechanism), counts) in marginals.zip(&counts) {
         let (table, opened) = match &plan.extends {
             Some(earlier) => published(mechanism, earlier, &marginal.name),
+            None if copies::is_repeated(&plan, family, marginal) => {
+                (Table::drawn(mechanism, Vec::new()), Gates::new())
+            }
             // Millions of pairs have nobody; their noise would be discarded, and no partner sees how long a product takes.
-            None if plan.lists_only_published(family, marginal) => {
+            None if plan.lists_only_published(family, marginal)
+                && plan.pools_of(marginal).is_none() =>
+            {
                 draw_some(mechanism, counts, counts.occupied(), entropy)?
             }
             None => draw(mechanism, counts, entropy)?,
@@ -231,6 +237,7 @@ fn drawn(
     }
     sums::draw(&plan, &mut tables, &gates, &counts, entropy)?;
     quantiles::draw(&plan, &mut tables, &gates, &counts, entropy)?;
+    copies::add(&plan, &mut tables);
     let draws = plan.tops_up.as_ref().zip(tables.first_mut()).map(|it| top_up::add(it.1, it.0));
     Ok(Released {
         plan,

@@ -7,7 +7,9 @@ pub mod calibration;
 pub mod coarse_totals;
 mod family;
 mod mechanism;
+mod pools;
 mod priced;
+mod repeated;
 mod rules;
 mod selection;
 mod series;
@@ -22,6 +24,7 @@ pub use family::{
     BiasAtMost, Family, Marginal, Quality, Quantiles, Refinement, Remainder, Sum, Weights,
 };
 pub use mechanism::{Mechanism, Opened};
+pub(crate) use pools::adds_up_with;
 pub use rules::{ListPairs, Rules, Subtraction};
 pub use selection::Selected;
 pub use series::{snapshot_hours, snapshot_hours_in};
@@ -39,6 +42,7 @@ use privacy::{
     MechanismError, NormClass, Proportion, Quorum, RelativeWeight, Rho, WeightedSum,
 };
 use publication::dimension::{CodeList, Codes, Dimension, bands};
+use publication::pools::ReleasePools;
 use publication::{Days, Filter, Measure, Period, Publication, Selection, View, measured};
 use serde::Serialize;
 
@@ -114,6 +118,8 @@ struct Canonical<'plan> {
     extends: Option<&'plan str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     tops_up: Option<&'plan str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pools: Option<String>,
 }
 
 /// The privacy unit of every plan.
@@ -129,7 +135,10 @@ impl PrivatePlan {
         let is_coarse = self.families.iter().any(|it| it.coarse_totals().is_some());
         let unweighed = (self.is_question() || is_coarse)
             .then(|| self.families.iter().map(Family::unweighed).collect::<Vec<_>>());
+        let pools = Some(self.codes.pools()).filter(|pools| !pools.tables.is_empty());
+        let pools = pools.map(ReleasePools::to_json).transpose()?;
         serde_json::to_string(&Canonical {
+            pools: pools.map(|json| blake3::hash(&json).to_hex().to_string()),
             version: 2,
             product: self.subject.name(),
             edition: self.edition,
@@ -341,6 +350,7 @@ impl PrivatePlan {
             self.after_calibration().check_tables()?;
         }
         self.check_cells()?;
+        self.check_pools()?;
         if self.is_question()
             && let Some(Untied { what, allowed }) = untied(&self.families)
         {
@@ -536,7 +546,12 @@ impl PrivatePlan {
     /// The number of cells in a marginal's public code list.
     #[must_use]
     pub fn cells(&self, family: &Family, marginal: &Marginal) -> u64 {
-        self.cells_of(&Self::dimensions(family, marginal))
+        match self.pools_of(marginal) {
+            Some(pools) => {
+                u64::try_from(pools.slots()).unwrap_or_default() * self.cells_of_slot(family)
+            }
+            None => self.cells_of(&Self::dimensions(family, marginal)),
+        }
     }
 
     /// The number of cells by these dimensions.

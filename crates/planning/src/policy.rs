@@ -21,6 +21,7 @@ mod margins;
 mod names;
 mod norms;
 mod place;
+mod pools;
 pub mod prior;
 mod questions;
 mod relative;
@@ -57,6 +58,8 @@ pub use forecast::{Expected, Forecast, ForecastBasis, chance};
 pub use lines::{Line, figures, lines};
 pub use names::name_levels;
 pub use place::MarketShares;
+#[doc(hidden)]
+pub use pools::PoolBasis;
 pub use questions::{QuestionPolicy, questions};
 pub use safeguards::{Purpose, Safeguards};
 use vault::home_source::HomeSource;
@@ -294,6 +297,18 @@ impl Policy {
         snapshot: &Snapshot,
         earlier: Option<&Publication>,
     ) -> Result<PrivatePlan> {
+        self.plan_with_pools(product, snapshot, earlier, None)
+    }
+
+    /// The same with the pools that follow from a basis; without one, each place has a single pool.
+    #[doc(hidden)]
+    pub fn plan_with_pools(
+        &self,
+        product: &str,
+        snapshot: &Snapshot,
+        earlier: Option<&Publication>,
+        basis: Option<&PoolBasis>,
+    ) -> Result<PrivatePlan> {
         let own = self.product(product)?;
         let codes =
             own.codes((&snapshot.geography, &snapshot.sites), &self.coverage, snapshot.period);
@@ -334,6 +349,7 @@ impl Policy {
             codes,
         };
         plan.check_venues(&self.venues)?;
+        let plan = pools::pooled(plan, own, &snapshot.geography, basis);
         Ok(weighed(norms::limited(plan, days).overlapping(), (own, &weighings), earlier))
     }
 
@@ -368,7 +384,7 @@ impl Policy {
             selected: None,
             codes,
         };
-        Ok(weighed(plan, (own, &own.weighings), earlier))
+        Ok(weighed(pools::pooled(plan, own, &self.geography, None), (own, &own.weighings), earlier))
     }
 
     /// [`Self::outline`], unless [`Self::plan`] would refuse the product whatever days are loaded.
@@ -503,6 +519,7 @@ fn weighed(
     earlier: Option<&Publication>,
 ) -> PrivatePlan {
     PrivatePlan { families: clip::clipped(&plan, (own.claim.as_ref(), weighings), earlier), ..plan }
+        .with_noise_beside_pools()
 }
 
 /// The tables of a family, except those by a level that the geography lacks, such as authorities.

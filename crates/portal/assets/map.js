@@ -36,16 +36,19 @@
   /** Draws the districts; returns the corners of the chosen ones, of those with a number, and of the covered ones. */
   function places({ map, box, data, land, name }) {
     const cells = new Map(data.cells.map(it => [it[0], it])), corners = { chosen: [], counted: [], covered: [] }, rings = [];
+    const poolOf = new Map(Object.entries(data.pools).flatMap(([pool, members]) => members.map(member => [member, pool])));
     for (const it of land.districts) {
-      const code = it.codes[data.level], cell = cells.get(code), isChosen = data.chosen.includes(code);
-      const shade = !cell ? it.isCovered && !cells.size ? "land" : "out" : cell[1] === null ? "hatched" : `c${data.classes.findLast(own => own[0] <= cell[1])?.[1] ?? 0}`;
+      const code = it.codes[data.level], pool = poolOf.get(code), members = data.pools[pool]?.length ?? 1;
+      // The outermost pool may have a whole country, which the first view leaves out.
+      const isNear = members <= 100, cell = cells.get(pool ?? code), isChosen = data.chosen.includes(code);
+      const shade = !cell ? it.isCovered && !cells.size ? "land" : "out" : cell[1] === null ? "hatched" : `c${data.classes.findLast(own => own[0] <= cell[1] / members)?.[1] ?? 0}`;
       const shape = options => it.rings.length ? L.polygon(it.rings, { smoothFactor: 0.5, ...options }) : L.circleMarker(it.centre, { radius: 7, ...options });
       const isActive = Boolean(code) && it.isCovered && !("draws" in box.dataset), own = shape({ className: `place ${shade}`, interactive: isActive }).addTo(map);
       own.getElement().dataset.code = code;
-      if (isActive) own.bindTooltip(() => plain(cell ? `${name(code)}: ${told(box, data, cell[1], cell[2])}` : name(code)), { sticky: true });
+      if (isActive) own.bindTooltip(() => plain(cell ? `${name(code)}${pool ? ` (${pool})` : ""}: ${told(box, data, cell[1], cell[2])}` : name(code)), { sticky: true });
       if (isActive && data.link) own.on("click", () => location.assign(data.link + encodeURIComponent(code)));
       if (isChosen) rings.push(shape({ className: data.level === "district" ? "ring" : "tinted", interactive: false }));
-      for (const [list, has] of [["chosen", isChosen], ["counted", cell?.[1]], ["covered", it.isCovered]]) if (has) corners[list].push(it.centre, ...it.rings[0] ?? []);
+      for (const [list, has] of [["chosen", isChosen], ["counted", isNear && cell?.[1]], ["covered", it.isCovered]]) if (has) corners[list].push(it.centre, ...it.rings[0] ?? []);
     }
     for (const it of rings) it.addTo(map);
     return corners;

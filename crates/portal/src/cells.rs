@@ -52,6 +52,9 @@ impl Cell {
     }
 }
 
+/// The codes in each pool of one place, by its name.
+pub type PoolMembers = std::collections::BTreeMap<String, Vec<String>>;
+
 /// Values of keys; a table ignores the keys that it does not have.
 pub type Fixed<'text> = [(Dimension, &'text str)];
 

@@ -12,7 +12,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::brief::Panel;
-use crate::cells::Cell;
+use crate::cells::{Cell, PoolMembers};
 use crate::gazetteer::{Entry, Gazetteer, Point, Town};
 use crate::page::{Answer, compressed};
 use crate::visit::Visiting;
@@ -46,6 +46,8 @@ pub struct Map {
     link: Option<String>,
     pub lines: Vec<Line>,
     zones: Vec<Value>,
+    /// The districts of each pool among the cells, by its name.
+    pools: PoolMembers,
     /// The outline that a reader drew.
     pub drawn: Vec<Ring>,
 }
@@ -71,6 +73,17 @@ impl Map {
             cells: cells.iter().map(|it| (it.code.clone(), it.value, it.ends())).collect(),
             ..Self::default()
         }
+    }
+
+    /// The map of one place's partners. A pool is shaded by the mean of its districts, so that it compares with a single one.
+    pub fn of_partners(cells: &[Cell], pools: PoolMembers) -> Self {
+        let districts = |cell: &Cell| {
+            pools.get(&cell.code).map_or(1, |it| u32::try_from(it.len()).unwrap_or(u32::MAX))
+        };
+        let means =
+            cells.iter().filter_map(|cell| Some(cell.value? / f64::from(districts(cell).max(1))));
+        let map = Self::of(Level::District, cells, means.collect());
+        Self { pools, ..map }
     }
 
     /// The map of a panel's first series.
@@ -114,7 +127,7 @@ impl Map {
         json!({
             "data": json!(self).to_string(), "edition": gazetteer.edition, "classes": self.classes, "decimals": self.decimals,
             "is_joined": self.level != Level::District.name(), "has_hidden": self.cells.iter().any(|it| it.1.is_none()),
-            "has_zones": !self.zones.is_empty(), "has_drawn": !self.drawn.is_empty(), "has_lines": !self.lines.is_empty(),
+            "has_pools": !self.pools.is_empty(), "has_zones": !self.zones.is_empty(), "has_drawn": !self.drawn.is_empty(), "has_lines": !self.lines.is_empty(),
             "attribution": format!("{} {towns}", geography.attribution().trim()),
         })
     }

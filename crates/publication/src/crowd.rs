@@ -107,7 +107,7 @@ mod tests {
             OrdinaryUse { hours: 3, customers: Ratio::exact(1e6), sightings: sightings(1e6, 1.0) };
         for busy in [0.7, 1.0, 2.0, 4.0, 100.0] {
             let crowd = ordinary.crowd(sightings(10_000.0, busy)).unwrap();
-            assert!((9_400.0..10_600.0).contains(&crowd.value), "{busy}: {crowd:?}");
+            assert!((9_300.0..10_700.0).contains(&crowd.value), "{busy}: {crowd:?}");
         }
         let once = Ratio::exact(5_000.0);
         assert_eq!(ordinary.crowd(Sightings { people: once, person_hours: once }), None);

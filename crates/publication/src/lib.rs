@@ -7,6 +7,8 @@
 #[doc(hidden)]
 pub mod amounts;
 #[doc(hidden)]
+pub mod combined;
+#[doc(hidden)]
 pub mod crowd;
 pub mod dimension;
 mod estimate;
@@ -23,6 +25,8 @@ pub mod model;
 mod outages;
 mod period;
 mod places;
+#[doc(hidden)]
+pub mod pools;
 mod quality;
 mod range;
 #[doc(hidden)]
@@ -37,14 +41,14 @@ mod word;
 
 pub use estimate::{Estimate, Ratio};
 pub use folder::Publication;
+#[doc(hidden)]
+pub use inference::is_footfall;
 pub use inference::{Calibration, Density, Inference};
 pub use manifest::{
     Absent, LeastError, Manifest, MarginalRecord, QuantilesRecord, QuestionRecord, Read,
     SeriesRecord, SumRecord, WeightsRecord,
 };
 pub use marker::{ALL, ANY, HIDDEN, OTHER};
-#[doc(hidden)]
-pub use method::is_footfall;
 pub use method::{COMPARABLE, INFERRED, caveat, omissions};
 pub use metrics::{Metric, Metrics};
 pub use missing::{Days, MISSING, Missing, about, measured};

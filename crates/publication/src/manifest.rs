@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use crate::dimension::{DAY_TYPES, Dimension};
 use crate::inference::Inference;
 use crate::missing::Days;
+use crate::pools::ReleasePools;
 use crate::quality::QualityRecord;
 use crate::selection::Selection;
 use crate::sheet::Sheet;
@@ -454,4 +455,18 @@ pub(crate) fn changed(folder: &Path, name: &str) -> Error {
     Error::fault(Code::F08, format!("{name} differs from what was published"))
         .at(folder.join(name).display())
         .remedy("restore the release folder from a copy")
+}
+
+impl ReleasePools {
+    /// Those of a release folder; no table has any if it lacks the file.
+    ///
+    /// # Errors
+    /// `F08` when the file is not what was published.
+    pub fn read(folder: &Path, manifest: &Manifest) -> Result<Self> {
+        if !manifest.files.contains_key(Self::FILE) {
+            return Ok(Self::default());
+        }
+        let bytes = manifest.file(&|path| std::fs::read(path), folder, Self::FILE)?;
+        serde_json::from_slice(&bytes).map_err(|_| changed(folder, Self::FILE))
+    }
 }

@@ -8,14 +8,6 @@ use crate::{Inference, Manifest, WebMethod};
 pub const INFERRED: &str = "Stays and trips are inferred from network events: intervals cover noise, and ranges the method's error too. \
     Trips under 2 km and passers are lower bounds.";
 
-/// Whether a product counts the footfall of people who do not live in a place. Its `rows` are different people, with an
-/// estimate of those who left no trace.
-#[doc(hidden)]
-#[must_use]
-pub fn is_footfall(product: &str) -> bool {
-    ["footfall", "footfall_profiles", "zone_footfall"].contains(&product)
-}
-
 /// The quality of what version 1 of the method found.
 const FIRST_METHOD: &str = "Version 1 of the method measured these figures: it missed most trips and commuters of phones that are \
     often silent, and has no ranges. Measure them again for totals.";

@@ -132,7 +132,7 @@ declare! {
         /// Minutes of the rows, each at least one; 26 hours a day at most.
         Minutes = 1, "minutes", carried("minutes", 1_560, "the minutes of visits, with noise; NULL where one person could account for a fiftieth");
         /// People of an average day: days on which a person was there, divided by the days that were loaded.
-        AverageDay = 2, "average_day", counted("people", "people on an average day, over the loaded days, with noise");
+        AverageDay = 2, "average_day", counted("people", "people or, in trips, trips on an average day, over the loaded days, with noise");
         /// Kilometres of trips, in a straight line from mast to mast, each at least one.
         Kilometres = 3, "kilometres", carried("km", 400, "kilometres of the trips, in a straight line from mast to mast, with noise");
         /// Nights of journeys that have any.

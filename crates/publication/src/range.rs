@@ -6,8 +6,7 @@ use crate::dimension::bands::{DISTANCES, PASSER, STAYERS};
 use crate::dimension::{ALL, Dimension};
 use crate::estimate::{Estimate, Ratio};
 use crate::inference::Inference;
-use crate::manifest::Manifest;
-use crate::method::is_footfall;
+use crate::missing::Days;
 use crate::view::{Measure, View};
 
 /// The suffixes of the two columns of a range.
@@ -47,7 +46,7 @@ pub struct Allowance {
 
 /// Whom the cells of a release count, beyond what their labels say.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Scope {
+pub(crate) enum Scope {
     /// Those who meet the conditions of a question.
     Unknown,
     Everybody,
@@ -79,14 +78,9 @@ impl Allowance {
         }
     }
 
-    /// The same with what a manifest says of its people and its days.
-    pub(crate) fn in_release(self, manifest: &Manifest) -> Self {
-        let scope = match &manifest.question {
-            Some(_) => Scope::Unknown,
-            None if is_footfall(&manifest.product) => Scope::NonResidents,
-            None => Scope::Everybody,
-        };
-        Self { scope, is_of_few_days: manifest.days().is_some_and(|days| days.loaded < 14), ..self }
+    /// The same for a release of these people and so many days.
+    pub(crate) fn in_release(self, scope: Scope, days: Option<&Days>) -> Self {
+        Self { scope, is_of_few_days: days.is_some_and(|days| days.loaded < 14), ..self }
     }
 
     /// That of web figures, which may be by stays too.

@@ -24,6 +24,9 @@ use crate::weighted::Weighted;
 
 const DATA: &str = "data.csv";
 
+/// The column of SQL with the most people that a hidden cell is likely to have; 0 where it is published.
+pub const HIDDEN_AT_MOST: &str = "hidden_at_most";
+
 /// About the length of a line of `metrics.csv`.
 const BYTES_A_METRIC: u64 = 80;
 
@@ -35,6 +38,8 @@ pub struct ReleaseFiles {
     /// Its facts.
     pub manifest: Manifest,
     keys: Vec<Dimension>,
+    /// Each table with its [`HIDDEN_AT_MOST`]; one that is hidden whole has none.
+    hidden_at_most: Vec<(String, String)>,
     data: CsvFile,
     weighted: Option<CsvFile>,
     metrics: Option<CsvFile>,
@@ -74,6 +79,8 @@ enum Source<'own> {
     PlaceName(usize, &'own HashMap<String, String>),
     Status,
     Outage,
+    /// With its value in each table.
+    HiddenAtMost(&'own [(String, String)]),
     Figure(usize),
     WeightedFigure(usize),
 }
@@ -98,7 +105,18 @@ impl ReleaseFiles {
         let data = file(DATA)?.ok_or_else(|| changed(folder, DATA))?;
         let keys = data.header.iter().skip(1).map_while(|it| Dimension::named(it)).collect();
         let (weighted, metrics) = (file(Weighted::FILE)?, file(Metrics::FILE)?);
-        Ok(Self { folder: folder.to_owned(), manifest, keys, data, weighted, metrics })
+        let tables = manifest.marginals.iter().filter(|table| !table.left_out);
+        let hidden_at_most =
+            tables.map(|it| (it.name.clone(), format!("{:.0}", it.hidden_at_most()))).collect();
+        Ok(Self {
+            folder: folder.to_owned(),
+            manifest,
+            keys,
+            hidden_at_most,
+            data,
+            weighted,
+            metrics,
+        })
     }
 
     /// The dimensions that any of its tables has.
@@ -243,7 +261,7 @@ impl ReleaseFiles {
         Ok(())
     }
 
-    fn source<'own>(&self, column: &Column<'own>) -> Source<'own> {
+    fn source<'own>(&'own self, column: &Column<'own>) -> Source<'own> {
         let position = |key: Dimension| self.keys.iter().position(|it| *it == key);
         let found = match column {
             Column::Constant(value) => Some(Source::Constant(*value)),
@@ -253,6 +271,7 @@ impl ReleaseFiles {
                     ("level", _) => Some(Source::Level),
                     ("status", _) => Some(Source::Status),
                     (OUTAGE, _) => Some(Source::Outage),
+                    (HIDDEN_AT_MOST, _) => Some(Source::HiddenAtMost(&self.hidden_at_most)),
                     (_, Some(Dimension::Hour)) => position(Dimension::Hour).map(Source::Hour),
                     (_, Some(key)) => position(key).map(Source::Label),
                     (_, None) => self.data.position(name).map(Source::Figure).or_else(|| {
@@ -297,6 +316,10 @@ impl<'own> Cell<'own> {
             }
             Source::Status => Some(self.status),
             Source::Outage => Some(self.outage),
+            Source::HiddenAtMost(tables) if self.status == HIDDEN => {
+                tables.iter().find(|(table, _)| table == self.table).map(|(_, most)| most.as_str())
+            }
+            Source::HiddenAtMost(_) => self.lines.map(|_| "0"),
             Source::Figure(at) => figure(self.lines?[0].get(at)?),
             Source::WeightedFigure(at) => figure(self.lines?[1].get(at)?),
         };

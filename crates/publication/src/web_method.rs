@@ -8,8 +8,9 @@ use std::num::NonZeroU32;
 
 use serde::{Deserialize, Serialize};
 
+use crate::inference::is_footfall;
 use crate::manifest::Manifest;
-use crate::range::{Allowance, WebError};
+use crate::range::{Allowance, Scope, WebError};
 
 const VERSION: &str = "site_list_version";
 const DIGEST: &str = "site_list";
@@ -170,8 +171,15 @@ impl Allowance {
     #[doc(hidden)]
     #[must_use]
     pub fn of_release(manifest: &Manifest) -> Option<Self> {
-        let of_stays =
-            manifest.inference.as_ref().map(|inference| Self::of(inference).in_release(manifest));
+        let scope = match &manifest.question {
+            Some(_) => Scope::Unknown,
+            None if is_footfall(&manifest.product) => Scope::NonResidents,
+            None => Scope::Everybody,
+        };
+        let of_stays = manifest
+            .inference
+            .as_ref()
+            .map(|inference| Self::of(inference).in_release(scope, manifest.days().as_ref()));
         let Some(method) = WebMethod::of(manifest) else { return of_stays };
         Some(Self::of_web(WebError::of(&method), of_stays))
     }

@@ -9,6 +9,7 @@ mod authority;
 mod batches;
 mod cache;
 mod columns;
+mod combined;
 mod current;
 mod free_table;
 mod levels;
@@ -32,6 +33,7 @@ use engine::run::{
 };
 use ledger::{BOTH, Charge, History, State};
 use publication::dimension::Dimension;
+use publication::scan::HIDDEN_AT_MOST;
 use publication::{Days, Period};
 use reference::Geography;
 
@@ -63,6 +65,7 @@ pub fn product_of(table: &str) -> &str {
     let product = table.split_once(levels::SEPARATOR).map(|it| it.0);
     let product = product
         .or_else(|| table.strip_suffix(WHOLE))
+        .or_else(|| table.strip_suffix(combined::SUFFIX))
         .or_else(|| table.strip_suffix(metrics::SUFFIX));
     product.filter(|it| product::named(it).is_ok()).unwrap_or(table)
 }
@@ -214,7 +217,7 @@ impl Released {
         }
     }
 
-    /// The table names: two for each product that has a release, a third if it has metrics, and one for each level.
+    /// The table names: two for each product that has a release, one for its metrics and one for its combinations if it has any, and one for each level.
     #[must_use]
     pub fn names(&self) -> Vec<String> {
         let names = |(product, all): (&String, &Vec<Listed>)| {
@@ -222,9 +225,18 @@ impl Released {
             [product.clone(), format!("{product}{WHOLE}")]
                 .into_iter()
                 .chain(derived)
+                .chain(self.can_combine(all).then(|| format!("{product}{}", combined::SUFFIX)))
                 .chain(self.levels(product))
         };
         self.published.iter().flat_map(names).collect()
+    }
+
+    /// Whether there are several months, or days.
+    fn can_combine(&self, releases: &[Listed]) -> bool {
+        releases.last().is_some_and(|newest| {
+            releases.iter().any(|it| it.period != newest.period)
+                || self.tables.files(newest).is_ok_and(|it| it.keys().contains(&Dimension::Day))
+        })
     }
 
     fn has_metrics(&self, releases: &[Listed]) -> bool {
@@ -261,6 +273,36 @@ impl Released {
              WHERE level = '…', or read the table of one level, such as released.{example}",
             all.len()
         ))
+    }
+
+    /// The notice for a statement that adds up the cells of a level in which some are hidden.
+    fn hidden_in_sum(&self, product: &str, sql: &str) -> Option<String> {
+        let text: String = sql.to_ascii_lowercase().split_whitespace().collect();
+        let knows = [HIDDEN_AT_MOST, combined::SUFFIX, metrics::SUFFIX]
+            .iter()
+            .any(|name| text.contains(name));
+        let newest =
+            self.published.get(product)?.last().filter(|_| text.contains("sum(") && !knows)?;
+        let files = self.tables.files(newest).ok().filter(|_| self.is_open(product))?;
+        let all = &files.manifest.marginals;
+        // `district_day` also contains the name `district`.
+        let table = all
+            .iter()
+            .filter(|it| all.len() == 1 || text.contains(&it.name))
+            .max_by_key(|it| it.name.len())?;
+        let by = table.absent.iter().flat_map(|it| &it.by);
+        let advice = if by.filter(|key| key.level().is_some() || key.is_zone()).count() > 1 {
+            "hidden pairs have no row".to_owned()
+        } else {
+            format!("SUM({HIDDEN_AT_MOST}) over released.{product} gives the most for each group")
+        };
+        (table.cells_released + table.cells_missing < table.cells_in_code_list).then(|| {
+            format!(
+                "a sum lacks the hidden cells of {}, which may have {:.0} people each: {advice}",
+                table.name,
+                table.hidden_at_most()
+            )
+        })
     }
 
     /// Whether a month of a product is published.
@@ -313,7 +355,7 @@ impl Released {
         let caveat = last.and_then(|it| self.tables.files(it).ok()?.manifest.caveat());
         own.map(ToString::to_string)
             .chain(self.uneven(product, sql))
-            .chain(self.summed(product, sql))
+            .chain(self.summed(product, sql).or_else(|| self.hidden_in_sum(product, sql)))
             .chain(whom.into_iter().chain(caveat).reduce(|whom, caveat| format!("{whom} {caveat}")))
             .collect()
     }
@@ -416,6 +458,15 @@ impl Released {
                 );
             }
             let (columns, (levels, _)) = (Columns::of(&current), levels_of(&current)?);
+            if self.can_combine(releases) {
+                add(
+                    format!("{product}{}", combined::SUFFIX),
+                    columns.of_combined(),
+                    false,
+                    Contents::Combined,
+                    &current,
+                );
+            }
             for name in self.levels(product) {
                 let level = level_of(&name).unwrap_or_default().to_owned();
                 let own = columns.of_level(levels.get(level.as_str()).unwrap_or(&columns.keys));
@@ -496,6 +547,10 @@ impl Described {
             about.to_owned()
         } else if let Some(level) = level_of(&name) {
             format!("{about}; the published rows of the level {level}")
+        } else if name.ends_with(combined::SUFFIX) {
+            format!(
+                "{about}; means of weeks, quarters and years, with periods such as 2026-W41, 2026-Q4 and 2026"
+            )
         } else if name.ends_with("_metrics") {
             format!("{about}; metrics that are computed from the published cells")
         } else {

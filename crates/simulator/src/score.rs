@@ -11,6 +11,7 @@ mod bands;
 mod facts;
 mod figure;
 mod lists;
+mod pools;
 mod release;
 mod tally;
 #[cfg(test)]

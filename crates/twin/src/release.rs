@@ -9,6 +9,7 @@ use std::path::{Component, Path, PathBuf};
 use error::Code;
 use publication::Publication;
 use publication::grid::{Grid, LabelFilter};
+use publication::pools::ReleasePools;
 use serde::Deserialize;
 
 use crate::error::{Error, Result};
@@ -47,6 +48,7 @@ pub(crate) struct Release {
     /// BLAKE3 of `data.csv`.
     pub data_digest: String,
     pub data: Vec<u8>,
+    pub pools: ReleasePools,
 }
 
 /// Reads the folders, in the order of their ids: the order of arguments changes nothing.
@@ -125,7 +127,7 @@ impl Release {
                 "not a release folder: {MANIFEST} names a file outside the folder: {name:?}"
             )));
         }
-        let mut data = None;
+        let (mut data, mut pools) = (None, ReleasePools::default());
         for (name, digest) in &manifest.files {
             let changed = |what: String| {
                 Error::new(Code::T02, what)
@@ -138,7 +140,10 @@ impl Release {
             if digest_of(&bytes) != *digest {
                 return Err(changed(format!("{name} is not what was published: wrong digest")));
             }
-            if name == DATA {
+            if name == ReleasePools::FILE {
+                pools = serde_json::from_slice(&bytes)
+                    .map_err(|cause| none(format!("not a release folder: {name}: {cause}")))?;
+            } else if name == DATA {
                 data = Some((bytes, digest.clone()));
             }
         }
@@ -150,7 +155,7 @@ impl Release {
         } else {
             reference::Levels::of_roles(&manifest.levels).plain_header(&data).into_owned()
         };
-        Ok(Self { manifest, manifest_digest: digest_of(&bytes), data_digest, data })
+        Ok(Self { manifest, manifest_digest: digest_of(&bytes), data_digest, data, pools })
     }
 }
 
@@ -176,7 +181,7 @@ impl Release {
         };
         let data = data.as_bytes().to_vec();
         let (manifest_digest, data_digest) = (String::new(), digest_of(&data));
-        Self { manifest, manifest_digest, data_digest, data }
+        Self { manifest, manifest_digest, data_digest, data, pools: ReleasePools::default() }
     }
 }
 

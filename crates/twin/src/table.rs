@@ -148,6 +148,10 @@ impl Book {
         for (line, record) in (2..).zip(reader.records()) {
             let record = record.map_err(|_| wrong(line, "the row does not match the header"))?;
             let level = from_sheet(record.get(0).unwrap_or_default());
+            // The name of a pool means other places in each row, so it is on no list of places.
+            if release.pools.tables.contains_key(level) {
+                continue;
+            }
             let at = if let Some(at) = tables.get(level) {
                 *at
             } else {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use error::{Code, Error, Result};
 use publication::dimension::Dimension;
+use publication::pools::ReleasePools;
 use publication::{ALL, Manifest, Measure, Period, Publication, Ratio, Row};
 use reference::{Geography, Level};
 
@@ -55,6 +56,7 @@ impl<'own> Release<'own> {
         let mut release = Self { product, period, manifest, tables: Vec::new() };
         let Some(publication) = publication else { return Ok(release) };
         let (sheet, mut weighted) = (&publication.sheet, weighted(publication)?.into_iter());
+        let pools = ReleasePools::read(&publication.path, &publication.manifest)?.tables;
         for rows in sheet.rows.chunk_by(|one, other| one.level == other.level) {
             let cell = |row: &'own Row| {
                 let sum = |measure: Measure| {
@@ -72,6 +74,10 @@ impl<'own> Release<'own> {
                 keys: keys.filter(|it| rows[0].labels[it.0] != *ALL).collect(),
                 cells: rows.iter().map(cell).filter(|it| !sheet.is_missing(it.0)).collect(),
             });
+        }
+        // The checks compare places, and both directions of a pair. Pools are neither, so any other table serves better.
+        if release.tables.iter().any(|table| !pools.contains_key(table.name)) {
+            release.tables.retain(|table| !pools.contains_key(table.name));
         }
         Ok(release)
     }

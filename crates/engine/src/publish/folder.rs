@@ -10,6 +10,7 @@ use ledger::disk::{Disk, durable_folder};
 use ledger::{History, State};
 use publication::dimension::Codes;
 use publication::grid::{Grid, LabelFilter};
+use publication::pools::ReleasePools;
 use publication::{HIDDEN, MISSING, Manifest, Publication, Sheet, Weighted};
 
 use super::csvw;
@@ -93,6 +94,9 @@ impl<'disk> Draft<'disk> {
         self.write("data.csv", &table?, manifest)?;
         self.write("data.csv-metadata.json", &metadata, manifest)?;
         self.write("data.parquet", &columns.map_err(stopped)??, manifest)?;
+        if !codes.pools().tables.is_empty() {
+            self.write(ReleasePools::FILE, &codes.pools().to_json()?, manifest)?;
+        }
         let finest = match grid {
             Some(grid) => {
                 self.write(Grid::FILE, &grid.to_json()?, manifest)?;

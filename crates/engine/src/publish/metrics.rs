@@ -71,9 +71,7 @@ impl Source<'_> {
     /// The most people that a hidden cell of a table is taken to have: its threshold and two standard deviations.
     fn hidden_most(&self, level: &str) -> f64 {
         let table = self.manifest.marginals.iter().find(|it| it.name == level);
-        table.map_or(f64::MAX, |it| {
-            u32::try_from(it.threshold).map_or(f64::MAX, f64::from) + 2.0 * it.sigma
-        })
+        table.map_or(f64::MAX, publication::MarginalRecord::hidden_at_most)
     }
 
     /// A metric about the cell of a row.

@@ -266,6 +266,9 @@ impl<'plan> Work<'plan> {
     /// The adults of the homes, genders and ages that a row's people can have; none if they may live outside the census.
     fn adults_at_home(&mut self, row: &'plan Row, is_framed: bool) -> Option<f64> {
         self.sheet.allowance?;
+        if row.labels.iter().any(|label| publication::pools::is_pool(label)) {
+            return None;
+        }
         let cell = Cell::of(self.plan, &self.sheet.keys, row);
         // A question may merge several bins under the label of one.
         let is_plain = self.plan.selection().merges.is_empty();

@@ -148,7 +148,12 @@ pub(super) fn facts(
                 facts.series = first.charge.cost().map(|cost| (cost, Some(tables)));
             }
         }
-        let is_new = !charged_before.is_empty() && !charged_before.contains(&name);
+        // In a first month, the events that are loaded tell which columns the later ones will have; zones come before releases.
+        let needs_columns = own.product.view.is_of_journeys() || own.product.view == View::Activity;
+        let is_judged = !charged_before.is_empty()
+            || (needs_columns || own.product.view == View::ZonePresence)
+                && !vault.record(loaded).stay.days.is_empty();
+        let is_new = is_judged && !charged_before.contains(&name);
         if is_new
             && !facts.paid.contains(name)
             && lacks((instance, policy, &vault), own, loaded)?.is_some()
@@ -156,7 +161,12 @@ pub(super) fn facts(
             facts.idle.insert(name);
         }
         facts.again = facts.again.or(Some(name).filter(|it| Some(*it) == again));
-        facts.earlier.insert(name, basis.summaries(name)?);
+        let mut summaries = basis.summaries(name)?;
+        let established = basis.established_tables(name, &policy.hash)?;
+        for summary in &mut summaries {
+            *summary = summary.with_established(&established).into();
+        }
+        facts.earlier.insert(name, summaries);
     }
     facts.size = basis.summaries(RESIDENTS)?.first().and_then(|it| it.size.clone());
     // A proposal that officers approved must not change when the residents of its month are published.

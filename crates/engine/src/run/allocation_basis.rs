@@ -88,6 +88,19 @@ impl<'own> AllocationBasis<'own> {
         Ok(all)
     }
 
+    /// The tables of a product's newest release, if it followed from this basis and this policy.
+    pub fn established_tables(&self, product: &str, policy_hash: &str) -> Result<Vec<String>> {
+        let earlier = Earlier::of(self.instance, self.history, product);
+        let basis = self.month(&earlier)?;
+        let Some((_, newest)) =
+            earlier.by_month(self.until).pop_last().filter(|(month, _)| *month > basis)
+        else {
+            return Ok(Vec::new());
+        };
+        let same = manifest(self.instance, newest)?.filter(|it| it.policy_hash == policy_hash);
+        Ok(same.into_iter().flat_map(|it| it.marginals).map(|table| table.name).collect())
+    }
+
     /// Whether the series of the month before was planned on this basis already.
     pub fn planned_last_series(&self, product: &str) -> Result<bool> {
         // A series is planned on the first night of its month, before the residents that renew a basis are published.
@@ -96,7 +109,7 @@ impl<'own> AllocationBasis<'own> {
     }
 
     /// The month of a product's basis; the last possible one, if it has no release since the renewal.
-    fn month(&self, earlier: &Earlier<'_>) -> Result<Period> {
+    pub fn month(&self, earlier: &Earlier<'_>) -> Result<Period> {
         let mut basis: Option<(Period, Manifest)> = None;
         for (month, release) in earlier.by_month(self.until) {
             if Some(month) < self.renewed {

@@ -16,6 +16,7 @@ use super::counting::Batch;
 use super::earlier::Earlier;
 use super::executor::Figures;
 use super::instalments::{self, Growth, Next, Series};
+use super::pool_basis::pool_basis;
 use super::published::PublishedIndex;
 use super::release::Asked;
 use super::{Outcome, Run, grounded, reuse, series};
@@ -218,7 +219,8 @@ impl Run<'_> {
         let earlier = Earlier::of(self.instance, history, product);
         let about = snapshot.about(planning::product::named(product)?.view, None);
         let earlier = earlier.weighing(snapshot.period, &about, self.policy.weights_every)?;
-        let plan = policy.plan(product, snapshot, earlier.as_ref())?;
+        let pools = pool_basis(self.instance, policy, history, product, snapshot.period)?;
+        let plan = policy.plan_with_pools(product, snapshot, earlier.as_ref(), pools.as_ref())?;
         let releases = self.instance.releases_dir();
         let index = PublishedIndex { disk: &Machine, releases: &releases, history };
         if fresh || index.newest(&plan)?.is_none() {

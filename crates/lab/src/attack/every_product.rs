@@ -99,7 +99,9 @@ fn load(program: &Path, more: u32) -> Result<(Instance, Vec<String>), LabError> 
         columns.for_each(|it| it.extend(["type", "bytes"].map(|it| (it.to_owned(), it.into()))));
     })?;
     instance.ingest(PERIOD, &busy::files(more))?;
-    instance.run(&["zones", "add", "centre", "--circle", &busy::circle()], "")?;
+    for (name, circle) in busy::circles() {
+        instance.run(&["zones", "add", name, "--circle", &circle], "")?;
+    }
     let names = policy.get("products").and_then(toml::Value::as_table).into_iter().flatten();
     Ok((instance, names.map(|it| it.0.clone()).collect()))
 }

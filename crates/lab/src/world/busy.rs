@@ -28,9 +28,10 @@ const DAY: [(usize, &str, bool); 8] = [
     (23, "data_start", false),
 ];
 
-/// A zone around the first mast, as `quorate zones add --circle` takes it.
-pub(crate) fn circle() -> String {
-    format!("{},2000", records::degrees([0.0; 2]))
+/// Zones around the home and the workplace of the first crowd, by name and as `quorate zones add --circle` takes them.
+pub(crate) fn circles() -> impl Iterator<Item = (&'static str, String)> {
+    let circle = |mast| format!("{},2000", records::degrees(mast));
+    ["centre", "works"].into_iter().zip(Map::grid(2).masts.into_iter().map(circle))
 }
 
 /// The raw files by name, with `more` further people in the first crowd and as many further guests.

@@ -130,7 +130,23 @@ pub struct Gatherer {
 const SLOTS_MIN: usize = 1_024;
 
 impl Gatherer {
-    /// Replaces `kept` by each cell of each waiting person, once, with its totals.
+    /// Finds the cell of each waiting row.
+    pub fn find(&mut self, waiting: &Waiting, map: &RowMap) {
+        self.rows_found = map.cells(&waiting.rows, &mut self.found).len();
+    }
+
+    /// Moves each row that was found to the cell that `moved` gives for its owner and its cell, or drops it.
+    pub fn move_found(&mut self, waiting: &Waiting, moved: impl Fn(usize, u64) -> Option<u64>) {
+        for at in 0..std::mem::take(&mut self.rows_found) {
+            let (row, cell) = self.found[at];
+            if let Some(cell) = moved(waiting.owners[row].owner(), cell) {
+                self.found[self.rows_found] = (row, cell);
+                self.rows_found += 1;
+            }
+        }
+    }
+
+    /// Replaces `kept` by each cell that was found of each waiting person, once, with its totals.
     pub fn gather(
         &mut self,
         waiting: &Waiting,
@@ -138,8 +154,7 @@ impl Gatherer {
         headcount: Option<Headcount>,
         kept: &mut Kept,
     ) {
-        let found = map.cells(&waiting.rows, &mut self.found);
-        self.rows_found = found.len();
+        let found = &mut self.found[..self.rows_found];
         self.slots.clear();
         let slots = (2 * waiting.longest).next_power_of_two().max(SLOTS_MIN);
         self.slots.resize(slots, (Entry::NONE, 0));

@@ -58,7 +58,9 @@ impl MarginalSpec {
         attributes: &mut Vec<Dimension>,
         measures: &mut Vec<Measure>,
     ) -> Result<Self> {
-        let (terms, width) = Term::by(plan, &marginal.by)?;
+        // The kept cells of a pooled table are its own cells already.
+        let by: &[Dimension] = if plan.pools_of(marginal).is_some() { &[] } else { &marginal.by };
+        let (terms, width) = Term::by(plan, by)?;
         let terms = terms.iter().filter(|it| it.dimension().partitions_people());
         let attributes =
             terms.map(|it| (shared(attributes, it.dimension()), it.stride())).collect();
@@ -71,7 +73,8 @@ impl MarginalSpec {
         };
         let combinations = if bands.is_empty() { 0 } else { plan.cells_of(&bands) };
         let of_bands = (0..combinations).map(of_bands).collect();
-        let (_, cells) = Term::by(plan, &PrivatePlan::dimensions(family, marginal))?;
+        Term::by(plan, &PrivatePlan::dimensions(family, marginal))?;
+        let cells = plan.cells(family, marginal);
         let square = |it: &RelativeWeight| u32::try_from(it.square()).unwrap_or(u32::MAX);
         // A person in any row cell is in exactly one cell of people, which takes no more of the norm.
         let on_rows = marginal.weights.as_ref().filter(|_| family.is_on_rows(marginal));

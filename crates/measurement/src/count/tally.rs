@@ -26,6 +26,7 @@ use super::headcount::Headcount;
 use super::kept::{Gatherer, Kept, Waiting};
 use super::marginal::{MarginalSpec, Owners};
 use super::person::Person;
+use super::pooled_cells::PooledCells;
 use super::row_map::{RowMap, amount};
 use super::terms::Term;
 use super::weighting::{Constants, Weighting};
@@ -48,6 +49,7 @@ pub struct TallySpec {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct FamilySpec {
     rows: RowMap,
+    pooled: Option<PooledCells>,
     /// What its tables sum or rank.
     measures: Vec<Measure>,
     headcount: Option<Headcount>,
@@ -235,6 +237,12 @@ impl Tally {
             let counts;
             (counts, tables) = std::mem::take(&mut tables).split_at_mut(family.marginals.len());
             let how = (&family.rows, &family.measures[..], weighting);
+            room.gatherer.find(waiting, &family.rows);
+            if let Some(pooled) = &family.pooled {
+                room.gatherer.move_found(waiting, |owner, cell| {
+                    pooled.cell(cell, |attribute| self.positions[attribute][owner])
+                });
+            }
             room.gatherer.gather(waiting, how, family.headcount, &mut room.kept);
             if let Some(edges) = family.marginals.iter().find_map(MarginalSpec::edges_of_lengths) {
                 room.gatherer.add_rows_by_length(waiting, edges, weighting, &mut room.kept);
@@ -279,6 +287,7 @@ impl FamilySpec {
         Ok(Self {
             rows,
             measures,
+            pooled: PooledCells::of(plan, family, attributes),
             headcount: Headcount::of(plan, family),
             bands: plan.cells_of(&family.bands()),
             segments: plan.axis(&family.finest(), Dimension::Segment),

@@ -37,7 +37,8 @@ pub(super) fn draw(
             table.factors = vec![bounding.taken.stretch(); table.cells.len()];
             continue;
         };
-        let groups = Some(plan.cells_of(&marginal.by)).filter(|it| (1..=GROUPS_MAX).contains(it));
+        let groups = Some(plan.cells_of(&marginal.by))
+            .filter(|it| (1..=GROUPS_MAX).contains(it) && plan.pools_of(marginal).is_none());
         let cells = table.cells.iter().map(|&(cell, noisy)| RescaledCell {
             group: cell % groups.unwrap_or(1),
             noisy,

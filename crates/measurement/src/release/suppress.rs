@@ -81,6 +81,9 @@ pub(super) fn tables(
     counts: &[Bounded],
     entropy: &mut dyn Entropy,
 ) -> Result<Outcome> {
+    // Noise protects the sums between a pooled table and the others (planning pools.md).
+    let plan = &plan.without_pooled();
+    let tables = &mut tables[..plan.marginals().count()];
     if let Some(Untied { what, .. }) = untied(&plan.families) {
         return Err(Error::fault(Code::F03, format!("a plan that no policy allows: {what}")));
     }

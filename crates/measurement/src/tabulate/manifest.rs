@@ -6,8 +6,8 @@ use std::num::NonZeroU32;
 use error::Code;
 use privacy::{Budget, CellLimit, Variance, conversion, subtraction};
 use publication::{
-    Absent, Days, Inference, LeastError, Manifest, MarginalRecord, QuantilesRecord, QuestionRecord,
-    SumRecord, View,
+    Absent, Days, Inference, LeastError, Manifest, MarginalRecord, Measure, QuantilesRecord,
+    QuestionRecord, SumRecord, View,
 };
 
 use super::quality;
@@ -118,7 +118,17 @@ fn sums(marginal: &Marginal, table: &Table) -> Vec<SumRecord> {
         rho: sum.rho.to_string(),
         sigma: shortened(drawn.sigma),
     };
-    marginal.sums.iter().zip(&table.sums).map(of).collect()
+    let mut records: Vec<SumRecord> = marginal.sums.iter().zip(&table.sums).map(of).collect();
+    let of_trips =
+        marginal.sums.iter().position(|it| it.measure == Measure::Rows && it.days.is_some());
+    // Their average day is the same draw, and costs nothing more.
+    let average = of_trips.and_then(|at| records.get(at).cloned());
+    records.extend(average.map(|it| SumRecord {
+        measure: Measure::AverageDay,
+        rho: "0".to_owned(),
+        ..it
+    }));
+    records
 }
 
 fn quantiles(table: &Table) -> Option<QuantilesRecord> {

@@ -14,7 +14,7 @@ use publication::{
 
 use super::shares::{self, estimate};
 use crate::release::{Released, Table};
-use planning::plan::{Family, Marginal, PrivatePlan, Remainder};
+use planning::plan::{Family, Marginal, PrivatePlan, Remainder, Sum};
 
 // Columns are named by the shares at which quantiles are drawn.
 const _: () = {
@@ -57,7 +57,7 @@ fn laid_out(released: &Released, lists_hidden: bool) -> Sheet {
     };
     let keys: Vec<Dimension> = dimension::ALL.into_iter().filter(used).collect();
     let summed = |wanted: &Measure| {
-        plan.marginals().any(|(_, it)| it.sums.iter().any(|it| it.measure == *wanted))
+        plan.marginals().any(|(_, it)| it.sums.iter().any(|it| gives(it, *wanted)))
     };
     let measures: Vec<Measure> = Measure::ALL.into_iter().filter(summed).collect();
     let ranked = plan.marginals().find_map(|(_, it)| it.quantiles.as_ref());
@@ -84,7 +84,16 @@ fn laid_out(released: &Released, lists_hidden: bool) -> Sheet {
             let shown = shown.next_if_eq(&cell);
             rows.push(Row {
                 level: level.clone(),
-                labels: labels.of(cell),
+                labels: match plan.pools_of(marginal) {
+                    Some(pools) => {
+                        let own = plan.pooled_labels(family, pools, cell);
+                        let position = |key| dimensions.iter().position(|it| it == key);
+                        keys.iter()
+                            .map(|key| words.of(position(key).map_or(ALL, |at| &own[at])))
+                            .collect()
+                    }
+                    None => labels.of(cell),
+                },
                 people: shown.and_then(|it| estimate(table, it)),
                 sums: measures
                     .iter()
@@ -201,6 +210,11 @@ fn bias(figure: &Figure) -> u8 {
     (0..=100).take_while(|it| f64::from(*it) <= (100.0 * figure.bias).round()).last().unwrap_or(0)
 }
 
+/// Whether a sum is printed as a measure: trips may be those of all days and of an average day.
+fn gives(sum: &Sum, measure: Measure) -> bool {
+    sum.measure == measure || measure == Measure::AverageDay && sum.days.is_some()
+}
+
 /// A released sum of a cell with its 95 % interval, clamped at zero; none if one person may hold a fiftieth of it
 /// (privacy model §4, dominance).
 fn sum(
@@ -210,19 +224,22 @@ fn sum(
     measure: Measure,
     cell: u64,
 ) -> Option<Estimate> {
-    let which = marginal.sums.iter().position(|it| it.measure == measure)?;
+    let which = marginal.sums.iter().position(|it| gives(it, measure))?;
     let at = table.cells.binary_search_by_key(&cell, |it| it.0).ok()?;
     let drawn = table.sums.get(which)?;
     let value = i64::try_from(*drawn.values.get(at)?).ok()?;
     let (lo, hi) = (*drawn.edges.get(at)?)?;
     let (lo, hi) = (i64::try_from(lo).ok()?, i64::try_from(hi).ok()?);
     // An average day is taken over the days that were loaded.
-    let own = marginal.sums.get(which).filter(|it| it.days.is_some());
+    let own =
+        marginal.sums.get(which).filter(|it| it.days.is_some() && measure == Measure::AverageDay);
     let days = own.map_or(1, |it| it.cap_on(plan.kind_of_day(family, marginal, cell)));
     let days = i64::try_from(days).ok()?.max(1);
     let (value, lo, hi) = ((value + days / 2) / days, lo / days, (hi + days - 1) / days);
-    // Each of the people has a stay, a trip or a journey.
-    let is_counted = measure == Measure::Rows && plan.view.is_of_stays() && !plan.is_question();
+    // Each of the people has a stay, a trip or a journey, but may have made it in the other direction.
+    let is_halved = plan.pools_of(marginal).is_some_and(|pools| pools.both_ways);
+    let is_counted =
+        measure == Measure::Rows && plan.view.is_of_stays() && !plan.is_question() && !is_halved;
     let (value, lo, hi) = match estimate(table, cell).filter(|_| is_counted) {
         Some(people) => (value.max(people.value), lo.max(people.lo), hi.max(people.value)),
         None => (value, lo, hi),

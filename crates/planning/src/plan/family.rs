@@ -446,7 +446,7 @@ pub struct Sum {
     #[serde(serialize_with = "as_text")]
     pub rho: Rho,
     /// The days of each kind that were loaded, by the place of the kind on its list: an average day is the sum divided by them,
-    /// and nobody adds more to a cell. None for other sums.
+    /// and nobody adds more to a cell. Trips with them are printed for an average day too. None for other sums.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub days: Option<[u32; 2]>,
 }

@@ -43,5 +43,6 @@ impl PrivatePlan {
         let places = dimensions.iter().filter(|it| it.level().is_some() || it.is_zone());
         // Each release of a series repeats the rows of the one before.
         self.rules.list_pairs == ListPairs::Published && places.count() > 1 && !self.is_series()
+            || self.pools_of(marginal).is_some()
     }
 }

@@ -1,8 +1,8 @@
 //! Allocates a month's budget to the products that have no prices.
 //!
-//! (1) The sizes of each table's cells are forecast (`demand.rs`). (2) Each count and sum gets the ρ at which one more
+//! (1) The sizes of each table's cells are forecast (`demand.rs`). (2) Each table, with its sums, gets the ρ at which one more
 //! unit buys as much as anywhere else, times the importance of its product. (3) A table that would be nearly empty gives
-//! way (`claim.rs`), and step 2 is repeated; one that cannot give way gets a least price. (4) If earlier charges of the month took more than their share, all that is
+//! way (`claim.rs`), and step 2 is repeated; a product that has only such tables gets a least price. (4) If earlier charges of the month took more than their share, all that is
 //! still to be paid shrinks alike.
 //! Guarantee: a function of the policy, public lists, published figures and the ledger; the ledger enforces the caps
 //! whatever comes out. Source: privacy model §13.
@@ -10,6 +10,7 @@
 mod demand;
 mod known;
 mod market;
+mod offers;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -22,6 +23,7 @@ use publication::dimension::{Codes, Dimension};
 use super::clip::weighing;
 use super::margins::float;
 use super::{MONTHS, Policy, ProductPolicy};
+use crate::plan::{Family, Subtraction, adds_up_with};
 use demand::Setting;
 pub use known::{Known, Shown, Size};
 use market::{Market, rounded, set_series, tables};
@@ -152,11 +154,13 @@ impl Policy {
         let districts = codes.list(Dimension::District).labels().len();
         let supposed = Size { people: PEOPLE_A_DISTRICT * float(districts), ..Size::stated(0) };
         let setting = Setting { size: known.as_ref().unwrap_or(&supposed), codes: &codes };
-        let mut market = Market::new(facts, setting, self.floor, pool.rho);
         let mut products: Vec<&mut ProductPolicy> =
             self.products.iter_mut().filter(|it| it.is_allocated()).collect();
         for own in &mut products {
-            own.families = own.claim.iter().flat_map(|it| it.usual.clone()).collect();
+            own.families = own.possible_families(&setting, self.rules.subtraction);
+        }
+        let mut market = Market::new(facts, setting, self.floor, pool.rho);
+        for own in &products {
             market.value(own);
         }
         let claims = products.iter().filter(|it| takes_part(it)).filter_map(|it| it.claim.as_ref());
@@ -209,6 +213,26 @@ impl ProductPolicy {
     #[must_use]
     pub fn fixed_cost(&self) -> Budget {
         if self.is_allocated() { Budget::ZERO } else { self.cost().unwrap_or(Budget::MAX) }
+    }
+
+    /// Its usual families, without those whose pools the geography or the rule of subtraction does not allow.
+    fn possible_families(&self, setting: &Setting<'_>, subtraction: Subtraction) -> Vec<Family> {
+        let Some(claim) = &self.claim else { return Vec::new() };
+        let plain = || claim.usual.iter().filter(|family| claim.pooling(family).is_none());
+        let needs_noise = |pooled: &Family| {
+            plain().any(|family| {
+                family
+                    .marginals
+                    .iter()
+                    .any(|table| adds_up_with(self.product.view, pooled, family, table))
+            })
+        };
+        let is_possible = |family: &&Family| {
+            claim.pooling(family).is_none()
+                || setting.can_number(family)
+                    && (subtraction == Subtraction::RangeOrNoise || !needs_noise(family))
+        };
+        claim.usual.iter().filter(is_possible).cloned().collect()
     }
 
     /// How many of its mechanisms cost δ.

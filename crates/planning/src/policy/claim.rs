@@ -49,6 +49,17 @@ pub(super) struct Limits {
     pub noise_at_least: Option<u32>,
     /// It goes with the last table that divides it.
     pub for_shares: bool,
+    /// It keeps the noise that protects subtractions, where its cells can bear that.
+    pub noisy_if_large: bool,
+    /// How much it matters within its product.
+    pub importance: Importance,
+    pub pooling: Option<Pooling>,
+}
+
+/// How the small pairs of a table are pooled.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Pooling {
+    pub both_ways: bool,
 }
 
 /// What a product without prices asks of the budget.
@@ -92,6 +103,11 @@ impl Claim {
         CellLimit::new(whole(*self.expected_limits.get(table)?)).ok()
     }
 
+    /// How the one table of a family is pooled, if it is.
+    pub(super) fn pooling(&self, family: &Family) -> Option<Pooling> {
+        self.limits.get(&family.marginals.first()?.name)?.pooling
+    }
+
     /// The usual tables that are not among `measured`.
     pub fn given_way<'own>(&'own self, measured: &'own [&str]) -> impl Iterator<Item = &'own str> {
         let tables = self.usual.iter().flat_map(|it| &it.marginals).map(|it| it.name.as_str());
@@ -120,8 +136,11 @@ impl Claim {
         }
         let coarser = self.coarser.iter().filter(|it| it.0 == name || gone.contains(&it.0));
         families.extend(coarser.map(|it| it.1.clone()));
+        families.sort_by_key(|family| self.pooling(family).is_some());
+        let unpooled = families.partition_point(|family| self.pooling(family).is_none());
         let own = ProductPolicy { families, ..own.clone() };
-        let is_valid = untied(&own.families).is_none() && own.check_place(Path::new("")).is_ok();
+        let is_valid =
+            untied(&own.families[..unpooled]).is_none() && own.check_place(Path::new("")).is_ok();
         (is_valid && !own.families.is_empty()).then_some(own.families)
     }
 

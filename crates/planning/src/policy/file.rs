@@ -145,6 +145,7 @@ struct FamilyPart {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
+#[expect(clippy::struct_excessive_bools, reason = "the keys of a file")]
 struct TablePart {
     name: String,
     #[serde(default = "yes")]
@@ -196,6 +197,17 @@ struct TablePart {
     /// Whether it is measured only while a table divides it.
     #[serde(default)]
     for_shares: bool,
+    /// Whether it keeps enough noise to protect subtractions, where its cells are large enough to bear that.
+    #[serde(default)]
+    noisy_if_large: bool,
+    /// How much it matters beside the other tables of its product.
+    importance: Option<Importance>,
+    /// Whether its small pairs are pooled.
+    #[serde(default)]
+    pools: bool,
+    /// Whether both directions of a single pair are counted together.
+    #[serde(default)]
+    both_ways: bool,
 }
 
 const fn yes() -> bool {
@@ -323,6 +335,7 @@ impl ProductFile {
         let tables = self.family.iter_mut().flat_map(|it| &mut it.tables);
         tables.zip(shares).for_each(|(table, rho)| table.rho = Some(rho));
         let weighings = self.family.iter().map(|it| it.weighing(path)).collect::<Result<_>>()?;
+        let unpooled = self.family.iter().filter(|it| !it.has_pools()).count();
         let families = self
             .family
             .into_iter()
@@ -337,7 +350,7 @@ impl ProductFile {
                 .at(path.display())
                 .allowed("each name once"));
         }
-        if let Some(wrong) = untied(&families) {
+        if let Some(wrong) = untied(&families[..unpooled]) {
             return Err(Error::policy(Code::P03, wrong.what)
                 .at(path.display())
                 .allowed(wrong.allowed));
@@ -457,7 +470,7 @@ impl FamilyPart {
             self.quality(product).filter(|_| !product.is_series()),
         );
         let others: Vec<Option<Rho>> = self.tables.iter().map(|it| it.other_rho).collect();
-        let has_average_day = product.view == View::Presence
+        let has_average_day = matches!(product.view, View::Presence | View::Trip)
             && self.rows.contains(&Dimension::DayType)
             || product.view == View::Present
             || publication::is_footfall(product.name) && !self.rows.contains(&Dimension::Day)
@@ -472,7 +485,7 @@ impl FamilyPart {
             }
             if table.average_day_rho.is_some() && !(table.rows && has_average_day) {
                 let what = format!("table `{}` has average_day_rho, but no day_type", table.name);
-                return Err(wrong(what).allowed("average_day_rho in presence, if rows contain day_type; in tables of web_usage that have rows; in tables of footfall that are not by day"));
+                return Err(wrong(what).allowed("average_day_rho in presence and trips, if rows contain day_type; in tables of web_usage that have rows; in tables of footfall that are not by day"));
             }
             let sums = table.sums(path, product)?;
             let rho = table.rho.unwrap_or_default();
@@ -538,7 +551,18 @@ impl TablePart {
             let most = Some(DAYS_MAX * product.view.most_a_day(measure));
             Ok(Sum { measure, cap: None, most, rho, days: None })
         };
-        Measure::ALL.into_iter().filter_map(|it| Some((it, price(it)?))).map(sum).collect()
+        let priced = Measure::ALL.into_iter().filter_map(|it| Some((it, price(it)?)));
+        let mut sums = priced.map(sum).collect::<Result<Vec<Sum>>>()?;
+        if product.view == View::Trip
+            && let Some(at) = sums.iter().position(|it| it.days.is_some())
+        {
+            // The trips of an average day follow from those of all days, so one sum serves both.
+            let average = sums.remove(at);
+            sums.retain(|it| it.measure != Measure::Rows);
+            let trips = sum((Measure::Rows, self.rows_rho.unwrap_or(average.rho)))?;
+            sums.insert(0, Sum { days: average.days, ..trips });
+        }
+        Ok(sums)
     }
 }
 

@@ -70,7 +70,10 @@ pub fn lines(
     let by_release =
         |name: &str, mechanism: &Mechanism| forecast::by_release(name, mechanism, earlier?);
     let tables = plan.marginals().map(|(family, it)| {
-        let mechanism = plan.mechanism(family, it)?;
+        // A table that repeats another has its noise.
+        let original = family.bias_spent().and_then(|_| family.original_of(it, &plan.codes));
+        let mechanism =
+            plan.mechanism(family, original.map_or(it, |of| &family.marginals[of.table]))?;
         let forecast = by_release(&it.name, &mechanism)
             .or_else(|| forecast::by_census(plan, (family, it), &mechanism, expected?))
             .filter(|_| !mechanism.awaits_weights());

@@ -6,12 +6,16 @@ use std::collections::BTreeMap;
 
 use privacy::{CellLimit, RelativeWeight};
 use publication::Publication;
+use publication::pools::{ReleasePools, is_pool};
 
 use super::margins::{float, whole};
 use crate::plan::{Family, Marginal, PrivatePlan};
 
 /// σ of a large cell is 1.5 % of its people: ±3 %, and somewhat more for its sums.
 const NOISE_SHARE: f64 = 0.015;
+
+/// Where small pairs are pooled, 3 %: what the pools save makes more pairs single.
+const NOISE_SHARE_OF_POOLED: f64 = 0.03;
 
 /// Weights are a fourth root of two apart, since each has a gate of its own; the least is 1/64.
 const STEPS: u8 = 24;
@@ -33,9 +37,31 @@ pub(super) fn weights(
         let alpha = f64::from(RelativeWeight::FULL.alpha()) * libm::exp2(-f64::from(step) / 4.0);
         RelativeWeight::new(u16::try_from(whole(alpha)).ok()?).ok()
     };
-    let lighter = earlier.sheet.level(&table.name, &dimensions).filter_map(|(labels, row)| {
-        let steps = 4.0 * libm::log2(NOISE_SHARE * float(row.people?.value) / sigma);
-        let weight = of_step((1..=STEPS).take_while(|it| f64::from(*it) <= steps).last()?)?;
+    let of_size = |people: i64, noise_share: f64| {
+        let steps = 4.0 * libm::log2(noise_share * float(people) / sigma);
+        of_step((1..=STEPS).take_while(|it| f64::from(*it) <= steps).last()?)
+    };
+    let published = earlier
+        .sheet
+        .level(&table.name, &dimensions)
+        .filter_map(|(labels, row)| Some((labels, row.people?.value)));
+    if let Some(pools) = plan.pools_of(table) {
+        // A pool that was chosen anew may have its old name and fewer members.
+        let before = ReleasePools::read(&earlier.path, &earlier.manifest).unwrap_or_default();
+        let are_same = before.tables.get(&table.name) == Some(pools);
+        let known: BTreeMap<Vec<&str>, i64> =
+            published.filter(|(labels, _)| are_same || !is_pool(labels[1])).collect();
+        let weight = |cell: u64| {
+            let labels = plan.pooled_labels(family, pools, cell);
+            let people = known.get(&labels.iter().map(String::as_str).collect::<Vec<_>>());
+            people
+                .and_then(|people| of_size(*people, NOISE_SHARE_OF_POOLED))
+                .unwrap_or(RelativeWeight::FULL)
+        };
+        return (0..plan.cells(family, table)).map(weight).collect();
+    }
+    let lighter = published.filter_map(|(labels, people)| {
+        let weight = of_size(people, NOISE_SHARE)?;
         let mut places = lists.iter().zip(labels);
         let cell =
             places.try_fold(0, |cell, (list, label)| Some(cell * list.len() + list.get(label)?))?;

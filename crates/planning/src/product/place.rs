@@ -64,6 +64,9 @@ pub const TRIPS: Product = Product {
         &[OriginActivity, DestinationActivity],
         &[OriginLad, DestinationLad, OriginActivity, DestinationActivity],
         &[Daypart, DayType, Purpose],
+        &[Origin, Destination, Daypart, DayType],
+        &[Origin, Destination, DayType, Purpose],
+        &[OriginLad, DestinationLad, Daypart, DayType, Purpose],
     ],
     template: include_str!("../../templates/policy/trips.toml"),
     catalogue: include_str!("../../templates/catalogue/trips.toml"),
@@ -72,9 +75,14 @@ pub const TRIPS: Product = Product {
 /// People by night home and workplace.
 pub const COMMUTING: Product = Product {
     name: "commuting",
-    summary: "people by the local authorities of their night home and their place of work or study",
+    summary: "people by the districts or local authorities of their night home and their place of work or study",
     view: View::Routine,
-    rows: &[&[NightHomeLad, WorkplaceLad], &[NightHome, WorkplaceLad], &[NightHomeLad, Workplace]],
+    rows: &[
+        &[NightHomeLad, WorkplaceLad],
+        &[NightHome, WorkplaceLad],
+        &[NightHomeLad, Workplace],
+        &[NightHome, Workplace],
+    ],
     template: include_str!("../../templates/policy/commuting.toml"),
     catalogue: include_str!("../../templates/catalogue/commuting.toml"),
 };

@@ -12,7 +12,7 @@ use query::{Current, Table};
 use reference::Level;
 
 use super::panel::{Form, Label, Origin, Panel, Series};
-use crate::cells::{self, Cell, wanted};
+use crate::cells::{self, Cell, PoolMembers, wanted};
 use crate::pages::shown;
 use crate::source::Source;
 use crate::time::Time;
@@ -145,6 +145,24 @@ impl<'page> Shelf<'page> {
         tables.retain(|it| !shown::is_remainder(it));
         self.opened.borrow_mut().insert(release.id.clone(), tables.clone());
         Ok(tables)
+    }
+
+    /// The pools of a place in the table of a cut; none if it has none.
+    pub fn pools(&self, cut: &Cut<'_>, place: &str) -> Result<PoolMembers> {
+        let all = self
+            .holder(cut.release)
+            .map(|it| it.pools(&cut.release.period))
+            .transpose()?
+            .unwrap_or_default();
+        let members = all
+            .tables
+            .get(&cut.table.name)
+            .and_then(|pools| Some(pools.members(*pools.positions().get(place)?)));
+        let owned = members
+            .into_iter()
+            .flatten()
+            .map(|(pool, codes)| (pool, codes.into_iter().map(str::to_owned).collect()));
+        Ok(owned.collect())
     }
 
     /// The best cells about a subject: of its first anchor and key with a published number, or else the first with any row.

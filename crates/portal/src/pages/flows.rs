@@ -8,12 +8,13 @@ use engine::Result;
 use publication::Manifest;
 
 use publication::dimension::Dimension;
+use publication::pools::is_pool;
 use query::Table;
 use reference::Level;
 use serde_json::json;
 
 use crate::brief::{self, Brief, Cut, Form, Label, Panel, Shelf};
-use crate::cells::{self, Cell};
+use crate::cells::{self, Cell, PoolMembers};
 use crate::find;
 use crate::map::{Line, Map};
 use crate::page::Answer;
@@ -84,7 +85,7 @@ fn offers<'page>(shelf: &Shelf<'page>) -> Result<Vec<Offer<'page>>> {
     Ok(offers)
 }
 
-/// The published flows, the largest first. They are trips if every pair with people has its trips too, and else people:
+/// The published flows, the largest first. They are trips if nine in ten pairs with people have their trips too, and else people:
 /// a ranking of the few pairs that have trips would leave out larger ones.
 fn flows(
     table: &Table,
@@ -93,7 +94,7 @@ fn flows(
 ) -> Result<(&'static str, Vec<Flow>)> {
     let people = cells::pairs(table, ends, "people", wanted)?;
     let trips = cells::pairs(table, ends, "rows", wanted)?;
-    let is_of_trips = !trips.is_empty() && trips.len() >= people.len();
+    let is_of_trips = !trips.is_empty() && 10 * trips.len() >= 9 * people.len();
     let (measure, pairs) = if is_of_trips { ("rows", trips) } else { ("people", people) };
     let mut flows: Vec<Flow> = pairs.into_iter().map(|(cell, to)| Flow { cell, to }).collect();
     flows.sort_by(|one, other| other.size().total_cmp(&one.size()));
@@ -135,15 +136,20 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     };
     let touches = |it: &&Flow| focus.is_none_or(|own| it.cell.code == own || it.to == own);
     let between = flows.iter().filter(touches).filter(|it| it.cell.code != it.to);
-    let drawn: Vec<&Flow> = between.take(DRAWN).collect();
+    // A pool lies around one place, and is larger than its pairs: it is shown with that place, and is never the largest flow.
+    let drawn: Vec<&Flow> =
+        between.filter(|it| focus.is_some() || !is_pool(&it.to)).take(DRAWN).collect();
+    let largest = drawn.iter().copied().find(|it| !is_pool(&it.to));
+    let pools = focus.map(|place| shelf.pools(&cut, place)).transpose()?.unwrap_or_default();
 
     let mut map = offer.list(shelf, &cut, ("flows", Form::Map), &drawn);
-    map.more = offer.map(shelf, &drawn, focus).shown(gazetteer);
+    map.more = offer.map(shelf, &drawn, focus, pools).shown(gazetteer);
     let ends = |is_wanted: &dyn Fn(&Flow) -> bool| drawn.iter().copied().find(|it| is_wanted(it));
     let inside = flows.iter().filter(touches).find(|it| it.cell.code == it.to);
-    let back =
-        drawn.first().and_then(|top| ends(&|it| it.cell.code == top.to && it.to == top.cell.code));
-    for (id, flow) in [("largest", drawn.first().copied()), ("back", back), ("inside", inside)] {
+    let back = largest.and_then(|top| ends(&|it| it.cell.code == top.to && it.to == top.cell.code));
+    // A two-way pair prints one figure in both directions, which is no finding about the way back.
+    let back = back.filter(|back| largest.is_some_and(|top| top.cell.value != back.cell.value));
+    for (id, flow) in [("largest", largest), ("back", back), ("inside", inside)] {
         brief.figures.extend(flow.map(|it| offer.list(shelf, &cut, (id, Form::Figure), &[it])));
     }
     brief.panels = vec![map, offer.list(shelf, &cut, ("top_flows", Form::Ranked), &drawn)];
@@ -192,9 +198,22 @@ impl Offer<'_> {
         Panel { rows, series: vec![series], words, ..shelf.panel(kind, cut) }
     }
 
-    fn map(&self, shelf: &Shelf<'_>, flows: &[&Flow], focus: Option<&str>) -> Map {
+    fn map(
+        &self,
+        shelf: &Shelf<'_>,
+        flows: &[&Flow],
+        focus: Option<&str>,
+        pools: PoolMembers,
+    ) -> Map {
         let (gazetteer, mut centres) = (&shelf.visit.portal.gazetteer, BTreeMap::new());
-        let mut map = Map::of(self.level, &[], Vec::new());
+        let mut map = if pools.is_empty() {
+            Map::of(self.level, &[], Vec::new())
+        } else {
+            let leaving = flows.iter().filter(|it| focus == Some(&it.cell.code));
+            let partners: Vec<Cell> =
+                leaving.map(|it| Cell { code: it.to.clone(), ..it.cell.clone() }).collect();
+            Map::of_partners(&partners, pools)
+        };
         for it in flows {
             let [from, to] = [&it.cell.code, &it.to].map(|code| {
                 *centres.entry(code).or_insert_with(|| gazetteer.centre(self.level, code))
@@ -225,7 +244,7 @@ impl Offer<'_> {
     ) -> Option<Panel> {
         let mut places: Vec<&str> = Vec::new();
         for code in ranked.flat_map(|it| [it.cell.code.as_str(), it.to.as_str()]) {
-            if places.len() < SIDE && !places.contains(&code) {
+            if places.len() < SIDE && !places.contains(&code) && !is_pool(code) {
                 places.push(code);
             }
         }

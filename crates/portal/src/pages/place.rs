@@ -179,6 +179,9 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
         Some(zone) => Some(zone_map(shelf, zone, &subjects[..1])?),
         None => cuts.first().map(|it| nearby(shelf, &it.1, &subjects)).transpose()?.flatten(),
     });
+    if key == Dimension::PresentIn {
+        panels.extend(catchment_map(shelf, &subjects[0])?);
+    }
     for question in &FOOTFALL_PANELS {
         panels.extend(shelf.ask(question, &subjects)?);
     }
@@ -259,6 +262,29 @@ fn nearby(shelf: &Shelf<'_>, answer: &Cut<'_>, subjects: &[Subject]) -> Result<O
         shelf.link("/place", (if level == Level::Lad { "lad" } else { "code" }, "")),
     ));
     panel.more = map.shown(gazetteer);
+    Ok(Some(panel))
+}
+
+/// The homes of a district's people, if pools let the map show nearly all of them.
+fn catchment_map(shelf: &Shelf<'_>, subject: &Subject) -> Result<Option<Panel>> {
+    let homes = Question {
+        products: &["catchment"],
+        by: &[Dimension::District],
+        may_widen: false,
+        ..HOMES
+    };
+    let Some(cut) = shelf.cut(&homes, subject)? else { return Ok(None) };
+    let pools = shelf.pools(&cut, &subject.label.code)?;
+    if pools.is_empty() || cut.cells.len() < 3 {
+        return Ok(None);
+    }
+    let mut panel = shelf.panel(("catchment_map", Form::Map), &cut);
+    shelf.add(&mut panel, cut.by, shelf.series(0, &cut));
+    panel.rank();
+    let mut map =
+        Map::of_partners(&cut.cells, pools).leading_to(Some(shelf.link("/place", ("code", ""))));
+    map.chosen = vec![subject.label.code.clone()];
+    panel.more = map.shown(&shelf.visit.portal.gazetteer);
     Ok(Some(panel))
 }
 

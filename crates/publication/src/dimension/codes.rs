@@ -5,12 +5,13 @@ use std::sync::Arc;
 
 use reference::{Geography, Level, Levels, OwnZone, Point, SECTORS_MAX, SiteList};
 
-use super::code_list::CodeList;
+use super::code_list::{CodeList, NOWHERE};
 use super::lists::{Lists, NamedList};
 use super::{bands, web};
 use crate::marker::ANY;
 use crate::model::{Dimension, Field, Role, Values};
 use crate::period::Period;
+use crate::pools::ReleasePools;
 use crate::selection::Partition;
 
 /// All code lists of one operator: its geography cut to its coverage, and its site list.
@@ -35,6 +36,7 @@ pub struct Codes {
     covered: Arc<[String]>,
     /// Regions and local authorities that lie in them only in part.
     cut: Arc<[String]>,
+    pools: Arc<ReleasePools>,
 }
 
 /// The list of a dimension whose values the model declares; empty for any other.
@@ -110,6 +112,7 @@ impl Codes {
             levels: Arc::new(geography.levels().clone()),
             covered: coverage.into(),
             cut: cut.into(),
+            pools: Arc::default(),
         }
     }
 
@@ -246,6 +249,35 @@ impl Codes {
     #[must_use]
     pub const fn named(&self) -> &Lists {
         &self.named
+    }
+
+    /// The same lists, with pools for some tables of pairs.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_pools(self, pools: ReleasePools) -> Self {
+        Self { pools: Arc::new(pools), ..self }
+    }
+
+    /// The pools of tables of pairs.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn pools(&self) -> &ReleasePools {
+        &self.pools
+    }
+
+    /// If two levels of homes have the same places, the position on the second list of each place of the first.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn same_places(&self, one: Dimension, other: Dimension) -> Option<Vec<u32>> {
+        let [one, other] = [one, other].map(|level| self.list(level));
+        if one.labels.len() != other.labels.len() {
+            return None;
+        }
+        let sectors = one.positions.iter().copied().zip(other.positions.iter().copied());
+        let pairs: BTreeSet<(u32, u32)> =
+            sectors.filter(|pair| *pair != (NOWHERE, NOWHERE)).collect();
+        (pairs.len() == one.labels.len())
+            .then(|| pairs.into_iter().map(|(_, other)| other).collect())
     }
 
     /// The same lists with the days of another month.

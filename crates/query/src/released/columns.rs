@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
 use publication::dimension::{self, Dimension};
+use publication::scan::HIDDEN_AT_MOST;
 use publication::{BIAS, Measure, OUTAGE, PLACE_ERROR, RANGE_ENDS, SHARE_COLUMNS, Weighted};
 use reference::Levels;
 
@@ -62,7 +63,25 @@ impl Columns {
         }
         fields.push(text("level"));
         fields.extend(self.keys.iter().map(|it| self.key(*it)));
-        self.before_figures(fields)
+        fields.extend_from_slice(&self.figures);
+        fields.push(field(HIDDEN_AT_MOST, DataType::Int64));
+        Arc::new(Schema::new(fields))
+    }
+
+    pub fn undated_keys(&self) -> Vec<Dimension> {
+        self.keys.iter().copied().filter(|key| *key != Dimension::Day).collect()
+    }
+
+    /// Those of `released.<product>_combined`.
+    pub fn of_combined(&self) -> SchemaRef {
+        let mut fields = vec![text("period"), text("level")];
+        fields.extend(self.undated_keys().into_iter().map(|key| self.key(key)));
+        fields.push(text("measure"));
+        fields.extend(
+            ["mean", "mean_lo", "mean_hi", "parts", "hidden_parts"]
+                .map(|name| field(name, DataType::Int64)),
+        );
+        Arc::new(Schema::new(fields))
     }
 
     /// Those of the table of one level: only the keys that it is by, and the names of places.
@@ -73,7 +92,8 @@ impl Columns {
             let name = key.level().map(|_| text(format!("{}{NAME_SUFFIX}", own.name())));
             fields.extend([own].into_iter().chain(name));
         }
-        self.before_figures(fields)
+        fields.extend_from_slice(&self.figures);
+        Arc::new(Schema::new(fields))
     }
 
     fn key(&self, key: Dimension) -> Field {
@@ -81,11 +101,6 @@ impl Columns {
             self.levels.own(key.name()),
             if key == Dimension::Hour { DataType::Int64 } else { DataType::Utf8 },
         )
-    }
-
-    fn before_figures(&self, mut fields: Vec<Field>) -> SchemaRef {
-        fields.extend_from_slice(&self.figures);
-        Arc::new(Schema::new(fields))
     }
 }
 
@@ -132,6 +147,17 @@ pub(super) fn summary(column: &str) -> &'static str {
     }
     match column {
         "period" => "calendar month, e.g. 2026-10",
+        HIDDEN_AT_MOST => {
+            "the most people of a cell that is hidden for its size; 0 where published. Its SUM is what SUM(people) may lack"
+        }
+        "measure" => "the column that is combined, e.g. people or rows_weighted",
+        "mean" => {
+            "over the months of a quarter or year, or the days of a week; times parts, their sum"
+        }
+        "parts" => "the months or days that are combined",
+        "hidden_parts" => {
+            "those in which the figure is hidden: the mean assumes them, and its interval allows for nobody"
+        }
         "release" => "id of the release",
         "superseded" => "whether a later release of the month replaced it",
         "level" => "the table of the release that the row belongs to",

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use arrow::datatypes::{DataType, Field, Schema};
 use publication::grid::Grid;
+use publication::pools::ReleasePools;
 use publication::{Manifest, Metric, Metrics, Weighted};
 
 use super::part::Part;
@@ -77,6 +78,18 @@ impl Current {
         Ok(rows)
     }
 
+    /// The pools of a month's release.
+    ///
+    /// # Errors
+    /// A fault when their file differs from what was published.
+    #[doc(hidden)]
+    pub fn pools(&self, month: &str) -> Result<ReleasePools> {
+        let part = self.parts_of(month).last();
+        part.map_or(Ok(ReleasePools::default()), |it| {
+            ReleasePools::read(&it.files.folder, &it.files.manifest)
+        })
+    }
+
     fn manifest(&self, month: &str) -> Option<&Manifest> {
         self.manifests.iter().find(|it| it.period == month)
     }
@@ -109,6 +122,7 @@ impl Current {
         {
             fields.extend(columns::of_population(&measures));
         }
+        fields.push(Field::new(publication::scan::HIDDEN_AT_MOST, DataType::Int64, true));
         Ok(Described::released(self.product.to_owned(), Arc::new(Schema::new(fields))))
     }
 }

@@ -12,14 +12,15 @@ use arrow::datatypes::{Schema, SchemaRef};
 use bytes::Bytes;
 use error::Code;
 use publication::Metric;
+use publication::combined::windows;
 use publication::dimension::Dimension;
 use publication::scan::{Cells, Column, TakeRow, push_csv_line};
 
 use super::batches::BatchBuilder;
 use super::cache::Tables;
 use super::columns::{NAME_SUFFIX, level_names};
-use super::metrics;
 use super::part::Part;
+use super::{combined, metrics};
 use crate::described::Described;
 use crate::error::{Error, Result};
 use crate::fixed::{Fixed, packed};
@@ -46,6 +47,8 @@ pub(super) enum Contents {
     /// The published cells of one level.
     Level(String),
     Metrics,
+    /// Weeks, quarters and years, which take the place of months.
+    Combined,
     List(Fixed),
 }
 
@@ -105,8 +108,19 @@ impl FreeTable {
             month.version += list.digest().map_err(unwritten)?;
             month.published = u64::try_from(list.rows().num_rows()).unwrap_or(u64::MAX);
         }
-        for Part { listed, files, .. } in self.parts.iter() {
-            let month = months.entry(Some(listed.period.clone())).or_default();
+        let periods = self.parts.iter().flat_map(|part| {
+            let periods = match self.contents {
+                Contents::Combined => windows(&part.files),
+                _ => vec![part.listed.period.clone()],
+            };
+            periods.into_iter().map(move |period| (part, period))
+        });
+        for (Part { listed, files, .. }, period) in periods {
+            let month = months.entry(Some(period.clone())).or_default();
+            if period != listed.period {
+                // A week and a quarter may come from the same releases.
+                month.version += &period;
+            }
             month.version += &format!("{} {} ", listed.digest, listed.is_superseded);
             let tables = files.manifest.marginals.iter().filter(|it| it.cells_in_code_list > 0);
             month.published += match &self.contents {
@@ -122,6 +136,7 @@ impl FreeTable {
                     month.cells += files.manifest.cells_in_code_list;
                     files.manifest.cells_released
                 }
+                Contents::Combined => files.manifest.cells_released,
                 Contents::Metrics | Contents::List(_) => files.metrics_estimate(),
             };
         }
@@ -196,10 +211,17 @@ impl FreeTable {
             Contents::Cells => (slice.level.as_deref(), slice.cells),
             Contents::List(list) => return scan_list(list.rows(), columns, take),
             Contents::Level(level) => (Some(level.as_str()), Cells::Published),
-            Contents::Metrics => (None, Cells::Published),
+            Contents::Metrics | Contents::Combined => (None, Cells::Published),
         };
         let levels = level_names(&self.parts);
         let names: Vec<_> = columns.fields().iter().map(|it| levels.plain(it.name())).collect();
+        if matches!(self.contents, Contents::Combined) {
+            let all = self.months()?.into_keys().flatten();
+            let mut wanted =
+                all.filter(|window| slice.month.as_ref().is_none_or(|own| own == window));
+            return wanted
+                .try_for_each(|window| combined::scan(&self.parts, &window, &names, take));
+        }
         let of_month =
             |it: &&Part| slice.month.as_ref().is_none_or(|month| *month == it.listed.period);
         for part in self.parts.iter().filter(of_month) {

@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use engine::{product, publish};
 use ledger::disk::Machine;
 use publication::dimension::Dimension;
+use publication::pools::ReleasePools;
 use publication::scan::{Cells, Column};
 use publication::{Manifest, MarginalRecord, Period, Publication, View};
 
@@ -39,10 +40,14 @@ impl Released {
                 continue;
             };
             for part in self.parts(std::slice::from_ref(newest)).unwrap_or_default() {
+                let Ok(pools) = ReleasePools::read(&part.files.folder, &part.files.manifest) else {
+                    continue;
+                };
                 for (name, by) in part.files.tables().unwrap_or_default() {
-                    // Denominators, remainders, series and named lists are not counted as a question's groups are.
+                    // Denominators, remainders, pools, series and named lists are not counted as a question's groups are.
                     let is_plain = !name.ends_with("_clipped")
                         && !name.contains("_other_in_")
+                        && !pools.tables.contains_key(name)
                         && by.iter().all(|it| *it != Dimension::Day && !it.is_of_lists());
                     let record = part
                         .files

@@ -137,9 +137,12 @@ fn a_sum_of_few_is_null_and_of_millions_told() {
     let sql = "SELECT gender, SUM(minutes) FROM visit JOIN subscriber USING (subscriber_id) GROUP BY gender";
     let decision = planner.decide(sql).unwrap();
     let priced = &decision.questions[0].priced;
-    let few = published(&priced.plan, [420, 0]);
-    let notes =
-        hidden::beside((&few.manifest, &few.sheet), &priced.readings, None).notes.join("\n");
+    // Groups just above the threshold of 273.
+    let notes = [280, 300, 320, 340].map(|people| {
+        let few = published(&priced.plan, [people, 0]);
+        hidden::beside((&few.manifest, &few.sheet), &priced.readings, None).notes
+    });
+    let notes = notes.concat().join("\n");
     assert!(
         notes.contains("sums of minutes are NULL") && notes.contains("(dominance rule)"),
         "{notes}"

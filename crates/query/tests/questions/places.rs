@@ -176,7 +176,8 @@ fn the_tables_of_pages_have_the_rows_of_the_released_tables() {
             for table in current.tables("2026-10").unwrap() {
                 let own = table.rows(&[], &names).unwrap();
                 let same = whole.slice(start, own.num_rows());
-                for name in &names[1..] {
+                // SQL adds `period` before the columns of the file, and `hidden_at_most` after them.
+                for name in &names[1..names.len() - 1] {
                     assert_eq!(
                         own.column_by_name(name),
                         same.column_by_name(name),

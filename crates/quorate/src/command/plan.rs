@@ -244,7 +244,8 @@ pub fn outline(
     let (plan, recut) = if let Ok(snapshot) = vault.snapshot(period) {
         let about = snapshot.about(policy.product(product)?.product.view, None);
         let weighing = earlier.weighing(period, &about, policy.weights_every)?;
-        let plan = policy.plan(product, &snapshot, weighing.as_ref())?;
+        let pools = engine::run::pool_basis(instance, policy, history, product, period)?;
+        let plan = policy.plan_with_pools(product, &snapshot, weighing.as_ref(), pools.as_ref())?;
         let recut = refused(check_series(instance, history, &plan))?;
         let empty =
             refused(check_grounded(instance, policy, &plan, &snapshot, local_day(instance)))?;

@@ -51,6 +51,7 @@ fn events_alone_give_residents_by_their_night_homes_and_everybody_pays() {
     // A night home is no stratum: it can change without a new version of the homes.
     world.data(&[
         "query",
+        "--fresh",
         "SELECT COUNT(DISTINCT subscriber_id) FROM subscriber WHERE tract = 'home'",
     ]);
     let instance = engine::Instance::open(&world.path("data")).unwrap();

@@ -6,6 +6,8 @@ mod crowds;
 mod network;
 #[path = "place/partners.rs"]
 mod partners;
+#[path = "place/pools.rs"]
+mod pools;
 
 use std::collections::BTreeMap;
 use std::fmt::Write;

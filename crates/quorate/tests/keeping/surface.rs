@@ -120,7 +120,10 @@ fn of_story(story: &str, archive: &str) -> Surface {
         all.entry(format!("JSON of {command}")).or_default().extend(keys);
     }
     if story == "operated" {
-        for release in fs::read_dir(world.path("new/releases")).unwrap() {
+        for release in ["new/releases", "whole/releases"]
+            .into_iter()
+            .flat_map(|it| fs::read_dir(world.path(it)).unwrap())
+        {
             of_folder(&release.unwrap().path(), &mut all);
         }
         of_folder(&world.path("export"), &mut all);

@@ -98,6 +98,21 @@ operated() {
     json purge --dry-run --clock-is-right
     json keys destroy 2026-10 --early --yes --clock-is-right
     json keys rotate --clock-is-right
+    # Which tables give way for so few people depends on noise and on the default importances. Here none does.
+    quietly init ../whole --keys ../whole-keys --preset wide
+    cd ../whole
+    keep_everything
+    sed -i 's/^coverage = \[\]/coverage = ["HX", "HD"]/' policy/policy.toml
+    cp ../new/mapping/events.toml mapping
+    sed -i '/^instead_of/d' policy/{activity,place_web,present_population,daily_presence}.toml
+    # These two have their fine tables or their coarse ones, and the coarse ones were recorded.
+    sed -i '1,/name = "data"/{/^product\|^purpose/!d}' policy/activity.toml
+    sed -i '/^# A part of the day/,/district_day_segment/d' policy/daily_presence.toml
+    local products=(activity catchment daily_presence inbound mobility place_web present_population profiles trips visitors web_reach web_usage zone_visitors)
+    for product in "${products[@]}"; do sed -i '1i keep_tables = true' "policy/$product.toml"; done
+    quietly ingest ../operator/raw
+    quietly zones add town --circle 53.72,-1.86,4000 --snap
+    quietly release run --all --period 2026-10
 }
 
 # Officers, partners and mishaps, in the folder of deb6cd6b.

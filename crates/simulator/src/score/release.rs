@@ -9,6 +9,7 @@ use reference::Levels;
 use serde::Deserialize;
 
 use super::ScoreError;
+use super::pools::{PoolsFile, TablePools};
 
 /// Ends each label in the key of a cell: `HX1|weekday|`.
 pub(super) const LABEL_END: char = '|';
@@ -41,6 +42,7 @@ pub(super) struct Table {
     /// Whether it publishes people who only pass through. Diaries lack the ways, so these rows are left out.
     pub has_passers: bool,
     pub threshold: u32,
+    pub pools: Option<TablePools>,
 }
 
 /// One measure of a table, for customers or for the population.
@@ -117,6 +119,15 @@ impl Release {
         if weighted.exists() {
             parse(&weighted, |path| release.read_cells(path, &levels))?;
         }
+        let pools = folder.join("pools.json");
+        if pools.exists() {
+            let mut file: PoolsFile =
+                parse(&pools, |path| Ok(serde_json::from_slice(&std::fs::read(path)?)?))?;
+            release
+                .tables
+                .iter_mut()
+                .for_each(|table| table.pools = file.tables.remove(&table.name));
+        }
         if metrics.exists() {
             parse(&metrics, |path| release.read_names_of_metrics(path))?;
         }
@@ -175,6 +186,7 @@ impl Table {
             figures: Vec::new(),
             has_passers: false,
             threshold: listed.threshold,
+            pools: None,
         }
     }
 

@@ -4,11 +4,13 @@
 //! two `rows` to HX1, and one of each to HX2. A column or a measure that the facts lack leaves the figure without a truth.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 use hashbrown::HashMap;
 use reference::Gender;
 
 use super::bands::DAYPART_BY_HOUR;
+use super::pools::TablePools;
 use super::release::{Figure, LABEL_END, PEOPLE, Table};
 use super::town::Zones;
 use crate::day::Day;
@@ -89,6 +91,7 @@ pub(super) struct Tally {
     cells: HashMap<String, TrueCell>,
     /// Room for the key of the fact at hand.
     key: String,
+    pools: Option<Rc<TablePools>>,
 }
 
 #[derive(Default)]
@@ -116,6 +119,7 @@ impl Tally {
             hours: (0..24).map(|hour| hour.to_string()).collect(),
             cells: HashMap::new(),
             key: String::new(),
+            pools: table.pools.clone().map(Rc::new),
         }
     }
 
@@ -170,6 +174,23 @@ impl Counter<'_> {
     }
 
     pub fn add(&mut self, fact: &Fact) {
+        let Some(pools) = self.tally.pools.clone() else { return self.add_share(fact, &[], 1.0) };
+        let label = |column: &str| {
+            look_up(fact.labels, column).or_else(|| look_up(&self.member.labels, column))
+        };
+        let [near, far] = [&pools.near, &pools.far].map(|column| label(column).unwrap_or_default());
+        match pools.pool_of(near, far) {
+            Some(pool) => self.add_share(fact, &[(&pools.far, &pool)], 1.0),
+            None if pools.both_ways => {
+                self.add_share(fact, &[], 0.5);
+                self.add_share(fact, &[(&pools.near, far), (&pools.far, near)], 0.5);
+            }
+            None => self.add_share(fact, &[], 1.0),
+        }
+    }
+
+    /// Adds the person, and a share of a fact's sums, to the cell with some of its labels replaced.
+    fn add_share(&mut self, fact: &Fact, replaced: &[(&str, &str)], share: f64) {
         let (tally, member) = (&mut *self.tally, self.member);
         tally.key.clear();
         for (at, column) in tally.columns.iter().enumerate() {
@@ -178,7 +199,9 @@ impl Counter<'_> {
                 "day_type" => fact.day.map(|day| tally.day_types[usize::from(day)]),
                 "hour" => fact.hour.map(|hour| tally.hours[usize::from(hour)].as_str()),
                 "daypart" => fact.hour.map(|hour| DAYPART_BY_HOUR.label(hour)),
-                name => look_up(fact.labels, name).or_else(|| look_up(&member.labels, name)),
+                name => look_up(replaced, name)
+                    .or_else(|| look_up(fact.labels, name))
+                    .or_else(|| look_up(&member.labels, name)),
             };
             let Some(label) = label else {
                 tally.unknown_column = Some(at);
@@ -197,8 +220,10 @@ impl Counter<'_> {
             let added = match measure.as_str() {
                 PEOPLE => Some(f64::from(is_new_person)),
                 "rows" if self.rows_are_people => Some(f64::from(is_new_person)),
-                AVERAGE_DAY => fact.day.map(|day| f64::from(cell.days_of_member & 1 << day == 0)),
-                name => look_up(fact.sums, name),
+                AVERAGE_DAY if look_up(fact.sums, AVERAGE_DAY).is_none() => {
+                    fact.day.map(|day| f64::from(cell.days_of_member & 1 << day == 0))
+                }
+                name => look_up(fact.sums, name).map(|amount| share * amount),
             };
             tally.lacks_measure[at] |= added.is_none();
             cell.amounts[at].customers += added.unwrap_or(0.0) * member.weight.customers;

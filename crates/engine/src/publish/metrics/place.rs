@@ -11,6 +11,7 @@ use publication::dimension::Dimension::{
     ZoneSegment,
 };
 use publication::dimension::bands::{DWELL, STAYERS, VISIT_FREQUENCIES};
+use publication::pools::is_pool;
 use publication::{Measure, Metric, Metrics, Ratio, Row, View};
 
 use super::{Source, per_person, quotient, share};
@@ -61,7 +62,8 @@ fn derivations(plan: &PrivatePlan, family: &Family, table: &Marginal) -> Vec<Der
         |rows, by: &[Dimension]| family.marginals.iter().any(|it| it.rows == rows && it.by == by);
     let has_total = family.rows == [Dimension::PresentIn] && has_table(true, &[]);
     let is_total = has_total && table.rows && table.by.is_empty() && plan.subject == "visitors";
-    let all: [(bool, Derivation); 21] = [
+    let all: [(bool, Derivation); 22] = [
+        (by_home && plan.pools_of(table).is_some(), (&["catchment_share"], pooled_catchment)),
         (is_total, (&["unique_visitors"], visitors_of_total)),
         (is_total && sums(Measure::Rows), (&["visits", "visits_per_person"], visits)),
         (by(VisitFrequency) && !has_total, (&["unique_visitors"], visitors_of_bands)),
@@ -342,6 +344,35 @@ fn catchment(table: &Table<'_>, out: &mut Metrics) {
     table.each(out, ("catchment_share", "people with a stay in the place"), |it| {
         Some(it.1.shares.composition?.1)
     });
+}
+
+/// The share of each home and pool among all of a place, if its pools are published: hidden single homes are then small.
+fn pooled_catchment(table: &Table<'_>, out: &mut Metrics) {
+    let Some(pools) = table.source.plan.codes.pools().tables.get(table.name) else { return };
+    let positions = pools.positions();
+    for group in table.over(&[pools.far]) {
+        let [(_, code)] = group.labels[..] else { continue };
+        let place = &pools.places()[positions[code]];
+        if group.rows(pools.far, is_pool).count() < place.pools.len() || group.cells.len() < 2 {
+            continue;
+        }
+        let hidden: f64 = place
+            .slots()
+            .skip(group.cells.len())
+            .map(|_| table.source.hidden_most(table.name))
+            .sum();
+        for (labels, _) in &group.cells {
+            let [part, rest] = [true, false]
+                .map(|is_own| group.people(pools.far, |home| (home == labels[1]) == is_own));
+            let value = Ratio::share(part, Ratio { hi: rest.hi + hidden, ..rest });
+            group.add(
+                out,
+                ("catchment_share", "people with a stay in the place"),
+                Some((pools.far, labels[1])),
+                value,
+            );
+        }
+    }
 }
 
 fn penetration(table: &Table<'_>, out: &mut Metrics) {

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use jiff::civil::{Date, Weekday};
 use publication::dimension::bands::{ACTIVITIES, STAYERS};
 use publication::dimension::{Codes, DAY_TYPES, Dimension};
+use publication::pools::{Pools, is_pool};
 use publication::{ALL, ANY, OTHER, Row};
 
 use super::homes::{Groups, groups, has};
@@ -57,6 +58,14 @@ impl<'plan> Cell<'plan> {
             filters.map(|it| (it.dimension, it.bins.iter().map(String::as_str).collect()));
         let own = keys.iter().zip(&row.labels).map(|it| (*it.0, it.1.as_str()));
         let own = own.filter(|it| ![ALL, ANY, OTHER].contains(&it.1)).map(|it| (it.0, vec![it.1]));
+        // A pool stands for its members.
+        let own =
+            own.map(|(key, labels)| match plan.codes.pools().tables.get(row.level.as_str()) {
+                Some(pools) if is_pool(labels[0]) => {
+                    (key, nearest_members(pools, keys, row, labels[0]))
+                }
+                _ => (key, labels),
+            });
         let non_residents = plan.is_footfall().then(|| (Dimension::Segment, STAYERS[1..].to_vec()));
         Self { codes: &plan.codes, labels: filters.chain(non_residents).chain(own).collect() }
     }
@@ -123,4 +132,35 @@ impl<'plan> Cell<'plan> {
         let (sum, count) = own.fold((0.0, 0.0), |all, it| (all.0 + it, all.1 + 1.0));
         sum / f64::max(count, 1.0)
     }
+}
+
+/// Most people of a pool come from its nearest members, and so many stand for all.
+const MEMBERS_MOST: usize = 24;
+
+fn nearest_members<'own>(
+    pools: &'own Pools,
+    keys: &[Dimension],
+    row: &Row,
+    name: &str,
+) -> Vec<&'own str> {
+    let places = pools.places();
+    let code = keys
+        .iter()
+        .zip(&row.labels)
+        .find(|(key, _)| **key == pools.near)
+        .map(|(_, code)| code.as_str());
+    let Some(near) = places.iter().find(|place| Some(place.code.as_str()) == code) else {
+        return Vec::new();
+    };
+    let pool = near.pools.iter().find(|pool| pool.to_string() == name);
+    let members = places.iter().enumerate().filter_map(|(far, partner)| {
+        let bearing = near.bearing_of(partner);
+        (pool?.holds(bearing) && near.singles.binary_search(&far).is_err())
+            .then_some((bearing.km, partner.code.as_str()))
+    });
+    let mut members: Vec<(f64, &str)> = members.collect();
+    if members.len() > MEMBERS_MOST {
+        members.select_nth_unstable_by(MEMBERS_MOST, |(one, _), (other, _)| one.total_cmp(other));
+    }
+    members.into_iter().take(MEMBERS_MOST).map(|(_, code)| code).collect()
 }

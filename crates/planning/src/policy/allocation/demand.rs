@@ -30,6 +30,28 @@ const STEPS_BELOW: i32 = 8;
 /// A list beyond so many sites adds small ones, and leaves the audiences of the large ones as they are.
 const LARGE_SITES: f64 = 182.0;
 
+/// Single pairs count for half of a pooled table.
+const OF_SINGLE_PAIRS: f64 = 0.5;
+
+/// A pooled table says little about a place with fewer pools.
+const POOLS_A_PLACE: f64 = 3.0;
+
+/// The most that one person adds to a sum, over what a person adds on average.
+#[derive(Clone, Copy)]
+pub(super) struct SumBound(f64);
+
+impl SumBound {
+    /// The people that a cell needs for its sum, at this price.
+    pub fn needed(self, rho: f64) -> f64 {
+        self.0 * (DOMINANCE + NEEDED_SIGMAS / (2.0 * rho).sqrt())
+    }
+
+    /// The ρ at which so many people are enough. Near the limit of dominance no price would do, so it stops short of that.
+    pub fn price_for(self, people: f64) -> f64 {
+        (NEEDED_SIGMAS / (people / self.0 - DOMINANCE).max(DOMINANCE)).powi(2) / 2.0
+    }
+}
+
 /// Cells of one size.
 #[derive(Clone, Copy)]
 struct Bin {
@@ -92,14 +114,36 @@ impl Demand {
 
     /// The people that a cell needs for its number, at this price.
     pub(super) fn needed(&self, floor: f64, rho: f64) -> f64 {
-        floor + NEEDED_SIGMAS * (self.limit / (2.0 * rho)).sqrt()
+        Self::needed_at(floor, (self.limit / (2.0 * rho)).sqrt())
     }
 
-    /// The people that a cell needs for a sum, at this price.
-    pub(super) fn needed_by(&self, measure: Measure, shown: Option<&Shown>, rho: f64) -> f64 {
-        let bound = shown.and_then(|it| it.bounds.get(&measure).copied());
-        bound.unwrap_or_else(|| 2.0 * self.limit.sqrt())
-            * (DOMINANCE + NEEDED_SIGMAS / (2.0 * rho).sqrt())
+    /// The bound of a sum, in units of what a person has in a cell on average.
+    pub(super) fn bound_of(&self, measure: Measure, shown: Option<&Shown>) -> SumBound {
+        let measured = shown.and_then(|it| it.bounds.get(&measure).copied());
+        SumBound(measured.unwrap_or_else(|| 1.5 * self.limit.sqrt()))
+    }
+
+    /// The same table with pools. A higher price makes more pairs single, and a place that fills no pool is still hidden.
+    /// What it published says little about either, since its pools were made to fit its price.
+    pub(super) fn pooled(self, setting: &Setting<'_>, shown: Option<&Shown>) -> Self {
+        let typical = self.bins[self.bins.len() / 2].people;
+        let (partners, _) = setting.values(Dimension::District, true);
+        let pairs = lognormal(typical, 1.1)
+            .into_iter()
+            .map(|bin| Bin { share: OF_SINGLE_PAIRS * bin.share, ..bin });
+        let pools = lognormal(typical * partners / POOLS_A_PLACE, 0.6)
+            .into_iter()
+            .map(|bin| Bin { share: (1.0 - OF_SINGLE_PAIRS) * bin.share, ..bin });
+        Self {
+            bins: pairs.chain(pools).collect(),
+            limit: shown.map_or(self.limit, |it| it.limit),
+            ..self
+        }
+    }
+
+    /// The people that a cell needs for its number, at this noise.
+    pub(super) fn needed_at(floor: f64, sigma: f64) -> f64 {
+        floor + NEEDED_SIGMAS * sigma
     }
 
     /// The share of people in cells of at least about `needed`.
@@ -171,6 +215,11 @@ impl Setting<'_> {
         family.rows.iter().all(exists)
             && (matches!(family.rows[..], [] | [Dimension::PresentIn])
                 || family.rows.iter().any(|it| self.listed(*it) > 1.0))
+    }
+
+    /// Whether the rows of a family can be numbered: a fine geography has billions of pairs.
+    pub(super) fn can_number(&self, family: &Family) -> bool {
+        family.rows.iter().map(|it| self.listed(*it)).product::<f64>() < f64::from(u32::MAX)
     }
 
     /// The hidden cells by which a table is judged. A long tail of small sites would make it look hopeless, and so cost

@@ -20,6 +20,8 @@ pub struct Shown {
     pub(super) limit: f64,
     /// Whether an earlier release weighed the cells.
     pub(super) is_weighed: bool,
+    /// Whether a later month measured it under the same policy and basis. It then stays, whatever a new version forecasts.
+    pub(super) is_established: bool,
     /// The cells that were not published.
     pub(super) hidden: f64,
     /// How many cells are of each step above the threshold.
@@ -47,6 +49,17 @@ pub struct Known {
 }
 
 impl Known {
+    /// The same, after a month that followed from it has measured these tables.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_established(&self, tables: &[String]) -> Self {
+        let mut known = self.clone();
+        for (name, shown) in &mut known.tables {
+            shown.is_established = tables.contains(name);
+        }
+        known
+    }
+
     /// Sums up a release.
     #[must_use]
     pub fn of(release: &Publication) -> Self {
@@ -82,8 +95,13 @@ impl Known {
                 threshold,
                 limit: (2.0 * table.rho.parse().unwrap_or(0.0) * table.sigma * table.sigma)
                     .max(1.0),
+                is_established: false,
                 is_weighed: manifest.quality.iter().any(|it| it.weighed_by.is_some()),
-                hidden: float(table.cells_in_code_list.saturating_sub(table.cells_released)),
+                hidden: float(
+                    table
+                        .cells_in_code_list
+                        .saturating_sub(table.cells_released + table.cells_missing),
+                ),
                 cells,
                 bounds: bounds.collect(),
             };

@@ -1,19 +1,17 @@
-//! Gives each count and sum the ρ at which one more unit buys as much as anywhere else. Source: privacy model §13.
+//! Gives each table the ρ at which one more unit buys as much as anywhere else. Source: privacy model §13.
 
 use std::collections::BTreeMap;
 
 use privacy::{Delta, Floor, Rho};
-use publication::{Measure, View};
+use publication::View;
 
-use super::demand::{Demand, Setting};
-use super::{Facts, Shown};
+use super::Facts;
+use super::demand::{Demand, Setting, SumBound};
+use super::offers::{Offers, Terms};
 use crate::plan::{Family, Marginal, Quality};
 use crate::policy::ProductPolicy;
 use crate::policy::clip::can_weigh;
 use crate::policy::margins::{float, whole};
-
-/// Prices that are tried, as parts of the budget: from 1/8192 to 1/4, each a fourth root of two above the one before.
-const STEPS: i32 = 45;
 
 /// A table gives way if less than a fifth of its people are expected in accurate cells.
 const WORTH_MEASURING: f64 = 0.2;
@@ -27,58 +25,26 @@ const CELLS_UNSEEN_MAX: f64 = 2e6;
 /// A threshold lies about eight standard deviations above the floor.
 const THRESHOLD_SIGMAS: f64 = 8.0;
 
-/// A count or a sum that has a price.
-struct Figure {
-    /// Each price in billionths, and what it buys.
-    offers: Vec<(f64, f64)>,
-}
+/// With noise of 1.8 floors a table protects a subtraction although two others measure the same again; with 1.1, by itself.
+const PROTECTING_FLOORS: [f64; 2] = [1.8, 1.1];
 
-impl Figure {
-    /// Drops the offers below a price, except the dearest of all; says whether there were any.
-    fn drop_offers_below(&mut self, least: f64) -> bool {
-        let cheaper = self.offers.partition_point(|(price, _)| *price < least);
-        self.offers.drain(..cheaper.min(self.offers.len().saturating_sub(1))).count() > 0
-    }
+/// A table can bear noise that leaves this share of its people in accurate cells.
+const BEARABLE: f64 = 0.8;
 
-    /// The price at which more would buy less than `rate` for each unit.
-    fn price(&self, rate: f64) -> f64 {
-        let gain = |it: &(f64, f64)| it.1 - rate * it.0;
-        self.offers
-            .iter()
-            .max_by(|one, other| gain(one).total_cmp(&gain(other)))
-            .map_or(0.0, |it| it.0)
-    }
-}
+/// The price of a table that repeats another. It is not drawn, but every table of a plan has a mechanism.
+const REPEATED_NANO: f64 = 1_000.0;
 
-/// A table with its figures: its people, then its sums.
+/// A table with its offers.
 struct Valued {
     demand: Demand,
-    figures: Vec<Figure>,
+    offers: Offers,
     /// The most that its people may cost, in billionths.
     most: f64,
-    /// For each sum, the lowest price at which it is worth measuring.
-    useful_from: Vec<Option<f64>>,
     /// Whether its earlier release published no cell.
     was_empty: bool,
-    /// Its first sum with its earlier release, if that sum corrects its people: the table is then only as good as the sum.
-    headcount: Option<(Measure, Option<Shown>)>,
-}
-
-impl Valued {
-    /// Gives each sum a useful price if that is no more than its people cost, and says whether a price rose.
-    ///
-    /// A sum is worth nothing below its threshold, so a little noise in the forecast would else decide between a good
-    /// price and the lowest.
-    fn support_sums(&mut self, rate: f64) -> bool {
-        let of_people = self.figures[0].price(rate);
-        let mut is_changed = false;
-        for (sum, useful) in self.figures[1..].iter_mut().zip(&self.useful_from) {
-            if let Some(least) = useful.filter(|it| sum.price(rate) < *it && *it <= of_people) {
-                is_changed |= sum.drop_offers_below(least);
-            }
-        }
-        is_changed
-    }
+    is_established: bool,
+    /// The bound of its first sum, if the table is only as good as that sum.
+    main_sum: Option<SumBound>,
 }
 
 /// One month's allocation.
@@ -112,59 +78,76 @@ impl<'own> Market<'own> {
                 continue;
             }
             let shown = earlier.iter().find_map(|it| it.tables.get(&table.name));
-            let mut demand = Demand::of((own.product.view, family, table), &self.setting, shown);
+            let limits = claim.limits.get(&table.name).copied().unwrap_or_default();
+            let forecast =
+                |shown| Demand::of((own.product.view, family, table), &self.setting, shown);
+            let mut demand = match limits.pooling {
+                Some(_) if shown.is_none_or(|it| !it.cells.is_empty()) => {
+                    forecast(None).pooled(&self.setting, shown)
+                }
+                _ => forecast(shown),
+            };
             if shown.is_some_and(|it| !it.is_weighed) && can_weigh(family, table) {
                 // Weights take a third off L in most tables.
                 demand.limit = (demand.limit / 1.5).max(1.0);
             }
-            let limits = claim.limits.get(&table.name).copied().unwrap_or_default();
             let at_sigma = |sigma: f64| 1e9 * demand.limit / (2.0 * sigma * sigma);
-            let most = limits.noise_at_least.map_or(f64::INFINITY, |it| at_sigma(it.into()));
+            let protecting =
+                limits.noisy_if_large.then(|| self.protecting_noise(&demand)).flatten();
+            let mut most =
+                limits.noise_at_least.map(f64::from).or(protecting).map_or(f64::INFINITY, at_sigma);
+            // A total that stands for the authorities too takes their noise, or it might be hidden to protect its parts.
+            for copy in family.marginals.iter().filter(|other| other.by.len() == 1) {
+                let original = family.original_of(copy, self.setting.codes);
+                if original.is_some_and(|it| family.marginals[it.table].name == table.name)
+                    && let Some(sigma) =
+                        claim.limits.get(&copy.name).and_then(|it| it.noise_at_least)
+                {
+                    most = most.min(at_sigma(sigma.into()));
+                }
+            }
+            if family.quality.is_some() && family.original_of(table, self.setting.codes).is_some() {
+                most = REPEATED_NANO;
+            }
             let least = limits.shown_from.map_or(0.0, |it| {
                 at_sigma((f64::from(it) - self.floor).max(1.0) / THRESHOLD_SIGMAS)
                     .min(self.budget / 4.0)
             });
-            // A sum is published only beside its people, and a part only beside its total.
+            // A part is published only beside its total.
             let parts = family.marginals.iter().filter(|it| family.contains(table, it)).count();
-            let counts =
-                if table.rows { 1.0 + 0.5 * float(table.sums.len() + parts.min(2)) } else { 0.5 };
-            let weight = claim.importance.get();
-            let people = self.figure((least, most), |rho| {
-                weight * counts * demand.worth(demand.needed(self.floor, rho))
+            let of_people = if table.rows { 1.0 + 0.5 * float(parts.min(2)) } else { 0.5 };
+            let weight = claim.importance.get() * limits.importance.get();
+            let sums: Vec<SumBound> =
+                table.sums.iter().map(|sum| demand.bound_of(sum.measure, shown)).collect();
+            let offers = Offers::new(&Terms {
+                demand: &demand,
+                floor: self.floor,
+                budget: self.budget,
+                least,
+                most,
+                worth_of_people: weight * of_people,
+                worth_of_sum: weight,
+                sums: &sums,
             });
-            let sums_people = publication::is_footfall(name) || own.product.view == View::Routine;
-            // A headcount needs about twice the price of its people to be published in the same cells.
-            let least_of_sums =
-                if sums_people { (2.0 * least).min(self.budget / 8.0) } else { 0.0 };
-            let sums = table.sums.iter().map(|sum| {
-                self.figure((least_of_sums, f64::INFINITY), |rho| {
-                    weight * demand.worth(demand.needed_by(sum.measure, shown, rho))
-                })
-            });
-            let figures: Vec<Figure> = std::iter::once(people).chain(sums).collect();
-            let useful_from = table.sums.iter().zip(&figures[1..]).map(|(sum, figure)| {
-                figure.offers.iter().map(|(price, _)| *price).find(|price| {
-                    demand.accurate(demand.needed_by(sum.measure, shown, price / 1e9))
-                        >= WORTH_MEASURING
-                })
-            });
-            let useful_from = useful_from.collect();
+            let needs_sum = publication::is_footfall(name)
+                || own.product.view == View::Routine
+                || limits.pooling.is_some();
+            let main_sum = sums.first().copied().filter(|_| needs_sum);
             let was_empty = shown.is_some_and(|it| it.cells.is_empty());
-            let headcount =
-                table.sums.first().filter(|_| sums_people).map(|sum| (sum.measure, shown.cloned()));
-            let valued = Valued { demand, figures, most, useful_from, was_empty, headcount };
-            self.tables.insert(key, valued);
+            let is_established = shown.is_some_and(|it| it.is_established);
+            self.tables
+                .insert(key, Valued { demand, offers, most, was_empty, is_established, main_sum });
         }
     }
 
-    fn figure(&self, (least, most): (f64, f64), worth: impl Fn(f64) -> f64) -> Figure {
-        let prices = (0..STEPS).map(|it| self.budget * libm::exp2(f64::from(it) / 4.0 - 13.0));
-        Figure {
-            offers: prices
-                .map(|it| it.max(least).min(most))
-                .map(|it| (it, worth(it / 1e9)))
-                .collect(),
-        }
+    /// The most noise of use against subtraction that a table's cells can bear. It spares further cells from being hidden.
+    fn protecting_noise(&self, demand: &Demand) -> Option<f64> {
+        // Until residents are published, the cells may be half as large as supposed.
+        let caution = if self.facts.size.is_some() { 1.0 } else { 2.0 };
+        let mut sigmas = PROTECTING_FLOORS.into_iter().map(|floors| floors * self.floor);
+        sigmas.find(|sigma| {
+            demand.accurate(caution * Demand::needed_at(self.floor, *sigma)) >= BEARABLE
+        })
     }
 
     fn valued(&self, own: &ProductPolicy, table: &Marginal) -> &Valued {
@@ -188,15 +171,18 @@ impl<'own> Market<'own> {
                     .remainders
                     .iter()
                     .filter(|it| family.marginals[it.refinement.parts].name == table.name);
-                let times = 1.0 + OF_OTHER * float(others.count());
-                let all = self.valued(own, table).figures.iter();
-                figures.extend(all.zip(std::iter::once(times).chain(std::iter::repeat(1.0))));
+                figures.push((&self.valued(own, table).offers, OF_OTHER * float(others.count())));
             }
             qualities += self.quality(own.product.name)
                 * float(own.families.iter().filter(|it| it.quality.is_some()).count());
         }
-        let asked =
-            |rate: f64| qualities + figures.iter().map(|it| it.1 * it.0.price(rate)).sum::<f64>();
+        let asked = |rate: f64| {
+            let each = figures.iter().map(|(offers, remainders)| {
+                let offer = offers.at(rate);
+                offer.price + remainders * offer.people
+            });
+            qualities + each.sum::<f64>()
+        };
         let (mut low, mut high) = (-30.0, 20.0);
         let rate = |exponent: f64| libm::exp2(exponent) / self.budget;
         for _ in 0..12 {
@@ -209,15 +195,11 @@ impl<'own> Market<'own> {
 
     /// The share of a table's people who are expected in accurate cells.
     fn outlook(&self, table: &Valued, (rate, level): (f64, f64)) -> f64 {
-        let rho = (level * table.figures[0].price(rate)).min(table.most) / 1e9;
-        let for_headcount = table.headcount.as_ref().map_or(0.0, |(measure, shown)| {
-            table.demand.needed_by(
-                *measure,
-                shown.as_ref(),
-                level * table.figures[1].price(rate) / 1e9,
-            )
-        });
-        table.demand.accurate(table.demand.needed(self.floor, rho).max(for_headcount))
+        let offer = table.offers.at(rate);
+        let for_people =
+            table.demand.needed(self.floor, (level * offer.people).min(table.most) / 1e9);
+        let for_sum = table.main_sum.map_or(0.0, |bound| bound.needed(level * offer.sums[0] / 1e9));
+        table.demand.accurate(for_people.max(for_sum))
     }
 
     /// The families of a product without its emptiest table, if that should give way.
@@ -230,6 +212,7 @@ impl<'own> Market<'own> {
         let claim = own.claim.as_ref().filter(|it| !it.keeps_tables)?;
         let each = tables(own).map(|(_, it)| (it, self.valued(own, it)));
         let mut poor: Vec<(f64, &str)> = each
+            .filter(|(_, valued)| !valued.is_established)
             .filter(|(_, valued)| {
                 if is_known || valued.was_empty {
                     self.outlook(valued, at) < WORTH_MEASURING
@@ -246,7 +229,7 @@ impl<'own> Market<'own> {
             .find(|families| families.iter().any(|it| self.setting.can_measure(it)))
     }
 
-    /// Sets a least price for the nearly empty tables that a product keeps and for its sums, and says whether that changed anything.
+    /// Sets a least price for the tables of a product that are all nearly empty, and says whether that changed anything.
     ///
     /// Such a table buys little at any price, so it would get the lowest, and a threshold that no cell can reach.
     pub(super) fn support(
@@ -262,19 +245,15 @@ impl<'own> Market<'own> {
         let measured: Vec<_> =
             tables(own).filter(|(family, _)| self.setting.can_measure(family)).collect();
         let least = LEAST_OF_EVEN_SHARE * even_share / float(measured.len());
+        // A series is planned before the operator's size is known, so its outlook may be far too good.
+        let is_poor = own.product.is_series()
+            || measured.iter().all(|(_, table)| {
+                !table.rows || self.outlook(self.valued(own, table), at) < WORTH_MEASURING
+            });
         let mut is_changed = false;
-        for (_, table) in measured {
-            // A series is planned before the operator's size is known, so its outlook may be far too good.
-            let is_poor = own.product.is_series()
-                || self.outlook(self.valued(own, table), at) < WORTH_MEASURING;
-            let valued = self.tables.get_mut(&(own.product.name, table.name.clone()));
-            if let Some(valued) = valued {
-                let (rate, _) = at;
-                let needed = if valued.headcount.is_some() { valued.figures.len() } else { 1 };
-                for figure in &mut valued.figures[..needed] {
-                    is_changed |= is_poor && figure.drop_offers_below(least);
-                }
-                is_changed |= valued.support_sums(rate);
+        for (_, table) in measured.into_iter().filter(|_| is_poor) {
+            if let Some(valued) = self.tables.get_mut(&(own.product.name, table.name.clone())) {
+                is_changed |= valued.offers.drop_below(least);
             }
         }
         is_changed
@@ -288,9 +267,13 @@ impl<'own> Market<'own> {
         for family in &mut own.families {
             for table in &mut family.marginals {
                 let valued = &self.tables[&(name, table.name.clone())];
-                let mut prices = valued.figures.iter().map(|it| level * it.price(rate));
-                table.rho = rho(prices.next().unwrap_or_default().min(valued.most));
-                table.sums.iter_mut().zip(prices).for_each(|(sum, price)| sum.rho = rho(price));
+                let offer = valued.offers.at(rate);
+                table.rho = rho((level * offer.people).min(valued.most));
+                table
+                    .sums
+                    .iter_mut()
+                    .zip(&offer.sums)
+                    .for_each(|(sum, price)| sum.rho = rho(level * price));
                 outlook.insert(table.name.clone(), self.outlook(valued, (rate, level)));
                 limits.insert(table.name.clone(), valued.demand.limit);
                 most = most.min(valued.most);
@@ -298,6 +281,14 @@ impl<'own> Market<'own> {
             for other in &mut family.remainders {
                 other.rho =
                     rho(OF_OTHER * float(family.marginals[other.refinement.parts].rho.nano()));
+            }
+            for table in &family.marginals {
+                if let Some(original) = family.original_of(table, self.setting.codes) {
+                    outlook.insert(
+                        table.name.clone(),
+                        outlook[&family.marginals[original.table].name],
+                    );
+                }
             }
             let has_visibility = family.quality.as_ref().map(|it| it.visibility_rho.is_some());
             family.quality = has_visibility.map(|it| {

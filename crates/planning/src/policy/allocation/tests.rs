@@ -60,7 +60,8 @@ fn every_product_but_migration_is_monthly_and_all_fit_whatever_the_size() {
         assert_eq!(month.month_over_caps(), None, "{people}");
         assert!(people < 1_000 || month.cost_of(10).rho.nano() > 42_000_000, "{people}");
         for own in &month.products {
-            assert!(crate::plan::untied(&own.families).is_none(), "{people}: {}", own.product.name);
+            let unpooled = &own.families[..own.families.len() - own.pooled_tables().count()];
+            assert!(crate::plan::untied(unpooled).is_none(), "{people}: {}", own.product.name);
             assert!(own.parts().all(|it| it.rho > Rho::ZERO), "{people}: {}", own.product.name);
         }
     }
@@ -283,8 +284,8 @@ fn the_least_noise_holds_however_low_the_bound_is_measured() {
             plan.marginals().find(|it| it.1.name == "district_home_area").unwrap();
         plan.mechanism(family, table).unwrap().ordinary().variance.to_f64().sqrt()
     };
-    assert!((59.9..60.5).contains(&sigma(1)), "{}", sigma(1));
-    assert!(sigma(4) > 59.9 && sigma(64) > 100.0, "{} {}", sigma(4), sigma(64));
+    assert!((86.6..87.5).contains(&sigma(1)), "{}", sigma(1));
+    assert!(sigma(4) > 86.6 && sigma(64) > 100.0, "{} {}", sigma(4), sigma(64));
 }
 
 #[test]
@@ -308,15 +309,17 @@ fn a_series_that_showed_nothing_gets_coarser_and_a_threshold_within_reach() {
 fn no_product_gives_way_to_tables_that_one_authority_cannot_have() {
     let policy = catalogue(&[("coverage = []", "coverage = [\"ZE\"]")]).1.unwrap();
     let month = policy.allocated(october(), &of_size(400));
-    assert!(month.checked_outline("commuting", october()).is_err(), "Shetland is one authority");
-    for product in ["visitors", "catchment", "profiles", "trips", "daily_presence"] {
+    assert!(month.checked_outline("cross_visit", october()).is_err(), "Shetland is one authority");
+    for product in ["visitors", "catchment", "profiles", "trips", "commuting", "daily_presence"] {
         month.checked_outline(product, october()).unwrap();
     }
 }
 
 #[test]
 fn a_sum_that_costs_less_than_its_people_is_not_starved() {
-    let policy = catalogue(&[]).1.unwrap();
+    let (folder, _) = catalogue(&[]);
+    edit(&folder, "trips.toml", ("product = ", "keep_tables = true\nproduct = "));
+    let policy = read(&folder).unwrap();
     let prices = |bound: f64| {
         let bounds = [(publication::Measure::Rows, bound)].into();
         let cells = vec![8.0, 5.0, 3.0, 2.0, 1.0];
@@ -353,4 +356,66 @@ fn a_long_list_of_sites_leaves_the_large_ones_their_price() {
     };
     let [long, short] = [&long, &short].map(price);
     assert!(10 * long > 8 * short, "{long} and {short}");
+}
+
+#[test]
+fn a_table_beside_pools_keeps_its_noise_at_any_budget() {
+    let policy = catalogue(&[
+        ("rho = \"0.05\"", "rho = \"0.5\""),
+        ("[importance]", "[importance]\ncommuting = 100"),
+    ])
+    .1
+    .unwrap();
+    let month = policy.allocated(october(), &of_size(27_000_000));
+    // A person who moves within a pool changes a cell of the authorities' table, or three cells of homes and rings.
+    for (product, table, least) in
+        [("commuting", "home_work", 50.0), ("catchment", "district_ring", 86.6)]
+    {
+        let mut plan = month.outline(product, october(), None).unwrap();
+        plan.check_pools().unwrap();
+        let (family, beside) = plan.marginals().find(|(_, it)| it.name == table).unwrap();
+        let sigma = plan.mechanism(family, beside).unwrap().ordinary().variance.to_f64().sqrt();
+        assert!(sigma >= least, "{table}: {sigma}");
+        for table in &mut plan.families[0].marginals {
+            table.rho = "0.1".parse().unwrap();
+            table.weights.iter_mut().for_each(|weights| weights.noise_at_least = None);
+        }
+        assert!(plan.check_pools().is_err(), "{product}");
+    }
+}
+
+#[test]
+fn a_policy_that_promises_ranges_pools_only_trips() {
+    let policy =
+        catalogue(&[("subtraction = \"range_or_noise\"", "subtraction = \"range\"")]).1.unwrap();
+    let month = policy.allocated(october(), &of_size(27_000_000));
+    let pooled = month.products.iter().filter(|own| own.pooled_tables().next().is_some());
+    assert_eq!(pooled.map(|own| own.product.name).collect::<Vec<_>>(), ["trips"]);
+}
+
+#[test]
+fn a_table_of_the_month_before_stays_however_poor_its_forecast() {
+    let policy = catalogue(&[]).1.unwrap();
+    let table = "district_dwell".to_owned();
+    let empty = Shown { threshold: 700.0, limit: 12.0, hidden: 900.0, ..Shown::default() };
+    let known = Known { tables: [(table.clone(), empty)].into(), size: None };
+    let is_measured = |known: Known| {
+        let earlier = [("visitors", vec![Arc::new(known)])].into();
+        names(&policy.allocated(october(), &Facts { earlier, ..of_size(20_000) }), "visitors")
+            .contains(&table)
+    };
+    assert!(is_measured(known.with_established(std::slice::from_ref(&table))));
+    assert!(!is_measured(known));
+}
+
+#[test]
+fn an_area_that_is_an_authority_is_measured_once_with_the_noise_of_both() {
+    let policy = catalogue(&[("coverage = []", "coverage = [\"HX\"]")]).1.unwrap();
+    let plan =
+        policy.allocated(october(), &of_size(2_000)).outline("residents", october(), None).unwrap();
+    let lines = crate::policy::lines(&plan, None, None).unwrap();
+    let [area, authority] =
+        ["area", "lad"].map(|name| lines.iter().find(|line| line.name == name).unwrap());
+    assert!(area.threshold().unwrap() > 550 && area.threshold() == authority.threshold());
+    assert!(authority.cost.rho.nano() <= 1_000);
 }

@@ -6,11 +6,12 @@ use std::path::Path;
 use error::{Code, Error, Result};
 use privacy::{Delta, Rho};
 use publication::Measure;
+use publication::dimension::Dimension;
 
 use super::{DAYS_MAX, FamilyPart, ProductFile, TablePart};
 use crate::plan::{Family, untied};
 use crate::policy::ProductPolicy;
-use crate::policy::claim::{Claim, Limits};
+use crate::policy::claim::{Claim, Limits, Pooling};
 use crate::policy::clip::weighing;
 use crate::product::Product;
 
@@ -31,7 +32,14 @@ impl ProductFile {
     pub(super) fn check_priced(&self, path: &Path) -> Result<()> {
         let of_table = |it: &TablePart| {
             let has_limits = it.shown_from.or(it.noise_at_least).is_some();
-            !it.measures.is_empty() || it.other || it.for_shares || has_limits
+            !it.measures.is_empty()
+                || it.other
+                || it.for_shares
+                || has_limits
+                || it.noisy_if_large
+                || it.importance.is_some()
+                || it.pools
+                || it.both_ways
         };
         let of_family = |it: &FamilyPart| {
             it.quality.is_some() || it.instead_of.is_some() || it.tables.iter().any(of_table)
@@ -61,8 +69,20 @@ impl ProductFile {
         }
         let tables = self.family.iter().flat_map(|it| &it.tables);
         let limits = tables.map(|it| {
-            let TablePart { shown_from, noise_at_least, for_shares, .. } = *it;
-            (it.name.clone(), Limits { shown_from, noise_at_least, for_shares })
+            let TablePart { shown_from, noise_at_least, for_shares, noisy_if_large, .. } = *it;
+            let importance = it.importance.unwrap_or_default();
+            let pooling = it.pools.then_some(Pooling { both_ways: it.both_ways });
+            (
+                it.name.clone(),
+                Limits {
+                    shown_from,
+                    noise_at_least,
+                    for_shares,
+                    noisy_if_large,
+                    importance,
+                    pooling,
+                },
+            )
         });
         let limits: BTreeMap<String, Limits> = limits.collect();
         if limits.len() < self.family.iter().map(|it| it.tables.len()).sum() {
@@ -71,6 +91,9 @@ impl ProductFile {
                 .at(path.display())
                 .allowed("each name once"));
         }
+        self.family.iter().try_for_each(|it| it.check_pools(path))?;
+        // Pooled families come last, as in every plan.
+        self.family.sort_by_key(FamilyPart::has_pools);
         self.family.iter_mut().try_for_each(|it| it.unallocated(path))?;
         let (usual, coarser): (Vec<_>, Vec<_>) =
             std::mem::take(&mut self.family).into_iter().partition(|it| it.instead_of.is_none());
@@ -101,6 +124,33 @@ impl ProductFile {
 }
 
 impl FamilyPart {
+    pub(super) fn has_pools(&self) -> bool {
+        self.tables.iter().any(|table| table.pools)
+    }
+
+    fn check_pools(&self, path: &Path) -> Result<()> {
+        use Dimension::{
+            DayType, Destination, District, NightHome, Origin, PresentIn, Purpose, Workplace,
+        };
+        let Some(table) = self.tables.iter().find(|table| table.pools || table.both_ways) else {
+            return Ok(());
+        };
+        let fits = match (&self.rows[..], &table.by[..]) {
+            // Only whole days are about as busy in both directions.
+            ([Origin, Destination, further @ ..], []) => {
+                !table.both_ways || further.iter().all(|it| [DayType, Purpose].contains(it))
+            }
+            ([PresentIn], [District]) | ([NightHome, Workplace], []) => !table.both_ways,
+            _ => false,
+        };
+        if fits && table.pools && table.rows && self.tables.len() == 1 {
+            return Ok(());
+        }
+        Err(Error::policy(Code::P03, format!("table `{}` cannot be pooled in this way", table.name))
+.at(path.display())
+.allowed("pools in a table of two districts that is alone in its family; both_ways beside it, for trips of whole days"))
+    }
+
     /// Gives a price to all that it names, so that it is checked like any other family.
     fn unallocated(&mut self, path: &Path) -> Result<()> {
         let price = Rho::from_nano(UNALLOCATED_NANO).ok();
@@ -143,7 +193,7 @@ impl TablePart {
 /// Few people are in all their cells on every day, so the days of a person are clipped by their own norm.
 pub(super) fn clip_average_days(family: &mut Family) {
     let sums = family.marginals.iter_mut().flat_map(|it| &mut it.sums);
-    for sum in sums.filter(|it| it.days.is_some()) {
+    for sum in sums.filter(|it| it.measure == Measure::AverageDay) {
         (sum.cap, sum.most) = (None, Some(DAYS_MAX * CELLS_A_DAY));
     }
 }
@@ -153,7 +203,7 @@ fn mixed(path: &Path) -> Error {
         .at(path.display())
         .allowed(
             "rho for each table and delta for each family; or no rho, delta, weight, clip_cells and coarse_totals at \
-             all, and then measures, other, quality, shown_from, noise_at_least, for_shares, instead_of and keep_tables",
+             all, and then measures, other, quality, shown_from, noise_at_least, noisy_if_large, importance, pools, both_ways, for_shares, instead_of and keep_tables",
         )
         .remedy("to give a product more of the budget, use `quorate policy add PRODUCT --importance N`")
 }

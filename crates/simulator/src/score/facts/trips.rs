@@ -54,7 +54,7 @@ pub(super) fn each_trip(scene: &Scene, diary: &Diary, table: &mut Counter) {
                 ("purpose", purpose),
                 ("distance_band", TRIP_BY_KM.label(km)),
             ],
-            sums: &[("rows", 1.0), ("kilometres", km)],
+            sums: &[("rows", 1.0), ("average_day", 1.0), ("kilometres", km)],
         });
     }
 }

@@ -1,0 +1,52 @@
+//! The releases from which a product's pools are chosen. Pools stay as long as the basis of the allocation does.
+
+use error::Result;
+use ledger::History;
+use planning::policy::{Approval, Policy, PoolBasis};
+use publication::Period;
+use publication::pools::ReleasePools;
+use vault::instance::Instance;
+
+use super::Earlier;
+use super::allocation_basis::{AllocationBasis, unless_lost};
+use super::published::RESIDENTS;
+
+/// What the pools of a month follow from; none if the product has no pools in that month's `policy`.
+///
+/// # Errors
+/// A fault when a release cannot be read. One that is lost or damaged is left out.
+pub fn pool_basis(
+    instance: &Instance,
+    policy: &Policy,
+    history: &History,
+    product: &str,
+    period: Period,
+) -> Result<Option<PoolBasis>> {
+    if policy.product(product)?.pooled_tables().next().is_none() {
+        return Ok(None);
+    }
+    let own = Earlier::of(instance, history, product);
+    let pools_of = |release: &ledger::Publication| {
+        let folder = instance.releases_dir().join(&release.release);
+        unless_lost(
+            own.manifest(release).and_then(|manifest| ReleasePools::read(&folder, &manifest)),
+        )
+    };
+    let mut basis = PoolBasis::default();
+    let until = AllocationBasis::of(instance, history, period)?.month(&own)?;
+    if let Some((month, release)) = own.by_month(until).pop_last() {
+        basis.standing.basis = Some(month.to_string());
+        basis.earlier = unless_lost(own.read(release))?.zip(pools_of(release)?);
+    }
+    let newest = own.up_to(period).map(pools_of).transpose()?.flatten();
+    if let Some(standing) = newest.filter(|it| it.basis == basis.standing.basis) {
+        basis.standing = standing;
+    }
+    // A first month takes its own figures, unless officers approve the plan before these are published.
+    let may_be_own = basis.earlier.is_none() && policy.approval == Approval::None;
+    let month = if may_be_own { period } else { period.before()? };
+    let newest = |product| unless_lost(Earlier::of(instance, history, product).newest(month));
+    (basis.residents, basis.visitors) =
+        (newest(RESIDENTS)?.flatten(), newest("visitors")?.flatten());
+    Ok(Some(basis))
+}

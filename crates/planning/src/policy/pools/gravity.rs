@@ -1,0 +1,165 @@
+//! Forecasts the people of each pair of places: a gravity model, fitted to what the table published before.
+//!
+//! A pair grows with the residents of one end and the visitors of the other, and falls with their distance. If three partners
+//! get 100, 200 and 300 in this way, and their pool was published with 900, their forecasts are 150, 300 and 450.
+//! A wrong forecast costs detail or hides a cell. It is never published.
+
+use std::collections::BTreeMap;
+
+use publication::dimension::Dimension;
+use publication::pools::Pools;
+use publication::{ALL, Publication, View};
+
+use super::{PoolBasis, have_same_places};
+use crate::policy::margins::float;
+
+/// The visitors of a place for each of its residents, while no release tells.
+const VISITORS_EACH: f64 = 2.0;
+
+/// The share of residents who commute to another district.
+const COMMUTERS: f64 = 0.35;
+
+/// A hidden cell is taken to have at most this part of its threshold.
+const OF_THRESHOLD: f64 = 0.7;
+
+/// The forecasts of one table.
+pub(super) struct Gravity<'own> {
+    view: View,
+    plain: &'own Pools,
+    /// By the position of a place.
+    residents: Vec<f64>,
+    visitors: Vec<f64>,
+    /// The places that have anybody.
+    inhabited: Vec<usize>,
+    /// The share of a pair's people who are in its busiest cell.
+    in_busiest: f64,
+    earlier: Option<EarlierTable<'own>>,
+}
+
+struct EarlierTable<'own> {
+    pools: &'own Pools,
+    /// The people in the busiest cell of each published slot, by its labels.
+    people: BTreeMap<Vec<&'own str>, f64>,
+    threshold: f64,
+}
+
+impl<'own> Gravity<'own> {
+    /// For a table with the places of `plain`, and so many cells for each pair.
+    pub fn new(
+        view: View,
+        table: &'own str,
+        plain: &'own Pools,
+        basis: &'own PoolBasis,
+        cells: f64,
+    ) -> Self {
+        let mut residents = people_by_place(basis.residents.as_ref(), Dimension::District, plain);
+        let mut visitors = people_by_place(basis.visitors.as_ref(), Dimension::PresentIn, plain);
+        let earlier = basis.earlier.as_ref().and_then(|(release, pools)| {
+            let pools = pools.tables.get(table).filter(|it| have_same_places(it, plain))?;
+            let mut people = BTreeMap::new();
+            for (labels, row) in release.sheet.level(table, &[plain.near, plain.far]) {
+                let most = people.entry(labels).or_default();
+                *most = row.people.map_or(0.0, |it| float(it.value)).max(*most);
+            }
+            let record = release.manifest.marginals.iter().find(|it| it.name == table)?;
+            Some(EarlierTable { pools, people, threshold: float(record.threshold) })
+        });
+        if basis.residents.is_none() {
+            // All places count alike then, and only the table's own figures give them a size.
+            residents.fill(1.0);
+        }
+        for (stayed, residents) in visitors.iter_mut().zip(&residents) {
+            *stayed = if *stayed > 0.0 {
+                (*stayed - residents).max(*stayed / 10.0)
+            } else {
+                VISITORS_EACH * residents
+            };
+        }
+        let inhabited = (0..visitors.len()).filter(|at| visitors[*at] > 0.0).collect();
+        Self {
+            view,
+            plain,
+            residents,
+            visitors,
+            inhabited,
+            in_busiest: 1.0 / cells.sqrt(),
+            earlier,
+        }
+    }
+
+    /// The other places that have anybody, each with the people of its pair with `near`.
+    pub fn partners_of(&self, near: usize) -> Vec<(usize, f64)> {
+        let (places, residents, visitors) =
+            (self.plain.places(), self.residents[near], self.visitors[near]);
+        // People come from the partner's homes, or go there from their own.
+        let (coming, going) = match self.view {
+            View::Routine => (0.0, COMMUTERS * residents),
+            View::Trip => (visitors, VISITORS_EACH * residents),
+            _ => (visitors, 0.0),
+        };
+        if coming + going <= 0.0 {
+            return Vec::new();
+        }
+        let others = self.inhabited.iter().copied().filter(|far| *far != near);
+        let mut partners: Vec<_> =
+            others.map(|far| (far, nearness(places[near].bearing_of(&places[far]).km))).collect();
+        let [homes, goals] = [&self.residents, &self.visitors].map(|sizes| {
+            partners
+                .iter()
+                .map(|(far, nearness)| sizes[*far] * nearness)
+                .sum::<f64>()
+                .max(f64::EPSILON)
+        });
+        for (far, people) in &mut partners {
+            *people *= self.in_busiest
+                * (coming * self.residents[*far] / homes + going * self.visitors[*far] / goals);
+        }
+        if let Some(earlier) = &self.earlier {
+            earlier.fit(near, &mut partners);
+        }
+        partners
+    }
+}
+
+impl EarlierTable<'_> {
+    /// Scales the partners of each slot so that they add up to what it had.
+    fn fit(&self, near: usize, partners: &mut [(usize, f64)]) {
+        let mut by_slot = BTreeMap::<Option<usize>, Vec<&mut f64>>::new();
+        for (far, people) in partners {
+            by_slot.entry(self.pools.slot(near, *far)).or_default().push(people);
+        }
+        for (slot, members) in by_slot {
+            let Some([place, partner]) = slot.and_then(|slot| self.pools.labels(slot)) else {
+                continue;
+            };
+            let forecast = members.iter().map(|people| **people).sum::<f64>().max(f64::EPSILON);
+            let published = self.people.get(&vec![place.as_str(), partner.as_str()]).copied();
+            let factor =
+                published.unwrap_or(forecast.min(OF_THRESHOLD * self.threshold)) / forecast;
+            for people in members {
+                *people *= factor;
+            }
+        }
+    }
+}
+
+/// It falls with the power 1.5 within a town, and much faster beyond 20 km.
+fn nearness(km: f64) -> f64 {
+    1.0 / ((1.0 + km) * (1.0 + km).sqrt() * (1.0 + (km / 20.0).powi(2)))
+}
+
+/// The published people of each place, in a table by that level alone; 0 where there are none.
+fn people_by_place(release: Option<&Publication>, level: Dimension, places: &Pools) -> Vec<f64> {
+    let (positions, mut people) = (places.positions(), vec![0.0; places.places().len()]);
+    let Some(sheet) = release.map(|it| &it.sheet) else { return people };
+    for row in &sheet.rows {
+        let mut named =
+            sheet.keys.iter().zip(&row.labels).filter(|(_, label)| label.as_str() != ALL);
+        if let (Some(figure), Some((key, code)), None) = (row.people, named.next(), named.next())
+            && let Some(at) = positions.get(code.as_str()).filter(|_| *key == level)
+        {
+            people[*at] = float(figure.value);
+        }
+    }
+    people
+}
