@@ -153,10 +153,7 @@ pub fn beside(
             shown().count()
         ));
     }
-    let mut cautions = cautions(manifest, sheet, &shown().collect::<Vec<_>>());
-    // An outage may be why a group is hidden, so hidden groups count too.
-    let is_grave = asked.iter().flatten().any(|row| sheet.outage(row) >= 0.1);
-    cautions.extend(outages(sheet, &asked).filter(|_| is_grave).map(|it| (Caution::Outage, it)));
+    let mut cautions = cautions(manifest, sheet, &asked, &shown().collect::<Vec<_>>());
     let wide =
         notes.iter().filter(|it| it.starts_with("you asked")).filter_map(|it| it.split(':').next());
     cautions.extend(wide.map(|it| (Caution::WideIntervals, it.to_owned())));
@@ -166,7 +163,12 @@ pub fn beside(
 }
 
 /// What changes the published groups by a tenth or more, or leaves a number of theirs NULL.
-fn cautions(manifest: &Manifest, sheet: &Sheet, shown: &[&Vec<&Row>]) -> Vec<(Caution, String)> {
+fn cautions(
+    manifest: &Manifest,
+    sheet: &Sheet,
+    asked: &[Vec<&Row>],
+    shown: &[&Vec<&Row>],
+) -> Vec<(Caution, String)> {
     let of_groups = |kind: Caution, applies: &dyn Fn(&Row) -> bool, what: &str| {
         let groups = shown.iter().filter(|rows| rows.iter().any(|it| applies(it))).count();
         (groups > 0).then(|| (kind, format!("{groups} of {} groups {what}", shown.len())))
@@ -190,7 +192,10 @@ fn cautions(manifest: &Manifest, sheet: &Sheet, shown: &[&Vec<&Row>]) -> Vec<(Ca
     let misplaced = "may be off by a tenth or more, since a phone is counted at its mast";
     let inferred =
         "stays and trips are inferred from network events, and intervals cover only noise";
+    // An outage may be why a group is hidden, so hidden groups count too.
+    let has_outage = asked.iter().flatten().any(|row| sheet.outage(row) >= 0.1);
     let all = [
+        outages(sheet, asked).filter(|_| has_outage).map(|it| (Caution::Outage, it)),
         (taken > WARNED_FROM).then(|| (Caution::TooLow, too_low.to_owned())),
         of_groups(Caution::HiddenNumbers, &lacks_number, too_small),
         (!is_answer).then(|| (Caution::OfRelease, of_release.to_owned())),
