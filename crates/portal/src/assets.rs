@@ -33,6 +33,8 @@ const FILES: [(&str, &str, Content); 9] = [
             engine::report::PALETTE,
             shared::STYLE,
             include_str!("../assets/portal.css"),
+            include_str!("../assets/search.css"),
+            include_str!("../assets/governance.css"),
         ]),
     ),
     ("portal.js", SCRIPT, Content::Parts(&[include_str!("../assets/portal.js")])),

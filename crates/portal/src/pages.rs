@@ -1,12 +1,20 @@
 //! The pages, by who reads them. Each asks the service, which decides, and hands values to a template.
 
+macro_rules! templates {
+    ($($name:literal),* $(,)?) => {
+        &[$((concat!($name, ".html"), include_str!(concat!("../../templates/", $name, ".html")))),*]
+    };
+}
+
 mod api;
 pub mod area;
 mod catalogue;
 mod console;
 mod decision;
 mod downloads;
+mod figures_routes;
 mod flows;
+mod governance_routes;
 mod inbox;
 mod metrics;
 mod operations;
@@ -15,6 +23,7 @@ mod policy;
 mod product;
 mod public;
 mod search;
+mod search_routes;
 pub mod shown;
 mod site;
 mod twin;
@@ -28,50 +37,19 @@ use serde_json::json;
 use crate::page::{Page, Refusal};
 use crate::visit::Visiting;
 
+/// The name and the source of every template.
+pub fn templates() -> impl Iterator<Item = &'static (&'static str, &'static str)> {
+    [figures_routes::TEMPLATES, search_routes::TEMPLATES, governance_routes::TEMPLATES]
+        .into_iter()
+        .flatten()
+}
+
 pub fn routes() -> Router {
     Router::new()
         .route("/", get(door))
-        // Buyers, and everybody else who reads releases.
-        .route("/places", get(search::show))
-        .route("/place", get(place::show))
-        .route("/site", get(site::show))
-        .route("/flows", get(flows::show))
-        .route("/area", get(area::show).post(area::send))
-        .route("/areas", get(area::approval::show).post(area::approval::decide))
-        .route("/map.json", get(crate::map::outlines))
-        .route("/products", get(product::list))
-        .route("/products/{product}", get(product::show))
-        .route("/products/{product}/rows.csv", get(downloads::rows))
-        .route("/files/{release}", get(downloads::archive))
-        .route("/files/{release}/{file}", get(downloads::file))
-        .route("/exports/{release}/{file}", get(downloads::export))
-        .route("/twin", get(twin::show))
-        .route("/twin/sample.csv", get(twin::download))
-        // Analysts.
-        .route("/catalogue", get(catalogue::show))
-        .route("/console", get(console::show).post(console::run))
-        .route("/docs", get(api::show))
-        .route("/docs/", get(api::show))
-        // Officers.
-        .route("/inbox", get(inbox::show))
-        .route("/inbox/{release}", get(inbox::review))
-        .route("/evidence", get(inbox::evidence_file))
-        .route("/decide", get(decision::show).post(decision::take))
-        .route("/budget", get(policy::budget))
-        .route("/requests", get(policy::requests))
-        .route("/policy", get(policy::show))
-        .route("/freeze", get(policy::freeze))
-        // Engineers.
-        .route("/operations", get(operations::show))
-        .route("/operations/{load}", get(operations::load))
-        .route("/operations/{load}/report", get(operations::report))
-        // The public.
-        .route("/transparency", get(public::transparency))
-        .route("/register", get(public::register))
-        .route("/register/verify.html", get(public::verifier))
-        .route("/register/{*path}", get(public::tile))
-        .route("/object", get(public::objection).post(public::object))
-        .route("/receipt", get(public::receipt_form).post(public::receipt))
+        .merge(figures_routes::routes())
+        .merge(search_routes::routes())
+        .merge(governance_routes::routes())
         .fallback(|| async { Refusal::not_found() })
 }
 

@@ -1,4 +1,4 @@
-//! The languages of the portal: texts from `texts/*.toml`, and templates that print them.
+//! The languages of the portal: texts from `texts/*/*.toml`, and templates that print them.
 //!
 //! Guarantee: templates escape every value, texts included, so neither a translation nor data is read as markup.
 
@@ -12,23 +12,21 @@ use minijinja::{Environment, ErrorKind, HtmlEscape, Value};
 use publication::dimension::Dimension;
 use reference::{Level, Levels, System};
 
-/// The code and the texts of each language; the first is the default.
-const TEXTS: [(&str, &str); 2] =
-    [("en", include_str!("../texts/en.toml")), ("es", include_str!("../texts/es.toml"))];
-
-macro_rules! templates {
-    ($($name:literal)*) => {
-        &[$((concat!($name, ".html"), include_str!(concat!("../templates/", $name, ".html")))),*]
+macro_rules! texts {
+    ($code:literal) => {
+        (
+            $code,
+            concat!(
+                include_str!(concat!("../texts/", $code, "/figures.toml")),
+                include_str!(concat!("../texts/", $code, "/search.toml")),
+                include_str!(concat!("../texts/", $code, "/governance.toml")),
+            ),
+        )
     };
 }
 
-const TEMPLATES: &[(&str, &str)] = templates![
-    "frame" "parts" "figures" "refusal" "sign_in" "door" "demo"
-    "brief_parts" "brief" "places" "flows" "area" "areas"
-    "products" "product" "metrics" "twin" "catalogue" "console" "api"
-    "officer" "inbox" "review" "decision" "budget" "requests" "policy" "freeze" "operations" "load"
-    "transparency" "register" "object" "receipt"
-];
+/// The code and the texts of each language; the first is the default.
+const TEXTS: [(&str, &str); 2] = [texts!("en"), texts!("es")];
 
 /// All languages.
 pub struct Languages {
@@ -244,7 +242,7 @@ mod tests {
     #[test]
     fn templates_name_only_texts_that_exist_and_never_switch_escaping_off() {
         let known = names(TEXTS[0].1);
-        for (name, source) in TEMPLATES {
+        for (name, source) in crate::pages::templates() {
             let calls = source.match_indices("t(\"").map(|it| source.split_at(it.0));
             for (_, call) in calls.filter(|it| !it.0.ends_with(char::is_alphabetic)) {
                 let key = call.split('"').nth(1).unwrap();
