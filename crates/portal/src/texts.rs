@@ -84,7 +84,8 @@ impl Language {
     fn read((code, file): (&'static str, &str), levels: &Levels) -> Result<Self> {
         let texts = Arc::new(Texts::read(file)?.with_levels(levels));
         let name = texts.format("name").to_owned();
-        let mut templates = ::pages::renderer(TEMPLATES).map_err(broken)?;
+        let sources: Vec<_> = crate::pages::templates().copied().collect();
+        let mut templates = ::pages::renderer(&sources).map_err(broken)?;
         templates.add_global("lang", code);
         let own = Arc::clone(&texts);
         templates.add_function("t", move |key: &str, values: Kwargs| own.text(key, &values));
